@@ -10,7 +10,7 @@ export const NONE: OccurrenceSet = 0;
 /** Sets of occurrences as interned bit rows; every operation on two sets is computed once. */
 export class OccurrenceSets {
   readonly #rows: Uint32Array[] = [new Uint32Array(0)];
-  readonly #numbers = new Map<string, OccurrenceSet>([['', NONE]]);
+  readonly #numbers = new Map<number | string, OccurrenceSet>([['', NONE]]);
   readonly #unions = new PairMemo();
   readonly #intersections = new PairMemo();
   readonly #differences = new PairMemo();
@@ -107,8 +107,9 @@ export class OccurrenceSets {
   #intern(row: Uint32Array): OccurrenceSet {
     let length = row.length;
     while (length > 0 && row[length - 1] === 0) length--;
-    const trimmed = row.subarray(0, length);
-    const key = trimmed.join();
+    // A view of a small row would move it off the heap, which costs more than a copy.
+    const trimmed = length === row.length ? row : row.slice(0, length);
+    const key = length === 1 ? (row[0] ?? 0) : trimmed.join();
     const known = this.#numbers.get(key);
     if (known !== undefined) return known;
     const set = this.#rows.push(trimmed) - 1;

@@ -1,20 +1,15 @@
 const EMPTY_SLOT = -1;
-const CAPACITY_FIRST = 16;
+const CAPACITY_FIRST = 32;
 
 /**
  * A map from two small natural numbers to a third, without a string or an object per entry: the memory of everything
  * that is computed per (term, occurrence) or (term, set).
  */
 export class PairMemo {
-  #entries: Int32Array;
-  #mask: number;
+  /** Three numbers a slot; the slots are a power of two, and double when half of them are used. */
+  #entries = UNUSED;
+  #mask = 0;
   #size = 0;
-
-  /** `capacity` is a power of two; the table grows when half of it is used. */
-  constructor(capacity: number = CAPACITY_FIRST) {
-    this.#entries = slots(capacity);
-    this.#mask = capacity - 1;
-  }
 
   get size(): number {
     return this.#size;
@@ -27,7 +22,7 @@ export class PairMemo {
   }
 
   set(a: number, b: number, value: number): void {
-    if (2 * this.#size > this.#mask) this.#grow();
+    if (2 * this.#size >= this.#mask) this.#grow();
     const at = this.#slotOf(a, b);
     if (this.#entries[at] === EMPTY_SLOT) this.#size++;
     this.#entries[at] = a;
@@ -48,14 +43,18 @@ export class PairMemo {
 
   #grow(): void {
     const old = this.#entries;
-    this.#mask = 2 * this.#mask + 1;
+    this.#mask = Math.max(CAPACITY_FIRST - 1, 2 * this.#mask + 1);
     this.#entries = slots(this.#mask + 1);
     for (let at = 0; at < old.length; at += 3) {
       const key = old[at] ?? EMPTY_SLOT;
       if (key === EMPTY_SLOT) continue;
-      this.#entries.set(old.subarray(at, at + 3), this.#slotOf(key, old[at + 1] ?? 0));
+      const to = this.#slotOf(key, old[at + 1] ?? 0);
+      for (let part = 0; part < 3; part++) this.#entries[to + part] = old[at + part] ?? 0;
     }
   }
 }
 
 const slots = (capacity: number): Int32Array => new Int32Array(3 * capacity).fill(EMPTY_SLOT);
+
+/** Most memos of a small contract stay empty: they share one slot, which is never written. */
+const UNUSED = slots(1);

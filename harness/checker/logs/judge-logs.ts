@@ -177,7 +177,7 @@ class Search {
   /** Positions of all logs in one number, where they fit: the factor of each. */
   readonly #factors: readonly number[] | null;
   /** By projected term: is the rest of one log, alone, possible? Per entry, those of all logs counted through. */
-  readonly #local = new PairMemo(64);
+  readonly #local = new PairMemo();
   readonly #firstEntries: readonly number[];
   #statesLeft: number;
 
