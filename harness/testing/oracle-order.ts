@@ -167,8 +167,8 @@ export class DrawnOrder {
     const common = commonPlace(one.place, other.place);
     const cell = this.#cell(unitBelow(one, common), unitBelow(other, common));
     if (common.relation === 'none') return NO_DEMANDS;
-    // Of two iterations nothing was taken out that stood between them.
-    if (common.role.kind !== 'iterations' && this.#bridged.has(cell)) return ALL_DEMANDS;
+    // Also of two iterations: what was taken out is sure to happen with one of the two, and so still stands between them.
+    if (this.#bridged.has(cell)) return ALL_DEMANDS;
     return this.#tableOf(common.relation)[cell] ?? NO_DEMANDS;
   }
 
