@@ -429,9 +429,9 @@ function judgeInstance(executions: Executions, group: readonly Matched[], isName
     if (isBegun(first, moments.length)) return { conforms: isWhole(first, moments.length), viable: true };
     const past = lastOf(first, (later) => isBegun(first, later));
     if (past === first || !mayBeLast(first, past)) {
-      // Only what is seen begins a further run.
-      const begin = isBegun(first, first + 1) ? first : before;
-      const viable = mayHide && isBegun(begin, moments.length, mayHide);
+      // Where its first event does not begin a run by itself, what is still to come decides of which run it is.
+      const begins = isBegun(first, first + 1) ? [first] : [before, first];
+      const viable = mayHide && begins.some((begin) => isBegun(begin, moments.length, mayHide));
       return { conforms: false, viable };
     }
     [before, first] = [first, past];
