@@ -58,9 +58,37 @@ function matchedOf(
   return events.flatMap((event): Matched[] => {
     // A call that is not there was never made: the trace holds all of them.
     const isDangling = event.kind === 'reply' && event.replyTo !== undefined && !ids.has(event.replyTo);
-    const candidates = candidatesFor(contract, event, isDangling ? 'never made' : calls.get(event));
+    const candidates = callsInDoubt(contract, event, events, calls).reduce(
+      (all, call) => all | candidatesFor(contract, event, call),
+      candidatesFor(contract, event, isDangling ? 'never made' : calls.get(event)),
+    );
     return candidates === 0 ? [] : [{ event, candidates }];
   });
+}
+
+/**
+ * Where a call does not show its instance, nobody knows which is the latest of the instance that a reply shows: it may answer any of
+ * those that were open beside each other, but those of other instances.
+ */
+function callsInDoubt(
+  contract: Contract,
+  reply: TraceEvent,
+  events: readonly TraceEvent[],
+  calls: ReadonlyMap<TraceEvent, TraceEvent>,
+): readonly TraceEvent[] {
+  const [key] = contract.key;
+  const keyOf = ({ attributes }: TraceEvent): unknown => (key === undefined ? undefined : attributes?.[key]);
+  const own = keyOf(reply);
+  const latest = calls.get(reply);
+  if (own === undefined || reply.replyTo !== undefined) return [];
+  // What may answer a call that is drawn without a reply need be nothing that is drawn.
+  if (latest === undefined || !hasDrawnReply(contract, latest)) return [];
+  const exchanged = events.slice(0, events.indexOf(reply)).filter((event) => {
+    const asked = event.kind === 'call' ? event : calls.get(event);
+    return asked?.from === reply.to && asked.to === reply.from && (keyOf(asked) ?? own) === own;
+  });
+  const beside = sinceNoneWasOpen(exchanged, calls);
+  return beside.some((call) => keyOf(call) === undefined) ? beside : [];
 }
 
 const NO_RUN: NaiveVerdict = { conforms: true, viable: true };
@@ -311,10 +339,6 @@ function answersOf(
   const areOne = (several: readonly TraceEvent[]): boolean =>
     several.length === 1 ||
     several.every((call) => keyOf(call) !== undefined && keyOf(call) === keyOf(several[0] ?? call));
-  const isAnswered = (call: TraceEvent): boolean =>
-    contract.messages.some(
-      ({ replyOf }) => replyOf !== undefined && (candidatesFor(contract, call, undefined) & (1 << replyOf)) !== 0,
-    );
   const isReply = (event: TraceEvent, call: TraceEvent): boolean =>
     contract.messages.some(
       ({ index, replyOf }) => replyOf !== undefined && (candidatesFor(contract, event, call) & (1 << index)) !== 0,
@@ -324,13 +348,20 @@ function answersOf(
       if (reply.replyTo !== undefined) return [reply, [call]];
       const exchanged = events.slice(0, events.indexOf(reply)).filter((event) => {
         const asked = event.kind === 'call' ? event : calls.get(event);
-        return asked !== undefined && asked.from === call.from && asked.to === call.to && isAnswered(asked);
+        return (
+          asked !== undefined && asked.from === call.from && asked.to === call.to && hasDrawnReply(contract, asked)
+        );
       });
       const beside = sinceNoneWasOpen(exchanged, calls);
       if (!isReply(reply, call) || !beside.includes(call)) return [reply, []];
       return [reply, areOne(beside) ? [call] : beside];
     }),
   );
+}
+
+function hasDrawnReply(contract: Contract, call: TraceEvent): boolean {
+  const candidates = candidatesFor(contract, call, undefined);
+  return contract.messages.some(({ replyOf }) => replyOf !== undefined && (candidates & (1 << replyOf)) !== 0);
 }
 
 /** The calls of an exchange since the last moment at which each had its reply. */
