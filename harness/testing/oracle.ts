@@ -129,9 +129,20 @@ function judgeShared(
         return judge(matched.filter(isOwn), true);
       }),
     );
-  // What no instance has may be a run that nothing names.
+  // What no instance has may be runs that nothing names. Each may be of another instance: it follows one that is whole,
+  // whatever could still come of that.
   const nobodys = (mask: number): readonly Matched[] => common.filter((_, place) => (mask & (1 << place)) !== 0);
-  judged.push(masks.map((mask) => (mask === 0 ? NO_RUN : judge(nobodys(mask), false))));
+  const unnamed = [NO_RUN];
+  for (const mask of masks.slice(1)) {
+    const afterWhole = common.flatMap((_, place) => {
+      const [early, late] = [mask & ((1 << place) - 1), mask & -(1 << place)];
+      const isOver = Math.max(...momentsOf(nobodys(early))) < Math.min(...momentsOf(nobodys(late)));
+      return early !== 0 && late !== 0 && isOver && unnamed[early]?.conforms === true ? (unnamed[late] ?? []) : [];
+    });
+    const ways = [judge(nobodys(mask), false), ...afterWhole];
+    unnamed.push({ conforms: ways.some(({ conforms }) => conforms), viable: ways.some(({ viable }) => viable) });
+  }
+  judged.push(unnamed);
   const isCovered = (is: (one: NaiveVerdict) => boolean): boolean => {
     let covered = new Set([0]);
     for (const verdicts of judged)
