@@ -103,10 +103,8 @@ export class DrawnOrder {
   readonly #unitOf = new Map<Node, number>();
   readonly #tables = new Map<Relation, Int8Array>();
   readonly #heights: ReadonlyMap<number, Heights>;
-  readonly #order: Order;
 
-  constructor({ messages, term, unordered, bridged, order, ordered = [] }: Contract) {
-    this.#order = order;
+  constructor({ messages, term, unordered, bridged, ordered = [] }: Contract) {
     this.#messages = messages.filter(({ entry }) => entry === undefined);
     this.#heights = heightsIn(term);
     this.#units = this.#messages.map(({ index }) => [index]);
@@ -125,19 +123,6 @@ export class DrawnOrder {
   /** Whether one message is promised before the other, by each of them. */
   isPromised(one: number, other: number): boolean {
     return this.promises.some(({ earlier, later, isCounted }) => earlier === one && later === other && !isCounted);
-  }
-
-  /** Is the one received before the other is sent, or before a critical fragment is entered that holds it? */
-  isDrawnBefore(one: number, other: number): boolean {
-    if (this.isPromised(one, other)) return true;
-    const table = this.#tableOf(this.#order);
-    const isWithout = (message: number) => (unit: number) => this.#units[unit]?.includes(message) !== true;
-    const later = this.#unitsWith(other).filter(isWithout(one));
-    return this.#unitsWith(one)
-      .filter(isWithout(other))
-      .some((before) =>
-        later.some((after) => ((table[this.#cell(before, after)] ?? 0) & pairBit('receipt', 'send')) !== 0),
-      );
   }
 
   get hasCriticals(): boolean {

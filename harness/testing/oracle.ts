@@ -466,7 +466,7 @@ function judgeInstance(executions: Executions, group: readonly Matched[], isName
   const mayHide = group.some(({ event: { point } }) => point === 'receive');
   for (let [before, first] = [0, 0]; ;) {
     // Then it is of that run, if what is still to come may have been sent before it.
-    if (answersEarlierRun(executions, group, moments[first] ?? LATER))
+    if (answersEarlierRun(executions.contract, group, moments[first] ?? LATER))
       return { conforms: false, viable: mayHide && isBegun(before, moments.length, mayHide) };
     if (isBegun(first, moments.length)) return { conforms: isWhole(first, moments.length), viable: true };
     const past = lastOf(first, (later) => isBegun(first, later));
@@ -480,18 +480,13 @@ function judgeInstance(executions: Executions, group: readonly Matched[], isName
   }
 }
 
-/** Does an event of a run that begins then name a call from before it, which is drawn before each answer that it can be? */
-function answersEarlierRun(executions: Executions, group: readonly Matched[], begin: number): boolean {
-  const { messages } = executions.contract;
-  const isDrawnBefore = (answer: number): boolean => {
-    const call = messages[answer]?.replyOf;
-    return call !== undefined && executions.order.isDrawnBefore(call, answer);
-  };
+/** Does an event of a run that begins then name a call from before it, and can be nothing but an answer? */
+function answersEarlierRun({ messages }: Contract, group: readonly Matched[], begin: number): boolean {
   return group.some(({ event, candidates }) => {
     if (event.replyTo === undefined || firstMomentOf(event) < begin) return false;
     const call = group.find((other) => other.event.id === event.replyTo);
     if (call === undefined || firstMomentOf(call.event) >= begin) return false;
-    return messages.every(({ index }) => (candidates & (1 << index)) === 0 || isDrawnBefore(index));
+    return messages.every(({ index, replyOf }) => (candidates & (1 << index)) === 0 || replyOf !== undefined);
   });
 }
 
