@@ -111,7 +111,8 @@ export function relationsOf(contract: Contract, promises: Promises = promisesOf(
     // What was sent before the call was received is no part of answering it.
     if (onTheWay.has(pairKey(reply.replyOf, baseOf(earlier)))) return false;
     // The reply's own call is a receipt on this lifeline; here: the calls that its sender made between the two.
-    return baseOf(earlier) > reply.replyOf && baseOf(earlier) < baseOf(later);
+    // By arrows, not by messages: the copies for each value of a loop are numbered behind all others.
+    return call.drawn > (contract.messages[reply.replyOf]?.drawn ?? Infinity) && call.drawn < reply.drawn;
   };
   const learnt = (earlier: Occurrence, later: Occurrence): boolean => {
     const [a, b] = [messageOf(earlier), messageOf(later)];
