@@ -20,6 +20,8 @@ export interface Findings {
   readonly ignored?: readonly LabelledEvent[];
   /** By drawn arrow: instances that were given an event of another one; a stream does not count them. */
   readonly lent?: ReadonlyMap<number, number>;
+  /** Of logs: events that several instances may each take or leave. */
+  readonly shared?: readonly LabelledEvent[];
   /** Events that were set off by what is about another instance; a stream does not ask. */
   readonly foreign?: readonly ForeignCause[];
   /** How many events are one too many of an instance, which no arrow took. */

@@ -1,7 +1,8 @@
 import { placeName, type Contract, type DrawnArrow } from '../contract/index.ts';
-import { hasOneDomain } from '../trace/index.ts';
+import { hasOneDomain, type SourcedEvent } from '../trace/index.ts';
 import { neverSeen, type ArrowVerdict } from '../verdict/index.ts';
 import { statuslessAnswersOf, errorOf } from './answers.ts';
+import { callsOfReplies } from './exchanges.ts';
 import type { Findings } from './findings.ts';
 import { candidatesOfEvent } from './candidates.ts';
 import { grouped } from './grouped.ts';
@@ -69,25 +70,64 @@ export const uncheckedIn = (findings: Findings): Unchecked => ({
 function unsureRemarks(findings: Findings): readonly string[] {
   const key = findings.contract.key.at(-1);
   if (key === undefined) return [];
-  return [...ignoredRemarks(findings, key), ...lentRemarks(findings, key), ...guessedRemarks(findings, key)];
+  return [unnamedRemarks, ignoredRemarks, lentRemarks, sharedRemarks, guessedRemarks].flatMap((remarks) =>
+    remarks(findings, key),
+  );
 }
 
-function statusRemarks({ contract, inside, tally }: Findings): readonly string[] {
-  const unseenStatus = inside.filter(
-    ({ messages, sourced }) =>
-      statusOf(sourced.event) === undefined &&
-      messages.some((message) => contract.messages[message]?.match.status !== undefined),
+function statusRemarks({ contract, trace, inside, tally }: Findings): readonly string[] {
+  const remark = (events: readonly SourcedEvent[], where: string): readonly string[] => {
+    const count = countAll(
+      events.filter(({ event }) => statusOf(event) === undefined),
+      tally,
+    );
+    const replies = count === 1 ? '1 reply shows' : `${count} replies show`;
+    return count === 0 ? [] : [`${replies} no status, where ${where}: that was not checked`];
+  };
+  const named = inside.filter(({ messages }) =>
+    messages.some((one) => contract.messages[one]?.match.status !== undefined),
   );
-  const withoutStatus = countAll(
-    unseenStatus.map(({ sourced }) => sourced),
-    tally,
+  const ofDrawing = remark(
+    named.map(({ sourced }) => sourced),
+    'the drawing names one',
   );
-  if (withoutStatus === 0) return [];
+  if (contract.errors !== 'violate') return ofDrawing;
+  const drawn = new Set(inside.map(({ index }) => index));
+  const told = new Set(named.map(({ index }) => index));
+  const others = [...callsOfReplies(trace.events)].filter(([reply, call]) => drawn.has(call) && !told.has(reply));
   return [
-    withoutStatus === 1
-      ? '1 reply shows no status, where the drawing names one: that was not checked'
-      : `${withoutStatus} replies show no status, where the drawing names one: that was not checked`,
+    ...ofDrawing,
+    ...remark(
+      others.flatMap(([reply]) => trace.events[reply] ?? []),
+      'errors violate',
+    ),
   ];
+}
+
+/** A slip in the binding makes one instance of all. */
+function unnamedRemarks({ instances }: Findings, key: string): readonly string[] {
+  const isBlind = instances.every(({ key: own, outcome }) => outcome === 'conforms' && Object.keys(own).length === 0);
+  return isBlind && instances.length > 0
+    ? [`no event that is drawn shows "${key}": whose each is was not checked`]
+    : [];
+}
+
+/** Of logs each instance takes what it needs of such events, whatever the others take. */
+function sharedRemarks({ contract, shared = [] }: Findings, key: string): readonly string[] {
+  const arrows = unique(shared.map((event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1));
+  if (arrows.length === 0) return [];
+  return [
+    `events that show no "${key}" count for each instance that can take them, so whether one is missing or one too many was not checked: ${arrowsText(contract, arrows)}; let them show the parameter, or name their "parent" or "replyTo"`,
+  ];
+}
+
+/** The first few, as they are drawn. */
+function arrowsText(contract: Contract, arrows: readonly number[]): string {
+  const named = arrows
+    .toSorted((a, b) => a - b)
+    .slice(0, NAMED_MAX)
+    .map((arrow) => arrowText(contract, contract.drawn[arrow]));
+  return `${named.join(', ')}${arrows.length > NAMED_MAX ? ` and ${arrows.length - NAMED_MAX} more` : ''}`;
 }
 
 const gapRemarks = ({ contract }: Findings): readonly string[] =>
@@ -113,16 +153,14 @@ function keylessRemarks({ contract, inside, tally }: Findings, key: string): rea
   if (keyless.length === 0) return [];
   const arrows = unique(
     keyless.flatMap(({ messages }) => messages.filter(isKeyed).map((one) => contract.messages[one]?.drawn ?? -1)),
-  ).sort((a, b) => a - b);
-  const named = arrows.slice(0, NAMED_MAX).map((arrow) => arrowText(contract, contract.drawn[arrow]));
-  const more = arrows.length > NAMED_MAX ? ` and ${arrows.length - NAMED_MAX} more` : '';
+  );
   const count = countAll(
     keyless.map(({ sourced }) => sourced),
     tally,
   );
   const events = count === 1 ? '1 matching event' : `${count} matching events`;
   const self = count === 1 ? 'itself' : 'themselves';
-  return [`${events} did not show "${key}" by ${self}: ${named.join(', ')}${more}`];
+  return [`${events} did not show "${key}" by ${self}: ${arrowsText(contract, arrows)}`];
 }
 
 /** Events that fit an arrow, and that no instance took: each was past it. */

@@ -44,7 +44,7 @@ test.each<[string, readonly string[], number, RegExp]>([
   ['a log that is no trace is refused', logs(['A', 'broken']), 2, /broken:1:\d+ (?!CLI101)/],
   ['logs beside a trace are refused', [...logs(['A', 'a']), '--trace', 'a'], 2, /two sources/],
   ['logs that may go on are refused', [...logs(['A', 'a']), '--partial'], 2, /--cut/],
-  ['what is unsure of logs is not asked for', [...logs(['A', 'a']), '--sure'], 2, /--sure is for one trace/],
+  ['logs of which all was checked are sure', [...logs(['A', 'a']), '--sure'], 0, /conforms \(possible\)/],
   ['what logs lack is not asked for', [...logs(['A', 'a']), '--finish'], 2, /--finish is for one trace/],
   ['that logs are not aligned is said', logs(['A', 'a'], ['B', 'wrong']), 1, /to align: not computed \(.*no one order/],
   ['--cut without logs is refused', ['--cut'], 2, /add --logs/],
@@ -52,4 +52,12 @@ test.each<[string, readonly string[], number, RegExp]>([
   const io = captureIo();
   expect(await runProgram(io, ['check', join(folder, 'd.mmd'), ...args], '0.0.0')).toBe(code);
   expect(io.printed() + io.complained()).toMatch(says);
+});
+
+test('logs are not sure where the binding asks what needs one clock', async () => {
+  writeFileSync(join(folder, 'timed.mmd'), 'sequenceDiagram\n  A->>B: ask\n  B-->>A: answer\n');
+  writeFileSync(join(folder, 'timed.bindings.yaml'), 'within: { ask .. answer: 1s }\n');
+  const args = ['check', join(folder, 'timed.mmd'), ...logs(['A', 'a'])];
+  expect(await runProgram(captureIo(), args, '0.0.0')).toBe(0);
+  expect(await runProgram(captureIo(), [...args, '--sure'], '0.0.0')).toBe(3);
 });

@@ -1,7 +1,7 @@
 import { checkLogs, problemOfLogs } from '../checker/index.ts';
 import type { Diagnostic } from '../diagnostics/index.ts';
 import { readTraceText, type Trace } from '../trace/index.ts';
-import { judgeRun } from '../verdict/index.ts';
+import { judgeRun, onlyIfSure } from '../verdict/index.ts';
 import { report, type Gate, type ReportFiles } from './check-command.ts';
 import { outputProblem, readText } from './files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
@@ -35,11 +35,8 @@ export async function checkLogsCommand(
   if (blocked !== null) return tell(io, [blocked.problem], sources) ? EXIT_AUTHOR_ERROR : 0;
   const unfit = problemOf(loaded, [...named.keys()]);
   if (unfit !== null) return refuse(io, unfit);
-  const run = judgeRun(
-    loaded.specs.map(({ contract }) => checkLogs(contract, read.logs, { cut: options.cut === true })),
-    undefined,
-    options.minCoverage,
-  );
+  const verdicts = loaded.specs.map(({ contract }) => checkLogs(contract, read.logs, { cut: options.cut === true }));
+  const run = judgeRun(options.sure === true ? verdicts.map(onlyIfSure) : verdicts, undefined, options.minCoverage);
   return report(io, { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources }, options);
 }
 
@@ -57,14 +54,12 @@ function namesOf({
   endpoint,
   partial,
   finish,
-  sure,
 }: CheckLogsCommandOptions): ReadonlyMap<string, string> | string {
   if (logs.length === 0) return '--cut is for logs\nhint: add --logs PARTICIPANT=FILE';
   if (trace !== undefined || endpoint !== undefined)
     return '--logs and --trace or --endpoint are two sources\nhint: name one of them';
   if (partial === true) return '--partial is for one trace\nhint: --cut lets each log lack events at its end';
   if (finish === true) return '--finish is for one trace\nhint: what logs lack is told of each as far as it is known';
-  if (sure === true) return '--sure is for one trace\nhint: what logs leave open is told as `possible`';
   const named = new Map<string, string>();
   for (const text of logs) {
     const at = text.indexOf('=');

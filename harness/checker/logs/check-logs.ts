@@ -3,16 +3,26 @@ import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../verdict/index.ts';
 import type { FailedCalls } from '../answers.ts';
 import { assemble } from '../assemble.ts';
+import { candidatesOfEvent } from '../candidates.ts';
 import { keyedByTrace } from '../check.ts';
 import { withinBounds } from '../machine-of.ts';
 import { notConnected, notDrawn } from '../stray-traffic.ts';
 import { nameArrow } from '../describe.ts';
+import { BY_EVENTS } from '../doubted.ts';
 import { expandEach, hasEach } from '../expand-each.ts';
+import type { Findings } from '../findings.ts';
 import { familyOf } from '../inherited-values.ts';
-import { unjudged } from '../instance.ts';
+import { unjudged, VIOLATIONS_MAX } from '../instance.ts';
 import type { LabelledEvent } from '../labels.ts';
-import { slice } from '../slices.ts';
-import { InstanceJudge, isOverAtItsEnd, POSSIBLE, POSSIBLE_RUNS, type CheckLogsOptions } from './instance-judge.ts';
+import { hasWholeKey, slice, type Slice } from '../slices.ts';
+import {
+  InstanceJudge,
+  isOverAtItsEnd,
+  POSSIBLE,
+  POSSIBLE_RUNS,
+  wrongStatuses,
+  type CheckLogsOptions,
+} from './instance-judge.ts';
 import { lifelinesOfLog, readLogs, type ReadLog } from './log-events.ts';
 import { misplacedText, place } from './misplaced.ts';
 import { hiddenStanding } from './standing.ts';
@@ -41,15 +51,21 @@ export function checkLogs(
   const inside = read.flatMap((log) => log.inside);
   const unmatched = read.flatMap((log) => log.unmatched);
   const unconnected = read.flatMap((log) => log.unconnected);
-  const { instances, reason } = judgeInstances(contract, read, inside, options);
+  const { instances, reason, shared = [] } = judgeInstances(contract, read, inside, options);
   const verdict = assemble({
     contract,
     trace: { events: [...logs.values()].flatMap(({ events }) => events.map(withoutDomain)), begun: true, ended: true },
     inside,
     unmatched,
     standing: standingPositions(read),
-    instances: [...instances, ...notDrawn(contract, unmatched), ...notConnected(contract, unconnected)],
+    instances: [
+      ...instances,
+      ...wrongOfNobody(contract, shared),
+      ...notDrawn(contract, unmatched),
+      ...notConnected(contract, unconnected),
+    ],
     reason,
+    shared,
     failed: failedCalls(read),
   });
   const isVacuous = verdict.outcome === 'vacuous' && misplaced.length > 0;
@@ -60,7 +76,16 @@ export function checkLogs(
     ...runRemarks(contract, instances),
   ];
   if (isVacuous) return { ...verdict, remarks, reason: misplaced.join('; ') };
-  return { ...verdict, remarks, ...(verdict.outcome === 'conforms' ? { reason: POSSIBLE } : {}) };
+  const unchecked =
+    (verdict.unchecked ?? 0) +
+    (notJudged(contract).length > 0 ? 1 : 0) +
+    (hiddenStanding(contract, read).length > 0 ? 1 : 0);
+  return {
+    ...verdict,
+    remarks,
+    ...(unchecked === 0 ? {} : { unchecked }),
+    ...(verdict.outcome === 'conforms' ? { reason: POSSIBLE } : {}),
+  };
 }
 
 /** Why logs of these names cannot be held against the contract; null: they can. */
@@ -142,7 +167,9 @@ function notJudged({ timings = [], exclusive, messages, lifetimes = [], ends }: 
 /** Says that a verdict holds for several runs, or that several were not looked for. */
 function runRemarks(contract: Contract, instances: readonly InstanceVerdict[]): string[] {
   const several = instances.filter(({ reason }) => reason === POSSIBLE_RUNS).length;
-  const isUnsure = contract.runs !== 'once' && instances.some(({ outcome }) => outcome === 'violates');
+  const isUnsure =
+    contract.runs !== 'once' &&
+    instances.some(({ violations }) => violations.some(({ kind }) => BY_EVENTS.includes(kind)));
   return [
     ...(several === 0
       ? []
@@ -162,7 +189,7 @@ function judgeInstances(
   logs: readonly ReadLog[],
   inside: readonly LabelledEvent[],
   options: CheckLogsOptions,
-): { readonly instances: InstanceVerdict[]; readonly reason: string | null } {
+): Pick<Findings, 'instances' | 'reason' | 'shared'> {
   const problem = problemOfLogs(
     contract,
     logs.map(({ name }) => name),
@@ -187,5 +214,33 @@ function judgeInstances(
     });
     return typeof verdict === 'string' ? unjudged(part, verdict) : verdict;
   });
-  return { instances, reason: bound === null ? null : `bound met: ${bound}` };
+  return { instances, shared: sharedEvents(slices), reason: bound === null ? null : `bound met: ${bound}` };
+}
+
+/** Drawn events that do not show of which of several instances they are. */
+function sharedEvents(slices: readonly Slice[]): readonly LabelledEvent[] {
+  if (slices.length < 2) return [];
+  const found = new Set<LabelledEvent>();
+  for (const part of slices) for (const event of part.events) if (!hasWholeKey(part, event)) found.add(event);
+  return [...found].filter((event) => candidatesOfEvent(event).length > 0);
+}
+
+/** One wrong answer is one fault, not one of each instance that may have had it. */
+function wrongOfNobody(contract: Contract, shared: readonly LabelledEvent[]): readonly InstanceVerdict[] {
+  const violations = wrongStatuses(contract, shared).slice(0, VIOLATIONS_MAX);
+  if (violations.length === 0) return [];
+  const excerpt = violations.flatMap(({ event, arrow }) => (event === null ? [] : [{ event, arrow, violating: true }]));
+  return [
+    {
+      key: {},
+      isUnnamed: true,
+      run: 1,
+      outcome: 'violates',
+      events: violations.length,
+      violations,
+      expected: [],
+      excerpt,
+      taken: {},
+    },
+  ];
 }

@@ -10,6 +10,7 @@ import {
   nameArrow,
   receivedText,
 } from '../describe.ts';
+import { grouped } from '../grouped.ts';
 import { statusOf, type LabelledEvent } from '../labels.ts';
 import type { OccurrenceSet } from '../occurrence-sets.ts';
 import { quote } from '../quote.ts';
@@ -90,7 +91,10 @@ export class InstanceJudge {
     const entries = this.#entriesOf(events, isOptional);
     const wrong = [
       ...ruleViolations(this.#contract, events),
-      ...wrongStatuses(this.#contract, entries),
+      ...wrongStatuses(
+        this.#contract,
+        entries.flat().flatMap(({ labelled }) => (isOptional(labelled) ? [] : [labelled])),
+      ),
       ...this.#missingStanding(events),
     ];
     const { judgement, single, isSecond, taken } = this.#judged(entries, events, { key, isOptional });
@@ -453,22 +457,25 @@ function ruleViolations(contract: Contract, events: readonly LabelledEvent[]): V
   return [...found.values()];
 }
 
-function wrongStatuses(contract: Contract, entries: readonly (readonly EventEntry[])[]): Violation[] {
-  const isWrong = ({ labelled }: EventEntry): boolean => labelled.messages.length === 0;
-  return entries.flatMap((own) =>
-    own.filter(isWrong).map((entry): Violation => {
-      const { sourced } = entry.labelled;
-      const arrow = arrowOf(contract, entry);
-      const message = entry.options[0]?.[0] === undefined ? -1 : messageOf(entry.options[0][0]);
+/** Events that are a drawn message but for their status, or for being received; told once where two logs show one, as far as it has an id. */
+export function wrongStatuses(contract: Contract, events: readonly LabelledEvent[]): Violation[] {
+  const wrong = events.filter(({ messages, wrongStatus }) => messages.length === 0 && wrongStatus.length > 0);
+  const alike = grouped(wrong, ({ index, wrongStatus, sourced: { event } }) =>
+    JSON.stringify([event.id ?? event.replyTo ?? index, wrongStatus, statusOf(event)]),
+  );
+  return [...alike.values()]
+    .flatMap((same) => same.slice(0, 1))
+    .map(({ sourced, wrongStatus }): Violation => {
+      const [message = -1] = wrongStatus;
+      const arrow = contract.messages[message]?.drawn ?? null;
       const violation = { arrow, event: quote(sourced), mustFollow: null, expected: [] };
       if (contract.messages[message]?.receipt === 'never')
         return { ...violation, kind: 'unexpected', text: receivedText(contract, message) };
-      const status = sourced.event.status ?? 'unknown';
+      const status = statusOf(sourced.event) ?? 'unknown';
       const text = `${nameArrow(contract.drawn, arrow)} came with status ${status}, which is not what is drawn`;
-      const possible = entry.labelled.wrongStatus.map((other) => contract.messages[other]?.drawn ?? -1);
+      const possible = wrongStatus.map((other) => contract.messages[other]?.drawn ?? -1);
       return { ...violation, kind: 'wrong-status', expected: [...new Set(possible)].sort((a, b) => a - b), text };
-    }),
-  );
+    });
 }
 
 function arrowOf(contract: Contract, entry: EventEntry): number | null {
