@@ -20,7 +20,7 @@ export function answers(
   const isAsked =
     contract.messages.some(({ retry }) => retry !== undefined) || trace.some(({ event }) => errorOf(event) !== null);
   if (!isAsked) return { inside, failed: new Map() };
-  const callOf = callsOfReplies(trace);
+  const callOf = callsOfReplies(trace, mayBeOfOne(contract, inside));
   const kept = withoutRetried(contract, inside, trace, callOf);
   const labels = new Map(kept.map((labelled) => [labelled.index, labelled]));
   const failed = new Map<number, number[]>();
@@ -45,6 +45,16 @@ export function answers(
   );
   const all = [...kept.map((labelled) => asFailedReply(labelled, open)), ...told];
   return { inside: all.sort((a, b) => a.index - b.index), failed: new Map() };
+}
+
+/** Of two events, by index: do they show no different instances? */
+function mayBeOfOne({ key }: Contract, inside: readonly LabelledEvent[]): (one: number, other: number) => boolean {
+  const shown = new Map(inside.map(({ index, values }) => [index, values]));
+  return (one, other) =>
+    key.every((name) => {
+      const [mine, theirs] = [shown.get(one)?.get(name), shown.get(other)?.get(name)];
+      return mine === undefined || theirs === undefined || mine === theirs;
+    });
 }
 
 /** A reply that is drawn in words which name no status, and is an error: what the words leave open, `errors` forbids. */

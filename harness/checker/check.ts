@@ -9,6 +9,7 @@ import { toldByAlignment } from './cheaper-explanation.ts';
 import type { InstanceOpening } from './exclusive.ts';
 import { hasEach } from './expand-each.ts';
 import { foreignCauses } from './foreign-causes.ts';
+import { doubtRetried, namelessRefusals } from './guessed-retries.ts';
 import { familyOf, type Family } from './inherited-values.ts';
 import type { TraceFacts } from './instance.ts';
 import { judgeSlices, type JudgedSlices, type SliceBounds } from './judge-slices.ts';
@@ -84,8 +85,9 @@ export function check(contract: Contract, trace: Trace, options: CheckOptions = 
     misdirected: () => (misdirected ??= misdirectedEvents(contract, unmatched)),
   };
   const family = familyOf(trace.events);
+  const refusals = namelessRefusals(contract, inside);
   const judge = (isApart: boolean): Judgement =>
-    judgeAll(contract, answered.inside, { known, family, isApart }, options);
+    judgeAll(contract, answered.inside, { known, family, isApart, refusals }, options);
   const { judged, openings, ...found } = typeof proven === 'string' ? notJudged(proven) : judgeKnowingLoss(judge);
   const { instances, reason, lent, isGuessed } = judged;
   const told = new Set(instances);
@@ -194,10 +196,19 @@ export function arrowsSeen(contract: Contract, trace: Trace): ReadonlySet<number
   );
 }
 
+interface Judging {
+  readonly known: KnownFacts;
+  readonly family: Family;
+  /** What follows from a lost event belongs to no other instance. */
+  readonly isApart: boolean;
+  /** See `namelessRefusals`. */
+  readonly refusals: readonly number[];
+}
+
 function judgeAll(
   contract: Contract,
   inside: readonly LabelledEvent[],
-  { known, family, isApart }: { readonly known: KnownFacts; readonly family: Family; readonly isApart: boolean },
+  { known, family, isApart, refusals }: Judging,
   options: CheckOptions,
 ): Judgement {
   const openings: InstanceOpening[] = [];
@@ -222,7 +233,7 @@ function judgeAll(
   const judged = inside.length === 0 ? NOTHING_JUDGED : judgeSlices(contract, slices, facts, options);
   const reason = judged.reason ?? (bound === null || inside.length === 0 ? null : `bound met: ${bound}`);
   return {
-    judged: { ...judged, reason },
+    judged: { ...judged, reason, instances: doubtRetried(judged.instances, slices.slices, refusals) },
     openings,
     runs: [failed, ...(unfinished === null ? [] : [unfinished])],
     ignored: reason === null ? ignoredEvents(contract, inside, facts) : [],

@@ -1,8 +1,11 @@
 import { foldName } from '../contract/index.ts';
 import type { SourcedEvent } from '../trace/index.ts';
 
-/** Of each reply of a trace the call that it answers, by index: `replyTo` says so, else the latest open call the other way. */
-export function callsOfReplies(events: readonly SourcedEvent[]): ReadonlyMap<number, number> {
+/** Of each reply of a trace the call that it answers, by index: `replyTo` says so, else the latest open call the other way that it `mayAnswer`. */
+export function callsOfReplies(
+  events: readonly SourcedEvent[],
+  mayAnswer: (reply: number, call: number) => boolean = () => true,
+): ReadonlyMap<number, number> {
   const byId = new Map<string, number>();
   const open = new Map<string, number[]>();
   const calls = new Map<number, number>();
@@ -11,7 +14,7 @@ export function callsOfReplies(events: readonly SourcedEvent[]): ReadonlyMap<num
   events.forEach(({ event: { kind, id, from, to, replyTo, traceId } }, index) => {
     if (kind === 'reply') {
       const waiting = open.get(pair(to, from, traceId)) ?? [];
-      const call = replyTo === undefined ? waiting.at(-1) : byId.get(replyTo);
+      const call = replyTo === undefined ? waiting.findLast((one) => mayAnswer(index, one)) : byId.get(replyTo);
       if (call === undefined) return;
       calls.set(index, call);
       const place = waiting.lastIndexOf(call);
