@@ -16,7 +16,10 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'missing': {
       const choices = violation.expected.map((index) => nameArrow(arrows, index));
       const missing = choices.length > 1 && violation.event === null ? `one of ${choices.join(' or ')}` : arrow;
-      const despite = violation.mustFollow === null ? '' : `, though ${other} did, which must come after it`;
+      // What is drawn above it waits for it in the next iteration, where it is overtaken, or by a promise of the binding.
+      const isAbove = (violation.mustFollow ?? 0) < (violation.arrow ?? 0);
+      const waits = isAbove ? 'which is drawn above it, but had to wait for it here' : 'which must come after it';
+      const despite = violation.mustFollow === null ? '' : `, though ${other} did, ${waits}`;
       const more =
         waiting === 0 ? '' : `; ${waiting} more arrow${waiting === 1 ? '' : 's'} drawn after it did not happen either`;
       return `${missing} never happened${despite}${more}`;
