@@ -24,6 +24,8 @@ export interface HowToTry {
 /** Events of all instances together, and those of them that do not show theirs: with more, not every way is tried. */
 const EVENTS_MAX = 40;
 const UNKEYED_MAX = 7;
+/** Trials that may meet a bound before no further one is made: each takes long. */
+const CUTS_MAX = 3;
 
 /** An event that does not show its instance, and the places of those that may have it. */
 interface Unkeyed {
@@ -34,8 +36,9 @@ interface Unkeyed {
 /**
  * Each instance with some of the events that do not show whose they are, and last what is of none that an event shows, so that all go as drawn, and each
  * event is somebody's. Tries every way, so only for a few such events. Null: there is no such way, or there are too many.
+ * `bound`: none was found, and of some nobody knows.
  */
-export function coverSlices({ slices, nobody, complete, attempt }: SlicesToCover): readonly Attempt[] | null {
+export function coverSlices({ slices, nobody, complete, attempt }: SlicesToCover): readonly Attempt[] | 'bound' | null {
   const unkeyed = unkeyedEvents(slices);
   const sizes = { places: slices.length + 1, events: unkeyed.length };
   const events = slices.reduce((sum, slice) => sum + slice.events.length, unkeyed.length);
@@ -47,25 +50,58 @@ export function coverSlices({ slices, nobody, complete, attempt }: SlicesToCover
     const part = withEvents(slice === undefined ? rest : ownOf(slice), events);
     return attempt(part, { ...how, isOfNobody: slice === undefined });
   };
-  const wayIn = (asComplete: boolean, is: (verdict: InstanceVerdict) => boolean): readonly Attempt[] | null => {
-    const suits: Suits = (place, set) => {
-      if (place === slices.length && set === 0) return true;
-      if (unkeyed.some(({ places }, bit) => isIn(set, bit) && place < slices.length && !places.has(place)))
-        return false;
+  let cuts = 0;
+  const known = new Map<string, boolean>();
+  const goesAsDrawn = (place: number, set: number, asComplete: boolean): boolean => {
+    const name = `${place} ${set} ${asComplete}`;
+    if (!known.has(name) && cuts < CUTS_MAX) {
       const { verdicts, accounted } = judge(place, set, { isTried: true, complete: asComplete });
-      return verdicts.every(is) && unkeyed.every(({ event }, bit) => !isIn(set, bit) || accounted.has(event.index));
-    };
-    const sets = cover({ ...sizes, suits });
-    const how = { isTried: false, complete: asComplete };
-    return (
-      sets?.flatMap((set, place) => (place === slices.length && set === 0 ? [] : [judge(place, set, how)])) ?? null
+      if (verdicts.some(isCut)) cuts++;
+      const tookAll = unkeyed.every(({ event }, bit) => !isIn(set, bit) || accounted.has(event.index));
+      known.set(name, tookAll && verdicts.every(asComplete ? isWhole : isRight));
+    }
+    return known.get(name) === true;
+  };
+  /** Each run that nothing names may be of another instance: it follows one that is whole, whatever could still come of that. */
+  const runsOfNobody = (set: number, asComplete: boolean): readonly number[] | null => {
+    if (set === 0) return [];
+    if (goesAsDrawn(slices.length, set, asComplete)) return [set];
+    for (const early of beginningsOf(set, unkeyed)) {
+      const later = goesAsDrawn(slices.length, early, true) ? runsOfNobody(set - early, asComplete) : null;
+      if (later !== null) return [early, ...later];
+    }
+    return null;
+  };
+  const wayIn = (asComplete: boolean): readonly Attempt[] | null => {
+    const suits: Suits = (place, set) =>
+      place === slices.length
+        ? runsOfNobody(set, asComplete) !== null
+        : unkeyed.every(({ places }, bit) => !isIn(set, bit) || places.has(place)) &&
+          goesAsDrawn(place, set, asComplete);
+    const sets = cover({ ...sizes, suits })?.flatMap((set, place) =>
+      place < slices.length ? [set] : (runsOfNobody(set, asComplete) ?? []),
     );
+    return sets?.map((set, place) => judge(place, set, { isTried: false, complete: asComplete })) ?? null;
   };
   // What is whole as it stands needs nothing that is still to come, and there are fewer ways to read it.
-  return wayIn(true, isWhole) ?? (complete ? null : wayIn(false, isRight));
+  return wayIn(true) ?? (complete ? null : wayIn(false)) ?? (cuts > 0 ? 'bound' : null);
+}
+
+/** The proper parts of a set of events that are over before the others begin, and of which none is answered by those. */
+function beginningsOf(set: number, unkeyed: readonly Unkeyed[]): readonly number[] {
+  const events = unkeyed.flatMap(({ event }, bit) => (isIn(set, bit) ? [{ ...event.sourced.event, bit }] : []));
+  return events.flatMap(({ seq: begin }) => {
+    const [early, late] = [events.filter(({ seq }) => seq < begin), events.filter(({ seq }) => seq >= begin)];
+    const isOver = early.every(
+      ({ id, seq, receivedSeq = seq }) =>
+        receivedSeq < begin && (id === undefined || late.every(({ replyTo }) => replyTo !== id)),
+    );
+    return early.length > 0 && isOver ? [early.reduce((sum, { bit }) => sum + 2 ** bit, 0)] : [];
+  });
 }
 
 const isIn = (set: number, bit: number): boolean => ((set >> bit) & 1) === 1;
+const isCut = ({ reason }: InstanceVerdict): boolean => reason?.startsWith('bound met') === true;
 const isWhole = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms';
 const isRight = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms' || outcome === 'incomplete';
 

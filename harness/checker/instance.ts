@@ -22,12 +22,13 @@ import { breaksRule } from './partial-order-steps.ts';
 import { quote } from './quote.ts';
 import { Recovery } from './recovery.ts';
 import { candidatesOf, Run, unique, type End, type Letter, type Machine, type RunFacts } from './run.ts';
+import { afterSecondLook, knowingForeseen } from './second-look.ts';
 import type { SharedRuns } from './shared-runs.ts';
 import { hasWholeKey, type Slice } from './slices.ts';
 import { TAGS_MAX, withTags } from './tags.ts';
 import { BoundMet } from './terms.ts';
 import type { Passing, TakenEvent } from './unkeyed-events.ts';
-import { forSecondLook, withUnsent, withUnsentInAnyOrder } from './unsent.ts';
+import { withUnsent, withUnsentInAnyOrder } from './unsent.ts';
 
 /** What is true of the whole trace, whatever the instance. */
 export interface TraceFacts extends RunFacts {
@@ -59,8 +60,6 @@ export interface TraceFacts extends RunFacts {
   readonly onShared?: (taken: TakenEvent) => void;
   /** It is an instance of nobody: whose its events are, nothing shows. */
   readonly isOfNobody?: boolean;
-  /** Only whether it goes as drawn is asked: the first that is wrong ends it, and is not described. */
-  readonly isTried?: boolean;
 }
 
 const NO_TIMES: ReadonlyMap<string, number> = new Map();
@@ -177,7 +176,7 @@ class InstanceJudge {
       }
       this.#isBorn ||= hasWholeKey;
       const told = this.#run.violations.length;
-      const taken = this.#run.take(letter, hasWholeKey);
+      const taken = this.#run.take(knowingForeseen(letter), hasWholeKey);
       if (taken.kind === 'let-go' || (taken.kind === 'ignored' && !hasWholeKey))
         this.#notePassed(letter, taken.kind === 'let-go');
       this.#noteDropped();
@@ -246,8 +245,11 @@ class InstanceJudge {
     if (letter.end === 'receive' || candidatesOf(letter).length === 0) return;
     if (this.#facts.onPassed === undefined) return;
     const isUnborn = !this.#isBorn && !this.#hasDropped;
-    const stance = !isLetGo ? 'past' : this.#isOwn ? 'within' : isUnborn ? 'unborn' : 'past';
-    this.#facts.onPassed(letter.labelled.index, { stance, couldBegin: this.#run.couldBegin(letter) });
+    const couldBegin = this.#run.couldBegin(letter);
+    // A second charge of the only order that is under way is nobody else's (testdata/instances.txt).
+    const isWithin = this.#isOwn && (isLetGo || (!couldBegin && !this.#run.accepts));
+    const stance = isWithin ? 'within' : isLetGo && isUnborn ? 'unborn' : 'past';
+    this.#facts.onPassed(letter.labelled.index, { stance, couldBegin });
   }
 
   #countRuns(): void {
@@ -258,7 +260,9 @@ class InstanceJudge {
   /** An accepting run that sees a first message which it cannot take itself is finished, and a new one begins. */
   #beginsAgain(letter: Letter): boolean {
     const run = this.#run;
-    return !run.isFresh && run.accepts && !run.couldTake(letter) && run.couldBegin(letter) && this.#isOverFor(letter);
+    if (run.isFresh || !run.accepts) return false;
+    const asked = letter.mayBeginRun === true ? { ...letter, unsent: new Map(), overtaking: new Map() } : letter;
+    return !run.couldTake(asked) && run.couldBegin(letter) && this.#isOverFor(letter);
   }
 
   /**
@@ -615,27 +619,15 @@ export function lettersOf(events: readonly LabelledEvent[], order: TraceOrder | 
   return letters.sort((a, b) => a.position - b.position);
 }
 
-const FROM_BEST: readonly Outcome[] = ['conforms', 'incomplete', 'violates', 'inconclusive'];
-
-/** What nothing shows to be sent may have been sent before any event: a second look is taken if something is wrong otherwise. */
+/** What nothing shows to be sent may have been sent before any event: the letters by which the instance fares best. */
 function lettersToJudge(machine: Machine, slice: Slice, facts: TraceFacts): readonly Letter[] {
   const letters = taggedLetters(machine, slice, facts.order);
-  const others = facts.order === null ? forSecondLook(letters, facts.complete) : null;
-  if (others === null) return letters;
+  if (facts.order !== null || letters[0]?.unsent === undefined) return letters;
   const { begun, complete, standing, order, latest, mayLetGo } = facts;
   const asked = { ...(latest && { latest }), ...(mayLetGo && { mayLetGo }) };
-  const bare = { begun, complete, standing, order, ...asked };
-  const worstOf = (some: readonly Letter[]): number => {
-    const verdicts = new InstanceJudge(machine, slice, bare, some).judge();
-    return Math.max(...verdicts.map(({ outcome }) => FROM_BEST.indexOf(outcome)));
-  };
-  try {
-    const worst = worstOf(letters);
-    return worst > 0 && worstOf(others) < worst ? others : letters;
-  } catch (error) {
-    if (!(error instanceof BoundMet)) throw error;
-    return letters;
-  }
+  const bare = { begun, complete, standing, order, ...asked, isTried: true };
+  const judge = (some: readonly Letter[]): InstanceVerdict[] => new InstanceJudge(machine, slice, bare, some).judge();
+  return afterSecondLook(letters, { machine, complete, judge });
 }
 
 /** The letters of a slice, told apart where they look alike. */

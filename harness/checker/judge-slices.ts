@@ -35,9 +35,6 @@ export interface Slices {
   readonly nameless?: readonly Slice[];
 }
 
-/** States of a contract that are looked at to try something. */
-const TRIAL_TERMS_MAX = 50_000;
-
 /** Judges instances, each with its events. */
 export function judgeSlices(
   contract: Contract,
@@ -49,17 +46,16 @@ export function judgeSlices(
   // Where iterations of an `each` loop run beside each other, each instance has a machine of its own.
   const shared = hasEach(contract) ? null : withinBounds(() => machineOf(contract, termsMax));
   if (typeof shared === 'string') return { instances: [], reason: shared };
-  const judgeBy = (machine: Machine | null, bounds: SliceBounds): Judge => {
+  const judgeBy = (machine: Machine | null): Judge => {
     return (part, told, left = runsMax) => {
       // One instance with more values than can be looked at says nothing of the others.
-      const own = machine === null ? withinBounds(() => expanded(contract, part, bounds)) : { machine, part };
+      const own = machine === null ? withinBounds(() => expanded(contract, part, options)) : { machine, part };
       if (typeof own === 'string') return [unjudged(part, own)];
       return judgeInstance(own.machine, own.part, { ...told, runs: { left, max: runsMax } });
     };
   };
   // What is only tried must not use up what a machine can hold.
-  const trialOptions = { ...options, termsMax: Math.min(termsMax, TRIAL_TERMS_MAX) };
-  const trial = (): Judge => judgeBy(shared === null ? null : machineOf(contract, trialOptions.termsMax), trialOptions);
+  const trial = (): Judge => judgeBy(shared === null ? null : machineOf(contract, termsMax));
   const judged = slices.filter(({ events }) => events.some(isOfTheDrawing));
   // Whose an event is, is guessed as if such iterations came one after the other: whether that is right, is judged.
   const allotted = withinBounds(() =>
@@ -70,7 +66,7 @@ export function judgeSlices(
   );
   const hasMetBound = typeof allotted === 'string';
   return new SlicesJudge(contract, facts, {
-    ...{ judge: judgeBy(hasMetBound && shared !== null ? machineOf(contract, termsMax) : shared, options), trial },
+    ...{ judge: judgeBy(hasMetBound && shared !== null ? machineOf(contract, termsMax) : shared), trial },
     slices: judged,
     common: common.length === 0 ? null : new CommonEvents(common),
     nameless,

@@ -15,7 +15,8 @@ import {
 } from '../contract/index.ts';
 import { answerAmong, answeredCalls, boundAnswers, isOverAtOnce } from './bound-answers.ts';
 import type { RuleLabel } from './rule-label.ts';
-import { OpenCalls, type CallLabel, type ClosedCall } from './open-calls.ts';
+import { oneWayMessages, unansweredCalls } from './one-way-calls.ts';
+import { OpenCalls, type CallLabel, type ClosedCall, type OpenCall } from './open-calls.ts';
 import { Recent } from './recent.ts';
 import { asksStatusAlone, isOtherStatus, withoutSilent, type Reading } from './silent-replies.ts';
 import { allowsStatus, isNumbered } from './status-rules.ts';
@@ -51,6 +52,8 @@ export interface LabellerOptions {
   readonly hasParents: boolean;
   /** Ids of all calls that were made, where that is known: a reply to any other answers nothing. */
   readonly calls?: ReadonlySet<string>;
+  /** Calls that nothing answers, by their place in the trace. Missing: each is expected to be answered (see `hasWaitedInVain`). */
+  readonly unanswered?: ReadonlySet<number>;
   /** Every reply says which call it answers: open calls need not be followed. Default: false. */
   readonly hasReplyTo?: boolean;
   /**
@@ -107,7 +110,7 @@ const NO_LABEL: Label = { messages: NO_MESSAGES, wrongStatus: NO_MESSAGES, value
 
 /** What a whole trace says of how its events are to be labelled: only one that declares its beginning holds all calls. */
 export function labellerOptions({ begun, events }: Pick<Trace, 'begun' | 'events'>): LabellerOptions {
-  const all = { hasParents: hasParents(events) };
+  const all = hasParents(events) ? { hasParents: true } : { hasParents: false, unanswered: unansweredCalls(events) };
   return begun ? { ...all, calls: new Set(events.flatMap(({ event }) => event.id ?? [])) } : all;
 }
 
@@ -142,6 +145,9 @@ export class Labeller {
   /** Calls of which a reply is drawn. */
   readonly #answerable: ReadonlySet<number>;
   readonly #boundAnswers: ReadonlyMap<number, number>;
+  readonly #oneWay: ReadonlySet<number>;
+  /** Open calls that are drawn without a reply, and for which an event was left outside the contract. */
+  readonly #awaited = new Set<OpenCall>();
   #labelled = 0;
   #closed: ClosedCall | null = null;
   /** The call that the event serves or answers which is being labelled, as what was asked last. */
@@ -163,6 +169,7 @@ export class Labeller {
     this.#openCalls = new OpenCalls(rememberedMax, contract.key);
     this.#boundAnswers = boundAnswers(contract);
     this.#answerable = answeredCalls(contract);
+    this.#oneWay = oneWayMessages(contract);
     this.#remembered = new Recent(rememberedMax);
     this.#hops = new Recent(rememberedMax);
     this.#parameters = contract.parameters.flatMap(({ name, from }) =>
@@ -182,6 +189,11 @@ export class Labeller {
   /** The call that the latest event closed. */
   get closed(): ClosedCall | null {
     return this.#closed;
+  }
+
+  /** An event was taken to serve a call that is drawn without a reply and had none so far: if the trace ends here, that was wrong. */
+  get hasWaitedInVain(): boolean {
+    return this.#awaited.size > 0;
   }
 
   /** What a reply answers that names no call: the latest that is open, but where calls of several instances may cross. */
@@ -425,8 +437,10 @@ export class Labeller {
    */
   #servedCall(event: TraceEvent, own: Values, message: number): ServedCall | null {
     if (!this.#options.hasParents) {
-      const label = this.#openCalls.latestServed(this.#fold(event.from), own, message);
-      return label === null ? null : { label, number: null, isAnswered: false };
+      const call = this.#openCalls.latestServed(this.#fold(event.from), own, message);
+      if (call === null) return null;
+      if (this.#isOneWay(call.label)) this.#awaited.add(call);
+      return { label: call.label, number: null, isAnswered: false };
     }
     const sender = this.#fold(event.from);
     let nearest: Remembered | null = null;
@@ -483,6 +497,7 @@ export class Labeller {
     // Open calls are asked for by replies that name no call, and where causes are inferred.
     if (this.#options.hasReplyTo === true && this.#options.hasParents) return;
     if (event.kind === 'call') {
+      if (this.#options.unanswered?.has(this.#labelled) === true && this.#isOneWay(label)) return;
       const { id, traceId } = event;
       const [from, to] = [this.#fold(event.from), this.#fold(event.to)];
       const isAnswerable = label.messages.some((message) => this.#answerable.has(message));
@@ -493,6 +508,11 @@ export class Labeller {
         // What it says of its instance tells which call it answers, also where that is not drawn.
         values: label === NO_LABEL && event.replyTo === undefined ? this.#ownValues(event) : label.values,
       });
+    if (this.#closed !== null) this.#awaited.delete(this.#closed.call);
+  }
+
+  #isOneWay({ messages }: CallLabel): boolean {
+    return messages.length > 0 && messages.every((message) => this.#oneWay.has(message));
   }
 
   #noteAnswer(call: string, { messages, wrongStatus }: Label): void {

@@ -31,6 +31,10 @@ export interface Letter {
    * those that it needs. While the trace goes on, what is still to come may be shown so too.
    */
   readonly secondLook?: 'some' | 'all';
+  /** A message that an event still to come may show at its receipt alone: it may have been sent before this letter. */
+  readonly foreseen?: number;
+  /** A further run begins with it, if the present one is whole and could take it only behind something that was sent unseen. */
+  readonly mayBeginRun?: true;
 }
 
 /** Ways to send before a letter what is seen at its receipt alone. */

@@ -104,13 +104,12 @@ export class OpenCalls {
    * serves the request that names this pod, not a later one that names the pod's owner only. Where that is drawn, it may be an earlier
    * one all the same that shares as many, and can be `message`. null: none, or nobody knows.
    */
-  latestServed(receiver: string, values: Values, message: number): CallLabel | null {
+  latestServed(receiver: string, values: Values, message: number): OpenCall | null {
     const { best, most } = this.#latestOf(receiver, values, null);
-    if (best === null || best.label.messages.length === 0 || best.label.messages.includes(message))
-      return best?.label ?? null;
+    if (best === null || best.label.messages.length === 0 || best.label.messages.includes(message)) return best;
     if (this.#mayBeAnswered(best) || this.#hasUnnamed(receiver, message)) return null;
     const other = this.#latestOf(receiver, values, message);
-    return (other.most === most ? other.best : best)?.label ?? best.label;
+    return other.most === most ? other.best : best;
   }
 
   /** Is a call open that can be `message`, and that shows nothing of its instance? It may be of any. */

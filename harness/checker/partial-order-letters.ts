@@ -2,7 +2,7 @@ import { countWhile } from './count-while.ts';
 import { firstShownEnd, receiptEnd, type ProvenOrder } from '../trace/index.ts';
 import type { LabelledEvent } from './labels.ts';
 import type { LookAlikes } from './look-alikes.ts';
-import { candidatesOf, type Letter } from './run.ts';
+import { candidatesOf, type Letter } from './machine.ts';
 import { BoundMet } from './terms.ts';
 
 /** Letters times domains of one instance: what the search keeps of their order. */

@@ -2,6 +2,7 @@ import { callsOfReplies } from './exchanges.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from './occurrence.ts';
 import { candidatesOf, occurrencesOf, stepTerm, unique, type End, type Letter, type Machine } from './machine.ts';
 import { FAIL, type Term } from './terms.ts';
+import { mayBeSentUnseen } from './unsent.ts';
 
 /** How many letters are looked at to say which of two explanations is the cheaper one. */
 const AHEAD_MAX = 12;
@@ -120,9 +121,9 @@ export class Recovery {
    * What it comes to if only such sends had to come first as later events may still show at their receipt alone; null: something else
    * had to. Only while the trace goes on, and shows some events so already.
    */
-  behindUnsent(term: Term, letter: Letter): Pick<Taking, 'message' | 'next'> | null {
+  behindUnsent(term: Term, letter: Letter, messages = candidatesOf(letter)): Pick<Taking, 'message' | 'next'> | null {
     if (this.#isComplete || letter.secondLook === undefined) return null;
-    for (const message of candidatesOf(letter)) {
+    for (const message of messages) {
       const next = this.#afterUnsent(term, message, letter);
       if (next !== FAIL) return { message, next };
     }
@@ -144,13 +145,12 @@ export class Recovery {
     return FAIL;
   }
 
-  /** The sends in a term of what may be received later. What is not seen yet enters nothing that has a guard. */
+  /** The sends in a term of what may be received later. */
   #sentUnseen(term: Term): readonly Occurrence[] {
     const { contract, deriver, terms } = this.#machine;
-    return contract.messages.flatMap(({ index, receipt, entry }) => {
-      const mayBe = receipt !== 'never' && (entry?.guards.length ?? 0) === 0;
-      return mayBe && terms.sets.has(terms.alphabet(term), sendOf(index)) ? [deriver.unsent(index).send] : [];
-    });
+    return contract.messages
+      .filter((message) => mayBeSentUnseen(message) && terms.sets.has(terms.alphabet(term), sendOf(message.index)))
+      .map(({ index }) => deriver.unsent(index).send);
   }
 
   /** What it comes to if the letter is taken for this message; null: it stands nowhere in the term. */

@@ -46,6 +46,8 @@ export interface RunFacts {
   readonly eventAt?: (index: number) => SourcedEvent | undefined;
   /** May an event that does not show the whole key be meant for another instance, if it comes out of order? By index. */
   readonly mayLetGo?: (index: number) => boolean;
+  /** Only whether it goes as drawn is asked: the first that is wrong ends it, and is not described. */
+  readonly isTried?: boolean;
 }
 
 /** One run of one instance through the drawing: the term that is left, and what went wrong on the way. */
@@ -54,6 +56,7 @@ export class Run {
   readonly #isBegun: boolean;
   readonly #recovery: Recovery;
   readonly #isComplete: boolean;
+  readonly #isTried: boolean;
   /** One clock orders all events. */
   readonly #isOrdered: boolean;
   readonly violations: Violation[] = [];
@@ -92,6 +95,7 @@ export class Run {
     this.#recovery = recovery;
     this.#isBegun = facts.begun;
     this.#isComplete = facts.complete;
+    this.#isTried = facts.isTried === true;
     this.#isOrdered = facts.order == null;
     this.#term = machine.initial;
     this.#readings = firstReadings(machine);
@@ -149,7 +153,9 @@ export class Run {
   }
 
   #isFirst(letter: Letter, messages: readonly number[]): boolean {
-    return messages.some((message) => this.#step(this.#machine.initial, message, letter) !== FAIL);
+    const { initial } = this.#machine;
+    if (messages.some((message) => this.#step(initial, message, letter) !== FAIL)) return true;
+    return letter.mayBeginRun === true && this.#recovery.behindUnsent(initial, letter, messages) !== null;
   }
 
   /** Could this run take this letter as drawn? */
@@ -189,7 +195,7 @@ export class Run {
     if (labelled.messages.length === 0 && letter.end !== 'receive') this.#violateAsDrawn(letter, first.message);
     if (labelled.call !== undefined && letter.end !== 'receive') this.#judgeCall(letter, first.message, labelled.call);
     if (this.#readings.length > 0) return this.#read(letter, candidates, hasWholeKey);
-    const isOpen = allowed.length > 1 || this.#paths.length > 0;
+    const isOpen = !this.#isTried && (allowed.length > 1 || this.#paths.length > 0);
     const paths = isOpen ? this.#openPaths : [];
     this.#term = this.#machine.terms.alt(allowed.map(({ next }) => next));
     if (isOpen) this.#paths = this.#follow(paths, { letter, messages: candidates, counted: first.message });
@@ -409,7 +415,8 @@ export class Run {
       );
     if (rules.second !== null && (hasWholeKey || this.#isOfOwn(letter)))
       this.#violateRule(letter, 'repeated', rules.second, secondAnswerText(contract, rules.second));
-    if (rules.excess !== null) this.#violateRule(letter, 'repeated', rules.excess, excessText(contract, rules.excess));
+    if (rules.excess !== null && (hasWholeKey || this.couldTake(letter)))
+      this.#violateRule(letter, 'repeated', rules.excess, excessText(contract, rules.excess));
   }
 
   /** What the drawing allows here, and what serves or answers a call that is not this run's, or was served so already. */
@@ -460,6 +467,8 @@ export class Run {
     const denied = this.#allowed(letter.labelled.rules?.denied ?? [], letter);
     const [first] = denied;
     if (first === undefined || letter.end === 'receive') return null;
+    const otherwise = this.#takeBehindUnsent(letter, hasWholeKey);
+    if (otherwise !== null) return otherwise;
     this.#violateRule(letter, 'wrong-branch', first.message, guardText(this.#machine.contract, first.message));
     const messages = denied.map(({ message }) => message);
     const paths = this.#follow(this.#openPaths, { letter, messages, counted: first.message });
@@ -518,6 +527,7 @@ export class Run {
 
   /** Drawn arrows that are possible now: of a trace that shows messages at one instant, those that can be received too. */
   expected(): number[] {
+    if (this.#isTried) return [];
     const enabled = this.#machine.deriver.enabled(this.#term);
     if (!this.#recovery.isOfInstants) return this.#arrowsOf(enabled);
     const possible = enabled.filter(
@@ -592,7 +602,8 @@ export class Run {
     const past = hasWholeKey ? null : this.#goPast(letter, candidates);
     if (past !== null) return past;
     // A reply to one of several calls, of which this instance's is not the one.
-    if (!hasWholeKey && (letter.labelled.answers?.length ?? 0) > 1) return { kind: 'ignored' };
+    const { answers = [], index } = letter.labelled;
+    if (!hasWholeKey && answers.length > 1 && this.#mayLetGo?.(index) !== false) return { kind: 'ignored' };
     if (!this.isTouched && !this.#isBegun) return { kind: 'not-a-beginning' };
     return this.#takeBehindUnsent(letter, hasWholeKey) ?? this.#recover(letter, candidates, hasWholeKey);
   }
@@ -649,6 +660,7 @@ export class Run {
    * each broken pair is one violation, and a gap of lost messages is one where it begins.
    */
   #recover(letter: Letter, candidates: readonly number[], hasWholeKey: boolean): Taken {
+    if (this.#isTried) return this.#leaveOut(letter, candidates[0]);
     const standing = { term: this.#term, came: new Set(this.taken.keys()), leftOut: this.#leftOut };
     const taking = this.#recovery.explain(letter, standing);
     if (taking === null) return this.#leaveOut(letter, candidates[0]);
@@ -795,13 +807,13 @@ interface Following {
   readonly counted: number;
 }
 
-/** Ways to read one run that are kept: each differs from all others in what it forbids. */
 /** The end of a message that nothing shows. */
 function hiddenEnd(end: End): Seen['hidden'] {
   if (end === 'only-receive') return 'send';
   return end === 'only-send' ? 'receipt' : null;
 }
 
+/** Ways to read one run that are kept: each differs from all others in what it forbids. */
 const READINGS_MAX = 64;
 
 const firstReadings = ({ contract, watch, initial }: Machine): readonly Reading[] =>

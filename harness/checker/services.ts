@@ -36,6 +36,8 @@ export class Services {
   #findAfterCall(message: number): boolean {
     const call = this.#servedOrAnswered(message);
     if (call === null) return false;
+    // No binding makes the answer to one run that of another.
+    if (this.#contract.messages[message]?.replyOf !== undefined) return true;
     // A copy that enters a critical fragment waits for all of an earlier one: that says nothing of a call in the same one.
     const { messages, order } = this.#contract;
     const base = messages[message]?.entry?.of ?? message;

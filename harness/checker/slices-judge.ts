@@ -1,11 +1,12 @@
 import { holdsConcurrent, type Contract } from '../contract/index.ts';
 import type { SourcedEvent } from '../trace/index.ts';
-import type { InstanceVerdict, ViolationKind } from '../verdict/index.ts';
+import type { InstanceVerdict } from '../verdict/index.ts';
 import type { Allotment, LeftOver } from './allotment.ts';
 import { attempt, faultsOf, type Attempt, type Judge } from './attempts.ts';
 import { candidatesOfEvent } from './candidates.ts';
 import { coverSlices } from './cover-slices.ts';
 import type { CommonEvents } from './common-events.ts';
+import { doubted } from './doubted.ts';
 import type { TraceFacts } from './instance.ts';
 import type { LabelledEvent } from './labels.ts';
 import { withinBounds } from './machine-of.ts';
@@ -58,6 +59,8 @@ export class SlicesJudge {
   readonly #lent = new Map<number, number>();
   /** Where the order of events is open, nobody lets one go: who may have to answer for one that none could take is judged with it. */
   readonly #answering: ReadonlySet<number>;
+  /** Every way to give events out was to be tried, and a bound was met. */
+  #isCoverCut = false;
 
   constructor(contract: Contract, facts: TraceFacts, all: SlicesToJudge) {
     const knowsAll = facts.order === null && facts.accounted !== undefined;
@@ -103,10 +106,15 @@ export class SlicesJudge {
 
   /** What may be right with events that others got by a guess is not told as a violation. */
   #withDoubts(instances: readonly InstanceVerdict[]): readonly InstanceVerdict[] {
-    const { doubtful = NONE } = this.#all.allotment ?? {};
+    const doubtful = this.#isCoverCut ? new Set(this.#found.keys()) : (this.#all.allotment?.doubtful ?? NONE);
     if (doubtful.size === 0) return instances;
     const sure = new Set(this.#found.flatMap((verdicts, place) => (doubtful.has(place) ? [] : verdicts)));
-    return instances.map((verdict) => (sure.has(verdict) ? verdict : doubted(verdict, this.#contract.key.at(-1))));
+    const why = `bound met: too many ways to say ${this.#whose}`;
+    return instances.map((verdict) => (sure.has(verdict) ? verdict : doubted(verdict, why)));
+  }
+
+  get #whose(): string {
+    return `whose the events are that show no "${this.#contract.key.at(-1) ?? ''}"`;
   }
 
   /** What is of no instance that an event shows is told as runs, if the drawing has an end. */
@@ -168,7 +176,8 @@ export class SlicesJudge {
         return attempt(part, { judge: own, facts: { ...this.#facts, ...how }, isPassedAsked: true });
       },
     });
-    if (found === null) return false;
+    this.#isCoverCut = found === 'bound';
+    if (found === null || found === 'bound') return false;
     this.#takenAsDrawn.clear();
     for (const [place, one] of found.entries()) {
       const slice = slices[place];
@@ -212,6 +221,11 @@ export class SlicesJudge {
             ),
             left,
           );
+    // In time only by an event that another one needs, too: one of them may be late.
+    if (faultsOf(other) === 0 && isOnlyLate(alone)) {
+      const why = `nothing says ${this.#whose}`;
+      return { ...alone, verdicts: alone.verdicts.map((verdict) => doubted(verdict, why, ['too-late'])) };
+    }
     const arrows = new Set(shared.flatMap((event) => this.#arrowsOf(event)));
     const isUnfair = alone.verdicts.some(({ violations }) =>
       violations.some(({ kind, arrow }) => kind === 'missing' && arrow !== null && arrows.has(arrow)),
@@ -250,7 +264,7 @@ export class SlicesJudge {
   }
 
   /** What came before an instance was born may be meant for many; what came later, for this one. */
-  #noteLent(slice: Slice, { verdicts, taken }: Attempt): void {
+  #noteLent(slice: Slice, { part, verdicts, taken }: Attempt): void {
     if (!verdicts.every(isRight)) return;
     const lent = new Set<number>();
     let hasBegun = false;
@@ -259,6 +273,7 @@ export class SlicesJudge {
       hasBegun ||= isBorn || !isOthers;
       if (hasBegun && isOthers) lent.add(index);
     }
+    for (const index of this.#answeredAnew(part, taken)) lent.add(index);
     if (lent.size === 0) return;
     const common = [...lent].flatMap((index) => this.#all.common?.at(index) ?? []);
     const ofAll = [...slice.events, ...(slice.lent ?? []), ...common].filter(
@@ -266,6 +281,17 @@ export class SlicesJudge {
     );
     for (const arrow of new Set(ofAll.flatMap((event) => this.#arrowsOf(event).slice(0, 1))))
       this.#lent.set(arrow, (this.#lent.get(arrow) ?? 0) + 1);
+  }
+
+  /** Calls that others have, too, where the instance has an answer that they have not: a call may be missing, or an answer one too many. */
+  #answeredAnew({ events }: Slice, taken: Attempt['taken']): readonly number[] {
+    const indexes = new Set(taken.map(({ index }) => index));
+    const had = events.filter(({ index }) => indexes.has(index));
+    const own = had.filter(({ index }) => !this.#takenAsDrawn.has(index)).flatMap(candidatesOfEvent);
+    const calls = new Set(own.map((message) => this.#contract.messages[message]?.replyOf));
+    return had
+      .filter(({ index, messages }) => this.#takenAsDrawn.has(index) && messages.some((one) => calls.has(one)))
+      .map(({ index }) => index);
   }
 
   #arrowsOf(event: LabelledEvent): readonly number[] {
@@ -303,15 +329,18 @@ export class SlicesJudge {
     const { accounted } = this.#facts;
     if (this.#unkeyed === null || accounted === undefined) return;
     const { common, slices } = this.#all;
-    const blamed = this.#unkeyed.blame(
-      accounted,
-      (place) => this.#found[place]?.some(isWrong) === true,
-      (place, index) => this.#isLacking(place, index),
-    );
+    const blamed = this.#unkeyed.blame(accounted, {
+      isWrong: (place) => this.#found[place]?.some(isWrong) === true,
+      isLacking: (place, index) => this.#isLacking(place, index),
+      isOneOfSeveral: (index) => (this.#all.allotment?.shared.get(index)?.event.answers?.length ?? 0) > 1,
+    });
+    const answeredFor = new Set([...blamed.values()].flatMap((events) => [...events]));
     for (const [place, events] of blamed) {
+      // What another instance answers for must not pass for the next iteration of this one.
+      const part = only(this.#partWith(place, events), ({ index }) => events.has(index) || !answeredFor.has(index));
       this.#facts.shared?.forget(this.#found[place] ?? []);
       const mayLetGo = (index: number): boolean => !events.has(index);
-      this.#accept(place, this.#attempt(this.#partWith(place, events), undefined, { mayLetGo }));
+      this.#accept(place, this.#attempt(part, undefined, { mayLetGo }));
     }
     this.#judgeNobodys(this.#unkeyed.left(accounted, common === null ? slices : [...slices, common]), accounted);
   }
@@ -381,17 +410,10 @@ const isWhole = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms
 
 const isWrong = ({ outcome }: InstanceVerdict): boolean => outcome === 'violates';
 
-/** What an instance with other events would not have. */
-const BY_EVENTS: readonly ViolationKind[] = ['missing', 'out-of-order', 'repeated', 'unexpected'];
-
-function doubted(verdict: InstanceVerdict, parameter = ''): InstanceVerdict {
-  const { violations } = verdict;
-  const [first] = violations;
-  if (!isWrong(verdict) || first === undefined || !violations.every(({ kind }) => BY_EVENTS.includes(kind)))
-    return verdict;
-  const reason = `bound met: too many ways to say whose the events are that show no "${parameter}"; as guessed, ${first.text}`;
-  return { ...verdict, outcome: 'inconclusive', reason, violations: [] };
-}
+/** All came, and something too late. */
+const isOnlyLate = ({ verdicts }: Attempt): boolean =>
+  verdicts.some(isWrong) &&
+  verdicts.every(({ violations }) => violations.every(({ kind, event }) => kind === 'too-late' && event !== null));
 
 /** Nothing orders its events; not: a bound was met. */
 const isOpen = ({ outcome, reason }: InstanceVerdict): boolean =>

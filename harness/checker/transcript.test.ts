@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { expect } from '@jest/globals';
 import {
   compileContract,
   explainContract,
@@ -9,13 +10,14 @@ import {
 } from '../contract/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import { readDocument } from '../dialects/index.ts';
-import { datadriven, readShorthand, type Stanza } from '../testing/index.ts';
-import type { InstanceVerdict, SpecVerdict } from '../verdict/index.ts';
+import { datadriven, judgeNaively, readShorthand, type Stanza } from '../testing/index.ts';
+import type { Trace } from '../trace/index.ts';
+import type { InstanceVerdict, Outcome, SpecVerdict } from '../verdict/index.ts';
 import { check } from './index.ts';
 
 /**
  * The readable specification of what a verdict means. `draw` holds a Mermaid drawing (without its first line), or
- * with `art` one of characters, `bind` its binding, `explain` prints what holds beside the order, `check [order=…] [partial] [remarks] [bare] [runs=…] [messages=…] [common=…] [finish] [coverage] [arrows] [align]` a trace in the shorthand of harness/testing; `bare`: without errata.
+ * with `art` one of characters, `bind` its binding, `explain` prints what holds beside the order, `check [order=…] [partial] [remarks] [bare] [runs=…] [messages=…] [common=…] [finish] [coverage] [arrows] [align] [oracle]` a trace in the shorthand of harness/testing; `bare`: without errata; `oracle`: the naive oracle must say the same.
  */
 datadriven(join(import.meta.dirname, 'testdata'), () => {
   let diagram: Diagram | undefined;
@@ -49,6 +51,7 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
           ...(commonMax === undefined ? {} : { commonMax: Number(commonMax) }),
           ...(messagesMax === undefined ? {} : { messagesMax: Number(messagesMax) }),
         });
+        if (stanza.args.has('oracle')) expect(verdict.outcome).toBe(naiveOutcome(contract, trace, stanza));
         return [
           print(verdict),
           ...(stanza.args.has('remarks') ? verdict.remarks : []),
@@ -67,6 +70,15 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     }
   };
 });
+
+function naiveOutcome(contract: Contract, { events }: Trace, { args }: Stanza): Outcome {
+  const { conforms, viable } = judgeNaively(
+    contract,
+    events.map(({ event }) => event),
+  );
+  if (conforms) return 'conforms';
+  return viable && args.has('partial') ? 'incomplete' : 'violates';
+}
 
 /** The cheapest edits of an instance, each with the line of the trace. */
 function alignmentLines({ arrows }: SpecVerdict, { key, run, alignment }: InstanceVerdict): string[] {

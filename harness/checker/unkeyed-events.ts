@@ -25,6 +25,14 @@ export interface LeftEvent {
   readonly couldBegin: boolean;
 }
 
+/** What is asked of instances, by their places, and of events, by index. */
+export interface Blaming {
+  readonly isWrong: (place: number) => boolean;
+  readonly isLacking: (place: number, index: number) => boolean;
+  /** It is a reply that names no call: of those at fault only one had it. */
+  readonly isOneOfSeveral: (index: number) => boolean;
+}
+
 interface Passed {
   couldBegin: boolean;
   isPast: boolean;
@@ -75,15 +83,16 @@ export class UnkeyedEvents {
    */
   blame(
     accounted: ReadonlySet<number>,
-    isWrong: (place: number) => boolean,
-    isLacking: (place: number, index: number) => boolean,
+    { isWrong, isLacking, isOneOfSeveral }: Blaming,
   ): ReadonlyMap<number, ReadonlySet<number>> {
     const blamed = new Map<number, Set<number>>();
+    const countOf = (place: number): number => blamed.get(place)?.size ?? 0;
     for (const [index, { isPast, within, unborn, couldBegin }] of this.#passed) {
       // While the trace goes on, an instance may begin with it that is not born yet.
       if (accounted.has(index) || (couldBegin && !this.#isComplete)) continue;
       const places = !this.#isBegun ? [] : within.length > 0 ? within : isPast ? [] : unborn;
-      const wrong = places.filter(isWrong);
+      const atFault = places.filter(isWrong);
+      const wrong = isOneOfSeveral(index) ? atFault.sort((a, b) => countOf(a) - countOf(b)).slice(0, 1) : atFault;
       const begunLater =
         wrong.length > 0 ? undefined : unborn.find((place) => isWrong(place) && isLacking(place, index));
       for (const place of wrong.length > 0 ? wrong : begunLater === undefined ? places.slice(0, 1) : [begunLater])

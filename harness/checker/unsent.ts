@@ -1,3 +1,4 @@
+import type { ContractMessage } from '../contract/index.ts';
 import type { ProvenOrder } from '../trace/index.ts';
 import { candidatesOf, type Letter, type Machine } from './machine.ts';
 import { endOfLetter } from './partial-order-letters.ts';
@@ -55,21 +56,14 @@ export function withUnsentInAnyOrder(
   });
 }
 
-/** Of an instance with more letters, or more of them that show a receipt alone, not all ways are tried. */
-const TRIED_LETTERS_MAX = 50;
-const TRIED_UNSENT_MAX = 6;
-
-/** The letters for a second look, if something is wrong; null: there is no other way to read them. */
-export function forSecondLook(letters: readonly Letter[], isComplete: boolean): readonly Letter[] | null {
-  if (letters[0]?.unsent === undefined) return null;
-  const isSmall = letters.length <= TRIED_LETTERS_MAX && letters.filter(isUnsent).length <= TRIED_UNSENT_MAX;
-  if (isComplete && !isSmall) return null;
-  return letters.map((letter) => ({ ...letter, secondLook: isSmall ? 'all' : 'some' }));
-}
+/** Can it be received later? What is not seen yet enters nothing that has a guard. */
+export const mayBeSentUnseen = ({ receipt, entry }: ContractMessage): boolean =>
+  receipt !== 'never' && (entry?.guards.length ?? 0) === 0;
 
 const NOTHING: Counts = new Map();
 
-const isUnsent = ({ end }: Letter): boolean => end === 'only-receive';
+/** Does it show a receipt alone? */
+export const isUnsent = ({ end }: Letter): boolean => end === 'only-receive';
 
 function counted(letter: Letter, counts: Counts): Counts {
   const more = candidatesOf(letter).map((message) => [message, (counts.get(message) ?? 0) + 1] as const);

@@ -5,7 +5,7 @@ import type { Outcome, SpecVerdict } from '../verdict/index.ts';
 import { describeCase } from './describe-case.ts';
 import type { JudgedCase } from './judged-case.ts';
 import { TooIntricate } from './oracle-search.ts';
-import { isAllOutside, judgeNaively, type NaiveVerdict } from './oracle.ts';
+import { areConcurrentLoopsKnown, isAllOutside, judgeNaively, type NaiveVerdict } from './oracle.ts';
 import { traitsOf } from './case-traits.ts';
 
 export type Class = 'conforms' | 'viable' | 'violates';
@@ -18,37 +18,25 @@ export interface Compared {
   readonly difference: string | null;
 }
 
-/** A difference that is known: the oracle says `due`, and the checker says `told`, of a trace that shows this. */
-export interface KnownDifference {
-  readonly name: string;
-  readonly trait: string;
-  readonly due: Class;
-  readonly told: Class;
-}
-
-/** Where checker and oracle are known to differ. That is counted and not told; a row leaves this table when it is settled. */
-export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
-  // Each message that may still be shown at its receipt alone would else be tried before each event, whether that needs it or not.
-  { name: 'wrong too early, for what is still to come', trait: 'receipt alone', due: 'viable', told: 'violates' },
-];
-
 /** Only outcomes are compared. */
 const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
 
 /** Judges a case by both, as a trace that is over and as one that may go on. */
-export function compareJudges(judged: JudgedCase, { isStrict = false } = {}): Compared {
+export function compareJudges(judged: JudgedCase): Compared {
   const { contract, events, conformsByConstruction } = judged;
   const plain = events.map(({ event }) => event);
   // Such a trace is refused when it is read (TRC114).
   if (plain.some(isAnsweredFirst)) return { traits: ['an answer before its call'], difference: null };
+  // The only message with the key may be the reply to one that is unobservable.
+  if (!areConcurrentLoopsKnown(contract)) return { traits: ['unknown to the oracle'], difference: null };
   const complete = check(contract, { events, begun: true, ended: true }, { complete: true, alignment: NO_ALIGNMENT });
   if (complete.outcome === 'vacuous' && isAllOutside(contract, plain))
     return { traits: ['nothing to judge'], difference: null };
-  const partial = check(contract, { events, begun: true, ended: false }, { complete: false, alignment: NO_ALIGNMENT });
   // A bound was met: nothing is said.
   if (complete.outcome === 'inconclusive') return { traits: ['inconclusive'], difference: null };
   const verdict = judgeIfFew(contract, plain);
   if (verdict === null) return { traits: ['too intricate'], difference: null };
+  const partial = check(contract, { events, begun: true, ended: false }, { complete: false, alignment: NO_ALIGNMENT });
   const found = classOf(verdict);
   const traits = [found, contract.order, `${contract.order} ${found}`, ...traitsOf(judged), ...runsOf(complete)];
   const got = whatIsSaid({ complete: complete.outcome, partial: partial.outcome });
@@ -56,16 +44,15 @@ export function compareJudges(judged: JudgedCase, { isStrict = false } = {}): Co
   if (conformsByConstruction && found !== 'conforms')
     return { traits, difference: `The oracle says ${found} of a whole execution:\n${describeCase(judged)}` };
   if (got === due) return { traits, difference: null };
+  const isCut = partial.outcome !== 'violates' && partial.instances.some(({ outcome }) => outcome === 'inconclusive');
+  if (isCut && complete.outcome === DUE[found].complete)
+    return { traits: [...traits, 'inconclusive while the trace goes on'], difference: null };
   // An event without the key that comes when all instances are past it is remarked, and no violation (docs/semantics.md, "Instances").
   const isRight = (which: keyof Outcomes, { outcome, remarks }: SpecVerdict): boolean =>
     outcome === DUE[found][which] ||
     (remarks.some(isOfNobody) && withoutSome(contract, plain).some((one) => outcome === DUE[classOf(one)][which]));
   if (isRight('complete', complete) && isRight('partial', partial))
     return { traits: [...traits, 'an event of nobody, remarked'], difference: null };
-  const isSo = ({ trait, due: known, told }: KnownDifference): boolean =>
-    traits.includes(trait) && known === found && got === whatIsSaid(DUE[told]);
-  const excuse = isStrict ? undefined : KNOWN_DIFFERENCES.find(isSo);
-  if (excuse !== undefined) return { traits: [...traits, excuse.name], difference: null };
   return { traits, difference: `The oracle says ${due}; the checker says ${got}:\n${describeCase(judged)}` };
 }
 

@@ -1,4 +1,4 @@
-import { compareJudges, KNOWN_DIFFERENCES } from './compare-judges.ts';
+import { compareJudges } from './compare-judges.ts';
 import { judgedCase, seedOf } from './judged-case.ts';
 import { Tally } from './tally.ts';
 
@@ -71,6 +71,7 @@ const SHARES_MAX: Readonly<Record<string, number>> = {
   'an answer before its call': 0.025,
   'an event of nobody, remarked': 0.001,
   inconclusive: 0.005,
+  'unknown to the oracle': 0.0005,
   'too intricate': 0.01,
-  ...Object.fromEntries(KNOWN_DIFFERENCES.map(({ name }) => [name, 0.0005])),
+  'inconclusive while the trace goes on': 0.0005,
 };

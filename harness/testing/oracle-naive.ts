@@ -6,8 +6,9 @@ import { shrinkCase } from './shrink-case.ts';
 import { Tally } from './tally.ts';
 
 /**
- * `npm run oracle:naive -- --cases N --seed S [--from N] [--shard i/n] [--strict]`: compares checker and naive oracle on N random cases and
- * prints what was seen, and every case, made small, on which they differ. Exits with 1 if there is one.
+ * `npm run oracle:naive -- --cases N --seed S [--from N] [--shard i/n] [--only N]`: compares checker and naive oracle on N random cases and
+ * prints what was seen, and every case on which they differ; `--only` judges one case, and makes it small, which can take minutes. Exits with 1
+ * if there is a difference.
  */
 const { values } = parseArgs({
   options: {
@@ -15,7 +16,6 @@ const { values } = parseArgs({
     from: { type: 'string', default: '0' },
     seed: { type: 'string', default: '20260101' },
     shard: { type: 'string', default: '1/1' },
-    strict: { type: 'boolean', default: false },
     only: { type: 'string' },
   },
 });
@@ -46,18 +46,16 @@ function progress(done: number, differing: number, begun: number): string {
 }
 
 function tellDifference(seed: number, index: number, tally: Tally, isTold: boolean): boolean {
-  const options = { isStrict: values.strict };
   const judged = judgedCase(seed);
-  const { traits, difference } = compareJudges(judged, options);
+  const { traits, difference } = compareJudges(judged);
   for (const trait of traits) tally.add(trait);
   if (difference === null) return false;
   if (!isTold) return true;
+  console.log(`\ncase ${index}: ${difference}\n`);
+  if (values.only === undefined) return true;
   const kind = headOf(difference);
-  const small = shrinkCase(judged, (smaller) => headOf(differenceOf(smaller, options)) === kind);
-  const also = judged.conformsByConstruction ? '\n(whole by construction)' : '';
-  console.log(
-    `\ncase ${index}: ${kind}${also}\n${values.only === undefined ? '' : `${describeCase(judged)}\n\nsmall:\n`}${describeCase(small)}\n`,
-  );
+  const small = shrinkCase(judged, (smaller) => headOf(differenceOf(smaller)) === kind);
+  console.log(`small:\n${describeCase(small)}\n`);
   return true;
 }
 

@@ -554,6 +554,13 @@ export class Executions {
       isEndOf(occurring, destroyed, 'receipt') ||
       (isEndOf(occurring, destroyed, 'send') &&
         this.#lifelineOf(occurring?.placed.message ?? -1, 'receipt') !== lifeline);
+    // Of loops that go round for ever nobody knows which life a message ends that nobody is seen to receive.
+    const isOfAny = (index: number): boolean =>
+      created !== null &&
+      placesOf(
+        occurrences.slice(index, index + 1).map(({ placed }) => placed),
+        'concurrent',
+      ).size > 0;
     const scopes = new Map<Scope, number[]>();
     for (const [index, { placed, end }] of occurrences.entries()) {
       if (this.#lifelineOf(placed.message, end) !== lifeline) continue;
@@ -569,7 +576,7 @@ export class Executions {
         return occurring !== undefined && !this.#isMissed(occurring.placed, occurring.end, created);
       };
       if (created !== null && birth === undefined && on.some(needsBirth)) return null;
-      const last = on.findLast((index) => isLastOn(occurrences[index]));
+      const last = on.findLast((index) => isLastOn(occurrences[index]) && (needsBirth(index) || !isOfAny(index)));
       for (const index of on) {
         if (birth !== undefined && index !== birth && needsBirth(index))
           waits[index] = (waits[index] ?? 0n) | (1n << BigInt(birth));

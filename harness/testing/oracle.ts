@@ -31,13 +31,7 @@ export function judgeNaively(contract: Contract, events: readonly TraceEvent[]):
   const isAsked = ({ event: { replyTo } }: Matched): boolean =>
     found.some(({ event, candidates }) => candidates !== 0 && event.id === replyTo);
   const matched = found.filter((one) => one.candidates !== 0 || keys.size === 0 || keys.has(one.event) || isAsked(one));
-  const judged = groupsOf(matched, keys).map((group) =>
-    judgeInstance(
-      executions,
-      group,
-      group.some(({ event }) => keys.has(event)),
-    ),
-  );
+  const judged = groupsOf(matched, keys).map((group) => judgeInstance(executions, group, keys));
   const ofAll = {
     conforms: judged.every(({ conforms }) => conforms),
     viable: judged.every(({ viable }) => viable),
@@ -91,6 +85,9 @@ function callsInDoubt(
   return beside.some((call) => keyOf(call) === undefined) ? beside : [];
 }
 
+/** `endsUnnamed`: nothing of its last run shows the instance. */
+type OfInstance = NaiveVerdict & { readonly endsUnnamed?: boolean };
+
 const NO_RUN: NaiveVerdict = { conforms: true, viable: true };
 const NO_WAY: NaiveVerdict = { conforms: false, viable: false };
 
@@ -111,12 +108,12 @@ function judgeShared(
   const common = matched.filter(({ event }) => !keys.has(event));
   if (common.length === 0) return ofAll;
   /** Who has no part in a call has none in its answer. */
-  const judge = (group: readonly Matched[], isNamed: boolean): NaiveVerdict => {
+  const judge = (group: readonly Matched[]): OfInstance => {
     const isAsked = ({ event: { replyTo } }: Matched): boolean =>
       replyTo === undefined ||
       !matched.some(({ event }) => event.id === replyTo) ||
       group.some(({ event }) => event.id === replyTo);
-    return group.every(isAsked) ? judgeInstance(executions, group, isNamed) : NO_WAY;
+    return group.every(isAsked) ? judgeInstance(executions, group, keys) : NO_WAY;
   };
   const all = (1 << common.length) - 1;
   const masks = Array.from({ length: all + 1 }, (_, mask) => mask);
@@ -126,7 +123,7 @@ function judgeShared(
       masks.map((mask) => {
         const isOwn = (one: Matched): boolean =>
           (keys.get(one.event) ?? key) === key && (keys.has(one.event) || (mask & (1 << common.indexOf(one))) !== 0);
-        return judge(matched.filter(isOwn), true);
+        return judge(matched.filter(isOwn));
       }),
     );
   // What no instance has may be runs that nothing names. Each may be of another instance: it follows one that is whole,
@@ -139,22 +136,25 @@ function judgeShared(
       const isOver = Math.max(...momentsOf(nobodys(early))) < Math.min(...momentsOf(nobodys(late)));
       return early !== 0 && late !== 0 && isOver && unnamed[early]?.conforms === true ? (unnamed[late] ?? []) : [];
     });
-    const ways = [judge(nobodys(mask), false), ...afterWhole];
+    const ways = [judge(nobodys(mask)), ...afterWhole];
     unnamed.push({ conforms: ways.some(({ conforms }) => conforms), viable: ways.some(({ viable }) => viable) });
   }
   judged.push(unnamed);
-  const isCovered = (is: (one: NaiveVerdict) => boolean): boolean => {
+  const isCovered = (is: (one: OfInstance, isSharing: boolean) => boolean): boolean => {
     let covered = new Set([0]);
     for (const verdicts of judged)
       covered = new Set(
         [...covered].flatMap((some) =>
-          masks.flatMap((mask) => (verdicts[mask] && is(verdicts[mask]) ? [some | mask] : [])),
+          masks.flatMap((mask) => (verdicts[mask] && is(verdicts[mask], (some & mask) !== 0) ? [some | mask] : [])),
         ),
       );
     return covered.has(all);
   };
   return {
-    conforms: isCovered(({ conforms }) => conforms),
+    // An event may count for several instances, but not for several runs that nothing names.
+    conforms:
+      isCovered(({ conforms, endsUnnamed }) => conforms && endsUnnamed !== true) ||
+      isCovered(({ conforms }, isSharing) => conforms && !isSharing),
     viable: ofAll.viable || isCovered(({ viable }) => viable),
   };
 }
@@ -185,7 +185,7 @@ function refuseWhatIsUnknown(contract: Contract): void {
 }
 
 /** What a concurrent loop without the key means to an instance is not said. */
-function areConcurrentLoopsKnown({ term, key }: Contract): boolean {
+export function areConcurrentLoopsKnown({ term, key }: Contract): boolean {
   const pending: Node[] = [term];
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     if (node.kind === 'concurrent' && key.length > 0 && node.loops.some((loop) => loop.kind !== 'loop' || !loop.keyed))
@@ -435,8 +435,16 @@ function momentsOf(group: readonly Matched[]): readonly number[] {
  * One instance, possibly several runs, one after the other. A run lasts as long as it can: a new one begins only where
  * the present one is whole, cannot take the event, and a fresh one can.
  */
-function judgeInstance(executions: Executions, group: readonly Matched[], isNamed: boolean): NaiveVerdict {
+function judgeInstance(
+  executions: Executions,
+  group: readonly Matched[],
+  keys: ReadonlyMap<TraceEvent, string>,
+): OfInstance {
   const moments = momentsOf(group);
+  const lastNamed = momentsOf(group.filter(({ event }) => keys.has(event))).at(-1);
+  const isNamed = lastNamed !== undefined;
+  // A further run is one of this instance only if something of it follows.
+  const isOwn = (first: number): boolean => !isNamed || (moments[first] ?? LATER) <= lastNamed;
   const endless = messagesOfConcurrentLoops(executions.contract);
   // What stands in a loop that goes round for ever shows of no run that it is over.
   const mustBeOver = (past: number): boolean =>
@@ -468,7 +476,8 @@ function judgeInstance(executions: Executions, group: readonly Matched[], isName
     // Then it is of that run, if what is still to come may have been sent before it.
     if (answersEarlierRun(executions.contract, group, moments[first] ?? LATER))
       return { conforms: false, viable: mayHide && isBegun(before, moments.length, mayHide) };
-    if (isBegun(first, moments.length)) return { conforms: isWhole(first, moments.length), viable: true };
+    if (isBegun(first, moments.length))
+      return { conforms: isWhole(first, moments.length), viable: true, endsUnnamed: !isOwn(first) };
     const past = lastOf(first, (later) => isBegun(first, later));
     if (past === first || !mayBeLast(first, past)) {
       // Where its first event does not begin a run by itself, what is still to come decides of which run it is.

@@ -13,7 +13,9 @@ export class Tally {
   /** All that was seen, the most frequent first, as shares of the cases. */
   print(cases: number): string {
     const seen = [...this.#counts].sort(([, a], [, b]) => b - a);
-    return seen.map(([name, count]) => `${((100 * count) / cases).toFixed(1).padStart(5)} % ${name}`).join('\n');
+    return seen
+      .map(([name, count]) => `${((100 * count) / cases).toFixed(1).padStart(5)} % ${name} (${count})`)
+      .join('\n');
   }
 
   /** What was seen in too small a share of the cases, with its count. */

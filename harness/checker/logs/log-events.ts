@@ -2,7 +2,7 @@ import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import { answers, type FailedCalls } from '../answers.ts';
 import { candidatesOfEvent } from '../candidates.ts';
-import { hasParents, Labeller, type Label, type LabelledEvent } from '../labels.ts';
+import { Labeller, labellerOptions, type Label, type LabelledEvent } from '../labels.ts';
 import { receiptOf, sendOf, type Occurrence } from '../relation.ts';
 import { rulesOf } from '../rules.ts';
 import type { LogEntry } from './judge-logs.ts';
@@ -68,7 +68,7 @@ const ofOneLog = ({ messages, wrongStatus, values, answers }: Label): Label =>
 
 function readLog(contract: Contract, log: NamedLog, dropped: Set<string>): ReadLog {
   const { events } = log.trace;
-  const labeller = new Labeller(contract, { hasParents: hasParents(events) });
+  const labeller = new Labeller(contract, labellerOptions({ begun: false, events }));
   const rules = rulesOf(contract);
   const standingMessages = new Set(contract.standing.map(({ message }) => message));
   const inside: LabelledEvent[] = [];

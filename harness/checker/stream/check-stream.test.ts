@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract, readBinding, type Contract } from '../../contract/index.ts';
 import { readDocument } from '../../dialects/index.ts';
-import { arbitraryCase, SOME_PARENTS, withoutIgnored, withParents } from '../../testing/index.ts';
+import { arbitraryCase, readShorthand, SOME_PARENTS, withoutIgnored, withParents } from '../../testing/index.ts';
 import { readTraceText, type Trace } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { check } from '../check.ts';
@@ -247,4 +247,29 @@ test('errors that a reply without a text is, and times that go backwards, are re
     'by its clock received before it was sent: "put" (blank.mmd:2); no latency is told of such events',
   ]);
   expect(verdict?.arrows.map(({ latencyMs }) => latencyMs)).toEqual([{ p50: 1, p95: 2, max: 2 }, undefined]);
+});
+
+describe('a second write in a trace without parents', () => {
+  const [diagram] = readDocument(
+    'sequenceDiagram\nU->>A: order\nA->>D: write\nA-->>U: ok\nK->>A: ping\n',
+    'a.mmd',
+  ).value;
+  if (diagram === undefined) throw new Error('the drawing of a test is not read');
+  const contract = compileContract(diagram, readBinding('parameters: {order: order}', 'a.bindings.yaml').value).value;
+  const begun = ['begin', 'U -> A order call=1 order=1', 'A -> D write order=1', 'A -> U 200 reply=1'];
+  const textOf = (...rest: string[]): string => ndjsonOf(readShorthand([...begun, ...rest].join('\n')));
+  const ping = 'K -> A ping call=2 order=1';
+
+  test('serves a call that is answered later', async () => {
+    const text = textOf(ping, 'A -> D write order=1', 'A -> K 200 reply=2');
+    expect((await streamed(contract, text))?.outcome).toBe('conforms');
+  });
+
+  test.each([
+    ['after a call that is never answered', [ping, 'A -> D write order=1']],
+    ['where it shows no key', ['A -> D write', ping]],
+  ])('is left to the whole checker %s', async (_where, rest) => {
+    expect(await streamed(contract, textOf(...rest))).toBeNull();
+    expect(whole(contract, textOf(...rest)).outcome).toBe('violates');
+  });
 });

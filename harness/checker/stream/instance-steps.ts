@@ -181,7 +181,7 @@ export class InstanceSteps {
         if (!isTaken) this.hasEventOfNobody = true;
       } else refusing.push(own);
     }
-    if (isPast && !isTaken && this.#couldBegin(step)) this.hasEventOfNobody = true;
+    if (isPast && !isTaken) this.hasEventOfNobody = true;
     if (refusing.length === 0) return;
     // A receipt is the business of whoever took what was sent.
     if (isTaken && step.counts) this.#letGo(refusing, step);

@@ -512,6 +512,7 @@ export class StreamChecker {
   }
 
   finish(): StreamFindings {
+    if (this.#labeller.hasWaitedInVain) this.#giveUp('a call that seemed to be served was never answered');
     this.#release(true);
     const failing: FailingInstance[] = [];
     try {

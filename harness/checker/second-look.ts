@@ -1,0 +1,76 @@
+import type { InstanceVerdict, Outcome } from '../verdict/index.ts';
+import { withinBounds } from './machine-of.ts';
+import { candidatesOf, type Letter, type Machine } from './machine.ts';
+import { BoundMet } from './terms.ts';
+import { isUnsent, mayBeSentUnseen } from './unsent.ts';
+
+export interface Looking {
+  readonly machine: Machine;
+  /** Nothing more will come. */
+  readonly complete: boolean;
+  readonly judge: (letters: readonly Letter[]) => readonly InstanceVerdict[];
+}
+
+/** Of an instance with more letters, or more of them that show a receipt alone, not all ways are tried. */
+const LETTERS_MAX = 50;
+const UNSENT_MAX = 6;
+
+/** New derivatives that all further looks at one instance may take. */
+const STEPS_MAX = 200_000;
+
+const FROM_BEST: readonly Outcome[] = ['conforms', 'incomplete', 'violates', 'inconclusive'];
+
+/**
+ * What is seen at its receipt alone is first taken to be sent as late as it can be. If something is wrong then, it may have been sent earlier,
+ * and so may what is still to come. Returns the letters that say which. Throws `BoundMet` where a violation is neither proven nor refuted.
+ */
+export function afterSecondLook(letters: readonly Letter[], { machine, complete, judge }: Looking): readonly Letter[] {
+  const isSmall = letters.length <= LETTERS_MAX && letters.filter(isUnsent).length <= UNSENT_MAX;
+  if (complete && !isSmall) return letters;
+  const rankOf = (some: readonly Letter[]): number =>
+    Math.max(...judge(some).map(({ outcome }) => FROM_BEST.indexOf(outcome)));
+  const rank = withinBounds(() => rankOf(letters));
+  if (typeof rank === 'string' || rank === 0) return letters;
+  const again = letters.map((letter): Letter => ({ ...letter, secondLook: isSmall ? 'all' : 'some' }));
+  const isWrong = FROM_BEST[rank] === 'violates';
+  const looks = [
+    again,
+    ...(isSmall ? withOneBeginning(again) : []),
+    ...(isSmall && isWrong && !complete ? withOneForeseen(again, machine) : []),
+  ];
+  machine.deriver.allowSteps(STEPS_MAX);
+  const better = withinBounds(() => looks.find((some) => rankOf(some) < rank) ?? letters);
+  machine.deriver.allowSteps(Infinity);
+  if (typeof better !== 'string') return better;
+  if (isWrong) throw new BoundMet('too many ways to send what is seen at its receipt alone');
+  return letters;
+}
+
+/** The letters, once for each that may begin a further run: what was sent unseen may be of that run, and not of the one before. */
+function withOneBeginning(letters: readonly Letter[]): readonly (readonly Letter[])[] {
+  return letters.flatMap((letter, place) =>
+    place === 0 || letter.end === 'receive' ? [] : [letters.with(place, { ...letter, mayBeginRun: true })],
+  );
+}
+
+/** The letters, once for each message that may have been sent before any of them, and be shown when the trace goes on. */
+function withOneForeseen(letters: readonly Letter[], { contract }: Machine): readonly (readonly Letter[])[] {
+  const shown = new Set(letters.flatMap(candidatesOf));
+  const unborn = (contract.lifetimes ?? []).filter(({ created }) => created !== null && !shown.has(created));
+  const messages = contract.messages.filter(
+    (message) => mayBeSentUnseen(message) && !unborn.some(({ lifeline }) => lifeline === message.from),
+  );
+  if (messages.length > LETTERS_MAX) return [];
+  return messages.map(({ index: foreseen }) => letters.map((letter) => ({ ...letter, foreseen })));
+}
+
+/** The letter as it would be, had the trace shown already what is foreseen. Where a run begins is decided without that. */
+export function knowingForeseen(letter: Letter): Letter {
+  const { foreseen, unsent, lastOf } = letter;
+  if (foreseen === undefined) return letter;
+  return {
+    ...letter,
+    unsent: new Map(unsent).set(foreseen, (unsent?.get(foreseen) ?? 0) + 1),
+    lastOf: lastOf?.filter((message) => message !== foreseen) ?? [],
+  };
+}
