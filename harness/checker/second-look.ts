@@ -35,7 +35,7 @@ export function afterSecondLook(letters: readonly Letter[], { machine, complete,
   const isWrong = FROM_BEST[rank] === 'violates';
   const looks = [
     again,
-    ...(isSmall ? withOneBeginning(again) : []),
+    ...(isSmall ? withBeginnings(again) : []),
     ...(isSmall && isWrong && !complete ? withOneForeseen(again, machine) : []),
   ];
   machine.deriver.allowSteps(STEPS_MAX);
@@ -46,11 +46,14 @@ export function afterSecondLook(letters: readonly Letter[], { machine, complete,
   return letters;
 }
 
-/** The letters, once for each that may begin a further run: what was sent unseen may be of that run, and not of the one before. */
-function withOneBeginning(letters: readonly Letter[]): readonly (readonly Letter[])[] {
-  return letters.flatMap((letter, place) =>
-    place === 0 || letter.end === 'receive' ? [] : [letters.with(place, { ...letter, mayBeginRun: true })],
-  );
+/**
+ * What was sent unseen may be of a later run. The letters, for each of them: once so that it may begin a run, once so that all up to it may.
+ */
+function withBeginnings(letters: readonly Letter[]): readonly (readonly Letter[])[] {
+  const places = [...letters.keys()].filter((place) => place > 0 && letters[place]?.end !== 'receive');
+  const marked = (some: readonly number[]): readonly Letter[] =>
+    letters.map((letter, place) => (some.includes(place) ? { ...letter, mayBeginRun: true } : letter));
+  return [...places.map((place) => [place]), ...places.slice(1).map((_, at) => places.slice(0, at + 2))].map(marked);
 }
 
 /** The letters, once for each message that may have been sent before any of them, and be shown when the trace goes on. */
