@@ -6,14 +6,16 @@ import { answers } from './answers.ts';
 import { assemble } from './assemble.ts';
 import { candidatesOfEvent } from './candidates.ts';
 import { toldByAlignment } from './cheaper-explanation.ts';
+import { doubted } from './doubted.ts';
 import type { InstanceOpening } from './exclusive.ts';
 import { hasEach } from './expand-each.ts';
+import type { Findings } from './findings.ts';
 import { foreignCauses } from './foreign-causes.ts';
-import { doubtRetried, namelessRefusals } from './guessed-retries.ts';
+import { doubtRetried, namelessRefusals, type Refusals } from './guessed-retries.ts';
 import { familyOf, type Family } from './inherited-values.ts';
 import type { TraceFacts } from './instance.ts';
 import { judgeSlices, type JudgedSlices, type SliceBounds } from './judge-slices.ts';
-import { Labeller, labellerOptions, type Label, type LabelledEvent } from './labels.ts';
+import { Labeller, labellerOptions, type Label, type LabelledEvent, type LabellerOptions } from './labels.ts';
 import { machineOf } from './machine-of.ts';
 import { misdirectedEvents, type Misdirected } from './misdirected.ts';
 import { orderOfTrace, traceOrder } from './partial-order.ts';
@@ -22,6 +24,7 @@ import { positionsOf } from './partial-order-letters.ts';
 import { unique } from './run.ts';
 import { rulesOf } from './rules.ts';
 import { withSecondAnswers } from './second-answers.ts';
+import { asksServedCall } from './services.ts';
 import { SharedRuns } from './shared-runs.ts';
 import { COMMON_MAX, slice } from './slices.ts';
 import { notConnected, notDrawn, withoutPlainAnswers } from './stray-traffic.ts';
@@ -46,7 +49,25 @@ export const TRACE_KEY = 'trace';
  * `compileContract` made and any trace that a reader made.
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
-  const labeller = new Labeller(contract, labellerOptions(trace));
+  const labelling = labellerOptions(trace);
+  const found = findingsOf(contract, trace, labelling, options);
+  const { unanswered, ...awaiting } = labelling;
+  const mayBeAnswered = !(options.complete ?? trace.ended) && (unanswered?.size ?? 0) > 0 && asksServedCall(contract);
+  if (!mayBeAnswered || !found.instances.some(isWrong)) return assemble(found);
+  // While the trace goes on, what is wrong must be so, too, if these calls are answered after all.
+  const sure = new Set(findingsOf(contract, trace, awaiting, options).instances.filter(isWrong).map(nameOf));
+  const why = 'nothing says whether an event serves a call whose answer is still to come (name its "parent")';
+  return assemble({
+    ...found,
+    instances: found.instances.map((one) => (sure.has(nameOf(one)) ? one : doubted(one, why))),
+  });
+}
+
+const isWrong = ({ outcome }: InstanceVerdict): boolean => outcome === 'violates';
+const nameOf = ({ key }: InstanceVerdict): string => JSON.stringify(key);
+
+function findingsOf(contract: Contract, trace: Trace, labelling: LabellerOptions, options: CheckOptions): Findings {
+  const labeller = new Labeller(contract, labelling);
   const standing = new Map<number, number[]>();
   const inside: LabelledEvent[] = [];
   const unmatched: SourcedEvent[] = [];
@@ -92,7 +113,7 @@ export function check(contract: Contract, trace: Trace, options: CheckOptions = 
   const { instances, reason, lent, isGuessed } = judged;
   const told = new Set(instances);
   const alignments = alignAll(found.runs, options.alignment);
-  return assemble({
+  return {
     contract,
     trace,
     inside: answered.inside,
@@ -119,7 +140,7 @@ export function check(contract: Contract, trace: Trace, options: CheckOptions = 
     leftOut: found.leftOut,
     ...(lent === undefined ? {} : { lent }),
     isWhole: true,
-  });
+  };
 }
 
 /** What is true of the trace, however its events are given to instances. */
@@ -201,8 +222,7 @@ interface Judging {
   readonly family: Family;
   /** What follows from a lost event belongs to no other instance. */
   readonly isApart: boolean;
-  /** See `namelessRefusals`. */
-  readonly refusals: readonly number[];
+  readonly refusals: Refusals;
 }
 
 function judgeAll(

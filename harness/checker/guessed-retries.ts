@@ -6,44 +6,60 @@ import { BY_EVENTS, doubted } from './doubted.ts';
 import { statusOf, type LabelledEvent } from './labels.ts';
 import { hasWholeKey, type Slice } from './slices.ts';
 
-/** Replies that let a call be tried again, and of which nothing says whose they are; by index, ascending. */
-export function namelessRefusals({ key, messages }: Contract, inside: readonly LabelledEvent[]): readonly number[] {
-  if (key.length === 0 || messages.every(({ retry }) => retry === undefined)) return [];
+export interface Refusals {
+  /** Ascending. */
+  readonly indexes: readonly number[];
+  /** Those of their calls, and of the replies to these. */
+  readonly arrows: ReadonlySet<number | null>;
+}
+
+/** Replies after which a call may have been tried again, and of which nothing says whose they are. */
+export function namelessRefusals({ key, messages }: Contract, inside: readonly LabelledEvent[]): Refusals {
+  if (key.length === 0 || messages.every(({ retry }) => retry === undefined)) return { indexes: [], arrows: new Set() };
   const showsKey = ({ values }: LabelledEvent): boolean => key.every((name) => values.has(name));
   const named = new Set(
     inside.filter((one) => showsKey(one) || one.sourced.event.parent !== undefined).map(({ index }) => index),
   );
-  const isRefusal = (reply: LabelledEvent): boolean =>
-    candidatesOfEvent(reply).some((message) =>
-      messages[messages[message]?.replyOf ?? -1]?.retry?.on.includes(statusOf(reply.sourced.event) ?? -1),
-    );
+  const latest = new Map(inside.flatMap((one) => one.messages.map((message) => [message, one.index] as const)));
+  const refusedBy = (reply: LabelledEvent): readonly number[] =>
+    candidatesOfEvent(reply)
+      .flatMap((message) => messages[message]?.replyOf ?? [])
+      .filter((call) => messages[call]?.retry?.on.includes(statusOf(reply.sourced.event) ?? -1))
+      .filter((call) => (latest.get(call) ?? -1) > reply.index);
   const isNamed = ({ call, answers = [] }: LabelledEvent): boolean =>
     answers.length < 2 && named.has(call ?? answers[0] ?? -1);
-  return inside.filter((one) => isRefusal(one) && !showsKey(one) && !isNamed(one)).map(({ index }) => index);
+  const found = inside.filter((one) => refusedBy(one).length > 0 && !showsKey(one) && !isNamed(one));
+  const calls = new Set(found.flatMap(refusedBy));
+  const exchanged = messages.filter(({ index, replyOf = index }) => calls.has(replyOf));
+  return { indexes: found.map(({ index }) => index), arrows: new Set(exchanged.map(({ drawn }) => drawn)) };
 }
 
 /**
- * Attempts are chained before events are given to instances. Where several were under way at one of the `refusals`, the call after it may be
+ * Attempts are chained before events are given to instances. Where several were under way at one of the refusals, the call after it may be
  * another one's first attempt: what is wrong with these is a guess (testdata/unkeyed.txt).
  */
 export function doubtRetried(
   instances: readonly InstanceVerdict[],
   slices: readonly Slice[],
-  refusals: readonly number[],
+  { indexes, arrows }: Refusals,
 ): readonly InstanceVerdict[] {
-  if (refusals.length === 0) return instances;
+  if (indexes.length === 0) return instances;
   const spans = slices.map(spanOf);
   const firsts = spans.map(({ first }) => first).sort((a, b) => a - b);
   const lasts = spans.map(({ last }) => last).sort((a, b) => a - b);
   const before = (all: readonly number[], index: number): number => countWhile(all, (one) => one < index);
-  const contested = refusals.filter((index) => before(firsts, index) - before(lasts, index) > 1);
+  const contested = indexes.filter((index) => before(firsts, index) - before(lasts, index) > 1);
   const names = new Set(
     spans.filter(({ first, last }) => before(contested, first) < before(contested, last)).map(({ name }) => name),
   );
   const why =
     'nothing says whose the call is that was tried again (let it show the parameter, and its reply "replyTo")';
+  const isOfRetry = ({ violations: [first] }: InstanceVerdict): boolean =>
+    first !== undefined && (arrows.has(first.arrow) || arrows.has(first.mustFollow));
   return instances.map((verdict) =>
-    names.has(JSON.stringify(verdict.key)) ? doubted(verdict, why, [...BY_EVENTS, 'wrong-status']) : verdict,
+    names.has(JSON.stringify(verdict.key)) && isOfRetry(verdict)
+      ? doubted(verdict, why, [...BY_EVENTS, 'wrong-status'])
+      : verdict,
   );
 }
 

@@ -114,3 +114,7 @@ export class TimesServed {
     return times > most;
   }
 }
+
+/** Does some message ask which call its sender serves? Without parents that is inferred from all open calls. */
+export const asksServedCall = ({ messages }: Contract): boolean =>
+  messages.some(({ match: { inside } }) => inside.kind === 'caller' && inside.call !== null);

@@ -12,7 +12,7 @@ import type { LabelledEvent } from './labels.ts';
 import { withinBounds } from './machine-of.ts';
 import type { SharedRuns } from './shared-runs.ts';
 import { keyOfNobody, showsAny, withEvents, type Slice } from './slices.ts';
-import { UnkeyedEvents, type LeftEvent } from './unkeyed-events.ts';
+import { UnkeyedEvents, type Blaming, type LeftEvent } from './unkeyed-events.ts';
 
 export type { Judge } from './attempts.ts';
 
@@ -173,7 +173,8 @@ export class SlicesJudge {
       attempt: (part, how) => {
         // To say what is still to come takes states, too.
         const own = how.isTried ? judge : this.#all.trial();
-        return attempt(part, { judge: own, facts: { ...this.#facts, ...how }, isPassedAsked: true });
+        const mayLetGo = (): boolean => !how.isOfNobody;
+        return attempt(part, { judge: own, facts: { ...this.#facts, ...how, mayLetGo }, isPassedAsked: true });
       },
     });
     this.#isCoverCut = found === 'bound';
@@ -329,12 +330,17 @@ export class SlicesJudge {
     const { accounted } = this.#facts;
     if (this.#unkeyed === null || accounted === undefined) return;
     const { common, slices } = this.#all;
-    const blamed = this.#unkeyed.blame(accounted, {
+    const holders = common === null ? slices : [...slices, common];
+    const blaming: Blaming = {
       isWrong: (place) => this.#found[place]?.some(isWrong) === true,
       isLacking: (place, index) => this.#isLacking(place, index),
       isOneOfSeveral: (index) => (this.#all.allotment?.shared.get(index)?.event.answers?.length ?? 0) > 1,
-    });
-    const answeredFor = new Set([...blamed.values()].flatMap((events) => [...events]));
+    };
+    const suspects = this.#unkeyed.blame(accounted, blaming);
+    const excused =
+      suspects.size === 0 ? [] : this.#ofUnnamed(this.#unkeyed.left(accounted, holders), eventsIn(suspects));
+    const blamed = excused.length === 0 ? suspects : this.#unkeyed.blame(new Set([...accounted, ...excused]), blaming);
+    const answeredFor = eventsIn(blamed);
     for (const [place, events] of blamed) {
       // What another instance answers for must not pass for the next iteration of this one.
       const part = only(this.#partWith(place, events), ({ index }) => events.has(index) || !answeredFor.has(index));
@@ -342,7 +348,22 @@ export class SlicesJudge {
       const mayLetGo = (index: number): boolean => !events.has(index);
       this.#accept(place, this.#attempt(part, undefined, { mayLetGo }));
     }
-    this.#judgeNobodys(this.#unkeyed.left(accounted, common === null ? slices : [...slices, common]), accounted);
+    this.#judgeNobodys(this.#unkeyed.left(accounted, holders), accounted);
+  }
+
+  /** Events that go on, as drawn, from a beginning for which no instance answers: they are of one that has not shown its key yet. */
+  #ofUnnamed(events: readonly LeftEvent[], blamed: ReadonlySet<number>): readonly number[] {
+    const taken = new Set<number>();
+    const free = events.filter(({ couldBegin, labelled }) => !couldBegin || !blamed.has(labelled.index));
+    for (const part of this.#partsOfNobody(free, taken)) {
+      const { verdicts, accounted } = this.#attempt(part, undefined, {
+        complete: false,
+        isOfNobody: true,
+        isTried: true,
+      });
+      if (verdicts.every(isRight)) for (const index of accounted) taken.add(index);
+    }
+    return [...taken];
   }
 
   #isLacking(place: number, index: number): boolean {
@@ -377,13 +398,18 @@ export class SlicesJudge {
   /** Runs of such events, as long as there are any. */
   #judgeNobodys(events: readonly LeftEvent[], accounted: ReadonlySet<number>): void {
     const mayLetGo = (index: number): boolean => !isLinked(this.#facts.eventAt?.(index));
+    for (const part of this.#partsOfNobody(events, accounted))
+      this.#all.judge(part, { ...this.#facts, mayLetGo, isOfNobody: true });
+  }
+
+  /** From each event on that can begin a run, those that are not `accounted` for by then. */
+  *#partsOfNobody(events: readonly LeftEvent[], accounted: ReadonlySet<number>): Generator<Slice> {
     const key = keyOfNobody(this.#contract);
     let left = events;
     for (let runs = 0; runs < NOBODYS_MAX; runs++) {
       const first = left.findIndex(({ couldBegin }) => couldBegin);
       if (first < 0) return;
-      const part = { key, events: left.slice(first).map(({ labelled }) => labelled) };
-      this.#all.judge(part, { ...this.#facts, mayLetGo, isOfNobody: true });
+      yield { key, events: left.slice(first).map(({ labelled }) => labelled) };
       left = left.slice(first + 1).filter(({ labelled }) => !accounted.has(labelled.index));
     }
   }
@@ -399,6 +425,9 @@ function only(slice: Slice, isKept: (event: LabelledEvent) => boolean): Slice {
   const events = slice.events.filter(isKept);
   return events.length === slice.events.length ? slice : { ...slice, events };
 }
+
+const eventsIn = (blamed: ReadonlyMap<number, ReadonlySet<number>>): ReadonlySet<number> =>
+  new Set([...blamed.values()].flatMap((events) => [...events]));
 
 /** The arrows that events were taken for. */
 const arrowsTaken = (verdicts: readonly InstanceVerdict[]): ReadonlySet<number> =>

@@ -14,7 +14,7 @@ import type { Findings } from '../findings.ts';
 import { familyOf } from '../inherited-values.ts';
 import { unjudged, VIOLATIONS_MAX } from '../instance.ts';
 import type { LabelledEvent } from '../labels.ts';
-import { hasWholeKey, slice, type Slice } from '../slices.ts';
+import { showsAny, slice, type Slice } from '../slices.ts';
 import {
   InstanceJudge,
   isOverAtItsEnd,
@@ -45,6 +45,7 @@ export function checkLogs(
       const lifelines = lifelinesOfLog(contract, name);
       return lifelines === null ? [] : [{ name, lifelines, trace }];
     }),
+    options,
   ).map((log) => place(contract, log));
   const read = placed.map(({ log }) => log);
   const misplaced = placed.flatMap((log) => misplacedText(contract, log) ?? []);
@@ -221,7 +222,7 @@ function judgeInstances(
 function sharedEvents(slices: readonly Slice[]): readonly LabelledEvent[] {
   if (slices.length < 2) return [];
   const found = new Set<LabelledEvent>();
-  for (const part of slices) for (const event of part.events) if (!hasWholeKey(part, event)) found.add(event);
+  for (const part of slices) for (const event of part.events) if (!showsAny(part, event)) found.add(event);
   return [...found].filter((event) => candidatesOfEvent(event).length > 0);
 }
 

@@ -15,7 +15,7 @@ import { statusOf, type LabelledEvent } from '../labels.ts';
 import type { OccurrenceSet } from '../occurrence-sets.ts';
 import { quote } from '../quote.ts';
 import { isReceipt, messageOf, receiptOf, relationsOf, sendOf, type Occurrence } from '../relation.ts';
-import type { Slice } from '../slices.ts';
+import { showsAny, type Slice } from '../slices.ts';
 import { termOf } from '../term-of.ts';
 import { TERMS_MAX, TermTable } from '../terms.ts';
 import { LogJudge, type Log, type LogBounds, type LogsJudgement, type Stand } from './judge-logs.ts';
@@ -93,7 +93,7 @@ export class InstanceJudge {
       ...ruleViolations(this.#contract, events),
       ...wrongStatuses(
         this.#contract,
-        entries.flat().flatMap(({ labelled }) => (isOptional(labelled) ? [] : [labelled])),
+        entries.flat().flatMap(({ labelled }) => (isOnly || showsAny({ key }, labelled) ? [labelled] : [])),
       ),
       ...this.#missingStanding(events),
     ];

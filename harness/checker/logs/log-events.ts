@@ -2,7 +2,7 @@ import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import { answers, type FailedCalls } from '../answers.ts';
 import { candidatesOfEvent } from '../candidates.ts';
-import { Labeller, labellerOptions, type Label, type LabelledEvent } from '../labels.ts';
+import { hasParents, Labeller, labellerOptions, type Label, type LabelledEvent } from '../labels.ts';
 import { receiptOf, sendOf, type Occurrence } from '../relation.ts';
 import { rulesOf } from '../rules.ts';
 import type { LogEntry } from './judge-logs.ts';
@@ -50,11 +50,14 @@ interface NamedLog {
  * a standing message are told apart: they hold from before the run. Of a call that is tried again only the last attempt that
  * a log shows is the message there, and what any log shows of the service of an earlier one is left out of all of them.
  */
-export function readLogs(contract: Contract, logs: readonly NamedLog[]): readonly ReadLog[] {
+export function readLogs(contract: Contract, logs: readonly NamedLog[], { cut = false } = {}): readonly ReadLog[] {
   let firstIndex = 0;
   const dropped = new Set<string>();
   const read = logs.map((log) => {
-    const own = readLog(contract, log, dropped);
+    const { events } = log.trace;
+    // Of a log that is cut, any call may have had an answer.
+    const labelling = cut ? { hasParents: hasParents(events) } : labellerOptions({ begun: false, events });
+    const own = readLog(contract, log, new Labeller(contract, labelling), dropped);
     const shifted = shiftedBy(own, firstIndex);
     firstIndex += log.trace.events.length;
     return shifted;
@@ -66,9 +69,8 @@ export function readLogs(contract: Contract, logs: readonly NamedLog[]): readonl
 const ofOneLog = ({ messages, wrongStatus, values, answers }: Label): Label =>
   answers === undefined ? { messages, wrongStatus, values } : { messages, wrongStatus, values, answers };
 
-function readLog(contract: Contract, log: NamedLog, dropped: Set<string>): ReadLog {
+function readLog(contract: Contract, log: NamedLog, labeller: Labeller, dropped: Set<string>): ReadLog {
   const { events } = log.trace;
-  const labeller = new Labeller(contract, labellerOptions({ begun: false, events }));
   const rules = rulesOf(contract);
   const standingMessages = new Set(contract.standing.map(({ message }) => message));
   const inside: LabelledEvent[] = [];

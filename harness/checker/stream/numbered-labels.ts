@@ -610,7 +610,3 @@ export const fitsBits = ({ lifelines, messages }: Contract): boolean =>
     const stations = [lifelines[from]?.traced ?? [], ...via.relays];
     return sum + stations.slice(1).reduce((hops, to, index) => hops + to.length * (stations[index]?.length ?? 0), 0);
   }, 0) <= HOPS_MAX;
-
-/** Does some message ask which call its sender serves? Without parents that is inferred from all open calls. */
-export const asksServedCall = ({ messages }: Contract): boolean =>
-  messages.some(({ match: { inside } }) => inside.kind === 'caller' && inside.call !== null);

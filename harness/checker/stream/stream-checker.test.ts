@@ -17,9 +17,9 @@ import { Numbering, type SourcedEvent, type Trace } from '../../trace/index.ts';
 import { check } from '../check.ts';
 import { machineOf } from '../machine-of.ts';
 import { hasParents } from '../labels.ts';
+import { asksServedCall } from '../services.ts';
 import { TERMS_MAX } from '../terms.ts';
 import {
-  asksServedCall,
   AttributeUses,
   fitsBits,
   isDecidedByShape,

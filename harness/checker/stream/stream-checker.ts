@@ -512,7 +512,7 @@ export class StreamChecker {
   }
 
   finish(): StreamFindings {
-    if (this.#labeller.hasWaitedInVain) this.#giveUp('a call that seemed to be served was never answered');
+    if (this.#labeller.hasWaitedInVain) this.#wholeKnows = 'of-all';
     this.#release(true);
     const failing: FailingInstance[] = [];
     try {
