@@ -1,3 +1,4 @@
+import { holdsConcurrent } from '../contract/index.ts';
 import { Allotter, type AllotterOptions, type Allotment, type Turn } from './allotter.ts';
 import { bundlesOf } from './bundles.ts';
 import { candidatesOfEvent } from './candidates.ts';
@@ -29,6 +30,8 @@ const RETRIES_MAX = 100_000;
 const MANY = 200;
 /** The same, where some may be for nobody. */
 const NOBODYS_RETRIES_MAX = 1_000;
+/** Instances that nothing names, and that are told apart while they go on beside each other. */
+const UNNAMED_MAX = 100;
 
 /**
  * Whose the events are that several instances may have: a proposal, in which each event has one taker. Whether an instance goes as drawn with it,
@@ -36,21 +39,32 @@ const NOBODYS_RETRIES_MAX = 1_000;
  * has a bound, and is always the same for the same trace. null: there are no such events.
  */
 export function allot(machine: Machine, all: Allotted): Allotment | null {
-  const found = allotTo(machine, all, { hasNobody: false, retriesMax: RETRIES_MAX });
+  const found = allotTo(machine, all, { unnamed: 0, retriesMax: RETRIES_MAX });
   if (found?.isRight === true || all.order !== null) return found;
   // An instance may be one that no event shows.
-  const other = allotTo(machine, all, { hasNobody: true, retriesMax: NOBODYS_RETRIES_MAX });
-  const events = [...(other?.nobodys ?? [])].flatMap((index) => other?.shared.get(index)?.event ?? []);
-  if (other === null || events.length === 0 || !all.areNobodys(events)) return found;
+  const other = allotTo(machine, all, { unnamed: countUnnamed(machine, all), retriesMax: NOBODYS_RETRIES_MAX });
+  if (other === null || other.nobodys.length === 0 || !other.nobodys.every(all.areNobodys)) return found;
   return found?.doubtful === undefined || other.isRight ? other : { ...other, doubtful: found.doubtful };
+}
+
+/** As many as there are beginnings that no instance needs, and one at least. Loops that go round for ever serve all others in one run. */
+function countUnnamed(machine: Machine, { slices, common }: Allotted): number {
+  if (holdsConcurrent(machine.contract.term)) return 1;
+  const prospects = new Prospects(machine);
+  const begins = (event: LabelledEvent | undefined): boolean =>
+    event !== undefined &&
+    lettersOf([event], null, machine.contract).some((letter) => prospects.couldBeginWith(letter));
+  const beginnings = [...sharedEvents(slices, common, 1).values()].filter(({ event }) => begins(event));
+  const needing = slices.filter((slice) => !begins(slice.events.find((event) => hasWholeKey(slice, event))));
+  return Math.min(UNNAMED_MAX, Math.max(1, beginnings.length - needing.length));
 }
 
 function allotTo(
   machine: Machine,
   { slices, common, order }: Allotted,
-  { hasNobody, retriesMax }: Pick<AllotterOptions, 'hasNobody' | 'retriesMax'>,
+  { unnamed, retriesMax }: Pick<AllotterOptions, 'unnamed' | 'retriesMax'>,
 ): Allotment | null {
-  const shared = sharedEvents(slices, common, hasNobody ? slices.length : null);
+  const shared = sharedEvents(slices, common, unnamed);
   if (shared.size === 0) return null;
   const lettersFor = (events: readonly LabelledEvent[]): readonly Letter[] =>
     lettersOf(events, order, machine.contract);
@@ -62,17 +76,17 @@ function allotTo(
   turns.push(...ofAll.map((letter) => ({ letter, place: null })));
   turns.sort((a, b) => a.letter.position - b.letter.position);
   const exchanges = new ExchangesAhead(ofAll);
-  const options = { shared, own, hasNobody, turns, exchanges, retriesMax };
+  const options = { shared, own, unnamed, turns, exchanges, retriesMax };
   const found = new Allotter(machine, options).allot();
-  if (hasNobody || !found.isGuessed) return found;
+  if (unnamed > 0 || !found.isGuessed) return found;
   const sides = { prospects: new Prospects(machine), own, bundles: bundlesOf(ofAll, shared) };
   const proposed = new Swaps({ ...sides, takers: found.takers }).settle();
   const other = proposed === null ? found : new Allotter(machine, { ...options, proposed, retriesMax: 0 }).allot();
   return other.isRight ? other : { ...other, doubtful: doubtfulPlaces(sides) };
 }
 
-/** `nobody`: a place for what is of no instance; null: there is none. */
-function sharedEvents(slices: readonly Slice[], common: readonly LabelledEvent[], nobody: number | null): SharedEvents {
+/** `unnamed`: how many places there are for what is of no instance. */
+function sharedEvents(slices: readonly Slice[], common: readonly LabelledEvent[], unnamed: number): SharedEvents {
   const holders = new Map<number, { readonly event: LabelledEvent; readonly places: number[] }>();
   slices.forEach((slice, place) => {
     for (const event of slice.events) {
@@ -83,12 +97,13 @@ function sharedEvents(slices: readonly Slice[], common: readonly LabelledEvent[]
       else known.places.push(place);
     }
   });
-  if (nobody !== null) for (const { places } of holders.values()) places.push(nobody);
+  const nobodies = Array.from({ length: unnamed }, (_, nth) => slices.length + nth);
+  for (const { places } of holders.values()) places.push(...nobodies);
   const shared = new Map<number, SharedEvent>([...holders].filter(([, { places }]) => places.length > 1));
   if (slices.length > 1) for (const event of common) shared.set(event.index, { event, places: null });
   // Of many instances those that stand alike are looked at together: then an event must be of any.
   if (slices.length > MANY)
     for (const [index, { event, places }] of shared)
-      if ((places?.length ?? 0) >= slices.length) shared.set(index, { event, places: null });
+      if ((places?.length ?? 0) >= slices.length + unnamed) shared.set(index, { event, places: null });
   return shared;
 }

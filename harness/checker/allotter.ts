@@ -15,8 +15,8 @@ export interface Allotment {
   readonly given: readonly ReadonlySet<number>[];
   /** By index of such an event: the place of the instance that it is for. */
   readonly takers: ReadonlyMap<number, number>;
-  /** Those that are for none, by index: a loop that goes round for ever may serve instances of which nothing else shows. */
-  readonly nobodys: ReadonlySet<number>;
+  /** Those of instances that nothing names, of each its own: a request may be refused before it has a number. */
+  readonly nobodys: readonly (readonly LabelledEvent[])[];
   /** By index of such an event, the call that it answers or serves. */
   readonly calls: ReadonlyMap<number, number>;
   /** Those that no instance could take in its turn. */
@@ -48,8 +48,8 @@ export interface AllotterOptions {
   readonly exchanges: ExchangesAhead;
   /** By place of the instance: the letters that it has for itself, in their order. */
   readonly own: readonly (readonly Letter[])[];
-  /** An event may be for no instance: these have the place behind the last one. */
-  readonly hasNobody: boolean;
+  /** How many instances there may be that nothing names: these have the places behind the last one. */
+  readonly unnamed: number;
   /** All letters, in their order. */
   readonly turns: readonly Turn[];
   /** Turns that may be taken again, in all. */
@@ -122,12 +122,12 @@ export class Allotter {
 
   constructor(
     machine: Machine,
-    { shared, exchanges, own: letters, hasNobody, turns, retriesMax, proposed }: AllotterOptions,
+    { shared, exchanges, own: letters, unnamed, turns, retriesMax, proposed }: AllotterOptions,
   ) {
     this.#shared = shared;
     this.#turns = turns;
     this.#prospects = new Prospects(machine);
-    const all = hasNobody ? [...letters, null] : letters;
+    const all = [...letters, ...Array.from({ length: unnamed }, () => null)];
     this.#all = all.map((own, place) => ({
       ...{ place, own: own ?? [], isNobody: own === null },
       now: this.#prospects.atFirst(),
@@ -156,7 +156,9 @@ export class Allotter {
       given[taker.place]?.add(index);
       takers.set(index, taker.place);
     }
-    const nobodys = given.find((_, place) => this.#all[place]?.isNobody) ?? NOBODY;
+    const nobodys = given
+      .filter(({ size }, place) => size > 0 && this.#all[place]?.isNobody)
+      .map((own) => [...own].flatMap((index) => this.#shared.get(index)?.event ?? []));
     return {
       ...{ shared: this.#shared, given, takers, nobodys, calls: this.#calls },
       left: [...this.#left.values()],

@@ -63,6 +63,7 @@ export class Claims {
   readonly #shared: SharedEvents;
   readonly #exchanges: ExchangesAhead;
   readonly #all: readonly Waiting[];
+  readonly #unnamed: readonly Waiting[];
   readonly #takers: ReadonlyMap<number, Waiting | null>;
   /** null: there are few instances, or every event says whose it may be. */
   readonly #standings: Standings<Waiting> | null;
@@ -72,6 +73,7 @@ export class Claims {
     this.#shared = shared;
     this.#exchanges = exchanges;
     this.#all = all;
+    this.#unnamed = all.filter(({ isNobody }) => isNobody);
     this.#takers = takers;
     const areMany = all.length > SEEN_MAX && [...shared.values()].some(({ places }) => places === null);
     this.#standings = areMany ? new Standings() : null;
@@ -153,8 +155,7 @@ export class Claims {
     const places = this.#shared.get(index)?.places ?? null;
     if (places !== null) return places.flatMap((place) => this.#all[place] ?? []);
     if (this.#standings === null) return this.#all;
-    const last = this.#all.at(-1);
-    return [...this.#standings.around(until, count), ...(last?.isNobody === true ? [last] : [])];
+    return [...this.#standings.around(until, count), ...this.#unnamed];
   }
 
   /** Instances stand alike for which the same is possible now, and whose next own event is the same. */

@@ -1,4 +1,4 @@
-import type { Contract } from '../contract/index.ts';
+import { holdsConcurrent, type Contract } from '../contract/index.ts';
 import { allot } from './allotment.ts';
 import { candidatesOfEvent } from './candidates.ts';
 import { CommonEvents } from './common-events.ts';
@@ -84,7 +84,12 @@ function areNobodys(
   const accounted = new Set<number>();
   const facts: TraceFacts = { begun, complete, standing, order, accounted, isOfNobody: true };
   const verdicts = judge({ key: keyOfNobody(contract), events }, facts);
-  return verdicts.every(({ outcome }) => outcome === 'conforms') && events.every(({ index }) => accounted.has(index));
+  // What concurrent loops do for others is not told as a run, so nothing would say that it is not over.
+  const isTold = !holdsConcurrent(contract.term);
+  return (
+    verdicts.every(({ outcome }) => outcome === 'conforms' || (isTold && outcome === 'incomplete')) &&
+    events.every(({ index }) => accounted.has(index))
+  );
 }
 
 /** The instance, with an iteration of its own for each value of an `each` loop that it shows. */

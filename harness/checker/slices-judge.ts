@@ -75,7 +75,7 @@ export class SlicesJudge {
     const { allotment, slices } = this.#all;
     let left = runsMax;
     const settled = new Set<number>();
-    for (const index of allotment?.nobodys ?? []) this.#noteNobodys(index);
+    for (const { index } of allotment?.nobodys.flat() ?? []) this.#noteNobodys(index);
     if (allotment !== null)
       for (const [place, slice] of slices.entries()) {
         const runs = left > 0 ? this.#judgeAllotted(place, slice, left) : null;
@@ -121,8 +121,7 @@ export class SlicesJudge {
   #nobodysRuns(): readonly Slice[] {
     const { allotment } = this.#all;
     if (allotment === null || holdsConcurrent(this.#contract.term)) return [];
-    const events = [...allotment.nobodys].flatMap((index) => allotment.shared.get(index)?.event ?? []);
-    return events.length === 0 ? [] : [withEvents({ key: keyOfNobody(this.#contract), events: [] }, events)];
+    return allotment.nobodys.map((events) => withEvents({ key: keyOfNobody(this.#contract), events: [] }, events));
   }
 
   /** It is of an instance that nothing names, and goes as drawn. */
