@@ -2,7 +2,7 @@ import { checkLogs, problemOfLogs } from '../checker/index.ts';
 import type { Diagnostic } from '../diagnostics/index.ts';
 import { readTraceText, type Trace } from '../trace/index.ts';
 import { judgeRun, onlyIfSure } from '../verdict/index.ts';
-import { report, type Gate, type ReportFiles } from './check-command.ts';
+import { report, type Gate, type ReportFiles } from './write-reports.ts';
 import { outputProblem, readText } from './files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';

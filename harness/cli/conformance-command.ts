@@ -1,5 +1,6 @@
 import { loadSystem, play, readScenario } from '../system/index.ts';
-import { judgeAll, report, type Gate, type ReportFiles } from './check-command.ts';
+import { judgeAll } from './check-command.ts';
+import { report, type Gate, type ReportFiles } from './write-reports.ts';
 import { outputProblem, readText } from './files.ts';
 import { interruptible } from './interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';

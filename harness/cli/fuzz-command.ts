@@ -10,7 +10,8 @@ import {
   type SystemUnderTest,
 } from '../system/index.ts';
 import { readTraceText, toNdjson } from '../trace/index.ts';
-import { judgeAll, report } from './check-command.ts';
+import { judgeAll } from './check-command.ts';
+import { report } from './write-reports.ts';
 import { judgementFlags } from './conformance-command.ts';
 import { outputProblem, writeText } from './files.ts';
 import { createFuzzProgress } from './fuzz-progress.ts';

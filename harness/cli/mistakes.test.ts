@@ -152,7 +152,13 @@ const MISTAKES: readonly Mistake[] = [
     code: 2,
     says: /two sources/,
   },
-  { claim: 'two traces', files: {}, args: check('--trace', 't.ndjson'), code: 2, says: /--trace .*may be named once/ },
+  {
+    claim: 'two traces',
+    files: {},
+    args: check('--trace', 't.ndjson'),
+    code: 2,
+    says: /--trace .*can be given only once/,
+  },
   ...[
     ['--junit', 'a.xml', 'b.xml'],
     ['--html', 'a.html', 'b.html'],
@@ -164,7 +170,7 @@ const MISTAKES: readonly Mistake[] = [
     files: {},
     args: check(option, first, option, second),
     code: 2,
-    says: /may be named once/,
+    says: /can be given only once/,
   })),
   { claim: 'an unknown option', files: {}, args: check('--ordr', 'causal'), code: 2, says: /--order/ },
   { claim: 'an unknown order', files: {}, args: check('--order', 'casual'), code: 2, says: /causal/ },

@@ -1,0 +1,17 @@
+import type { Command } from 'commander';
+import { examples, type CommandContext } from './definition.ts';
+import { SPECS_HELP } from './spec-options.ts';
+
+/** Adds `asdrawn parse`. */
+export function addParseCommand(program: Command, { io, exitWith }: CommandContext): void {
+  program
+    .command('parse')
+    .description('list the participants and messages of each diagram')
+    .argument('<spec...>', SPECS_HELP)
+    .option('--json', 'print the diagrams as JSON')
+    .addHelpText('after', examples('parse docs/', 'parse docs/checkout.md --json'))
+    .action(async (paths: string[], options: { json?: boolean }) => {
+      const { parseCommand } = await import('../parse-command.ts');
+      await exitWith(parseCommand(io, paths, options));
+    });
+}

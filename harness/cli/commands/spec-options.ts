@@ -1,0 +1,18 @@
+import { Option, type Command } from 'commander';
+import { chosenOnce, once } from './option-values.ts';
+
+/** Help text of the argument that lists the specs. */
+export const SPECS_HELP = 'files that contain diagrams, or folders to search for them';
+
+/** The `--order` option. */
+export const orderOption = (description: string): Option =>
+  chosenOnce(new Option('--order <order>', description).choices(['strict', 'lifeline', 'causal']));
+
+/** Adds the options that select diagrams and their bindings. */
+export function addSpecOptions(command: Command): Command {
+  return command
+    .option('--binding <file>', 'use this binding instead of the .bindings.yaml file next to the spec', once)
+    .option('--diagram <name>', 'use only the diagram with this name', once)
+    .option('--no-errata', "ignore the binding's absent, erratum, unordered and ordered entries")
+    .addOption(orderOption("override the binding's ordering mode"));
+}
