@@ -15,3 +15,4 @@ export { withoutIgnored } from './without-ignored.ts';
 export { arbitraryDrawnRuns, type Links } from './drawn-runs.ts';
 export { withOwnClocks } from './own-clocks.ts';
 export { interleaved } from './interleaved.ts';
+export { caseCount, isDeepRun } from './case-count.ts';
