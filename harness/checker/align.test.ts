@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { compileContract, type Contract, type Order } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
 import {
+  caseCount,
   arbitraryCase,
   describeCase,
   fewestEdits,
@@ -26,7 +27,7 @@ import { BoundMet, TERMS_MAX } from './terms.ts';
 
 // A gate must not turn red by chance, so its seed is fixed; ALIGN_SEED and ALIGN_CASES look further.
 const SEED = Number(process.env['ALIGN_SEED'] ?? 20_260_101);
-const CASES = Number(process.env['ALIGN_CASES'] ?? 5000);
+const CASES = Number(process.env['ALIGN_CASES'] ?? caseCount(250, 5000));
 const APART_CASES = Math.ceil(CASES / 5);
 const EDITS_MAX = 3;
 const SMALL = { messagesMax: 4, eventsMax: 4 };
@@ -126,7 +127,7 @@ describe('the cheapest alignment', () => {
 
   test('made, gives a trace that conforms as the naive oracle judges it', () => {
     const judgedAt = new Map<number, number>();
-    for (const judged of fc.sample(arbitraryCase(SMALL), { seed: SEED, numRuns: 1500 })) {
+    for (const judged of fc.sample(arbitraryCase(SMALL), { seed: SEED, numRuns: caseCount(150, 1500) })) {
       const { contract } = judged;
       // A call that is left out or added would change which call a reply answers.
       if (!hasKnownEdits(contract) || contract.messages.some(({ kind }) => kind === 'reply')) continue;
@@ -143,7 +144,7 @@ describe('the cheapest alignment', () => {
 });
 
 describe('the alignment of a verdict', () => {
-  const cases = fc.sample(arbitraryCase(), { seed: SEED, numRuns: 400 });
+  const cases = fc.sample(arbitraryCase(), { seed: SEED, numRuns: caseCount(40, 400) });
   const kinds = new Set(['out-of-order', 'missing', 'repeated', 'unexpected']);
 
   test('is there exactly where the drawing was violated, costs 1 or more, and lists as many edits', () => {

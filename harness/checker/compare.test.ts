@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { compileContract, type Contract, type Order } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
-import { arbitraryCase } from '../testing/index.ts';
+import { caseCount, arbitraryCase } from '../testing/index.ts';
 import { compareContracts, pairLifelines, type CompareOptions, type Comparison } from './index.ts';
 
 function contractOf(drawing: string, order: Order = 'lifeline'): Contract {
@@ -235,7 +235,7 @@ test('every contract is the same as itself, searched or not', () => {
       expect(compareContracts(contract, contract, identity)).toEqual({ kind: 'same' });
       expect(compareContracts(contract, wrapped, identity, { statesMax: 300 }).kind).not.toBe('different');
     }),
-    { numRuns: 150, seed: 7 },
+    { numRuns: caseCount(30, 150), seed: 7 },
   );
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { arbitraryCase, describeCase, judgedCase, seedOf, type JudgedCase } from '../testing/index.ts';
+import { caseCount, arbitraryCase, describeCase, judgedCase, seedOf, type JudgedCase } from '../testing/index.ts';
 import { candidatesOfEvent } from './candidates.ts';
 import { machineOf } from './machine-of.ts';
 import { lettersOf } from './instance.ts';
@@ -13,8 +13,8 @@ import { FAIL, TERMS_MAX } from './terms.ts';
 import { withUnsent } from './unsent.ts';
 
 const SEED = 20_261_201;
-const CASES = 1_500;
-const DRAWN_CASES = 4_000;
+const CASES = caseCount(150, 1_500);
+const DRAWN_CASES = caseCount(200, 4_000);
 
 function lettersIn(machine: Machine, { contract, events }: Pick<JudgedCase, 'contract' | 'events'>): readonly Letter[] {
   const labeller = new Labeller(contract, labellerOptions({ begun: true, events }));

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { arbitraryDrawnRuns, withOwnClocks, type Links, type TraceCase } from '../testing/index.ts';
+import { caseCount, arbitraryDrawnRuns, withOwnClocks, type Links, type TraceCase } from '../testing/index.ts';
 import type { Outcome, SpecVerdict } from '../verdict/index.ts';
 import { check } from './index.ts';
 
-const CASES = Number(process.env['RUNS_CASES'] ?? 400);
+const CASES = Number(process.env['RUNS_CASES'] ?? caseCount(40, 400));
 const SEED = 20_261_223;
 const OPTIONS = { seed: SEED, numRuns: CASES };
 

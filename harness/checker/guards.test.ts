@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { withEntries, type Contract, type Guard, type Node } from '../contract/index.ts';
-import { arbitraryCase, describeCase } from '../testing/index.ts';
+import { caseCount, arbitraryCase, describeCase } from '../testing/index.ts';
 import { check } from './index.ts';
 
 const SEED = 20_260_102;
-const CASES = 300;
+const CASES = caseCount(30, 300);
 
 /** The contract with a guard on every operand, option and loop that it draws. */
 function guardAll(contract: Contract, when: string): Contract {

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import type { Contract } from '../contract/index.ts';
-import { arbitraryCase } from '../testing/index.ts';
+import { caseCount, arbitraryCase } from '../testing/index.ts';
 import type { SourcedEvent, TraceEvent } from '../trace/index.ts';
 import { check } from './index.ts';
 
-const CASES = Number(process.env['INVARIANCE_CASES'] ?? 300);
+const CASES = Number(process.env['INVARIANCE_CASES'] ?? caseCount(30, 300));
 const SEED = 20_261_130;
 
 /** One end of an event, or both at one instant. */

@@ -2,13 +2,13 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract, readBinding, type CompileOptions, type Contract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
-import { arbitraryCase, describeCase, readShorthand, type JudgedCase } from '../testing/index.ts';
+import { caseCount, arbitraryCase, describeCase, readShorthand, type JudgedCase } from '../testing/index.ts';
 import { proveOrder, readTraceText, toNdjson, type SourcedEvent, type TraceEvent } from '../trace/index.ts';
 import { worstOf, type Outcome, type SpecVerdict } from '../verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from './align.ts';
 import { check } from './index.ts';
 
-const CASES = Number(process.env['PARTIAL_ORDER_CASES'] ?? 1_200);
+const CASES = Number(process.env['PARTIAL_ORDER_CASES'] ?? caseCount(120, 1_200));
 const SEED = process.env['PARTIAL_ORDER_SEED'] === 'random' ? Math.floor(Math.random() * 2 ** 31) : 20_261_130;
 /** Orders that are tried one by one. */
 const ORDERS_MAX = 60;

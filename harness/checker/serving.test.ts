@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { arbitraryServedCase, type TraceCase } from '../testing/index.ts';
+import { caseCount, arbitraryServedCase, type TraceCase } from '../testing/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
 import { check } from './index.ts';
 
-const CASES = Number(process.env['SERVING_CASES'] ?? 1_000);
+const CASES = Number(process.env['SERVING_CASES'] ?? caseCount(100, 1_000));
 const SEED = 20_261_221;
 const OPTIONS = { seed: SEED, numRuns: CASES };
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { arbitraryPolling, arbitraryUnkeyedCase, type TraceCase } from '../testing/index.ts';
+import { caseCount, arbitraryPolling, arbitraryUnkeyedCase, type TraceCase } from '../testing/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
 import { check } from './index.ts';
 
-const CASES = Number(process.env['UNKEYED_CASES'] ?? 400);
+const CASES = Number(process.env['UNKEYED_CASES'] ?? caseCount(40, 400));
 const SEED = 20_261_222;
 const OPTIONS = { seed: SEED, numRuns: CASES };
 

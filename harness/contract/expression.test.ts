@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { nestedViewOf } from './expression-scope.ts';
 import type { ExpressionScope } from './expression-scope.ts';
 import { compileExpression } from './expression.ts';
+import { caseCount } from '../testing/case-count.ts';
 
 const SCOPE: ExpressionScope = {
   seq: 3,
@@ -195,7 +196,7 @@ test('wherever the library gives a value, the closure gives the same', () => {
       compared += 1;
       expect([cel, result.value(event)]).toEqual([cel, expected]);
     }),
-    { numRuns: 3_000 },
+    { numRuns: caseCount(150, 3_000) },
   );
   // The property is worth something only if most expressions have a value.
   expect(compared).toBeGreaterThan(1_500);

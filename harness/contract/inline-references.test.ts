@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { check } from '../checker/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import { readDocument } from '../dialects/index.ts';
-import { readShorthand } from '../testing/index.ts';
+import { caseCount, readShorthand } from '../testing/index.ts';
 import { compileContract, explainContract, inlineReferences, readBinding } from './index.ts';
 
 /** A Mermaid drawing, in which an empty `opt ref NAME` stands for what other notations draw as a reference. */
@@ -228,7 +228,7 @@ describe('a drawing with references', () => {
         const whole = inline(draw('outer.mmd', outer), draw('inner.mmd', inner.join('\n')));
         expect(verdictOf(whole)).toEqual(verdictOf(draw('written.mmd', written)));
       }),
-      { numRuns: 150 },
+      { numRuns: caseCount(30, 150) },
     );
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileRegex, isFlat } from './linear-regex.ts';
+import { caseCount } from '../testing/case-count.ts';
 
 const matches = (pattern: string, text: string): boolean => {
   const compiled = compileRegex(pattern);
@@ -74,7 +75,7 @@ test('a pattern means what it means to JavaScript', () => {
       for (const one of texts)
         expect([source, one, compiled.test(one)]).toEqual([source, one, new RegExp(source).test(one)]);
     }),
-    { numRuns: 1_000 },
+    { numRuns: caseCount(100, 1_000) },
   );
 });
 

@@ -7,6 +7,7 @@ import { readDocument } from '../dialects/index.ts';
 import { readTraceText, type Trace } from '../trace/index.ts';
 import { neverSeen } from '../verdict/index.ts';
 import { firstBinding, unmatchedText } from './index.ts';
+import { caseCount } from '../testing/case-count.ts';
 
 function drawn(...lines: string[]): Diagram {
   const [diagram] = readDocument(`sequenceDiagram\n${lines.join('\n')}\n`, 'drawing.mmd').value;
@@ -425,7 +426,7 @@ describe('whatever is drawn and traced', () => {
         expect([errors, text]).toEqual([[], text]);
         check(compiled.value, trace);
       }),
-      { numRuns: 300, seed: 11 },
+      { numRuns: caseCount(30, 300), seed: 11 },
     );
   });
 

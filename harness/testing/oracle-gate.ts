@@ -1,3 +1,4 @@
+import { caseCount } from './case-count.ts';
 import { compareJudges } from './compare-judges.ts';
 import { judgedCase, seedOf } from './judged-case.ts';
 import { Tally } from './tally.ts';
@@ -6,7 +7,7 @@ import { Tally } from './tally.ts';
 const SEED = 20_260_101;
 
 /** How many cases each part of the gate compares. */
-export const GATE_CASES = Math.ceil(Number(process.env['ORACLE_CASES'] ?? 20_000) / 2);
+export const GATE_CASES = Math.ceil(Number(process.env['ORACLE_CASES'] ?? caseCount(600, 20_000)) / 2);
 
 /** What is wrong with one part of the gate: the first case on which the judges differ, else what was seen too rarely, or too often. */
 export function gateFaults(part: 1 | 2): readonly string[] {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { readShorthand } from '../testing/index.ts';
+import { caseCount, readShorthand } from '../testing/index.ts';
 import { proveOrder, type ProvenOrder } from './proven-order.ts';
 import type { SourcedEvent, TraceEvent } from './types.ts';
 
@@ -225,7 +225,7 @@ test('clocks say of any two shown ends what following the rules step by step say
           expect(order.endAt(order.rankOf(a))).toBe(a);
         }
     }),
-    { numRuns: 300 },
+    { numRuns: caseCount(30, 300) },
   );
   expect(Math.min(ordered, open)).toBeGreaterThan(1_000);
 });

@@ -2,6 +2,7 @@ import { describe, expect, jest, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { readInteraction, type NamedInteraction } from './interaction-text.ts';
 import { judgeLogs, LogJudge, type Log, type LogBounds, type LogMode } from './judge-logs.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 // --- Interactions as trees, and what they mean, said plainly ---------------------------------------------------------
 
@@ -373,7 +374,7 @@ test('a log stands by itself as far as the judge of cut logs takes it, and can g
         );
       }
     }),
-    { seed: SEED, numRuns: 400 },
+    { seed: SEED, numRuns: caseCount(40, 400) },
   );
   expect(Math.min(stopped, lacking)).toBeGreaterThan(50);
 });

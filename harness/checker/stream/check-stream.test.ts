@@ -2,13 +2,20 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract, readBinding, type Contract } from '../../contract/index.ts';
 import { readDocument } from '../../dialects/index.ts';
-import { arbitraryCase, readShorthand, SOME_PARENTS, withoutIgnored, withParents } from '../../testing/index.ts';
+import {
+  caseCount,
+  arbitraryCase,
+  readShorthand,
+  SOME_PARENTS,
+  withoutIgnored,
+  withParents,
+} from '../../testing/index.ts';
 import { readTraceText, type Trace } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { check } from '../check.ts';
 import { checkStream, type ByteSource } from './index.ts';
 
-const CASES = Number(process.env['STREAM_CASES'] ?? 400);
+const CASES = Number(process.env['STREAM_CASES'] ?? caseCount(40, 400));
 const SEED = 20_261_215;
 const SOURCE = 'trace.ndjson';
 

@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { Bindings, NO_BINDING, NOBODY, PARTS, ROOT, type Binding } from './bindings.ts';
 import { EXTENDED, FAILED, LiveInstances, TAKEN_ANY } from './live-instances.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 const SEED = 20_261_219;
 const MESSAGES = 5;
@@ -93,7 +94,7 @@ describe('live instances', () => {
         });
         expect([...found].sort()).toEqual([...model].sort());
       }),
-      { seed: SEED, numRuns: 300 },
+      { seed: SEED, numRuns: caseCount(30, 300) },
     );
     expect(large).toBeGreaterThan(100);
   });

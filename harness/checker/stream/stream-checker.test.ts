@@ -6,6 +6,7 @@ import { compileContract, readBinding, type Contract } from '../../contract/inde
 import type { Diagram } from '../../diagram/index.ts';
 import { readDocument } from '../../dialects/index.ts';
 import {
+  caseCount,
   arbitraryCase,
   arbitraryServedCase,
   arbitraryUnkeyedCase,
@@ -29,7 +30,7 @@ import {
   type StreamFindings,
 } from './index.ts';
 
-const CASES = Number(process.env['STREAM_CASES'] ?? 600);
+const CASES = Number(process.env['STREAM_CASES'] ?? caseCount(60, 600));
 const SEED = 20_261_130;
 const POINTS = ['both', 'send', 'receive'] as const;
 

@@ -4,9 +4,10 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import type { Diagram } from '../../diagram/index.ts';
 import { isRefused, read } from './what-is-read.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 const FIXTURES = new URL('testdata/plantuml/', import.meta.url);
-const RUNS = Number(process.env['ASCII_RUNS'] ?? 300);
+const RUNS = Number(process.env['ASCII_RUNS'] ?? caseCount(30, 300));
 
 /** Everything that is read and said, except where. */
 function told(text: string): string {

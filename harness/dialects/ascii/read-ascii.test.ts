@@ -8,6 +8,7 @@ import { LIFELINES_MAX } from './lifelines.ts';
 import { looksLikeAscii, readAscii, seemsDrawn } from './index.ts';
 import { CATALOGUE } from './reports.ts';
 import { arrowsOf, isRefused, read, said } from './what-is-read.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 const drawing = (...rows: string[]): string => rows.join('\n');
 
@@ -613,7 +614,7 @@ describe('any text', () => {
         looksLikeAscii(text);
         expect(value.messages.length > 0 || diagnostics.length > 0).toBe(true);
       }),
-      { numRuns: 500 },
+      { numRuns: caseCount(50, 500) },
     );
   });
 
@@ -629,7 +630,7 @@ describe('any text', () => {
           expect(line >= 1 && line <= lines.length && column >= 1).toBe(true);
         }
       }),
-      { numRuns: 200 },
+      { numRuns: caseCount(30, 200) },
     );
   });
 

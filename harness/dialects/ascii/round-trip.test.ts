@@ -22,6 +22,7 @@ import {
   type ParticipantKind,
 } from '../../diagram/index.ts';
 import { cellsOf, readAscii } from './index.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 const AT = { line: 1, column: 1 };
 const HEADS: readonly Head[] = [
@@ -354,7 +355,7 @@ function treeOf(fragments: readonly Fragment[], items: readonly Item[]): unknown
   });
 }
 
-const RUNS = Number(process.env['ASCII_RUNS'] ?? 150);
+const RUNS = Number(process.env['ASCII_RUNS'] ?? caseCount(30, 150));
 
 describe('a diagram drawn as Unicode art reads back as the same diagram', () => {
   test(`${RUNS} random diagrams, wide characters included, some with messages that overtake each other`, () => {

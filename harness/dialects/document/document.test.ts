@@ -5,6 +5,7 @@ import { hasErrors } from '../../diagnostics/index.ts';
 import { describeDifference, type Diagram } from '../../diagram/index.ts';
 import { linesOf, partsOfMarkdown } from './markdown.ts';
 import { DOCUMENT_LENGTH_MAX, readDocument } from '../index.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 const spec = (file: string): string => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
 
@@ -376,7 +377,7 @@ describe('hostile documents', () => {
         expect(value.length + diagnostics.length).toBeGreaterThan(0);
         expect(value.every((diagram: Diagram) => diagram.file === file)).toBe(true);
       }),
-      { numRuns: 300 },
+      { numRuns: caseCount(30, 300) },
     );
   });
 
@@ -438,6 +439,6 @@ test('cutting a document into stretches finds the fences and headings of the who
       const whole = partsOfMarkdown(lines, { stretchLengthMin: Infinity });
       expect(flat(partsOfMarkdown(lines, { stretchLengthMin: 0 }))).toEqual(flat(whole));
     }),
-    { numRuns: 300 },
+    { numRuns: caseCount(30, 300) },
   );
 });

@@ -3,6 +3,7 @@ import { expect, test } from '@jest/globals';
 import { type Fragment, type Diagram, printMermaid, wholeFile } from '../../diagram/index.ts';
 import { readMermaid } from './index.ts';
 import { arbitraryDiagram, TRAPS, trappyText } from './oracle/arbitrary-diagram.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 /** Places are what a print cannot keep. */
 const unplaced = (diagram: Diagram): unknown =>
@@ -16,7 +17,7 @@ test('a diagram printed as Mermaid reads back as the same diagram, whatever its 
       expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
       expect(unplaced(value)).toEqual(unplaced(drawn));
     }),
-    { numRuns: 300 },
+    { numRuns: caseCount(30, 300) },
   );
 });
 
@@ -54,7 +55,7 @@ test('no text makes the reader throw, and every diagnostic has a place in the te
         expect(column).toBeLessThanOrEqual((lines[line - 1]?.length ?? 0) + 1);
       }
     }),
-    { numRuns: 300 },
+    { numRuns: caseCount(30, 300) },
   );
 });
 

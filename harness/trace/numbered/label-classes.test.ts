@@ -2,9 +2,10 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { LabelClasses } from './label-classes.ts';
 import { Texts } from './texts.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 const SEED = 20_261_218;
-const RUNS = Number(process.env['NUMBERED_CASES'] ?? 400);
+const RUNS = Number(process.env['NUMBERED_CASES'] ?? caseCount(40, 400));
 
 const REQUEST = /^[A-Z]+ (?:\/[\w~-](?:[\w.~-]*[\w~-])?)+$/;
 const MATTER = new Set(['pods', 'a', 'GET ']);

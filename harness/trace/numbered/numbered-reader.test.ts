@@ -6,9 +6,10 @@ import type { TraceEvent } from '../types.ts';
 import { Numbering, NumberedReader, type AttributeUse } from './index.ts';
 import { LineScanner } from './line-scanner.ts';
 import { Segments } from './segments.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 const SEED = 20_261_201;
-const CASES = Number(process.env['NUMBERED_CASES'] ?? 4_000);
+const CASES = Number(process.env['NUMBERED_CASES'] ?? caseCount(200, 4_000));
 const SOURCE = 'trace.ndjson';
 
 /** Each kind of use once; other attributes are not asked for. */

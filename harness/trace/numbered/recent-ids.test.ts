@@ -2,9 +2,10 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { ID_BYTES_MAX, IS_CALL, IS_NAMED, IS_READ, NO_ID, RecentIds, type Id } from './recent-ids.ts';
 import { encodeText, keyAt } from './texts.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 const SEED = 20_261_216;
-const RUNS = Number(process.env['NUMBERED_CASES'] ?? 150);
+const RUNS = Number(process.env['NUMBERED_CASES'] ?? caseCount(30, 150));
 
 function numberOf(ids: RecentIds, text: string): Id {
   const view = new DataView(new ArrayBuffer(3 * text.length + 4));

@@ -1,9 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { encodeText, keyAt, NO_TEXT, Texts } from './texts.ts';
+import { caseCount } from '../../testing/case-count.ts';
 
 const SEED = 20_261_217;
-const RUNS = Number(process.env['NUMBERED_CASES'] ?? 200);
+const RUNS = Number(process.env['NUMBERED_CASES'] ?? caseCount(30, 200));
 
 const text = fc.oneof(
   fc.nat(9_999).map((number) => `order-${number}`),
