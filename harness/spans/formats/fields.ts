@@ -1,0 +1,66 @@
+/** Checked access to the fields of parsed JSON, shared by the span formats. */
+import type { Attribute } from '../../trace/index.ts';
+import type { Span } from '../span.ts';
+
+export type JsonObject = Readonly<Record<string, unknown>>;
+
+/** The spans of one document or request. */
+export interface DecodedSpans {
+  readonly spans: Span[];
+  /** One reason for each span that was invalid and left out. */
+  readonly rejected: string[];
+}
+
+/** Thrown by a decoder when the input does not have the format's structure. Readers turn it into a diagnostic or a response. */
+export class MalformedSpans extends Error {}
+
+export const NONE: readonly never[] = Object.freeze([]);
+
+export const isObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** A list of objects. An absent list is empty. */
+export function objectsOf(value: unknown, field: string): readonly JsonObject[] {
+  if (value === undefined || value === null) return NONE;
+  if (Array.isArray(value) && value.every(isObject)) return value;
+  throw new MalformedSpans(`"${field}" must be an array of objects`);
+}
+
+export const objectOf = (value: unknown): JsonObject => (isObject(value) ? value : {});
+
+export const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+
+export const TRACE_ID_DIGITS = 32;
+export const SPAN_ID_DIGITS = 16;
+
+const LOWER_HEX = /^[0-9a-f]+$/;
+const HEX = /^[0-9a-f]+$/i;
+const ZEROS = /^0*$/;
+const BASE64 = /^[\w+/-]+={1,2}$/;
+
+/** Normalizes a hexadecimal or base64 ID. Returns undefined if it is absent or zero, and null if it is invalid. */
+export function idOf(value: unknown, digits: number): string | undefined | null {
+  if (value === undefined || value === null) return undefined;
+  if (typeof value !== 'string') return null;
+  if (ZEROS.test(value)) return undefined;
+  if (value.length === digits && LOWER_HEX.test(value)) return value;
+  if (HEX.test(value)) return value.length <= digits ? value.toLowerCase().padStart(digits, '0') : null;
+  return BASE64.test(value) ? idOf(Buffer.from(value, 'base64').toString('hex'), digits) : null;
+}
+
+/** Reduces any JSON value to an attribute; see `SpanAttributes`. */
+export function attributeOf(value: unknown): Attribute | undefined {
+  if (typeof value === 'string' || typeof value === 'boolean') return value;
+  if (typeof value === 'number') return Number.isFinite(value) ? value : String(value);
+  if (value === undefined || value === null) return undefined;
+  return Array.isArray(value) && value.length === 1 ? attributeOf(value[0]) : JSON.stringify(value);
+}
+
+/** Adds a decoded span, or the reason why it is invalid. */
+export function addSpan(decoded: DecodedSpans, span: Span | string): void {
+  if (typeof span === 'string') decoded.rejected.push(span);
+  else decoded.spans.push(span);
+}
+
+export const invalidField = (spanName: string, field: string): string =>
+  `span ${JSON.stringify(spanName.slice(0, 80))} has no valid "${field}"`;

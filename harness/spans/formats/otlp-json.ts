@@ -1,0 +1,150 @@
+/**
+ * OTLP/JSON. Also accepts what real tools write besides the specification's form: base64 IDs, enum names, snake_case
+ * fields, `instrumentationLibrarySpans`, and the wrappers of the Tempo and Jaeger query APIs.
+ */
+import type { Attribute } from '../../trace/index.ts';
+import { createResource } from '../span.ts';
+import type { Span, SpanAttributes, SpanKind, SpanLink, SpanOrigin, SpanStatus } from '../span.ts';
+import {
+  addSpan,
+  attributeOf,
+  idOf,
+  invalidField,
+  isObject,
+  MalformedSpans,
+  NONE,
+  objectOf,
+  objectsOf,
+  SPAN_ID_DIGITS,
+  textOf,
+  TRACE_ID_DIGITS,
+  type DecodedSpans,
+  type JsonObject,
+} from './fields.ts';
+
+/** Span kinds and status codes by their OTLP enum number. */
+export const OTLP_KINDS: readonly SpanKind[] = ['internal', 'internal', 'server', 'client', 'producer', 'consumer'];
+export const OTLP_STATUSES: readonly SpanStatus[] = ['unset', 'ok', 'error'];
+/** How deeply attribute values may be nested. */
+export const VALUE_DEPTH_MAX = 32;
+
+/** What the spans of one instrumentation scope have in common. */
+export type SpanContext = Pick<Span, 'resource' | 'scope' | 'source' | 'line'>;
+
+/** Decodes one parsed `TracesData` or `ExportTraceServiceRequest`. Throws `MalformedSpans` if it has another structure. */
+export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin): DecodedSpans {
+  if (!isObject(document)) throw new MalformedSpans('expected a JSON object with "resourceSpans"');
+  const decoded: DecodedSpans = { spans: [], rejected: [] };
+  for (const group of objectsOf(resourceSpansOf(document), 'resourceSpans')) {
+    const resource = createResource(attributesOf(objectOf(group['resource'])['attributes']));
+    const scopes =
+      group['scopeSpans'] ??
+      group['scope_spans'] ??
+      group['instrumentationLibrarySpans'] ??
+      group['instrumentation_library_spans'];
+    for (const scoped of objectsOf(scopes, 'scopeSpans')) {
+      const scope = textOf(objectOf(scoped['scope'] ?? scoped['instrumentationLibrary'])['name']);
+      const context = { resource, scope, source, line };
+      for (const span of objectsOf(scoped['spans'], 'spans')) addSpan(decoded, spanOf(span, context));
+    }
+  }
+  return decoded;
+}
+
+/** The document's list of resource spans, under any of its names. */
+export function resourceSpansOf(document: JsonObject): unknown {
+  const inner = objectOf(document['result'] ?? document['trace'] ?? document);
+  return document['resourceSpans'] ?? inner['resourceSpans'] ?? inner['resource_spans'] ?? inner['batches'];
+}
+
+function spanOf(span: JsonObject, context: SpanContext): Span | string {
+  const name = textOf(span['name']);
+  const traceId = idOf(span['traceId'] ?? span['trace_id'], TRACE_ID_DIGITS);
+  if (typeof traceId !== 'string') return invalidField(name, 'traceId');
+  const spanId = idOf(span['spanId'] ?? span['span_id'], SPAN_ID_DIGITS);
+  if (typeof spanId !== 'string') return invalidField(name, 'spanId');
+  const parentSpanId = idOf(span['parentSpanId'] ?? span['parent_span_id'], SPAN_ID_DIGITS);
+  if (parentSpanId === null) return invalidField(name, 'parentSpanId');
+  const startMs = millisecondsOf(span['startTimeUnixNano'] ?? span['start_time_unix_nano']);
+  if (!Number.isFinite(startMs)) return invalidField(name, 'startTimeUnixNano');
+  const endMs = millisecondsOf(span['endTimeUnixNano'] ?? span['end_time_unix_nano']);
+  if (!Number.isFinite(endMs)) return invalidField(name, 'endTimeUnixNano');
+  return {
+    traceId,
+    spanId,
+    parentSpanId,
+    name,
+    kind: enumOf(span['kind'], OTLP_KINDS) ?? 'internal',
+    startMs,
+    endMs: Math.max(startMs, endMs),
+    status: enumOf(objectOf(span['status'])['code'], OTLP_STATUSES) ?? 'unset',
+    attributes: attributesOf(span['attributes']),
+    links: linksOf(span['links']),
+    resource: context.resource,
+    scope: context.scope,
+    source: context.source,
+    line: context.line,
+  };
+}
+
+/** Truncates to microseconds, which a double holds exactly, so that no time is rounded into the next millisecond. */
+function millisecondsOf(nanoseconds: unknown): number {
+  if (typeof nanoseconds === 'string') return Number(nanoseconds.slice(0, -3)) / 1000;
+  // JSON.parse has already rounded a number by up to 128 ns in either direction.
+  if (typeof nanoseconds === 'number') return Math.round(nanoseconds / 1000) / 1000;
+  return nanoseconds === undefined || nanoseconds === null ? 0 : NaN;
+}
+
+function enumOf<T extends string>(value: unknown, names: readonly T[]): T | undefined {
+  if (typeof value === 'number') return names[value];
+  if (typeof value !== 'string') return undefined;
+  return names.find((name) => value.toLowerCase().endsWith(name)) ?? names[Number(value)];
+}
+
+function linksOf(value: unknown): readonly SpanLink[] {
+  const links = objectsOf(value, 'links');
+  if (links.length === 0) return NONE;
+  return links.flatMap((link) => {
+    const traceId = idOf(link['traceId'] ?? link['trace_id'], TRACE_ID_DIGITS);
+    const spanId = idOf(link['spanId'] ?? link['span_id'], SPAN_ID_DIGITS);
+    return typeof traceId === 'string' && typeof spanId === 'string' ? [{ traceId, spanId }] : [];
+  });
+}
+
+function attributesOf(list: unknown): SpanAttributes {
+  const attributes: Record<string, Attribute> = {};
+  for (const { key, value } of objectsOf(list, 'attributes')) {
+    const attribute = attributeOf(anyValueOf(value, 0));
+    if (typeof key === 'string' && attribute !== undefined) attributes[key] = attribute;
+  }
+  return attributes;
+}
+
+function anyValueOf(value: unknown, depth: number): unknown {
+  if (!isObject(value)) return undefined;
+  const text = value['stringValue'] ?? value['string_value'];
+  if (typeof text === 'string') return text;
+  const integer = value['intValue'] ?? value['int_value'];
+  if (typeof integer === 'string') return Number.isSafeInteger(Number(integer)) ? Number(integer) : integer;
+  const scalar =
+    integer ??
+    value['boolValue'] ??
+    value['doubleValue'] ??
+    value['bytesValue'] ??
+    value['bool_value'] ??
+    value['double_value'] ??
+    value['bytes_value'];
+  return scalar === undefined || typeof scalar === 'object' ? nestedValueOf(value, depth + 1) : scalar;
+}
+
+function nestedValueOf(value: JsonObject, depth: number): unknown {
+  if (depth > VALUE_DEPTH_MAX)
+    throw new MalformedSpans(`an attribute is nested more than ${VALUE_DEPTH_MAX} levels deep`);
+  const array = value['arrayValue'] ?? value['array_value'];
+  if (isObject(array)) return objectsOf(array['values'], 'values').map((item) => anyValueOf(item, depth));
+  const map = value['kvlistValue'] ?? value['kvlist_value'];
+  if (!isObject(map)) return undefined;
+  return Object.fromEntries(
+    objectsOf(map['values'], 'values').map((pair) => [textOf(pair['key']), anyValueOf(pair['value'], depth)]),
+  );
+}
