@@ -15,10 +15,9 @@ import { readDiagrams } from './specs.ts';
 import { tell } from './tell.ts';
 
 /** The notations that a diagram can be printed in. */
-export const NOTATIONS = ['mermaid', 'ascii'] as const;
 
 export interface ConvertOptions {
-  readonly to: (typeof NOTATIONS)[number];
+  readonly to: 'mermaid' | 'ascii';
   /** Only the diagram of this name. */
   readonly diagram?: string;
 }
