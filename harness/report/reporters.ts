@@ -1,11 +1,24 @@
+import { maskData, maskText } from '../secrets/index.ts';
 import { renderHtml } from './html.ts';
 import { renderJson } from './json.ts';
 import { renderJunit } from './junit.ts';
-import { maskSecrets } from './secrets.ts';
 import { renderText } from './text.ts';
 import type { Reporter, ReportInput } from './types.ts';
 
-/** Masked here, once for all, so that no report can forget it. */
+function maskSecrets(input: ReportInput): ReportInput {
+  if (input.showSecrets === true) return input;
+  // Reports quote only the specs. The other sources include the trace, which can be very large.
+  const specFiles = new Set(input.run.specs.map(({ spec }) => spec.file));
+  const quoted = [...input.sources].filter(([file]) => specFiles.has(file));
+  return {
+    ...input,
+    run: maskData(input.run),
+    diagrams: maskData(input.diagrams),
+    sources: new Map(quoted.map(([file, text]) => [file, maskText(text)])),
+  };
+}
+
+/** Secrets are masked here, before any reporter truncates or escapes them. */
 const masked =
   (render: Reporter['render']): Reporter['render'] =>
   (input: ReportInput) =>

@@ -22,7 +22,7 @@ export function exitCodeOf(outcome: Outcome): RunVerdict['exitCode'] {
 
 /** `replay`: a line to paste that repeats the run. `minCoverage`: percent; a run that conforms and covers less has exit code 1. */
 export function judgeRun(specs: readonly SpecVerdict[], replay?: string, minCoverage?: number): RunVerdict {
-  const outcome = worstOf(specs.map((spec) => spec.outcome));
+  const outcome = worstOf(specs.flatMap((spec) => gateOutcome(spec) ?? []));
   const run: RunVerdict = {
     v: 1,
     outcome,
@@ -32,6 +32,20 @@ export function judgeRun(specs: readonly SpecVerdict[], replay?: string, minCove
     ...(minCoverage === undefined ? {} : { minCoverage: { percent: minCoverage, reached: coverageOfRun(specs) } }),
   };
   return run.exitCode === 0 && isUncovered(run) ? { ...run, exitCode: 1 } : run;
+}
+
+/** The outcome that a spec contributes to the run, after its waiver. Null: it does not count. */
+export function gateOutcome({ outcome, waiver }: SpecVerdict): Outcome | null {
+  switch (waiver?.kind) {
+    case undefined:
+      return outcome;
+    case 'unexercised':
+      return null;
+    case 'expected-failure':
+      return 'conforms';
+    case 'unexpected-pass':
+      return 'violates';
+  }
 }
 
 /** The verdict where only what was checked counts: one that conforms is inconclusive if something was not. */
@@ -47,7 +61,8 @@ export const isUncovered = ({ minCoverage }: RunVerdict): boolean =>
   minCoverage !== undefined && minCoverage.reached < minCoverage.percent;
 
 /** Percent of all that the drawings hold and the traces could show, rounded down. */
-function coverageOfRun(specs: readonly SpecVerdict[]): number {
+function coverageOfRun(all: readonly SpecVerdict[]): number {
+  const specs = all.filter((spec) => gateOutcome(spec) !== null);
   const seen = specs.reduce((sum, { coverage }) => sum + coverage.seen, 0);
   return percentOf(
     seen,

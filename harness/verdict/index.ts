@@ -1,3 +1,3 @@
 export type * from './types.ts';
-export { exitCodeOf, isUncovered, judgeRun, onlyIfSure, percentOf, worstOf } from './exit-code.ts';
+export { exitCodeOf, gateOutcome, isUncovered, judgeRun, onlyIfSure, percentOf, worstOf } from './exit-code.ts';
 export { neverSeen } from './never-seen.ts';

@@ -41,6 +41,11 @@ export interface QuotedEvent {
   readonly label: string;
   readonly status?: number;
   readonly time?: number;
+  /** These fields are copied from the trace event. */
+  readonly receivedTime?: number;
+  readonly id?: string;
+  readonly replyTo?: string;
+  readonly traceId?: string;
   readonly attributes?: Readonly<Record<string, Attribute>>;
 }
 
@@ -101,6 +106,8 @@ export interface InstanceVerdict {
   readonly expected: readonly number[];
   /** The trace around the first violation, or around the end of an unfinished instance; empty when it conforms. */
   readonly excerpt: readonly Excerpt[];
+  /** The events of this run in order, from its start. Collected only for the HTML report, and left out of JSON. */
+  readonly timeline?: readonly Excerpt[];
   /** How often each arrow was taken, by arrow index; 0 entries left out. */
   readonly taken: Readonly<Record<number, number>>;
 }
@@ -197,6 +204,17 @@ export interface SpecVerdict {
   readonly remarks: readonly string[];
   /** Of these remarks, how many say that something was not checked, or guessed: what is wrong there went unnoticed. */
   readonly unchecked?: number;
+  /** Present when this spec counts towards the exit code differently from its `outcome`. */
+  readonly waiver?: Waiver;
+}
+
+/**
+ * An exception to the usual exit code. `unexercised`: the spec is vacuous, and that is allowed. `expected-failure`: it
+ * violates, as expected. `unexpected-pass`: it was expected to violate but conforms, which fails the run.
+ */
+export interface Waiver {
+  readonly kind: 'unexercised' | 'expected-failure' | 'unexpected-pass';
+  readonly reason: string;
 }
 
 export interface RunVerdict {

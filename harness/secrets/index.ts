@@ -1,0 +1,3 @@
+export { hasSecret, MASK, maskKeepingLength, maskOutput, maskText } from './mask-text.ts';
+export { maskData } from './mask-data.ts';
+export { isSecretName } from './patterns.ts';

@@ -1,0 +1,81 @@
+import { isPlaceholder, SECRET_PATTERNS } from './patterns.ts';
+
+/** The text that replaces a secret. */
+export const MASK = '•••';
+
+/** Known values shorter than this are not searched for: they would match ordinary text. */
+const KNOWN_LENGTH_MIN = 4;
+
+type Range = readonly [start: number, end: number];
+
+/** Masks the secrets in a text. `known` lists further values to mask wherever they occur, such as header values. */
+export const maskText = (text: string, known: Iterable<string> = []): string => createMasker(known)(text);
+
+/** Masks each character of a secret separately, so that columns stay valid. Use it for code frames. */
+export const maskKeepingLength = (text: string): string =>
+  replaceRanges(text, patternRanges(text), (secret) => secret.replace(/[^\n]/g, '•'));
+
+/** Whether `maskText` would change the text. */
+export const hasSecret = (text: string): boolean => patternRanges(text).length > 0;
+
+interface Output {
+  readonly out: (text: string) => void;
+  readonly err: (text: string) => void;
+}
+
+/** Wraps standard output and standard error so that everything written to them is masked. Write complete lines. */
+export const maskOutput = <T extends Output>(output: T): T => ({
+  ...output,
+  out: (text: string) => {
+    output.out(maskText(text));
+  },
+  err: (text: string) => {
+    output.err(maskText(text));
+  },
+});
+
+/** Like `maskText`, but indexes the known values once for many texts. */
+export function createMasker(known: Iterable<string>): (text: string) => string {
+  const values = new Set([...known].filter((value) => value.length >= KNOWN_LENGTH_MIN));
+  const lengthsByPrefix = new Map<string, Set<number>>();
+  for (const value of values) {
+    const prefix = value.slice(0, KNOWN_LENGTH_MIN);
+    lengthsByPrefix.set(prefix, (lengthsByPrefix.get(prefix) ?? new Set<number>()).add(value.length));
+  }
+  return (text) => {
+    const ranges = patternRanges(text);
+    for (let start = 0; values.size > 0 && start < text.length; start++)
+      for (const length of lengthsByPrefix.get(text.slice(start, start + KNOWN_LENGTH_MIN)) ?? [])
+        if (values.has(text.slice(start, start + length))) ranges.push([start, start + length]);
+    // Line breaks stay, so that line numbers after a multi-line key remain correct.
+    return replaceRanges(text, ranges, (secret) => MASK + secret.replace(/[^\n]+/g, ''));
+  };
+}
+
+function patternRanges(text: string): Range[] {
+  const ranges: Range[] = [];
+  for (const { pattern, accepts } of SECRET_PATTERNS) {
+    for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+      const { name = '', value = '' } = match.groups ?? {};
+      const range = match.indices?.groups?.['value'];
+      if (range !== undefined && accepts?.(name, value) !== false && !isPlaceholder(value)) ranges.push(range);
+    }
+  }
+  return ranges;
+}
+
+function replaceRanges(text: string, ranges: readonly Range[], replace: (secret: string) => string): string {
+  const merged: [number, number][] = [];
+  for (const [start, end] of ranges.toSorted(([a], [b]) => a - b)) {
+    const last = merged.at(-1);
+    if (last !== undefined && start <= last[1]) last[1] = Math.max(last[1], end);
+    else merged.push([start, end]);
+  }
+  let result = '';
+  let copied = 0;
+  for (const [start, end] of merged) {
+    result += text.slice(copied, start) + replace(text.slice(start, end));
+    copied = end;
+  }
+  return result + text.slice(copied);
+}
