@@ -1,9 +1,14 @@
 import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { machineOf } from '../harness/checker/machine-of.ts';
-import { Automaton, DEAD } from '../harness/checker/stream/automaton.ts';
-import { AttributeUses, NumberedStream, StreamChecker, type StreamFindings } from '../harness/checker/stream/index.ts';
-import { TERMS_MAX } from '../harness/checker/terms.ts';
+import { machineOf } from '../harness/checker/automaton/compile.ts';
+import { Automaton, DEAD } from '../harness/checker/automaton/lazy-dfa.ts';
+import {
+  AttributeUses,
+  NumberedStream,
+  StreamChecker,
+  type StreamFindings,
+} from '../harness/checker/fast-path/index.ts';
+import { TERMS_MAX } from '../harness/checker/algebra/terms.ts';
 import { compileContract, readBinding, readDocument, type Contract, type TraceEvent } from '../harness/index.ts';
 import { NumberedReader } from '../harness/trace/index.ts';
 import { podTrace } from './pod-trace.ts';

@@ -1,6 +1,6 @@
-import { machineOf } from '../harness/checker/machine-of.ts';
-import { AttributeUses, NumberedStream } from '../harness/checker/stream/index.ts';
-import { TERMS_MAX } from '../harness/checker/terms.ts';
+import { machineOf } from '../harness/checker/automaton/compile.ts';
+import { AttributeUses, NumberedStream } from '../harness/checker/fast-path/index.ts';
+import { TERMS_MAX } from '../harness/checker/algebra/terms.ts';
 import { compileContract, readBinding, readDocument } from '../harness/index.ts';
 import { NumberedReader } from '../harness/trace/index.ts';
 import type { Measured } from './memory.bench.ts';

@@ -1,7 +1,14 @@
-export { arrowsOfEvents, arrowsSeen, check, type CheckOptions } from './check.ts';
-export { checkStream, STREAM_BOUNDS, type ByteSource, type StreamBounds, type StreamedCheck } from './stream/index.ts';
-export { nearMisses, type NearMiss } from './near-misses.ts';
-export { describeViolation, nameArrow } from './describe.ts';
-export { compareContracts, type CompareOptions, type ComparedStep, type Comparison } from './compare.ts';
-export { pairLifelines, type LifelinePairs } from './pair-lifelines.ts';
-export { checkLogs, POSSIBLE, problemOfLogs, type CheckLogsOptions } from './logs/check-logs.ts';
+export { check, type CheckOptions } from './driver/check.ts';
+export {
+  checkStream,
+  STREAM_BOUNDS,
+  type ByteSource,
+  type StreamBounds,
+  type StreamedCheck,
+} from './driver/check-stream.ts';
+export { nearMisses, type NearMiss } from './summary/near-misses.ts';
+export { describeViolation, nameArrow } from './violations/messages.ts';
+export { compareContracts, type CompareOptions, type ComparedStep, type Comparison } from './equivalence/compare.ts';
+export { pairLifelines, type LifelinePairs } from './equivalence/pair-lifelines.ts';
+export { checkLogs, POSSIBLE, problemOfLogs, type CheckLogsOptions } from './multi-trace/check-logs.ts';
+export { arrowsOfEvents, arrowsSeen } from './matching/matcher.ts';

@@ -1,7 +1,6 @@
 import type { Diagnostic } from '../diagnostics/index.ts';
 import type { Place } from '../diagram/index.ts';
-import { pointerOf } from './binding.ts';
-import type { Binding, Path } from './binding.ts';
+import { pointerOf, type Binding, type Path } from './binding/binding.ts';
 
 /** What is said of one mistake; `severity` is error unless told otherwise. */
 interface Told {

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { readDocument } from '../dialects/index.ts';
-import { readBinding } from './binding-reader.ts';
-import { compileContract } from './compile.ts';
-import { explainContract } from './explain.ts';
+import { readBinding } from './binding/binding-reader.ts';
+import { compileContract } from './compile/compile.ts';
+import { explainContract } from './explain/explain.ts';
 import type { Contract } from './types.ts';
 
 /** The four diagrams of the seed documents with the bindings beside them. */

@@ -1,4 +1,4 @@
-import { childrenOf } from './entries.ts';
+import { childrenOf } from './compile/entries.ts';
 import type { Contract, Node } from './types.ts';
 
 /** All nodes, in drawn order, with an explicit stack. */

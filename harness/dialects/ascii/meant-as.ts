@@ -1,7 +1,7 @@
-import type { Canvas } from './canvas.ts';
-import { toCells } from './cells.ts';
-import { KIND, VERTICAL } from './glyphs.ts';
-import { lifelineColumns } from './plain-names.ts';
+import { lifelineColumns } from './boxes/plain-names.ts';
+import type { Canvas } from './cells/canvas.ts';
+import { toCells } from './cells/cells.ts';
+import { KIND, VERTICAL } from './cells/glyphs.ts';
 import { Reports } from './reports.ts';
 import { readTextColumns } from './text-columns.ts';
 

@@ -1,8 +1,8 @@
 import { receivedFrom, type DrawnEnd, type Head, type Line, type Place, type Received } from '../../diagram/index.ts';
-import type { Arrow } from './arrows.ts';
-import type { Label } from './labels.ts';
-import type { Lifeline } from './lifelines.ts';
-import type { Loop } from './loops.ts';
+import type { Arrow } from './arrows/arrows.ts';
+import type { Loop } from './arrows/loops.ts';
+import type { Label } from './labels/labels.ts';
+import type { Lifeline } from './lifelines/lifelines.ts';
 import type { Reports } from './reports.ts';
 
 /**

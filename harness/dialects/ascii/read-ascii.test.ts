@@ -2,13 +2,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { wholeFile } from '../../diagram/index.ts';
-import { CHARACTERS_MAX, COLUMNS_MAX, LINES_MAX } from './cells.ts';
-import { ARROWS_MAX } from './arrows.ts';
-import { LIFELINES_MAX } from './lifelines.ts';
+import { caseCount } from '../../testing/case-count.ts';
+import { ARROWS_MAX } from './arrows/arrows.ts';
+import { CHARACTERS_MAX, COLUMNS_MAX, LINES_MAX } from './cells/cells.ts';
 import { looksLikeAscii, readAscii, seemsDrawn } from './index.ts';
+import { LIFELINES_MAX } from './lifelines/lifelines.ts';
 import { CATALOGUE } from './reports.ts';
 import { arrowsOf, isRefused, read, said } from './what-is-read.ts';
-import { caseCount } from '../../testing/case-count.ts';
 
 const drawing = (...rows: string[]): string => rows.join('\n');
 

@@ -1,40 +1,39 @@
 import type { Read } from '../../diagnostics/index.ts';
+import type { Activation, Diagram, Message, Note, Participant, TextSource } from '../../diagram/index.ts';
+import { readArrows } from './arrows/arrows.ts';
+import { readCrossings } from './arrows/crossings.ts';
+import { readLoops } from './arrows/loops.ts';
+import { findBoxes } from './boxes/boxes.ts';
+import { findHeads, stereotypesOf, type Head } from './boxes/heads.ts';
+import { findIcons } from './boxes/icons.ts';
+import { Canvas } from './cells/canvas.ts';
+import { REMEMBERED_MAX, toCells, type Cells } from './cells/cells.ts';
+import { KIND } from './cells/glyphs.ts';
+import { readCompactFrames } from './frames/compact-frames.ts';
+import { readDrawnFrames } from './frames/drawn-frames.ts';
+import { readFrames, type Frame } from './frames/frames.ts';
+import { claimGroups } from './frames/groups.ts';
+import { isReference, readReferences } from './frames/references.ts';
+import { readLabels, type Labels } from './labels/labels.ts';
+import { readLocalTexts } from './labels/local-texts.ts';
+import { claimTimes } from './labels/margin.ts';
+import { claimTitle, readLeftovers } from './leftovers/leftovers.ts';
+import { reportSwallowed } from './leftovers/swallowed.ts';
+import { readBars, type BarEdge } from './lifelines/bars.ts';
+import { readCrosses, type Cross } from './lifelines/crosses.ts';
 import {
-  type Activation,
-  type Diagram,
-  type Message,
-  type Note,
-  type Participant,
-  type TextSource,
-} from '../../diagram/index.ts';
-import { readArrows } from './arrows.ts';
-import { readBars, type BarEdge } from './bars.ts';
-import { findBoxes } from './boxes.ts';
-import { Canvas } from './canvas.ts';
-import { REMEMBERED_MAX, toCells, type Cells } from './cells.ts';
-import { readCompactFrames } from './compact-frames.ts';
-import { readCrosses, type Cross } from './crosses.ts';
-import { readCrossings } from './crossings.ts';
-import { readDrawnFrames } from './drawn-frames.ts';
-import { readFrames, type Frame } from './frames.ts';
-import { KIND } from './glyphs.ts';
-import { claimGroups } from './groups.ts';
-import { findHeads, stereotypesOf, type Head } from './heads.ts';
-import { findIcons } from './icons.ts';
-import { readLabels, type Labels } from './labels.ts';
-import { readLocalTexts } from './local-texts.ts';
-import { claimTitle, readLeftovers } from './leftovers.ts';
-import { claimHeadsAndFooters, countBefore, findLifelines, LIFELINES_MAX, type Lifeline } from './lifelines.ts';
-import { readLoops } from './loops.ts';
-import { claimTimes } from './margin.ts';
+  claimHeadsAndFooters,
+  countBefore,
+  findLifelines,
+  LIFELINES_MAX,
+  type Lifeline,
+} from './lifelines/lifelines.ts';
+import { reportBrokenHeads, reportNameless } from './lifelines/nameless.ts';
+import { readNamesAgain } from './lifelines/names-again.ts';
+import { readDelays, readDividers, readNotes, type NoteBox } from './lifelines/notes.ts';
+import { readStates, type State } from './lifelines/states.ts';
 import { orderMessages, type DrawnMessage } from './messages.ts';
-import { reportBrokenHeads, reportNameless } from './nameless.ts';
-import { readNamesAgain } from './names-again.ts';
-import { readStates, type State } from './states.ts';
-import { readDelays, readDividers, readNotes, type NoteBox } from './notes.ts';
-import { isReference, readReferences } from './references.ts';
 import { Reports } from './reports.ts';
-import { reportSwallowed } from './swallowed.ts';
 import { isDialogue, readTallBoxes } from './tall-boxes.ts';
 import { readTextColumns, type ColumnDrawing } from './text-columns.ts';
 import { buildTree } from './tree.ts';

@@ -1,6 +1,6 @@
 import type { Diagnostic, Severity } from '../../diagnostics/index.ts';
 import { wholeFile, type Place, type TextSource } from '../../diagram/index.ts';
-import type { Canvas } from './canvas.ts';
+import type { Canvas } from './cells/canvas.ts';
 
 /** Every diagnostic of this dialect: how bad it is, and what to do about it. Codes are never reused. */
 export const CATALOGUE = {

@@ -1,11 +1,11 @@
-import { readShaft, type Arrow, type Shaft } from './arrows.ts';
-import type { Bars } from './bars.ts';
-import type { Canvas } from './canvas.ts';
-import { BOTTOM_LEFT, BOTTOM_RIGHT, HORIZONTAL, KIND, TEE, TOP_RIGHT, VERTICAL } from './glyphs.ts';
-import { labelOf, type Head } from './heads.ts';
-import type { Label } from './labels.ts';
-import type { Lifeline, Lifelines } from './lifelines.ts';
-import type { NoteBox } from './notes.ts';
+import { readShaft, type Arrow, type Shaft } from './arrows/arrows.ts';
+import { labelOf, type Head } from './boxes/heads.ts';
+import type { Canvas } from './cells/canvas.ts';
+import { BOTTOM_LEFT, BOTTOM_RIGHT, HORIZONTAL, KIND, TEE, TOP_RIGHT, VERTICAL } from './cells/glyphs.ts';
+import type { Label } from './labels/labels.ts';
+import type { Bars } from './lifelines/bars.ts';
+import type { Lifeline, Lifelines } from './lifelines/lifelines.ts';
+import type { NoteBox } from './lifelines/notes.ts';
 import type { Reports } from './reports.ts';
 
 /** A drawing whose participants are tall boxes; their sides are what lifelines are elsewhere. */

@@ -1,10 +1,10 @@
 import type { Line } from '../../diagram/index.ts';
-import type { Canvas, Chunk } from './canvas.ts';
-import { labelOf } from './heads.ts';
-import { quoted } from './leftovers.ts';
-import type { Lifeline } from './lifelines.ts';
+import { labelOf } from './boxes/heads.ts';
+import type { Canvas, Chunk } from './cells/canvas.ts';
+import { quoted } from './leftovers/leftovers.ts';
+import type { Lifeline } from './lifelines/lifelines.ts';
+import type { NoteBox } from './lifelines/notes.ts';
 import type { DrawnMessage } from './messages.ts';
-import type { NoteBox } from './notes.ts';
 import type { Reports } from './reports.ts';
 
 /** What a drawing without lifelines says: two names over two columns of text, arrows in the gutter between them. */

@@ -1,5 +1,5 @@
 import type { Fragment, FragmentKind, Item, Operand } from '../../diagram/index.ts';
-import type { Frame } from './frames.ts';
+import type { Frame } from './frames/frames.ts';
 import type { DrawnMessage } from './messages.ts';
 import type { Reports } from './reports.ts';
 

@@ -1,0 +1,412 @@
+import { describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import { compileContract, type Contract, type Order } from '../../contract/index.ts';
+import { readDocument } from '../../dialects/index.ts';
+import {
+  caseCount,
+  arbitraryCase,
+  describeCase,
+  fewestEdits,
+  hasKnownEdits,
+  judgeNaively,
+  type JudgedCase,
+  type Showing,
+} from '../../testing/index.ts';
+import type { SourcedEvent, Trace, TraceEvent } from '../../trace/index.ts';
+import { BoundMet, TERMS_MAX } from '../algebra/terms.ts';
+import { machineOf } from '../automaton/compile.ts';
+import type { Letter } from '../automaton/step.ts';
+import { check } from '../driver/check.ts';
+import { readingsOfEvent, Labeller, labellerOptions, type LabelledEvent } from '../matching/matcher.ts';
+import { NO_RULES } from '../matching/rule-match.ts';
+import { slice } from '../slicing/slices.ts';
+import { EDITS_MAX as EDITS_OF_SEARCH, type AlignmentStep } from './a-star.ts';
+import { ALIGNMENT_BOUNDS, type AlignmentBounds } from './align.ts';
+import { cheapestAlignment } from './lower-bound.ts';
+
+// A gate must not turn red by chance, so its seed is fixed; ALIGN_SEED and ALIGN_CASES look further.
+const SEED = Number(process.env['ALIGN_SEED'] ?? 20_260_101);
+const CASES = Number(process.env['ALIGN_CASES'] ?? caseCount(250, 5000));
+const APART_CASES = Math.ceil(CASES / 5);
+const EDITS_MAX = 3;
+const SMALL = { messagesMax: 4, eventsMax: 4 };
+
+describe('the cheapest alignment', () => {
+  test(
+    `costs as much as the fewest edits that trying all finds, in ${CASES} cases of seed ${SEED}`,
+    () => {
+      const costs = new Map<string, number>();
+      fc.assert(
+        fc.property(arbitraryCase(SMALL), (judged) => {
+          if (!hasKnownEdits(judged.contract)) return;
+          const contract = withCrosses(judged);
+          for (const letters of lettersByInstance({ ...judged, contract }).map((own) => withPrices(judged, own)))
+            for (const isWhole of [true, false]) {
+              const { cost, steps } = found(align(contract, letters, isWhole));
+              const due = fewestEdits(contract, letters.map(showingOf), { isWhole, editsMax: EDITS_MAX });
+              const kind = `${isWhole ? 'whole' : 'begun'} ${due ?? 'more'}`;
+              costs.set(kind, (costs.get(kind) ?? 0) + 1);
+              if (due === null ? cost <= EDITS_MAX : cost !== due)
+                throw new Error(
+                  `${kind} edits are due, not ${cost}:\n${describeCase(judged)}\n${JSON.stringify(steps)}`,
+                );
+            }
+        }),
+        { seed: SEED, numRuns: CASES },
+      );
+      if (process.env['ALIGN_TALLY'] !== undefined) console.log(JSON.stringify(Object.fromEntries(costs)));
+      const kinds = ['whole 0', 'whole 1', 'whole 2', 'whole 3', 'begun 0', 'begun 1', 'begun 2', 'begun 3'];
+      expect(kinds.filter((kind) => (costs.get(kind) ?? 0) < CASES / 100)).toEqual([]);
+    },
+    60_000 + CASES * 20,
+  );
+
+  test(
+    `of what is still to come is as many messages as trying all finds, in ${CASES} cases of seed ${SEED}`,
+    () => {
+      const costs = new Map<string, number>();
+      fc.assert(
+        fc.property(arbitraryCase(SMALL), fc.nat(), (judged, cut) => {
+          if (!hasKnownEdits(judged.contract)) return;
+          const contract = withCrosses(judged);
+          for (const all of lettersByInstance({ ...judged, contract }).map((own) => withPrices(judged, own))) {
+            const letters = all.slice(0, cut % (all.length + 1));
+            const question = { isWhole: true, isRight: true, editsMax: SMALL.messagesMax };
+            const due = fewestEdits(contract, letters.map(showingOf), question);
+            const told = align(contract, letters, true, true);
+            costs.set(`${due ?? 'never'}`, (costs.get(`${due ?? 'never'}`) ?? 0) + 1);
+            if (told !== null && told.steps.some(({ kind, place }) => COSTLY.has(kind) && place < letters.length))
+              throw new Error(
+                `not all of it is still to come:\n${describeCase(judged)}\n${JSON.stringify(told.steps)}`,
+              );
+            if (due === null ? (told?.cost ?? Infinity) <= SMALL.messagesMax : told?.cost !== due)
+              throw new Error(
+                `${due ?? 'no number of'} messages are due, not ${told?.cost ?? 'none'}:\n${describeCase(judged)}\n${JSON.stringify(letters.map(showingOf))}`,
+              );
+          }
+        }),
+        { seed: SEED, numRuns: CASES },
+      );
+      if (process.env['ALIGN_TALLY'] !== undefined) console.log(JSON.stringify(Object.fromEntries(costs)));
+      for (const cost of ['0', '1', '2', '3', 'never']) expect(costs.get(cost) ?? 0).toBeGreaterThan(CASES / 100);
+    },
+    60_000 + CASES * 20,
+  );
+
+  test(
+    `costs no less and no more where messages are aligned by themselves first, in ${APART_CASES} cases of seed ${SEED}`,
+    () => {
+      const shares = new Map<string, number>();
+      fc.assert(
+        fc.property(arbitraryCase(SMALL), fc.nat(255), fc.nat(255), (judged, some, more) => {
+          if (!hasKnownEdits(judged.contract)) return;
+          const contract = withCrosses(judged);
+          const chosen = chosenOf(contract, some);
+          const apart = [chosenOf(contract, some & more), chosen];
+          for (const letters of lettersByInstance({ ...judged, contract }).map((own) => withPrices(judged, own)))
+            for (const isWhole of [true, false]) {
+              const plain = found(align(contract, letters, isWhole));
+              const { cost, steps } = found(align(contract, letters, isWhole, false, apart));
+              const edits = steps.filter(({ kind }) => COSTLY.has(kind));
+              const ofChosen = edits.filter((edit) => chosen.has(messageOfEdit(edit, letters)));
+              const share = ofChosen.length === 0 ? 'none' : ofChosen.length === cost ? 'all' : 'some';
+              if (cost > 0) shares.set(share, (shares.get(share) ?? 0) + 1);
+              if (cost !== plain.cost)
+                throw new Error(
+                  `${plain.cost} edits are due, not ${cost}, with ${JSON.stringify(apart.map((messages) => [...messages]))} apart:\n${describeCase(judged)}\n${JSON.stringify(steps)}`,
+                );
+            }
+        }),
+        { seed: SEED, numRuns: APART_CASES },
+      );
+      for (const share of ['none', 'some', 'all']) expect(shares.get(share) ?? 0).toBeGreaterThan(APART_CASES / 50);
+    },
+    60_000 + CASES * 20,
+  );
+
+  test('made, gives a trace that conforms as the naive oracle judges it', () => {
+    const judgedAt = new Map<number, number>();
+    for (const judged of fc.sample(arbitraryCase(SMALL), { seed: SEED, numRuns: caseCount(150, 1500) })) {
+      const { contract } = judged;
+      // A call that is left out or added would change which call a reply answers.
+      if (!hasKnownEdits(contract) || contract.messages.some(({ kind }) => kind === 'reply')) continue;
+      for (const letters of lettersByInstance(judged)) {
+        const { cost, steps } = found(align(contract, letters, true));
+        judgedAt.set(cost, (judgedAt.get(cost) ?? 0) + 1);
+        const edited = editedTrace(contract, letters, steps);
+        if (!judgeNaively(contract, edited).conforms)
+          throw new Error(`does not conform:\n${describeCase(judged)}\n${JSON.stringify(steps)}`);
+      }
+    }
+    for (const cost of [1, 2, 3]) expect(judgedAt.get(cost)).toBeGreaterThan(50);
+  });
+});
+
+describe('the alignment of a verdict', () => {
+  const cases = fc.sample(arbitraryCase(), { seed: SEED, numRuns: caseCount(40, 400) });
+  const kinds = new Set(['out-of-order', 'missing', 'repeated', 'unexpected']);
+
+  test('is there exactly where the drawing was violated, costs 1 or more, and lists as many edits', () => {
+    let aligned = 0;
+    for (const { contract, events } of cases)
+      for (const ended of [true, false])
+        for (const { outcome, violations, alignment } of check(contract, { events, begun: true, ended }).instances) {
+          expect(alignment !== undefined).toBe(
+            outcome === 'violates' && violations.some(({ kind }) => kinds.has(kind)),
+          );
+          if (alignment?.kind !== 'found') continue;
+          expect(alignment.cost).toBeGreaterThan(0);
+          expect(alignment.edits).toHaveLength(Math.min(20, alignment.cost));
+          aligned++;
+        }
+    expect(aligned).toBeGreaterThan(200);
+  });
+
+  test('is there of what is incomplete, if that is asked, and adds only at the end', () => {
+    let finished = 0;
+    for (const { contract, events } of cases) {
+      const trace = { events, begun: true, ended: false };
+      const asked = check(contract, trace, { finish: true }).instances;
+      const plain = check(contract, trace).instances;
+      asked.forEach((told, index) => {
+        const { outcome, alignment } = told;
+        const other = plain[index]?.alignment;
+        expect({ ...told, alignment: null }).toEqual({ ...plain[index], alignment: null });
+        if (outcome !== 'incomplete') {
+          expect(alignment).toEqual(other);
+          return;
+        }
+        expect([alignment?.kind, other]).toEqual(['found', undefined]);
+        if (alignment?.kind !== 'found') return;
+        expect(alignment.cost).toBeGreaterThan(0);
+        for (const edit of alignment.edits) expect(edit).toMatchObject({ kind: 'missing', before: null });
+        finished++;
+      });
+    }
+    expect(finished).toBeGreaterThan(50);
+  });
+
+  test('is the same each time', () => {
+    for (const { contract, events } of cases.slice(0, 100)) {
+      const trace = { events, begun: true, ended: true };
+      expect(check(contract, trace)).toEqual(check(structuredClone(contract), structuredClone(trace)));
+    }
+  });
+
+  const line = Array.from({ length: 30 }, (_, index) => `A->>B: m${index}`);
+  const inLine = drawn(`sequenceDiagram\n${line.join('\n')}\n`, 'strict');
+
+  test.each<[string, Partial<AlignmentBounds>, string]>([
+    ['states', { statesMax: 50 }, 'bound met: 50 states of the search'],
+    ['derivatives', { stepsMax: 50 }, 'bound met: steps of the search'],
+    ['events', { lettersMax: 20 }, 'bound met: 20 events of one instance'],
+    ['instances', { instancesMax: 0 }, 'bound met: 0 failing instances of one drawing are aligned'],
+  ])('names the bound that was met: %s; the verdict is the same', (_name, bound, reason) => {
+    const trace = traceOf(line.map((_text, index) => `m${index}`).reverse());
+    const alignment = { ...ALIGNMENT_BOUNDS, ...bound };
+    const [bounded] = check(inLine, trace, { alignment }).instances;
+    const [free] = check(inLine, trace).instances;
+    expect(bounded?.alignment).toEqual({ kind: 'not-computed', reason });
+    expect(free?.alignment).toMatchObject({ kind: 'found', cost: 58 });
+    expect({ ...bounded, alignment: null }).toEqual({ ...free, alignment: null });
+  });
+
+  test('of many instances that fail, costs no more than two searches that meet their bound', () => {
+    const bounds = { ...ALIGNMENT_BOUNDS, statesMax: 60 };
+    const labels = line.map((_text, index) => `m${index}`).reverse();
+    const traces = ['a', 'b', 'c', 'd'].flatMap((traceId) => traceOf(labels, traceId).events);
+    const events = traces.map(({ event, ...rest }, index) => ({ ...rest, event: { ...event, seq: index + 1 } }));
+    const { instances } = check(inLine, { events, begun: true, ended: true }, { alignment: bounds });
+    expect(instances.map(({ alignment }) => (alignment?.kind === 'not-computed' ? alignment.reason : null))).toEqual([
+      'bound met: 60 states of the search',
+      'bound met: 60 states of the search',
+      'bound met: the states of all instances together',
+      'bound met: the states of all instances together',
+    ]);
+  });
+
+  test('no choice of many makes the search run away', () => {
+    const either = Array.from(
+      { length: 14 },
+      (_, i) => `alt\nA->>B: a${i}\nB->>C: b${i}\nelse\nA->>B: c${i}\nC->>B: d${i}\nend`,
+    );
+    const contract = drawn(`sequenceDiagram\n${either.join('\n')}\n`, 'lifeline');
+    const events = Array.from({ length: 14 }, (_, i) => [
+      event(2 * i, 'A', 'B', `a${i}`),
+      event(2 * i + 1, 'C', 'B', `d${i}`),
+    ]);
+    const [instance] = check(contract, { events: events.flat(), begun: true, ended: true }).instances;
+    expect(instance?.alignment).toMatchObject({ kind: 'not-computed' });
+  });
+});
+
+function drawn(text: string, order: Order): Contract {
+  const [diagram] = readDocument(text, 'drawing.mmd').value;
+  if (diagram === undefined) throw new Error('nothing was drawn');
+  return compileContract(diagram, [], { order }).value;
+}
+
+function event(seq: number, from: string, to: string, label: string, traceId?: string): SourcedEvent {
+  const shown = { seq, from, to, kind: 'async', label, ...(traceId === undefined ? {} : { traceId }) } as const;
+  return { event: shown, source: 'trace', line: seq + 1 };
+}
+
+function traceOf(labels: readonly string[], traceId?: string): Trace {
+  const events = labels.map((label, seq) => event(seq, 'A', 'B', label, traceId));
+  return { events, begun: true, ended: true };
+}
+
+/** The contract, in every other case with messages that may be lost. */
+function withCrosses({ contract, events }: JudgedCase): Contract {
+  const isCrossed = (index: number): boolean => events.length % 2 === 0 && (events.length + index) % 3 === 0;
+  const messages = contract.messages.map((message) =>
+    isCrossed(message.index) ? { ...message, receipt: 'free' as const } : message,
+  );
+  return { ...contract, messages };
+}
+
+/**
+ * The letters, in two of three cases with readings that cost an edit: some of the messages that an event can be are told by another status
+ * or against a guard, and so are some that have the same ends.
+ */
+function withPrices({ contract, events: all }: JudgedCase, letters: readonly Letter[]): readonly Letter[] {
+  if (all.length % 3 === 0) return letters;
+  const priced = new Map<number, LabelledEvent>();
+  for (const { labelled } of letters) {
+    const roll = (message: number): number => (7 * labelled.index + 3 * message + all.length) % 5;
+    const ends = labelled.messages.map((message) => contract.messages[message]);
+    const like = contract.messages.filter(
+      ({ index, from, to }) =>
+        !labelled.messages.includes(index) && ends.some((own) => own?.from === from && own.to === to),
+    );
+    const dear = [...labelled.messages, ...like.map(({ index }) => index)].filter((message) => roll(message) < 3);
+    priced.set(labelled.index, {
+      ...labelled,
+      messages: labelled.messages.filter((message) => !dear.includes(message)),
+      wrongStatus: dear.filter((message) => roll(message) > 0),
+      rules: { ...NO_RULES, denied: dear.filter((message) => roll(message) === 0) },
+    });
+  }
+  return letters.map((letter) => ({ ...letter, labelled: priced.get(letter.labelled.index) ?? letter.labelled }));
+}
+
+/** The letters of each instance, as if it had one run only. */
+function lettersByInstance({ contract, events }: JudgedCase): readonly (readonly Letter[])[] {
+  const labeller = new Labeller(contract, labellerOptions({ begun: true, events }));
+  const labelled = events.map((sourced, index) => ({ ...labeller.label(sourced.event), index, sourced }));
+  const inside = labelled.filter((event) => event.messages.length > 0);
+  const isCrossed = ({ messages }: LabelledEvent): boolean =>
+    messages.every((message) => contract.messages[message]?.receipt === 'free');
+  return slice(contract.key, inside).slices.map(({ events: own }) =>
+    // One in three of the events that may be lost is lost.
+    lettersOf(own).map((letter, place) =>
+      place % 3 === 0 && letter.end === 'both' && isCrossed(letter.labelled) ? { ...letter, end: 'only-send' } : letter,
+    ),
+  );
+}
+
+function lettersOf(events: readonly LabelledEvent[]): readonly Letter[] {
+  const letters = events.flatMap((labelled): Letter[] => {
+    const { seq, receivedSeq } = labelled.sourced.event;
+    if (receivedSeq === undefined) return [{ labelled, end: 'both', position: seq, tag: 0 }];
+    return [
+      { labelled, end: 'send', position: seq, tag: 0 },
+      { labelled, end: 'receive', position: receivedSeq, tag: 0 },
+    ];
+  });
+  return letters.sort((a, b) => a.position - b.position);
+}
+
+function showingOf(letter: Letter): Showing {
+  return {
+    event: letter.labelled.index,
+    ends: letter.end === 'receive' ? ['receipt'] : letter.end === 'both' ? ['send', 'receipt'] : ['send'],
+    candidates: letter.labelled.messages,
+    atACost: readingsOfEvent(letter.labelled),
+    isLost: letter.end === 'only-send',
+  };
+}
+
+const COSTLY = new Set<AlignmentStep['kind']>(['skip', 'add', 'wrong-status', 'wrong-guard']);
+
+interface Aligned {
+  readonly cost: number;
+  readonly steps: readonly AlignmentStep[];
+}
+
+/** Null: there is none. */
+function align(
+  contract: Contract,
+  letters: readonly Letter[],
+  isWhole: boolean,
+  isRight = false,
+  apart: readonly ReadonlySet<number>[] = [],
+): Aligned | null {
+  const machine = machineOf(contract, TERMS_MAX);
+  const run = { machine, letters, isWhole, isRight, isOwn: () => true };
+  try {
+    const steps = cheapestAlignment(run, { statesLeft: 100_000 }, apart);
+    return { cost: steps.filter(({ kind }) => COSTLY.has(kind)).length, steps };
+  } catch (error) {
+    if (isRight && error instanceof BoundMet && error.bound === `${EDITS_OF_SEARCH} edits`) return null;
+    throw error;
+  }
+}
+
+/** Messages by the bits of a number; copies of one go together. */
+function chosenOf({ messages }: Contract, bits: number): ReadonlySet<number> {
+  const isChosen = (message: number): boolean => ((bits >> (message % 8)) & 1) === 1;
+  return new Set(messages.filter(({ index, entry }) => isChosen(entry?.of ?? index)).map(({ index }) => index));
+}
+
+/** The message that an edit is about. */
+function messageOfEdit(edit: AlignmentStep, letters: readonly Letter[]): number {
+  return 'message' in edit ? edit.message : (letters[edit.place]?.labelled.messages[0] ?? -1);
+}
+
+function found(aligned: Aligned | null): Aligned {
+  if (aligned === null) throw new Error('Everything can be aligned by leaving out and adding.');
+  return aligned;
+}
+
+/** The trace that the steps make of the letters; every step is a moment of its own. */
+function editedTrace(
+  { messages, lifelines, key }: Contract,
+  letters: readonly Letter[],
+  steps: readonly AlignmentStep[],
+): readonly TraceEvent[] {
+  const attributes = letters[0]?.labelled.sourced.event.attributes ?? {};
+  const instance = key.length === 0 ? {} : { attributes };
+  const traced = (lifeline: number | null | undefined): string => lifelines[lifeline ?? -1]?.traced[0]?.name ?? '';
+  const events = new Map<string, TraceEvent>();
+  steps.forEach((step, seq) => {
+    const letter = letters[step.place];
+    if (step.kind === 'take' && letter !== undefined) {
+      const { event } = letter.labelled.sourced;
+      const name = `event ${letter.labelled.index}`;
+      const known = events.get(name);
+      if (letter.end === 'receive' && known !== undefined) events.set(name, { ...known, receivedSeq: seq });
+      else events.set(name, { ...event, seq });
+    } else if (step.kind === 'add') {
+      const message = messages[step.message];
+      const [from, to] = [traced(message?.from), traced(message?.to)];
+      const kind = message?.kind === 'call' ? 'call' : 'async';
+      events.set(`added ${seq}`, { seq, from, to, kind, label: message?.match.label ?? '', ...instance });
+    } else if (step.kind === 'receive-added') {
+      const name = `added ${placeOfSend(steps, step)}`;
+      const sent = events.get(name);
+      if (sent !== undefined) events.set(name, { ...sent, receivedSeq: seq });
+    }
+  });
+  return [...events.values()].sort((a, b) => a.seq - b.seq);
+}
+
+/** Where the message was added that is received here: the latest one with its tag. */
+function placeOfSend(
+  steps: readonly AlignmentStep[],
+  received: Extract<AlignmentStep, { kind: 'receive-added' }>,
+): number {
+  const isIts = (step: AlignmentStep): boolean =>
+    step.kind === 'add' && step.message === received.message && step.tag === received.tag;
+  return steps.slice(0, steps.indexOf(received)).findLastIndex(isIts);
+}

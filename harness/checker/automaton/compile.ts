@@ -1,0 +1,61 @@
+import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
+import { termOf } from '../algebra/build-term.ts';
+import { Deriver } from '../algebra/derivative.ts';
+import { promisesOf } from '../algebra/ordered-pairs.ts';
+import { relationsOf } from '../algebra/ordering.ts';
+import { BoundMet, TermTable } from '../algebra/terms.ts';
+import { Services } from '../matching/nested-calls.ts';
+import { LookAlikes } from './ambiguity.ts';
+import { watchPlanOf } from './constraint-plan.ts';
+import type { Machine } from './step.ts';
+
+/** What judging one contract needs, made once for all its instances. Throws `BoundMet`. */
+export function machineOf(
+  contract: Contract,
+  termsMax: number,
+  originals: ReadonlyMap<number, number> = new Map(),
+): Machine {
+  const terms = new TermTable(termsMax);
+  const promises = promisesOf(contract, originals);
+  const relations = relationsOf(contract, promises);
+  const deriver = new Deriver(terms, relations);
+  const initial = termOf(contract, terms, promises);
+  const bases = contract.messages.map(({ index, entry }) => entry?.of ?? index);
+  return {
+    contract,
+    terms,
+    deriver,
+    relations,
+    initial,
+    recurring: recurringOf(contract.term),
+    endless: new Set(nodesOf(contract.term).flatMap((node) => (node.kind === 'concurrent' ? messagesIn(node) : []))),
+    bases,
+    watch: watchPlanOf(contract, originals),
+    lookAlikes: new LookAlikes(contract, bases),
+    services: new Services(contract, relations),
+    originals,
+  };
+}
+
+/** Messages that stand in a loop. */
+function recurringOf(root: Node): ReadonlySet<number> {
+  const found = new Set<number>();
+  const pending: { readonly node: Node; readonly inLoop: boolean }[] = [{ node: root, inLoop: false }];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    const { node, inLoop } = next;
+    if (node.kind === 'message' && inLoop) found.add(node.message);
+    const isLoop = node.kind === 'concurrent' || (node.kind === 'loop' && node.max !== 1);
+    for (const child of childrenOf(node)) pending.push({ node: child, inLoop: inLoop || isLoop });
+  }
+  return found;
+}
+
+/** What is made; or the bound that it met. */
+export function withinBounds<T>(make: () => T): T | string {
+  try {
+    return make();
+  } catch (error) {
+    if (!(error instanceof BoundMet)) throw error;
+    return `bound met: ${error.bound}`;
+  }
+}

@@ -1,0 +1,65 @@
+import { foldName, type Contract } from '../../contract/index.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
+import { answeredCalls } from './reply-limits.ts';
+
+/**
+ * Messages that are drawn without a reply. A call that can be only these, and that the trace does not answer either, is over at once: were
+ * it open for ever, all that its receiver sends from then on would seem to serve it (testdata/serving.txt). Left out are those to a
+ * participant of which the binding says (`inside`) that it serves such calls all the same.
+ */
+export function oneWayMessages(contract: Contract): ReadonlySet<number> {
+  const { messages } = contract;
+  const answered = answeredCalls(contract);
+  const serving = new Set(
+    messages.flatMap(({ from, match: { inside } }) =>
+      inside.kind === 'caller' && inside.call !== null && !answered.has(inside.call) ? [from] : [],
+    ),
+  );
+  return new Set(messages.flatMap(({ index, to }) => (answered.has(index) || serving.has(to) ? [] : [index])));
+}
+
+/** The calls of a trace that no reply can answer, by index: none names them, and none that names no call comes later the other way. */
+export function unansweredCalls(events: readonly SourcedEvent[]): ReadonlySet<number> {
+  const named = new Set(events.map(({ event }) => event.replyTo).filter((id) => id !== undefined));
+  const lastReplies = new Map<string, number>();
+  const pair = (caller: string, called: string): string => `${foldName(caller)}>${foldName(called)}`;
+  events.forEach(({ event: { kind, replyTo, from, to } }, index) => {
+    if (kind === 'reply' && replyTo === undefined) lastReplies.set(pair(to, from), index);
+  });
+  const found = new Set<number>();
+  events.forEach(({ event: { kind, id, from, to } }, index) => {
+    if (kind !== 'call' || (id !== undefined && named.has(id))) return;
+    if ((lastReplies.get(pair(from, to)) ?? -1) < index) found.add(index);
+  });
+  return found;
+}
+
+/** Of each reply of a trace the call that it answers, by index: `replyTo` says so, else the latest open call the other way that it `mayAnswer`. */
+export function callsOfReplies(
+  events: readonly SourcedEvent[],
+  mayAnswer: (reply: number, call: number) => boolean = () => true,
+): ReadonlyMap<number, number> {
+  const byId = new Map<string, number>();
+  const open = new Map<string, number[]>();
+  const calls = new Map<number, number>();
+  const pair = (from: string, to: string, traceId = ''): string =>
+    JSON.stringify([foldName(from), foldName(to), traceId]);
+  events.forEach(({ event: { kind, id, from, to, replyTo, traceId } }, index) => {
+    if (kind === 'reply') {
+      const waiting = open.get(pair(to, from, traceId)) ?? [];
+      const call = replyTo === undefined ? waiting.findLast((one) => mayAnswer(index, one)) : byId.get(replyTo);
+      if (call === undefined) return;
+      calls.set(index, call);
+      const place = waiting.lastIndexOf(call);
+      if (place >= 0) waiting.splice(place, 1);
+      return;
+    }
+    if (id !== undefined) byId.set(id, index);
+    if (kind !== 'call') return;
+    const key = pair(from, to, traceId);
+    const waiting = open.get(key);
+    if (waiting === undefined) open.set(key, [index]);
+    else waiting.push(index);
+  });
+  return calls;
+}

@@ -1,0 +1,287 @@
+import { placeName, type Contract, type DrawnArrow } from '../../contract/index.ts';
+import { hasOneDomain, type SourcedEvent } from '../../trace/index.ts';
+import { neverSeen, type ArrowVerdict } from '../../verdict/index.ts';
+import { unique } from '../automaton/step.ts';
+import { grouped } from '../base/group-by.ts';
+import { callsOfReplies } from '../matching/call-pairs.ts';
+import { statuslessAnswersOf, errorOf } from '../matching/error-replies.ts';
+import { candidatesOfEvent, statusOf, type LabelledEvent } from '../matching/matcher.ts';
+import { EventMatcher } from '../matching/pattern.ts';
+import { danglingNames } from './dangling-ids.ts';
+import { countAll, type Findings } from './findings.ts';
+import { loneDomains } from './isolated-clocks.ts';
+
+/** What a reader should know besides the verdict. */
+export function remarksOf(
+  findings: Findings,
+  arrows: readonly ArrowVerdict[],
+  { status, unsure, gaps }: Unchecked,
+): string[] {
+  const { contract, trace, inside, instances, tally } = findings;
+  const remarks: string[] = [];
+  const unseen = neverSeen({ arrows, instances });
+  if (unseen.length > 0 && unseen.length < arrows.length)
+    remarks.push(`never seen in this trace: ${unseen.map((arrow) => arrowText(contract, arrow)).join(', ')}`);
+  if (!hasOneDomain(trace.events) && instances.some(({ outcome }) => outcome === 'inconclusive'))
+    remarks.push(
+      'between domains only replyTo, parent, causes and receipts in another domain (receivedDomain) prove an order: more of them may decide what is inconclusive here',
+    );
+  if (findings.isWhole === true && !hasOneDomain(trace.events))
+    remarks.push(
+      ...loneDomains(
+        trace.events,
+        instances.every(({ outcome }) => outcome === 'conforms'),
+      ),
+    );
+  remarks.push(...status);
+  const isRepeated = instances.some(({ violations }) => violations.some(({ kind }) => kind === 'repeated'));
+  if (contract.key.length === 0 && isRepeated)
+    remarks.push(
+      'if what happened again belongs to another run, name the parameter that tells runs apart (`instance` in the binding), or record trace ids',
+    );
+  const last = contract.key.at(-1);
+  if (last !== undefined) remarks.push(...keylessRemarks(findings, last), ...unsure, ...foreignRemarks(findings, last));
+  // A trace that declares its beginning holds what its events name; of any other it matters where something is wrong.
+  const isAsked = trace.begun || instances.some(({ outcome }) => outcome !== 'conforms');
+  if (findings.isWhole === true && isAsked)
+    remarks.push(
+      ...(tally?.dangling ??
+        danglingNames([...inside.map(({ sourced }) => sourced), ...findings.unmatched], trace.events)),
+    );
+  return [...remarks, ...ruleRemarks(findings), ...gaps];
+}
+
+/** Remarks that say that something was not checked, or guessed. */
+export interface Unchecked {
+  readonly status: readonly string[];
+  readonly unsure: readonly string[];
+  readonly gaps: readonly string[];
+}
+
+export const uncheckedIn = (findings: Findings): Unchecked => ({
+  status: statusRemarks(findings),
+  unsure: unsureRemarks(findings),
+  gaps: gapRemarks(findings),
+});
+
+/** What was not checked, or guessed, since events do not show their instance. */
+function unsureRemarks(findings: Findings): readonly string[] {
+  const key = findings.contract.key.at(-1);
+  if (key === undefined) return [];
+  return [unnamedRemarks, ignoredRemarks, lentRemarks, sharedRemarks, guessedRemarks].flatMap((remarks) =>
+    remarks(findings, key),
+  );
+}
+
+function statusRemarks({ contract, trace, inside, tally }: Findings): readonly string[] {
+  const remark = (events: readonly SourcedEvent[], where: string): readonly string[] => {
+    const count = countAll(
+      events.filter(({ event }) => statusOf(event) === undefined),
+      tally,
+    );
+    const replies = count === 1 ? '1 reply shows' : `${count} replies show`;
+    return count === 0 ? [] : [`${replies} no status, where ${where}: that was not checked`];
+  };
+  const named = inside.filter(({ messages }) =>
+    messages.some((one) => contract.messages[one]?.match.status !== undefined),
+  );
+  const ofDrawing = remark(
+    named.map(({ sourced }) => sourced),
+    'the drawing names one',
+  );
+  if (contract.errors !== 'violate') return ofDrawing;
+  const drawn = new Set(inside.map(({ index }) => index));
+  const told = new Set(named.map(({ index }) => index));
+  const others = [...callsOfReplies(trace.events)].filter(([reply, call]) => drawn.has(call) && !told.has(reply));
+  return [
+    ...ofDrawing,
+    ...remark(
+      others.flatMap(([reply]) => trace.events[reply] ?? []),
+      'errors violate',
+    ),
+  ];
+}
+
+/** A slip in the binding makes one instance of all. */
+function unnamedRemarks({ instances }: Findings, key: string): readonly string[] {
+  const isBlind = instances.every(({ key: own, outcome }) => outcome === 'conforms' && Object.keys(own).length === 0);
+  return isBlind && instances.length > 0
+    ? [`no event that is drawn shows "${key}": whose each is was not checked`]
+    : [];
+}
+
+/** Of logs each instance takes what it needs of such events, whatever the others take. */
+function sharedRemarks({ contract, shared = [] }: Findings, key: string): readonly string[] {
+  const arrows = unique(shared.map((event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1));
+  if (arrows.length === 0) return [];
+  return [
+    `events that show no "${key}" count for each instance that can take them, so whether one is missing or one too many was not checked: ${arrowsText(contract, arrows)}; let them show the parameter, or name their "parent" or "replyTo"`,
+  ];
+}
+
+/** The first few, as they are drawn. */
+function arrowsText(contract: Contract, arrows: readonly number[]): string {
+  const named = arrows
+    .toSorted((a, b) => a - b)
+    .slice(0, NAMED_MAX)
+    .map((arrow) => arrowText(contract, contract.drawn[arrow]));
+  return `${named.join(', ')}${arrows.length > NAMED_MAX ? ` and ${arrows.length - NAMED_MAX} more` : ''}`;
+}
+
+const gapRemarks = ({ contract }: Findings): readonly string[] =>
+  (contract.gaps ?? []).map(
+    ({ text, ...at }) =>
+      `${placeName(contract, at)} refers to${text === '' ? ' another drawing' : ` "${text}"`}: what happens there was not checked`,
+  );
+
+/** Arrows that are named in one remark. */
+const NAMED_MAX = 5;
+
+/** Events that carry the parameter by which instances are told apart only through others. */
+function keylessRemarks({ contract, inside, tally }: Findings, key: string): readonly string[] {
+  // The reply to a keyed call has the call's key: where that did not show it, the call is told.
+  const isKeyed = (message: number): boolean => {
+    const { keyed = false, replyOf } = contract.messages[message] ?? {};
+    return keyed && (replyOf === undefined || contract.messages[replyOf]?.keyed !== true);
+  };
+  // What has a parent belongs where that belongs.
+  const keyless = inside.filter(
+    ({ messages, values, sourced }) => messages.some(isKeyed) && !values.has(key) && sourced.event.parent === undefined,
+  );
+  if (keyless.length === 0) return [];
+  const arrows = unique(
+    keyless.flatMap(({ messages }) => messages.filter(isKeyed).map((one) => contract.messages[one]?.drawn ?? -1)),
+  );
+  const count = countAll(
+    keyless.map(({ sourced }) => sourced),
+    tally,
+  );
+  const events = count === 1 ? '1 matching event' : `${count} matching events`;
+  const self = count === 1 ? 'itself' : 'themselves';
+  return [`${events} did not show "${key}" by ${self}: ${arrowsText(contract, arrows)}`];
+}
+
+/** Events that fit an arrow, and that no instance took: each was past it. */
+function ignoredRemarks({ contract, ignored = [] }: Findings, key: string): readonly string[] {
+  if (ignored.length === 0) return [];
+  const byArrow = grouped(ignored, (event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1);
+  const named = [...byArrow].slice(0, NAMED_MAX).map(([arrow, events]) => {
+    const [first] = events;
+    const place = first === undefined ? '' : `${first.sourced.source}:${first.sourced.line}`;
+    return `${arrowText(contract, contract.drawn[arrow])} (${events.length === 1 ? '' : `${events.length} times, first in `}${place})`;
+  });
+  const more = byArrow.size > NAMED_MAX ? ` and ${byArrow.size - NAMED_MAX} more` : '';
+  const [count, them] =
+    ignored.length === 1
+      ? [`1 event that shows no "${key}" was`, 'it']
+      : [`${ignored.length} events that show no "${key}" were`, 'them'];
+  return [
+    `${count} taken by no instance: ${named.join(', ')}${more}; let ${them} show the parameter, or leave ${them} out (\`when\`, \`only\`)`,
+  ];
+}
+
+/** Arrows whose events show no instance, and of which there were too few for each to have its own. */
+const lentRemarks = ({ contract, lent = new Map() }: Findings, key: string): readonly string[] =>
+  [...lent].slice(0, NAMED_MAX).map(([arrow, instances]) => {
+    const without = instances === 1 ? '1 instance had none of its own' : `${instances} instances had none of their own`;
+    return `${arrowText(contract, contract.drawn[arrow])} shows no "${key}", and ${without}: that of another counts, so whether one is missing was not checked; let it show the parameter, or name its "parent"`;
+  });
+
+/** Something is wrong, and whose the calls are that show no instance was guessed, in none of many ways without a fault. */
+function guessedRemarks({ isGuessed, instances }: Findings, key: string): readonly string[] {
+  if (isGuessed !== true || instances.every(({ outcome }) => outcome === 'conforms')) return [];
+  return [
+    `whose the calls are that show no "${key}" was guessed, by the way with the fewest faults of those that were tried: let them show the parameter, or name their "parent"`,
+  ];
+}
+
+/** Events that may have been set off by the wrong thing: by arrow, the first place of each. */
+function foreignRemarks({ contract, foreign = [] }: Findings, key: string): readonly string[] {
+  const arrowOf = (event: LabelledEvent): DrawnArrow | undefined =>
+    contract.drawn[contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1];
+  const byArrow = grouped(foreign, ({ event }) => arrowOf(event));
+  return [...byArrow].slice(0, NAMED_MAX).flatMap(([arrow, found]) => {
+    const [first] = found;
+    if (first === undefined) return [];
+    const [place, other] = [first.event, first.cause].map(({ sourced }) => `${sourced.source}:${sourced.line}`);
+    const times = found.length === 1 ? 'once' : `${found.length} times`;
+    const cause = arrowOf(first.cause);
+    return `${arrowText(contract, arrow)} was set off ${times} by ${arrowText(contract, cause)} of another "${key}" (${place}, by ${other}); if that is wrong, say so in the binding: \`inside: ${cause?.text ?? ''}\``;
+  });
+}
+
+/** `line 18 "bind pod"`. */
+const arrowText = (contract: Contract, arrow: DrawnArrow | undefined): string =>
+  `${placeName(contract, arrow)}${arrow === undefined || arrow.text === '' ? '' : ` "${arrow.text}"`}`;
+
+/** The arrow that is drawn solid for the reply to this one, with its status. */
+function solidReplyTo({ messages }: Contract, arrow: number): number | undefined {
+  const reply = messages.find(({ match: { orReply } }) => {
+    const calls = orReply?.status === undefined ? null : orReply.calls;
+    return calls?.some((call) => messages[call]?.drawn === arrow) === true;
+  });
+  return reply?.drawn;
+}
+
+/** What differs from the drawing without violating it: errors that it does not show, stale entries, references. */
+function ruleRemarks(findings: Findings): string[] {
+  const { contract, unmatched, failed, tally } = findings;
+  const nameOf = (drawn: number): string => arrowText(contract, contract.drawn[drawn]);
+  const errors = [...failed].map(([drawn, statuses]) => {
+    const count = statuses.length === 1 ? 'once' : `${statuses.length} times`;
+    const reply = solidReplyTo(contract, drawn);
+    const why = reply === undefined ? 'its reply is not drawn' : `drawn is ${nameOf(reply)}`;
+    return `${nameOf(drawn)} was answered by an error ${count} (${unique(statuses).join(', ')}); ${why}`;
+  });
+  const stale = staleArrows(contract, unmatched).map(({ drawn, kind, events }) => {
+    const [first] = events;
+    const word = kind === 'absent' ? 'absent' : 'an erratum';
+    const times = countAll(events, tally);
+    const count = times === 1 ? 'once' : `${times} times`;
+    const place = first === undefined ? '' : ` (first in ${first.source}:${first.line})`;
+    return `the binding is stale: ${nameOf(drawn)} is said to be ${word}, and happened as drawn ${count}${place}`;
+  });
+  return [...errors, ...statuslessRemarks(findings), ...stale];
+}
+
+/** Errors that are the reply as drawn, since a reply that names no status says nothing of it. */
+function statuslessRemarks({ contract, inside, isWhole, tally }: Findings): string[] {
+  // Where errors violate, that was told.
+  const open = contract.errors === 'violate' ? new Set<number>() : statuslessAnswersOf(contract);
+  if (open.size === 0) return [];
+  const failed = inside.filter(
+    ({ messages, sourced }) =>
+      messages.length > 0 && messages.every((message) => open.has(message)) && errorOf(sourced.event) !== null,
+  );
+  const byReply = grouped(failed, ({ messages: [message] }) => contract.messages[message ?? -1]?.drawn ?? -1);
+  return [...byReply].map(([reply, events]) => {
+    // Caller and callee may both have logged it: the log counts that shows more.
+    const logs = isWhole === true ? [events] : [...grouped(events, ({ sourced }) => sourced.source).values()];
+    const shown = logs.reduce((most, log) => (log.length > most.length ? log : most)).map(({ sourced }) => sourced);
+    const count = countAll(shown, tally);
+    const statuses = unique(shown.flatMap(({ event }) => errorOf(event) ?? []));
+    const replyOf = contract.messages.find(({ drawn }) => drawn === reply)?.replyOf ?? -1;
+    const call = contract.drawn[contract.messages[replyOf]?.drawn ?? -1];
+    const place = placeName(contract, contract.drawn[reply]);
+    const isBlank = contract.drawn[reply]?.text.trim() === '';
+    return `${arrowText(contract, call)} was answered by an error ${count === 1 ? 'once' : `${count} times`} (${statuses.join(', ')}); its reply (${place}) is drawn ${isBlank ? 'without a text' : 'without a status'}`;
+  });
+}
+
+/** An arrow that the binding takes out or replaces, and that happened as drawn all the same. */
+export interface StaleArrow {
+  readonly drawn: number;
+  readonly kind: 'absent' | 'erratum';
+  readonly events: readonly SourcedEvent[];
+}
+
+/** Looks among the events that no arrow explains: what another arrow explains proves nothing of this one. */
+export function staleArrows(contract: Contract, unmatched: readonly SourcedEvent[]): readonly StaleArrow[] {
+  const tracedOf = (lifeline: number | null) =>
+    lifeline === null ? null : (contract.lifelines[lifeline]?.traced ?? []);
+  return (contract.replaced ?? []).flatMap(({ drawn, kind, from, to, match }) => {
+    const matcher = new EventMatcher({ from: tracedOf(from), to: tracedOf(to), isReply: false, match });
+    const events = unmatched.filter(({ event }) => matcher.match(event) !== null);
+    return events.length === 0 ? [] : [{ drawn, kind, events }];
+  });
+}
