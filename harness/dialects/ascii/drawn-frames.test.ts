@@ -427,7 +427,7 @@ describe('a frame right under plain names', () => {
       '   |                |                |',
     ].join('\n');
 
-  test('is no part of the names, however few rows it has', () => {
+  test('is not part of the names, however few rows it has', () => {
     const { value, diagnostics } = read(drawn(FRAME));
     expect(value.participants.map(({ label }) => label)).toEqual(['App', 'Shop', 'Bank']);
     expect(arrowsOf(value)).toEqual(['Bank -> Shop: 200', 'App -> Shop: bye']);

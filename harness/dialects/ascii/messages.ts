@@ -64,7 +64,7 @@ function inRow(row: readonly Drawn[], reports: Reports): readonly Drawn[] {
     if (before === undefined) return;
     if (!touch(before, one)) reports.add('ASC125', one, 'two arrows on one row have no order; read from left to right');
     else if (!leftwards && !rightwards)
-      reports.add('ASC117', one, 'two arrows meet at one lifeline on one row, and nobody can tell which is first');
+      reports.add('ASC117', one, 'two arrows meet at one lifeline on one row, so their order is unknown');
   });
   const isChain = sorted.some((one, index) => index > 0 && touch(sorted[index - 1] ?? one, one));
   return isChain && leftwards && !rightwards ? sorted.toReversed() : sorted;

@@ -51,14 +51,14 @@ export function readAscii(text: string, source: TextSource): Read<Diagram> {
     reports.add(
       'ASC100',
       { row: cells.line - 1, from: 0, to: 0 },
-      `this drawing is too large to be read: ${cells.tooLarge}`,
+      `this diagram is too large to read: ${cells.tooLarge}`,
     );
     return { value: emptyDiagram(source), diagnostics: reports.inOrder() };
   }
   const errorPage = toolError(cells.canvas);
   if (errorPage !== null) {
     const reports = new Reports(cells.canvas, source);
-    reports.add('ASC102', errorPage, 'this is an error message of the drawing tool, not a diagram');
+    reports.add('ASC102', errorPage, 'this is an error message from the diagram tool, not a diagram');
     return { value: emptyDiagram(source), diagnostics: reports.inOrder() };
   }
   const scan = takeScan(text) ?? scanOf(text, cells);
@@ -112,7 +112,7 @@ function reportHidden(text: string, canvas: Canvas, reports: Reports): void {
     if (found === null) continue;
     const column = Math.max(0, canvas.rows[row]?.offsets.lastIndexOf(found.index) ?? 0);
     const code = (found[0].codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
-    reports.add('ASC151', { row, from: column, to: column }, `a character that cannot be seen stands here, U+${code}`);
+    reports.add('ASC151', { row, from: column, to: column }, `there is an invisible character here, U+${code}`);
     return;
   }
 }
@@ -207,7 +207,7 @@ function stages(canvas: Canvas, reports: Reports) {
   reports.knowLifelines(lifelines);
   const columns = new Set(lifelines.map(({ column }) => column));
   for (const chunk of skeleton.doubtful)
-    reports.add('ASC142', chunk, 'this text stands above one name only; read as a part of that name');
+    reports.add('ASC142', chunk, 'this text is above one name only; read as a part of that name');
   for (const lifeline of lifelines) claimHead(canvas, lifeline);
   claimGroups(canvas, boxes, reports);
   // Frames come first: a box around lifelines must never be taken for a note, which would swallow the arrows in it.
@@ -286,7 +286,7 @@ function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, sourc
   const messages = orderMessages([...arrows, ...loops], labels.of, borders, reports);
   // Where an arrow was refused, its own error says more.
   if (messages.length === 0 && arrows.length + loops.length === 0 && !reports.has('ASC111') && !reports.has('ASC106'))
-    reports.add('ASC104', firstInk(canvas), 'no arrows: this drawing says nothing about messages');
+    reports.add('ASC104', firstInk(canvas), 'no arrows: this diagram has no messages');
   reportNames(skeleton.lifelines, reports);
   return {
     ...emptyDiagram(source),

@@ -153,7 +153,7 @@ function toArrow(
   // Between two boxes only a name is missing, which is told of the box.
   if (left === null || right === null)
     reports.add('ASC112', shaft, 'both ends of this arrow should touch a box that has a name');
-  else if (!hasHead(shaft)) reports.add('ASC110', shaft, 'this shaft has no head, so nobody can tell who sends');
+  else if (!hasHead(shaft)) reports.add('ASC110', shaft, 'this arrow has no head, so its direction is unknown');
   return { ...shaft, left: from, right: to, refused: !isWhole || !hasHead(shaft) };
 }
 

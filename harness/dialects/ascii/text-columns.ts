@@ -199,7 +199,7 @@ function readFlights(setting: Setting): DrawnMessage[] {
     messages.push(
       ...[...there, ...back].map((message, index, both) => ({ ...message, together: togetherOf(index, both.length) })),
     );
-    if (!isArrow(token)) reports.add('ASC111', cells, 'these dots are no arrow');
+    if (!isArrow(token)) reports.add('ASC111', cells, 'these dots are not an arrow');
     pending = [[], []];
   }
   return messages;
@@ -263,7 +263,7 @@ function betweenStubs(setting: Setting, row: number, tokens: readonly Token[]): 
   const isInFlight = tokens.some((token) => !isArrow(token));
   const message = isInFlight
     ? 'this arrow is still in flight; only arrows on one row are read'
-    : 'an arrow that is drawn as stubs has two of them, which point the same way';
+    : 'a split arrow needs two parts that point the same way';
   reports.add('ASC111', cells, message);
   return [];
 }
@@ -287,9 +287,8 @@ function reportLeftovers(setting: Setting): void {
     const isOutside = row > lastArrow && from < gutter.to && to > gutter.from;
     for (const chunk of chunks) {
       const text = canvas.text(row, chunk.from, chunk.to);
-      if (isOutside)
-        reports.add('ASC141', chunk, `this text stands outside the drawing and is not read: ${quoted(text)}`);
-      else reports.add('ASC120', chunk, `no arrow says where this text goes: ${quoted(text)}`);
+      if (isOutside) reports.add('ASC141', chunk, `this text is outside the diagram and is not read: ${quoted(text)}`);
+      else reports.add('ASC120', chunk, `this text has no arrow to give its direction: ${quoted(text)}`);
       canvas.claim(row, chunk.from, chunk.to, 'outside');
     }
   }

@@ -82,7 +82,7 @@ describe('a document that draws its architecture', () => {
     ]);
     const unknown = 'architecture-beta\nservice a(server)[A]\n  a:L -- R:b';
     expect((await read(`${fence(unknown)}\n${fence('sequenceDiagram\nA->>A: x')}`)).told).toEqual([
-      '4:3 error MER183 this connection names "b", which is no service and no junction',
+      '4:3 error MER183 this connection names "b", which is not a service or junction',
     ]);
   });
 

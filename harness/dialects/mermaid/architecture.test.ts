@@ -9,7 +9,7 @@ const told = async (text: string): Promise<readonly string[]> =>
 
 test('a drawing too large to look at is refused', async () => {
   expect(await told(`architecture-beta\n${'%% long\n'.repeat(40_000)}`)).toEqual([
-    '1:1 MER182 this drawing has 320018 characters; at most 262144 are read',
+    '1:1 MER182 this diagram has 320018 characters; at most 262144 are read',
   ]);
   const services = Array.from({ length: 1_001 }, (_, index) => `service s${index}(server)[S]`).join('\n');
   expect(await told(`architecture-beta\n${services}`)).toEqual([

@@ -32,8 +32,8 @@ export async function readArchitecture(text: string, source: TextSource): Promis
   });
   if (text.length > LENGTH_MAX) {
     const told = refuse(
-      `this drawing has ${text.length} characters; at most ${LENGTH_MAX} are read`,
-      'draw less in one',
+      `this diagram has ${text.length} characters; at most ${LENGTH_MAX} are read`,
+      'split it into smaller diagrams',
     );
     return { value: nothing, diagnostics: [told] };
   }
@@ -46,7 +46,7 @@ export async function readArchitecture(text: string, source: TextSource): Promis
   if (drawn.services.length > SERVICES_MAX) {
     const told = refuse(
       `there are ${drawn.services.length} services; at most ${SERVICES_MAX} are read`,
-      'draw less in one',
+      'split it into smaller diagrams',
     );
     return { value: nothing, diagnostics: [told] };
   }
@@ -103,7 +103,7 @@ function topologyOf(drawn: Architecture, source: TextSource): Read<Topology> {
     if (members.has(id)) return [id];
     diagnostics.push({
       ...{ code: 'MER183', severity: 'error', file: source.file },
-      message: `this connection names "${id}", which is no service and no junction`,
+      message: `this connection names "${id}", which is not a service or junction`,
       hint: `declare it above: service ${id}(server)[${id}]`,
       ...placeOf(edge, source),
     });

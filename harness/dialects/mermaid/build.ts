@@ -142,7 +142,7 @@ export class DiagramBuilder {
           offset: statement.offset,
           length: 'sequenceDiagram'.length,
           message: 'a second sequenceDiagram begins inside the first',
-          hint: 'one diagram, one sequenceDiagram: put the second into its own file or fence',
+          hint: 'put the second diagram in its own file or code block',
         });
         return;
       case 'accessibility':
@@ -193,7 +193,7 @@ export class DiagramBuilder {
     this.#findings.error({
       code: 'MER114',
       offset: statement.offset,
-      message: 'a box holds declarations of participants only',
+      message: 'a box can contain only participant declarations',
       hint: 'close the box with end before the first message, note or block',
     });
     // The block's own end is still to come and must find it.
@@ -259,7 +259,7 @@ export class DiagramBuilder {
       this.#findings.warning({
         code: 'MER170',
         offset: statement.metadata.offset,
-        message: `Mermaid knows no participant of type "${excerpt(type)}"`,
+        message: `Mermaid has no participant type "${excerpt(type)}"`,
         hint: `use one of ${PARTICIPANT_KINDS.join(', ')}`,
       });
     }
@@ -276,7 +276,7 @@ export class DiagramBuilder {
         code: 'MER121',
         offset: name.offset,
         length: name.text.length,
-        message: `"${excerpt(id)}" stands in two boxes`,
+        message: `"${excerpt(id)}" is in two boxes`,
         hint: 'declare a participant in one box only',
       });
       return;
@@ -319,7 +319,7 @@ export class DiagramBuilder {
       code: 'MER166',
       offset,
       message: `the head of this arrow is at the left: the message goes from "${excerpt(right)}" to "${excerpt(left)}"`,
-      hint: `write ${excerpt(right)}${forwardSpelling(arrow)}${excerpt(left)}: text, where the sender stands first`,
+      hint: `write ${excerpt(right)}${forwardSpelling(arrow)}${excerpt(left)}: text, with the sender first`,
     });
   }
 
@@ -408,7 +408,7 @@ export class DiagramBuilder {
         code: 'MER122',
         offset,
         message: `"${excerpt(participant)}" has no open activation to end here`,
-        hint: 'a "-" behind an arrow deactivates the sender; in an alt, end an activation in one branch or behind it, since Mermaid counts from top to bottom',
+        hint: 'a "-" after an arrow deactivates the sender; in an alt, end an activation in one branch or after the block, since Mermaid counts from top to bottom',
       });
       return;
     }
@@ -442,8 +442,8 @@ export class DiagramBuilder {
       this.#findings.error({
         code: 'MER125',
         offset,
-        message: `blocks are nested ${NESTING_MAX} deep here, and this text is not read on`,
-        hint: 'close what is open with end, or draw the inner blocks in a diagram of their own',
+        message: `blocks are nested ${NESTING_MAX} deep here, so the rest of the diagram is not read`,
+        hint: 'close the open blocks with end, or draw the inner blocks in a diagram of their own',
       });
       return;
     }
@@ -471,8 +471,8 @@ export class DiagramBuilder {
       code: 'MER109',
       offset,
       length: divider.length,
-      message: `"${divider}" belongs directly into ${withArticle(DIVIDES[divider])}, but here ${where}`,
-      hint: `close what is open with end first, or begin the block with ${DIVIDES[divider]}`,
+      message: `"${divider}" must be directly inside ${withArticle(DIVIDES[divider])}, but here ${where}`,
+      hint: `close the open blocks with end first, or begin the block with ${DIVIDES[divider]}`,
     });
   }
 

@@ -10,7 +10,7 @@ const diagnose = (text: string): readonly string[] =>
 /** Text below the header, and what it must be told: all of it, from top to bottom. Line 1 is the header. */
 const ERRORS: readonly (readonly [text: string, ...told: string[]])[] = [
   ['A->>B: x\nsequenceDiagram', '3:1 error MER101 a second sequenceDiagram begins inside the first'],
-  ['A->>B: a text\n  that goes on', '3:3 error MER102 this is no statement of a sequence diagram: "that goes on"'],
+  ['A->>B: a text\n  that goes on', '3:3 error MER102 this is not a sequence diagram statement: "that goes on"'],
   ['A=>B: x', '2:2 error MER103 Mermaid has no arrow "=>"'],
   ['A->>>B: x', '2:2 error MER103 Mermaid has no arrow "->>>"'],
   ['A--->>B: x', '2:2 error MER103 Mermaid has no arrow "--->>"'],
@@ -27,21 +27,21 @@ const ERRORS: readonly (readonly [text: string, ...told: string[]])[] = [
   ],
   ['alt a\nA->>B: x\nend alt', '4:5 error MER107 this alt is never closed'],
   ['A->>B: x\nend', '3:1 error MER108 "end" closes nothing: no block is open here'],
-  ['else y', '2:1 error MER109 "else" belongs directly into an alt, but here no block is open'],
-  ['loop z\nand y\nend', '3:1 error MER109 "and" belongs directly into a par, but here the open block is a loop'],
+  ['else y', '2:1 error MER109 "else" must be directly inside an alt, but here no block is open'],
+  ['loop z\nand y\nend', '3:1 error MER109 "and" must be directly inside a par, but here the open block is a loop'],
   ['opt z\nend->>B: x\nend', '3:1 error MER110 "end" is a keyword at the start of a name'],
   ['B->>loop: x', '2:5 error MER110 "loop" is a keyword at the start of a name'],
   ['activate->>B: x', '2:1 error MER110 "activate" is a keyword at the start of a name'],
   ['note->>B: x', '2:1 error MER110 "note" is a keyword at the start of a name'],
   ['autonumber->>B: x', '2:1 error MER110 "autonumber" is a keyword at the start of a name'],
-  ['participant A,B', `2:14 error MER111 a participant's name cannot hold ",": "A,B"`],
-  ['A->>/etc: x', '2:5 error MER111 a name in a message cannot hold "/" there'],
-  ['C++->>B: x', '2:2 error MER111 a name in a message cannot hold "+" there'],
-  ['1 ->> 2: x', '2:1 error MER111 a name in a message cannot begin with a number and a blank'],
-  ['A:B->>C: x', '2:2 error MER111 a name in a message cannot hold ":" there'],
+  ['participant A,B', `2:14 error MER111 a participant's name cannot contain ",": "A,B"`],
+  ['A->>/etc: x', '2:5 error MER111 a name in a message cannot contain "/" there'],
+  ['C++->>B: x', '2:2 error MER111 a name in a message cannot contain "+" there'],
+  ['1 ->> 2: x', '2:1 error MER111 a name in a message cannot begin with a number and a space'],
+  ['A:B->>C: x', '2:2 error MER111 a name in a message cannot contain ":" there'],
   ['participant', '2:1 error MER112 "participant" names no participant'],
   ['A->>B->>C: x', '2:6 error MER113 one message has one arrow; "->>" after "B" is a second one'],
-  ['box Aqua\nparticipant A\nA->>B: x\nend', '4:1 error MER114 a box holds declarations of participants only'],
+  ['box Aqua\nparticipant A\nA->>B: x\nend', '4:1 error MER114 a box can contain only participant declarations'],
   [
     'create participant C\nA->>B: x',
     '3:1 error MER115 the first message after "create C" (line 2) must be a message to it',
@@ -51,12 +51,15 @@ const ERRORS: readonly (readonly [text: string, ...told: string[]])[] = [
     '3:1 error MER115 the first message after "destroy B" (line 2) must be a message from or to it',
   ],
   ['A->>B: x\ncreate participant A\nB->>A: x', '3:20 error MER116 "A" exists already and cannot be created'],
-  ['note over A,B,C: x', '2:14 error MER117 a note stands over at most two participants'],
+  ['note over A,B,C: x', '2:14 error MER117 a note can name at most two participants'],
   ['note left A: x', '2:1 error MER117 this note cannot be read: "note left A: x"'],
   ['autonumber foo', '2:1 error MER118 autonumber takes a start and a step, or "off": "autonumber foo"'],
   ['participant A@{ "type: 1 }', '2:16 error MER119 the settings of "A" cannot be read: Missing closing "quote'],
-  ['A->>B: x; then more', '2:11 error MER120 ";" ends a statement, and this is no new one: "then more"'],
-  ['box X\nparticipant A\nend\nbox Y\nparticipant A\nend', '6:13 error MER121 "A" stands in two boxes'],
+  [
+    'A->>B: x; then more',
+    '2:11 error MER120 ";" ends a statement, and the text after it is not a valid statement: "then more"',
+  ],
+  ['box X\nparticipant A\nend\nbox Y\nparticipant A\nend', '6:13 error MER121 "A" is in two boxes'],
   ['A->>B: x\ndeactivate B', '3:1 error MER122 "B" has no open activation to end here'],
 ];
 
@@ -73,7 +76,7 @@ test('a text without the header is told so', () => {
   expect(diagnose('')).toEqual(['1:1 error MER101 there is no diagram here']);
 });
 
-test('front matter that is no YAML is told at its place', () => {
+test('front matter that is not valid YAML is told at its place', () => {
   expect(diagnose('---\ntitle: [a\n---\nsequenceDiagram\nA->>B: x')[0]).toMatch(/^2:10 error MER123 the front matter/);
 });
 
@@ -121,12 +124,14 @@ test('places are those of the original text below front matter, directives and c
 test('a text of nothing but errors is not read to its end, and says so', () => {
   const told = diagnose(`sequenceDiagram\n${'no statement\n'.repeat(10_000)}`);
   expect(told).toHaveLength(201);
-  expect(told.at(-1)).toMatch(/^202:1 error MER124 so many errors are above/);
+  expect(told.at(-1)).toMatch(/^202:1 error MER124 too many errors/);
 });
 
 test('blocks nested too deeply end the reading, and only that is told', () => {
   const told = diagnose(`sequenceDiagram\n${'opt z\n'.repeat(20_002)}A->>: x`);
-  expect(told).toEqual(['20002:1 error MER125 blocks are nested 20000 deep here, and this text is not read on']);
+  expect(told).toEqual([
+    '20002:1 error MER125 blocks are nested 20000 deep here, so the rest of the diagram is not read',
+  ]);
 });
 
 test('places go through the source: a fence in a list shifts them', () => {

@@ -25,8 +25,8 @@ export function explain(text: string, statement: StatementTokens, at: Token): Fi
       code: 'MER102',
       offset: from,
       length: shown.length,
-      message: `this is no statement of a sequence diagram: "${shown}"`,
-      hint: 'write a message (A->>B: text), a participant, a note or a block; a text that goes on in the next line needs <br/>, a comment begins with %%',
+      message: `this is not a sequence diagram statement: "${shown}"`,
+      hint: 'write a message (A->>B: text), a participant, a note or a block; use <br/> for a line break in a label, and %% for a comment',
     }
   );
 }
@@ -80,7 +80,7 @@ function explainBadName({ tokens, text }: Context): Finding | undefined {
     code: 'MER111',
     offset: bad.startOffset + inside,
     length: 1,
-    message: `a participant's name cannot hold "${character}": "${excerpt(text.slice(bad.startOffset, endOf(bad)))}"`,
+    message: `a participant's name cannot contain "${character}": "${excerpt(text.slice(bad.startOffset, endOf(bad)))}"`,
     hint:
       character === ','
         ? 'declare one participant per line'
@@ -103,7 +103,7 @@ function explainNote({ tokens, from, shown, at }: Context): Finding | undefined 
   return {
     code: 'MER117',
     offset: three ? at.startOffset : from,
-    message: three ? 'a note stands over at most two participants' : `this note cannot be read: "${shown}"`,
+    message: three ? 'a note can name at most two participants' : `this note cannot be read: "${shown}"`,
     hint: three
       ? 'name the first and the last one it covers: note over A,C: text'
       : `write note over ${name}: text, note left of ${name}: text or note right of ${name}: text, on one line`,
@@ -119,7 +119,7 @@ function explainAutonumber({ tokens, from, shown }: Context): Finding | undefine
     offset: from,
     length: shown.length,
     message: `autonumber takes a start and a step, or "off": "${shown}"`,
-    hint: 'write autonumber, autonumber 10, autonumber 10 5 or autonumber off, with nothing behind it, no blank either',
+    hint: 'write autonumber, autonumber 10, autonumber 10 5 or autonumber off, with no trailing text or space',
   };
 }
 
@@ -134,8 +134,8 @@ function explainArrow(context: Context): Finding | undefined {
   if (numeral !== undefined)
     return badCharacter(
       numeral,
-      'begin with a number and a blank',
-      'glue the number to what follows it, or put a letter before it',
+      'begin with a number and a space',
+      'remove the space after the number, or put a letter before it',
     );
   const word = tokens.slice(0, index).find((token) => isKeyword(token));
   if (word !== undefined) return keywordAsName(word.image, word.startOffset);
@@ -181,7 +181,7 @@ function explainReceiver({ tokens, from, shown, text }: Context, index: number, 
       offset: receiver.startOffset,
       length: receiver.image.length,
       message: `"${receiver.image}" is read as a second arrow`,
-      hint: `if the name begins with ${receiver.image.slice(-1)}, put a blank before it: ${arrow.image}- ${receiver.image.slice(-1)}...`,
+      hint: `if the name begins with ${receiver.image.slice(-1)}, put a space before it: ${arrow.image}- ${receiver.image.slice(-1)}...`,
     };
   }
   if (is(receiver, t.Stray) && receiver.image === '>') {
@@ -203,7 +203,7 @@ function explainAfterReceiver(
       offset: from,
       length: shown.length,
       message: `message has no text: "${shown}"`,
-      hint: `write ${shown}: text; a colon alone will do`,
+      hint: `write ${shown}: text; the text after the colon may be empty`,
     };
   }
   if (is(after, t.ArrowToken)) {
@@ -212,7 +212,7 @@ function explainAfterReceiver(
       offset: after.startOffset,
       length: after.image.length,
       message: `one message has one arrow; "${after.image}" after "${excerpt(receiver.image)}" is a second one`,
-      hint: 'write one message per line; inside a name, a dash must not stand before x, ), / or another dash',
+      hint: 'write one message per line; inside a name, a dash must not come before x, ), / or another dash',
     };
   }
   return badCharacter(after);
@@ -220,8 +220,8 @@ function explainAfterReceiver(
 
 const badCharacter = (
   token: Token,
-  wrong = `hold "${token.image}" there`,
-  hint = 'choose a name of letters, digits, blanks and single dashes, and show the rest in a label: participant Name as ...',
+  wrong = `contain "${token.image}" there`,
+  hint = 'choose a name of letters, digits, spaces and single dashes, and show the rest in a label: participant Name as ...',
 ): Finding => ({
   code: 'MER111',
   offset: token.startOffset,
@@ -261,7 +261,7 @@ function explainSemicolon({ from, shown }: Context, afterSemicolon: boolean): Fi
     code: 'MER120',
     offset: from,
     length: shown.length,
-    message: `";" ends a statement, and this is no new one: "${shown}"`,
+    message: `";" ends a statement, and the text after it is not a valid statement: "${shown}"`,
     hint: 'write #59; for a semicolon in a text',
   };
 }

@@ -30,37 +30,37 @@ const ROWS: readonly Row[] = [
   [
     '3 a name that begins with title',
     'title Service->>B: x',
-    '2:1 MER153 all of this is the title, no message: "Service->>B: x"',
+    '2:1 MER153 all of this is read as the title, not as a message: "Service->>B: x"',
     'needs another name',
   ],
   [
     '3 a name that begins with accTitle',
     'accTitle: foo->>B: x',
-    '2:1 MER153 all of this is the text for screen readers, no message: "foo->>B: x"',
+    '2:1 MER153 all of this is read as accessibility text, not as a message: "foo->>B: x"',
     'on the same line',
   ],
   [
     '4 a bare title takes the next line',
     'title\nA->>B: x',
-    '2:1 MER153 all of this is the title, no message: "A->>B: x"',
-    'a title stands on the same line',
+    '2:1 MER153 all of this is read as the title, not as a message: "A->>B: x"',
+    'write a title on the same line as its keyword',
   ],
   [
     '4 a bare accTitle takes the next line',
     'accTitle:\nA->>B: x',
-    '2:1 MER153 all of this is the text for screen readers, no message: "A->>B: x"',
+    '2:1 MER153 all of this is read as accessibility text, not as a message: "A->>B: x"',
     'on the same line',
   ],
   [
     '4 an open accDescr takes the rest',
     'accDescr { z\nA->>B: x',
-    '2:1 MER153 all of this is the text for screen readers, no message: "z"',
+    '2:1 MER153 all of this is read as accessibility text, not as a message: "z"',
     'close the description with }',
   ],
   [
     '5 a name of two words with a label',
     'participant API Server as The API',
-    '2:13 MER154 all of "API Server as The API" is the name: only a name without blanks can have a label',
+    '2:13 MER154 all of "API Server as The API" is the name: only a name without spaces can have a label',
     'participant APIServer as ...',
   ],
   [
@@ -72,13 +72,13 @@ const ROWS: readonly Row[] = [
   [
     '6 a quoted name of two words with a label',
     'participant "Foo Bar" as FB',
-    '2:13 MER154 all of ""Foo Bar" as FB" is the name: only a name without blanks can have a label',
+    '2:13 MER154 all of ""Foo Bar" as FB" is the name: only a name without spaces can have a label',
     'participant FooBar as ...',
   ],
   [
     '6 a quoted name beside the plain one',
     'A->>"Q": x\nQ->>A: y',
-    '3:1 MER164 "Q" and ""Q"" are two participants that differ by case, blanks or quotes only',
+    '3:1 MER164 "Q" and ""Q"" are two participants that differ by case, spaces or quotes only',
     'the same way everywhere',
   ],
   [
@@ -133,12 +133,12 @@ const ROWS: readonly Row[] = [
     '10 a dash at the end of a name',
     'participant a-\na-->>B: x',
     '3:1 MER160 this is "a", and not "a-": a dash before an arrow belongs to the arrow',
-    'put a blank behind it: a- ->>',
+    'put a space after it: a- ->>',
   ],
   [
     '11 a function as a name',
     'Foo()->>B: x',
-    '2:1 MER161 "()" is no part of the name: it draws a circle at "Foo"',
+    '2:1 MER161 "()" is not part of the name: it draws a circle at "Foo"',
     'declare participant Foo',
   ],
   [
@@ -157,7 +157,7 @@ const ROWS: readonly Row[] = [
     '12 %% in a name',
     'A%%b->>B: x',
     '2:1 MER158 this message is a comment and not drawn: "A%%b->>B: x"',
-    'nor hold %% after its first letter',
+    'or contain %% after its first letter',
   ],
   [
     '13 a stray character',
@@ -168,19 +168,19 @@ const ROWS: readonly Row[] = [
   [
     '14 names that differ by case',
     'Alice->>B: x\nalice->>B: y',
-    '3:1 MER164 "alice" and "Alice" are two participants that differ by case, blanks or quotes only',
+    '3:1 MER164 "alice" and "Alice" are two participants that differ by case, spaces or quotes only',
     'the same way everywhere',
   ],
   [
     '14 names that differ by blanks',
     'API Server->>B: x\nAPI  Server->>B: y',
-    '3:1 MER164 "API  Server" and "API Server" are two participants that differ by case, blanks or quotes only',
+    '3:1 MER164 "API  Server" and "API Server" are two participants that differ by case, spaces or quotes only',
     'the same way everywhere',
   ],
   [
     '14 names that differ by a character nobody sees',
     'A\u200b->>B: x\nA->>B: y',
-    '3:1 MER164 "A" and "A\u200b" are two participants that differ by case, blanks or quotes only',
+    '3:1 MER164 "A" and "A\u200b" are two participants that differ by case, spaces or quotes only',
     'the same way everywhere',
   ],
   [
@@ -222,8 +222,8 @@ const ROWS: readonly Row[] = [
   [
     '19 a bracket as a participant',
     '[->>A: x',
-    '2:1 MER165 "[" is a participant to Mermaid, not the edge of the drawing',
-    'name who sends',
+    '2:1 MER165 "[" is a participant to Mermaid, not the edge of the diagram',
+    'name the sender',
   ],
   [
     'beside those: a create without a message',
@@ -234,19 +234,19 @@ const ROWS: readonly Row[] = [
   [
     'beside those: an unknown type',
     'participant A@{ "type": "robot" }',
-    '2:16 MER170 Mermaid knows no participant of type "robot"',
+    '2:16 MER170 Mermaid has no participant type "robot"',
     'use one of participant, actor',
   ],
   [
     'beside those: a name for Mermaid 12 only',
     'A->>links: x',
-    '2:5 MER171 Mermaid 12 reads this, Mermaid 11 refuses it: "links" begins a statement there',
+    '2:5 MER171 Mermaid 12 reads this, Mermaid 11 rejects it: "links" begins a statement there',
     'choose another name',
   ],
   [
     'beside those: settings for Mermaid 12 only',
     'participant a-b @{ "type": "queue" }',
-    '2:13 MER171 Mermaid 12 reads this, Mermaid 11 refuses it: "a-b" has a dash or = in it, or a blank behind it, and @{ follows there',
+    '2:13 MER171 Mermaid 12 reads this, Mermaid 11 rejects it: "a-b" has a dash or = in it, or a space after it, and @{ follows there',
     'choose another name',
   ],
 ];

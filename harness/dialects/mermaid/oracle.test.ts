@@ -9,14 +9,13 @@ import { arbitraryDiagram } from './oracle/arbitrary-diagram.ts';
 import { editedText, mermaidText, RULES } from './oracle/arbitrary-text.ts';
 import { differenceFrom, MERMAID_12 } from './oracle/comparable.ts';
 import { askMermaid, type MermaidAnswer } from './oracle/mermaid.ts';
-import { caseCount } from '../../testing/case-count.ts';
 
 /**
  * Against Mermaid itself, in one process of its own for all texts of this file. `MERMAID_RUNS` (texts of each kind; `npm run
  * fuzz:mermaid` takes 1000) and `MERMAID_SEED` look further or replay a run (`MERMAID_SEED=random`: another one each time). A gate must
  * not turn red by chance, so its own seed is fixed.
  */
-const RUNS = Number(process.env['MERMAID_RUNS'] ?? caseCount(30, 120));
+const RUNS = Number(process.env['MERMAID_RUNS'] ?? 120);
 const SEED =
   process.env['MERMAID_SEED'] === 'random'
     ? Math.floor(performance.timeOrigin)

@@ -91,8 +91,8 @@ function reportEnough(offset: number, findings: Findings): void {
   findings.error({
     code: 'MER124',
     offset,
-    message: 'so many errors are above that this text is not read on from here',
-    hint: 'mend those first; is this text a Mermaid sequence diagram at all?',
+    message: 'too many errors; the rest of the diagram is not read',
+    hint: 'fix the errors above, and check that this is a Mermaid sequence diagram',
   });
 }
 
@@ -117,7 +117,7 @@ function frontMatterTitle({ frontMatter }: Prepared, findings: Findings): string
   findings.error({
     code: 'MER123',
     offset: { line: read.line + 1, column: read.column },
-    message: `the front matter above this diagram is no YAML: ${read.message}`,
+    message: `the front matter above this diagram is not valid YAML: ${read.message}`,
     hint: 'write title: Name between the two --- lines, or remove them',
   });
   return undefined;

@@ -100,7 +100,7 @@ export const Stray = token('Stray', /[^]/y);
 
 /** The `@{ … }` after a declared name. */
 export const Metadata = createToken({ name: 'Metadata' });
-// Mermaid 11 refuses a dash or = in it and a blank behind it (see MER171).
+// Mermaid 11 refuses a dash or = in it and a space after it (see MER171).
 const NameBeforeMetadata = token('NameBeforeMetadata', matchNameBeforeMetadata, { as: Name });
 const MetadataBeforeAs = token('MetadataBeforeAs', /@\{[^}]+\}(?=\s+as\s)/iy, {
   pop: true,

@@ -29,7 +29,7 @@ export function warnOfComments(comments: readonly Comment[], findings: Findings)
         offset: startOffset,
         length: image.length,
         message: `this message is a comment and not drawn: "${excerpt(image)}"`,
-        hint: 'write %% at the beginning of the line for a comment; a name cannot begin with # or %, nor hold %% after its first letter',
+        hint: 'write %% at the beginning of the line for a comment; a name cannot begin with # or %, or contain %% after its first letter',
       });
     }
   }
@@ -42,8 +42,8 @@ export function warnOfStatement(statement: Statement, findings: Findings): void 
     findings.warning({
       code: 'MER153',
       offset,
-      message: `all of this is the title, no message: "${excerpt(statement.text.slice(6))}"`,
-      hint: 'a participant whose name begins with "title" needs another name; a title stands on the same line',
+      message: `all of this is read as the title, not as a message: "${excerpt(statement.text.slice(6))}"`,
+      hint: 'a participant whose name begins with "title" needs another name; write a title on the same line as its keyword',
     });
   }
   if (statement.kind === 'accessibility') warnOfAccessibility(statement.text, offset, findings);
@@ -72,8 +72,8 @@ function warnOfAccessibility(text: string, offset: number, findings: Findings): 
   findings.warning({
     code: 'MER153',
     offset,
-    message: `all of this is the text for screen readers, no message: "${excerpt(text.replace(/^\w+\s*[:{]/, ''))}"`,
-    hint: isBlock ? 'close the description with }' : 'write the text on the same line, behind the colon',
+    message: `all of this is read as accessibility text, not as a message: "${excerpt(text.replace(/^\w+\s*[:{]/, ''))}"`,
+    hint: isBlock ? 'close the description with }' : 'write the text on the same line, after the colon',
   });
 }
 
@@ -90,8 +90,8 @@ function warnOfMermaid11(offset: number, text: string, why: string, findings: Fi
     code: 'MER171',
     offset,
     length: text.length,
-    message: `Mermaid 12 reads this, Mermaid 11 refuses it: "${excerpt(text)}" ${why} there`,
-    hint: `choose another name if the drawing must show everywhere: participant ${text.replace(/\W/g, '')}1 as ${excerpt(text)}`,
+    message: `Mermaid 12 reads this, Mermaid 11 rejects it: "${excerpt(text)}" ${why} there`,
+    hint: `choose another name if the diagram must render in both: participant ${text.replace(/\W/g, '')}1 as ${excerpt(text)}`,
   });
 }
 
@@ -129,7 +129,7 @@ function warnOfCommentInLabel(label: string, offset: number, findings: Findings)
     code: 'MER163',
     offset,
     message: `the comment is part of the label: "${excerpt(comment)}"`,
-    hint: 'put the comment on its own line, behind %%',
+    hint: 'put the comment on its own line, after %%',
   });
 }
 
@@ -140,14 +140,14 @@ function warnOfDeclaration(
   const { text, offset } = name;
   const length = text.length;
   if (metadata !== null && (/[-=]/.test(text) || metadata.offset - '@{'.length > offset + length)) {
-    warnOfMermaid11(offset, text, 'has a dash or = in it, or a blank behind it, and @{ follows', findings);
+    warnOfMermaid11(offset, text, 'has a dash or = in it, or a space after it, and @{ follows', findings);
   }
   if (/\sas\s/i.test(text)) {
     findings.warning({
       code: 'MER154',
       offset,
       length,
-      message: `all of "${excerpt(text)}" is the name: only a name without blanks can have a label`,
+      message: `all of "${excerpt(text)}" is the name: only a name without spaces can have a label`,
       hint: `give it a short name: participant ${text.replace(/\s+as\s.*/is, '').replace(/\W/g, '') || 'A'} as ...`,
     });
   } else if (label !== null && /^["'].*["']$/s.test(text)) {
@@ -156,7 +156,7 @@ function warnOfDeclaration(
       offset,
       length,
       message: `the quotes are part of the name: ${excerpt(text)}`,
-      hint: `the name stands first and without quotes, what is shown behind it: participant ${text.replace(/\W/g, '') || 'A'} as ${excerpt(label)}`,
+      hint: `write the name first, without quotes, and then the label: participant ${text.replace(/\W/g, '') || 'A'} as ${excerpt(label)}`,
     });
   } else {
     warnOfCommentInName(name, findings);
@@ -170,7 +170,7 @@ function warnOfCommentInName({ text, offset }: Spelled, findings: Findings): voi
     offset,
     length: text.length,
     message: `the comment is part of the name: "${excerpt(text)}"`,
-    hint: 'put the comment on its own line, behind %%',
+    hint: 'put the comment on its own line, after %%',
   });
 }
 
@@ -182,7 +182,7 @@ export function warnOfCircles(circled: readonly Spelled[], declared: ReadonlySet
       code: 'MER161',
       offset,
       length: text.length + '()'.length,
-      message: `"()" is no part of the name: it draws a circle at "${excerpt(text)}"`,
+      message: `"()" is not part of the name: it draws a circle at "${excerpt(text)}"`,
       hint: `for the circle, declare participant ${excerpt(text)}; for the name, write ${excerpt(text)} ( )`,
     });
   }
@@ -206,7 +206,7 @@ export function tellOfUndeclared(
     hint:
       meant === undefined
         ? `declare it if it is meant: participant ${excerpt(only.text)}`
-        : `did you mean "${excerpt(meant)}"? Else declare it: participant ${excerpt(only.text)}`,
+        : `did you mean "${excerpt(meant)}"? Otherwise declare it: participant ${excerpt(only.text)}`,
   };
   // Actors are often left undeclared on purpose, so without a likeness this is a remark.
   if (meant === undefined) findings.info(finding);
@@ -252,7 +252,7 @@ export function warnOfParticipants(
         code: 'MER164',
         offset,
         length: text.length,
-        message: `"${excerpt(id)}" and "${excerpt(double)}" are two participants that differ by case, blanks or quotes only`,
+        message: `"${excerpt(id)}" and "${excerpt(double)}" are two participants that differ by case, spaces or quotes only`,
         hint: 'spell the name the same way everywhere',
       });
     } else if (participants.has(`${id}-`)) {
@@ -261,15 +261,15 @@ export function warnOfParticipants(
         offset,
         length: text.length,
         message: `this is "${excerpt(id)}", and not "${excerpt(id)}-": a dash before an arrow belongs to the arrow`,
-        hint: `leave the dash out of the name, or put a blank behind it: ${excerpt(id)}- ->>`,
+        hint: `leave the dash out of the name, or put a space after it: ${excerpt(id)}- ->>`,
       });
     } else if (/^[[\]]$/.test(id)) {
       findings.warning({
         code: 'MER165',
         offset,
         length: text.length,
-        message: `"${id}" is a participant to Mermaid, not the edge of the drawing`,
-        hint: 'name who sends or receives, for example Client',
+        message: `"${id}" is a participant to Mermaid, not the edge of the diagram`,
+        hint: 'name the sender or receiver, for example Client',
       });
     }
     if (!folded.has(fold)) folded.set(fold, id);

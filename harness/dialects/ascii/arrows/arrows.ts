@@ -279,7 +279,7 @@ function withEnds(setting: Setting, shaft: Shaft): Arrow {
     reports.add(
       'ASC116',
       shaft,
-      `this arrow ends in the void beside ${from === null ? (names[0] ?? '') : (names.at(-1) ?? '')}; read as ${from === null ? 'coming from or going' : 'going or coming from'} outside`,
+      `this arrow ends at no lifeline, next to ${from === null ? (names[0] ?? '') : (names.at(-1) ?? '')}; read as ${from === null ? 'coming from or going' : 'going or coming from'} outside`,
     );
   }
   const isBoth = shaft.leftHead !== null && shaft.rightHead !== null;
@@ -296,7 +296,7 @@ function withTees(setting: Setting, shaft: Shaft, left: End, right: End): Arrow 
   const { reports } = setting;
   const [fromLeft, fromRight] = [showsTee(setting, shaft.row, left, '├┠+'), showsTee(setting, shaft.row, right, '┤┨+')];
   if (fromLeft === fromRight || left === null || right === null) {
-    reports.add('ASC110', shaft, 'this shaft has no head, so nobody can tell who sends');
+    reports.add('ASC110', shaft, 'this arrow has no head, so its direction is unknown');
     return { ...shaft, left, right, refused: true };
   }
   return { ...shaft, left, right, ...(fromLeft ? { rightHead: 'none' } : { leftHead: 'none' }), refused: false };
@@ -435,7 +435,7 @@ function problemOf(shaft: Shaft, left: Found, right: Found): Problem | null {
     return { code: 'ASC114', message: 'both ends of this arrow are at the same lifeline' };
   }
   if (shaft.leftHead === null && shaft.rightHead === null && (leftLifeline === null || rightLifeline === null)) {
-    return { code: 'ASC110', message: 'this shaft has no head, so nobody can tell who sends' };
+    return { code: 'ASC110', message: 'this arrow has no head, so its direction is unknown' };
   }
   return null;
 }

@@ -193,7 +193,7 @@ function readLoop(setting: Setting, chunk: Chunk, side: Side, line: Line): Loop 
   }
   canvas.claim(back.row, back.from, back.to, 'shaft');
   for (let row = chunk.row + 1; row < back.row; row++) canvas.claim(row, corner, corner, 'shaft');
-  if (lifeline === null) reports.add('ASC112', chunk, 'this loop is at no lifeline');
+  if (lifeline === null) reports.add('ASC112', chunk, 'this self-message does not touch a lifeline');
   return { ...loop, refused: lifeline === null };
 }
 

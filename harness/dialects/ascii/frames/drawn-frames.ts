@@ -551,7 +551,7 @@ function toFrame(setting: Setting, outline: Outline): Frame | null {
       cells,
       keyword === null || !/\p{L}/u.test(title + (tab?.text ?? ''))
         ? 'this frame is drawn around lifelines, but does not say what kind of frame it is'
-        : `this frame begins with "${keyword.word}", which is no kind of frame`,
+        : `this frame begins with "${keyword.word}", which is not a frame keyword`,
     );
   }
   claimBorders(setting, outline);

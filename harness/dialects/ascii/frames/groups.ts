@@ -71,7 +71,7 @@ function groupAt(
     reports.add(
       'ASC144',
       { row: top, from: left, to: right },
-      'this box is drawn around participants, and says nothing about messages',
+      'this box groups participants and does not affect messages',
     );
     return right;
   }

@@ -115,7 +115,7 @@ function readMargin(setting: Setting, arrows: readonly Arrow[], rows: ReadonlyMa
     reports.add(
       'ASC122',
       { row: line.row, from: line.column, to: line.column },
-      'this text stands beside its arrow; read as its label',
+      'this text is next to its arrow; read as its label',
     );
     rows.get(arrow)?.push(line);
   }
@@ -279,7 +279,7 @@ function rowsBelow(setting: Setting, arrow: Arrow): LabelRow[] {
   return rows.map((chunks) => {
     const line = claimed(setting, chunks);
     const cells = { row: line.row, from: line.column, to: line.column };
-    reports.add('ASC122', cells, 'this text stands under an arrow; read as part of its label');
+    reports.add('ASC122', cells, 'this text is below an arrow; read as part of its label');
     return line;
   });
 }
@@ -417,7 +417,7 @@ function between({ canvas, reports }: Setting, row: number, from: number, to: nu
   }
   if (!owned) return raw;
   const isCharacter = to - from === 2 && canvas.isBlank(row, from) && canvas.isBlank(row, to);
-  const reading = isCharacter ? 'a character of the label' : 'a blank';
-  reports.add('ASC123', { row, from, to }, `a lifeline stands inside this label; read as ${reading}`);
+  const reading = isCharacter ? 'a character of the label' : 'a space';
+  reports.add('ASC123', { row, from, to }, `a lifeline crosses this label; read as ${reading}`);
   return isCharacter ? raw : ' ';
 }

@@ -62,7 +62,7 @@ export function reportKeyword(canvas: Canvas, chunks: readonly Chunk[], reports:
   if (word === undefined) return false;
   const text = canvas.text(word.row, word.from, word.to);
   if (!reports.has('ASC135'))
-    reports.add('ASC135', word, `"${text}" speaks of a frame, but none is drawn around these messages`);
+    reports.add('ASC135', word, `"${text}" looks like a frame label, but no frame is drawn around these messages`);
   return true;
 }
 

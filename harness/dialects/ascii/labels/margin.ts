@@ -32,5 +32,5 @@ export function claimTimes(
   for (const { row, from, to } of times) canvas.claim(row, from, to, 'outside');
   // What is written over them.
   for (let row = first.head.top; row <= first.head.bottom; row++) canvas.claim(row, 0, first.head.left - 1, 'outside');
-  reports.add('ASC142', upper, 'the times beside the drawing are not read, here and below');
+  reports.add('ASC142', upper, 'the times in the margin are not read, here and below');
 }

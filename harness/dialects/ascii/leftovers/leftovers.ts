@@ -33,12 +33,12 @@ export function claimTitle(canvas: Canvas, headTop: number, reports: Reports): s
   if (isRunningText(title)) {
     const [first = chunks[0]] = chunks;
     if (first !== undefined)
-      reports.add('ASC141', first, `this text stands above the drawing and is not read: ${quoted(title)}`);
+      reports.add('ASC141', first, `this text is above the diagram and is not read: ${quoted(title)}`);
     return null;
   }
   // Right above the names it may as well be a part of them; so its author is told.
   if (last?.row === headTop - 1)
-    reports.add('ASC141', last, `this text stands above the drawing; read as its title: ${quoted(title)}`);
+    reports.add('ASC141', last, `this text is above the diagram; read as its title: ${quoted(title)}`);
   return title;
 }
 
@@ -56,7 +56,7 @@ function claimTextBelow(canvas: Canvas, from: number, reports: Reports): void {
   if (first === null) return;
   const text = quoted(canvas.text(first.row, first.from, first.to));
   const more = count === 1 ? '' : `, and ${count - 1} more ${count === 2 ? 'row' : 'rows'} below it`;
-  reports.add('ASC141', first, `this text stands outside the drawing and is not read: ${text}${more}`);
+  reports.add('ASC141', first, `this text is outside the diagram and is not read: ${text}${more}`);
 }
 
 /** A sentence, or the end of one that leads to the drawing, names nothing. */
@@ -141,7 +141,7 @@ function reportDecoration(canvas: Canvas, bodyTop: number, reports: Reports): vo
       const text = canvas.text(row, chunk.from, chunk.to);
       if (text !== 'v' && /[\p{L}\p{N}]/u.test(text)) continue;
       canvas.claim(row, chunk.from, chunk.to, 'outside');
-      reports.add('ASC142', chunk, `this stands beside the names and is not read: ${quoted(text)}`);
+      reports.add('ASC142', chunk, `this text is next to the names and is not read: ${quoted(text)}`);
     }
   }
 }
@@ -158,17 +158,17 @@ function report(canvas: Canvas, chunk: Chunk, isOutside: boolean, reports: Repor
   const glyphs = Array.from(text);
   const drawn = glyphs.filter((glyph) => BORDER.has(glyph) || isHead(glyph) || glyph === ' ').length;
   if (isOutside && !hasLineWork(text))
-    reports.add('ASC141', chunk, `this text stands outside the drawing and is not read: ${quoted(text)}`);
+    reports.add('ASC141', chunk, `this text is outside the diagram and is not read: ${quoted(text)}`);
   else if (/[\\/]/.test(text) && (drawn === glyphs.length || /^[\\/]\s|_{2}/.test(text)))
     reports.add('ASC121', chunk, `slanted lines are not read: ${quoted(text)}`);
   else if (isInFlight(text))
     reports.add('ASC111', chunk, `this arrow is still in flight; only arrows on one row are read: ${quoted(text)}`);
   else if (glyphs.some((glyph) => HORIZONTAL.has(glyph)) && drawn === glyphs.length) {
-    reports.add('ASC111', chunk, `this is no complete arrow: ${quoted(text)}`);
+    reports.add('ASC111', chunk, `this arrow is incomplete: ${quoted(text)}`);
   } else if (/^[\^vV▲▼↑↓]$/.test(text))
     reports.add('ASC121', chunk, `arrows that point up or down are not read: ${quoted(text)}`);
   else if (drawn === glyphs.length)
-    reports.add('ASC121', chunk, `nothing explains this part of the drawing: ${quoted(text)}`);
+    reports.add('ASC121', chunk, `this part of the diagram is not recognized: ${quoted(text)}`);
   else reports.add('ASC120', chunk, `this text belongs to no arrow: ${quoted(text)}`);
 }
 

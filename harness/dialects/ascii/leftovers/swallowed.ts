@@ -11,7 +11,7 @@ const PLACES: Readonly<Partial<Record<Owner, string>>> = {
   footer: 'the rows of the footers',
   divider: 'a divider',
   label: 'a label',
-  outside: 'text around the drawing',
+  outside: 'text around the diagram',
 };
 
 /** Blanks between an end of an arrow and the lifeline it means; tails stand further away, as in `readArrows`. */
@@ -48,7 +48,7 @@ export function reportSwallowed(canvas: Canvas, skeleton: Lifelines, reports: Re
       const shows = near(from, -1, (cell) => isAt(row, cell)) || near(to, 1, (cell) => isAt(row, cell));
       const covered = near(from, -1, isLifeline) && near(to, 1, isLifeline);
       if (shows || covered) {
-        reports.add('ASC126', { row, from, to }, `this looks like an arrow, but it stands in ${place}`);
+        reports.add('ASC126', { row, from, to }, `this looks like an arrow, but it is inside ${place}`);
       }
     }
   }

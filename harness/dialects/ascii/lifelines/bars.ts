@@ -126,7 +126,7 @@ function claimHiddenTop(canvas: Canvas, row: number, column: number, reports: Re
       reports.add(
         'ASC124',
         { row: above, from: cell, to: cell },
-        'the top of a bar is drawn into this label; read as no part of it',
+        'an activation bar overlaps this label; the bar is not read as text',
       );
     }
   }

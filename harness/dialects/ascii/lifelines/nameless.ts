@@ -34,7 +34,7 @@ export function reportBrokenHeads(canvas: Canvas, skeleton: Lifelines, reports: 
       for (let at = top; at < bodyTop; at++)
         for (const piece of canvas.chunks(at))
           if (piece.from <= box.right && piece.to >= box.left) canvas.claim(at, piece.from, piece.to, 'head');
-      reports.add('ASC106', chunk, `the box around ${quoted(text)} is not closed, so nobody is named here`);
+      reports.add('ASC106', chunk, `the box around ${quoted(text)} is not closed, so it is not read as a participant`);
       if (column !== null) claimNameless(canvas, column, { ...box, top: bodyTop, end: bodyBottom }, reports);
     }
   }
