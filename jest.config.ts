@@ -1,7 +1,7 @@
 import type { Config } from 'jest';
 
 const config: Config = {
-  testEnvironment: 'node',
+  testEnvironment: '<rootDir>/harness/testing/environment.mjs',
   // All cores: by default Jest leaves one idle, which is half of a small machine.
   maxWorkers: '100%',
   // A test that starts processes takes seconds on a busy machine; one that hangs still ends.
