@@ -1,6 +1,6 @@
 /** Checked access to the fields of parsed JSON, shared by the span formats. */
 import type { Attribute } from '../../trace/index.ts';
-import type { Span } from '../span.ts';
+import type { Span, SpanAttributes, SpanKind, SpanStatus } from '../span.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -9,6 +9,8 @@ export interface DecodedSpans {
   readonly spans: Span[];
   /** One reason for each span that was invalid and left out. */
   readonly rejected: string[];
+  /** Set if the document itself says that spans are missing from it. */
+  readonly loss?: string;
 }
 
 /** Thrown by a decoder when the input does not have the format's structure. Readers turn it into a diagnostic or a response. */
@@ -64,3 +66,24 @@ export function addSpan(decoded: DecodedSpans, span: Span | string): void {
 
 export const invalidField = (spanName: string, field: string): string =>
   `span ${JSON.stringify(spanName.slice(0, 80))} has no valid "${field}"`;
+
+/** Like `idOf`, for formats whose tools also write free-form IDs. These are kept as they are. */
+export const lenientIdOf = (value: unknown, digits: number): string | undefined => {
+  const id = idOf(value, digits);
+  return id === null ? textOf(value) || undefined : id;
+};
+
+/** Reads a span kind from a Jaeger tag or a Zipkin field. */
+export function kindOfName(value: unknown): SpanKind {
+  const name = textOf(value).toLowerCase();
+  return name === 'server' || name === 'client' || name === 'producer' || name === 'consumer' ? name : 'internal';
+}
+
+/** Reads the status from Jaeger or Zipkin tags. */
+export function statusOfTags({ error, 'otel.status_code': code }: SpanAttributes): SpanStatus {
+  if (code === 'OK') return 'ok';
+  return code === 'ERROR' || (error !== undefined && String(error) !== 'false') ? 'error' : 'unset';
+}
+
+export const scopeOfTags = (tags: SpanAttributes): string =>
+  textOf(tags['otel.scope.name'] ?? tags['otel.library.name']);

@@ -26,10 +26,11 @@ import {
 export const OTLP_KINDS: readonly SpanKind[] = ['internal', 'internal', 'server', 'client', 'producer', 'consumer'];
 export const OTLP_STATUSES: readonly SpanStatus[] = ['unset', 'ok', 'error'];
 /** How deeply attribute values may be nested. */
-export const VALUE_DEPTH_MAX = 32;
+const VALUE_DEPTH_MAX = 32;
+const LOSS_FIELD = 'asdrawnLoss';
 
 /** What the spans of one instrumentation scope have in common. */
-export type SpanContext = Pick<Span, 'resource' | 'scope' | 'source' | 'line'>;
+type SpanContext = Pick<Span, 'resource' | 'scope' | 'source' | 'line'>;
 
 /** Decodes one parsed `TracesData` or `ExportTraceServiceRequest`. Throws `MalformedSpans` if it has another structure. */
 export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin): DecodedSpans {
@@ -48,11 +49,20 @@ export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin):
       for (const span of objectsOf(scoped['spans'], 'spans')) addSpan(decoded, spanOf(span, context));
     }
   }
-  return decoded;
+  const loss = document['status'] === 'PARTIAL' ? 'Tempo marked a trace as partial' : document[LOSS_FIELD];
+  return typeof loss === 'string' ? { ...decoded, loss } : decoded;
 }
 
+/** True for OTLP spans, and for logs and metrics, which the Collector may write to the same file. */
+export const isOtlpJson = (document: unknown): boolean =>
+  isObject(document) &&
+  Array.isArray(resourceSpansOf(document) ?? document['resourceLogs'] ?? document['resourceMetrics']);
+
+/** A document that records lost spans in a saved trace. Other OTLP readers ignore the extra field. */
+export const lossDocument = (loss: string): JsonObject => ({ resourceSpans: [], [LOSS_FIELD]: loss });
+
 /** The document's list of resource spans, under any of its names. */
-export function resourceSpansOf(document: JsonObject): unknown {
+function resourceSpansOf(document: JsonObject): unknown {
   const inner = objectOf(document['result'] ?? document['trace'] ?? document);
   return document['resourceSpans'] ?? inner['resourceSpans'] ?? inner['resource_spans'] ?? inner['batches'];
 }

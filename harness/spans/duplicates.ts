@@ -1,0 +1,55 @@
+import type { Span } from './span.ts';
+
+/**
+ * Makes span IDs unique within a group of traces. Copies of a span, as exporter retries produce, are merged. A server span
+ * that shares its client's ID (Zipkin's B3 model) gets its own ID and becomes the client's child.
+ */
+export function resolveDuplicates(spans: readonly Span[]): readonly Span[] {
+  const ids = new Set<string>();
+  for (const { spanId } of spans) ids.add(spanId);
+  if (ids.size === spans.length) return spans;
+  const byId = new Map<string, Span[]>();
+  // Timed spans come first, so that fragments without a timestamp are merged into them whatever the input order.
+  for (const span of [...spans].sort((a, b) => b.endMs - a.endMs)) {
+    const key = keyOf(span.traceId, span.spanId);
+    const parts = byId.get(key) ?? [];
+    byId.set(key, parts);
+    const index = parts.findIndex((part) => isSameSpan(part, span));
+    const part = parts[index];
+    if (part === undefined) parts.push(span);
+    else parts[index] = { ...part, attributes: { ...span.attributes, ...part.attributes } };
+  }
+  for (const [key, parts] of byId) byId.set(key, withOwnIds(parts));
+  return [...byId.values()].flat().map((span) => withLocalParent(span, byId));
+}
+
+const keyOf = (traceId: string, spanId = ''): string => `${traceId}/${spanId}`;
+
+const isReceiving = ({ kind }: Span): boolean => kind === 'server' || kind === 'consumer';
+
+/** Spans with one ID but different start times are different operations: a proxy that retries reuses a shared ID. */
+function isSameSpan(first: Span, second: Span): boolean {
+  if (first.resource.service !== second.resource.service) return false;
+  if (second.startMs === 0) return second.kind === first.kind || second.kind === 'internal';
+  return second.kind === first.kind && Math.abs(second.startMs - first.startMs) < 0.002;
+}
+
+/** The sending side keeps the ID. */
+function withOwnIds(parts: Span[]): Span[] {
+  parts.sort((a, b) => Number(isReceiving(a)) - Number(isReceiving(b)) || a.startMs - b.startMs);
+  const hasSender = !parts.every(isReceiving);
+  return parts.map((span, index) => {
+    if (index === 0) return span;
+    const parentSpanId = hasSender && isReceiving(span) ? span.spanId : span.parentSpanId;
+    return { ...span, spanId: `${span.spanId}-${index}`, parentSpanId };
+  });
+}
+
+/** The child of a shared ID belongs to the part that ran most recently in its own process. */
+function withLocalParent(span: Span, byId: ReadonlyMap<string, readonly Span[]>): Span {
+  const parts = byId.get(keyOf(span.traceId, span.parentSpanId)) ?? [];
+  if (parts.length < 2 || parts.includes(span)) return span;
+  const local = parts.filter(({ resource }) => resource.process === span.resource.process);
+  const parent = local.findLast(({ startMs }) => startMs <= span.startMs) ?? local[0] ?? parts.at(-1);
+  return { ...span, parentSpanId: parent?.spanId };
+}

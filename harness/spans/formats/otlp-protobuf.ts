@@ -1,0 +1,167 @@
+/** OTLP protobuf messages, translated to and from their OTLP/JSON form. Import this file lazily: it loads protobufjs. */
+import protobuf from 'protobufjs/light.js';
+import { MalformedSpans, type JsonObject } from './fields.ts';
+
+const one = (id: number, type: string): protobuf.IField => ({ id, type });
+const many = (id: number, type: string): protobuf.IField => ({ id, type, rule: 'repeated' });
+
+const ANY_VALUE = {
+  stringValue: one(1, 'string'),
+  boolValue: one(2, 'bool'),
+  intValue: one(3, 'int64'),
+  doubleValue: one(4, 'double'),
+  arrayValue: one(5, 'ArrayValue'),
+  kvlistValue: one(6, 'KeyValueList'),
+  bytesValue: one(7, 'bytes'),
+};
+
+/** Field numbers of opentelemetry-proto v1 (trace, common, resource, collector) and of google.rpc. */
+const root = protobuf.Root.fromJSON({
+  nested: {
+    Request: { fields: { resourceSpans: many(1, 'ResourceSpans') } },
+    ResourceSpans: { fields: { resource: one(1, 'Resource'), scopeSpans: many(2, 'ScopeSpans') } },
+    Resource: { fields: { attributes: many(1, 'KeyValue') } },
+    ScopeSpans: { fields: { scope: one(1, 'Scope'), spans: many(2, 'Span') } },
+    Scope: { fields: { name: one(1, 'string'), version: one(2, 'string') } },
+    Span: {
+      fields: {
+        traceId: one(1, 'bytes'),
+        spanId: one(2, 'bytes'),
+        parentSpanId: one(4, 'bytes'),
+        name: one(5, 'string'),
+        kind: one(6, 'int32'),
+        startTimeUnixNano: one(7, 'fixed64'),
+        endTimeUnixNano: one(8, 'fixed64'),
+        attributes: many(9, 'KeyValue'),
+        events: many(11, 'Event'),
+        links: many(13, 'Link'),
+        status: one(15, 'SpanStatus'),
+        flags: one(16, 'fixed32'),
+      },
+    },
+    Event: { fields: { timeUnixNano: one(1, 'fixed64'), name: one(2, 'string'), attributes: many(3, 'KeyValue') } },
+    Link: { fields: { traceId: one(1, 'bytes'), spanId: one(2, 'bytes'), attributes: many(4, 'KeyValue') } },
+    SpanStatus: { fields: { message: one(2, 'string'), code: one(3, 'int32') } },
+    KeyValue: { fields: { key: one(1, 'string'), value: one(2, 'AnyValue') } },
+    AnyValue: { oneofs: { value: { oneof: Object.keys(ANY_VALUE) } }, fields: ANY_VALUE },
+    ArrayValue: { fields: { values: many(1, 'AnyValue') } },
+    KeyValueList: { fields: { values: many(1, 'KeyValue') } },
+    Response: { fields: { partialSuccess: one(1, 'PartialSuccess') } },
+    PartialSuccess: { fields: { rejectedSpans: one(1, 'int64'), errorMessage: one(2, 'string') } },
+    Status: { fields: { code: one(1, 'int32'), message: one(2, 'string') } },
+  },
+});
+
+/** `ExportTraceServiceRequest`, `ExportTraceServiceResponse` and `google.rpc.Status`. */
+export const otlpMessages = {
+  request: root.lookupType('Request'),
+  response: root.lookupType('Response'),
+  status: root.lookupType('Status'),
+};
+
+/** Encodes a message from a plain object. */
+export function encodeProtobuf(message: keyof typeof otlpMessages, value: object): Buffer {
+  const type = otlpMessages[message];
+  return Buffer.from(type.encode(type.fromObject(value)).finish());
+}
+
+/** Translates an `ExportTraceServiceRequest` or `TracesData` to OTLP/JSON. Throws `MalformedSpans` for other bytes. */
+export function otlpJsonOfProtobuf(bytes: Buffer): JsonObject {
+  try {
+    // The decoder guarantees the types of the schema above.
+    const { resourceSpans } = otlpMessages.request.decode(bytes) as unknown as WireRequest;
+    return {
+      resourceSpans: resourceSpans.map(({ resource, scopeSpans }) => ({
+        resource: { attributes: resource?.attributes.map(pairOf) },
+        scopeSpans: scopeSpans.map(({ scope, spans }) => ({ scope: scope ?? undefined, spans: spans.map(spanOf) })),
+      })),
+    };
+  } catch (error) {
+    throw new MalformedSpans(`invalid OTLP protobuf (${String(error)})`);
+  }
+}
+
+interface WireRequest {
+  readonly resourceSpans: readonly {
+    readonly resource: WireAttributes | null;
+    readonly scopeSpans: readonly { readonly scope: object | null; readonly spans: readonly WireSpan[] }[];
+  }[];
+}
+
+interface WireAttributes {
+  readonly attributes: readonly WirePair[];
+}
+
+interface WireLink extends WireAttributes {
+  readonly traceId: Buffer;
+  readonly spanId: Buffer;
+}
+
+interface WireSpan extends WireLink {
+  readonly parentSpanId: Buffer;
+  readonly name: string;
+  readonly kind: number;
+  readonly startTimeUnixNano: protobuf.Long;
+  readonly endTimeUnixNano: protobuf.Long;
+  readonly events: readonly (WireAttributes & { readonly timeUnixNano: protobuf.Long; readonly name: string })[];
+  readonly links: readonly WireLink[];
+  readonly status: object | null;
+  readonly flags: number;
+}
+
+interface WirePair {
+  readonly key: string;
+  readonly value: WireValue | null;
+}
+
+/** Only the field that was sent is an own property. The others are defaults on the prototype. */
+interface WireValue {
+  readonly stringValue: string;
+  readonly boolValue: boolean;
+  readonly intValue: protobuf.Long;
+  readonly doubleValue: number;
+  readonly bytesValue: Buffer;
+  readonly arrayValue: { readonly values: readonly WireValue[] } | null;
+  readonly kvlistValue: { readonly values: readonly WirePair[] } | null;
+}
+
+function spanOf(span: WireSpan): JsonObject {
+  return {
+    traceId: span.traceId.toString('hex'),
+    spanId: span.spanId.toString('hex'),
+    parentSpanId: span.parentSpanId.toString('hex'),
+    name: span.name,
+    kind: span.kind,
+    startTimeUnixNano: decimalOf(span.startTimeUnixNano),
+    endTimeUnixNano: decimalOf(span.endTimeUnixNano),
+    attributes: span.attributes.map(pairOf),
+    events: span.events.map(({ timeUnixNano, name, attributes }) => ({
+      timeUnixNano: decimalOf(timeUnixNano),
+      name,
+      attributes: attributes.map(pairOf),
+    })),
+    links: span.links.map(({ traceId, spanId, attributes }) => ({
+      traceId: traceId.toString('hex'),
+      spanId: spanId.toString('hex'),
+      attributes: attributes.map(pairOf),
+    })),
+    status: span.status ?? undefined,
+    flags: span.flags,
+  };
+}
+
+/** BigInt formats several times faster than `Long.toString`. */
+const decimalOf = ({ low, high }: protobuf.Long): string =>
+  String(high === 0 ? low >>> 0 : (BigInt(high) << 32n) + BigInt(low >>> 0));
+
+const pairOf = ({ key, value }: WirePair): JsonObject => ({ key, value: value === null ? {} : valueOf(value) });
+
+function valueOf(value: WireValue): JsonObject {
+  if (Object.hasOwn(value, 'stringValue')) return { stringValue: value.stringValue };
+  if (Object.hasOwn(value, 'intValue')) return { intValue: decimalOf(value.intValue) };
+  if (Object.hasOwn(value, 'boolValue')) return { boolValue: value.boolValue };
+  if (Object.hasOwn(value, 'doubleValue')) return { doubleValue: value.doubleValue };
+  if (Object.hasOwn(value, 'bytesValue')) return { bytesValue: value.bytesValue.toString('base64') };
+  if (value.arrayValue !== null) return { arrayValue: { values: value.arrayValue.values.map(valueOf) } };
+  return value.kvlistValue === null ? {} : { kvlistValue: { values: value.kvlistValue.values.map(pairOf) } };
+}

@@ -1,0 +1,58 @@
+import { pipeline, Readable } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+
+/** A named stream of bytes, such as a file. */
+export interface ByteInput {
+  /** The name to use in messages. */
+  readonly name: string;
+  /** Starts from the beginning on every call. Chunks must not be overwritten later. */
+  readonly read: () => AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+}
+
+const GUNZIP_CHUNK_BYTES = 256 * 1024;
+
+/** The first `bytesMin` bytes or more; fewer if the stream is shorter, or a chunk satisfies `isEnough`. */
+export async function headOf(
+  chunks: ReturnType<ByteInput['read']>,
+  bytesMin: number,
+  isEnough: (chunk: Uint8Array) => boolean = () => false,
+): Promise<Buffer> {
+  const head: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    head.push(chunk);
+    bytes += chunk.length;
+    if (bytes >= bytesMin || isEnough(chunk)) break;
+  }
+  return Buffer.concat(head);
+}
+
+/** The bytes of an input, decompressed if they are gzip. */
+export async function* decompressed(input: ByteInput): AsyncGenerator<Buffer> {
+  const [first, second] = await headOf(input.read(), 2);
+  const chunks: ReturnType<ByteInput['read']> =
+    first === 0x1f && second === 0x8b
+      ? // Errors reach the caller through the returned stream.
+        pipeline(
+          Readable.from(input.read(), { highWaterMark: 1 }),
+          createGunzip({ chunkSize: GUNZIP_CHUNK_BYTES }),
+          () => undefined,
+        )
+      : input.read();
+  for await (const chunk of chunks) yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length);
+}
+
+const BYTE_ORDER_MARKS = [
+  ['efbbbf', 'utf-8'],
+  ['fffe', 'utf-16le'],
+  ['feff', 'utf-16be'],
+] as const;
+
+/** Like `decompressed`, and converts text with a byte order mark, as PowerShell writes it, to plain UTF-8. */
+export async function* contentOf(input: ByteInput): AsyncGenerator<Buffer> {
+  const start = (await headOf(decompressed(input), 3)).toString('hex', 0, 3);
+  const encoding = BYTE_ORDER_MARKS.find(([mark]) => start.startsWith(mark))?.[1];
+  const decoder = encoding === undefined ? null : new TextDecoder(encoding);
+  for await (const chunk of decompressed(input))
+    yield decoder === null ? chunk : Buffer.from(decoder.decode(chunk, { stream: true }));
+}

@@ -1,0 +1,206 @@
+/**
+ * A compact binary form of spans, about a fifth of their size as JSON. A record starts with its length and its trace
+ * number. Resources and repeated strings are indexes into tables that stay in memory.
+ */
+import type { Attribute } from '../../trace/index.ts';
+import { NONE } from '../formats/fields.ts';
+import { OTLP_KINDS, OTLP_STATUSES } from '../formats/otlp-json.ts';
+import type { Span, SpanAttributes, SpanLink, SpanResource } from '../span.ts';
+
+/** A value starts with a 16-bit tag: an index into the string table, or one of these. */
+const TAG_TEXT = 0xfffc;
+const TAG_NUMBER = 0xfffd;
+const TAG_FALSE = 0xfffe;
+const TAG_TRUE = 0xffff;
+const SHARED_STRING_CHARS_MAX = 256;
+const FIXED_BYTES_MAX = 64;
+
+export const recordLength = (records: Buffer, at: number): number => records.readUInt32LE(at);
+export const recordTrace = (records: Buffer, at: number): number => records.readUInt32LE(at + 4);
+
+const viewOf = (bytes: Buffer): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+
+/** Appends span records to a growing buffer. */
+export class RecordWriter {
+  readonly strings: string[] = [];
+  readonly resources: SpanResource[] = [];
+  length = 0;
+  readonly #stringIndexes = new Map<string, number>();
+  readonly #resourceIndexes = new Map<string, number>();
+  #lastResource: SpanResource | null = null;
+  #lastResourceIndex = 0;
+  #bytes = Buffer.allocUnsafe(64 * 1024);
+  #view = viewOf(this.#bytes);
+
+  write(span: Span, trace: number): void {
+    const start = this.length;
+    this.#reserve(0);
+    this.#integer(0);
+    this.#integer(trace);
+    this.#integer(this.#indexOfResource(span.resource));
+    this.#integer(OTLP_KINDS.indexOf(span.kind) * 4 + OTLP_STATUSES.indexOf(span.status));
+    this.#text(span.spanId);
+    this.#text(span.parentSpanId ?? '');
+    this.#value(span.name);
+    this.#double(span.startMs);
+    this.#double(span.endMs);
+    this.#attributes(span.attributes);
+    this.#integer(span.links.length);
+    for (const { traceId, spanId } of span.links) {
+      this.#text(traceId);
+      this.#text(spanId);
+    }
+    this.#value(span.scope);
+    this.#value(span.source);
+    this.#integer(span.line);
+    this.#view.setUint32(start, this.length - start, true);
+  }
+
+  /** Returns the records so far and starts again. They are valid until the next `write`. */
+  take(): Buffer {
+    const records = this.#bytes.subarray(0, this.length);
+    this.length = 0;
+    return records;
+  }
+
+  #attributes(attributes: SpanAttributes): void {
+    const start = this.length;
+    let count = 0;
+    this.#integer(0);
+    for (const key in attributes) {
+      this.#value(key);
+      this.#value(attributes[key] ?? '');
+      count++;
+    }
+    this.#view.setUint32(start, count, true);
+  }
+
+  #value(value: Attribute): void {
+    this.#reserve(0);
+    const tag = this.#tagOf(value);
+    this.#view.setUint16(this.length, tag, true);
+    this.length += 2;
+    if (typeof value === 'number') this.#double(value);
+    else if (tag === TAG_TEXT) this.#text(String(value));
+  }
+
+  #tagOf(value: Attribute): number {
+    if (typeof value === 'number') return TAG_NUMBER;
+    if (typeof value === 'boolean') return value ? TAG_TRUE : TAG_FALSE;
+    if (value.length > SHARED_STRING_CHARS_MAX) return TAG_TEXT;
+    const known = this.#stringIndexes.get(value);
+    if (known !== undefined) return known;
+    if (this.strings.length === TAG_TEXT) return TAG_TEXT;
+    this.#stringIndexes.set(value, this.strings.length);
+    return this.strings.push(value) - 1;
+  }
+
+  #text(text: string): void {
+    this.#reserve(text.length * 3);
+    const bytes = this.#bytes.write(text, this.length + 4);
+    this.#integer(bytes);
+    this.length += bytes;
+  }
+
+  #integer(value: number): void {
+    this.#view.setUint32(this.length, value, true);
+    this.length += 4;
+  }
+
+  #double(value: number): void {
+    this.#view.setFloat64(this.length, value, true);
+    this.length += 8;
+  }
+
+  /** Also leaves room for the fixed-size fields that follow. */
+  #reserve(bytes: number): void {
+    const needed = this.length + bytes + FIXED_BYTES_MAX;
+    if (needed <= this.#bytes.length) return;
+    const larger = Buffer.allocUnsafe(needed * 2);
+    this.#bytes.copy(larger, 0, 0, this.length);
+    this.#bytes = larger;
+    this.#view = viewOf(larger);
+  }
+
+  #indexOfResource(resource: SpanResource): number {
+    if (resource !== this.#lastResource) {
+      const key = JSON.stringify(resource);
+      this.#lastResource = resource;
+      this.#lastResourceIndex = this.#resourceIndexes.get(key) ?? this.resources.push(resource) - 1;
+      this.#resourceIndexes.set(key, this.#lastResourceIndex);
+    }
+    return this.#lastResourceIndex;
+  }
+}
+
+/** Reads the records of a `RecordWriter`, using its tables. */
+export class RecordReader {
+  readonly #bytes: Buffer;
+  readonly #view: DataView;
+  readonly #tables: RecordWriter;
+  #at = 0;
+
+  constructor(records: Buffer, tables: RecordWriter) {
+    this.#bytes = records;
+    this.#view = viewOf(records);
+    this.#tables = tables;
+  }
+
+  read(at: number, traceId: string): Span {
+    this.#at = at + 8;
+    const resource = this.#tables.resources[this.#integer()];
+    if (resource === undefined) throw new Error('a span record refers to a resource that was never stored');
+    const codes = this.#integer();
+    return {
+      traceId,
+      spanId: this.#text(),
+      parentSpanId: this.#text() || undefined,
+      name: String(this.#value()),
+      kind: OTLP_KINDS[codes >> 2] ?? 'internal',
+      startMs: this.#double(),
+      endMs: this.#double(),
+      status: OTLP_STATUSES[codes & 3] ?? 'unset',
+      attributes: this.#attributes(),
+      links: this.#links(),
+      resource,
+      scope: String(this.#value()),
+      source: String(this.#value()),
+      line: this.#integer(),
+    };
+  }
+
+  #attributes(): SpanAttributes {
+    const attributes: Record<string, Attribute> = {};
+    for (let count = this.#integer(); count > 0; count--) attributes[String(this.#value())] = this.#value();
+    return attributes;
+  }
+
+  #links(): readonly SpanLink[] {
+    const length = this.#integer();
+    return length === 0 ? NONE : Array.from({ length }, () => ({ traceId: this.#text(), spanId: this.#text() }));
+  }
+
+  #value(): Attribute {
+    const tag = this.#view.getUint16(this.#at, true);
+    this.#at += 2;
+    if (tag < TAG_TEXT) return this.#tables.strings[tag] ?? '';
+    if (tag === TAG_TEXT) return this.#text();
+    return tag === TAG_NUMBER ? this.#double() : tag === TAG_TRUE;
+  }
+
+  #text(): string {
+    const bytes = this.#integer();
+    this.#at += bytes;
+    return this.#bytes.toString(undefined, this.#at - bytes, this.#at);
+  }
+
+  #integer(): number {
+    this.#at += 4;
+    return this.#view.getUint32(this.#at - 4, true);
+  }
+
+  #double(): number {
+    this.#at += 8;
+    return this.#view.getFloat64(this.#at - 8, true);
+  }
+}
