@@ -1,6 +1,6 @@
 /**
- * What happened. An event is the occurrence of one message; a trace is a sequence of events in one linear extension of
- * their causal order. JSON Schema of one line: specs/trace-event.schema.json.
+ * An event is one occurrence of a message. A trace lists events in an order that is consistent with causality.
+ * JSON Schema of one line: specs/trace-event.schema.json.
  */
 
 /** `call` expects a `reply`; `async` is a message without one; `lost` was sent and not received; `self` has one participant. */
@@ -21,7 +21,7 @@ export interface TraceEvent {
   readonly replyTo?: string;
   /** Position of the receipt, in `receivedDomain`. Without it the event has one position, and `point` says which. */
   readonly receivedSeq?: number;
-  /** For an event with one position: which end it shows; `both` (the default): one instant on both lifelines. */
+  /** For an event with one position: which end was recorded; `both` (the default): one instant on both lifelines. */
   readonly point?: 'send' | 'receive' | 'both';
   /** Milliseconds since the epoch, fractions allowed, of the send and of the receipt. */
   readonly time?: number;
@@ -38,6 +38,8 @@ export interface TraceEvent {
   readonly causes?: readonly string[];
   readonly traceId?: string;
   readonly attributes?: Readonly<Record<string, Attribute>>;
+  /** Present on events that were converted from spans. It is not part of the trace file format. */
+  readonly span?: SpanFacts;
 }
 
 /** An event and where it was read: `source` is a file name or URL, `line` 1-based in it. */
@@ -48,11 +50,34 @@ export interface SourcedEvent {
 }
 
 /**
- * `begun`: the trace declares its beginning (`{"kind":"begin"}`), so an instance whose first event cannot begin a drawing violates it.
- * `ended`: it holds an end marker (`{"kind":"end"}`), so what is missing is missing for good.
+ * `begun`: the trace declares its beginning (`{"kind":"begin"}`), so an instance whose first event cannot begin the diagram violates it.
+ * `ended`: it holds an end marker (`{"kind":"end"}`), so a missing message is a violation.
  */
 export interface Trace {
   readonly events: readonly SourcedEvent[];
   readonly begun: boolean;
   readonly ended: boolean;
+}
+
+/** What the spans behind an event recorded, beyond the fields of the trace format. */
+export interface SpanFacts {
+  readonly protocol: 'http' | 'rpc' | 'database' | 'messaging' | 'other';
+  /** Other labels that an arrow may use for this event, such as the route or the short method name. */
+  readonly labels: readonly string[];
+  readonly sender: SpanEnd;
+  readonly receiver: SpanEnd;
+  /** On a reply: the operation failed. */
+  readonly failed?: boolean;
+  /** `missing-parent`: a parent or linked span was not recorded. `batch`: one span processed messages of several traces. */
+  readonly gap?: 'missing-parent' | 'batch' | undefined;
+}
+
+/** The sending or receiving end of an event that was converted from spans. */
+export interface SpanEnd {
+  /** The process whose clock timed this end. A participant without spans takes its observer's clock. */
+  readonly clock: string;
+  /** The time on that clock, rounded down to its resolution. */
+  readonly tickMs: number;
+  /** Present only if the participant recorded no span here: other names that a diagram may use for it. */
+  readonly aliases?: readonly string[];
 }

@@ -1,0 +1,40 @@
+/** Rounds span times to the resolution of the clock that recorded them. */
+import type { SpanEnd } from '../../trace/index.ts';
+import type { Span } from '../span.ts';
+
+/** Epoch milliseconds in a double are exact to about a quarter of a microsecond. */
+const ROUNDING_MS = 0.0009;
+
+/**
+ * The clocks of one trace. The JavaScript SDK starts spans on whole milliseconds but ends them on fractions, so with raw
+ * times a call would seem to start before the previous one had ended.
+ */
+export class Clocks {
+  /** For each process with millisecond resolution, the time of one of its ticks. Null for a finer clock. */
+  readonly #origins = new Map<string, number | null>();
+
+  constructor(spans: readonly Span[]) {
+    for (const { resource, startMs } of spans) {
+      const origin = this.#origins.get(resource.process);
+      if (origin === undefined) this.#origins.set(resource.process, startMs);
+      else if (origin !== null && Math.abs(startMs - origin - Math.round(startMs - origin)) > ROUNDING_MS) {
+        const language = resource.attributes['telemetry.sdk.language'];
+        this.#origins.set(resource.process, language === 'nodejs' || language === 'webjs' ? 0 : null);
+      }
+    }
+  }
+
+  start(span: Span): SpanEnd {
+    return this.#at(span, span.startMs, 0);
+  }
+
+  /** A server span's end counts one tick later: a truncated start makes it seem to end before its last child. */
+  end(span: Span): SpanEnd {
+    return this.#at(span, span.endMs, span.kind === 'server' ? 1 : 0);
+  }
+
+  #at({ resource: { process: clock } }: Span, timeMs: number, extraTicks: number): SpanEnd {
+    const origin = this.#origins.get(clock) ?? null;
+    return { clock, tickMs: origin === null ? timeMs : origin + Math.floor(timeMs - origin + ROUNDING_MS) + extraTicks };
+  }
+}

@@ -1,0 +1,56 @@
+/** Connects consumer spans to the publishes that they consumed, by span link or by parent. */
+import type { Span } from '../span.ts';
+import { roleOf, type Role } from './roles.ts';
+import type { SpanIndex, SpanNode } from './span-tree.ts';
+
+/** Whether spans of this role take a message from a broker. */
+export const isConsumer = (role: Role | undefined): boolean => role === 'receive' || role === 'process';
+
+/** The other traces that must be converted together with this span's trace, because it handles their messages. */
+export function linkedTraceIds(span: Span): string[] {
+  if (span.links.length === 0) return [];
+  const role = roleOf(span);
+  if (!isConsumer(role) && role !== 'publish') return [];
+  return span.links.map(({ traceId }) => traceId).filter((traceId) => traceId !== span.traceId);
+}
+
+/** Fills in `senders` and `receivers`, so that each delivery is represented by exactly one consumer span. */
+export function connectConsumers(nodes: readonly SpanNode[], find: SpanIndex): void {
+  const linkedPublishes = ({ span }: SpanNode): SpanNode[] =>
+    [...new Set(span.links.flatMap((link) => find(link) ?? []).map((node) => node.role === 'ignored' ? (node.owner ?? node) : node))].filter(({ role }) => role === 'publish');
+  // A batch `send` span links to one `create` span per message. Those are the publishes.
+  for (const node of nodes) if (node.role === 'publish' && linkedPublishes(node).length > 0) node.role = 'ignored';
+  const consumers = nodes.filter(({ role }) => isConsumer(role));
+  for (const node of consumers) {
+    node.senders = linkedPublishes(node);
+    if (node.senders.length === 0 && node.owner?.role === 'publish') node.senders = [node.owner];
+    node.isOrphan = node.senders.length === 0 && (node.isOrphan || node.span.links.length > 0);
+  }
+  for (const node of consumers.filter(({ role }) => role === 'process')) connectProcess(node);
+  for (const node of consumers.filter(({ role }) => role === 'receive')) connectReceive(node);
+}
+
+const isSameService = (one: SpanNode, other: SpanNode): boolean => one.span.resource.service === other.span.resource.service;
+
+function connectProcess(node: SpanNode): void {
+  const { owner, senders } = node;
+  const isNested = owner !== undefined && isConsumer(owner.role) && isSameService(node, owner);
+  if (isNested && senders.length === 0 && (owner.role === 'process' || owner.senders.length > 0)) {
+    node.role = 'ignored';
+    return;
+  }
+  // A span around per-message spans only fetched the batch.
+  if (isNested && owner.role === 'process') {
+    owner.role = 'receive';
+    for (const { receivers } of owner.senders) receivers.splice(receivers.indexOf(owner), 1);
+  }
+  for (const sender of senders) sender.receivers.push(node);
+}
+
+/** A `receive` span is the delivery only of messages that have no `process` span. An empty poll delivers nothing. */
+function connectReceive(node: SpanNode): void {
+  const isRoot = node.senders.length === 0 && node.span.kind === 'consumer' && node.children.length > 0;
+  node.senders = node.senders.filter(({ receivers }) => !receivers.some((other) => other.role === 'process' && isSameService(node, other)));
+  for (const sender of node.senders) sender.receivers.push(node);
+  if (node.senders.length === 0 && (!isRoot || node.children.some(({ role }) => role === 'process'))) node.role = 'ignored';
+}
