@@ -3,7 +3,7 @@
  * printed, stored and sent; expressions stay text and are compiled by whoever evaluates them (`compileExpression`).
  */
 
-import type { FragmentKind } from '../diagram/index.ts';
+import type { Diagram, FragmentKind } from '../diagram/index.ts';
 
 /** See `strict`, `lifeline`, `causal` in docs/semantics.md. */
 export type Order = 'strict' | 'lifeline' | 'causal';
@@ -276,7 +276,7 @@ export type ContractNote =
 
 export interface Contract {
   readonly v: 1;
-  readonly spec: { readonly name: string; readonly file: string; readonly dialect: 'mermaid' | 'ascii' | 'steps' };
+  readonly spec: { readonly name: string; readonly file: string; readonly dialect: Diagram['dialect'] };
   /** Path of the binding, or null: zero configuration. */
   readonly binding: string | null;
   readonly order: Order;

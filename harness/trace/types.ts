@@ -57,6 +57,10 @@ export interface Trace {
   readonly events: readonly SourcedEvent[];
   readonly begun: boolean;
   readonly ended: boolean;
+  /** Participants, by traced name, whose messages this source cannot record. Their arrows are listed as unobservable. */
+  readonly unobservable?: readonly { readonly participant: string; readonly reason: string }[];
+  /** Known data loss, such as "3 spans were rejected". A pass or a missing message is then inconclusive. */
+  readonly losses?: readonly string[];
 }
 
 /** What the spans behind an event recorded, beyond the fields of the trace format. */

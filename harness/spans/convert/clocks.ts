@@ -35,6 +35,9 @@ export class Clocks {
 
   #at({ resource: { process: clock } }: Span, timeMs: number, extraTicks: number): SpanEnd {
     const origin = this.#origins.get(clock) ?? null;
-    return { clock, tickMs: origin === null ? timeMs : origin + Math.floor(timeMs - origin + ROUNDING_MS) + extraTicks };
+    return {
+      clock,
+      tickMs: origin === null ? timeMs : origin + Math.floor(timeMs - origin + ROUNDING_MS) + extraTicks,
+    };
   }
 }

@@ -1,5 +1,6 @@
 /** Creates the events of one message from its spans. Positions are assigned later. */
-import { EXTERNAL_CALLER, GRPC_STATUS_NAMES, grpcStatusOf, type SpanEnd, type SpanEvent, type SpanFacts } from '../../trace/index.ts';
+import { type SpanEnd, type SpanFacts } from '../../trace/index.ts';
+import { EXTERNAL_CALLER, GRPC_STATUS_NAMES, grpcStatusOf, type SpanEvent } from '../../trace/span-events/index.ts';
 import type { Span, SpanAttributes } from '../span.ts';
 import { mergeAttributes } from './attributes.ts';
 import type { Clocks } from './clocks.ts';
@@ -27,7 +28,15 @@ function eventOf(span: Span, { traceId, parent, gap }: Context, message: Message
   const { from, to, kind, attributes, protocol, sender, receiver } = message;
   const [label = span.name, ...labels] = new Set(message.labels).add(span.name);
   const event: SpanEvent['event'] = {
-    seq: 0, from, to, kind, label, id: `${traceId}-${span.spanId}`, traceId, time: span.startMs, attributes,
+    seq: 0,
+    from,
+    to,
+    kind,
+    label,
+    id: `${traceId}-${span.spanId}`,
+    traceId,
+    time: span.startMs,
+    attributes,
     span: { protocol, labels, sender, receiver, gap },
   };
   if (parent?.event.id !== undefined) event.parent = parent.event.id;
@@ -41,8 +50,14 @@ export function outgoingCall({ span }: SpanNode, context: Context): [SpanEvent, 
   const peer = peerOf(protocol, attributes);
   const [start, end] = [context.clocks.start(span), context.clocks.end(span)];
   const call = eventOf(span, context, {
-    from: span.resource.service, to: peer.name, kind: 'call', protocol, attributes,
-    labels: labelsOf(protocol, attributes, span.name), sender: start, receiver: observed(start, peer.aliases),
+    from: span.resource.service,
+    to: peer.name,
+    kind: 'call',
+    protocol,
+    attributes,
+    labels: labelsOf(protocol, attributes, span.name),
+    sender: start,
+    receiver: observed(start, peer.aliases),
   });
   return [call, replyTo(call, span, observed(end, peer.aliases), end)];
 }
@@ -57,15 +72,25 @@ export function incomingCall(node: SpanNode, context: Context): [SpanEvent, Span
   const caller = client ?? (parent?.span.resource.service === span.resource.service ? undefined : parent?.span);
   const [start, end] = [clocks.start(span), clocks.end(span)];
   const call = eventOf(span, context, {
-    from: caller?.resource.service ?? EXTERNAL_CALLER, to: span.resource.service, kind: 'call', protocol, attributes,
+    from: caller?.resource.service ?? EXTERNAL_CALLER,
+    to: span.resource.service,
+    kind: 'call',
+    protocol,
+    attributes,
     labels: [...labelsOf(protocol, attributes, span.name), span.name, client?.name ?? span.name],
-    sender: client === undefined ? observed(start) : clocks.start(client), receiver: start,
+    sender: client === undefined ? observed(start) : clocks.start(client),
+    receiver: start,
   });
   if (client === undefined) return [call, replyTo(call, span, end, observed(end))];
   call.event.time = client.startMs;
   const received = clocks.end(client);
   if (hasGivenUp(client)) {
-    const reply = replyTo({ ...call, event: { ...call.event, attributes: mergeAttributes([client.attributes]) } }, client, observed(received), received);
+    const reply = replyTo(
+      { ...call, event: { ...call.event, attributes: mergeAttributes([client.attributes]) } },
+      client,
+      observed(received),
+      received,
+    );
     return [call, reply];
   }
   const reply = replyTo(call, client.status === 'error' ? client : span, end, received);
@@ -88,7 +113,10 @@ function hasGivenUp({ status, attributes }: Span): boolean {
   if (status !== 'error') return false;
   const grpc = GRPC_STATUS_NAMES[grpcStatusOf(attributes) ?? -1];
   if (grpc !== undefined) return grpc === 'CANCELLED' || grpc === 'DEADLINE_EXCEEDED';
-  return protocolOf(attributes) === 'http' && (attributes['http.response.status_code'] ?? attributes['http.status_code']) === undefined;
+  return (
+    protocolOf(attributes) === 'http' &&
+    (attributes['http.response.status_code'] ?? attributes['http.status_code']) === undefined
+  );
 }
 
 function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiver: SpanEnd): SpanEvent {
@@ -99,7 +127,15 @@ function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiv
   const failed = span.status === 'error' || http === 0;
   const label = GRPC_STATUS_NAMES[grpc ?? -1] ?? String(status ?? (failed ? 'error' : 'OK'));
   const event: SpanEvent['event'] = {
-    seq: 0, from: call.to, to: call.from, kind: 'reply', label, replyTo: id, traceId, time: span.endMs, attributes,
+    seq: 0,
+    from: call.to,
+    to: call.from,
+    kind: 'reply',
+    label,
+    replyTo: id,
+    traceId,
+    time: span.endMs,
+    attributes,
     span: { protocol: call.span.protocol, labels: NONE, sender, receiver, failed },
   };
   if (status !== undefined) event.status = status;
@@ -112,8 +148,14 @@ export function publish({ span, receivers }: SpanNode, context: Context): SpanEv
   const broker = peerOf('messaging', attributes);
   const sender = context.clocks.start(span);
   return eventOf(span, context, {
-    from: span.resource.service, to: broker.name, kind: span.status === 'error' && receivers.length === 0 ? 'lost' : 'async',
-    protocol: 'messaging', attributes, labels: labelsOf('messaging', attributes, span.name), sender, receiver: observed(sender, broker.aliases),
+    from: span.resource.service,
+    to: broker.name,
+    kind: span.status === 'error' && receivers.length === 0 ? 'lost' : 'async',
+    protocol: 'messaging',
+    attributes,
+    labels: labelsOf('messaging', attributes, span.name),
+    sender,
+    receiver: observed(sender, broker.aliases),
   });
 }
 
@@ -127,9 +169,14 @@ export function delivery({ span, role, children }: SpanNode, producer: Span | un
   const receiver = isPoll ? context.clocks.end(span) : context.clocks.start(span);
   const queue = span.name.replace(/^(?:process|receive) | (?:process|receive)$/u, '');
   const sourced = eventOf(span, context, {
-    from: broker.name, to: span.resource.service, kind: 'async', protocol: 'messaging', attributes,
+    from: broker.name,
+    to: span.resource.service,
+    kind: 'async',
+    protocol: 'messaging',
+    attributes,
     labels: [...labelsOf('messaging', published, span.name), ...labelsOf('messaging', attributes, span.name), queue],
-    sender: observed(receiver, broker.aliases), receiver,
+    sender: observed(receiver, broker.aliases),
+    receiver,
   });
   sourced.event.point = 'receive';
   if (isPoll) sourced.event.time = span.endMs;
@@ -143,6 +190,13 @@ export function selfMessage({ span }: SpanNode, context: Context): SpanEvent {
   const at = context.clocks.start(span);
   const method = /^[\w.]+\.(\w+)$/u.exec(span.name)?.[1] ?? span.name;
   return eventOf(span, context, {
-    from: service, to: service, kind: 'self', protocol: 'other', attributes: span.attributes, labels: [span.name, method], sender: at, receiver: at,
+    from: service,
+    to: service,
+    kind: 'self',
+    protocol: 'other',
+    attributes: span.attributes,
+    labels: [span.name, method],
+    sender: at,
+    receiver: at,
   });
 }

@@ -1,5 +1,6 @@
 /** Converts spans to trace events. The conversion is pure and does not depend on any diagram. */
-import { sequenceEvents, type SourcedEvent } from '../../trace/index.ts';
+import { type SourcedEvent } from '../../trace/index.ts';
+import { sequenceEvents } from '../../trace/span-events/index.ts';
 import type { Span } from '../span.ts';
 import { Clocks } from './clocks.ts';
 import { connectConsumers, linkedTraceIds } from './messaging.ts';
@@ -11,7 +12,8 @@ export { linkedTraceIds };
 /** Converts the spans of any number of traces. Their order does not matter, and duplicates are ignored. */
 export function spansToEvents(spans: Iterable<Span>): SourcedEvent[] {
   const events: SourcedEvent[] = [];
-  for (const group of linkedGroups(spans)) for (const event of convertTrace(group, 2 * events.length + 1)) events.push(event);
+  for (const group of linkedGroups(spans))
+    for (const event of convertTrace(group, 2 * events.length + 1)) events.push(event);
   return events;
 }
 
@@ -39,7 +41,9 @@ function linkedGroups(spans: Iterable<Span>): Span[][] {
     for (const other of linkedTraceIds(span)) links.push([span.traceId, other]);
   }
   for (const link of links) {
-    const [smaller = [], larger = []] = link.map((id) => groups.get(id) ?? []).sort((one, other) => one.length - other.length);
+    const [smaller = [], larger = []] = link
+      .map((id) => groups.get(id) ?? [])
+      .sort((one, other) => one.length - other.length);
     if (smaller === larger) continue;
     for (const span of smaller) {
       larger.push(span);

@@ -17,7 +17,13 @@ export function linkedTraceIds(span: Span): string[] {
 /** Fills in `senders` and `receivers`, so that each delivery is represented by exactly one consumer span. */
 export function connectConsumers(nodes: readonly SpanNode[], find: SpanIndex): void {
   const linkedPublishes = ({ span }: SpanNode): SpanNode[] =>
-    [...new Set(span.links.flatMap((link) => find(link) ?? []).map((node) => node.role === 'ignored' ? (node.owner ?? node) : node))].filter(({ role }) => role === 'publish');
+    [
+      ...new Set(
+        span.links
+          .flatMap((link) => find(link) ?? [])
+          .map((node) => (node.role === 'ignored' ? (node.owner ?? node) : node)),
+      ),
+    ].filter(({ role }) => role === 'publish');
   // A batch `send` span links to one `create` span per message. Those are the publishes.
   for (const node of nodes) if (node.role === 'publish' && linkedPublishes(node).length > 0) node.role = 'ignored';
   const consumers = nodes.filter(({ role }) => isConsumer(role));
@@ -30,7 +36,8 @@ export function connectConsumers(nodes: readonly SpanNode[], find: SpanIndex): v
   for (const node of consumers.filter(({ role }) => role === 'receive')) connectReceive(node);
 }
 
-const isSameService = (one: SpanNode, other: SpanNode): boolean => one.span.resource.service === other.span.resource.service;
+const isSameService = (one: SpanNode, other: SpanNode): boolean =>
+  one.span.resource.service === other.span.resource.service;
 
 function connectProcess(node: SpanNode): void {
   const { owner, senders } = node;
@@ -50,7 +57,10 @@ function connectProcess(node: SpanNode): void {
 /** A `receive` span is the delivery only of messages that have no `process` span. An empty poll delivers nothing. */
 function connectReceive(node: SpanNode): void {
   const isRoot = node.senders.length === 0 && node.span.kind === 'consumer' && node.children.length > 0;
-  node.senders = node.senders.filter(({ receivers }) => !receivers.some((other) => other.role === 'process' && isSameService(node, other)));
+  node.senders = node.senders.filter(
+    ({ receivers }) => !receivers.some((other) => other.role === 'process' && isSameService(node, other)),
+  );
   for (const sender of node.senders) sender.receivers.push(node);
-  if (node.senders.length === 0 && (!isRoot || node.children.some(({ role }) => role === 'process'))) node.role = 'ignored';
+  if (node.senders.length === 0 && (!isRoot || node.children.some(({ role }) => role === 'process')))
+    node.role = 'ignored';
 }

@@ -8,7 +8,16 @@ export type Role = 'client' | 'server' | 'publish' | 'receive' | 'process' | 'in
 
 const CONNECTION_SET_UP =
   /^(?:dns\.\w+|(?:tcp|tls|ipc|pg|pg-pool|redis|sql\.connector)[.-]connect|connect|generic-pool\.acquire|sql\.conn\.reset_session|sql\.rows|http\.(?:getconn|dns|connect|tls|headers|send|receive)|(?:DNS lookup|socket connect|TLS client handshake|HTTP (?:wait_for_connection|connection_setup))\b.*|\w*DataSource\.getConnection)$/u;
-const FRAMEWORK_KEYS = ['express.type', 'router.type', 'koa.type', 'fastify.type', 'hapi.type', 'connect.type', 'restify.type', 'asgi.event.type'];
+const FRAMEWORK_KEYS = [
+  'express.type',
+  'router.type',
+  'koa.type',
+  'fastify.type',
+  'hapi.type',
+  'connect.type',
+  'restify.type',
+  'asgi.event.type',
+];
 const OPERATION_KEYS = ['messaging.operation.type', 'messaging.operation', 'messaging.operation.name'];
 const MESSAGING_ROLES = new Map<string | undefined, Role>([
   ['create', 'publish'],

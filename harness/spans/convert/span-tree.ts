@@ -45,7 +45,15 @@ export function buildTree(spans: readonly Span[]): { readonly nodes: readonly Sp
 }
 
 const nodeOf = (span: Span): SpanNode => ({
-  span, role: roleOf(span), parent: undefined, children: [], owner: undefined, receivers: [], senders: [], merged: [], isOrphan: false,
+  span,
+  role: roleOf(span),
+  parent: undefined,
+  children: [],
+  owner: undefined,
+  receivers: [],
+  senders: [],
+  merged: [],
+  isOrphan: false,
 });
 
 const compareText = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
@@ -81,7 +89,8 @@ function parentsFirst(all: readonly SpanNode[]): SpanNode[] {
 }
 
 /** Whether the span is one end of a message between two participants. */
-export const isMessageEnd = ({ role }: SpanNode): boolean => role !== 'internal' && role !== 'framework' && role !== 'ignored';
+export const isMessageEnd = ({ role }: SpanNode): boolean =>
+  role !== 'internal' && role !== 'framework' && role !== 'ignored';
 
 function attach(node: SpanNode): void {
   const { parent, span } = node;
@@ -107,7 +116,10 @@ function isPartOf({ role, span }: SpanNode, owner: SpanNode): boolean {
   if (role === 'framework') return true;
   if (!isWithin(span, owner.span)) return false;
   if (owner.role === 'server') return role === 'server';
-  if (owner.role === 'publish') return role === 'client' ? protocolOf(span.attributes) !== 'database' : role === 'publish' && span.scope !== owner.span.scope;
+  if (owner.role === 'publish')
+    return role === 'client'
+      ? protocolOf(span.attributes) !== 'database'
+      : role === 'publish' && span.scope !== owner.span.scope;
   return owner.role === 'client' && role === 'client' && isTransport(span, owner.span);
 }
 

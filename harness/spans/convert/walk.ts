@@ -1,5 +1,5 @@
 /** Walks span trees from causes to effects and collects the events of each trace. */
-import type { SpanEvent } from '../../trace/index.ts';
+import type { SpanEvent } from '../../trace/span-events/index.ts';
 import type { Clocks } from './clocks.ts';
 import { delivery, incomingCall, outgoingCall, publish, selfMessage, type Context } from './events.ts';
 import { isConsumer } from './messaging.ts';
@@ -53,9 +53,11 @@ function expand({ node, context: outer, producer }: Visit, trace: TraceEvents, p
     trace.consumers.add(node);
   }
   const inner = node.role === 'server' || isConsumer(node.role) ? caused : context;
-  for (const child of node.children) if (child.parent === node && !isDelivered(child)) pending.push({ node: child, context: inner });
+  for (const child of node.children)
+    if (child.parent === node && !isDelivered(child)) pending.push({ node: child, context: inner });
   if (node.role === 'publish')
-    for (const consumer of node.receivers.toReversed()) pending.push({ node: consumer, context: caused, producer: node });
+    for (const consumer of node.receivers.toReversed())
+      pending.push({ node: consumer, context: caused, producer: node });
 }
 
 function gapOf({ isOrphan, senders, children }: SpanNode): Context['gap'] {

@@ -1,13 +1,38 @@
 import type { Attribute } from '../types.ts';
 
 /** The names of the gRPC status codes, indexed by code. */
-export const GRPC_STATUS_NAMES: readonly string[] = ['OK','CANCELLED','UNKNOWN','INVALID_ARGUMENT','DEADLINE_EXCEEDED','NOT_FOUND','ALREADY_EXISTS','PERMISSION_DENIED','RESOURCE_EXHAUSTED','FAILED_PRECONDITION','ABORTED','OUT_OF_RANGE','UNIMPLEMENTED','INTERNAL','UNAVAILABLE','DATA_LOSS','UNAUTHENTICATED'];
+export const GRPC_STATUS_NAMES: readonly string[] = [
+  'OK',
+  'CANCELLED',
+  'UNKNOWN',
+  'INVALID_ARGUMENT',
+  'DEADLINE_EXCEEDED',
+  'NOT_FOUND',
+  'ALREADY_EXISTS',
+  'PERMISSION_DENIED',
+  'RESOURCE_EXHAUSTED',
+  'FAILED_PRECONDITION',
+  'ABORTED',
+  'OUT_OF_RANGE',
+  'UNIMPLEMENTED',
+  'INTERNAL',
+  'UNAVAILABLE',
+  'DATA_LOSS',
+  'UNAUTHENTICATED',
+];
 
 /** The attributes that may hold a gRPC status, as a code or a name. */
-export const GRPC_STATUS_KEYS: readonly string[] = ['rpc.grpc.status_code', 'rpc.response.status_code', 'rpc.status_code', 'grpc.status_code'];
+export const GRPC_STATUS_KEYS: readonly string[] = [
+  'rpc.grpc.status_code',
+  'rpc.response.status_code',
+  'rpc.status_code',
+  'grpc.status_code',
+];
 
 const CODES = new Map<string, number>([
-  ...GRPC_STATUS_NAMES.flatMap((name, code) => [name, name.replaceAll('_', ''), String(code)].map((text) => [text, code] as const)),
+  ...GRPC_STATUS_NAMES.flatMap((name, code) =>
+    [name, name.replaceAll('_', ''), String(code)].map((text) => [text, code] as const),
+  ),
   ['CANCELED', 1],
 ]);
 

@@ -89,7 +89,7 @@ const isReady = ({ cause }: End): boolean => cause === undefined || cause.isPlac
 /** The next end of a clock or, if that waits for a cause, the next end of the clock it waits for. */
 function nextEnd(start: Clock, ties: TieBreaker): End {
   const waiting: End[] = [];
-  for (let clock = start; ; ) {
+  for (let clock = start; ;) {
     const end = earliest(clock, ties);
     if (isReady(end)) return end;
     if (waiting.includes(end)) return breakCycle(waiting.slice(waiting.indexOf(end)));

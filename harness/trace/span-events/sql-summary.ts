@@ -16,7 +16,10 @@ const STATEMENT_MAX = 10_000;
 
 /** Finds the verb and table of a statement. Returns null if the text is not SQL. */
 export function summarizeSql(statement: string): SqlSummary | null {
-  const text = statement.slice(0, STATEMENT_MAX).replace(COMMENT_OR_STRING, ' ').replace(/["`[\]]/gu, '');
+  const text = statement
+    .slice(0, STATEMENT_MAX)
+    .replace(COMMENT_OR_STRING, ' ')
+    .replace(/["`[\]]/gu, '');
   const outer = withoutParentheses(text);
   const [head, word] = VERB.exec(outer) ?? [];
   if (head === undefined || word === undefined) return null;
