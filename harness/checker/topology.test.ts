@@ -39,7 +39,7 @@ test('a message between participants that the topology does not connect violates
   const verdict = await verdictOn('begin\nWeb -> Api order\nApi -> Db save\nWeb -> Db peek');
   expect(verdict.outcome).toBe('violates');
   const told = verdict.instances.flatMap(({ violations }) => violations.map(({ kind, text }) => [kind, text]));
-  expect(told).toEqual([['no-such-connection', 'Web -> Db: peek goes where the topology draws no connection']]);
+  expect(told).toEqual([['no-such-connection', 'Web -> Db: peek has no connection in the architecture diagram']]);
 });
 
 test('others, which the drawing does not know, may talk as they like', async () => {

@@ -31,7 +31,7 @@ test.each<[string, readonly string[], number, RegExp]>([
   ['whole logs that fit are possible', logs(['A', 'a'], ['B', 'b']), 0, /conforms \(possible\)/],
   ['a log that lacks its end violates', logs(['A', 'a'], ['B', 'short']), 1, /"answer".*is missing/],
   ['a log that may lack its end is possible', [...logs(['A', 'a'], ['B', 'short']), '--cut'], 0, /\(possible\)/],
-  ['a log that is wrong by itself is named', logs(['A', 'a'], ['B', 'wrong']), 1, /the log of B is wrong by itself/],
+  ['a log that violates the diagram on its own is named', logs(['A', 'a'], ['B', 'wrong']), 1, /the log of B violates the diagram on its own/],
   ['an empty log is one, and lacks all', logs(['A', 'a'], ['B', 'empty']), 1, /missing from the log of B/],
   ['an empty log may lack all of it', [...logs(['A', 'a'], ['B', 'empty']), '--cut'], 0, /the log of B is empty/],
   ['a log of markers alone is empty', [...logs(['A', 'a'], ['B', 'marked']), '--cut'], 0, /the log of B is empty/],

@@ -57,20 +57,20 @@ function asMermaid(diagram: Diagram): Printed {
   if (unnamed !== undefined) {
     const name = unnamed.operands[0]?.guard ?? '';
     const message = `Mermaid has no ${unnamed.kind}: ${name === '' ? 'it becomes' : `"${name}" becomes`} a rect without a name`;
-    const hint = 'write its name into a note; other groups and references of this diagram are not told';
+    const hint = 'put its name in a note; only the first group or reference is reported';
     told.push(placed(problem(diagram, 'CLI143', 'warning', message, hint), unnamed.at));
   }
   const outside = diagram.messages.find(({ from, to }) => from === null || to === null);
   if (outside !== undefined) {
-    const message = 'Mermaid has no ends outside: they get lifelines of their own, found and lost';
-    const hint = 'name who sends or receives; other such messages of this diagram are not told';
+    const message = 'Mermaid has no messages from or to the outside: they use the added participants "found" and "lost"';
+    const hint = 'name the sender or receiver; only the first such message is reported';
     told.push(placed(problem(diagram, 'CLI144', 'warning', message, hint), outside.at));
   }
   const [overtaken] = overtakings(diagram);
   const late = diagram.messages[overtaken?.first ?? -1];
   if (late !== undefined) {
     const message = `Mermaid has no messages that overtake each other: ${late.text === '' ? 'this one' : `"${late.text}"`} is received where it is sent`;
-    const hint = 'keep this drawing, or let the order of the two go in the binding (unordered); others are not told';
+    const hint = 'keep the text diagram, or list both messages under "unordered" in the binding; only the first pair is reported';
     told.push(placed(problem(diagram, 'CLI145', 'warning', message, hint), late.at));
   }
   const [early] = marksMoved(diagram);
@@ -78,8 +78,8 @@ function asMermaid(diagram: Diagram): Printed {
     const ids = 'on' in early ? [early.participant] : early.participants;
     const created = diagram.participants.find(({ id, createdBy }) => createdBy !== undefined && ids.includes(id));
     const [what, at] = 'on' in early ? ['bars', created?.at] : ['notes', early.at];
-    const message = `Mermaid has no ${what} beside who is not created yet: this one moves to where ${created?.label ?? 'that'} is created`;
-    const hint = 'draw it below the creation; others of this diagram are not told';
+    const message = `Mermaid has no ${what} on a participant before its creation: this one moves to where ${created?.label ?? 'that'} is created`;
+    const hint = 'draw it below the creation; only the first case is reported';
     const found = problem(diagram, 'CLI146', 'warning', message, hint);
     told.push(at === undefined ? found : placed(found, at));
   }
@@ -101,7 +101,7 @@ function asArt(diagram: Diagram): Printed {
     describeDifference(shown, value, undefined, { texts: 'compare' })[0]?.replace(/^.*?: /, '') ??
     detailLost(shown, value);
   if (difference === undefined) return { text, told: [] };
-  const message = `the drawing of "${diagram.name}" does not read back as the same diagram: ${difference}`;
+  const message = `the text rendering of "${diagram.name}" does not read back as the same diagram: ${difference}`;
   return {
     text,
     told: [problem(diagram, 'CLI141', 'warning', message, 'convert it with --to mermaid, or change that text')],
@@ -137,8 +137,8 @@ function detailLost(drawn: Diagram, read: Diagram): string | undefined {
     return {
       'the title': title ?? '',
       'a kind of participant': participants.map(({ kind }) => kind),
-      'a birth or a death': participants.map(({ createdBy, destroyedBy }) => [createdBy, destroyedBy]),
-      'a head of an arrow': messages.map(({ head }) => head),
+      'a create or destroy': participants.map(({ createdBy, destroyedBy }) => [createdBy, destroyedBy]),
+      'an arrowhead': messages.map(({ head }) => head),
       'a note': notes.map(({ text, placement, before, borders = 0 }) => [text, placement, before, borders]),
       'an activation': activations.map(({ participant, on, before, borders = 0 }) => [
         labels.get(participant),

@@ -77,7 +77,7 @@ describe('asdrawn convert', () => {
     const broken = ART.replace('|------------>|', '|-------------|');
     const { code, out, err } = await run('e.txt', broken, '--to', 'mermaid');
     expect({ code, out }).toEqual({ code: 2, out: '' });
-    expect(err).toMatch(/e\.txt:8:5 ASC110 this shaft has no head.*between App and Shop/);
+    expect(err).toMatch(/e\.txt:8:5 ASC110 this arrow has no head.*between App and Shop/);
     expect(err).toContain(' 8 | |  |-------------| |\n   |     ^^^^^^^^^^^^^');
     expect(err).toContain('hint: ');
   });
@@ -91,7 +91,7 @@ describe('asdrawn convert', () => {
       '--to',
       'mermaid',
     );
-    expect(found.err).toMatch(/h\.txt:10:1 CLI144 warning: Mermaid has no ends outside/);
+    expect(found.err).toMatch(/h\.txt:10:1 CLI144 warning: Mermaid has no messages from or to the outside/);
     expect([group.code, found.code]).toEqual([0, 0]);
   });
 
@@ -121,7 +121,7 @@ describe('asdrawn convert', () => {
     const io = captureIo();
     await runProgram(io, ['parse', file], '0');
     expect(io.printed()).toContain(
-      '  7: App -> Shop: first (on its way while line 5 is sent)\n  5: App -> Shop: second\n',
+      '  7: App -> Shop: first (in flight while line 5 is sent)\n  5: App -> Shop: second\n',
     );
   });
 
@@ -145,10 +145,10 @@ describe('asdrawn convert', () => {
   test('says which text cannot be drawn so that it reads back', async () => {
     const { code, err } = await run('f.mmd', 'sequenceDiagram\n  A->>B: ------->\n', '--to', 'ascii');
     expect(code).toBe(0);
-    expect(err).toMatch(/CLI141 warning: the drawing of "f\.mmd" does not read back/);
+    expect(err).toMatch(/CLI141 warning: the text rendering of "f\.mmd" does not read back/);
   });
 
-  test('says that Mermaid cannot draw a note beside who is not created yet, and draws it at the creation', async () => {
+  test('says that Mermaid cannot draw a note on a participant before its creation, and draws it at the creation', async () => {
     const art = `
  ┌───┐     ┌───┐
  │ A │     │ B │
@@ -171,7 +171,7 @@ describe('asdrawn convert', () => {
       expect.stringMatching(/create participant C\n +note over B,C: early\n +B->>C: new/),
     ]);
     expect(err).toMatch(
-      /k\.txt:5:12 CLI146 warning: Mermaid has no notes beside who is not created yet: this one moves to where C is created/,
+      /k\.txt:5:12 CLI146 warning: Mermaid has no notes on a participant before its creation: this one moves to where C is created/,
     );
   });
 

@@ -27,7 +27,7 @@ describe('two documents that tell of one pod', () => {
   test('differ as they stand, and are told to differ in names and texts only', async () => {
     const { code, said } = await diff(CREATE_POD, COLLECTION, '--diagram-b', 'k8s-events-seq-simple.md');
     expect(code).toBe(1);
-    expect(said).toMatch(/"Dev" is taken for "User", by position/);
+    expect(said).toMatch(/"Dev" is paired with "User", by position/);
     expect(said).toMatch(/only texts differ: with --ignore-text the order is the same/);
     expect(said).toMatch(/✗ Dev -> API Server: create Pod +A: line 8 +B: –/);
   });
@@ -41,7 +41,7 @@ describe('two documents that tell of one pod', () => {
     expect(said).toMatch(/\| Etcd --> ApiServer: Acknowledge write \(OK\) +A: line 17 +B: line 81/);
     expect(said).toMatch(/✗ Etcd -> ControllerManager: Notify ReplicaSet change \(Event\) +A: line 21 +B: –/);
     expect(said).toMatch(/there B allows:\n.*:83 {2}API Server --> User: OK/);
-    expect(said).toMatch(/"ReplicaSetController" has no counterpart in the second drawing/);
+    expect(said).toMatch(/"ReplicaSetController" has no counterpart in the second diagram/);
   });
 });
 
@@ -60,9 +60,9 @@ describe('what cannot be compared is told with a hint', () => {
     [
       'a renaming of nobody',
       [CREATE_POD, CREATE_POD, '--rename', 'Deev=Dev'],
-      /--rename "Deev=Dev" names no two participants\nhint: /,
+      /--rename "Deev=Dev" must name one participant of each diagram\nhint: /,
     ],
-    ['a renaming without =', [CREATE_POD, CREATE_POD, '--rename', 'Dev'], /--rename "Dev=" names no two/],
+    ['a renaming without =', [CREATE_POD, CREATE_POD, '--rename', 'Dev'], /--rename "Dev=" must name one participant of each/],
     ['a file that does not exist', [CREATE_POD, 'nowhere.mmd'], /no such file/],
     ['one file only', [CREATE_POD], /spec-b/],
   ])('%s', async (_, args, says) => {
@@ -91,13 +91,13 @@ describe("drawings of one's own", () => {
 
   test('whose search meets its bound are undecided: exit code 3', async () => {
     const { code, said } = await diff(file('a.mmd'), file('b.mmd'));
-    expect(said).toMatch(/undecided: bound met: 20000 pairs of states\n {2}no trace of up to \d+ messages/);
+    expect(said).toMatch(/undecided: limit exceeded: 20000 pairs of states\n {2}no trace of up to \d+ messages/);
     expect(code).toBe(3);
   });
 
   test('that differ in where they may end say so, and control characters do not reach the terminal', async () => {
     const { code, said } = await diff(file('c.mmd'), file('d.mmd'));
-    expect(said).toMatch(/after this trace A may be over, and B may not/);
+    expect(said).toMatch(/after this trace A may end, and B may not/);
     expect(said).not.toContain('\u001b');
     expect(code).toBe(1);
   });

@@ -33,7 +33,7 @@ export async function diffCommand(io: Io, fileA: string, fileB: string, options:
   const pairs = pairLifelines(first, second, renames);
   const [wrong] = pairs.unknown;
   if (wrong !== undefined) {
-    io.err(`asdrawn diff: --rename "${wrong.join('=')}" names no two participants\n${renameHint(first, second)}\n`);
+    io.err(`asdrawn diff: --rename "${wrong.join('=')}" must name one participant of each diagram\n${renameHint(first, second)}\n`);
     return EXIT_AUTHOR_ERROR;
   }
   const compare = (ignoreText: boolean): Comparison =>
@@ -42,7 +42,7 @@ export async function diffCommand(io: Io, fileA: string, fileB: string, options:
   const comparison = compare(ignoreText);
   const remarks = [
     ...pairs.byPosition.map(
-      ([one, other]) => `"${one}" is taken for "${other}", by position; --rename "${one}=${other}" says so`,
+      ([one, other]) => `"${one}" is paired with "${other}", by position; --rename "${one}=${other}" makes that explicit`,
     ),
     ...aloneRemarks(pairs.alone),
     ...(comparison.kind === 'different' && !ignoreText && compare(true).kind === 'same'
@@ -68,7 +68,7 @@ async function loadOne(file: string, diagram: string | undefined, options: DiffO
   const several = problem(
     'CLI120',
     file,
-    `${contracts.length} diagrams, and one is compared`,
+    `${contracts.length} diagrams, but diff compares only one from each file`,
     `name it with --diagram-a or --diagram-b: ${names}`,
   );
   return { contract: null, diagnostics: [...diagnostics, several.problem], sources };
@@ -122,6 +122,6 @@ function aloneRemarks({
   readonly second: readonly string[];
 }): string[] {
   const side = (names: readonly string[], where: string): string[] =>
-    names.map((name) => `"${name}" has no counterpart in the ${where} drawing; if it has one, say --rename`);
+    names.map((name) => `"${name}" has no counterpart in the ${where} diagram; use --rename to pair it`);
   return [...side(first, 'second'), ...side(second, 'first')];
 }

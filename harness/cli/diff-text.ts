@@ -33,8 +33,8 @@ function outcomeLines(both: Both, comparison: Comparison): readonly string[] {
       return ['= same: both allow the same traces'];
     case 'unknown':
       return [
-        `? undecided: bound met: ${comparison.bound}`,
-        `  no trace of up to ${comparison.depth} messages tells the two apart`,
+        `? undecided: limit exceeded: ${comparison.bound}`,
+        `  no trace of up to ${comparison.depth} messages distinguishes the diagrams`,
       ];
     case 'different':
       return differenceLines(both, comparison);
@@ -53,8 +53,8 @@ function differenceLines(both: Both, difference: Comparison & { readonly kind: '
     at === 'goes-on'
       ? `${lax} allows this trace, ${strict} does not allow its last message:`
       : trace.length === 0
-        ? `${lax} allows that nothing happens, ${strict} does not`
-        : `after this trace ${lax} may be over, and ${strict} may not:`;
+        ? `${lax} allows an empty trace, ${strict} does not`
+        : `after this trace ${lax} may end, and ${strict} may not:`;
   return [
     `✗ different: ${claim}`,
     ...rows.map(

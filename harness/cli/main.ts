@@ -53,14 +53,14 @@ process.on('exit', (code) => {
   // From 128 on it is a signal that ended it.
   if (isOver || code >= 128) return;
   // A verdict that was never given must not look like a green one.
-  complain('the process was ended from inside before there was a verdict\nhint: does the system under test call exit?');
+  complain('the process exited before there was a verdict\nhint: does the system under test call exit?');
   process.exitCode = EXIT_AUTHOR_ERROR;
 });
 
 function internalError(error: unknown): number {
   isOver = true;
   complain(
-    `internal error: ${messageOf(error)}\nhint: this is a bug of asdrawn; please report it with the files that show it`,
+    `internal error: ${messageOf(error)}\nhint: this is a bug in asdrawn; please report it with the files that reproduce it`,
   );
   if (process.env['ASDRAWN_DEBUG'] !== undefined) complain(error instanceof Error ? (error.stack ?? '') : '');
   return EXIT_INTERNAL_ERROR;
@@ -104,6 +104,6 @@ await Promise.all([flushed(process.stdout), flushed(process.stderr)]);
 isOver = true;
 const [loss] = losses;
 if (loss !== undefined)
-  complain(`what was printed is not whole: ${loss}\nhint: is there room where standard output goes?`);
+  complain(`the output is incomplete: ${loss}\nhint: check that the destination of standard output has free space`);
 // A system that leaves something open must not keep a run alive whose verdict is out.
 process.exit(loss === undefined ? code : EXIT_AUTHOR_ERROR);

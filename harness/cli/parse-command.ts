@@ -56,5 +56,5 @@ function onTheWay({ messages }: Diagram, index: number): string {
   if (received === undefined) return '';
   const lines = messages.slice(index + 1, received.after + 1).map(({ at }) => at.line);
   if (lines.length === 0) return ' (received below others)';
-  return ` (on its way while line ${lines.join(', ')} is sent)`;
+  return ` (in flight while line ${lines.join(', ')} is sent)`;
 }

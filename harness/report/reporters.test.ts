@@ -524,8 +524,8 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     ],
     [
       'a bound that was met is named',
-      { kind: 'not-computed', reason: 'bound met: 20000 states of the search' },
-      ['cheapest way to align: not computed (bound met: 20000 states of the search)'],
+      { kind: 'not-computed', reason: 'limit exceeded: 20000 states of the search' },
+      ['cheapest way to align: not computed (limit exceeded: 20000 states of the search)'],
     ],
   ])('of the cheapest alignment, %s', (_name, alignment, lines) => {
     const report = render('text', inputOf([spec({ ...RED, instances: [{ ...VIOLATING, alignment }] })]));

@@ -200,7 +200,7 @@ export class Deriver {
         const more = this.#plainAfter(way, hidden);
         if (more !== FAIL) ways.add(more);
       }
-      if (ways.size > HIDDEN_WAYS_MAX) throw new BoundMet(`${HIDDEN_WAYS_MAX} ways of what nothing shows`);
+      if (ways.size > HIDDEN_WAYS_MAX) throw new BoundMet(`${HIDDEN_WAYS_MAX} combinations of unobserved events`);
     }
     return this.#terms.alt(results);
   }

@@ -12,7 +12,7 @@ export class BoundMet extends Error {
   readonly bound: string;
 
   constructor(bound: string) {
-    super(`bound met: ${bound}`);
+    super(`limit exceeded: ${bound}`);
     this.bound = bound;
   }
 }

@@ -197,10 +197,10 @@ describe('the alignment of a verdict', () => {
   const inLine = drawn(`sequenceDiagram\n${line.join('\n')}\n`, 'strict');
 
   test.each<[string, Partial<AlignmentBounds>, string]>([
-    ['states', { statesMax: 50 }, 'bound met: 50 states of the search'],
-    ['derivatives', { stepsMax: 50 }, 'bound met: steps of the search'],
-    ['events', { lettersMax: 20 }, 'bound met: 20 events of one instance'],
-    ['instances', { instancesMax: 0 }, 'bound met: 0 failing instances of one drawing are aligned'],
+    ['states', { statesMax: 50 }, 'limit exceeded: 50 states of the search'],
+    ['derivatives', { stepsMax: 50 }, 'limit exceeded: steps of the search'],
+    ['events', { lettersMax: 20 }, 'limit exceeded: 20 events of one instance'],
+    ['instances', { instancesMax: 0 }, 'limit exceeded: 0 failing instances of one diagram are aligned'],
   ])('names the bound that was met: %s; the verdict is the same', (_name, bound, reason) => {
     const trace = traceOf(line.map((_text, index) => `m${index}`).reverse());
     const alignment = { ...ALIGNMENT_BOUNDS, ...bound };
@@ -218,10 +218,10 @@ describe('the alignment of a verdict', () => {
     const events = traces.map(({ event, ...rest }, index) => ({ ...rest, event: { ...event, seq: index + 1 } }));
     const { instances } = check(inLine, { events, begun: true, ended: true }, { alignment: bounds });
     expect(instances.map(({ alignment }) => (alignment?.kind === 'not-computed' ? alignment.reason : null))).toEqual([
-      'bound met: 60 states of the search',
-      'bound met: 60 states of the search',
-      'bound met: the states of all instances together',
-      'bound met: the states of all instances together',
+      'limit exceeded: 60 states of the search',
+      'limit exceeded: 60 states of the search',
+      'limit exceeded: the states of all instances together',
+      'limit exceeded: the states of all instances together',
     ]);
   });
 

@@ -98,7 +98,7 @@ export function alignRuns(
     if (alignment !== null) found.set(run.verdict, alignment);
   }
   for (const verdict of others)
-    found.set(verdict, notComputed(`${bounds.instancesMax} failing instances of one drawing are aligned`));
+    found.set(verdict, notComputed(`${bounds.instancesMax} failing instances of one diagram are aligned`));
   return found;
 }
 
@@ -159,7 +159,7 @@ const withoutAll = (letters: readonly Letter[], isOwn: (letter: Letter) => boole
     letter.end !== 'receive' && isOwn(letter) ? [{ kind: 'skip', place } as const] : [],
   );
 
-const notComputed = (bound: string): Alignment => ({ kind: 'not-computed', reason: `bound met: ${bound}` });
+const notComputed = (bound: string): Alignment => ({ kind: 'not-computed', reason: `limit exceeded: ${bound}` });
 
 /** An edit, and the event at which it is made. */
 interface PlacedEdit {

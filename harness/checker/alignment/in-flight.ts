@@ -26,7 +26,7 @@ export class Flights {
     for (const flying of [...events.values(), ...added]) if (flying?.message === message) used.add(flying.tag);
     let tag = 0;
     while (used.has(tag)) tag++;
-    if (tag > TAGS_MAX) throw new BoundMet(`${TAGS_MAX} messages that look alike, on their way at once`);
+    if (tag > TAGS_MAX) throw new BoundMet(`${TAGS_MAX} indistinguishable messages in flight at once`);
     return tag;
   }
 

@@ -56,6 +56,6 @@ export function withinBounds<T>(make: () => T): T | string {
     return make();
   } catch (error) {
     if (!(error instanceof BoundMet)) throw error;
-    return `bound met: ${error.bound}`;
+    return `limit exceeded: ${error.bound}`;
   }
 }

@@ -15,7 +15,7 @@ describe('a loop is over, and what it sent before is received later', () => {
   test('of too many, nothing is said but the bound', () => {
     expect(judge(contract, `A -> C done\n${received(1_100)}`)).toMatchObject({
       outcome: 'inconclusive',
-      instances: [{ reason: 'bound met: 1000 ways to send what is seen at its receipt', violations: [] }],
+      instances: [{ reason: 'limit exceeded: 1000 possible send positions for receipt-only events', violations: [] }],
     });
   });
 

@@ -52,7 +52,7 @@ export function doubtRetried(
     spans.filter(({ first, last }) => before(contested, first) < before(contested, last)).map(({ name }) => name),
   );
   const why =
-    'nothing says whose the call is that was tried again (let it show the parameter, and its reply "replyTo")';
+    'a retried call could belong to several instances (record the key on the call, and "replyTo" on its reply)';
   const isOfRetry = ({ violations: [first] }: InstanceVerdict): boolean =>
     first !== undefined && (arrows.has(first.arrow) || arrows.has(first.mustFollow));
   return instances.map((verdict) =>

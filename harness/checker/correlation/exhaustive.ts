@@ -99,7 +99,7 @@ function beginningsOf(set: number, unkeyed: readonly Unkeyed[]): readonly number
 }
 
 const isIn = (set: number, bit: number): boolean => ((set >> bit) & 1) === 1;
-const isCut = ({ reason }: InstanceVerdict): boolean => reason?.startsWith('bound met') === true;
+const isCut = ({ reason }: InstanceVerdict): boolean => reason?.startsWith('limit exceeded') === true;
 const isWhole = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms';
 const isRight = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms' || outcome === 'incomplete';
 

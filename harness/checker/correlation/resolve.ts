@@ -87,7 +87,7 @@ export class SlicesJudge {
       if (settled.has(place)) continue;
       if (left <= 0) {
         this.#facts.shared?.settle();
-        return { instances: this.#found.flat(), reason: `bound met: ${runsMax} runs` };
+        return { instances: this.#found.flat(), reason: `limit exceeded: ${runsMax} runs` };
       }
       left -= this.#judgeOther(place, slice, left);
     }
@@ -108,12 +108,12 @@ export class SlicesJudge {
     const doubtful = this.#isCoverCut ? new Set(this.#found.keys()) : (this.#all.allotment?.doubtful ?? NONE);
     if (doubtful.size === 0) return instances;
     const sure = new Set(this.#found.flatMap((verdicts, place) => (doubtful.has(place) ? [] : verdicts)));
-    const why = `bound met: too many ways to say ${this.#whose}`;
+    const why = `limit exceeded: too many ways to choose ${this.#whose}`;
     return instances.map((verdict) => (sure.has(verdict) ? verdict : doubted(verdict, why)));
   }
 
   get #whose(): string {
-    return `whose the events are that show no "${this.#contract.key.at(-1) ?? ''}"`;
+    return `the instance of events without "${this.#contract.key.at(-1) ?? ''}"`;
   }
 
   /** What is of no instance that an event shows is told as runs, if the drawing has an end. */
@@ -222,7 +222,7 @@ export class SlicesJudge {
           );
     // In time only by an event that another one needs, too: one of them may be late.
     if (faultsOf(other) === 0 && isOnlyLate(alone)) {
-      const why = `nothing says ${this.#whose}`;
+      const why = `the trace does not identify ${this.#whose}`;
       return { ...alone, verdicts: alone.verdicts.map((verdict) => doubted(verdict, why, ['too-late'])) };
     }
     const arrows = new Set(shared.flatMap((event) => this.#arrowsOf(event)));
@@ -444,7 +444,7 @@ const isOnlyLate = ({ verdicts }: Attempt): boolean =>
 
 /** Nothing orders its events; not: a bound was met. */
 const isOpen = ({ outcome, reason }: InstanceVerdict): boolean =>
-  outcome === 'inconclusive' && reason?.startsWith('bound met') !== true;
+  outcome === 'inconclusive' && reason?.startsWith('limit exceeded') !== true;
 
 const isExchanged = ({ sourced: { event } }: LabelledEvent): boolean => event.kind === 'call' || event.kind === 'reply';
 

@@ -119,12 +119,12 @@ describe('a trace that turns out to be linked otherwise than it began', () => {
     expect(await streamed(contract, text)).toEqual(whole(contract, text));
   });
 
-  test('with a message that serves a call that was answered already is left to the whole checker', async () => {
+  test('with a message that serves a call that already has its reply is left to the whole checker', async () => {
     const text = served(0);
     expect(await streamed(contract, text)).toBeNull();
     const { instances } = whole(contract, text);
     expect(instances.flatMap(({ violations }) => violations.map(({ text: told }) => told))).toEqual([
-      '"POST /charges" (shop.mmd:3) serves the call of another instance (trace.ndjson:2)',
+      '"POST /charges" (shop.mmd:3) is nested in the call of another instance (trace.ndjson:2)',
     ]);
   });
 });
@@ -229,7 +229,7 @@ test('a call answered with another status than the solid arrow back names is tol
   const told = verdict?.instances.map(({ violations }) => violations.map(({ text }) => text).join());
   expect(told).toEqual([
     '',
-    '"put" (solid.mmd:2) was answered with status 500 (event in line 5), where "201" (solid.mmd:3) is drawn',
+    '"put" (solid.mmd:2) got a reply with status 500 (event in line 5), where "201" (solid.mmd:3) is drawn',
     '',
   ]);
 });
@@ -250,7 +250,7 @@ test('errors that a reply without a text is, and times that go backwards, are re
   const verdict = await streamed(contract, trace);
   expect(verdict).toEqual(withoutIgnored(whole(contract, trace)));
   expect(verdict?.remarks).toEqual([
-    'line 2 "put" was answered by an error 3 times (503, 500); its reply (line 3) is drawn without a text',
+    'line 2 "put" got an error reply 3 times (503, 500); its reply (line 3) is drawn without a text',
     'by its clock received before it was sent: "put" (blank.mmd:2); no latency is told of such events',
   ]);
   expect(verdict?.arrows.map(({ latencyMs }) => latencyMs)).toEqual([{ p50: 1, p95: 2, max: 2 }, undefined]);

@@ -57,7 +57,7 @@ export function check(contract: Contract, trace: Trace, options: CheckOptions = 
   if (!mayBeAnswered || !found.instances.some(isWrong)) return assemble(found);
   // While the trace goes on, what is wrong must be so, too, if these calls are answered after all.
   const sure = new Set(findingsOf(contract, trace, awaiting, options).instances.filter(isWrong).map(nameOf));
-  const why = 'nothing says whether an event serves a call whose answer is still to come (name its "parent")';
+  const why = 'an event may be nested in a call that has no reply yet (record its "parent")';
   return assemble({
     ...found,
     instances: found.instances.map((one) => (sure.has(nameOf(one)) ? one : doubted(one, why))),
@@ -233,7 +233,7 @@ function judgeAll(
     isApart,
   });
   const judged = inside.length === 0 ? NOTHING_JUDGED : judgeSlices(contract, slices, facts, options);
-  const reason = judged.reason ?? (bound === null || inside.length === 0 ? null : `bound met: ${bound}`);
+  const reason = judged.reason ?? (bound === null || inside.length === 0 ? null : `limit exceeded: ${bound}`);
   return {
     judged: { ...judged, reason, instances: doubtRetried(judged.instances, slices.slices, refusals) },
     openings,

@@ -168,7 +168,7 @@ export function verdictOf(given: StreamedFindings): SpecVerdict | string {
     unmatched: noted.unmatched,
     standing: noted.standing,
     instances: rows.map(({ verdict }) => verdict),
-    reason: untold > 0 ? `bound met: ${told.length} failing instances are told, of ${findings.failing.length}` : reason,
+    reason: untold > 0 ? `limit exceeded: ${told.length} failing instances are told, of ${findings.failing.length}` : reason,
     failed: noted.failed,
     leftOut,
     isWhole: true,

@@ -32,7 +32,7 @@ export type Comparison =
       /** The contract that allows what the other does not: 0 or 1. */
       readonly allowedBy: 0 | 1;
       /**
-       * `goes-on`: the last step of `trace` is allowed by one only. `ends`: after `trace`, a run of one may be over, and the other
+       * `goes-on`: the last step of `trace` is allowed by one only. `ends`: after `trace`, a run of one may end, and the other
        * owes more.
        */
       readonly at: 'goes-on' | 'ends';

@@ -40,7 +40,7 @@ export interface NumberedLabel {
   readonly isOfUnknownCall: boolean;
   /** The call that it serves or answers; NO_ID: none, or it is not remembered. */
   readonly call: Id;
-  /** It serves a call that was answered already, or for which the same happened as often as it is drawn. */
+  /** It serves a call that already has its reply, or for which the same happened as often as it is drawn. */
   readonly servesAgain: boolean;
   /** It carries the last value of the key by itself. */
   readonly showsLast: boolean;

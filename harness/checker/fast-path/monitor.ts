@@ -269,7 +269,7 @@ export class StreamChecker {
     return label;
   }
 
-  /** Does it serve a call that was answered already, or for which the same happened as often as it is drawn? */
+  /** Does it serve a call that already has its reply, or for which the same happened as often as it is drawn? */
   #servesAgain(label: Label): boolean {
     const { call, isLate } = label;
     if (call === undefined) return false;
@@ -726,7 +726,7 @@ export class StreamChecker {
 
   #catch(error: unknown): void {
     if (!(error instanceof BoundMet)) throw error;
-    this.#giveUp(`bound met: ${error.bound}`);
+    this.#giveUp(`limit exceeded: ${error.bound}`);
   }
 
   /** Equal values are mostly one object: their binding is looked for once. */

@@ -297,10 +297,10 @@ function elapsed(
   latest: ReadonlyMap<string, number>,
 ): number | string | null {
   const { time, domain = '' } = start.sourced.event;
-  if (time === undefined) return 'the trace shows no time';
+  if (time === undefined) return 'the events have no "time"';
   if (end === undefined) return (latest.get(domain) ?? time) - time;
   const { time: until, domain: other = '' } = end.sourced.event;
-  if (until === undefined) return 'the trace shows no time';
+  if (until === undefined) return 'the events have no "time"';
   return other === domain ? until - time : 'the two have different clocks';
 }
 
@@ -309,7 +309,7 @@ function tooLate({ from, to, maxMs }: Timing, end: LabelledEvent | null, elapsed
   const text =
     end === null
       ? (arrow: string, other: string) =>
-          `${arrow} did not come within ${allowed} after ${other}: the trace goes on for ${duration(elapsedMs)}`
+          `${arrow} did not come within ${allowed} after ${other}: the trace continues for ${duration(elapsedMs)}`
       : (arrow: string, other: string) => `${arrow} came ${duration(elapsedMs)} after ${other}, later than ${allowed}`;
   return { kind: 'too-late', message: to[0] ?? 0, mustFollow: from[0] ?? 0, labelled: end, text };
 }

@@ -90,7 +90,7 @@ function judgeWithinBounds(machine: Machine, slice: Slice, facts: TraceFacts): I
 
 /** What is wrong may itself be too much to say. */
 function stoppedBy({ bound }: BoundMet, slice: Slice, judge: InstanceJudge | null): InstanceVerdict[] {
-  const reason = `bound met: ${bound}`;
+  const reason = `limit exceeded: ${bound}`;
   try {
     return judge?.stopped(reason) ?? [unjudged(slice, reason)];
   } catch (error) {
@@ -150,7 +150,7 @@ class InstanceJudge {
 
   judge(): InstanceVerdict[] {
     for (const letter of this.#letters) {
-      if (letter.tag > TAGS_MAX) throw new BoundMet(`${TAGS_MAX} events that look alike, on their way at once`);
+      if (letter.tag > TAGS_MAX) throw new BoundMet(`${TAGS_MAX} indistinguishable events in flight at once`);
       if (this.#isDoneBefore(letter)) {
         this.#notePassed(letter, false);
         continue;

@@ -42,7 +42,7 @@ export function afterSecondLook(letters: readonly Letter[], { machine, complete,
   const better = withinBounds(() => looks.find((some) => rankOf(some) < rank) ?? letters);
   machine.deriver.allowSteps(Infinity);
   if (typeof better !== 'string') return better;
-  if (isWrong) throw new BoundMet('too many ways to send what is seen at its receipt alone');
+  if (isWrong) throw new BoundMet('too many possible send positions for receipt-only events');
   return letters;
 }
 

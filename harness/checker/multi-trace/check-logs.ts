@@ -137,11 +137,11 @@ function remarksOf(contract: Contract, logs: ReadonlyMap<string, Trace>, read: r
     nameArrow(contract.drawn, contract.messages[message]?.drawn ?? null),
   );
   return [
-    ...unknown.map((name) => `the log "${name}" belongs to no participant of this drawing`),
+    ...unknown.map((name) => `the log "${name}" belongs to no participant of this diagram`),
     ...emptyRemark([...logs].flatMap(([name, { events }]) => (events.length === 0 ? [name] : []))),
-    ...(hidden.length === 0 ? [] : [`without a log, so hidden: ${hidden.join(', ')}`]),
-    ...(unshown.length === 0 ? [] : [`no log could show what holds from before the run: ${unshown.join(', ')}`]),
-    ...(skipped.length === 0 ? [] : [`not judged without a common clock: ${skipped.join(', ')}`]),
+    ...(hidden.length === 0 ? [] : [`unobserved, because they have no log: ${hidden.join(', ')}`]),
+    ...(unshown.length === 0 ? [] : [`no log could record these preconditions: ${unshown.join(', ')}`]),
+    ...(skipped.length === 0 ? [] : [`not checked without a common clock: ${skipped.join(', ')}`]),
   ];
 }
 
@@ -156,9 +156,9 @@ function notJudged({ timings = [], exclusive, messages, lifetimes = [], ends }: 
   return [
     ...(timings.length > 0 ? ['timing'] : []),
     ...(exclusive === true || messages.some(({ entry }) => (entry?.criticals.length ?? 0) > 0)
-      ? ['that others wait while a critical fragment is open']
+      ? ['atomicity of critical fragments']
       : []),
-    ...(lifetimes.length > 0 ? ['that nothing comes before a participant is created or after it is destroyed'] : []),
+    ...(lifetimes.length > 0 ? ['creation and destruction of participants'] : []),
     ...(ends === undefined ? [] : ['the event that ends an instance']),
   ];
 }
@@ -173,11 +173,11 @@ function runRemarks(contract: Contract, instances: readonly InstanceVerdict[]): 
     ...(several === 0
       ? []
       : [
-          `the logs hold several runs of the drawing, one after another${several === 1 ? '' : `, in ${several} instances`}`,
+          `the logs contain several consecutive runs of the diagram${several === 1 ? '' : `, in ${several} instances`}`,
         ]),
     ...(isUnsure && contract.key.length > 0 && !isOverAtItsEnd(contract)
       ? [
-          'an instance was judged as one run: nothing tells a second run of this drawing from a further iteration of its loops',
+          'an instance was checked as one run, because a second run of this diagram would look like another loop iteration',
         ]
       : []),
   ];
@@ -213,7 +213,7 @@ function judgeInstances(
     });
     return typeof verdict === 'string' ? unjudged(part, verdict) : verdict;
   });
-  return { instances, shared: sharedEvents(slices), reason: bound === null ? null : `bound met: ${bound}` };
+  return { instances, shared: sharedEvents(slices), reason: bound === null ? null : `limit exceeded: ${bound}` };
 }
 
 /** Drawn events that do not show of which of several instances they are. */

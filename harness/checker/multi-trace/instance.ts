@@ -120,7 +120,7 @@ export class InstanceJudge {
     if (wrong.length > 0)
       return { ...base, outcome: 'violates', violations: wrong, excerpt: excerptOf(this.#contract, entries, wrong[0]) };
     return judgement.outcome === 'inconclusive'
-      ? { ...base, outcome: 'inconclusive', reason: `bound met: ${judgement.bound}` }
+      ? { ...base, outcome: 'inconclusive', reason: `limit exceeded: ${judgement.bound}` }
       : { ...base, outcome: 'conforms', reason: judgement === single ? POSSIBLE : POSSIBLE_RUNS };
   }
 
@@ -209,7 +209,7 @@ export class InstanceJudge {
     const entry = entries.flatMap((own, log) => own[furthest[log] ?? 0] ?? [])[0];
     const arrow = entry === undefined ? null : arrowOf(this.#contract, entry);
     const event = entry === undefined ? null : quote(entry.labelled.sourced);
-    const text = `${nameArrow(this.#contract.drawn, arrow)} belongs to a second run, and the binding says that there is only one`;
+    const text = `${nameArrow(this.#contract.drawn, arrow)} belongs to a second run, but the binding sets runs: once`;
     return { kind: 'repeated', arrow, event, mustFollow: null, expected: [], text };
   }
 
@@ -222,7 +222,7 @@ export class InstanceJudge {
       ({ message, before }) => {
         const [arrow, mustFollow] = [arrowOfMessage(message), arrowOfMessage(before)];
         const late = mustFollow === null ? '' : ` before ${nameArrow(drawn, mustFollow)}`;
-        const text = `${nameArrow(drawn, arrow)} is missing: no log can have shown it${late}`;
+        const text = `${nameArrow(drawn, arrow)} is missing: it is in none of the logs${late}`;
         return { kind: 'missing', arrow, event: null, mustFollow, expected: arrow === null ? [] : [arrow], text };
       },
     );
@@ -259,7 +259,7 @@ export class InstanceJudge {
       const entry = stand === null ? undefined : own[stand.position];
       if (stand === null || entry === undefined) continue;
       const told = blameEntry(this.#contract, own, stand);
-      const text = `${told.text}: the log of ${this.#logs[log]?.name ?? ''} is wrong by itself`;
+      const text = `${told.text}: the log of ${this.#logs[log]?.name ?? ''} violates the diagram on its own`;
       return { violation: { ...told, text }, log };
     }
     const isCut = this.#options.cut === true;
@@ -267,14 +267,14 @@ export class InstanceJudge {
     if (cut?.outcome === 'conforms') return this.#missing(entries, stands, WHOLE_IS_ASKED);
     // A log that lacks its end is told all the same; whether that is all is not known.
     if (cut?.outcome === 'inconclusive')
-      return this.#missing(entries, stands, `whether that is all was not found (bound met: ${cut.bound})`);
+      return this.#missing(entries, stands, `there may be further violations (limit exceeded: ${cut.bound})`);
     const reached = cut?.outcome === 'violates' ? cut.furthest : furthest;
     const stuck = entries.flatMap((own, log) => own[reached[log] ?? 0] ?? []);
     const [first] = stuck;
     if (first === undefined) return this.#missing(entries, stands, WHOLE_IS_ASKED);
     const total = entries.reduce((sum, own) => sum + own.length, 0);
     const explained = reached.reduce((sum, position) => sum + position, 0);
-    const why = `no interleaving of the logs is a run of the drawing (the longest beginning found holds ${explained} of ${total} events)`;
+    const why = `no interleaving of the logs conforms to the diagram (the longest conforming prefix found has ${explained} of ${total} events)`;
     return { violation: this.#unexpected(first, why), log: null };
   }
 
@@ -303,7 +303,7 @@ export class InstanceJudge {
     const found =
       lacking.find(({ occurrence }) => occurrence === first) ?? this.#neverSeen(entries) ?? this.#halfSeen(entries);
     const arrow = found === null ? null : this.#arrowOf(found.occurrence);
-    const what = found === null ? 'the logs are no whole run of the drawing' : this.#missingFrom(found);
+    const what = found === null ? 'the logs are not a complete run of the diagram' : this.#missingFrom(found);
     const text = `${what}: ${why}`;
     const expected = arrow === null ? [] : [arrow];
     return {
@@ -380,11 +380,11 @@ export class InstanceJudge {
 /** That others wait while one is open needs one clock. */
 const NO_CRITICALS: ReadonlySet<number> = new Set();
 
-const WHOLE_IS_ASKED = 'the logs are the beginning of a run, not a whole one (--cut allows that)';
+const WHOLE_IS_ASKED = 'the logs contain only the start of a run (use --cut if they are truncated)';
 
 const NOT_ALIGNED: Alignment = {
   kind: 'not-computed',
-  reason: 'logs without a common clock have no one order in which events could be left out or added',
+  reason: 'logs without a common clock have no single order to edit',
 };
 
 interface Judged {
@@ -472,7 +472,7 @@ export function wrongStatuses(contract: Contract, events: readonly LabelledEvent
       if (contract.messages[message]?.receipt === 'never')
         return { ...violation, kind: 'unexpected', text: receivedText(contract, message) };
       const status = statusOf(sourced.event) ?? 'unknown';
-      const text = `${nameArrow(contract.drawn, arrow)} came with status ${status}, which is not what is drawn`;
+      const text = `${nameArrow(contract.drawn, arrow)} came with status ${status}, which the diagram does not allow`;
       const possible = wrongStatus.map((other) => contract.messages[other]?.drawn ?? -1);
       return { ...violation, kind: 'wrong-status', expected: [...new Set(possible)].sort((a, b) => a - b), text };
     });

@@ -24,9 +24,9 @@ export function misplacedText(contract: Contract, { log, misplaced }: Placed): s
   if (first === undefined) return null;
   const { source } = first.sourced;
   if (log.inside.length > 0)
-    return `${misplaced.length} of ${misplaced.length + log.inside.length} events of ${source} have no end at ${log.name}, and were not looked at`;
+    return `${misplaced.length} of ${misplaced.length + log.inside.length} events of ${source} do not involve ${log.name} and were ignored`;
   const owner = likelyOwner(contract, misplaced);
-  return `no event of ${source} has an end at ${log.name}${owner === null ? '' : `: it seems to be the log of ${owner}`}`;
+  return `no event of ${source} involves ${log.name}${owner === null ? '' : `: it seems to be the log of ${owner}`}`;
 }
 
 /** The participant at which all of the events have an end. */

@@ -18,7 +18,7 @@ interface Way {
 
 const STUCK: readonly Way[] = [];
 
-const OPEN_IN_LOGS = 'that others wait while a critical fragment is open is not asked of logs';
+const OPEN_IN_LOGS = 'atomicity of critical fragments is not asked of logs';
 
 /**
  * Derivatives where some occurrences are hidden: they happen, nothing shows when, and the order through them still holds

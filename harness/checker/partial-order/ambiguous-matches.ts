@@ -257,10 +257,10 @@ class LabelProof {
 }
 
 const RELAY = 'nothing orders it and an earlier hop of its relay';
-const CALL = 'it names no call (replyTo), and nothing orders those that it may answer';
-const SERVED = 'it names no cause (parent), and nothing orders the calls that its sender may have been serving';
+const CALL = 'it has no "replyTo", and the calls that it could reply to are unordered';
+const SERVED = 'it has no "parent", and the calls that it could be nested in are unordered';
 
-const ATTEMPT = 'nothing orders the attempts of a call that is tried again';
+const ATTEMPT = 'the attempts of a retried call are unordered';
 
 const endsName = (from: string, to: string): string => JSON.stringify([foldName(from), foldName(to)]);
 

@@ -47,7 +47,7 @@ function concernsOf(machine: Machine): Concern[] {
   return [
     ...watch.ordered.map(({ earlier, later }): Concern => {
       const isEither = (message: number): boolean => [earlier, later].includes(baseOf(machine, message));
-      return { asks: 'the binding promises an order of them', looksAt: isEither };
+      return { asks: 'the binding lists them under "ordered"', looksAt: isEither };
     }),
     ...watch.lifetimes.map(({ lifeline }): Concern => {
       const name = contract.lifelines[lifeline]?.id ?? '';

@@ -390,7 +390,7 @@ describe('the search', () => {
     const [instance] = verdictOf(contract, lines.with(last, unproven)).instances;
     expect(instance?.outcome).toBe('inconclusive');
     expect(instance?.reason).toMatch(
-      /^nothing orders "answer S19" \(drawing.mmd:\d+\) in trace:42 and the sending of "done" \(drawing.mmd:\d+\) in trace:43: the drawing wants them in this order$/u,
+      /^nothing orders "answer S19" \(drawing.mmd:\d+\) in trace:42 and the sending of "done" \(drawing.mmd:\d+\) in trace:43: the diagram requires this order$/u,
     );
     expect(instance?.excerpt.map(({ event }) => event.line)).toEqual(expect.arrayContaining([42, 43]));
   });
@@ -401,7 +401,7 @@ describe('the search', () => {
     const lines = ['A -> A a at=1 domain=a', 'B -> B b at=1 domain=b', 'A -> B c at=1 domain=c'];
     expect(verdictOf(strict, lines, 3)).toMatchObject({
       outcome: 'inconclusive',
-      instances: [{ reason: 'bound met: 3 states of the orders that nothing proves' }],
+      instances: [{ reason: 'limit exceeded: 3 states in the search over unordered events' }],
     });
     expect(verdictOf(strict, lines).outcome).toBe('conforms');
   });

@@ -47,7 +47,7 @@ function findOrder(events: readonly SourcedEvent[]): ProvenOrder | string | null
     case 'order':
       return proof.order;
     case 'bound':
-      return `bound met: ${proof.bound}`;
+      return `limit exceeded: ${proof.bound}`;
     case 'contradiction':
       return `the trace contradicts itself: ${placeOf(proof.event)} would have to happen before itself`;
   }
@@ -151,7 +151,7 @@ function openEvents(instance: PartlyOrdered): OpenOrder | null {
   if (first !== undefined && second !== undefined) return openPair(instance, first, second);
   if (first?.ending === 'violates' || machine.watch === null) return null;
   const watched = hasRuns
-    ? { asks: 'it may go through the drawing more than once', neighbours: unorderedNeighbours(order.proven, letters) }
+    ? { asks: 'it may run through the diagram more than once', neighbours: unorderedNeighbours(order.proven, letters) }
     : unprovenWatch(machine, order.proven, letters);
   if (watched === null) return null;
   const [one, other] = watched.neighbours ?? [];
@@ -177,7 +177,7 @@ function openPair(instance: PartlyOrdered, one: Extension, other: Extension): Op
   const [first, second] = namesOf(machine, pair);
   const why =
     pair.outcome === 'conforms' || pair.outcome === 'incomplete'
-      ? 'the drawing wants them in this order'
+      ? 'the diagram requires this order'
       : 'the verdict depends on it';
   return {
     reason: `nothing orders ${first} and ${second}: ${why}`,

@@ -75,7 +75,7 @@ class Budget {
   }
 
   spend(): void {
-    if (--this.#left < 0) throw new BoundMet(`${this.#max} states of the orders that nothing proves`);
+    if (--this.#left < 0) throw new BoundMet(`${this.#max} states in the search over unordered events`);
   }
 }
 

@@ -231,7 +231,7 @@ function ruleRemarks(findings: Findings): string[] {
     const count = statuses.length === 1 ? 'once' : `${statuses.length} times`;
     const reply = solidReplyTo(contract, drawn);
     const why = reply === undefined ? 'its reply is not drawn' : `drawn is ${nameOf(reply)}`;
-    return `${nameOf(drawn)} was answered by an error ${count} (${unique(statuses).join(', ')}); ${why}`;
+    return `${nameOf(drawn)} got an error reply ${count} (${unique(statuses).join(', ')}); ${why}`;
   });
   const stale = staleArrows(contract, unmatched).map(({ drawn, kind, events }) => {
     const [first] = events;
@@ -264,7 +264,7 @@ function statuslessRemarks({ contract, inside, isWhole, tally }: Findings): stri
     const call = contract.drawn[contract.messages[replyOf]?.drawn ?? -1];
     const place = placeName(contract, contract.drawn[reply]);
     const isBlank = contract.drawn[reply]?.text.trim() === '';
-    return `${arrowText(contract, call)} was answered by an error ${count === 1 ? 'once' : `${count} times`} (${statuses.join(', ')}); its reply (${place}) is drawn ${isBlank ? 'without a text' : 'without a status'}`;
+    return `${arrowText(contract, call)} got an error reply ${count === 1 ? 'once' : `${count} times`} (${statuses.join(', ')}); its reply (${place}) is drawn ${isBlank ? 'without a text' : 'without a status'}`;
   });
 }
 

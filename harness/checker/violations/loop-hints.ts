@@ -44,19 +44,19 @@ export function iterationText(
     const isBroken = nodesOf(loop).some((node) => node.kind === 'break');
     if (outer !== loop || isBroken || text === '' || nextText === '' || !areNeighbours(term, loop, next)) return null;
     return {
-      text: `${nameArrow(drawn, arrow)} happened again after ${name} was over: what is drawn behind it had begun`,
-      hint: `; if the loops run side by side, say so in the binding: concurrent: ${JSON.stringify([text, nextText])}`,
+      text: `${nameArrow(drawn, arrow)} happened again after ${name} had ended: later messages had already started`,
+      hint: `; if the loops run concurrently, add to the binding: concurrent: ${JSON.stringify([text, nextText])}`,
     };
   }
   const [own, ...others] = parameters.filter((parameter) => !parameter.guessed && !key.includes(parameter.name));
   const each = own === undefined || others.length > 0 ? 'PARAMETER' : own.name;
   const binding = `loops: { ${JSON.stringify(text)}: { each: ${each} } }`;
   return {
-    text: `${nameArrow(drawn, arrow)} happened again before ${nameArrow(drawn, before)}: the iteration before, of ${name}, was not over`,
+    text: `${nameArrow(drawn, arrow)} happened again before ${nameArrow(drawn, before)}: the previous iteration of ${name} had not finished`,
     hint:
       !beginsIteration || hasOwnIterations || text === ''
         ? ''
-        : `; if iterations may run beside each other, say so in the binding: ${binding}`,
+        : `; if iterations may overlap, add to the binding: ${binding}`,
   };
 }
 

@@ -25,32 +25,32 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
       return `${missing} never happened${despite}${more}`;
     }
     case 'repeated':
-      return `${arrow} happened again, where the drawing does not repeat it`;
+      return `${arrow} happened again, but the diagram does not repeat it`;
     case 'unexpected':
       return `${arrow} is not possible here: ${possibleInstead(violation, arrows)}`;
     case 'wrong-status':
-      return `${arrow} came with status ${violation.event?.status ?? 'unknown'}, which is not what is drawn`;
+      return `${arrow} came with status ${violation.event?.status ?? 'unknown'}, which the diagram does not allow`;
     case 'not-drawn':
-      return `${ends(violation)} is not drawn, and the binding says that the drawing is closed`;
+      return `${ends(violation)} is not in the diagram, and the binding sets closed: true`;
     case 'no-such-connection':
-      return `${ends(violation)} goes where the topology draws no connection`;
+      return `${ends(violation)} has no connection in the architecture diagram`;
     case 'after-destruction':
       return `${arrow} happened after ${other}, which had destroyed its participant`;
     case 'too-late':
       return `${arrow} came too late after ${other}`;
     case 'wrong-branch':
-      return `${arrow} was taken, though the guard of its branch is not true`;
+      return `${arrow} happened, although the guard of its branch is not true`;
     case 'forbidden':
       return `${ends(violation)} must never occur`;
     case 'wrong-participant':
-      return `${arrow} never happened; ${ends(violation)} is like it, but for its participants`;
+      return `${arrow} never happened; ${ends(violation)} is similar, but has other participants`;
   }
 }
 
 /** `"bind pod" (diagram.txt:24)`; an arrow without text is named by its ends. */
 export function nameArrow(arrows: readonly DrawnArrow[], index: number | null): string {
   const arrow = index === null ? undefined : arrows[index];
-  if (arrow === undefined) return 'a message that no arrow draws';
+  if (arrow === undefined) return 'a message that is not in the diagram';
   const text =
     arrow.text === '' ? `${arrow.from} ${arrow.style === 'dashed' ? '-->' : '->'} ${arrow.to}` : `"${arrow.text}"`;
   return `${text} (${arrow.file}:${arrow.line})`;
@@ -69,16 +69,16 @@ export const forbiddenText = ({ forbidden }: Contract, index: number): string =>
 export const failedText = (contract: Contract, message: number, status: number | undefined): string => {
   const { kind, replyOf = message } = contract.messages[message] ?? {};
   const why = kind === 'reply' ? `its reply ${drawnText(contract, message)} names no status` : 'no reply is drawn';
-  return `${drawnText(contract, replyOf)} was answered by an error (${status ?? 'unknown'}); ${why}, and the binding says that errors violate`;
+  return `${drawnText(contract, replyOf)} got an error reply (${status ?? 'unknown'}); ${why}, and the binding sets errors: violate`;
 };
 
 export const excessText = (contract: Contract, message: number): string => {
   const max = contract.messages[message]?.retry?.max ?? 0;
-  return `${drawnText(contract, message)} was tried again more often than the ${max === 1 ? 'one time' : `${max} times`} that the binding allows`;
+  return `${drawnText(contract, message)} was retried more than the ${max === 1 ? 'one time' : `${max} times`} that the binding allows`;
 };
 
 export const secondAnswerText = (contract: Contract, message: number): string =>
-  `${drawnText(contract, message)} came a second time for one call, which was answered already`;
+  `${drawnText(contract, message)} is a second reply to the same call`;
 
 /** Why a message is none of the run in which it comes: the call that it serves or answers. */
 export type WhyNotOf = 'other-instance' | 'other-run' | 'answered' | 'served';
@@ -86,8 +86,8 @@ export type WhyNotOf = 'other-instance' | 'other-run' | 'answered' | 'served';
 const WHOSE: Readonly<Record<WhyNotOf, string>> = {
   'other-instance': 'the call of another instance',
   'other-run': 'a call of another run',
-  answered: 'a call that was answered already',
-  served: 'a call for which it happened already',
+  answered: 'a call that already has its reply',
+  served: 'a call in which it already happened',
 };
 
 export function servedText(
@@ -95,7 +95,7 @@ export function servedText(
   message: number,
   { why, call }: { readonly why: WhyNotOf; readonly call: SourcedEvent | undefined },
 ): string {
-  const verb = contract.messages[message]?.kind === 'reply' ? 'answers' : 'serves';
+  const verb = contract.messages[message]?.kind === 'reply' ? 'replies to' : 'is nested in';
   const place = call === undefined ? '' : ` (${call.source}:${call.line})`;
   return `${drawnText(contract, message)} ${verb} ${WHOSE[why]}${place}`;
 }
@@ -103,13 +103,13 @@ export function servedText(
 export const overtakingText = (contract: Contract, message: number): string =>
   `${drawnText(contract, message)} overtook an earlier one of the same arrow, which must come first`;
 
-/** For an arrow that is received before what is drawn while it is on its way; null where that is not what is wrong. */
+/** For an arrow that is received before what must happen while it is in flight; null where that is not what is wrong. */
 export function tooEarlyText(contract: Contract, arrow: number, mustFollow: number | null): string | null {
   const { drawn, messages } = contract;
   const drawnOf = (message: number): number | undefined => messages[message]?.drawn;
   const isSo = overtakenPairs(contract).some(([one, other]) => drawnOf(one) === arrow && drawnOf(other) === mustFollow);
   if (!isSo) return null;
-  return `${nameArrow(drawn, arrow)} was received too early: ${nameArrow(drawn, mustFollow)} is drawn while it is on its way`;
+  return `${nameArrow(drawn, arrow)} was received too early: ${nameArrow(drawn, mustFollow)} must happen while it is in flight`;
 }
 
 export const receivedText = (contract: Contract, message: number): string =>
@@ -118,7 +118,7 @@ export const receivedText = (contract: Contract, message: number): string =>
 /** Of the copies that enter several operands the innermost guard is named: it is the one whose operand was meant. */
 export const guardText = (contract: Contract, message: number): string => {
   const guard = contract.messages[message]?.entry?.guards.at(-1);
-  return `${drawnText(contract, message)} was taken, though "${contract.guards?.[guard ?? -1]?.text ?? ''}" is not true of it`;
+  return `${drawnText(contract, message)} happened, although "${contract.guards?.[guard ?? -1]?.text ?? ''}" is not true of it`;
 };
 
 /**
@@ -154,7 +154,7 @@ export function duration(ms: number): string {
 /** Why an event that is like a missing arrow is not it. */
 export function misdirectedText(name: string, arrow: DrawnArrow | undefined, { event, line }: SourcedEvent): string {
   if (event.kind === 'lost') return `${name} was sent (event in line ${line}), and never received`;
-  return `${name} never happened; the event in line ${line} is like it, but goes from ${event.from} to ${event.to}, not from ${arrow?.from ?? ''} to ${arrow?.to ?? ''}`;
+  return `${name} never happened; the event in line ${line} is similar, but goes from ${event.from} to ${event.to}, not from ${arrow?.from ?? ''} to ${arrow?.to ?? ''}`;
 }
 
 /** A reply is missing to this call. */
@@ -170,13 +170,13 @@ export function unmetText(name: string, unmet: string, { event, line }: SourcedE
 
 /** For a reply drawn by a solid arrow, whose call was answered with another status. */
 export const answeredText = (call: string, reply: string, { event, line }: SourcedEvent): string =>
-  `${call} was answered with status ${statusOf(event) ?? 'unknown'} (event in line ${line}), where ${reply} is drawn`;
+  `${call} got a reply with status ${statusOf(event) ?? 'unknown'} (event in line ${line}), where ${reply} is drawn`;
 
 /** At most three arrows are named: more would hide the point. */
 function possibleInstead({ expected }: Violation, arrows: readonly DrawnArrow[]): string {
-  const why = 'another branch was taken, or what it belongs to is over';
+  const why = 'another branch was chosen, or its fragment has ended';
   if (expected.length === 0) return why;
   const named = expected.slice(0, 3).map((index) => nameArrow(arrows, index));
   const more = expected.length > 3 ? `, or ${expected.length - 3} others` : '';
-  return `${why}; possible is ${named.join(', ')}${more}`;
+  return `${why}; expected ${named.join(', ')}${more}`;
 }
