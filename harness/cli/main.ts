@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { readFileSync, writeSync } from 'node:fs';
 import { printable } from '../diagnostics/index.ts';
+import { maskText } from '../secrets/index.ts';
 import { calledAs } from './called-as.ts';
 import { textOf } from './files.ts';
 import { EXIT_AUTHOR_ERROR } from './io.ts';
@@ -27,7 +28,7 @@ const codeOf = (error: Error): string => ('code' in error ? String(error.code) :
 /** Past the streams, which may be what is broken, and at once, since nothing may run after it. */
 function complain(text: string): void {
   try {
-    writeSync(2, `asdrawn: ${text}\n`);
+    writeSync(2, `asdrawn: ${maskText(text)}\n`);
   } catch {
     // Nobody can be told; the exit code still says it.
   }

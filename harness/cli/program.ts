@@ -1,5 +1,6 @@
 import { Command, CommanderError } from 'commander';
 import { printableLines } from '../diagnostics/index.ts';
+import { maskOutput } from '../secrets/index.ts';
 import { addBindCommand } from './commands/bind.ts';
 import { addCheckCommand } from './commands/check.ts';
 import { addConformanceCommand } from './commands/conformance.ts';
@@ -26,15 +27,15 @@ const COMMANDS = [
 /** Runs one command line; returns the exit code (docs/verdicts.md). */
 export async function runProgram(world: Io, args: readonly string[], version: string): Promise<number> {
   // Errors quote user text, which must not reach the terminal as control sequences.
-  const io: Io = {
+  const io: Io = maskOutput({
     ...world,
     err: (text) => {
       world.err(printableLines(text));
     },
-  };
+  });
   let code = 0;
   const exitWith = (run: Promise<number>): Promise<void> => run.then((value) => void (code = value));
-  const program = createProgram({ io, exitWith }, version);
+  const program = createProgram({ io, exitWith, unmaskedOut: world.out }, version);
   try {
     await program.parseAsync(args, { from: 'user' });
     return code;

@@ -5,7 +5,7 @@ import { chosenOnce, once } from './option-values.ts';
 import { SPECS_HELP } from './spec-options.ts';
 
 /** Adds `asdrawn convert`. */
-export function addConvertCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addConvertCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
   program
     .command('convert')
     .description('print diagrams in another notation')
@@ -22,6 +22,6 @@ export function addConvertCommand(program: Command, { io, exitWith }: CommandCon
     )
     .action(async (paths: string[], options: ConvertOptions) => {
       const { convertCommand } = await import('../convert-command.ts');
-      await exitWith(convertCommand(io, paths, options));
+      await exitWith(convertCommand({ ...io, out: unmaskedOut }, paths, options));
     });
 }

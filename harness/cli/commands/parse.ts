@@ -3,7 +3,7 @@ import { examples, type CommandContext } from './definition.ts';
 import { SPECS_HELP } from './spec-options.ts';
 
 /** Adds `asdrawn parse`. */
-export function addParseCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addParseCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
   program
     .command('parse')
     .description('list the participants and messages of each diagram')
@@ -12,6 +12,6 @@ export function addParseCommand(program: Command, { io, exitWith }: CommandConte
     .addHelpText('after', examples('parse docs/', 'parse docs/checkout.md --json'))
     .action(async (paths: string[], options: { json?: boolean }) => {
       const { parseCommand } = await import('../parse-command.ts');
-      await exitWith(parseCommand(io, paths, options));
+      await exitWith(parseCommand(options.json === true ? { ...io, out: unmaskedOut } : io, paths, options));
     });
 }
