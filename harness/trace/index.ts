@@ -1,8 +1,9 @@
 export type * from './types.ts';
 export { createTraceReader, readTraceText } from './read-trace.ts';
-export type { TraceLimits, TraceReader } from './read-trace.ts';
-export { fetchTrace, pollRecords, pollTrace } from './fetch-trace.ts';
-export type { Clock, FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './fetch-trace.ts';
+export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
+export type { TimeUnit } from './time-units.ts';
+export { fetchTrace, pollRecords, pollTrace } from './endpoint/index.ts';
+export type { Clock, FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './endpoint/index.ts';
 export { createRecorder, toNdjson } from './recorder.ts';
 export type { MessageDraft, Recorder, ReplyDraft } from './recorder.ts';
 export { traceEventSchema } from './schema.ts';
@@ -32,3 +33,8 @@ export type {
   Shape,
   Text,
 } from './numbered/index.ts';
+export { collectTrace, sourceOfTrace } from './event-source.ts';
+export type { EventSource, SourceSummary } from './event-source.ts';
+export { createFindings } from './findings.ts';
+export type { Findings } from './findings.ts';
+export { linearise } from './linearise.ts';

@@ -6,7 +6,8 @@ export interface TraceRecord {
 }
 
 export type Piece =
-  | { readonly kind: 'record'; readonly record: TraceRecord }
+  /** `isLast`: the input ended before the record's terminator, so it may be truncated. */
+  | { readonly kind: 'record'; readonly record: TraceRecord; readonly isLast?: boolean }
   | { readonly kind: 'too-long'; readonly line: number }
   | { readonly kind: 'stray'; readonly line: number; readonly column: number; readonly text: string }
   | { readonly kind: 'unclosed'; readonly line: number };
@@ -18,7 +19,7 @@ export interface RecordSplitter {
 }
 
 /**
- * Cuts a trace into its records as the text arrives: one a line (NDJSON), or the elements of one JSON array, which is what
+ * Cuts a trace into its records as the text arrives: one per line (NDJSON), pretty-printed objects, or the elements of one JSON array, which is what
  * the first character that is not blank decides. It holds at most one record, of at most `charsMax` characters.
  */
 export function createRecordSplitter(
@@ -51,6 +52,7 @@ function createLineSplitter(charsMax: number, emit: (piece: Piece) => void, firs
   let line = firstLine;
   let pending = '';
   let skipping = false;
+  const joiner = new LineJoiner(charsMax, emit);
 
   const take = (part: string): void => {
     if (skipping) return;
@@ -62,12 +64,8 @@ function createLineSplitter(charsMax: number, emit: (piece: Piece) => void, firs
     pending = '';
     emit({ kind: 'too-long', line });
   };
-  const finishLine = (): void => {
-    // A record separator before each text is how RFC 7464 (JSON text sequences) writes the same thing.
-    const start = pending.search(/[^\s\u001e\ufeff]/);
-    if (start >= 0) {
-      emit({ kind: 'record', record: { text: start === 0 ? pending : pending.slice(start), line, column: start + 1 } });
-    }
+  const finishLine = (isLast = false): void => {
+    joiner.addLine(pending, line, isLast);
     pending = '';
     skipping = false;
   };
@@ -83,10 +81,82 @@ function createLineSplitter(charsMax: number, emit: (piece: Piece) => void, firs
       take(chunk.slice(from));
     },
     end() {
-      finishLine();
+      finishLine(true);
       return line + 1;
     },
   };
+}
+
+/** Whether a line starts a JSON object that continues on the next line. */
+export const opensMultilineRecord = (text: string): boolean =>
+  !text.endsWith('}') &&
+  /^[\s\u001e]*\{/.test(text) &&
+  /[{[,:]/.test(text.trimEnd().slice(-1)) &&
+  scanBraces(text, 0).depth > 0;
+
+/** Follows the braces of one line, outside strings. `end` is the offset at which the depth returns to 0, or the line's length. */
+function scanBraces(text: string, depthBefore: number): { readonly depth: number; readonly end: number } {
+  let depth = depthBefore;
+  let inString = false;
+  for (let index = 0; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code === QUOTE) inString = !inString;
+    else if (inString) index += code === BACKSLASH ? 1 : 0;
+    else if (code === OPEN_BRACE) depth++;
+    else if (code === CLOSE_BRACE && --depth === 0) return { depth, end: index + 1 };
+  }
+  return { depth, end: text.length };
+}
+
+/** An object whose closing brace has not been read. `text` is null once it exceeds the length limit. */
+interface OpenRecord {
+  text: string | null;
+  depth: number;
+  readonly line: number;
+  readonly column: number;
+}
+
+/** Emits each line as a record, except that the lines of a pretty-printed object are joined. */
+class LineJoiner {
+  #open: OpenRecord | null = null;
+  readonly #charsMax: number;
+  readonly #emit: (piece: Piece) => void;
+
+  constructor(charsMax: number, emit: (piece: Piece) => void) {
+    this.#charsMax = charsMax;
+    this.#emit = emit;
+  }
+
+  addLine(text: string, line: number, isLast: boolean): void {
+    // A brace at the margin starts a new record, so that one truncated line does not swallow the rest of the file.
+    if (this.#open !== null && text.startsWith('{')) this.#close(false);
+    const offset = this.#open === null ? 0 : this.#continue(this.#open, text);
+    // RFC 7464 (JSON text sequences) writes a record separator before each record.
+    const blanks = text.slice(offset).search(offset === 0 ? /[^\s\u001e]/ : /[^\s,]/);
+    if (blanks >= 0) {
+      const record = { text: text.slice(offset + blanks), line, column: offset + blanks + 1 };
+      if (opensMultilineRecord(record.text)) this.#open = { ...record, depth: scanBraces(record.text, 0).depth };
+      else this.#emit({ kind: 'record', record, isLast });
+    }
+    if (isLast) this.#close(true);
+  }
+
+  /** Returns how many characters of the line belong to the open record. */
+  #continue(open: OpenRecord, text: string): number {
+    const { depth, end } = scanBraces(text, open.depth);
+    open.depth = depth;
+    open.text =
+      open.text === null || open.text.length + end >= this.#charsMax ? null : `${open.text}\n${text.slice(0, end)}`;
+    if (depth === 0) this.#close(false);
+    return end;
+  }
+
+  #close(isLast: boolean): void {
+    if (this.#open === null) return;
+    const { text, line, column } = this.#open;
+    this.#open = null;
+    this.#emit(text === null ? { kind: 'too-long', line } : { kind: 'record', record: { text, line, column }, isLast });
+  }
 }
 
 /**
@@ -114,9 +184,9 @@ function createArraySplitter(charsMax: number, emit: (piece: Piece) => void, fir
     pending = null;
     emit({ kind: 'too-long', line: start.line });
   };
-  const finishElement = (rest: string): void => {
+  const finishElement = (rest: string, isLast = false): void => {
     append(rest);
-    if (pending !== null) emit({ kind: 'record', record: { text: pending, ...start } });
+    if (pending !== null) emit({ kind: 'record', record: { text: pending, ...start }, isLast });
     pending = '';
   };
   const readInString = (code: number): void => {
@@ -164,7 +234,7 @@ function createArraySplitter(charsMax: number, emit: (piece: Piece) => void, fir
       if (state === 'element') append(chunk.slice(from));
     },
     end() {
-      if (state === 'element') finishElement('');
+      if (state === 'element') finishElement('', true);
       if (state !== 'after') emit({ kind: 'unclosed', line });
       return line + 1;
     },

@@ -1,12 +1,28 @@
 import { hasErrors } from '../diagnostics/index.ts';
 import type { Findings } from './findings.ts';
 import { MistypedFields } from './mistyped.ts';
-import { parseRecord, placeOfField } from './parse-record.ts';
+import { isInexact } from './normalize-record.ts';
+import { hasInexactAttribute, parseRecord } from './parse-record.ts';
 import type { Marker } from './parse-record.ts';
+import { placeOfField, splitFinding } from './record-findings.ts';
 import type { Piece, TraceRecord } from './records.ts';
+import { suspectedUnit, TIME_UNIT_NAMES, type TimeUnit } from './time-units.ts';
 import type { TraceEvent } from './types.ts';
 
-export interface TakerLimits {
+/** How the records of a native trace are interpreted. */
+export interface RecordOptions {
+  /** The trace is still being written: a truncated last record is skipped with a warning. */
+  readonly partial?: boolean;
+  /** The unit of numeric times. Default: milliseconds. */
+  readonly timeUnit?: TimeUnit;
+  /**
+   * Whether a contract uses times. Without `timeUnit`, a time that looks like another unit than milliseconds is an error if
+   * this is true, ignored if it is false, and a warning if it is not set.
+   */
+  readonly hasTimeRules?: boolean;
+}
+
+export interface TakerLimits extends RecordOptions {
   readonly eventsMax: number;
   readonly lineCharsMax: number;
 }
@@ -17,11 +33,7 @@ const INEXACT_MAX = 100;
 const NAME_SHOWN = 60;
 
 export interface EventSink {
-  /** False: the event was read before, and does not count. */
-  readonly accepts?: (event: TraceEvent) => boolean;
   readonly take: (event: TraceEvent, line: number) => void;
-  /** Is handed the text of each event that counts, and of each marker. */
-  readonly keep?: (text: string) => void;
 }
 
 /**
@@ -36,6 +48,9 @@ export class RecordTaker {
   events = 0;
   readonly mistyped = new MistypedFields();
   #toldAfterEnd = false;
+  /** Whether the first event had a `seq`. All others must do the same. */
+  #hasSeq = true;
+  #checksTimeUnit: boolean;
   /** Attributes of which it is told that they hold numbers that are not exact. */
   readonly #inexact = new Set<string>();
   readonly #findings: Findings;
@@ -46,48 +61,45 @@ export class RecordTaker {
     this.#findings = findings;
     this.#limits = limits;
     this.#sink = sink;
+    this.#checksTimeUnit = limits.timeUnit === undefined && limits.hasTimeRules !== false;
   }
 
   takePiece(piece: Piece): void {
-    switch (piece.kind) {
-      case 'record':
-        this.take(piece.record);
-        return;
-      case 'too-long':
-        this.#findings.add({
-          code: 'TRC109',
-          message: `the event is longer than ${this.#limits.lineCharsMax} characters; it was not read`,
-          hint: 'put the body of a message elsewhere and leave what a contract needs in the attributes',
-          line: piece.line,
-        });
-        return;
-      case 'stray':
-        this.#findings.add({
-          code: 'TRC115',
-          message: `text after the end of the array: ${JSON.stringify(piece.text)}`,
-          hint: 'a trace is one JSON array, or one event a line',
-          line: piece.line,
-          column: piece.column,
-        });
-        return;
-      case 'unclosed':
-        this.#findings.add({
-          code: 'TRC101',
-          message: 'the array is cut: it has no closing ]',
-          hint: 'write one event a line instead: then a trace can be read while it is written',
-          line: piece.line,
-        });
-    }
+    if (piece.kind !== 'record') {
+      const isExpected = piece.kind === 'unclosed' && this.#limits.partial === true;
+      if (!isExpected) this.#findings.add(splitFinding(piece, this.#limits.lineCharsMax));
+    } else if (piece.isLast === true) this.takeLast(piece.record);
+    else this.take(piece.record);
   }
 
   take(record: TraceRecord): void {
     if (this.isFull) return;
-    const parsed = parseRecord(record);
-    if (parsed.kind === 'event') this.#takeEvent(parsed.event, record);
-    else if (parsed.kind === 'marker') {
-      this.#takeMarker(parsed.marker, record.line);
-      this.#sink.keep?.(record.text);
-    } else for (const finding of parsed.findings) this.#findings.add(finding);
+    const parsed = parseRecord(record, this.events + 1, this.#limits.timeUnit);
+    if (parsed.kind === 'event') this.#takeEvent(parsed.event, record, parsed.hasSeq);
+    else if (parsed.kind === 'marker') this.#takeMarker(parsed.marker, record.line);
+    else for (const finding of parsed.findings) this.#findings.add(finding);
+  }
+
+  /** Takes a record that the input ends in, which may be truncated if the trace is partial. */
+  takeLast(record: TraceRecord): void {
+    const parsed = this.#limits.partial === true ? parseRecord(record) : null;
+    if (parsed?.kind !== 'bad' || parsed.findings[0]?.code !== 'TRC101') {
+      this.take(record);
+      return;
+    }
+    this.#findings.add({
+      code: 'TRC302',
+      severity: 'warning',
+      message: 'the last event is truncated and was skipped',
+      hint: 'this is normal while the trace is being written; check it again when it is complete',
+      line: record.line,
+    });
+  }
+
+  /** Whether an event with these times (NaN if absent) must go through `take`, even if a scanner could read it. */
+  mustParse(time: number, receivedTime: number): boolean {
+    if (!this.#hasSeq || (this.#limits.timeUnit ?? 'ms') !== 'ms') return true;
+    return this.#checksTimeUnit && (suspectedUnit(time) ?? suspectedUnit(receivedTime)) !== null;
   }
 
   /** An event that was read otherwise. False: it is one too many. */
@@ -112,13 +124,37 @@ export class RecordTaker {
     });
   }
 
-  #takeEvent(event: TraceEvent, record: TraceRecord): void {
-    const { line, text } = record;
-    if (this.#sink.accepts?.(event) === false || !this.count(line)) return;
+  #takeEvent(event: TraceEvent, record: TraceRecord, hasSeq: boolean): void {
+    if (this.events === 0) this.#hasSeq = hasSeq;
+    if (hasSeq !== this.#hasSeq) {
+      this.#findings.add({
+        code: 'TRC105',
+        message: `the field "seq" is missing ${hasSeq ? 'in the first event, but this event has it' : 'here, but the first event has it'}`,
+        hint: 'write seq in every event, or in none to use the order of the lines',
+        line: record.line,
+      });
+      return;
+    }
+    if (!this.count(record.line)) return;
     this.#tellMistyped(event, record);
-    this.#tellInexact(event, record);
-    this.#sink.take(event, line);
-    this.#sink.keep?.(text);
+    if (hasInexactAttribute(event)) this.#tellInexact(event, record);
+    this.#checkTimeUnit('time', event.time, record);
+    this.#checkTimeUnit('receivedTime', event.receivedTime, record);
+    this.#sink.take(event, record.line);
+  }
+
+  #checkTimeUnit(field: string, time: number | undefined, record: TraceRecord): void {
+    if (!this.#checksTimeUnit || time === undefined) return;
+    const unit = suspectedUnit(time);
+    if (unit === null) return;
+    this.#checksTimeUnit = false;
+    this.#findings.add({
+      code: 'TRC301',
+      severity: this.#limits.hasTimeRules === true ? 'error' : 'warning',
+      message: `${field} ${time} looks like ${TIME_UNIT_NAMES[unit]} since the epoch, but time rules expect milliseconds`,
+      hint: `add --time-unit ${unit}, or --time-unit ms if the values really are milliseconds`,
+      ...placeOfField(record, [field]),
+    });
   }
 
   #tellMistyped(event: TraceEvent, record: TraceRecord): void {
@@ -136,11 +172,10 @@ export class RecordTaker {
     }
   }
 
-  /** Such ids are equal once they are read, so instances would be one that are not. A scanner leaves numbers of so many digits to us. */
-  #tellInexact({ attributes }: TraceEvent, record: TraceRecord): void {
-    if (attributes === undefined) return;
+  /** Plain integers are read exactly. One written as `1.79e18` was probably rounded by its writer, which can merge instances. */
+  #tellInexact({ attributes = {} }: TraceEvent, record: TraceRecord): void {
     for (const [name, value] of Object.entries(attributes)) {
-      if (typeof value !== 'number' || !Number.isInteger(value) || Number.isSafeInteger(value)) continue;
+      if (!isInexact(value)) continue;
       if (this.#inexact.has(name) || this.#inexact.size >= INEXACT_MAX) continue;
       this.#inexact.add(name);
       this.#findings.add({

@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from '@jest/globals';
-import type { Diagnostic } from '../diagnostics/index.ts';
+import type { Diagnostic } from '../../diagnostics/index.ts';
 import { fetchTrace, pollRecords, pollTrace } from './index.ts';
 import type { Clock } from './index.ts';
 
@@ -87,8 +87,8 @@ describe('fetchTrace', () => {
   });
 
   test.each<{ name: string; handler: Handler; code: string; says: RegExp }>([
-    { name: 'not found', handler: answer('', {}, 404), code: 'TRC203', says: /answered with 404/ },
-    { name: 'an error of the server', handler: answer('', {}, 500), code: 'TRC203', says: /answered with 500/ },
+    { name: 'not found', handler: answer('', {}, 404), code: 'TRC203', says: /returned 404/ },
+    { name: 'an error of the server', handler: answer('', {}, 500), code: 'TRC203', says: /returned 500/ },
     { name: 'gone', handler: answer('', {}, 410), code: 'TRC210', says: /no longer holds/ },
     {
       name: 'a page',
@@ -100,7 +100,7 @@ describe('fetchTrace', () => {
       name: 'a page that is called a trace',
       handler: answer('\n<!DOCTYPE html>\n<html>\n'),
       code: 'TRC204',
-      says: /a text that is no trace: it begins with "<!DOCTYPE html>"$/,
+      says: /text that is not a trace: it begins with "<!DOCTYPE html>"$/,
     },
     {
       name: 'a log',
@@ -114,7 +114,7 @@ describe('fetchTrace', () => {
         response.writeHead(200, NDJSON).end(Buffer.from([0x7b, 0xff, 0x7d]));
       },
       code: 'TRC204',
-      says: /no UTF-8/,
+      says: /not UTF-8/,
     },
     {
       name: 'redirections without end',
@@ -130,13 +130,13 @@ describe('fetchTrace', () => {
         response.writeHead(200, NDJSON).write(event(1), () => response.destroy());
       },
       code: 'TRC201',
-      says: /failed \(UND_ERR_SOCKET\)/,
+      says: /failed \(ECONNRESET\)/,
     },
     {
       name: 'a body that is too big',
       handler: answer(event(1).repeat(100)),
       code: 'TRC205',
-      says: /bigger than the 1000 bytes/,
+      says: /larger than the limit of 1000 bytes/,
     },
     { name: 'nothing', handler: answer(''), code: 'TRC111', says: /no events/ },
     { name: 'bad lines', handler: answer(`${event(1)}nope\n`), code: 'TRC102', says: /not JSON/ },
@@ -209,7 +209,7 @@ describe('pollTrace', () => {
       seqs: [1, 2, 3],
       ended: true,
       codes: [],
-      asked: ['/trace', '/trace?after=2', '/trace?after=2'],
+      asked: ['/trace', '/trace?after=2', '/trace?after=2', '/trace'],
     });
   });
 
@@ -261,9 +261,9 @@ describe('pollTrace', () => {
     const grow: Handler = (request, response) => {
       answer(event(++seq))(request, response);
     };
-    const result = await polled([grow], { pollMs: 1000, intervalMs: 100 });
-    expect(result).toMatchObject({ ended: false, codes: ['TRC209'], now: 1000 });
-    expect(result.seqs).toHaveLength(11);
+    const result = await polled([grow], { pollMs: 1000, clock: { now: () => seq * 100 } });
+    expect(result).toMatchObject({ ended: false, codes: ['TRC209'] });
+    expect(result.seqs).toHaveLength(10);
     expect(result.diagnostics[0]?.severity).toBe('warning');
   });
 

@@ -1,0 +1,78 @@
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { Contract } from '../../contract/index.ts';
+import type { PollTraceOptions, TimeUnit, TraceReadOptions } from '../../trace/index.ts';
+import { chosenOnce } from '../commands/option-values.ts';
+
+/** The parsed options for native traces and trace endpoints. */
+export interface NativeTraceFlags {
+  readonly header?: Readonly<Record<string, string>>;
+  /** Milliseconds. */
+  readonly timeout?: number;
+  readonly timeUnit?: TimeUnit;
+  readonly partial?: boolean;
+}
+
+/** Adds `--header`, `--timeout` and `--time-unit`. */
+export function withNativeTraceFlags(command: Command): Command {
+  const units: readonly TimeUnit[] = ['s', 'ms', 'us', 'ns'];
+  return command
+    .option(
+      '--header <header>',
+      "send 'Name: value' to --endpoint; ${VAR} in the value is read from the environment (repeatable)",
+      (text: string, before: NativeTraceFlags['header']) => ({ ...before, ...parseHeader(text, command) }),
+    )
+    .option(
+      '--timeout <duration>',
+      'how long to read --endpoint, such as 90s or 5m (default: 30s, 10s per request)',
+      parseTimeout,
+    )
+    .addOption(
+      chosenOnce(
+        new Option('--time-unit <unit>', 'unit of numeric times in a native trace (default: ms)').choices(units),
+      ),
+    );
+}
+
+/** The polling options that the flags ask for. */
+export const endpointOptions = ({ header, timeout }: NativeTraceFlags): PollTraceOptions => ({
+  ...(header === undefined ? {} : { headers: header }),
+  ...(timeout === undefined ? {} : { timeoutMs: timeout, pollMs: timeout }),
+});
+
+/** The options for reading a native trace that will be checked against these contracts. */
+export const traceReadOptions = (
+  { partial, timeUnit }: NativeTraceFlags,
+  contracts: readonly Contract[],
+): TraceReadOptions => ({
+  partial: partial === true,
+  hasTimeRules: contracts.some(({ timings = [] }) => timings.length > 0),
+  ...(timeUnit === undefined ? {} : { timeUnit }),
+});
+
+/** Fails through `command.error`, because an InvalidArgumentError would print the argument, which is often a secret. */
+function parseHeader(text: string, command: Command): Record<string, string> {
+  const [, name, template = ''] = /^([\w!#$%&'*+.^`|~-]+):(.*)$/s.exec(text) ?? [];
+  if (name === undefined) command.error("error: --header must have the form 'Name: value'");
+  const value = template
+    .replace(/\$\{(\w+)\}|(?<=^|\s)\$([A-Z_][A-Z\d_]*)$/g, (_, braced?: string, bare?: string) => {
+      const variable = braced ?? bare ?? '';
+      const found = process.env[variable] ?? '';
+      if (found === '')
+        command.error(`error: --header ${name} uses the environment variable ${variable}, which is empty or not set`);
+      return found;
+    })
+    .trim();
+  if (/[^\t\x20-\x7e\x80-\xff]/.test(value))
+    command.error(`error: the value of --header ${name} contains a line break or another character that HTTP forbids`);
+  return { [name.toLowerCase()]: value };
+}
+
+const MILLISECONDS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const TIMEOUT_MAX_MS = 24 * 3_600_000;
+
+function parseTimeout(text: string): number {
+  const [, amount, unit = 's'] = /^(\d+(?:\.\d+)?) ?(ms|s|m|h)?$/.exec(text) ?? [];
+  const ms = Math.round(Number(amount) * (MILLISECONDS[unit] ?? NaN));
+  if (ms >= 1 && ms <= TIMEOUT_MAX_MS) return ms;
+  throw new InvalidArgumentError('Use a duration from 1ms to 24h, such as 90s or 5m.');
+}

@@ -1,0 +1,2 @@
+export { fetchTrace, pollRecords, pollTrace } from './fetch-trace.ts';
+export type { Clock, FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './types.ts';
