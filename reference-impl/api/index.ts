@@ -1,6 +1,8 @@
 export { attributesOf, attributesOfPath, describeRequest } from './attributes.ts';
 export type { ObjectAttributes, RequestDescription } from './attributes.ts';
-export { at, equalJson, isJsonArray, isJsonObject, nestsTooDeep, numberAt, own, textAt } from './json.ts';
+export { columnsOf } from './columns.ts';
+export { decodeProtobuf, isProtobuf } from './protobuf/decode.ts';
+export { at, equalJson, isJsonArray, isJsonObject, listAt, nestsTooDeep, numberAt, own, textAt } from './json.ts';
 export { withProperty, withValueAt, NESTING_MAX } from './json.ts';
 export { applyJsonPatch, applyMergePatch } from './patch.ts';
 export type { Patched } from './patch.ts';

@@ -86,3 +86,9 @@ export function canonicalJson(value: Json): string {
     isJsonObject(inner) ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1))) : inner,
   );
 }
+
+/** The list at a chain of own properties; empty when there is something else. */
+export function listAt(value: unknown, ...keys: readonly string[]): readonly Json[] {
+  const found = at(value, ...keys);
+  return isJsonArray(found) ? found : [];
+}

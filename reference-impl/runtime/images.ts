@@ -20,11 +20,16 @@ function waitingProgram(): Image {
 const pause = waitingProgram();
 
 function exitsWith(code: number): Image {
-  return { argv: [process.execPath, '-e', `process.exit(${code})`] };
+  return { argv: [process.execPath, '-e', `console.log('exiting with code ${code}'); process.exitCode = ${code}`] };
 }
+
+/** Prints a numbered line every second, and ends with the runtime as `cat` does. */
+const HELLO =
+  "let n = 0; const say = () => console.log('hello', ++n); say(); setInterval(say, 1000).unref(); process.stdin.resume()";
 
 const builtIn: ReadonlyMap<string, Image | undefined> = new Map<string, Image | undefined>([
   ['asdrawn/pause', pause],
+  ['asdrawn/hello', { argv: [process.execPath, '-e', HELLO] }],
   // For trying out a job that succeeds, a container that crashes, one that ignores SIGTERM, an image that is not there.
   ['asdrawn/succeeds', exitsWith(0)],
   ['asdrawn/fails', exitsWith(1)],

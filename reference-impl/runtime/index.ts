@@ -1,3 +1,7 @@
+export { connectToDocker } from './docker-api.ts';
+export { DockerRuntime } from './docker-runtime.ts';
+export type { DockerRuntimeOptions } from './docker-runtime.ts';
+export { LOG_LINES_MAX } from './log-buffer.ts';
 export { localImages } from './images.ts';
 export type { Image, ImageRegistry } from './images.ts';
 export { ProcessRuntime } from './process-runtime.ts';

@@ -2,23 +2,28 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { constants } from 'node:os';
 import { type Image, type ImageRegistry, localImages } from './images.ts';
+import { LogBuffer } from './log-buffer.ts';
 import {
   type ContainerConfig,
   type ContainerEvent,
   type ContainerRuntime,
   type ContainerState,
   type ContainerStatus,
+  type LogLine,
   RuntimeError,
 } from './types.ts';
 
 export interface ProcessRuntimeOptions {
   readonly images?: ImageRegistry;
+  /** Lines of output kept for each container. */
+  readonly logLinesMax?: number;
 }
 
 interface Container {
   readonly id: string;
   readonly config: ContainerConfig;
   readonly image: Image;
+  readonly log: LogBuffer;
   state: ContainerState;
   process?: ChildProcess;
   /** Resolves when the process is gone. */
@@ -41,6 +46,7 @@ function killEverything(): void {
  */
 export class ProcessRuntime implements ContainerRuntime {
   readonly #images: ImageRegistry;
+  readonly #logLinesMax: number | undefined;
   readonly #pulled = new Map<string, Image>();
   readonly #containers = new Map<string, Container>();
   readonly #listeners = new Set<(event: ContainerEvent) => void>();
@@ -48,6 +54,7 @@ export class ProcessRuntime implements ContainerRuntime {
 
   constructor(options: ProcessRuntimeOptions = {}) {
     this.#images = options.images ?? localImages;
+    this.#logLinesMax = options.logLinesMax;
     if (openRuntimes.size === 0) process.on('exit', killEverything);
     openRuntimes.add(this);
   }
@@ -64,7 +71,7 @@ export class ProcessRuntime implements ContainerRuntime {
     if (image === undefined) return refuse('image-not-found', `image ${config.image} was not pulled`);
     if (this.#closed) return refuse('wrong-state', 'the runtime is closed');
     const id = randomBytes(32).toString('hex');
-    this.#containers.set(id, { id, config, image, state: { kind: 'created' } });
+    this.#containers.set(id, { id, config, image, log: new LogBuffer(this.#logLinesMax), state: { kind: 'created' } });
     return Promise.resolve(id);
   }
 
@@ -78,9 +85,11 @@ export class ProcessRuntime implements ContainerRuntime {
     const child = spawn(program, args, {
       detached: true,
       env: { PATH: process.env['PATH'] ?? '', ...container.config.env },
-      stdio: ['pipe', 'ignore', 'ignore'],
+      stdio: 'pipe',
     });
     container.process = child;
+    container.log.capture(child.stdout);
+    container.log.capture(child.stderr);
     // A container that ends while the pipe is open is reported by its exit; the broken pipe adds nothing.
     child.stdin.on('error', () => undefined);
     container.gone = new Promise((resolve) => {
@@ -123,6 +132,11 @@ export class ProcessRuntime implements ContainerRuntime {
     return container === undefined
       ? refuse('no-such-container', `no container ${id}`)
       : Promise.resolve(statusOf(container));
+  }
+
+  containerLogs(id: string): Promise<readonly LogLine[]> {
+    const log = this.#containers.get(id)?.log;
+    return log === undefined ? refuse('no-such-container', `no container ${id}`) : Promise.resolve(log.lines());
   }
 
   events(listener: (event: ContainerEvent) => void): () => void {

@@ -28,7 +28,15 @@ export interface ContainerStatus {
   readonly state: ContainerState;
 }
 
-/** Told without being asked: a container's process has ended. */
+/** One line of a container's standard output or standard error. */
+export interface LogLine {
+  /** Milliseconds since the epoch. */
+  readonly time: number;
+  /** Includes the line break, if the container wrote one. */
+  readonly text: string;
+}
+
+/** A notification that a container's process has ended. */
 export interface ContainerEvent {
   readonly kind: 'died';
   readonly container: ContainerStatus;
@@ -50,6 +58,8 @@ export interface ContainerRuntime {
   removeContainer(id: string): Promise<void>;
   listContainers(): Promise<readonly ContainerStatus[]>;
   containerStatus(id: string): Promise<ContainerStatus>;
+  /** The container's recent output, oldest line first. Absent if the runtime keeps no logs. */
+  containerLogs?(id: string): Promise<readonly LogLine[]>;
   /** Hands every event to `listener` until the returned function is called. */
   events(listener: (event: ContainerEvent) => void): () => void;
   /** Kills whatever still runs, and waits until it is gone. Idempotent. */

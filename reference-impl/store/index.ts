@@ -1,4 +1,5 @@
 export { openDurableStore } from './durable-store.ts';
+export { openEtcdStore } from './etcd/index.ts';
 export { createMemStore } from './mem-store.ts';
 export type { EngineOptions } from './engine.ts';
 export type { JournalOptions } from './journal.ts';

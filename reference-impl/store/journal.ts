@@ -8,8 +8,11 @@ import { Mvcc, recordOf } from './mvcc.ts';
 import type { ChangeRecord, Commit, Snapshot } from './mvcc.ts';
 import { StoreError } from './types.ts';
 
-/** A line of the log: a snapshot (the first line), or a change after it. */
-type Entry = { readonly snapshot: Snapshot } | { readonly change: ChangeRecord };
+/** A line of the log: the format version with a snapshot (the first line), or a change after it. */
+type Entry = { readonly version?: number; readonly snapshot: Snapshot } | { readonly change: ChangeRecord };
+
+/** The log format that this code reads and writes. A log without a version is in format 1. */
+const FORMAT_VERSION = 1;
 
 const LOG = 'store.log';
 const NEW_LOG = 'store.log.new';
@@ -28,11 +31,13 @@ export async function openJournal(
   options: JournalOptions,
 ): Promise<{ readonly state: Mvcc; readonly journal: Journal }> {
   const path = join(dir, LOG);
-  // Left by a crash while the log was written anew; the old one is still whole.
-  await rm(join(dir, NEW_LOG), { force: true });
   const file = await open(path, 'a');
   try {
     const { state, goodBytes } = await recover(path);
+    // The first line is installed by a rename, so a crash cannot tear it. This file is not ours to truncate.
+    if (goodBytes === 0 && (await file.stat()).size > 0) throw damage(path, 1);
+    // Left by a crash while the log was being rewritten; the old log is still complete.
+    await rm(join(dir, NEW_LOG), { force: true });
     await file.truncate(goodBytes);
     const journal = new FileJournal(dir, file, state, options.fsync ?? true);
     // The rest of what a crash left is gone for good, and a new log is there, before anything is answered.
@@ -58,6 +63,12 @@ async function recover(path: string): Promise<{ readonly state: Mvcc; readonly g
     number++;
     if (damaged !== undefined) throw damage(path, damaged);
     const entry = decodeLine(line);
+    if (entry !== undefined && 'version' in entry && entry.version !== FORMAT_VERSION) {
+      throw new StoreError(
+        'unsupported-version',
+        `${path} is in format ${entry.version}, but this release reads format ${FORMAT_VERSION}`,
+      );
+    }
     if (entry === undefined) damaged = number;
     else if (!take(state, entry, number)) throw damage(path, number);
     else goodBytes += Buffer.byteLength(line) + 1;
@@ -66,7 +77,7 @@ async function recover(path: string): Promise<{ readonly state: Mvcc; readonly g
 }
 
 function damage(path: string, line: number): StoreError {
-  return new StoreError('corrupt', `${path}: line ${line} is damaged, or does not follow on the line before`);
+  return new StoreError('corrupt', `${path}: line ${line} is damaged or out of sequence`);
 }
 
 /** Lines that end; what follows the last end of line is torn. */
@@ -187,7 +198,7 @@ class FileJournal implements Journal {
   async #rewrite(): Promise<void> {
     this.#mustRewrite = false;
     const lines = [
-      encodeLine({ snapshot: this.#state.snapshot() }),
+      encodeLine({ version: FORMAT_VERSION, snapshot: this.#state.snapshot() }),
       ...this.#state.records().map((change) => encodeLine({ change })),
     ];
     const path = join(this.#dir, NEW_LOG);

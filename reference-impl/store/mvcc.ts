@@ -312,7 +312,8 @@ function relates<T extends number | string>(actual: T, result: Compare['result']
   }
 }
 
-function checkTxn({ compare = [], success, failure = [] }: TxnRequest): void {
+/** Rejects a transaction that is too large, has an invalid key, or writes a key twice. */
+export function checkTxn({ compare = [], success, failure = [] }: TxnRequest): void {
   for (const operations of [compare, success, failure]) {
     if (operations.length > OPERATIONS_MAX) {
       throw new StoreError('invalid-argument', `a transaction holds at most ${OPERATIONS_MAX} operations`);

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { appendFile, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { storeContract } from './contract-suite.ts';
 import { createMemStore, openDurableStore, prefixRange } from './index.ts';
 import type { Operation, Store } from './index.ts';
@@ -162,6 +163,38 @@ describe('what is on disk', () => {
     const text = await readFile(log(), 'utf8');
     await writeFile(log(), text.replace('"2"', '"9"'));
     await expect(open()).rejects.toMatchObject({ code: 'corrupt', message: expect.stringContaining('line 3') });
+  });
+
+  async function setVersion(version: number | undefined): Promise<void> {
+    const [first, ...rest] = (await readFile(log(), 'utf8')).split('\n');
+    const header = JSON.parse(first!.slice(9));
+    expect(header.version).toBe(1);
+    const json = JSON.stringify({ ...header, version });
+    await writeFile(log(), [`${crc32(json).toString(16).padStart(8, '0')} ${json}`, ...rest].join('\n'));
+  }
+
+  test('a log written before the format had a version opens with all its history', async () => {
+    const first = await filled();
+    const content = await contentOf(first);
+    await first.close();
+    await setVersion(undefined);
+    const second = await open();
+    expect(await contentOf(second)).toEqual(content);
+    await second.close();
+  });
+
+  test('a log in a newer format is rejected and left unchanged', async () => {
+    await (await filled()).close();
+    await setVersion(2);
+    const before = await readFile(log(), 'utf8');
+    await expect(open()).rejects.toMatchObject({ code: 'unsupported-version' });
+    expect(await readFile(log(), 'utf8')).toBe(before);
+  });
+
+  test.each(['my notes', 'my notes\n'])('a foreign file %j is rejected and left unchanged', async (text) => {
+    await writeFile(log(), text);
+    await expect(open()).rejects.toMatchObject({ code: 'corrupt' });
+    expect(await readFile(log(), 'utf8')).toBe(text);
   });
 
   test('a line twice is refused', async () => {

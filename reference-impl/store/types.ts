@@ -115,6 +115,7 @@ export type StoreErrorCode =
   | 'closed'
   | 'unavailable'
   | 'corrupt'
+  | 'unsupported-version'
   | 'locked';
 
 /** Why a store refuses: the rejection of every method above. */
