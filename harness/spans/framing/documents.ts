@@ -1,5 +1,6 @@
 import { isAscii } from 'node:buffer';
 import { MalformedSpans } from '../formats/fields.ts';
+import { loadProtobuf } from '../formats/load-protobuf.ts';
 import { contentOf, headOf, type ByteInput } from './bytes.ts';
 import { FrameTooLarge, type Frame, type Splitter } from './frames.ts';
 import { createLineSplitter, DocumentSplitter } from './json-splitters.ts';
@@ -48,7 +49,7 @@ async function* framesOf(input: ByteInput, splitter: Splitter): AsyncGenerator<I
 async function framingOf(input: ByteInput, bytesMax: number): Promise<Framing> {
   const head = await headOf(contentOf(input), HEAD_BYTES);
   if (isProtobuf(head)) {
-    const { otlpJsonOfProtobuf } = await import('../formats/otlp-protobuf.ts');
+    const { otlpJsonOfProtobuf } = await loadProtobuf();
     return { splitter: createProtobufSplitter(head, bytesMax), parse: otlpJsonOfProtobuf };
   }
   const start = head.includes(0x0a)

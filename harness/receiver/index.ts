@@ -1,0 +1,10 @@
+export { formatAddress, isLoopback, LOOPBACK, parseAddress } from './address.ts';
+export type { Address } from './address.ts';
+export { exporterEnvironment } from './environment.ts';
+export type { Environment } from './environment.ts';
+export { RECEIVER_SOURCE } from './intake.ts';
+export type { ReceiverCounts } from './intake.ts';
+export type { Page } from './pages.ts';
+export type { TlsIdentity } from './ports.ts';
+export { startReceiver } from './receiver.ts';
+export type { Receiver, ReceiverOptions, SettleOptions } from './receiver.ts';
