@@ -29,6 +29,8 @@ export interface SpecOptions {
 export interface LoadedSpec {
   readonly diagram: Diagram;
   readonly contract: Contract;
+  /** If it matches no event, it is listed without changing the exit code. */
+  readonly isOptional?: boolean;
 }
 
 export interface LoadedSpecs {

@@ -38,3 +38,4 @@ export type { EventSource, SourceSummary } from './event-source.ts';
 export { createFindings } from './findings.ts';
 export type { Findings } from './findings.ts';
 export { linearise } from './linearise.ts';
+export * from './span-events/index.ts';

@@ -1,0 +1,47 @@
+import type { Diagnostic } from '../../diagnostics/index.ts';
+import type { Diagram } from '../../diagram/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import type { Io } from '../io.ts';
+import type { LoadedSpecs } from '../specs.ts';
+
+/** A problem marker, a lost connection, unread pages, and paging that may have skipped events. */
+const LOSS_CODES: ReadonlySet<string> = new Set(['TRC116', 'TRC201', 'TRC209', 'TRC305']);
+const LISTED_FILES_MAX = 3;
+
+/** Whether these trace diagnostics say that events are missing. Such a trace must not be checked as complete. */
+export const hasLostEvents = (diagnostics: readonly Diagnostic[]): boolean =>
+  diagnostics.some(({ code }) => LOSS_CODES.has(code));
+
+/**
+ * Adjusts verdicts, given in the order of `loaded.specs`, for facts about the input that the checker does not have:
+ * lost events prevent a pass, and an optional diagram may match no event.
+ */
+export function settleVerdicts(
+  io: Io,
+  loaded: LoadedSpecs,
+  verdicts: readonly SpecVerdict[],
+  traceDiagnostics: readonly Diagnostic[],
+): { readonly verdicts: readonly SpecVerdict[]; readonly diagrams: readonly Diagram[] } {
+  reportProseLists(io, loaded.passedOver);
+  const loss = traceDiagnostics.find(({ code }) => LOSS_CODES.has(code));
+  return {
+    verdicts: verdicts.map((verdict, index) => {
+      if (loss !== undefined) return withLoss(verdict, loss);
+      if (verdict.outcome !== 'vacuous' || loaded.specs[index]?.isOptional !== true) return verdict;
+      return { ...verdict, waiver: { kind: 'unexercised', reason: 'it has no binding and matches no event' } };
+    }),
+    diagrams: loaded.specs.map(({ diagram }) => diagram),
+  };
+}
+
+function withLoss(verdict: SpecVerdict, { message }: Diagnostic): SpecVerdict {
+  const reason = `events may be missing: ${message}`;
+  if (verdict.outcome !== 'violates') return { ...verdict, outcome: 'incomplete', reason };
+  return { ...verdict, remarks: [...verdict.remarks, reason], unchecked: (verdict.unchecked ?? 0) + 1 };
+}
+
+function reportProseLists(io: Io, files: readonly string[]): void {
+  if (files.length === 0) return;
+  const more = files.length > LISTED_FILES_MAX ? ` and ${files.length - LISTED_FILES_MAX} more` : '';
+  io.err(`skipped numbered lists without a binding: ${files.slice(0, LISTED_FILES_MAX).join(', ')}${more}\n`);
+}
