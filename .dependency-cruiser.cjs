@@ -1,29 +1,40 @@
-/** The architecture, as rules. Each comment is what the offender reads, so it says why and what to do. */
+/** The import rules. Each comment is shown with a violation, so it gives the reason and the fix. */
 const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
-const room = (r) => `^harness/${r}/`;
+const folder = (r) => `^harness/${r}/`;
 const TEST = '[.]test[.]ts$';
-/** Mermaid itself, asked by tests and scripts; not a part of the dialect. */
+/** Test code that runs Mermaid itself. It is not part of the dialect. */
 const ORACLE = '^harness/dialects/mermaid/oracle/';
 const mayOnlyUse = (r, ...allowed) =>
   rule(
     `${r}-imports`,
     `harness/${r} may use only: ${allowed.join(', ') || 'nothing'}. Move the code, or change this list and say why.`,
-    { path: room(r), pathNot: TEST },
-    { path: '^harness/', pathNot: [room(r), ...allowed.map(room)] },
+    { path: folder(r), pathNot: TEST },
+    { path: '^harness/', pathNot: [folder(r), ...allowed.map(folder), folder('secrets')] },
   );
+
+/** The checker's folders, lowest first. */
+const CHECKER_LAYERS = ['base', 'algebra', 'matching', 'slicing', 'automaton', 'violations', 'partial-order', 'alignment', 'monitor', 'correlation', 'summary', 'fast-path', 'multi-trace', 'equivalence', 'driver'];
+const layerRules = CHECKER_LAYERS.map((layer, index) =>
+  rule(
+    `checker-layer-${layer}`,
+    `checker/${layer} may import only from lower layers. Move the shared code down.`,
+    { path: folder(`checker/${layer}`), pathNot: TEST },
+    { path: folder('checker'), pathNot: CHECKER_LAYERS.slice(0, index + 1).map((lower) => folder(`checker/${lower}`)) },
+  ),
+);
 
 module.exports = {
   forbidden: [
-    rule('no-cycles', 'Two rooms that need each other are one room, or hide a third.', {}, { circular: true }),
+    rule('no-cycles', 'Merge the files, or move what they share into a third file.', {}, { circular: true }),
     rule(
-      'judge-does-not-know-judged',
-      'The harness judges any system; it may not import ours. Name it with --system instead.',
+      'harness-is-independent',
+      'The harness checks any system; it may not import ours. Name it with --system instead.',
       { path: '^harness/' },
       { path: '^reference-impl/' },
     ),
     rule(
-      'judged-does-not-know-judge',
-      'The system under test may name the port and the event it emits (import type), nothing more.',
+      'reference-imports-types-only',
+      'The system under test may import only types from the harness.',
       { path: '^reference-impl/', pathNot: TEST },
       { path: '^harness/', dependencyTypesNot: ['type-only'] },
     ),
@@ -34,17 +45,19 @@ module.exports = {
       { path: '^harness/', pathNot: '^harness/(system|trace)/' },
     ),
     rule(
-      'use-the-front-door',
-      'Another room is entered through its index.ts.',
-      { path: '^harness/([^/]+)/' },
-      { path: '^harness/[^/]+/', pathNot: ['^harness/$1/', '^harness/[^/]+/index[.]ts$'] },
+      'use-the-entry-point',
+      'Import another module through its index.ts.',
+      { path: '^harness/([^/]+)/', pathNot: '^harness/testing/hibou/' },
+      { path: '^harness/[^/]+/', pathNot: ['^harness/$1/', '^harness/[^/]+/index[.]ts$', '^harness/testing/', '^harness/dialects/lazy[.]ts$'] },
     ),
     rule(
-      'dialects-are-strangers',
+      'dialects-are-independent',
       'Dialects share the diagram, not code.',
-      { path: '^harness/dialects/(mermaid|ascii|steps)/' },
+      { path: '^harness/dialects/(mermaid|ascii|steps|plantuml)/' },
       { path: '^harness/dialects/[^/]+/', pathNot: '^harness/dialects/$1/' },
     ),
+    ...layerRules,
+    mayOnlyUse('secrets'),
     mayOnlyUse('diagram'),
     mayOnlyUse('diagnostics'),
     mayOnlyUse('dialects', 'diagram', 'diagnostics'),
@@ -52,7 +65,7 @@ module.exports = {
     mayOnlyUse('trace', 'diagnostics'),
     mayOnlyUse('verdict', 'diagram', 'contract', 'trace'),
     mayOnlyUse('checker', 'contract', 'trace', 'verdict'),
-    // Proposes bindings from traces: contract may not know traces, and the checker judges what is bound, it does not guess.
+    // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
     mayOnlyUse('scaffold', 'contract', 'diagram', 'trace', 'checker', 'diagnostics'),
     mayOnlyUse('system', 'trace', 'diagnostics'),
     mayOnlyUse('fuzz', 'diagram', 'contract', 'trace', 'verdict', 'checker', 'system', 'diagnostics'),
@@ -60,13 +73,13 @@ module.exports = {
     rule(
       'report-computes-nothing',
       "A report may name contracts and traces (import type); deciding is the checker's work.",
-      { path: room('report'), pathNot: TEST },
+      { path: folder('report'), pathNot: TEST },
       { path: '^harness/(contract|trace)/', dependencyTypesNot: ['type-only'] },
     ),
     rule(
-      'pure-rooms',
-      'Only cli, testing and system may reach the outside world; and scripts that read an oracle from outside the repo.',
-      { path: '^harness/', pathNot: ['^harness/(cli|testing|system)/', ORACLE, '/oracle-[a-z]+[.]ts$', TEST] },
+      'pure-modules',
+      'Only the modules listed here may use Node's I/O. Pass data in instead.',
+      { path: '^harness/', pathNot: ['^harness/(cli|testing|system|receiver|trace/endpoint)/', ORACLE, '/oracle-[a-z]+[.]ts$', TEST] },
       { dependencyTypes: ['core'] },
     ),
     rule(
@@ -85,7 +98,7 @@ module.exports = {
       { path: '^reference-impl/store/' },
     ),
     rule(
-      'components-are-strangers',
+      'components-are-independent',
       'Controllers, scheduler and kubelet talk only through the API server.',
       { path: '^reference-impl/(controllers|scheduler|kubelet)/' },
       { path: '^reference-impl/(controllers|scheduler|kubelet|apiserver)/', pathNot: '^reference-impl/$1/' },

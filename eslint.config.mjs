@@ -35,8 +35,8 @@ export default tseslint.config(
       'no-restricted-globals': ['error', 'setTimeout', 'fetch', 'process'],
       'no-restricted-properties': [
         'error',
-        { object: 'Date', property: 'now', message: 'These rooms are pure: time is an input.' },
-        { object: 'Math', property: 'random', message: 'These rooms are pure: chance is an input.' },
+        { object: 'Date', property: 'now', message: 'These modules are pure: time is an input.' },
+        { object: 'Math', property: 'random', message: 'These modules are pure: randomness is an input.' },
       ],
     },
   },
