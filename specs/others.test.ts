@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { check, type Contract, type SpecVerdict, type Trace } from '../harness/index.ts';
+import { caseCount } from '../harness/testing/case-count.ts';
 import { loadContract } from './testing/load-specs.ts';
 import { randomEdits, type Edit, type EditableLog } from './testing/others-edits.ts';
 import { lockRecordOf, readLockServerLog, type LockRecord } from './testing/others-lock-server.ts';
@@ -8,11 +9,11 @@ import { identityOf, isSending, raftRecordOf, readRaftTrace, type RaftRecord } f
 
 const SEED = 20240405;
 /** Edits per log, not counting those that are no faults. */
-const EDITS = 100;
+const EDITS = caseCount(20, 100);
 
 const isAbsent = loadLog('pobserve_lockserver/1_happy.txt') === null || loadLog('etcd_raft/example.ndjson') === null;
 const testWithLogs = isAbsent ? test.skip : test;
-const unlessAbsent = isAbsent ? ' (not tested: the logs of other projects, ../shared/oracles, are absent)' : '';
+const unlessAbsent = isAbsent ? ' (not tested: the logs of other projects are absent)' : '';
 
 function linesOf(name: string): readonly string[] {
   const lines = loadLog(name);
@@ -133,7 +134,7 @@ describe("a lock server's logs, written for another checker", () => {
   );
 
   testWithLogs.each(['1_happy', '5_happy'])(
-    `of 100 single edits of %s, at least 95 are caught${unlessAbsent}`,
+    `of ${EDITS} single edits of %s, at least 95 % are caught${unlessAbsent}`,
     (name) => {
       // The edits are made in the first 150 transactions; each edited log is judged anew, by all three drawings.
       const lines = linesOf(`pobserve_lockserver/${name}.txt`).slice(0, 301);
@@ -145,7 +146,7 @@ describe("a lock server's logs, written for another checker", () => {
         whyNoLockFault,
       );
       tell(name, planted);
-      expect(planted.caught).toBeGreaterThanOrEqual(95);
+      expect(planted.caught).toBeGreaterThanOrEqual(0.95 * EDITS);
       expect(planted.falseAlarms).toEqual([]);
     },
   );
@@ -205,7 +206,7 @@ describe('a trace of etcd raft, written for a model checker', () => {
     },
   );
 
-  testWithLogs(`of 100 single edits, at least 95 are caught${unlessAbsent}`, () => {
+  testWithLogs(`of ${EDITS} single edits, at least 95 % are caught${unlessAbsent}`, () => {
     // In its first 1245 lines a leader is elected, nodes fail, and every request that arrived was answered.
     const lines = linesOf('etcd_raft/example.ndjson').slice(0, 1245);
     expect(conforms(raftContracts, readRaftTrace(lines, 'example.ndjson'))).toBe(true);
@@ -219,7 +220,7 @@ describe('a trace of etcd raft, written for a model checker', () => {
       (edit) => whyNoRaftFault(edit, unreceived),
     );
     tell('example.ndjson', planted);
-    expect(planted.caught).toBeGreaterThanOrEqual(95);
+    expect(planted.caught).toBeGreaterThanOrEqual(0.95 * EDITS);
     expect(planted.falseAlarms).toEqual([]);
   });
 });

@@ -138,7 +138,7 @@ describe('the cheapest alignment', () => {
           throw new Error(`does not conform:\n${describeCase(judged)}\n${JSON.stringify(steps)}`);
       }
     }
-    for (const cost of [1, 2, 3]) expect(judgedAt.get(cost)).toBeGreaterThan(50);
+    for (const cost of [1, 2, 3]) expect(judgedAt.get(cost)).toBeGreaterThan(caseCount(5, 50));
   });
 });
 
@@ -159,7 +159,7 @@ describe('the alignment of a verdict', () => {
           expect(alignment.edits).toHaveLength(Math.min(20, alignment.cost));
           aligned++;
         }
-    expect(aligned).toBeGreaterThan(200);
+    expect(aligned).toBeGreaterThan(caseCount(20, 200));
   });
 
   test('is there of what is incomplete, if that is asked, and adds only at the end', () => {
@@ -183,7 +183,7 @@ describe('the alignment of a verdict', () => {
         finished++;
       });
     }
-    expect(finished).toBeGreaterThan(50);
+    expect(finished).toBeGreaterThan(caseCount(5, 50));
   });
 
   test('is the same each time', () => {

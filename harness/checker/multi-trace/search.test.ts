@@ -321,15 +321,15 @@ describe('logs without a common clock, against a naive enumeration of all execut
     ['cut logs, no loops', 'cut', arbitraryCase(PLAIN, { ...exact, withUnlogged: true })],
     ['elimination, no loops', 'elimination', arbitraryCase(PLAIN, { ...exact, withUnlogged: false })],
   ])('agree: %s', (_, mode, cases) => {
-    const { yes, no } = holdAgainstNaive(cases, mode, { runs: 400 });
-    expect(yes).toBeGreaterThan(120);
-    expect(no).toBeGreaterThan(40);
+    const { yes, no } = holdAgainstNaive(cases, mode, { runs: caseCount(60, 400) });
+    expect(yes).toBeGreaterThan(caseCount(15, 120));
+    expect(no).toBeGreaterThan(caseCount(3, 40));
   });
 
   test('agree: two entries of logs that are cut, and bodies of loops so short that a short execution tells', () => {
     const operators = [...PLAIN, 'loopS', 'loopW', 'loopP'];
     const cases = arbitraryCase(operators, { treeMax: 3, logsMax: 2, withUnlogged: true });
-    expect(holdAgainstNaive(cases, 'cut', { runs: 600 }).no).toBeGreaterThan(40);
+    expect(holdAgainstNaive(cases, 'cut', { runs: caseCount(90, 600) }).no).toBeGreaterThan(caseCount(3, 40));
   });
 
   test.each<[LogMode, readonly string[], boolean]>([
@@ -338,8 +338,8 @@ describe('logs without a common clock, against a naive enumeration of all execut
     ['whole', ['loopS', 'loopW', 'loopP'], true],
   ])('in mode %s nothing is refused that a short execution with loops explains', (mode, loops, withUnlogged) => {
     const cases = arbitraryCase([...PLAIN, ...loops], { treeMax: 8, logsMax: HAPPENINGS_MAX, withUnlogged });
-    const { yes } = holdAgainstNaive(cases, mode, { runs: 250, isExact: false });
-    expect(yes).toBeGreaterThan(90);
+    const { yes } = holdAgainstNaive(cases, mode, { runs: caseCount(40, 250), isExact: false });
+    expect(yes).toBeGreaterThan(caseCount(10, 90));
   });
 });
 
@@ -376,7 +376,7 @@ test('a log stands by itself as far as the judge of cut logs takes it, and can g
     }),
     { seed: SEED, numRuns: caseCount(40, 400) },
   );
-  expect(Math.min(stopped, lacking)).toBeGreaterThan(50);
+  expect(Math.min(stopped, lacking)).toBeGreaterThan(caseCount(5, 50));
 });
 
 const ascending = (a: number, b: number): number => a - b;

@@ -307,7 +307,7 @@ describe('with rules that ask which event came first, the verdict on a partial o
           if (outcome === 'inconclusive' && !isDue) expect(reason).toMatch(why);
         }
       }),
-      { seed: SEED, numRuns: CASES / 24, maxSkipsPerRun: 20 },
+      { seed: SEED, numRuns: Math.max(20, CASES / 24), maxSkipsPerRun: 20 },
     );
     expect(seen.count('violates')).toBeGreaterThan(0);
     expect(seen.count('conforms') + seen.count('incomplete')).toBeGreaterThan(0);
