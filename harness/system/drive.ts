@@ -1,184 +1,156 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { COUNTER, desiredState, UPDATERS } from './desired-state.ts';
+import { checkState, type BrokenInvariant } from './invariants.ts';
 import { PATIENCE, within, type Patience } from './patience.ts';
 import type { Kind, Scenario, Step } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
+import { fieldAt, RejectedRequest, UserClient } from './user-client.ts';
 
 export interface DriveOptions {
-  /** How long one `await` may take before the scenario counts as stuck. */
-  readonly awaitTimeoutMs?: number;
+  /** The time limit of one `await` or `settle` step. Default: 20 s, or 10 virtual minutes in a simulation. */
+  readonly awaitTimeoutMs?: number | undefined;
   readonly patience?: Pick<Patience, 'stepMs' | 'requestMs'>;
   readonly signal?: AbortSignal;
 }
 
-/** What a scenario came to. `stuck`: an `await` ran out of time: the system has stopped short, which is a finding, not a fault of ours. */
+/** The result of the steps. `stuck`: the system did not reach an awaited state. `refused`: its API rejected a request. */
 export type Driven =
   | { readonly kind: 'done' }
-  | { readonly kind: 'stuck'; readonly step: number; readonly message: string }
+  | { readonly kind: 'stuck'; readonly step: number; readonly message: string; readonly broken: readonly BrokenInvariant[] }
   | { readonly kind: 'refused'; readonly step: number; readonly message: string };
 
 const AWAIT_TIMEOUT_MS = 20_000;
-const POLL_MS = 20;
-const NAMESPACE = 'default';
-const USER_AGENT = 'asdrawn-driver';
+const VIRTUAL_AWAIT_TIMEOUT_MS = 600_000;
+const POLL_MIN_MS = 20;
+const POLL_MAX_MS = 250;
 
-/** Plays a scenario as the participant User, over plain HTTP, with Kubernetes' own paths. */
-export async function drive(system: RunningSystem, scenario: Scenario, options: DriveOptions = {}): Promise<Driven> {
-  for (const [index, step] of scenario.steps.entries()) {
-    const outcome = await playStep(system, step, options);
-    if (outcome !== null) return { ...outcome, step: index };
+interface Driver extends DriveOptions {
+  readonly system: RunningSystem;
+  readonly client: UserClient;
+  readonly timeoutMs: number;
+}
+
+type Target = { readonly kind: Kind; readonly name: string };
+type WaitingStep = Extract<Step, { do: 'await' | 'settle' }>;
+
+/** Runs the steps of a scenario as the participant User. */
+export async function drive(system: RunningSystem, { steps }: Scenario, options: DriveOptions = {}): Promise<Driven> {
+  const client = new UserClient(system, (options.patience ?? PATIENCE).requestMs, options.signal);
+  const timeoutMs = options.awaitTimeoutMs ?? (system.simulation === undefined ? AWAIT_TIMEOUT_MS : VIRTUAL_AWAIT_TIMEOUT_MS);
+  const driver = { ...options, system, client, timeoutMs };
+  for (const [index, step] of steps.entries()) {
+    const history = steps.slice(0, index + 1);
+    try {
+      if (step.do !== 'await' && step.do !== 'settle') {
+        await perform(driver, step, history);
+        continue;
+      }
+      const broken = await waitUntilValid(driver, () => (step.do === 'await' ? checkPodCount(client, step) : checkCluster(driver, history)));
+      if (broken.length > 0) return { kind: 'stuck', step: index, message: broken.map(({ message }) => message).join('; '), broken };
+    } catch (error) {
+      if (!(error instanceof RejectedRequest)) throw error;
+      return { kind: 'refused', step: index, message: error.message };
+    }
   }
   return { kind: 'done' };
 }
 
-type StepProblem = { readonly kind: 'stuck' | 'refused'; readonly message: string } | null;
-
-async function playStep(system: RunningSystem, step: Step, options: DriveOptions): Promise<StepProblem> {
-  const { stepMs } = options.patience ?? PATIENCE;
+async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history: readonly Step[]): Promise<unknown> {
+  const { system, client, signal, patience = PATIENCE } = driver;
   switch (step.do) {
     case 'pause':
-      await within(stepMs, `pause("${step.component}")`, () => system.pause(step.component), options.signal);
-      return null;
     case 'resume':
-      await within(stepMs, `resume("${step.component}")`, () => system.resume(step.component), options.signal);
-      return null;
+      return within(patience.stepMs, `${step.do}("${step.component}")`, () => system[step.do](step.component), signal);
     case 'create':
-      return send(
-        system,
-        'POST',
-        collectionOf(step.kind),
-        manifestOf(step.kind, step.name, step.replicas ?? 1),
-        options,
-      );
+      return client.send('POST', client.path(step.kind), manifestOf(step, step.replicas ?? 1, client.images[0]));
     case 'scale':
-      return send(
-        system,
-        'PATCH',
-        `${collectionOf(step.kind)}/${step.name}/scale`,
-        {
-          spec: { replicas: step.replicas },
-        },
-        options,
-      );
+      return client.send('PATCH', `${client.path(step.kind, step.name)}/scale`, { spec: { replicas: step.replicas } });
+    case 'rollout': {
+      const image = desiredState(history).find(({ kind, name }) => kind === step.kind && name === step.name)?.image ?? 1;
+      return client.send('PATCH', client.path(step.kind, step.name), { spec: { template: { spec: podSpecOf(client.images[image]) } } });
+    }
+    case 'update':
+      return raceUpdates(driver, client.path(step.kind, step.name));
+    case 'evict':
+      return evict(client, step);
     case 'delete':
-      return send(system, 'DELETE', `${collectionOf(step.kind)}/${step.name}`, undefined, options);
-    case 'await':
-      return awaitPods(system, step, options);
+      return client.send('DELETE', client.path(step.kind, step.name));
+    case 'wait':
+      return wait(driver, step.ms);
+    case 'fault':
+      return system.simulation?.inject(step);
   }
 }
 
-const COLLECTIONS: Readonly<Record<Kind, string>> = {
-  pod: `/api/v1/namespaces/${NAMESPACE}/pods`,
-  replicaset: `/apis/apps/v1/namespaces/${NAMESPACE}/replicasets`,
-  deployment: `/apis/apps/v1/namespaces/${NAMESPACE}/deployments`,
-};
+const wait = ({ system, signal }: Driver, ms: number): Promise<void> => system.simulation?.advance(ms) ?? sleep(ms, undefined, { signal });
 
-const collectionOf = (kind: Kind): string => COLLECTIONS[kind];
-
-async function send(
-  system: RunningSystem,
-  method: string,
-  path: string,
-  body: unknown,
-  options: DriveOptions,
-): Promise<StepProblem> {
-  const contentType = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
-  const { isOk, status, text } = await request(
-    system,
-    path,
-    {
-      method,
-      headers: { 'user-agent': USER_AGENT, 'content-type': contentType },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-    },
-    options,
-  );
-  if (isOk) return null;
-  return { kind: 'refused', message: `${method} ${path} was answered ${status}: ${text.slice(0, 300)}` };
+/** All clients start from the same version, so the server must make all but one of them read again. */
+async function raceUpdates(driver: Driver, path: string): Promise<void> {
+  const original = await driver.client.get(path);
+  for (let updater = 0; updater < UPDATERS; updater++) await increment(driver, path, original);
 }
 
-interface Answer {
-  readonly isOk: boolean;
-  readonly status: number;
-  readonly text: string;
-}
-
-/** One request, answered in time and with a body of bounded length; anything else is thrown, by name. */
-function request(system: RunningSystem, path: string, init: RequestInit, options: DriveOptions): Promise<Answer> {
-  const what = `${init.method ?? 'GET'} ${system.apiUrl}${path}`;
-  const ended = new AbortController();
-  const ask = async (): Promise<Answer> => {
-    const response = await fetch(system.apiUrl + path, { ...init, signal: ended.signal }).catch((error: unknown) => {
-      throw new Error(`${what} failed${causeOf(error)}`);
-    });
-    return { isOk: response.ok, status: response.status, text: await bodyOf(response, what) };
-  };
-  return within((options.patience ?? PATIENCE).requestMs, what, ask, options.signal).finally(() => {
-    ended.abort();
-  });
-}
-
-function causeOf(error: unknown): string {
-  const cause = error instanceof Error && error.cause instanceof Error ? error.cause : null;
-  return cause === null || cause.message === '' ? '' : `: ${cause.message}`;
-}
-
-const BODY_BYTES_MAX = 64 * 1024 * 1024;
-
-async function bodyOf(response: Response, what: string): Promise<string> {
-  const decoder = new TextDecoder();
-  let bytes = 0;
-  let text = '';
-  if (response.body === null) return text;
-  const body: AsyncIterable<Uint8Array> = response.body;
-  for await (const chunk of body) {
-    bytes += chunk.byteLength;
-    if (bytes > BODY_BYTES_MAX) throw new Error(`${what} was answered with more than ${BODY_BYTES_MAX} bytes`);
-    text += decoder.decode(chunk, { stream: true });
+async function increment(driver: Driver, path: string, object: unknown, backoffMs = 1): Promise<void> {
+  const count = Number(fieldAt(object, 'metadata', 'annotations', COUNTER) ?? 0);
+  const metadata = { resourceVersion: fieldAt(object, 'metadata', 'resourceVersion'), annotations: { [COUNTER]: String(count + 1) } };
+  try {
+    await driver.client.send('PATCH', path, { metadata });
+  } catch (error) {
+    if (!hasStatus(error, 409) || backoffMs > driver.timeoutMs) throw error;
+    await wait(driver, backoffMs);
+    await increment(driver, path, await driver.client.get(path), backoffMs * 2);
   }
-  return text + decoder.decode();
 }
 
-/** Polls the pods of an object until there are as many, and as many Running, as awaited. */
-async function awaitPods(
-  system: RunningSystem,
-  step: Step & { readonly do: 'await' },
-  options: DriveOptions,
-): Promise<StepProblem> {
-  const deadline = performance.now() + (options.awaitTimeoutMs ?? AWAIT_TIMEOUT_MS);
-  let seen = 'nothing';
-  while (performance.now() < deadline && options.signal?.aborted !== true) {
-    const phases = await phasesOf(system, step, options);
-    const running = phases.filter((phase) => phase === 'Running').length;
-    if (phases.length === step.pods && running === step.running) return null;
-    seen = `${phases.length} pods, ${running} Running`;
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+async function evict(client: UserClient, target: Target): Promise<void> {
+  const name = fieldAt(await podsOf(client, target), 0, 'metadata', 'name');
+  try {
+    if (typeof name === 'string') await client.send('DELETE', client.path('pod', name));
+  } catch (error) {
+    // Its controller may have deleted it first.
+    if (!hasStatus(error, 404)) throw error;
   }
-  return {
-    kind: 'stuck',
-    message: `${step.kind} ${step.name}: awaited ${step.pods} pods, ${step.running} Running; there are ${seen}`,
-  };
 }
 
-async function phasesOf(
-  system: RunningSystem,
-  { kind, name }: { readonly kind: Kind; readonly name: string },
-  options: DriveOptions,
-): Promise<string[]> {
-  const query = kind === 'pod' ? `fieldSelector=metadata.name%3D${name}` : `labelSelector=app%3D${name}`;
-  const path = `${COLLECTIONS.pod}?${query}`;
-  const { status, text } = await request(system, path, { headers: { 'user-agent': USER_AGENT } }, options);
-  const body = jsonOf(text);
-  if (body === undefined) throw new Error(`GET ${path} was answered ${status} with something that is not JSON`);
-  const items = isRecord(body) && Array.isArray(body['items']) ? (body['items'] as readonly unknown[]) : [];
-  return items.map((item) => {
-    const status = isRecord(item) ? item['status'] : undefined;
-    const phase = isRecord(status) ? status['phase'] : undefined;
-    return typeof phase === 'string' ? phase : 'Pending';
-  });
+const hasStatus = (error: unknown, status: number): boolean => error instanceof RejectedRequest && error.status === status;
+
+/** Returns what is still wrong when the time is up. A simulation is checked once, when it has no work left. */
+async function waitUntilValid(driver: Driver, check: () => Promise<readonly BrokenInvariant[]>): Promise<readonly BrokenInvariant[]> {
+  const { system: { simulation }, timeoutMs } = driver;
+  if (simulation !== undefined) {
+    if (await simulation.runUntilIdle(timeoutMs)) return check();
+    return [{ invariant: 'settles', message: `the system is still busy after ${timeoutMs / 1000} s of virtual time` }];
+  }
+  const deadline = performance.now() + timeoutMs;
+  for (let pollMs = POLL_MIN_MS; ; pollMs = Math.min(POLL_MAX_MS, pollMs * 1.2)) {
+    const broken = await check();
+    if (broken.length === 0 || performance.now() >= deadline) return broken;
+    await wait(driver, pollMs);
+  }
 }
 
-function manifestOf(kind: Kind, name: string, replicas: number): unknown {
+async function checkPodCount(client: UserClient, step: Extract<Step, { do: 'await' }>): Promise<readonly BrokenInvariant[]> {
+  const pods = await podsOf(client, step);
+  const running = pods.filter((pod) => fieldAt(pod, 'status', 'phase') === 'Running').length;
+  if (pods.length === step.pods && running === step.running) return [];
+  const message = `${step.kind} ${step.name}: expected ${step.pods} pods, ${step.running} Running; found ${pods.length} pods, ${running} Running`;
+  return [{ invariant: 'replicas-running', message }];
+}
+
+async function checkCluster({ system, client }: Driver, history: readonly Step[]): Promise<readonly BrokenInvariant[]> {
+  const objects = { deployment: await client.list('deployment'), replicaset: await client.list('replicaset'), pod: await client.list('pod') };
+  return checkState(history, { objects, images: client.images, containers: await system.containers?.() });
+}
+
+function podsOf(client: UserClient, { kind, name }: Target): Promise<readonly unknown[]> {
+  return client.list('pod', kind === 'pod' ? `?fieldSelector=metadata.name%3D${name}` : `?labelSelector=app%3D${name}`);
+}
+
+const podSpecOf = (image: string): object => ({ containers: [{ name: 'main', image }] });
+
+function manifestOf({ kind, name }: Target, replicas: number, image: string): unknown {
   const labels = { app: name };
-  const podSpec = { containers: [{ name: 'main', image: 'pause' }] };
+  const podSpec = podSpecOf(image);
   if (kind === 'pod') return { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec: podSpec };
   return {
     apiVersion: 'apps/v1',
@@ -188,12 +160,3 @@ function manifestOf(kind: Kind, name: string, replicas: number): unknown {
   };
 }
 
-function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;

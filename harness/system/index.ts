@@ -4,3 +4,5 @@ export { drive, type Driven, type DriveOptions } from './drive.ts';
 export { loadSystem } from './load.ts';
 export { PATIENCE, type Patience } from './patience.ts';
 export { play, type Played, type PlayOptions } from './play.ts';
+export { CHANNELS, CLUSTER_FAULTS, COMPONENT_FAULTS, COMPONENTS, type Channel, type ComponentName, type Fault } from './faults.ts';
+export { INVARIANTS, type BrokenInvariant } from './invariants.ts';

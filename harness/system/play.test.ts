@@ -1,4 +1,4 @@
-import { EventEmitter } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from '@jest/globals';
@@ -110,11 +110,11 @@ describe('a system under test that misbehaves ends the run with one message, and
   test.each<[string, RequestListener, RegExp]>([
     ['never answers', () => undefined, /^x: POST \S+ took longer/],
     ['hangs up', (request) => request.socket.destroy(), /^x: POST \S+ failed/],
-    ['refuses', (_, response) => response.writeHead(409).end('no'), /step 1 of "s": POST \S+ was answered 409: no/],
+    ['refuses', (_, response) => response.writeHead(409).end('no'), /step 1 of "s": POST \S+ returned 409: no/],
     [
       'answers a page to a list',
       ({ method }, response) => response.end(method === 'POST' ? '{}' : '<html>'),
-      /^x: GET \S+ was answered 200 with something that is not JSON$/,
+      /^x: GET \S+ returned a body that is not JSON$/,
     ],
   ])('one whose API %s', async (_, api, says) => {
     const patience = { ...IMPATIENT, requestMs: says.source.includes('longer') ? SHORT : 10_000 };
@@ -154,6 +154,35 @@ describe('a system under test that misbehaves ends the run with one message, and
       expect(strays.listenerCount(event)).toBe(0);
     },
   );
+
+  test('an interruption during start() stops the system once it has started', async () => {
+    const controller = new AbortController();
+    const stop = counter();
+    const inner = await systemWith({ stop });
+    const system: SystemUnderTest = {
+      name: 'x',
+      start: async (options, context) => {
+        controller.abort();
+        await once(context!.signal, 'abort');
+        await new Promise(setImmediate);
+        return inner.start(options);
+      },
+    };
+    const played = await play(system, scenario(CREATE), { signal: controller.signal });
+    expect(played).toMatchObject({ kind: 'failed', message: 'x did not start: interrupted' });
+    expect(stop.calls()).toBe(1);
+  });
+
+  test('a system with an incomplete interface is still stopped', async () => {
+    const stop = counter();
+    expect(await play(started({ stop }), scenario())).toMatchObject({ kind: 'failed' });
+    expect(stop.calls()).toBe(1);
+  });
+
+  test('faults are never dropped silently on a system that cannot inject them', async () => {
+    const played = await play(await systemWith(), scenario({ do: 'fault', fault: 'write-conflict' }));
+    expect(played).toMatchObject({ kind: 'failed', message: expect.stringContaining('does not support') });
+  });
 
   test('an interruption stops the system in the middle of what it does', async () => {
     const controller = new AbortController();

@@ -1,23 +1,31 @@
 import type { Diagnostic } from '../diagnostics/index.ts';
 import { fetchTrace, type Trace } from '../trace/index.ts';
 import { drive } from './drive.ts';
+import type { Fault } from './faults.ts';
+import { checkHistory, type BrokenInvariant } from './invariants.ts';
 import { asError, PATIENCE, within, type Patience } from './patience.ts';
-import type { Scenario } from './scenario.ts';
+import { needsSimulation, type Scenario } from './scenario.ts';
 import { listenForStrays, type StraySource } from './stray-errors.ts';
 import type { RunningSystem, SystemUnderTest } from './types.ts';
+import { fieldAt } from './user-client.ts';
 
 export type Played =
   | {
       readonly kind: 'played';
       readonly trace: Trace;
       readonly diagnostics: readonly Diagnostic[];
+      /** Why the system did not reach an awaited state. */
       readonly stuck: string | null;
+      readonly broken: readonly BrokenInvariant[];
+      readonly firedFaults: readonly Fault[];
     }
-  | { readonly kind: 'failed'; readonly message: string; readonly hint: string };
+  | { readonly kind: 'failed'; readonly message: string; readonly hint: string; /** The system runs, but its API rejected a step. */ readonly isRejected?: true };
 
 export interface PlayOptions {
   /** Ends the play; the system is stopped all the same. */
   readonly signal?: AbortSignal;
+  /** The time limit of one `await` or `settle` step. */
+  readonly awaitTimeoutMs?: number | undefined;
   readonly patience?: Partial<Patience>;
   /** Where errors arrive that the system throws outside of any call; default: this process. */
   readonly strays?: StraySource;
@@ -25,11 +33,13 @@ export interface PlayOptions {
 
 /** Starts the system, plays the scenario, and fetches the trace from its endpoint. Always stops the system. */
 export async function play(system: SystemUnderTest, scenario: Scenario, options: PlayOptions = {}): Promise<Played> {
+  if (needsSimulation(scenario) && system.simulated !== true)
+    return { kind: 'failed', message: `"${scenario.name}" has faults, latencies or delivery choices, which ${system.name} does not support`, hint: 'run it on a simulated system, or remove the `fault` steps, `latencyMs` and `choices`' };
   const patience: Patience = { ...PATIENCE, ...options.patience };
   const strays = listenForStrays(options.strays ?? process);
   const signals = [strays.signal, ...(options.signal === undefined ? [] : [options.signal])];
   try {
-    const played = await playOnce(system, scenario, { patience, signal: AbortSignal.any(signals) });
+    const played = await playOnce(system, scenario, { patience, awaitTimeoutMs: options.awaitTimeoutMs, signal: AbortSignal.any(signals) });
     const stray = strays.first();
     if (stray === null) return played;
     return {
@@ -43,15 +53,16 @@ export async function play(system: SystemUnderTest, scenario: Scenario, options:
 }
 
 interface Bounds {
+  readonly awaitTimeoutMs: number | undefined;
   readonly patience: Patience;
   readonly signal: AbortSignal;
 }
 
 async function playOnce(system: SystemUnderTest, scenario: Scenario, bounds: Bounds): Promise<Played> {
-  const { patience, signal } = bounds;
+  const { patience } = bounds;
   let started: unknown;
   try {
-    started = await within(patience.startMs, 'starting', () => system.start(scenario.start), signal);
+    started = await start(system, scenario, bounds);
   } catch (error) {
     return {
       kind: 'failed',
@@ -60,7 +71,10 @@ async function playOnce(system: SystemUnderTest, scenario: Scenario, bounds: Bou
     };
   }
   const missing = missingIn(started);
-  if (missing !== null) return notRunning(system, missing);
+  if (missing !== null) {
+await abandon(started, patience);
+return notRunning(system, missing);
+}
   // Its form was checked one line above; a compiler cannot follow a table of names.
   const running = started as RunningSystem;
   const played = await drivenAndRead(system, running, scenario, bounds);
@@ -68,23 +82,50 @@ async function playOnce(system: SystemUnderTest, scenario: Scenario, bounds: Bou
   return played.kind === 'failed' || unstopped === null ? played : unstopped;
 }
 
+async function start(system: SystemUnderTest, scenario: Scenario, { patience, signal }: Bounds): Promise<unknown> {
+  const cancelled = new AbortController();
+  let starting: Promise<unknown> | undefined;
+  try {
+    return await within(patience.startMs, 'starting', () => (starting = system.start(scenario.start, { signal: cancelled.signal })), signal);
+  } catch (error) {
+    cancelled.abort();
+    // start() may already have spawned processes, and only its result can stop them.
+    await abandon(starting, patience);
+    throw error;
+  }
+}
+
+/** Stops a system that will not be used. Errors are dropped, because the caller reports the one that came first. */
+async function abandon(starting: unknown, { stopMs }: Patience): Promise<void> {
+  const stopWhenStarted = async (): Promise<void> => {
+    const started: unknown = await starting;
+    const stopSystem = fieldAt(started, 'stop');
+    if (typeof stopSystem === 'function') await Reflect.apply(stopSystem, started, []);
+  };
+  await within(stopMs, 'stop()', stopWhenStarted).catch(() => undefined);
+}
+
 async function drivenAndRead(
   system: SystemUnderTest,
   running: RunningSystem,
   scenario: Scenario,
-  { patience, signal }: Bounds,
+  bounds: Bounds,
 ): Promise<Played> {
+const { patience, signal } = bounds;
   try {
-    const driven = await drive(running, scenario, { patience, signal });
+    const driven = await drive(running, scenario, bounds);
     if (driven.kind === 'refused')
       return {
         kind: 'failed',
         message: `step ${driven.step + 1} of "${scenario.name}": ${driven.message}`,
-        hint: 'correct the scenario',
+        hint: 'correct the scenario', isRejected: true,
       };
     await within(patience.finishMs, 'finish()', () => running.finish(), signal);
-    const { value, diagnostics } = await fetchTrace(running.traceUrl, { signal });
-    return { kind: 'played', trace: value, diagnostics, stuck: driven.kind === 'stuck' ? driven.message : null };
+    const { value: trace, diagnostics } = await (running.readTrace?.(signal) ?? fetchTrace(running.traceUrl, { signal }));
+    const stuck = driven.kind === 'stuck' ? driven : null;
+    const broken = [...(stuck?.broken ?? []), ...checkHistory(scenario.steps, trace)];
+    const firedFaults = running.simulation?.firedFaults() ?? [];
+    return { kind: 'played', trace, diagnostics, stuck: stuck?.message ?? null, broken, firedFaults };
   } catch (error) {
     return {
       kind: 'failed',

@@ -1,8 +1,9 @@
+import { CHANNELS, CLUSTER_FAULTS, COMPONENT_FAULTS, COMPONENTS, type Fault } from './faults.ts';
 import type { StartOptions } from './types.ts';
 
 export type Kind = 'pod' | 'replicaset' | 'deployment';
 
-/** One thing that the User does, or waits for. Plain data: a scenario can be written to a file and repeated. */
+/** One step of a scenario. Plain data, so that a scenario can be saved and replayed. */
 export type Step =
   | { readonly do: 'create'; readonly kind: Kind; readonly name: string; readonly replicas?: number }
   | {
@@ -12,6 +13,16 @@ export type Step =
       readonly replicas: number;
     }
   | { readonly do: 'delete'; readonly kind: Kind; readonly name: string }
+  /** Switches the pod template to the other image. */
+  | { readonly do: 'rollout'; readonly kind: 'deployment'; readonly name: string }
+  /** Deletes one pod of the workload, if it has any. */
+  | { readonly do: 'evict'; readonly kind: 'replicaset' | 'deployment'; readonly name: string }
+  /** Two clients read the same version of the object, and each increments a counter in it. */
+  | { readonly do: 'update'; readonly kind: Kind; readonly name: string }
+  | { readonly do: 'wait'; readonly ms: number }
+  /** Waits until the cluster is in the state that the earlier steps ask for. */
+  | { readonly do: 'settle' }
+  | ({ readonly do: 'fault' } & Fault)
   | { readonly do: 'pause' | 'resume'; readonly component: string }
   /** Until exactly `pods` pods of it exist and `running` of them are Running; `pods: 0` waits until they are gone. */
   | {
@@ -22,6 +33,7 @@ export type Step =
       readonly running: number;
     };
 
+/** How to start a control plane, and what to do to it. */
 export interface Scenario {
   readonly name: string;
   readonly start: StartOptions;
@@ -35,6 +47,8 @@ export const PLAIN_START: StartOptions = {
   watchDelaysMs: [],
   mutants: [],
 };
+
+const START_KEYS = [...Object.keys(PLAIN_START), 'latencyMs', 'choices'];
 
 export const STEPS_MAX = 1_000;
 
@@ -63,17 +77,20 @@ export function readScenario(text: string): Scenario | string {
 }
 
 function readStart(value: unknown): StartOptions | string {
-  if (!isRecord(value)) return 'start: an object {nodes, dispatch, replyDelaysMs, watchDelaysMs, mutants}';
-  const unknown = Object.keys(value).find((key) => !Object.hasOwn(PLAIN_START, key));
-  if (unknown !== undefined) return `start.${unknown}: not known; write one of ${Object.keys(PLAIN_START).join(', ')}`;
+  if (!isRecord(value)) return 'start: expected an object {nodes, dispatch, replyDelaysMs, watchDelaysMs, mutants}';
+  const unknown = Object.keys(value).find((key) => !START_KEYS.includes(key));
+  if (unknown !== undefined) return `start.${unknown}: not known; write one of ${START_KEYS.join(', ')}`;
   const merged = { ...PLAIN_START, ...value };
   const { nodes, dispatch, replyDelaysMs, watchDelaysMs, mutants } = merged as Record<string, unknown>;
-  if (!isCount(nodes, 1, 100)) return 'start.nodes: a whole number from 1 to 100';
-  if (dispatch !== 'free' && dispatch !== 'respond-first') return 'start.dispatch: "free" or "respond-first"';
-  if (!isList(replyDelaysMs, isDelay)) return 'start.replyDelaysMs: a list of milliseconds, each at most 60000';
-  if (!isList(watchDelaysMs, isDelay)) return 'start.watchDelaysMs: a list of milliseconds, each at most 60000';
-  if (!isList(mutants, isText)) return 'start.mutants: a list of names';
-  return { nodes, dispatch, replyDelaysMs, watchDelaysMs, mutants };
+  if (!isCount(nodes, 1, 100)) return 'start.nodes: expected an integer from 1 to 100';
+  if (dispatch !== 'free' && dispatch !== 'respond-first') return 'start.dispatch: expected "free" or "respond-first"';
+  if (!isList(replyDelaysMs, isDelay)) return 'start.replyDelaysMs: expected a list of milliseconds, each at most 60000';
+  if (!isList(watchDelaysMs, isDelay)) return 'start.watchDelaysMs: expected a list of milliseconds, each at most 60000';
+  if (!isList(mutants, isText)) return 'start.mutants: expected a list of names';
+  const { latencyMs, choices } = value;
+  if (latencyMs !== undefined && !isLatencies(latencyMs)) return `start.latencyMs: expected milliseconds (at most 60000) for any of ${CHANNELS.join(', ')}`;
+  if (choices !== undefined && !isList(choices, isIndex)) return 'start.choices: expected a list of integers from 0 to 100000';
+  return { nodes, dispatch, replyDelaysMs, watchDelaysMs, mutants, ...(latencyMs && { latencyMs }), ...(choices && { choices }) };
 }
 
 function readStep(value: unknown): Step | string {
@@ -85,22 +102,49 @@ function readStep(value: unknown): Step | string {
       return isText(component) ? { do: value['do'], component } : 'component: a name is missing';
     case 'create':
       if (!isKind(kind) || !isText(name)) return 'create needs kind (pod, replicaset, deployment) and name';
-      if (replicas !== undefined && !isCount(replicas, 0, 1_000)) return 'replicas: a whole number from 0 to 1000';
+      if (replicas !== undefined && !isCount(replicas, 0, 1_000)) return 'replicas: expected an integer from 0 to 1000';
       return { do: 'create', kind, name, ...(replicas === undefined ? {} : { replicas }) };
     case 'scale':
       if (!isKind(kind) || kind === 'pod' || !isText(name)) return 'scale needs kind (replicaset, deployment) and name';
       return isCount(replicas, 0, 1_000)
         ? { do: 'scale', kind, name, replicas }
-        : 'replicas: a whole number from 0 to 1000';
+        : 'replicas: expected an integer from 0 to 1000';
     case 'delete':
       return isKind(kind) && isText(name) ? { do: 'delete', kind, name } : 'delete needs kind and name';
     case 'await':
       if (!isKind(kind) || !isText(name)) return 'await needs kind and name';
-      if (!isCount(pods, 0, 1_000) || !isCount(running, 0, 1_000)) return 'await needs pods and running, whole numbers';
+      if (!isCount(pods, 0, 1_000) || !isCount(running, 0, 1_000)) return 'await needs pods and running, both integers';
       return { do: 'await', kind, name, pods, running };
+    case 'rollout':
+      return kind === 'deployment' && isText(name) ? { do: 'rollout', kind, name } : 'rollout needs kind (deployment) and name';
+    case 'evict':
+      return isKind(kind) && kind !== 'pod' && isText(name) ? { do: 'evict', kind, name } : 'evict needs kind (replicaset, deployment) and name';
+    case 'update':
+      return isKind(kind) && isText(name) ? { do: 'update', kind, name } : 'update needs kind and name';
+    case 'wait':
+      return isDelay(value['ms']) ? { do: 'wait', ms: value['ms'] } : 'ms: expected a number from 0 to 60000';
+    case 'settle':
+      return { do: 'settle' };
+    case 'fault':
+      return readFault(value);
     default:
-      return 'do: one of create, scale, delete, pause, resume, await';
+      return 'do: expected one of create, scale, rollout, update, evict, delete, pause, resume, wait, await, settle, fault';
   }
+}
+
+function readFault({ fault, component, channel, ms, skip = 0 }: Record<string, unknown>): Step | string {
+  if (!isIndex(skip)) return 'skip: expected an integer from 0 to 100000';
+  if (isOneOf(fault, CLUSTER_FAULTS)) return { do: 'fault', fault, skip };
+  if (isOneOf(fault, COMPONENT_FAULTS))
+    return isOneOf(component, COMPONENTS) ? { do: 'fault', fault, component, skip } : `component: expected one of ${COMPONENTS.join(', ')}`;
+  if (fault !== 'delay') return `fault: expected one of ${[...COMPONENT_FAULTS, ...CLUSTER_FAULTS, 'delay'].join(', ')}`;
+  if (!isOneOf(channel, CHANNELS)) return `channel: expected one of ${CHANNELS.join(', ')}`;
+  return isDelay(ms) ? { do: 'fault', fault, channel, ms, skip } : 'ms: expected a number from 0 to 60000';
+}
+
+/** Whether the scenario has faults, latencies or delivery choices, which only a simulation supports. */
+export function needsSimulation({ start: { latencyMs = {}, choices = [] }, steps }: Scenario): boolean {
+  return Object.keys(latencyMs).length + choices.length > 0 || steps.some((step) => step.do === 'fault');
 }
 
 /** Kubernetes names: lower case letters, digits and `-`; so they are safe in a path. */
@@ -115,3 +159,7 @@ const isCount = (value: unknown, min: number, max: number): value is number =>
 const isDelay = (value: unknown): value is number => typeof value === 'number' && value >= 0 && value <= 60_000;
 const isList = <T>(value: unknown, item: (entry: unknown) => entry is T): value is readonly T[] =>
   Array.isArray(value) && value.length <= 1_000 && value.every(item);
+const isIndex = (value: unknown): value is number => isCount(value, 0, 100_000);
+const isOneOf = <T>(value: unknown, allowed: readonly T[]): value is T => allowed.some((one) => one === value);
+const isLatencies = (value: unknown): value is NonNullable<StartOptions['latencyMs']> =>
+  isRecord(value) && Object.entries(value).every(([channel, ms]) => isOneOf(channel, CHANNELS) && isDelay(ms));

@@ -1,38 +1,81 @@
+import type { Read } from '../diagnostics/index.ts';
+import type { Trace } from '../trace/index.ts';
+import type { Channel, Fault } from './faults.ts';
+
 /**
- * The port to a system under test. A module named by `--system MODULE` has a named export `system: SystemUnderTest`.
- * The harness drives a running system over HTTP as the participant User, and reads what happened from its trace endpoint.
+ * A control plane with a Kubernetes-like API. A `--system` module exports one as `system`. The harness sends it requests as
+ * the participant User, then reads its trace.
  */
 export interface SystemUnderTest {
   readonly name: string;
-  start(options: StartOptions): Promise<RunningSystem>;
+  /** The system is managed elsewhere and ignores the start options, so the fuzzer generates only API operations. */
+  readonly external?: true;
+  /** The system is a deterministic simulation: `start` returns `simulation`, and supports `latencyMs` and `choices`. */
+  readonly simulated?: true;
+  /** `signal` is aborted on interruption or timeout. A system that finishes starting afterwards is still stopped. */
+  start(options: StartOptions, context?: { readonly signal: AbortSignal }): Promise<RunningSystem>;
 }
 
-/** Everything here is data, so a run can be written down and repeated. */
+/** How to start a system. Plain data, so that a run can be saved and replayed. */
 export interface StartOptions {
   /** Worker nodes, 1 or more. */
   readonly nodes: number;
   /**
-   * When a watcher learns of a change: `respond-first`: after the writer's reply was flushed; `free`: as soon as the store
-   * tells, so that the notification may overtake the reply (how real API servers behave).
+   * When watchers are notified of a change. `respond-first`: after the reply to the writer is sent. `free`: as soon as the
+   * store reports it, so a notification can overtake the reply, as on a real API server.
    */
   readonly dispatch: 'respond-first' | 'free';
-  /** Delays in milliseconds, used in turn, before a reply (a watch notification) is put on the wire. Empty: none. */
+  /** Repeating lists of delays in milliseconds, applied before each reply or watch event is sent. */
   readonly replyDelaysMs: readonly number[];
   readonly watchDelaysMs: readonly number[];
-  /** Names of switchable bugs to switch on. An unknown name is refused. */
+  /** Names of planted bugs to enable. An unknown name is an error. */
   readonly mutants: readonly string[];
+  /** Simulation only: the latency of every message on a channel. */
+  readonly latencyMs?: Readonly<Partial<Record<Channel, number>>>;
+  /** Simulation only: a repeating list that picks the next message among those that are due. 0 is the oldest. */
+  readonly choices?: readonly number[];
 }
 
+/** A started control plane. */
 export interface RunningSystem {
-  /** Base URL of the Kubernetes-like API that the driver speaks to as User, e.g. `http://127.0.0.1:8001`. */
+  /** Base URL of the API, for example `http://127.0.0.1:8001`. */
   readonly apiUrl: string;
   /** Base URL whose `GET /trace` serves the events as NDJSON. */
   readonly traceUrl: string;
-  /** Stops a component ("scheduler", "kubelet", …) from acting; it keeps its connections. */
+  /** The namespace that scenarios work in. Default: `default`. */
+  readonly namespace?: string;
+  /** The image of new pods, and the image that rollouts alternate it with. */
+  readonly images?: readonly [string, string];
+  readonly simulation?: Simulation;
+  /** Replaces the global `fetch` for API requests, for example to add credentials. */
+  fetch?(url: string, init: RequestInit): Promise<Response>;
+  /** Replaces reading `traceUrl`. Called after `finish`. */
+  readTrace?(signal: AbortSignal): Promise<Read<Trace>>;
+  /** Lists the containers that really run, so that they can be compared with the pods. */
+  containers?(): Promise<readonly RunningContainer[]>;
+  /** Stops a component ("scheduler", "kubelet", …) from acting. It keeps its connections. */
   pause(component: string): Promise<void>;
   resume(component: string): Promise<void>;
-  /** Waits until nothing is in flight, stops the components and closes the trace with its end marker; the trace stays readable. */
+  /** Waits until nothing is in flight, stops the components and writes the trace's end marker. The trace stays readable. */
   finish(): Promise<void>;
-  /** Frees everything: processes, sockets, files. Idempotent. */
+  /** Releases all processes, sockets and files. Idempotent. */
   stop(): Promise<void>;
+}
+
+/** A running container, by the names of its pod and node. */
+export interface RunningContainer {
+  readonly pod: string;
+  readonly node: string;
+}
+
+/** Controls a simulated system. Its time passes only during requests and during these calls. */
+export interface Simulation {
+  /** Runs for this many virtual milliseconds. */
+  advance(ms: number): Promise<void>;
+  /** Runs until no work is left. Returns false if work remains after `timeoutMs` of virtual time. */
+  runUntilIdle(timeoutMs: number): Promise<boolean>;
+  /** Schedules a fault. */
+  inject(fault: Fault): void;
+  /** The scheduled faults that have occurred. */
+  firedFaults(): readonly Fault[];
 }

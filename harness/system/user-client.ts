@@ -1,0 +1,105 @@
+import { within } from './patience.ts';
+import type { Kind } from './scenario.ts';
+import type { RunningSystem } from './types.ts';
+
+const USER_AGENT = 'asdrawn-driver';
+const DEFAULT_IMAGES = ['pause', 'pause:2'] as const;
+
+/** The API replied with an error status. */
+export class RejectedRequest extends Error {
+  readonly status: number;
+
+  constructor(request: string, status: number, body: string) {
+    super(`${request} returned ${status}: ${body.slice(0, 300)}`);
+    this.status = status;
+  }
+}
+
+/** Sends Kubernetes API requests as the participant User, with limits on time and response size. */
+export class UserClient {
+  readonly images: readonly [string, string];
+  readonly #system: RunningSystem;
+  readonly #timeoutMs: number;
+  readonly #signal: AbortSignal | undefined;
+
+  constructor(system: RunningSystem, timeoutMs: number, signal?: AbortSignal) {
+    this.images = system.images ?? DEFAULT_IMAGES;
+    this.#system = system;
+    this.#timeoutMs = timeoutMs;
+    this.#signal = signal;
+  }
+
+  /** The path of an object, or of its collection. */
+  path(kind: Kind, name?: string): string {
+    const collection = `/${kind === 'pod' ? 'api' : 'apis/apps'}/v1/namespaces/${this.#system.namespace ?? 'default'}/${kind}s`;
+    return name === undefined ? collection : `${collection}/${encodeURIComponent(name)}`;
+  }
+
+  async get(path: string): Promise<unknown> {
+    const text = await this.send('GET', path);
+    try {
+      return JSON.parse(text);
+    } catch {
+      throw new Error(`GET ${path} returned a body that is not JSON`);
+    }
+  }
+
+  async list(kind: Kind, query = ''): Promise<readonly unknown[]> {
+    const items = fieldAt(await this.get(this.path(kind) + query), 'items');
+    return Array.isArray(items) ? (items as readonly unknown[]) : [];
+  }
+
+  /** Returns the response body. Throws `RejectedRequest` for an error status. */
+  async send(method: string, path: string, body?: unknown): Promise<string> {
+    const url = this.#system.apiUrl + path;
+    const what = `${method} ${url}`;
+    const abandoned = new AbortController();
+    const init: RequestInit = {
+      method,
+      headers: { 'user-agent': USER_AGENT, 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' },
+      signal: abandoned.signal,
+      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+    };
+    const request = async (): Promise<string> => {
+      const response = await (this.#system.fetch?.(url, init) ?? fetch(url, init)).catch((error: unknown) => {
+        throw new Error(`${what} failed${causeOf(error)}`);
+      });
+      const text = await bodyOf(response, what);
+      if (!response.ok) throw new RejectedRequest(`${method} ${path}`, response.status, text);
+      return text;
+    };
+    try {
+      return await within(this.#timeoutMs, what, request, this.#signal);
+    } catch (error) {
+      abandoned.abort();
+      throw error;
+    }
+  }
+}
+
+/** A nested field of parsed JSON, or undefined. */
+export function fieldAt(value: unknown, ...path: readonly (string | number)[]): unknown {
+  return path.reduce<unknown>((parent, key) => (typeof parent === 'object' && parent !== null ? Reflect.get(parent, key) : undefined), value);
+}
+
+function causeOf(error: unknown): string {
+  const message = fieldAt(error, 'cause', 'message') ?? fieldAt(error, 'message');
+  return typeof message === 'string' && message !== '' ? `: ${message}` : '';
+}
+
+const BODY_BYTES_MAX = 64 * 1024 * 1024;
+
+async function bodyOf(response: Response, what: string): Promise<string> {
+  const decoder = new TextDecoder();
+  let bytes = 0;
+  let text = '';
+  if (response.body === null) return text;
+  const body: AsyncIterable<Uint8Array> = response.body;
+  for await (const chunk of body) {
+    bytes += chunk.byteLength;
+    if (bytes > BODY_BYTES_MAX) throw new Error(`${what} returned more than ${BODY_BYTES_MAX} bytes`);
+    text += decoder.decode(chunk, { stream: true });
+  }
+  return text + decoder.decode();
+}
+
