@@ -1,11 +1,12 @@
-import type { RunningSystem, StartOptions } from '../harness/system/types.ts';
+import type { RunningContainer, RunningSystem, StartOptions } from '../harness/system/types.ts';
 import { createApiServer } from './apiserver/index.ts';
 import { type Component, type Environment, systemClock } from './client/index.ts';
 import { ControllerManager, DeploymentController } from './controllers/index.ts';
 import { Kubelet } from './kubelet/index.ts';
 import { mutantsOf, refuseUnknownMutants } from './mutants.ts';
+import { podAddresses, runningContainers } from './nodes.ts';
 import { becameQuiet } from './quiescence.ts';
-import { type ImageRegistry, ProcessRuntime } from './runtime/index.ts';
+import { type ContainerRuntime, type ImageRegistry, ProcessRuntime } from './runtime/index.ts';
 import { Scheduler } from './scheduler/index.ts';
 import { createMemStore, type Store } from './store/index.ts';
 import { createRecorder, createTraceEndpoint } from './tracing/index.ts';
@@ -14,6 +15,10 @@ export interface ClusterOptions extends StartOptions {
   /** Port of the API; 0 (default): any that is free. The trace is served on another port. */
   readonly port?: number;
   readonly tracePort?: number;
+  /** Default: an in-memory store. The cluster closes it when it stops. */
+  readonly store?: Store;
+  /** Creates the container runtime of a node. Default: one process per container. */
+  readonly createRuntime?: (node: string) => ContainerRuntime;
   readonly images?: ImageRegistry;
   readonly restartBackoffMs?: number;
   readonly heartbeatMs?: number;
@@ -39,7 +44,7 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   if (!Number.isInteger(options.nodes) || options.nodes < 1 || options.nodes > NODES_MAX) {
     throw new Error(`a cluster has 1 to ${NODES_MAX} nodes, not ${options.nodes}`);
   }
-  const cluster = new RunningCluster(options, createMemStore());
+  const cluster = new RunningCluster(options, options.store ?? createMemStore());
   try {
     await cluster.start();
   } catch (error) {
@@ -57,7 +62,7 @@ class RunningCluster implements Cluster {
   readonly #store: Store;
   /** What to free, in the order in which it came about. */
   readonly #open: (() => Promise<void>)[] = [];
-  readonly #runtimes: ProcessRuntime[] = [];
+  readonly #runtimes: ContainerRuntime[] = [];
   /** By the names that `pause` knows; there is one kubelet for each node. */
   readonly #components = new Map<string, Component[]>();
   readonly #nextPodIp = podAddresses();
@@ -75,6 +80,7 @@ class RunningCluster implements Cluster {
       apiUrl: this.apiUrl,
       recorder: this.#recorder,
       clock: systemClock,
+      mutants: new Set(mutantsOf('client', this.#options.mutants)),
       report: (component, problem) => this.#options.report?.(component, problem),
     };
     // Nodes first: the scheduler's first list shows them all, and no early pod finds none.
@@ -99,6 +105,10 @@ class RunningCluster implements Cluster {
   async containerPids(): Promise<readonly number[]> {
     const containers = await Promise.all(this.#runtimes.map((runtime) => runtime.listContainers()));
     return containers.flat().flatMap(({ state }) => (state.kind === 'running' ? [state.pid] : []));
+  }
+
+  containers(): Promise<readonly RunningContainer[]> {
+    return runningContainers(this.#runtimes);
   }
 
   async finish(): Promise<void> {
@@ -165,7 +175,8 @@ class RunningCluster implements Cluster {
 
   async #startNode(environment: Environment, number: number): Promise<void> {
     const { images, mutants, restartBackoffMs, heartbeatMs } = this.#options;
-    const runtime = new ProcessRuntime(images === undefined ? {} : { images });
+    const runtime =
+      this.#options.createRuntime?.(`node-${number}`) ?? new ProcessRuntime(images === undefined ? {} : { images });
     this.#runtimes.push(runtime);
     const kubelet = new Kubelet({
       environment,
@@ -210,13 +221,4 @@ class RunningCluster implements Cluster {
   #all(): readonly Component[] {
     return [...this.#components.values()].flat();
   }
-}
-
-/** Every pod gets an address of its own out of the loopback network, which is bindable as a whole. 127.0.x.y stays the machine's. */
-function podAddresses(): () => string {
-  let given = 0;
-  return () => {
-    given++;
-    return `127.${1 + ((given >> 16) & 0x7f)}.${(given >> 8) & 0xff}.${given & 0xff}`;
-  };
 }

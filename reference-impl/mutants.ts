@@ -1,4 +1,5 @@
 import { API_SERVER_MUTANTS } from './apiserver/index.ts';
+import { CLIENT_MUTANTS } from './client/index.ts';
 import { CONTROLLER_MUTANTS } from './controllers/index.ts';
 import { KUBELET_MUTANTS } from './kubelet/index.ts';
 import { SCHEDULER_MUTANTS } from './scheduler/index.ts';
@@ -10,9 +11,10 @@ export interface Mutant {
   readonly does: string;
 }
 
-/** All bugs there are; each room keeps the rows of its own. */
+/** All mutants. Each module has its own table. */
 export const MUTANTS: readonly Mutant[] = [
   ...rows('apiserver', API_SERVER_MUTANTS),
+  ...rows('client', CLIENT_MUTANTS),
   ...rows('controllers', CONTROLLER_MUTANTS),
   ...rows('scheduler', SCHEDULER_MUTANTS),
   ...rows('kubelet', KUBELET_MUTANTS),

@@ -1,8 +1,8 @@
 import { STATUS_CODES } from 'node:http';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Request, Response } from 'express';
 import { attributesOf, describeRequest, parseObjectPath, resourceNamed } from '../api/index.ts';
 import type { Json, JsonObject, ObjectAttributes } from '../api/index.ts';
+import { pause } from '../client/index.ts';
 import { API_SERVER, participantOf, REPLY_ID_HEADER, REQUEST_ID_HEADER } from '../tracing/index.ts';
 import type { Message, Recorder } from '../tracing/index.ts';
 import type { Delays } from './delays.ts';
@@ -99,7 +99,7 @@ export class Exchange {
     this.#response.once('close', () => {
       leaving.abort();
     });
-    await sleep(delayMs, undefined, { signal: leaving.signal }).catch(() => undefined);
+    await pause(this.#replyDelays.clock, delayMs, leaving.signal);
   }
 
   #recordReply(code: number, attributes: ObjectAttributes): void {

@@ -6,11 +6,13 @@ export interface Mutant {
 
 /** One row per mutant; the name is asked for at the place that it changes. */
 export const API_SERVER_MUTANTS = [
-  { name: 'reply-before-write', does: 'answers 201 to a creation before the object is written to the store' },
-  { name: 'bind-without-write', does: 'answers 201 to a binding and writes nothing' },
-  { name: 'notify-unbound', does: 'tells kubelets of pods that are bound to no node' },
-  { name: 'notify-twice', does: 'sends each watch line two times' },
-  { name: 'accept-stale-update', does: 'lets an update through that was made from an old version of the object' },
+  { name: 'reply-before-write', does: 'replies 201 to a create request before the object is stored' },
+  { name: 'bind-without-write', does: 'replies 201 to a binding without storing it' },
+  { name: 'notify-unbound', does: 'notifies kubelets of pods that are not bound to a node' },
+  { name: 'notify-twice', does: 'sends each watch event twice' },
+  { name: 'accept-stale-update', does: 'accepts an update that is based on an old resourceVersion' },
+  { name: 'watch-from-now', does: 'resumes a watch at the current revision, skipping the changes in between' },
+  { name: 'ignore-write-conflict', does: 'reports success when the store rejects a write as conflicting' },
 ] as const satisfies readonly Mutant[];
 
 export type MutantName = (typeof API_SERVER_MUTANTS)[number]['name'];

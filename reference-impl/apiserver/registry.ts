@@ -124,6 +124,7 @@ export class Registry {
         return { object: atRevision(wanted.object, result.revision), deleted: wanted.kind === 'delete' };
       }
       if (result.current === undefined) throw notFound(subjectOf(target));
+      if (this.#mutants.has('ignore-write-conflict')) return { object: wanted.object, deleted: false };
       state = decode(result.current);
       isLive = true;
     }

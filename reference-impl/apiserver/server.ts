@@ -1,11 +1,11 @@
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { randomInt } from 'node:crypto';
 import express from 'express';
 import type { Express, NextFunction, Request, Response } from 'express';
 import { pathOf, RESOURCES, resourceNamed } from '../api/index.ts';
 import type { Json, Resource } from '../api/index.ts';
+import { type Clock, systemClock } from '../client/index.ts';
 import type { Store } from '../store/index.ts';
 import { StoreError } from '../store/index.ts';
 import { withCause } from '../tracing/index.ts';
@@ -16,6 +16,7 @@ import { DISCOVERY } from './discovery.ts';
 import { Exchange, keyOfPath } from './exchange.ts';
 import { COLLECTION, OBJECT, SUBRESOURCES } from './handlers.ts';
 import type { Handler, Services } from './handlers.ts';
+import { closeServer, HOST_SOURCES } from './host.ts';
 import { selectMutants } from './mutants.ts';
 import { OPENAPI } from './openapi.ts';
 import { Registry } from './registry.ts';
@@ -47,6 +48,8 @@ export interface ApiServerOptions {
   readonly bodyBytesMax?: number;
   /** Where names, uids and times come from. */
   readonly sources?: Sources;
+  /** The clock for delays, watch timeouts and bookmarks. Default: the machine's. */
+  readonly clock?: Clock;
 }
 
 export interface ApiServer {
@@ -58,11 +61,6 @@ export interface ApiServer {
 }
 
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
-const CLOSING_SWEEP_MS = 5;
-const CLOSING_MAX_MS = 1000;
-const RANDOM_STEPS = 2 ** 32;
-
-const SYSTEM: Sources = { random: () => randomInt(RANDOM_STEPS) / RANDOM_STEPS, now: () => Date.now() };
 
 /** A Kubernetes API server over a store. Every request, reply, watch line and store call is recorded where it happens. */
 export function createApiServer(options: ApiServerOptions): ApiServer {
@@ -92,13 +90,13 @@ class Assembly {
     this.#gate = new WriteGate(() => {
       this.#cache.release();
     });
-    const { recorder } = options;
+    const { recorder, clock = systemClock } = options;
     const mutants = selectMutants(options.mutants ?? []);
     const store = new TracedStore(options.store, recorder, (key) => this.#cache.get(key)?.object);
-    const registry = new Registry(store, this.#cache, options.sources ?? SYSTEM, mutants);
-    const delays = new Delays(options.watchDelaysMs ?? []);
+    const registry = new Registry(store, this.#cache, options.sources ?? HOST_SOURCES, mutants);
+    const delays = new Delays(options.watchDelaysMs ?? [], clock);
     this.#services = { store, registry, cache: this.#cache, recorder, delays, mutants, open: new Set() };
-    this.#replyDelays = new Delays(options.replyDelaysMs ?? []);
+    this.#replyDelays = new Delays(options.replyDelaysMs ?? [], clock);
     this.#ready = withCause(undefined, () => this.#start());
     // Whoever waits for it hears of a failure; without this, one that comes before the first request would end the process.
     this.#ready.catch(() => undefined);
@@ -131,22 +129,7 @@ class Assembly {
 
   async #stopListening(server: Server): Promise<void> {
     for (const stream of this.#services.open) stream.end();
-    const closed = new Promise<void>((resolve) => {
-      server.close(() => {
-        resolve();
-      });
-    });
-    // A connection becomes idle when its response has gone out, and would then be kept for the next request.
-    const sweep = setInterval(() => {
-      server.closeIdleConnections();
-    }, CLOSING_SWEEP_MS);
-    // A client that does not read does not keep the server.
-    const force = setTimeout(() => {
-      server.closeAllConnections();
-    }, CLOSING_MAX_MS);
-    await closed;
-    clearInterval(sweep);
-    clearTimeout(force);
+    await closeServer(server);
     await this.close();
   }
 

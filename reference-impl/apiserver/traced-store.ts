@@ -1,8 +1,8 @@
-import { attributesOf } from '../api/index.ts';
+import { attributesOf, numberAt } from '../api/index.ts';
 import type { JsonObject } from '../api/index.ts';
 import { prefixRange, StoreError } from '../store/index.ts';
 import type { KeyValue, Operation, RangeResponse, Store, StoreEvent, TxnResponse, Watcher } from '../store/index.ts';
-import { API_SERVER, STORE, withCause } from '../tracing/index.ts';
+import { API_SERVER, currentCause, STORE, withCause } from '../tracing/index.ts';
 import type { Attributes, Recorder } from '../tracing/index.ts';
 import { resourceOfKey, ROOT } from './keys.ts';
 import { decode } from './stored-object.ts';
@@ -73,7 +73,15 @@ export class TracedStore {
 
   /** Writes if the key still is at `modRevision` (0: absent). `object` is what the value holds. */
   put(key: string, value: string, object: JsonObject, modRevision: number): Promise<WriteResult> {
-    return this.#write('PUT', { kind: 'put', key, value }, attributesOf(object), modRevision);
+    const replicas = numberAt(object, 'spec', 'replicas');
+    const method = this.#recorder.find(currentCause() ?? '')?.attributes?.['http.request.method'];
+    const attributes = {
+      ...attributesOf(object),
+      ...(replicas === undefined ? {} : { 'k8s.replicas.desired': replicas }),
+      // A DELETE request that writes the object, instead of removing it, starts a graceful deletion.
+      ...(method === 'DELETE' ? { 'k8s.deletion.started': true } : {}),
+    };
+    return this.#write('PUT', { kind: 'put', key, value }, attributes, modRevision);
   }
 
   /** Deletes if the key still is at `modRevision`. `object` is what is deleted. */

@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Response } from 'express';
 import { attributesOf, numberAt, own, textAt } from '../api/index.ts';
 import type { JsonObject, Resource, WatchEvent } from '../api/index.ts';
+import { pause } from '../client/index.ts';
 import { API_SERVER } from '../tracing/index.ts';
 import type { Attributes, Message, Recorder } from '../tracing/index.ts';
 import type { Delays } from './delays.ts';
@@ -15,6 +15,8 @@ export interface Line {
   readonly revision: number | undefined;
   /** The event that made the server send it. */
   readonly cause: string;
+  /** The change set the object's deletion timestamp. */
+  readonly startsDeletion?: boolean;
 }
 
 /** Lines and bytes that may wait for a slow reader, before it is cut off and has to list again. */
@@ -55,7 +57,7 @@ export class WatchStream {
       this.#response.destroy();
       return;
     }
-    this.#lines.push({ line, dueAt: performance.now() + this.#delays.next() });
+    this.#lines.push({ line, dueAt: this.#delays.clock.now() + this.#delays.next() });
     if (!this.#isWriting) void this.#writeAll();
   }
 
@@ -69,8 +71,8 @@ export class WatchStream {
   async #writeAll(): Promise<void> {
     this.#isWriting = true;
     for (let next = this.#lines[0]; next !== undefined && this.#isOpen(); next = this.#lines[0]) {
-      const waitMs = next.dueAt - performance.now();
-      if (waitMs > 0) await sleep(waitMs);
+      const waitMs = next.dueAt - this.#delays.clock.now();
+      if (waitMs > 0) await pause(this.#delays.clock, waitMs);
       this.#lines.shift();
       if (this.#isOpen()) this.#write(next.line);
     }
@@ -88,7 +90,7 @@ export class WatchStream {
     this.#response.write(`${JSON.stringify(event)}\n`);
   }
 
-  #record({ event, revision, cause }: Line): string {
+  #record({ event, revision, cause, startsDeletion }: Line): string {
     const message: Message = {
       from: API_SERVER,
       to: this.#exchange.participant,
@@ -101,6 +103,7 @@ export class WatchStream {
         ...(revision === undefined ? {} : { 'etcd.revision': revision }),
         ...(event.type === 'ERROR' || event.type === 'BOOKMARK' ? {} : attributesOf(event.object)),
         ...statusOf(event.object),
+        ...(startsDeletion === true ? { 'k8s.deletion.started': true } : {}),
       },
     };
     return this.#isTraced ? this.#recorder.send(message) : this.#recorder.sendOnly(message);

@@ -1,6 +1,7 @@
 import type { Response } from 'express';
 import { at } from '../api/index.ts';
 import type { JsonObject, Resource, WatchEvent } from '../api/index.ts';
+import type { Timer } from '../client/index.ts';
 import { WATCH_HEADER } from '../tracing/index.ts';
 import type { Recorder } from '../tracing/index.ts';
 import type { Delays } from './delays.ts';
@@ -65,9 +66,14 @@ export async function serveWatch(tools: WatchTools, request: WatchRequest): Prom
   const after = from === 0 ? await sendPresent(tools, request, stream, selects) : from;
   const unsubscribe = (await isForgotten(tools, request, after))
     ? undefined
-    : tools.cache.subscribe(after, (change) => {
+    : tools.cache.subscribe(tools.mutants.has('watch-from-now') ? tools.cache.releasedRevision : after, (change) => {
         for (const event of eventsOf(tools, change, request, selects)) {
-          stream.send({ event, revision: change.revision, cause: change.eventId });
+          stream.send({
+            event,
+            revision: change.revision,
+            cause: change.eventId,
+            startsDeletion: startsDeletion(change),
+          });
         }
       });
   if (unsubscribe === undefined) {
@@ -136,6 +142,13 @@ function eventsOf(
   return tools.mutants.has('notify-twice') ? [event, event] : [event];
 }
 
+function startsDeletion({ before, after }: Change): boolean {
+  return (
+    at(after, 'metadata', 'deletionTimestamp') !== undefined &&
+    at(before, 'metadata', 'deletionTimestamp') === undefined
+  );
+}
+
 function watchEvent(type: 'ADDED' | 'MODIFIED' | 'DELETED', object: JsonObject): WatchEvent<JsonObject> {
   return { type, object };
 }
@@ -146,24 +159,17 @@ function timers(
   stream: WatchStream,
   timeoutSeconds: number,
 ): readonly (() => void)[] {
-  const ending =
-    timeoutSeconds === 0
-      ? undefined
-      : setTimeout(() => {
-          stream.end();
-        }, timeoutSeconds * 1000);
-  const marking = query.flag('allowWatchBookmarks')
-    ? setInterval(() => {
-        const event = bookmark(resource, tools.cache.releasedRevision, false);
-        stream.send({ event, revision: undefined, cause: exchange.callId });
-      }, BOOKMARK_INTERVAL_MS)
-    : undefined;
-  return [
-    () => {
-      clearTimeout(ending);
-    },
-    () => {
-      clearInterval(marking);
-    },
-  ];
+  const { clock } = tools.delays;
+  const end = (): void => {
+    stream.end();
+  };
+  const sendBookmark = (): void => {
+    const event = bookmark(resource, tools.cache.releasedRevision, false);
+    stream.send({ event, revision: undefined, cause: exchange.callId });
+    marking = planBookmark();
+  };
+  const planBookmark = (): Timer => clock.after(BOOKMARK_INTERVAL_MS, sendBookmark, 'background');
+  const ending = timeoutSeconds === 0 ? undefined : clock.after(timeoutSeconds * 1000, end, 'background');
+  let marking = query.flag('allowWatchBookmarks') ? planBookmark() : undefined;
+  return [() => ending?.cancel(), () => marking?.cancel()];
 }

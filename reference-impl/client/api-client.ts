@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import { Agent, type IncomingMessage } from 'node:http';
+import { Agent } from 'node:http';
 import {
   type Binding,
   type DeleteOptions,
@@ -26,7 +26,7 @@ import {
 } from '../tracing/index.ts';
 import { ApiError } from './api-error.ts';
 import type { Environment } from './environment.ts';
-import { open, readLines, readText } from './http-exchange.ts';
+import { httpTransport, type Transport, type WireResponse } from './http-exchange.ts';
 import { type Location, locate, PODS, type ResourceOf } from './resources.ts';
 
 export interface ApiClientOptions {
@@ -80,6 +80,7 @@ export class ApiClient {
   readonly #userAgent: string;
   readonly #attributes: Attributes;
   readonly #recorder: Recorder;
+  readonly #transport: Transport;
   readonly #agent = new Agent({ keepAlive: true, keepAliveMsecs: 1000 });
   readonly #stop = new AbortController();
 
@@ -87,6 +88,7 @@ export class ApiClient {
     this.participant = participantOf(options.userAgent);
     this.#baseUrl = environment.apiUrl;
     this.#recorder = environment.recorder;
+    this.#transport = environment.transport ?? httpTransport;
     this.#userAgent = options.userAgent;
     this.#attributes = options.attributes ?? {};
     // Every request under way listens to it; there is no number that would mean a leak.
@@ -160,8 +162,8 @@ export class ApiClient {
     const path = locate(of, {});
     const response = await this.#send({ method: 'GET', path, query, watch: true }, options.signal);
     this.#received(response);
-    if ((response.statusCode ?? 0) >= 400) throw await refusal(`watch ${path}`, response);
-    await readLines(response, (line) => {
+    if (response.status >= 400) throw await refusal(`watch ${path}`, response);
+    await response.lines((line) => {
       const event = watchEventIn<T>(line);
       const id = event.asdrawn;
       if (id !== undefined) this.#recorder.receive(id);
@@ -169,6 +171,12 @@ export class ApiClient {
         options.onEvent(event, id);
       });
     });
+  }
+
+  /** Records something that happened inside the component, so that the trace explains its recovery. */
+  recordLocal(label: string, attributes: Attributes): void {
+    const { participant } = this;
+    this.#recorder.pass({ from: participant, to: participant, kind: 'self', label, attributes });
   }
 
   /** Cuts all connections; requests under way are rejected. Idempotent. */
@@ -179,22 +187,22 @@ export class ApiClient {
 
   async #exchange(request: Request): Promise<Answer> {
     const response = await this.#send(request, this.#stop.signal);
-    const text = await readText(response);
+    const text = await response.text();
     const replyId = this.#received(response);
     const body: unknown = text === '' ? undefined : JSON.parse(text);
-    const status = response.statusCode ?? 0;
+    const status = response.status;
     if (status >= 400) throw new ApiError(`${request.method} ${request.path}`, status, body);
     return { body, replyId };
   }
 
-  #send(request: Request, signal: AbortSignal): Promise<IncomingMessage> {
+  #send(request: Request, signal: AbortSignal): Promise<WireResponse> {
     const url = new URL(request.path, this.#baseUrl);
     for (const [key, value] of Object.entries(request.query ?? {})) {
       if (value !== undefined) url.searchParams.set(key, value);
     }
     const body = request.body === undefined ? undefined : JSON.stringify(request.body);
     const id = this.#recordCall(request, `${url.pathname}${url.search}`);
-    return open({
+    return this.#transport({
       method: request.method,
       url,
       body,
@@ -208,6 +216,9 @@ export class ApiClient {
         ...(id === '' ? {} : { [REQUEST_ID_HEADER]: id }),
         ...(request.watch === true ? { [WATCH_HEADER]: '1' } : {}),
       },
+    }).catch((error: unknown) => {
+      if (!signal.aborted) this.recordLocal('ConnectionFailed', this.#recorder.find(id)?.attributes ?? {});
+      throw error;
     });
   }
 
@@ -224,23 +235,23 @@ export class ApiClient {
     });
   }
 
-  #received(response: IncomingMessage): string | undefined {
-    const id = response.headers[REPLY_ID_HEADER];
+  #received(response: WireResponse): string | undefined {
+    const id = response.header(REPLY_ID_HEADER);
     if (typeof id !== 'string') return undefined;
     this.#recorder.receive(id);
     return id;
   }
 }
 
-async function refusal(request: string, response: IncomingMessage): Promise<ApiError> {
-  const text = await readText(response);
+async function refusal(request: string, response: WireResponse): Promise<ApiError> {
+  const text = await response.text();
   let body: unknown;
   try {
     body = JSON.parse(text);
   } catch {
     body = undefined;
   }
-  return new ApiError(request, response.statusCode ?? 0, body);
+  return new ApiError(request, response.status, body);
 }
 
 function isObject(value: unknown): value is KubernetesObject {

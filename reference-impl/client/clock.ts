@@ -7,7 +7,8 @@ export interface Timer {
 export interface Clock {
   /** Milliseconds since the epoch. */
   now(): number;
-  after(ms: number, run: () => void): Timer;
+  /** A `background` timer (a heartbeat, a watch timeout) does not keep a simulation from being idle. */
+  after(ms: number, run: () => void, priority?: 'background'): Timer;
 }
 
 /** The machine's clock. */

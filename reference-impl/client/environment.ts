@@ -1,5 +1,6 @@
 import type { Recorder } from '../tracing/index.ts';
 import type { Clock } from './clock.ts';
+import type { Transport } from './http-exchange.ts';
 
 /** What a component is given; it reaches the world by nothing else, so that a simulation can put another one in its place. */
 export interface Environment {
@@ -7,6 +8,10 @@ export interface Environment {
   readonly apiUrl: string;
   readonly recorder: Recorder;
   readonly clock: Clock;
+  /** Default: HTTP over sockets. */
+  readonly transport?: Transport;
+  /** Enabled mutants of the informer. */
+  readonly mutants?: ReadonlySet<string>;
   /** Told of what went wrong and will be tried again. */
   report(component: string, problem: string): void;
 }

@@ -13,11 +13,33 @@ export interface WireRequest {
   readonly silenceMaxMs: number;
 }
 
+/** A response whose headers have arrived. The body is read once, as text or line by line. */
+export interface WireResponse {
+  readonly status: number;
+  header(name: string): unknown;
+  text(): Promise<string>;
+  lines(onLine: (line: string) => void): Promise<void>;
+}
+
+/** Carries a request to the API server. Rejects when the connection fails. */
+export type Transport = (request: WireRequest) => Promise<WireResponse>;
+
+/** HTTP over sockets. */
+export const httpTransport: Transport = async (wire) => {
+  const response = await open(wire);
+  return {
+    status: response.statusCode ?? 0,
+    header: (name) => response.headers[name],
+    text: () => readText(response),
+    lines: (onLine) => readLines(response, onLine),
+  };
+};
+
 /** Longer answers and watch lines than this are refused: nothing in this API comes near. */
 const TEXT_MAX = 64 * 1024 * 1024;
 
 /** Sends a request; resolves when the head of the response is there. */
-export function open(wire: WireRequest): Promise<IncomingMessage> {
+function open(wire: WireRequest): Promise<IncomingMessage> {
   const { method, url, headers, body, agent, signal, silenceMaxMs } = wire;
   return new Promise((resolve, reject) => {
     const outgoing: ClientRequest = request(url, {
@@ -38,7 +60,7 @@ export function open(wire: WireRequest): Promise<IncomingMessage> {
 }
 
 /** The whole body as text. */
-export async function readText(response: IncomingMessage): Promise<string> {
+async function readText(response: IncomingMessage): Promise<string> {
   const decoder = new StringDecoder('utf8');
   let text = '';
   for await (const chunk of response as AsyncIterable<Buffer>) {
@@ -52,7 +74,7 @@ export async function readText(response: IncomingMessage): Promise<string> {
  * Hands over each line of a body as soon as it is complete; resolves when the body ends. Lines that arrive together are
  * handed over in one step, so that a queue behind them can coalesce.
  */
-export async function readLines(response: IncomingMessage, onLine: (line: string) => void): Promise<void> {
+async function readLines(response: IncomingMessage, onLine: (line: string) => void): Promise<void> {
   const decoder = new StringDecoder('utf8');
   let rest = '';
   for await (const chunk of response as AsyncIterable<Buffer>) {

@@ -23,3 +23,5 @@ export { QueuedComponent } from './queued-component.ts';
 export type { QueuedParts } from './queued-component.ts';
 export { WorkQueue } from './work-queue.ts';
 export type { Cause, WorkQueueOptions } from './work-queue.ts';
+export { CLIENT_MUTANTS } from './mutants.ts';
+export type { Transport, WireRequest, WireResponse } from './http-exchange.ts';

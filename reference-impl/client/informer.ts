@@ -1,4 +1,4 @@
-import { type KubernetesObject, textAt } from '../api/index.ts';
+import { attributesOf, type KubernetesObject, textAt } from '../api/index.ts';
 import { withCause } from '../tracing/index.ts';
 import type { ApiClient, Query } from './api-client.ts';
 import { ApiError, watchError } from './api-error.ts';
@@ -32,6 +32,7 @@ export class Informer<T extends KubernetesObject> {
   readonly #options: InformerOptions<T>;
   readonly #store = new Map<string, T>();
   readonly #handlers: ((change: Change<T>) => void)[] = [];
+  readonly #listHandlers: ((cause: Cause) => void)[] = [];
   readonly #stop = new AbortController();
   readonly #synced: Promise<void>;
   #markSynced: () => void = () => undefined;
@@ -49,6 +50,11 @@ export class Informer<T extends KubernetesObject> {
   /** To be called before `start`. */
   onChange(handler: (change: Change<T>) => void): void {
     this.#handlers.push(handler);
+  }
+
+  /** Called after each list. An object that came and went since the last watch event causes no change. */
+  onList(handler: (cause: Cause) => void): void {
+    this.#listHandlers.push(handler);
   }
 
   /** Resolves when the first list was read and handled. */
@@ -116,10 +122,28 @@ export class Informer<T extends KubernetesObject> {
     const cause = this.#cause(replyId);
     withCause(replyId, () => {
       const present = new Set(list.items.map(keyOf));
-      for (const [key, object] of this.#store) if (!present.has(key)) this.#remove(object, cause);
-      for (const object of list.items) this.#put(object, cause);
+      for (const [key, object] of this.#store) {
+        if (present.has(key) || this.#hasMutant('relist-keeps-deleted')) continue;
+        this.#recordListed(object);
+        this.#remove(object, cause);
+      }
+      for (const object of list.items) {
+        if (this.get(keyOf(object))?.metadata.resourceVersion !== object.metadata.resourceVersion)
+          this.#recordListed(object);
+        this.#put(object, cause);
+      }
+      for (const handler of this.#listHandlers) handler(cause);
     });
     this.#markSynced();
+  }
+
+  /** The change was found by listing, so no watch event will announce it. */
+  #recordListed(object: T): void {
+    this.#options.client.recordLocal('FoundByList', attributesOf(object));
+  }
+
+  #hasMutant(name: string): boolean {
+    return this.#options.environment.mutants?.has(name) === true;
   }
 
   #put(object: T, cause: Cause): void {
@@ -148,7 +172,8 @@ export class Informer<T extends KubernetesObject> {
 
   #failed(error: unknown): void {
     // The history since our revision is gone: only a new list can tell what is there.
-    if (error instanceof ApiError && error.status === 410) this.#revision = undefined;
+    if (error instanceof ApiError && error.status === 410 && !this.#hasMutant('no-relist-after-expiry'))
+      this.#revision = undefined;
     const { environment, client, of } = this.#options;
     const problem = error instanceof Error ? error.message : String(error);
     environment.report(client.participant, `watching ${of.row.name}: ${problem}`);

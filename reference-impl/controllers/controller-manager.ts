@@ -14,7 +14,7 @@ export class ControllerManager implements Component {
     this.#client = new ApiClient(environment, { userAgent: 'controller-manager' });
     this.#informers = sharedInformers(environment, this.#client);
     this.replicaSets = new ReplicaSetController({ environment, informers: this.#informers, mutants });
-    this.garbage = new GarbageCollector(environment, this.#informers);
+    this.garbage = new GarbageCollector(environment, this.#informers, mutants);
   }
 
   async start(): Promise<void> {

@@ -29,11 +29,13 @@ interface Watched {
  */
 export class GarbageCollector extends QueuedComponent {
   readonly #environment: Environment;
+  readonly #mutants: ReadonlySet<string>;
   readonly #watched: ReadonlyMap<string, Watched>;
 
-  constructor(environment: Environment, informers: SharedInformers) {
+  constructor(environment: Environment, informers: SharedInformers, mutants: ReadonlySet<string>) {
     super({ environment, client: new ApiClient(environment, { userAgent: 'garbage-collector' }) });
     this.#environment = environment;
+    this.#mutants = mutants;
     this.#watched = new Map<string, Watched>([
       ['Deployment', { of: DEPLOYMENTS, informer: informers.deployments }],
       ['ReplicaSet', { of: REPLICA_SETS, informer: informers.replicaSets }],
@@ -48,7 +50,8 @@ export class GarbageCollector extends QueuedComponent {
 
   #changed({ kind, object, cause }: Change<KubernetesObject>): void {
     if (kind === 'deleted') this.#ownerIsGone(object, cause);
-    else if (this.#seemsOrphaned(object)) this.queue.add(queueKey(object), cause);
+    else if (this.#seemsOrphaned(object) && !this.#mutants.has('miss-late-dependents'))
+      this.queue.add(queueKey(object), cause);
   }
 
   #ownerIsGone({ metadata: { uid } }: KubernetesObject, cause: Cause): void {
@@ -99,6 +102,7 @@ export class GarbageCollector extends QueuedComponent {
     const watched = this.#watched.get(kind);
     // Of a kind that we know nothing of, we cannot say that it is gone.
     if (watched === undefined) return true;
+    if (this.#mutants.has('trust-owner-cache')) return !this.#seemsOrphaned(dependent);
     const { namespace } = dependent.metadata;
     try {
       const owner = await this.client.get(watched.of, { namespace, name });

@@ -1,5 +1,10 @@
-/** Bugs of the controllers that can be switched on, to show that a checker catches them. One row per mutant. */
+/** Planted bugs of the controllers, which the fuzzer must catch. One row per mutant. */
 export const CONTROLLER_MUTANTS = [
-  { name: 'create-before-list', does: "creates a new replica set's pods before it has looked which there are" },
-  { name: 'create-one-too-many', does: 'creates one pod more than are missing' },
+  { name: 'create-before-list', does: "creates a new ReplicaSet's pods before listing the existing ones" },
+  { name: 'create-one-too-many', does: 'creates one more pod than is missing' },
+  { name: 'count-from-cache', does: 'counts pods in a cache that may not have its own creations yet' },
+  { name: 'retry-create-blindly', does: 'repeats a pod creation whose reply was lost' },
+  { name: 'leak-expectations', does: 'keeps waiting for pods that it never created after a failed request' },
+  { name: 'trust-owner-cache', does: 'deletes an object whose owner is not in the cache yet' },
+  { name: 'miss-late-dependents', does: 'does not collect an object that appears after its owner was deleted' },
 ] as const;

@@ -115,7 +115,12 @@ export class ReplicaSetController extends QueuedComponent {
       resources: ['replicasets', 'pods'],
       attributes: attributesOf({ ...replicaSet, status: undefined }),
     });
-    await withCause(id, () => this.#sync(replicaSet, current !== undefined, causes));
+    try {
+      await withCause(id, () => this.#sync(replicaSet, current !== undefined, causes));
+    } catch (error) {
+      this.client.recordLocal('SyncFailed', attributesOf(replicaSet));
+      throw error;
+    }
   }
 
   async #sync(replicaSet: ReplicaSet, exists: boolean, causes: readonly Cause[]): Promise<void> {
@@ -130,8 +135,15 @@ export class ReplicaSetController extends QueuedComponent {
     // What a deleted replica set leaves behind is the garbage collector's.
     if (!exists || replicaSet.metadata.deletionTimestamp !== undefined) return;
     const active = await this.#claim(replicaSet, list.items.filter(isActive));
-    if (this.#expectations.areMet(key)) await this.#manage(replicaSet, active);
+    if (this.#options.mutants.has('count-from-cache')) await this.#manage(replicaSet, this.#cachedPods(replicaSet));
+    else if (this.#expectations.areMet(key)) await this.#manage(replicaSet, active);
     await this.#updateStatus(replicaSet, active, causes);
+  }
+
+  #cachedPods({ metadata }: ReplicaSet): readonly Pod[] {
+    return this.#options.informers.pods
+      .list()
+      .filter((pod) => isActive(pod) && controllerOf(pod)?.uid === metadata.uid);
   }
 
   /** The pods that are the replica set's own; matching pods that nobody manages are adopted. */
@@ -184,6 +196,11 @@ export class ReplicaSetController extends QueuedComponent {
       try {
         await this.client.create(PODS, podOf(replicaSet));
       } catch (error) {
+        if (this.#options.mutants.has('retry-create-blindly')) {
+          await this.client.create(PODS, podOf(replicaSet));
+          continue;
+        }
+        if (this.#options.mutants.has('leak-expectations')) throw error;
         // No event will come for this one, nor for those that are not tried now.
         for (let left = created; left < wanted; left++) this.#expectations.creationSettled(key);
         throw error;

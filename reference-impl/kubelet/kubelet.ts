@@ -23,6 +23,8 @@ export interface KubeletOptions {
   readonly heartbeatMs?: number;
   readonly restartBackoffMs?: number;
   readonly podsMax?: number;
+  /** Default: the machine's processors and memory. */
+  readonly capacity?: NodeIdentity['capacity'];
 }
 
 const HEARTBEAT_MS = 10_000;
@@ -52,7 +54,7 @@ export class Kubelet extends QueuedComponent {
     const { participant } = client;
     super({ environment, client, workers: podsMax, reportsAs: `${participant} ${node}` });
     this.#options = options;
-    this.#identity = { name: node, hostIp: HOST_IP, podsMax };
+    this.#identity = { name: node, hostIp: HOST_IP, podsMax, capacity: options.capacity };
     this.#runtime = new TracedRuntime(runtime, { recorder: environment.recorder, participant, attributes });
     const query = mutants.has('acts-on-unbound-pods') ? {} : { fieldSelector: `spec.nodeName=${node}` };
     this.#pods = this.own(new Informer({ environment, client, of: PODS, query }));
@@ -65,7 +67,8 @@ export class Kubelet extends QueuedComponent {
     await withCause(undefined, async () => {
       const node = await registerNode(this.#options.environment, this.client, this.#identity);
       this.#planHeartbeat(node);
-      for (const container of await this.#runtime.listContainers()) this.#offer(container);
+      for (const container of await this.#runtime.listContainers())
+        if (!this.#options.mutants.has('forget-containers')) this.#offer(container);
       this.#stopEvents = this.#runtime.events(
         (container) =>
           this.#workers.get(container.config.podUid)?.subject(container.config.name) ?? subjectOf(container),
@@ -123,6 +126,7 @@ export class Kubelet extends QueuedComponent {
   }
 
   #containerDied(container: ContainerStatus, messageId: string): void {
+    if (this.#options.mutants.has('ignore-container-exit')) return;
     const uid = container.config.podUid;
     if (this.#workers.get(uid)?.containerDied(container) === true) {
       this.queue.add(uid, { id: messageId, resource: 'containers' });
@@ -147,15 +151,20 @@ export class Kubelet extends QueuedComponent {
   #planHeartbeat(registered: Node): void {
     const { environment, heartbeatMs = HEARTBEAT_MS, node } = this.#options;
     if (this.#isStopped) return;
-    this.#heartbeat = environment.clock.after(heartbeatMs, () => {
-      void withCause(undefined, () => beat(environment, this.client, registered))
-        .catch((error: unknown) => {
-          if (!this.#isStopped) environment.report(`${this.client.participant} ${node}`, `heartbeat: ${String(error)}`);
-        })
-        .finally(() => {
-          this.#planHeartbeat(registered);
-        });
-    });
+    this.#heartbeat = environment.clock.after(
+      heartbeatMs,
+      () => {
+        void withCause(undefined, () => beat(environment, this.client, registered))
+          .catch((error: unknown) => {
+            if (!this.#isStopped)
+              environment.report(`${this.client.participant} ${node}`, `heartbeat: ${String(error)}`);
+          })
+          .finally(() => {
+            this.#planHeartbeat(registered);
+          });
+      },
+      'background',
+    );
   }
 }
 

@@ -1,7 +1,10 @@
-/** Bugs of the kubelet that can be switched on, to show that a checker catches them. One row per mutant. */
+/** Planted bugs of the kubelet, which the fuzzer must catch. One row per mutant. */
 export const KUBELET_MUTANTS = [
-  { name: 'status-before-start', does: 'says that a pod is running before its containers are created and started' },
-  { name: 'never-reports-running', does: 'starts the containers and does not tell' },
-  { name: 'delete-before-stop', does: 'lets a pod be forgotten while its containers still run' },
-  { name: 'acts-on-unbound-pods', does: 'runs pods that are bound to no node' },
+  { name: 'status-before-start', does: 'reports Running before the containers are created and started' },
+  { name: 'never-reports-running', does: 'starts the containers but never reports Running' },
+  { name: 'delete-before-stop', does: 'removes the pod object while its containers still run' },
+  { name: 'acts-on-unbound-pods', does: 'runs pods that are not bound to a node' },
+  { name: 'forget-containers', does: 'does not adopt running containers after a restart' },
+  { name: 'ignore-container-exit', does: 'does not restart a container that exits' },
+  { name: 'keep-unstarted-pod', does: 'never completes the deletion of a pod that it had not started' },
 ] as const;

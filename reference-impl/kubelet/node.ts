@@ -6,6 +6,7 @@ export interface NodeIdentity {
   readonly name: string;
   readonly hostIp: string;
   readonly podsMax: number;
+  readonly capacity?: { readonly cpu: string; readonly memory: string } | undefined;
 }
 
 /** Makes the node known to the API server, and says that it is ready. */
@@ -34,8 +35,11 @@ export async function beat(environment: Environment, client: ApiClient, node: No
   await client.patch(NODES, node, patch, { type: 'strategic-merge', subresource: 'status' });
 }
 
-function nodeStatus({ name, hostIp, podsMax }: NodeIdentity, now: number): NodeStatus {
-  const resources = { cpu: String(cpus().length), memory: `${Math.floor(totalmem() / 1024)}Ki`, pods: String(podsMax) };
+function nodeStatus({ name, hostIp, podsMax, capacity }: NodeIdentity, now: number): NodeStatus {
+  const resources = {
+    ...(capacity ?? { cpu: String(cpus().length), memory: `${Math.floor(totalmem() / 1024)}Ki` }),
+    pods: String(podsMax),
+  };
   const time = timestamp(now);
   const ready = {
     type: 'Ready',

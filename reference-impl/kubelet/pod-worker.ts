@@ -62,7 +62,11 @@ export class PodWorker {
 
   /** What the trace says of a call or event about one of the containers. */
   subject(name: string): Attributes {
-    return { ...attributesOf({ ...this.#pod, status: undefined }), 'container.name': name };
+    return {
+      ...attributesOf({ ...this.#pod, status: undefined }),
+      'container.name': name,
+      ...(this.#pod.metadata.deletionTimestamp === undefined ? {} : { 'k8s.pod.terminating': true }),
+    };
   }
 
   /** Whether nothing is left to do, now or later. */
@@ -217,6 +221,7 @@ export class PodWorker {
   /** Stops and removes the containers, and then lets the API server forget the pod. */
   async #terminate(): Promise<void> {
     if (this.#isFinished) return;
+    if (!this.#hasBegun && this.#options.mutants.has('keep-unstarted-pod')) return;
     const isHasty = this.#options.mutants.has('delete-before-stop');
     if (isHasty) await this.#finalise();
     await Promise.all([...this.#containers.keys()].map((name) => this.#discard(name)));

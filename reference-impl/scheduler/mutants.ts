@@ -1,5 +1,6 @@
-/** Bugs of the scheduler that can be switched on, to show that a checker catches them. One row per mutant. */
+/** Planted bugs of the scheduler, which the fuzzer must catch. One row per mutant. */
 export const SCHEDULER_MUTANTS = [
-  { name: 'bind-before-get', does: 'binds a pod from the notification alone, and reads it afterwards' },
-  { name: 'bind-twice', does: 'binds each pod two times' },
+  { name: 'bind-before-get', does: 'binds a pod before reading it' },
+  { name: 'bind-twice', does: 'binds each pod twice' },
+  { name: 'skip-pending-at-start', does: 'ignores pods that were already pending when it started' },
 ] as const;

@@ -33,6 +33,7 @@ export class Scheduler extends QueuedComponent {
   readonly #assumed = new Map<string, Pod>();
   /** Keys of pods that no node could take; they wait for a change that could help. */
   readonly #unschedulable = new Set<string>();
+  #hasListed = false;
 
   constructor({ environment, mutants }: SchedulerOptions) {
     const client = new ApiClient(environment, { userAgent: 'scheduler' });
@@ -44,6 +45,9 @@ export class Scheduler extends QueuedComponent {
     this.#pods.onChange((change) => {
       this.#podChanged(change);
     });
+    this.#pods.onList(() => {
+      this.#hasListed = true;
+    });
     this.#nodes.onChange((change) => {
       this.#nodeChanged(change);
     });
@@ -52,8 +56,9 @@ export class Scheduler extends QueuedComponent {
   #podChanged(change: Change<Pod>): void {
     const pod = change.object;
     if (change.kind === 'deleted' || pod.spec.nodeName !== undefined) this.#assumed.delete(pod.metadata.uid);
+    const isSkipped = !this.#hasListed && this.#mutants.has('skip-pending-at-start');
     // An unassigned pod that changes was changed by a status, mostly our own: it is not new work.
-    if (change.kind === 'added' && isWaiting(pod)) this.queue.add(keyOf(pod), change.cause);
+    if (change.kind === 'added' && isWaiting(pod) && !isSkipped) this.queue.add(keyOf(pod), change.cause);
     if (change.kind === 'deleted') this.#unschedulable.delete(keyOf(pod));
     if (change.kind === 'deleted' || hasEnded(pod)) this.#retryUnschedulable(change.cause);
   }

@@ -93,6 +93,13 @@ class MemoryRecorder implements Recorder {
     return true;
   }
 
+  lose(id: string): void {
+    const [index, event] = [this.#placeOf(id), this.find(id)];
+    if (this.#endSeq !== undefined || index === undefined || event === undefined || !this.#inFlight.delete(id)) return;
+    this.#events[index] = { ...event, kind: 'lost' };
+    this.#changed();
+  }
+
   find(id: string): TraceEvent | undefined {
     const index = this.#placeOf(id);
     return index === undefined ? undefined : this.#events[index];

@@ -36,6 +36,8 @@ export interface Recorder {
   sendOnly(message: Message): string;
   /** A message from a sender that does not report sends: only the receipt is recorded, and is final. */
   receiveOnly(message: Message): string;
+  /** Records that a one-way message in flight will never arrive. */
+  lose(id: string): void;
   /** The event with this id as known now, or undefined. */
   find(id: string): TraceEvent | undefined;
   /** Messages sent to a receiver that reports, and not yet received: what is in flight. */

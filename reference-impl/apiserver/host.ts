@@ -1,0 +1,31 @@
+/** The parts of the API server that use the real machine. A simulation uses none of them. */
+import { randomInt } from 'node:crypto';
+import type { Server } from 'node:http';
+import type { Sources } from './registry.ts';
+
+const CLOSING_SWEEP_MS = 5;
+const CLOSING_MAX_MS = 1000;
+const RANDOM_STEPS = 2 ** 32;
+
+/** The machine's randomness and time. */
+export const HOST_SOURCES: Sources = { random: () => randomInt(RANDOM_STEPS) / RANDOM_STEPS, now: () => Date.now() };
+
+/** Closes a server, giving open responses a moment to finish. */
+export async function closeServer(server: Server): Promise<void> {
+  const closed = new Promise<void>((resolve) => {
+    server.close(() => {
+      resolve();
+    });
+  });
+  // A connection becomes idle when its response has gone out, and would then be kept for the next request.
+  const sweep = setInterval(() => {
+    server.closeIdleConnections();
+  }, CLOSING_SWEEP_MS);
+  // A client that does not read does not keep the server.
+  const force = setTimeout(() => {
+    server.closeAllConnections();
+  }, CLOSING_MAX_MS);
+  await closed;
+  clearInterval(sweep);
+  clearTimeout(force);
+}
