@@ -4,7 +4,7 @@ import type { ContainerConfig, ContainerEvent, ContainerRuntime, ContainerStatus
 
 /** Who calls the runtime, as the trace shows it. */
 export interface RuntimeCaller {
-  readonly recorder: Recorder;
+  readonly recorder: Pick<Recorder, 'pass'>;
   readonly participant: string;
   readonly attributes: Attributes;
 }

@@ -1,0 +1,1 @@
+export { auditLogFormat } from './audit/format.ts';
