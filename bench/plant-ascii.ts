@@ -23,7 +23,7 @@ const PLANTS: readonly Plant[] = [
     put: 'if (shift > 99 && first',
   },
   { file: 'cells/cells.ts', what: 'page breaks are kept', find: 'PAGE_FOOT.test(line)', put: 'false' },
-  { file: 'cells/display-width.ts', what: 'wide characters are narrow', find: 'else return 2;', put: 'else return 1;' },
+  { file: 'cells/display-width.ts', what: 'wide characters are narrow', find: 'eastAsianWidth(codePoint)', put: '1' },
   {
     file: 'boxes/boxes.ts',
     what: 'frames are boxes',

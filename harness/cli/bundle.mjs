@@ -1,18 +1,54 @@
-// One file for the command line: importing the dialects' libraries module by module costs a second at every start.
+// Builds dist/asdrawn.js. Loading the libraries module by module would cost a second at every start.
+import { Ajv } from 'ajv';
+import standaloneCode from 'ajv/dist/standalone/index.js';
 import { build } from 'esbuild';
-import { chmod } from 'node:fs/promises';
+import { chmod, rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
 
+/**
+ * Replaces the module that compiles the binding schema at run time with Ajv's generated code.
+ * @type {import('esbuild').Plugin}
+ */
+const precompiledSchema = {
+  name: 'precompiled-schema',
+  setup(bundler) {
+    bundler.onLoad({ filter: /binding[\\/]schema-validator\.ts$/ }, async ({ path }) => {
+      const resolveDir = dirname(path);
+      const contents = "export * from './binding-schema.ts'; export * from './schema-validator.ts';";
+      const { outputFiles } = await build({
+        stdin: { contents, resolveDir },
+        bundle: true,
+        format: 'esm',
+        write: false,
+      });
+      const url = `data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString('base64')}`;
+      const { BINDING_SCHEMA, VALIDATOR_OPTIONS } = await import(url);
+      const ajv = new Ajv({ ...VALIDATOR_OPTIONS, code: { source: true, esm: true } });
+      const code = standaloneCode(ajv, ajv.compile(BINDING_SCHEMA));
+      return { contents: `${code}\nexport const bindingValidator = () => validate;`, resolveDir };
+    });
+  },
+};
+
+await rm('dist/chunks', { recursive: true, force: true });
 await build({
-  entryPoints: ['harness/cli/main.ts'],
+  entryPoints: { asdrawn: 'harness/cli/main.ts' },
   bundle: true,
+  // Each dynamic import() becomes a chunk that is read only when it is needed.
+  splitting: true,
+  chunkNames: 'chunks/[name]-[hash]',
   platform: 'node',
   format: 'esm',
   target: 'node20',
-  outfile: 'dist/asdrawn.js',
-  // Loaded only for a document that draws its architecture: it would lengthen every start by a third.
+  outdir: 'dist',
+  minifyWhitespace: true,
+  minifySyntax: true,
+  lineLimit: 200,
+  // Large, and loaded only for a document with an architecture diagram.
   external: ['@mermaid-js/parser'],
+  plugins: [precompiledSchema],
   logLevel: 'warning',
-  // Libraries in CommonJS call require() for Node's own modules.
+  // CommonJS libraries call require() for Node's own modules.
   banner: {
     js: "import { createRequire as createRequireOfNode } from 'node:module'; const require = createRequireOfNode(import.meta.url);",
   },

@@ -1,37 +1,19 @@
+import { eastAsianWidth } from 'get-east-asian-width';
+
 /**
  * How text looks in a terminal: a code frame's caret must stand under the character it speaks of, also behind a tab, a
  * CJK character (two columns) or a combining accent (none). Widths follow Unicode UAX 11 (East Asian Width).
  */
 const TAB_COLUMNS = 4;
 
-/** First and last code point of the ranges whose East Asian Width is W or F, apart from emoji. */
-const WIDE: readonly (readonly [number, number])[] = [
-  [0x1100, 0x115f],
-  [0x2e80, 0x303e],
-  [0x3041, 0x33ff],
-  [0x3400, 0x4dbf],
-  [0x4e00, 0x9fff],
-  [0xa000, 0xa4cf],
-  [0xa960, 0xa97c],
-  [0xac00, 0xd7a3],
-  [0xf900, 0xfaff],
-  [0xfe30, 0xfe6f],
-  [0xff00, 0xff60],
-  [0xffe0, 0xffe6],
-  [0x17000, 0x18cff],
-  [0x1b000, 0x1b2ff],
-  [0x20000, 0x3fffd],
-];
 const NO_WIDTH = /^[\p{Mn}\p{Me}\p{Cf}]$/u;
 const EMOJI = /^\p{Emoji_Presentation}$/u;
-
-const isWide = (codePoint: number): boolean => WIDE.some(([first, last]) => codePoint >= first && codePoint <= last);
 
 function columnsOf(character: string): number {
   const codePoint = character.codePointAt(0) ?? 0;
   if (codePoint < 0x300) return codePoint === 0xad ? 0 : 1;
   if (NO_WIDTH.test(character)) return 0;
-  return isWide(codePoint) || EMOJI.test(character) ? 2 : 1;
+  return eastAsianWidth(codePoint) === 2 || EMOJI.test(character) ? 2 : 1;
 }
 
 /** Terminal columns that one line of text takes; tabs must have been expanded (`expandTabs`). */

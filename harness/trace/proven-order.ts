@@ -1,3 +1,4 @@
+import TinyQueue from 'tinyqueue';
 import type { SourcedEvent, TraceEvent } from './types.ts';
 
 /**
@@ -216,7 +217,7 @@ function sortEnds(graph: Graph, events: number): { readonly ends: readonly numbe
   const { next, previous, before, after, instant, firstShown } = graph;
   const size = 2 * events;
   const waiting = new Int32Array(size);
-  const free = createMinHeap();
+  const free = new TinyQueue<number>();
   // A receipt behind its send, shown or not, places no event: it only frees others.
   const priorityOf = (end: number): number => (isReceipt(end) && firstShown[end >> 1] !== end ? end - size : end);
   const endOf = (priority: number): number => (priority < 0 ? priority + size : priority);
@@ -301,42 +302,4 @@ function clocksOf(graph: Graph, ends: readonly number[], numbersMax: number): (I
     clocks[end] = clock;
   }
   return clocks;
-}
-
-interface MinHeap {
-  push(value: number): void;
-  pop(): number | undefined;
-}
-
-/** A binary heap of numbers, smallest first. */
-function createMinHeap(): MinHeap {
-  const heap: number[] = [];
-  const at = (index: number): number => heap[index] ?? Number.POSITIVE_INFINITY;
-  const swap = (a: number, b: number): void => {
-    const kept = at(a);
-    heap[a] = at(b);
-    heap[b] = kept;
-  };
-  return {
-    push(value) {
-      let index = heap.push(value) - 1;
-      for (let parent = (index - 1) >> 1; index > 0 && at(parent) > at(index); parent = (index - 1) >> 1) {
-        swap(parent, index);
-        index = parent;
-      }
-    },
-    pop() {
-      const smallest = heap[0];
-      const last = heap.pop();
-      if (last === undefined || heap.length === 0) return smallest;
-      heap[0] = last;
-      for (let index = 0; ;) {
-        const left = 2 * index + 1;
-        const child = at(left + 1) < at(left) ? left + 1 : left;
-        if (at(child) >= at(index)) return smallest;
-        swap(index, child);
-        index = child;
-      }
-    },
-  };
 }

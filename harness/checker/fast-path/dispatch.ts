@@ -1,8 +1,8 @@
+import TinyQueue from 'tinyqueue';
 import { BoundMet } from '../algebra/terms.ts';
 import { OnTheirWay } from '../automaton/ambiguity.ts';
 import { DEAD, type Automaton, type State } from '../automaton/lazy-dfa.ts';
 import type { Machine } from '../automaton/step.ts';
-import { Receipts } from '../base/min-heap.ts';
 import { FinishedRuns } from './finished-runs.ts';
 import { NO_BINDING, NOBODY, PARTS, ROOT, type Binding, type Bindings, type Instance } from './key-table.ts';
 import { EXTENDED, FAILED, LiveInstances, OPEN, PASSED, TAKEN_ANY, TAKEN_WHOLE, UNCLEAR } from './live-instances.ts';
@@ -56,7 +56,7 @@ export class InstanceSteps {
   readonly #standing = new Map<number, number[]>();
   readonly #standingSeen = new Set<number>();
   readonly #standingMessages: ReadonlySet<number>;
-  readonly #receipts = new Receipts<Step>();
+  readonly #receipts = new TinyQueue<Step>([], (a, b) => a.received - b.received || a.sent - b.sent);
   /** What each instance has on its way, where it has anything. */
   readonly #onTheirWay = new Map<Instance, OnTheirWay>();
   readonly #openPaths: OpenPaths;
@@ -94,8 +94,7 @@ export class InstanceSteps {
     if (this.#standingMessages.size > 0)
       for (const message of step.messages) if (this.#isStanding(message)) this.#standingSeen.add(message);
     this.#deliver(step);
-    if (step.receipt !== null)
-      this.#receipts.add(step.received, { ...step, letter: step.receipt, receipt: null, counts: false });
+    if (step.receipt !== null) this.#receipts.push({ ...step, letter: step.receipt, receipt: null, counts: false });
   }
 
   /** No more steps. Calls back with how each instance stands; runs that went as drawn are finished. */
@@ -112,7 +111,7 @@ export class InstanceSteps {
   /** Bindings have other numbers from now on. */
   rebind(move: (binding: Binding) => Binding): void {
     this.instances.rebind(move);
-    this.#receipts.forEach((step) => {
+    this.#receipts.data.forEach((step) => {
       step.binding = move(step.binding);
     });
     // Made anew where they are asked for.
@@ -135,9 +134,10 @@ export class InstanceSteps {
   }
 
   #deliverReceipts(before: number): void {
-    if (this.#receipts.size === 0) return;
-    for (let step = this.#receipts.takeBefore(before); step !== undefined; step = this.#receipts.takeBefore(before))
+    for (let step = this.#receipts.peek(); step !== undefined && step.received < before; step = this.#receipts.peek()) {
+      this.#receipts.pop();
       this.#deliver(step);
+    }
   }
 
   #isStanding(message: number): boolean {
