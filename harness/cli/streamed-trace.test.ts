@@ -5,7 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { captureIo } from '../testing/index.ts';
 import { runProgram } from './program.ts';
-import { spooled, STREAM_BYTES_MIN } from './streamed-trace.ts';
+import { textOf } from './files.ts';
+import { Spool, STREAM_BYTES_MIN } from './trace-sources/spool.ts';
+import { decompressed } from '../spans/index.ts';
 
 const DRAWING = `sequenceDiagram
   Client->>Shop: POST /orders
@@ -54,7 +56,7 @@ async function checked(text: string, ...flags: readonly string[]): Promise<{ cod
   return { code, out: io.printed(), err: io.complained() };
 }
 
-/** What both readings must agree on: a small trace is read whole, a large one is streamed. */
+/** What both readings must agree on: a small trace is read into memory, a large one is streamed. */
 const summaryOf = (json: string): unknown => {
   const { outcome, specs } = JSON.parse(json) as {
     outcome: string;
@@ -68,7 +70,7 @@ const summaryOf = (json: string): unknown => {
 };
 
 describe('a large trace file', () => {
-  test('is streamed, and told as a small one', async () => {
+  test('is streamed, and gets the same verdict as a small one', async () => {
     const large = ordersTrace(LARGE, [7]);
     expect(large.length).toBeGreaterThan(STREAM_BYTES_MIN);
     const [streamed, whole] = [await checked(large, '--json'), await checked(ordersTrace(20, [7]), '--json')];
@@ -79,13 +81,13 @@ describe('a large trace file', () => {
     expect(text).toContain('order=o7');
   });
 
-  test('that conforms is green', async () => {
+  test('that conforms passes', async () => {
     const { code, out } = await checked(ordersTrace(LARGE, []));
     expect(code).toBe(0);
     expect(out).toContain(`${LARGE} instances`);
   });
 
-  test('that may go on is told with the messages that are still to come, if that is asked', async () => {
+  test('that is partial lists the pending messages with --finish', async () => {
     const lines = ordersTrace(LARGE, []).trim().split('\n').slice(0, -3);
     const { code, out } = await checked(`${lines.join('\n')}\n`, '--partial', '--finish');
     expect(out).toMatch(/2 edits\n.*"201" .*is missing at the end\n.*"201" .*is missing at the end/u);
@@ -93,14 +95,14 @@ describe('a large trace file', () => {
     expect((await checked(`${lines.join('\n')}\n`, '--partial')).out).not.toContain('at the end');
   });
 
-  test('that is broken is told with the line that is broken', async () => {
+  test('that is broken is reported with the broken line', async () => {
     const { code, err } = await checked(ordersTrace(LARGE, [], ['{"seq":999999999,"from":"Client"}']));
     expect(code).toBe(2);
     expect(err).toContain('TRC105');
     expect(err).toContain('{"seq":999999999,"from":"Client"}');
   });
 
-  test('that is not in order is read whole, with the warning that it was sorted', async () => {
+  test('that is not in order is read into memory, with the warning that it was sorted', async () => {
     const lines = ordersTrace(LARGE, []).split('\n');
     [lines[5], lines[6]] = [lines[6] ?? '', lines[5] ?? ''];
     const { code, err } = await checked(lines.join('\n'));
@@ -115,7 +117,7 @@ describe('standard input', () => {
       yield await Promise.resolve(Buffer.from(text.slice(from, from + 100_000)));
   }
 
-  test('that is long is judged as a file is', async () => {
+  test('that is long is checked like a file', async () => {
     const io = { ...captureIo(), openStdin: () => parts(ordersTrace(LARGE, [9])) };
     expect(await runProgram(io, ['check', file('shop.mmd'), '--trace', '-'], '0')).toBe(1);
     expect(io.printed()).toContain('<stdin>:');
@@ -125,23 +127,26 @@ describe('standard input', () => {
   test('that is long is kept in a file that has no name any more, and can be read again and again', async () => {
     const text = ordersTrace(LARGE, []);
     mkdirSync(file('spool'), { recursive: true });
-    const kept = await spooled(parts(text), '<stdin>', file('spool'));
-    if (typeof kept === 'string' || 'problem' in kept) throw new Error('it was not kept');
+    const spool = new Spool(file('spool'));
+    for await (const part of parts(text)) await spool.write(part);
+    const kept = await spool.finish('<stdin>');
+    if ('problem' in kept) throw new Error('it was not kept');
     // A process that is killed here leaves nothing behind.
     expect(readdirSync(file('spool'))).toEqual([]);
     for await (const chunk of kept.read()) {
       expect(Buffer.from(chunk).toString()).toBe(text.slice(0, chunk.length));
       break;
     }
-    expect(await kept.text()).toBe(text);
-    expect(await kept.text()).toBe(text);
-    await kept.dispose();
-    await kept.dispose();
-    await expect(kept.text()).rejects.toThrow(/closed|bad file descriptor/iu);
+    expect(await textOf(decompressed(kept), kept.name)).toBe(text);
+    expect(await textOf(decompressed(kept), kept.name)).toBe(text);
+    await spool.dispose();
+    await spool.dispose();
+    await expect(textOf(decompressed(kept), kept.name)).rejects.toThrow(/closed|bad file descriptor/iu);
   });
 
-  test('that is short is a text', async () => {
-    expect(await spooled(parts('{"kind":"end"}\n'), '<stdin>')).toBe('{"kind":"end"}\n');
+  test('that is short needs no temporary file', async () => {
+    const io = { ...captureIo(), openStdin: () => parts(ordersTrace(2, [])), temporaryFolder: file('nowhere') };
+    expect(await runProgram(io, ['check', file('shop.mmd'), '--trace', '-'], '0')).toBe(0);
   });
 });
 
@@ -186,7 +191,7 @@ describe('an endpoint', () => {
   test.each([
     ['at once', Infinity],
     ['in pages', 2_000],
-  ])('with a long trace is judged as a file is, and leaves no file behind: %s', async (_, pageLines) => {
+  ])('with a long trace is checked like a file, and leaves no file behind: %s', async (_, pageLines) => {
     const lines = linesOf(ordersTrace(LARGE, [9]));
     const url = await serve(lines, Math.min(pageLines, lines.length));
     const { code, out } = await asked(url);
@@ -195,14 +200,14 @@ describe('an endpoint', () => {
     expect(code).toBe(1);
   });
 
-  test('with a long trace that there is no room for is told so', async () => {
+  test('with a long trace and no temporary folder gives an error', async () => {
     const url = await serve(linesOf(ordersTrace(LARGE, [])));
     const { code, err } = await asked(url, file('nowhere'));
-    expect(err).toMatch(/CLI107 it cannot be kept in .*nowhere/u);
+    expect(err).toMatch(/CLI107 cannot write a temporary file in .*nowhere/u);
     expect(code).toBe(2);
   });
 
-  test('that told a short trace needs no room', async () => {
+  test('with a short trace needs no temporary file', async () => {
     const url = await serve(linesOf(ordersTrace(3, [1])));
     const { code, out } = await asked(url, file('nowhere'));
     expect(out).toContain('order=o1');

@@ -1,120 +1,122 @@
-import type { StreamedCheck } from '../checker/index.ts';
-import { hasErrors, type Diagnostic, type Read } from '../diagnostics/index.ts';
-import { pollRecords, readTraceText, type Trace } from '../trace/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
-import { problem, readText, type Problem } from './files.ts';
-import type { Io } from './io.ts';
-import { largeFile, Spool, SPOOL_BYTES_MAX, spooled, type LargeTrace } from './streamed-trace.ts';
+/** Opens the trace that a command line names: files, standard input, an endpoint, or the spans of a command. */
+import { hasErrors, type Diagnostic } from '../diagnostics/index.ts';
+import { pollRecords } from '../trace/index.ts';
+import { endpointOptions } from './input/trace-flags.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { shellWord } from './shell-word.ts';
+import { tell } from './tell.ts';
+import { openContent } from './trace-sources/content.ts';
+import { UnreadableTrace } from './trace-sources/native-content.ts';
+import { Spool, SPOOL_BYTES_MAX } from './trace-sources/spool.ts';
+import { findTraceFiles } from './trace-sources/trace-files.ts';
+import {
+  rawTraceOf,
+  type OpenContext,
+  type RawTrace,
+  type TraceContent,
+  type TraceOptions as SourceOptions,
+} from './trace-sources/types.ts';
 
-/** The flags that say where the trace comes from. */
-export interface TraceOptions {
-  readonly trace?: string;
-  readonly endpoint?: string;
+export type TraceOptions = Omit<SourceOptions, 'trace'> & { readonly trace?: string };
+
+/** An open trace. Its diagnostics come from `load`, `sample` or `source.summary`, and the caller prints them. */
+export interface OpenedTrace extends TraceContent, Pick<RawTrace, 'files' | 'isOver'> {}
+
+/**
+ * Opens the trace, calls `use` and cleans up. Returns the exit code of `use`, unless the trace could not be opened or the
+ * traced command failed; both are reported here.
+ */
+export async function withTrace(
+  io: Io,
+  options: SourceOptions,
+  use: (opened: OpenedTrace) => Promise<number>,
+): Promise<number> {
+  const usageError = problemOfSource(options);
+  if (usageError !== null) {
+    io.err(`${usageError}\n`);
+    return EXIT_AUTHOR_ERROR;
+  }
+  const resources: { readonly dispose: () => Promise<void> }[] = [];
+  const own: OpenContext['own'] = (resource) => {
+    resources.push(resource);
+    return resource;
+  };
+  try {
+    const raw = await obtain({ io, options, own });
+    const code = await useContent(raw, { io, options, own }, use);
+    if (raw.failure === undefined) return code;
+    io.err(`asdrawn: ${raw.failure.message}\n`);
+    return Math.max(raw.failure.exitCode, code === EXIT_AUTHOR_ERROR ? code : 0);
+  } finally {
+    for (const resource of resources) await resource.dispose();
+  }
 }
 
-export function problemOfSource(options: TraceOptions): string | null {
-  if (options.trace !== undefined && options.endpoint !== undefined)
-    return 'asdrawn check: --trace and --endpoint are two sources\nhint: name one of them';
-  if (options.trace === undefined && options.endpoint === undefined)
-    return 'asdrawn check: no trace to judge\nhint: add --trace FILE, --trace - for standard input, or --endpoint URL';
+/** True if the options name a trace. */
+export const hasTraceSource = (options: SourceOptions): boolean => sourceFlags(options).length > 0;
+
+/** The arguments that select the same trace again, for the end of a suggested command. */
+export function traceArguments({ trace, saveTrace, endpoint, command }: SourceOptions): string {
+  const files = [saveTrace ?? trace ?? []].flat();
+  if (files.length > 0) return files.map((file) => `--trace ${shellWord(file)}`).join(' ');
+  if (endpoint !== undefined) return `--endpoint ${shellWord(endpoint)}`;
+  return command === undefined ? '--trace FILE' : `-- ${command.map(shellWord).join(' ')}`;
+}
+
+/** The error message if the options do not name exactly one source. */
+export function problemOfSource(options: SourceOptions): string | null {
+  const [first, second] = sourceFlags(options);
+  if (first === undefined)
+    return 'asdrawn: no trace was given\nhint: add --trace FILE, --trace - for standard input, --endpoint URL, or -- COMMAND';
+  if (second !== undefined) return `asdrawn: ${first} and ${second} are two sources\nhint: use only one of them`;
+  if (options.command?.length === 0)
+    return 'asdrawn: no command follows --\nhint: for example, -- npm run test:integration';
+  if (options.saveTrace !== undefined && (options.command ?? options.listen) === undefined)
+    return 'asdrawn: --save-trace saves received spans, but no receiver is started\nhint: use it with -- COMMAND or --listen';
   return null;
 }
 
-export interface WholeRead {
-  readonly trace: Read<Trace>;
-  readonly sources: ReadonlyMap<string, string>;
-  /** Nothing more will come. A file is over unless it is said to be partial; an endpoint is over when it says so. */
-  readonly isOver: boolean;
-  /** By spec, where it is known already. */
-  readonly verdicts?: readonly (SpecVerdict | null)[];
+function sourceFlags({ trace = [], endpoint, command, listen }: SourceOptions): readonly string[] {
+  return [
+    [trace].flat().length > 0 && '--trace',
+    endpoint !== undefined && '--endpoint',
+    command === undefined ? listen !== undefined && '--listen' : '-- COMMAND',
+  ].filter((flag) => flag !== false);
 }
 
-/** A trace that was read; or where it stands, if it is too large to be read whole without need. */
-export interface TraceRead extends WholeRead {
-  readonly large: LargeTrace | null;
-  /** What is to be said of how it came, whatever it holds. */
-  readonly told: readonly Diagnostic[];
+async function obtain(context: OpenContext): Promise<RawTrace> {
+  const { trace = [], endpoint, command, listen } = context.options;
+  if ((command ?? listen) !== undefined) return (await import('./trace-sources/receive.ts')).receiveSpans(context);
+  return endpoint === undefined ? findTraceFiles([trace].flat(), context) : readEndpoint(endpoint, context);
 }
 
-const NOT_READ: TraceRead = {
-  trace: { value: { events: [], begun: false, ended: false }, diagnostics: [] },
-  sources: new Map(),
-  isOver: true,
-  large: null,
-  told: [],
-};
-
-export async function readTrace(io: Io, options: TraceOptions): Promise<TraceRead> {
-  if (options.endpoint !== undefined) return readEndpoint(io, options.endpoint);
-  const file = options.trace ?? '-';
-  const source = file === '-' ? '<stdin>' : file;
-  const found = file === '-' ? await readInput(io) : ((await largeFile(file)) ?? (await readText(file)));
-  return traceReadOf(found, source, NOT_READ);
-}
-
-/** A trace that an endpoint tells is kept as standard input is: it comes once, and may be long. */
-async function readEndpoint(io: Io, endpoint: string): Promise<TraceRead> {
-  const spool = new Spool(io.temporaryFolder);
+async function readEndpoint(endpoint: string, { io, options, own }: OpenContext): Promise<RawTrace> {
+  const spool = own(new Spool(io.temporaryFolder));
   const { source, ended, diagnostics } = await pollRecords(
     endpoint,
     { keep: (lines) => spool.write(Buffer.from(lines)) },
-    { bytesMax: SPOOL_BYTES_MAX },
+    { bytesMax: SPOOL_BYTES_MAX, ...endpointOptions(options) },
   );
-  if (hasErrors(diagnostics)) {
-    await spool.dispose();
-    return { ...NOT_READ, trace: failedRead(...diagnostics) };
-  }
-  return traceReadOf(await spool.finish(source), source, { ...NOT_READ, isOver: ended, told: diagnostics });
+  return { ...rawTraceOf(await spool.finish(source), diagnostics), isOver: ended };
 }
 
-function traceReadOf(found: string | LargeTrace | Problem, source: string, base: TraceRead): TraceRead {
-  if (typeof found !== 'string')
-    return 'problem' in found ? { ...base, trace: failedRead(found.problem) } : { ...base, large: found };
-  return { ...base, trace: toldFirst(base.told, readTraceText(found, source)), sources: new Map([[source, found]]) };
-}
-
-const failedRead = (...diagnostics: readonly Diagnostic[]): Read<Trace> => ({
-  value: NOT_READ.trace.value,
-  diagnostics,
-});
-
-const toldFirst = (told: readonly Diagnostic[], { value, diagnostics }: Read<Trace>): Read<Trace> => ({
-  value,
-  diagnostics: [...told, ...diagnostics],
-});
-
-/** All of a large trace, for what the stream could not judge. */
-export async function wholeTrace(
-  large: LargeTrace,
-  { isOver, told }: TraceRead,
-  { verdicts = [], reasons = [], diagnostics = [] }: Partial<StreamedCheck>,
-): Promise<WholeRead> {
-  const text = await large.text();
-  if (typeof text === 'string')
-    return {
-      trace: toldFirst(told, readTraceText(text, large.name)),
-      sources: new Map([[large.name, text]]),
-      isOver,
-      ...(diagnostics.length > 0 ? {} : { verdicts }),
-    };
-  // What is wrong with it is known all the same.
-  if (hasErrors(diagnostics)) return { ...NOT_READ, trace: failedRead(...told, ...diagnostics) };
-  const why = reasons.length === 0 ? '' : `, and must be read as a whole: ${reasons.join('; ')}`;
-  const unread = { ...text.problem, file: large.name, message: `${text.problem.message}${why}` };
-  return { ...NOT_READ, trace: failedRead(...told, unread) };
-}
-
-async function readInput(io: Io): Promise<string | LargeTrace | Problem> {
+async function useContent(
+  raw: RawTrace,
+  context: OpenContext,
+  use: (opened: OpenedTrace) => Promise<number>,
+): Promise<number> {
+  const fail = (...more: readonly Diagnostic[]): number => {
+    tell(context.io, [...raw.diagnostics, ...more], new Map());
+    return EXIT_AUTHOR_ERROR;
+  };
+  if (hasErrors(raw.diagnostics)) return fail();
   try {
-    return io.openStdin === undefined
-      ? await io.readStdin()
-      : await spooled(io.openStdin(), '<stdin>', io.temporaryFolder);
+    const content = await openContent(raw, context);
+    return 'problem' in content
+      ? fail(content.problem)
+      : await use({ ...content, files: raw.files, isOver: raw.isOver });
   } catch (error) {
-    return problem(
-      'CLI107',
-      '<stdin>',
-      error instanceof Error ? error.message : String(error),
-      'write the trace to a file and name it with --trace',
-    );
+    if (error instanceof UnreadableTrace) return fail(error.problem);
+    throw error;
   }
 }

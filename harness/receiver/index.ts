@@ -1,4 +1,4 @@
-export { formatAddress, isLoopback, LOOPBACK, parseAddress } from './address.ts';
+export { formatAddress, isLoopback, LOOPBACK } from './address.ts';
 export type { Address } from './address.ts';
 export { exporterEnvironment } from './environment.ts';
 export type { Environment } from './environment.ts';

@@ -12,3 +12,6 @@ export { parseJson } from './framing/documents.ts';
 export { holdsSpans, readSpans } from './span-reader.ts';
 export type { SpanReadOptions } from './span-reader.ts';
 export { TemporaryFile } from './store/temporary-file.ts';
+export * from './convert/index.ts';
+export { openSpanSource, traceOfSpans } from './span-source.ts';
+export type { SpanSource, SpanSourceOptions } from './span-source.ts';

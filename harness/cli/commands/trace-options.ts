@@ -1,9 +1,64 @@
 import type { Command } from 'commander';
-import { once } from './option-values.ts';
+import { existsSync } from 'node:fs';
+import { withNativeTraceFlags } from '../input/trace-flags.ts';
+import { hasTraceExtension } from '../trace-sources/file-names.ts';
+import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
+import { append, once } from './option-values.ts';
 
-/** Adds the options that say where the trace comes from. */
+/** Adds the options that say where the trace comes from, and `-- COMMAND`. Call it after declaring the arguments. */
 export function addTraceOptions(command: Command): Command {
-  return command
-    .option('--trace <file>', 'trace file (NDJSON), or - for standard input', once)
+  const group = command.optionsGroup();
+  command
+    .usage(`${command.usage()} [-- command...]`)
+    .optionsGroup('Trace input:')
+    .option(
+      '--trace <path>',
+      'trace file or folder (OTLP, Jaeger, Zipkin, Kubernetes audit log or native; may be gzipped), or - for standard input; repeatable',
+      append,
+    )
     .option('--endpoint <url>', 'trace endpoint of a running system', once);
+  withNativeTraceFlags(command)
+    .option('--max-spans <n>', 'most spans in one trace and the traces linked to it (default: 1000000)', positiveCount)
+    .optionsGroup('Receiving OpenTelemetry spans, with -- command or --listen:')
+    .option('--save-trace <file>', 'save the spans as OTLP JSON lines, gzipped if the name ends in .gz', once)
+    .option(
+      '--quiet-period <duration>',
+      'wait until no span has arrived for this long (default: 1s; 6s with --listen)',
+      duration,
+    )
+    .option('--max-wait <duration>', 'stop waiting if spans keep arriving for this long (default: 30s)', duration);
+  addReceiverOptions(command, 'a free port on loopback').optionsGroup(group);
+  rewriteArguments(command);
+  return command;
+}
+
+/** Commander drops `--` before a subcommand sees it, so the arguments are prepared in the parent. */
+function rewriteArguments(command: Command): void {
+  const { parent } = command;
+  if (parent === null) return;
+  const parseOptions = parent.parseOptions.bind(parent);
+  parent.parseOptions = (args) => {
+    if (args[0] !== command.name()) return parseOptions(args);
+    const end = commandSeparator(args);
+    if (end < args.length) command.setOptionValueWithSource('command', args.slice(end + 1), 'cli');
+    return parseOptions(repeatTraceFlag(args.slice(0, end)));
+  };
+}
+
+/** In `check --trace FILE -- SPEC`, the `--` only ends the options. */
+function commandSeparator(args: readonly string[]): number {
+  const at = args.indexOf('--');
+  const hasSource = args.slice(0, at).some((arg) => /^--(?:trace|endpoint|logs|system)(?:=|$)/.test(arg));
+  return at < 0 || (hasSource && args.slice(at + 1).every((arg) => existsSync(arg))) ? args.length : at;
+}
+
+/** Supports `--trace spans/*.json`. A variadic option would also take the spec in `--trace FILE SPEC`. */
+function repeatTraceFlag(args: readonly string[]): string[] {
+  const result: string[] = [];
+  for (const arg of args) {
+    if (result.at(-2) === '--trace' && !arg.startsWith('-') && (hasTraceExtension(arg) || arg.endsWith('.log')))
+      result.push('--trace');
+    result.push(arg);
+  }
+  return result;
 }

@@ -1,3 +1,4 @@
+import { linkedTraceIds } from '../convert/index.ts';
 import type { Span } from '../span.ts';
 
 /** The order in which groups are converted. A group is a trace together with the traces that span links join to it. */
@@ -27,7 +28,7 @@ export class TraceIndex {
       this.#starts[trace] = span.startMs;
       this.#hasRoot[trace] = isRoot;
     }
-    for (const link of span.links) this.#parents[this.#find(trace)] = this.#find(this.#numberOf(link.traceId));
+    for (const linked of linkedTraceIds(span)) this.#parents[this.#find(trace)] = this.#find(this.#numberOf(linked));
     return trace;
   }
 

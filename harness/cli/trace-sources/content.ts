@@ -1,0 +1,97 @@
+import type { Diagnostic, Read } from '../../diagnostics/index.ts';
+import { headOf, holdsSpans, openSpanSource, type ByteInput } from '../../spans/index.ts';
+import { collectTrace, type EventSource, type Trace } from '../../trace/index.ts';
+import { problem, type Problem } from '../files.ts';
+import { traceReadOptions } from '../input/trace-flags.ts';
+import { formats } from './formats.ts';
+import { openNative } from './native-content.ts';
+import { temporaryFileProblem } from './spool.ts';
+import { unreadable } from './trace-files.ts';
+import { MEBIBYTE, type OpenContext, type RawTrace, type TraceContent } from './types.ts';
+
+const SAMPLE_EVENTS = 20_000;
+const LOADED_EVENTS_MAX = 1_000_000;
+const ZSTD_MAGIC = Buffer.from('28b52ffd', 'hex');
+
+/** Detects the format of the inputs and opens them as one trace. */
+export async function openContent(
+  { inputs, diagnostics }: RawTrace,
+  context: OpenContext,
+): Promise<TraceContent | Problem> {
+  const found: Record<InputKind, ByteInput[]> = { spans: [], native: [], empty: [] };
+  for (const input of inputs) {
+    const kind = await kindOf(input);
+    if (typeof kind !== 'string') return kind;
+    found[kind].push(input);
+  }
+  const [[spans], [native]] = [found.spans, found.native];
+  const { options } = context;
+  if (spans === undefined)
+    return openNative(
+      native === undefined ? inputs : found.native,
+      options.readOptions ?? traceReadOptions(options, []),
+      diagnostics,
+    );
+  if (native === undefined) return openSpans(found.spans, diagnostics, context);
+  return problem(
+    'CLI403',
+    native.name,
+    `this is not a span file, so it cannot be combined with ${spans.name}`,
+    'check native traces and span files in separate runs',
+  );
+}
+
+type InputKind = 'spans' | 'native' | 'empty';
+
+async function kindOf(input: ByteInput): Promise<InputKind | Problem> {
+  try {
+    const head = (await headOf(input.read(), 8)).subarray(0, 8);
+    if (head.length === 0) return 'empty';
+    if (head.includes(ZSTD_MAGIC))
+      return problem(
+        'CLI404',
+        input.name,
+        'zstd compression is not supported',
+        'decompress the file, or export it with gzip or no compression',
+      );
+    return (await holdsSpans(input, { formats })) ? 'spans' : 'native';
+  } catch (error) {
+    return unreadable(input.name, error);
+  }
+}
+
+async function openSpans(
+  inputs: readonly ByteInput[],
+  earlier: readonly Diagnostic[],
+  { io: { temporaryFolder }, options, own }: OpenContext,
+): Promise<TraceContent | Problem> {
+  const { partial, maxSpans, maxBatchMb } = options;
+  // For received spans the flag has already limited the requests, which grow when they are written as JSON.
+  const documentBytesMax = maxBatchMb === undefined || options.trace === undefined ? undefined : maxBatchMb * MEBIBYTE;
+  try {
+    const spans = own(
+      await openSpanSource(inputs, { formats, partial, temporaryFolder, documentBytesMax, groupSpansMax: maxSpans }),
+    );
+    const summary = { ...spans.summary(), diagnostics: [...earlier, ...spans.summary().diagnostics] };
+    const source = { ...spans, summary: () => summary };
+    return {
+      source,
+      sources: new Map(),
+      load: () => loadUpTo(source, maxSpans ?? LOADED_EVENTS_MAX),
+      sample: () => collectTrace(source, SAMPLE_EVENTS),
+    };
+  } catch (error) {
+    if (typeof error !== 'object' || error === null || !('syscall' in error)) throw error;
+    return temporaryFileProblem(inputs[0]?.name ?? '', error, temporaryFolder);
+  }
+}
+
+async function loadUpTo(source: EventSource, eventsMax: number): Promise<Read<Trace>> {
+  const read = await collectTrace(source, eventsMax + 1);
+  if (read.value.events.length <= eventsMax) return read;
+  const message = `this command holds the trace in memory, and it has more than ${eventsMax} events`;
+  return {
+    ...read,
+    diagnostics: [problem('CLI405', source.name, message, 'use a shorter recording, or raise --max-spans').problem],
+  };
+}

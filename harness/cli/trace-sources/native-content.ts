@@ -1,0 +1,128 @@
+import { hasErrors, type Diagnostic, type Read } from '../../diagnostics/index.ts';
+import { contentOf, decompressed, headOf, type ByteInput } from '../../spans/index.ts';
+import {
+  createFindings,
+  linearise,
+  readTraceText,
+  sourceOfTrace,
+  type EventSource,
+  type Trace,
+  type TraceReadOptions,
+} from '../../trace/index.ts';
+import { textOf, type Problem } from '../files.ts';
+import { STREAM_BYTES_MIN } from './spool.ts';
+import { unreadable } from './trace-files.ts';
+import type { TraceContent } from './types.ts';
+
+const NO_EVENTS: Trace = { events: [], begun: false, ended: false };
+
+/** Thrown while streaming a trace whose bytes cannot be read, such as a truncated gzip file. */
+export class UnreadableTrace extends Error {
+  readonly problem: Diagnostic;
+
+  constructor({ problem }: Problem) {
+    super(problem.message);
+    this.problem = problem;
+  }
+}
+
+/** Opens traces in the native format. One large input is streamed; several inputs are joined in memory. */
+export async function openNative(
+  inputs: readonly ByteInput[],
+  options: TraceReadOptions,
+  earlier: readonly Diagnostic[],
+): Promise<TraceContent> {
+  const sources = new Map<string, string>();
+  const readAll = async (): Promise<Read<Trace>> => {
+    const parts: Read<Trace>[] = [];
+    for (const input of inputs) parts.push(await readOne(input, options, sources));
+    const { value, diagnostics } = joinTraces(parts, inputs.map(({ name }) => name).join(', '));
+    return { value, diagnostics: [...earlier, ...diagnostics] };
+  };
+  let loading: Promise<Read<Trace>> | undefined;
+  const load = (): Promise<Read<Trace>> => (loading ??= readAll());
+  const [first] = inputs;
+  if (
+    first !== undefined &&
+    inputs.length === 1 &&
+    (await headOf(bytesOf(first), STREAM_BYTES_MIN)).length >= STREAM_BYTES_MIN
+  )
+    return { source: largeSource(first, load, earlier), sources, load, sample: () => sampleOf(first, options) };
+  const { value, diagnostics } = await load();
+  return { source: sourceOfTrace(value, first?.name ?? '', diagnostics), sources, load, sample: load };
+}
+
+async function* bytesOf(input: ByteInput, decode = contentOf): AsyncGenerator<Buffer> {
+  try {
+    yield* decode(input);
+  } catch (error) {
+    throw new UnreadableTrace(unreadable(input.name, error));
+  }
+}
+
+async function readOne(
+  input: ByteInput,
+  options: TraceReadOptions,
+  sources: Map<string, string>,
+): Promise<Read<Trace>> {
+  const bytes = options.partial === true ? withoutCutCharacter(bytesOf(input)) : bytesOf(input, decompressed);
+  const text = await textOf(bytes, input.name);
+  if (typeof text !== 'string') return { value: NO_EVENTS, diagnostics: [text.problem] };
+  sources.set(input.name, text);
+  return readTraceText(text, input.name, options);
+}
+
+/** A file that is still being written may end inside a UTF-8 character. A complete event always ends in ASCII. */
+async function* withoutCutCharacter(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  const held: Buffer[] = [];
+  for await (const chunk of chunks) {
+    const end = chunk.findLastIndex((byte) => byte < 0x80) + 1;
+    if (end > 0) yield* [...held.splice(0), chunk.subarray(0, end)];
+    held.push(chunk.subarray(end));
+  }
+}
+
+/** The files are parts of one recording, so `seq` and `id` must be unique across them. */
+function joinTraces(parts: readonly Read<Trace>[], name: string): Read<Trace> {
+  const diagnostics = parts.flatMap((part) => part.diagnostics);
+  if (parts.length === 1 || hasErrors(diagnostics)) return { value: parts[0]?.value ?? NO_EVENTS, diagnostics };
+  const traces = parts.map(({ value }) => value);
+  const findings = createFindings(name);
+  const events = linearise(
+    traces.flatMap((trace) => trace.events),
+    findings,
+  );
+  return {
+    value: {
+      events,
+      begun: traces.some(({ begun }) => begun),
+      ended: traces.some(({ ended }) => ended),
+      losses: traces.flatMap(({ losses = [] }) => losses),
+    },
+    // Files may interleave, so the warning that events were sorted does not apply.
+    diagnostics: [...diagnostics, ...findings.all().filter(({ severity }) => severity === 'error')],
+  };
+}
+
+/** The checker streams `bytes`. Other callers of `read` get the trace from memory. */
+function largeSource(input: ByteInput, load: TraceContent['load'], earlier: readonly Diagnostic[]): EventSource {
+  let loaded = sourceOfTrace(NO_EVENTS, input.name, earlier);
+  return {
+    name: input.name,
+    bytes: () => bytesOf(input),
+    async *read() {
+      const { value, diagnostics } = await load();
+      loaded = sourceOfTrace(value, input.name, diagnostics);
+      yield value.events;
+    },
+    summary: () => loaded.summary(),
+  };
+}
+
+async function sampleOf(input: ByteInput, options: TraceReadOptions): Promise<Read<Trace>> {
+  const text = (await headOf(bytesOf(input), STREAM_BYTES_MIN)).toString('utf8', 0, STREAM_BYTES_MIN);
+  const { value, diagnostics } = readTraceText(text, input.name, options);
+  // The sample ends in the middle of an event, which is not a fault of the trace.
+  const lastLine = value.events.at(-1)?.line ?? Infinity;
+  return { value, diagnostics: diagnostics.filter(({ line }) => line < lastLine) };
+}

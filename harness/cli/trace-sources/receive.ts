@@ -1,0 +1,114 @@
+/** Records the spans of `-- COMMAND` or `--listen` as OTLP JSON lines, which are then read like any span file. */
+import { once } from 'node:events';
+import { createWriteStream } from 'node:fs';
+import { PassThrough } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
+import { RECEIVER_SOURCE, type Receiver } from '../../receiver/index.ts';
+import { isOtlpJson, lossDocument, type ByteInput } from '../../spans/index.ts';
+import { outputProblem, problem, reasonOf, type Problem } from '../files.ts';
+import { interruptible, type Interruption } from '../interrupt.ts';
+import { openReceiver } from './open-receiver.ts';
+import { runCommand } from './run-command.ts';
+import { Spool } from './spool.ts';
+import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
+
+const QUIET_MS = 1000;
+/** Services started elsewhere do not get our variables, and SDKs export every 5 seconds by default. */
+const EXTERNAL_QUIET_MS = 6000;
+const EXIT_COMMAND_FAILED = 1;
+
+/** The requests received so far. Losses are written among them, so a saved trace gives the same verdict later. */
+class Recording {
+  spanCount = 0;
+  firstRejection: string | undefined;
+  readonly spool: Spool;
+
+  constructor(spool: Spool) {
+    this.spool = spool;
+  }
+
+  async write(document: unknown): Promise<void> {
+    if (isOtlpJson(document)) await this.spool.write(Buffer.from(`${JSON.stringify(document)}\n`));
+  }
+}
+
+export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
+  const { io, options, own } = context;
+  const { saveTrace } = options;
+  const blocked = await outputProblem([saveTrace], []);
+  if (blocked !== null) return rawTraceOf(blocked);
+  const recording = new Recording(own(new Spool(io.temporaryFolder)));
+  const receiver = await openReceiver(options, {
+    onSpans: (spans, document) => {
+      recording.spanCount += spans.length;
+      return recording.write(document);
+    },
+    onRejected: (reason, spans) => {
+      recording.firstRejection ??= reason;
+      // Invalid spans stay in their request, and are found again when it is read.
+      if (spans === null) void recording.write(lossDocument(reason));
+    },
+  });
+  if ('problem' in receiver) return rawTraceOf(receiver);
+  const failure = await interruptible((interruption) => record(receiver, recording, interruption, context)).finally(
+    receiver.close,
+  );
+  if (failure !== undefined && 'problem' in failure) return rawTraceOf(failure);
+  if (recording.spanCount === 0) return { ...rawTraceOf(noSpans(receiver, recording)), failure };
+  const input = await recording.spool.finish(saveTrace ?? RECEIVER_SOURCE);
+  if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input), failure };
+  return { ...rawTraceOf((await save(input, saveTrace)) ?? input), files: [saveTrace], failure };
+}
+
+/** Runs the command, or waits for a signal if there is none, and then waits for late spans. */
+async function record(
+  receiver: Receiver,
+  recording: Recording,
+  { signal, code }: Interruption,
+  { io, options }: OpenContext,
+): Promise<RawTrace['failure'] | Problem> {
+  const { command, listen, quietPeriod, maxWait } = options;
+  if (listen !== undefined) io.err(`listening for OTLP on ${receiver.urls.join(', ')}\n`);
+  if (command === undefined) {
+    io.err('press Ctrl-C to stop recording and continue\n');
+    await once(signal, 'abort');
+  }
+  const ended = command === undefined ? null : await runCommand(command, receiver.env, signal);
+  if (ended !== null && typeof ended !== 'string') return ended;
+  const quietMs = quietPeriod ?? (listen === undefined ? QUIET_MS : EXTERNAL_QUIET_MS);
+  if (!(await receiver.settle({ quietMs, timeoutMs: maxWait === undefined ? undefined : quietMs + maxWait })))
+    await recording.write(
+      lossDocument('spans were still arriving when the wait ended (stop the services, or raise --max-wait)'),
+    );
+  if (receiver.counts.unauthorized > 0)
+    await recording.write(lossDocument('requests without a valid token were rejected'));
+  const message = command !== undefined && signal.aborted ? 'the command was interrupted' : ended;
+  if (message === null) return undefined;
+  await recording.write(lossDocument(`${message}, so spans may be missing`));
+  return { message, exitCode: code() ?? EXIT_COMMAND_FAILED };
+}
+
+function noSpans({ counts }: Receiver, { firstRejection }: Recording): Problem {
+  const clues = [
+    firstRejection,
+    counts.unknownPaths > 0 && 'requests went to a path other than /v1/traces',
+    counts.unauthorized > 0 && 'requests had no valid token',
+    counts.otherSignals > 0 && 'metrics or logs did arrive',
+  ].filter((clue) => typeof clue === 'string');
+  return problem(
+    'CLI414',
+    RECEIVER_SOURCE,
+    ['no spans were received', ...clues].join('; '),
+    'start the OpenTelemetry SDK before the application code, let its exporter use OTEL_EXPORTER_OTLP_ENDPOINT, and flush it (sdk.shutdown()) before the process exits',
+  );
+}
+
+async function save(input: ByteInput, file: string): Promise<Problem | null> {
+  try {
+    await pipeline(input.read(), file.endsWith('.gz') ? createGzip() : new PassThrough(), createWriteStream(file));
+    return null;
+  } catch (error) {
+    return problem('CLI102', file, `cannot be written: ${reasonOf(error)}`, 'pass another file to --save-trace');
+  }
+}

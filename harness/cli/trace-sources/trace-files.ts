@@ -1,0 +1,119 @@
+import { createReadStream } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import type { Diagnostic } from '../../diagnostics/index.ts';
+import { contentOf, headOf, holdsSpans, type ByteInput } from '../../spans/index.ts';
+import { filesBelow, problem, reasonOf, type Problem } from '../files.ts';
+import { hasTraceExtension } from './file-names.ts';
+import { formats } from './formats.ts';
+import { CHUNK_BYTES, Spool } from './spool.ts';
+import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
+
+const STDIN = '<stdin>';
+const HEAD_BYTES = 4096;
+
+/** Finds the inputs that `--trace` names: files, folders, pipes, and `-` for standard input. */
+export async function findTraceFiles(paths: readonly string[], context: OpenContext): Promise<RawTrace> {
+  const parts: RawTrace[] = [];
+  for (const path of new Set(paths))
+    parts.push(path === '-' ? await readStdin(context) : await openPath(path, context));
+  const inputs = [
+    ...new Map(parts.flatMap((part) => part.inputs).map((input) => [resolve(input.name), input])).values(),
+  ];
+  const files = inputs.map(({ name }) => name).filter((name) => name !== STDIN);
+  return { inputs, files, isOver: true, diagnostics: parts.flatMap((part) => part.diagnostics) };
+}
+
+export const unreadable = (file: string, error: unknown): Problem =>
+  problem(
+    'CLI101',
+    file,
+    `cannot be read: ${reasonOf(error)}`,
+    'check the path, and that the file is complete and not damaged',
+  );
+
+async function openPath(path: string, context: OpenContext): Promise<RawTrace> {
+  const found = await filesBelow(path);
+  if ('problem' in found) return rawTraceOf(found);
+  try {
+    if (found.isFolder) return await openFolder(path, found.files, found.strayLinks);
+    // A pipe, such as <(kubectl logs ...), can be read only once.
+    return rawTraceOf(
+      (await stat(path)).isFile() ? await fileInput(path) : await spoolStream(createReadStream(path), path, context),
+    );
+  } catch (error) {
+    return rawTraceOf(unreadable(path, error));
+  }
+}
+
+/** The size is fixed here, so that every pass reads the same bytes of a file that is still growing. */
+async function fileInput(name: string): Promise<ByteInput> {
+  const { size } = await stat(name);
+  return {
+    name,
+    read: () => (size === 0 ? [] : createReadStream(name, { highWaterMark: CHUNK_BYTES, end: size - 1 })),
+  };
+}
+
+async function openFolder(folder: string, files: readonly string[], strayLinks: readonly string[]): Promise<RawTrace> {
+  const inputs: ByteInput[] = [];
+  const diagnostics = strayLinks
+    .filter(hasTraceExtension)
+    .map((link) => skipped(link, 'the link is broken or leaves the folder'));
+  for (const file of files) {
+    const input = await fileInput(file);
+    // A file that cannot be read is kept, so that reading it reports the error.
+    const kind = await classify(input).catch(() => 'trace');
+    if (kind === 'trace') inputs.push(input);
+    else if (kind === 'other-json') diagnostics.push(skipped(file, 'the content is not in a known trace format'));
+  }
+  if (inputs.length > 0) return { inputs, files: [], isOver: true, diagnostics };
+  return rawTraceOf(
+    problem(
+      'CLI401',
+      folder,
+      'this folder contains no trace files',
+      'pass OTLP, Jaeger, Zipkin or native trace files to --trace',
+    ),
+    diagnostics,
+  );
+}
+
+const NATIVE_FIELD = /"(?:seq|from)"\s*:|"kind"\s*:\s*"(?:begin|end)"/;
+/** Verdicts and results quote events, and are often written next to the traces. */
+const OWN_OUTPUT = /"specs"\s*:/;
+
+async function classify(input: ByteInput): Promise<'trace' | 'other-json' | 'other'> {
+  const head = (await headOf(contentOf(input), HEAD_BYTES)).toString('latin1', 0, HEAD_BYTES);
+  if (!/^\s*[[{]/.test(head)) {
+    // A damaged trace file must be an error. Skipping it could hide violations.
+    if (hasTraceExtension(input.name)) return head.trim() === '' ? 'other' : 'trace';
+    return (head.startsWith('\n') || head.startsWith('\0')) && (await holdsSpans(input)) ? 'trace' : 'other';
+  }
+  if ((await holdsSpans(input, { formats })) || (NATIVE_FIELD.test(head) && !OWN_OUTPUT.test(head))) return 'trace';
+  return head.includes(':') || /[\]}]\s*$/.test(head) || !hasTraceExtension(input.name) ? 'other-json' : 'trace';
+}
+
+const skipped = (file: string, reason: string): Diagnostic => ({
+  ...problem('CLI402', file, `skipped: ${reason}`, 'if this is a trace, pass it to --trace by name').problem,
+  severity: 'warning',
+});
+
+async function readStdin(context: OpenContext): Promise<RawTrace> {
+  const { io } = context;
+  try {
+    return rawTraceOf(await spoolStream(io.openStdin?.() ?? [Buffer.from(await io.readStdin())], STDIN, context));
+  } catch (error) {
+    return rawTraceOf(problem('CLI107', STDIN, reasonOf(error), 'write the trace to a file and pass that to --trace'));
+  }
+}
+
+async function spoolStream(
+  chunks: AsyncIterable<Buffer> | Iterable<Buffer>,
+  name: string,
+  { io, own }: OpenContext,
+): Promise<ByteInput | Problem> {
+  const spool = own(new Spool(io.temporaryFolder));
+  for await (const chunk of chunks) if (!(await spool.write(chunk))) break;
+  return spool.finish(name);
+}

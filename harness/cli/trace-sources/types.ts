@@ -1,0 +1,74 @@
+import type { Diagnostic, Read } from '../../diagnostics/index.ts';
+import type { Address } from '../../receiver/index.ts';
+import type { ByteInput } from '../../spans/index.ts';
+import type { EventSource, Trace, TraceReadOptions } from '../../trace/index.ts';
+import type { Problem } from '../files.ts';
+import type { NativeTraceFlags } from '../input/trace-flags.ts';
+import type { Io } from '../io.ts';
+
+/** The options of `addReceiverOptions`. */
+export interface ReceiverFlags {
+  readonly listen?: readonly Address[];
+  readonly tokenFile?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly insecure?: boolean;
+  readonly maxBatchMb?: number;
+}
+
+/** The options of `addTraceOptions`, and what the calling command adds to them. */
+export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
+  readonly trace?: string | readonly string[];
+  readonly endpoint?: string;
+  /** The words after `--`. */
+  readonly command?: readonly string[];
+  readonly saveTrace?: string;
+  /** Milliseconds. */
+  readonly quietPeriod?: number;
+  /** Milliseconds. */
+  readonly maxWait?: number;
+  readonly maxSpans?: number;
+  /** How to read a native trace. Default: `traceReadOptions(options, [])`. */
+  readonly readOptions?: TraceReadOptions;
+}
+
+/** The content of a trace, in the forms that commands need. */
+export interface TraceContent {
+  /** Has `bytes` only for a large native trace. */
+  readonly source: EventSource;
+  /** Texts for code frames, by file name. A large native trace is added when `load` has read it. */
+  readonly sources: ReadonlyMap<string, string>;
+  /** Reads all events into memory. */
+  readonly load: () => Promise<Read<Trace>>;
+  /** The start of a large trace, or all of a small one. */
+  readonly sample: () => Promise<Read<Trace>>;
+}
+
+/** The bytes of a trace, before their format is known. */
+export interface RawTrace {
+  readonly inputs: readonly ByteInput[];
+  /** The files that are read or written, which reports must not overwrite. */
+  readonly files: readonly string[];
+  /** False if more events may follow: the endpoint sent no end marker. */
+  readonly isOver: boolean;
+  /** Problems with obtaining the trace, whatever it contains. */
+  readonly diagnostics: readonly Diagnostic[];
+  /** Set if the traced command did not succeed. */
+  readonly failure?: { readonly message: string; readonly exitCode: number } | undefined;
+}
+
+export interface OpenContext {
+  readonly io: Io;
+  readonly options: TraceOptions;
+  /** Registers a resource to dispose of when the command ends. */
+  readonly own: <T extends { readonly dispose: () => Promise<void> }>(resource: T) => T;
+}
+
+export const MEBIBYTE = 1024 * 1024;
+
+export const rawTraceOf = (found: ByteInput | Problem, diagnostics: readonly Diagnostic[] = []): RawTrace => ({
+  inputs: 'problem' in found ? [] : [found],
+  files: [],
+  isOver: true,
+  diagnostics: 'problem' in found ? [...diagnostics, found.problem] : diagnostics,
+});
