@@ -18,7 +18,6 @@ import {
   API_SERVER,
   type Attributes,
   participantOf,
-  type Recorder,
   REPLY_ID_HEADER,
   REQUEST_ID_HEADER,
   WATCH_HEADER,
@@ -79,7 +78,7 @@ export class ApiClient {
   readonly #baseUrl: string;
   readonly #userAgent: string;
   readonly #attributes: Attributes;
-  readonly #recorder: Recorder;
+  readonly #recorder: Environment['recorder'];
   readonly #transport: Transport;
   readonly #agent = new Agent({ keepAlive: true, keepAliveMsecs: 1000 });
   readonly #stop = new AbortController();

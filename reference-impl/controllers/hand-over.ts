@@ -14,7 +14,10 @@ export interface HandOver {
 const FROM = 'ControllerManager';
 
 /** Records the hand-over, which happens in one step; returns its event. */
-export function handOver(recorder: Recorder, { to, label, causes, resources, attributes }: HandOver): string {
+export function handOver(
+  recorder: Pick<Recorder, 'pass'>,
+  { to, label, causes, resources, attributes }: HandOver,
+): string {
   const resource = resources.find((name) => causes.some((cause) => cause.resource === name)) ?? resources.at(-1) ?? '';
   return recorder.pass({
     from: FROM,

@@ -1,0 +1,173 @@
+import type { RunningSystem, StartOptions } from '../../harness/system/index.ts';
+import type { Trace } from '../../harness/trace/index.ts';
+import { createApiServer } from '../apiserver/index.ts';
+import { ControllerManager, DeploymentController } from '../controllers/index.ts';
+import { Kubelet } from '../kubelet/index.ts';
+import { mutantsOf, refuseUnknownMutants } from '../mutants.ts';
+import { podAddresses, runningContainers } from '../nodes.ts';
+import { Scheduler } from '../scheduler/index.ts';
+import { createRecorder, type Recorder } from '../tracing/index.ts';
+import { createLane, EventLoop } from './event-loop.ts';
+import { FaultSchedule } from './fault-schedule.ts';
+import { dispatch } from './in-memory-http.ts';
+import { SimulatedProcess } from './process.ts';
+import { SimulatedRuntime } from './runtime.ts';
+import { createSimulatedStore } from './store.ts';
+import { API_URL, type World } from './world.ts';
+
+/** Virtual time allowed for starting, for one request of the user, and for finishing. */
+const TIMEOUT_MS = 600_000;
+/** Fixed, so that a run does not depend on the machine. */
+const NODE = { capacity: { cpu: '64', memory: '256Gi' }, podsMax: 1000 };
+
+/** Starts the reference components on a virtual clock and an in-memory network. Equal inputs give byte-identical traces. */
+export async function startSimulation(options: StartOptions): Promise<RunningSystem> {
+  refuseUnknownMutants(options.mutants);
+  const world = createWorld(options);
+  const { loop, faults, recorder } = world;
+  let hasTimedOut = false;
+  const runUntilIdle = async (timeoutMs = TIMEOUT_MS): Promise<boolean> => {
+    hasTimedOut = !(await loop.runUntil(() => loop.isIdle(), timeoutMs));
+    return !hasTimedOut;
+  };
+  const mutants = new Set(options.mutants);
+  const nodes = startNodes(world, options.nodes, mutants);
+  await runUntilIdle();
+  const processes = [...nodes.map(({ kubelet }) => kubelet), ...startControlPlane(world, mutants)];
+  await runUntilIdle();
+  return {
+    apiUrl: API_URL,
+    traceUrl: API_URL,
+    simulation: {
+      advance: async (ms) => {
+        await loop.runUntil(() => false, ms);
+      },
+      runUntilIdle,
+      inject: (fault) => {
+        faults.add(fault);
+      },
+      firedFaults: () => faults.fired,
+    },
+    fetch: (url, init) => fetchAsUser(world, url, init),
+    readTrace: () => Promise.resolve({ value: traceOf(recorder), diagnostics: [] }),
+    containers: () => runningContainers(nodes.map(({ runtime }) => runtime)),
+    pause: (name) => setPaused(processes, name, true),
+    resume: (name) => setPaused(processes, name, false),
+    finish: async () => {
+      if (!hasTimedOut && (await runUntilIdle())) recorder.finish();
+    },
+    stop: () => {
+      loop.stop();
+      return Promise.resolve();
+    },
+  };
+}
+
+function createWorld(options: StartOptions): World {
+  const faults = new FaultSchedule();
+  const loop = new EventLoop(options, faults);
+  const now = (): number => loop.now();
+  // The virtual time limits bound the number of events.
+  const recorder = createRecorder({ now, eventsMax: Infinity });
+  const { store, compact } = createSimulatedStore(loop, faults);
+  const mutants = mutantsOf('apiserver', options.mutants);
+  const { app } = createApiServer({
+    ...options,
+    store,
+    recorder,
+    mutants,
+    clock: loop,
+    sources: { now, random: fixedRandom() },
+  });
+  return { loop, faults, recorder, compact, apiServer: app };
+}
+
+/** Park and Miller's minimal standard generator, for names and UIDs. */
+function fixedRandom(): () => number {
+  const modulus = 2 ** 31 - 1;
+  let state = 1;
+  return () => (state = (state * 48_271) % modulus) / modulus;
+}
+
+function startNodes(
+  world: World,
+  count: number,
+  mutants: ReadonlySet<string>,
+): readonly { runtime: SimulatedRuntime; kubelet: SimulatedProcess }[] {
+  const nextPodIp = podAddresses();
+  return Array.from({ length: count }, (_, index) => {
+    const node = `node-${index + 1}`;
+    const runtime = new SimulatedRuntime(world, node);
+    const kubelet = new SimulatedProcess(world, {
+      name: 'kubelet',
+      mutants,
+      create: (environment, link) =>
+        new Kubelet({ ...NODE, environment, node, nextPodIp, mutants, runtime: runtime.connect(link) }),
+    });
+    return { runtime, kubelet };
+  });
+}
+
+function startControlPlane(world: World, mutants: ReadonlySet<string>): readonly SimulatedProcess[] {
+  return [
+    new SimulatedProcess(world, {
+      name: 'controller-manager',
+      mutants,
+      create: (environment) => new ControllerManager(environment, mutants),
+    }),
+    new SimulatedProcess(world, {
+      name: 'deployment-controller',
+      mutants,
+      create: (environment) => new DeploymentController(environment),
+    }),
+    new SimulatedProcess(world, {
+      name: 'scheduler',
+      mutants,
+      create: (environment) => new Scheduler({ environment, mutants }),
+    }),
+  ];
+}
+
+function setPaused(processes: readonly SimulatedProcess[], name: string, isPaused: boolean): Promise<void> {
+  const named = processes.filter((one) => one.name === name);
+  for (const one of named) one.setPaused(isPaused);
+  if (named.length > 0) return Promise.resolve();
+  const names = [...new Set(processes.map((one) => one.name))].join(', ');
+  return Promise.reject(new Error(`unknown component ${JSON.stringify(name)}; expected one of ${names}`));
+}
+
+/** Runs the simulation until the reply is sent. It stands still otherwise, so the caller's real timing has no effect. */
+async function fetchAsUser(
+  { loop, apiServer }: World,
+  url: string,
+  { method = 'GET', headers, body }: RequestInit,
+): Promise<Response> {
+  const request = {
+    method,
+    url: new URL(url),
+    headers: Object.fromEntries(new Headers(headers)),
+    body: typeof body === 'string' ? body : undefined,
+  };
+  let reply: Response | undefined;
+  loop.send(createLane(undefined), () =>
+    dispatch(apiServer, request, {
+      open: () => undefined,
+      write: () => undefined,
+      end: ({ statusCode }, text) => {
+        reply = new Response(text, { status: statusCode });
+      },
+    }),
+  );
+  await loop.runUntil(() => reply !== undefined, TIMEOUT_MS);
+  if (reply === undefined) throw new Error(`no reply within ${TIMEOUT_MS / 1000} s of virtual time`);
+  return reply;
+}
+
+function traceOf(recorder: Recorder): Trace {
+  const reading = recorder.read();
+  const lines = reading.kind === 'lines' ? reading.lines : [];
+  const events = lines.flatMap((event, index) =>
+    'from' in event ? [{ event, source: 'simulation', line: index + 1 }] : [],
+  );
+  return { events, begun: true, ended: recorder.isFinished() };
+}

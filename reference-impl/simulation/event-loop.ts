@@ -1,0 +1,142 @@
+import { setImmediate as drainMicrotasks } from 'node:timers/promises';
+import type { Channel, StartOptions } from '../../harness/system/index.ts';
+import type { Clock, Timer } from '../client/index.ts';
+import { currentCause, withCause } from '../tracing/index.ts';
+import type { FaultSchedule } from './fault-schedule.ts';
+
+/** Messages that stay in order, as on one TCP connection. Messages of different lanes may overtake each other. */
+export interface Lane {
+  /** Undefined for the user's traffic, which has no latency. */
+  readonly channel: Channel | undefined;
+  readonly messages: Task[];
+}
+
+interface Task {
+  readonly due: number;
+  readonly run: () => void;
+}
+
+interface TimerTask extends Task {
+  readonly isBackground: boolean;
+}
+
+const START_TIME = Date.UTC(2030, 0, 1);
+/** Virtual time per delivery. It lets a `wait` step end between any two deliveries, and bounds a livelock. */
+const DELIVERY_MS = 1;
+
+/** Creates an empty lane. */
+export const createLane = (channel: Channel | undefined): Lane => ({ channel, messages: [] });
+
+/** The virtual clock and all messages in flight. It runs one timer or delivery at a time, in an order that the scenario fixes. */
+export class EventLoop implements Clock {
+  readonly #latencyMs: NonNullable<StartOptions['latencyMs']>;
+  readonly #choices: readonly number[];
+  readonly #faults: FaultSchedule;
+  /** Lanes with messages, longest waiting first. */
+  readonly #lanes = new Set<Lane>();
+  /** Sorted by due time. */
+  #timers: TimerTask[] = [];
+  #now = START_TIME;
+  #deliveries = 0;
+  #isStopped = false;
+
+  constructor({ latencyMs = {}, choices = [] }: Pick<StartOptions, 'latencyMs' | 'choices'>, faults: FaultSchedule) {
+    this.#latencyMs = latencyMs;
+    this.#choices = choices;
+    this.#faults = faults;
+  }
+
+  now(): number {
+    return this.#now;
+  }
+
+  after(ms: number, run: () => void, priority?: 'background'): Timer {
+    const cause = currentCause();
+    const timer = {
+      due: this.#now + ms,
+      isBackground: priority === 'background',
+      run: () => {
+        withCause(cause, run);
+      },
+    };
+    this.#timers.splice(this.#timers.findLastIndex(({ due }) => due <= timer.due) + 1, 0, timer);
+    return {
+      cancel: () => {
+        this.#timers = this.#timers.filter((other) => other !== timer);
+      },
+    };
+  }
+
+  /** Puts a message in flight. `deliver` runs when it arrives. */
+  send(lane: Lane, deliver: () => void): void {
+    lane.messages.push({ due: this.#now + this.#latencyOf(lane), run: deliver });
+    this.#lanes.add(lane);
+  }
+
+  /** Puts a message in flight, and resolves when it arrives. */
+  travel(lane: Lane): Promise<void> {
+    return new Promise((resolve) => {
+      this.send(lane, resolve);
+    });
+  }
+
+  isIdle(): boolean {
+    return this.#lanes.size === 0 && this.#timers.every(({ isBackground }) => isBackground);
+  }
+
+  /** Returns false if `isDone` is still false after `timeoutMs` of virtual time. */
+  async runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
+    const deadline = this.#now + timeoutMs;
+    for (;;) {
+      // Components do no real I/O, so their reaction to a step is complete after one turn of Node's event loop.
+      await drainMicrotasks();
+      if (isDone()) return true;
+      if (this.#now >= deadline || this.#isStopped) return false;
+      this.#step(deadline);
+    }
+  }
+
+  /** Ends `runUntil`. Nothing runs afterwards. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  #step(deadline: number): void {
+    const timerDue = this.#timers[0]?.due ?? Infinity;
+    if (timerDue <= this.#now) {
+      this.#timers.shift()?.run();
+      return;
+    }
+    const lane = this.#chooseLane();
+    if (lane === undefined) {
+      this.#now = Math.min(deadline, timerDue, ...[...this.#lanes].map(dueOf));
+      return;
+    }
+    const message = lane.messages.shift();
+    this.#lanes.delete(lane);
+    if (lane.messages.length > 0) this.#lanes.add(lane);
+    this.#deliveries++;
+    this.#now += DELIVERY_MS;
+    message?.run();
+  }
+
+  /** A choice beyond the number of due lanes picks the newest. */
+  #chooseLane(): Lane | undefined {
+    let toSkip = this.#choices[this.#deliveries % Math.max(1, this.#choices.length)] ?? 0;
+    let chosen: Lane | undefined;
+    for (const lane of this.#lanes) {
+      if (dueOf(lane) > this.#now) continue;
+      chosen = lane;
+      if (toSkip-- === 0) break;
+    }
+    return chosen;
+  }
+
+  #latencyOf({ channel }: Lane): number {
+    if (channel === undefined) return 0;
+    const fault = this.#faults.fire('delay', channel);
+    return (this.#latencyMs[channel] ?? 0) + (fault?.fault === 'delay' ? fault.ms : 0);
+  }
+}
+
+const dueOf = ({ messages }: Lane): number => messages[0]?.due ?? Infinity;

@@ -1,0 +1,87 @@
+import { type ContainerEvent, type ContainerRuntime, type ContainerStatus, RuntimeError } from '../runtime/index.ts';
+import { createLane } from './event-loop.ts';
+import type { Link } from './link.ts';
+import type { World } from './world.ts';
+
+const EXIT_ON_SIGTERM = 143;
+/** How long a container with a `container-exit` fault runs. Latencies decide whether Running is reported by then. */
+const FAULTY_LIFETIME_MS = 20;
+
+/** The containers of one node, as records. They survive a restart of the kubelet. */
+export class SimulatedRuntime {
+  readonly #world: World;
+  readonly #node: string;
+  readonly #containers = new Map<string, ContainerStatus>();
+  readonly #listeners = new Set<(event: ContainerEvent) => void>();
+  #created = 0;
+
+  constructor(world: World, node: string) {
+    this.#world = world;
+    this.#node = node;
+  }
+
+  listContainers(): Promise<readonly ContainerStatus[]> {
+    return Promise.resolve([...this.#containers.values()]);
+  }
+
+  /** The runtime as one kubelet process sees it. Each call is a message on the `runtime` channel. */
+  connect(link: Link): ContainerRuntime {
+    const call = <T>(run: () => T | Promise<T>): Promise<T> =>
+      link.callRuntime(() => this.#world.loop.travel(createLane('runtime')).then(run));
+    return {
+      pullImage: (image) => call(() => image),
+      createContainer: (config) =>
+        call(() => {
+          const id = `${this.#node}-container-${++this.#created}`;
+          this.#containers.set(id, { id, config, state: { kind: 'created' } });
+          return id;
+        }),
+      startContainer: (id) =>
+        call(() => {
+          this.#start(id);
+        }),
+      stopContainer: (id) =>
+        call(() => {
+          this.#exit(this.#find(id).id, EXIT_ON_SIGTERM);
+        }),
+      removeContainer: (id) => call(() => void this.#containers.delete(this.#find(id).id)),
+      listContainers: () => call(() => this.listContainers()),
+      containerStatus: (id) => call(() => this.#find(id)),
+      events: (listener) => {
+        this.#listeners.add(listener);
+        return () => void this.#listeners.delete(listener);
+      },
+      close: () => Promise.resolve(),
+    };
+  }
+
+  #start(id: string): void {
+    const { loop, faults } = this.#world;
+    const container = this.#find(id);
+    if (container.state.kind !== 'created')
+      throw new RuntimeError('wrong-state', `container ${id} is ${container.state.kind}`);
+    this.#containers.set(id, { ...container, state: { kind: 'running', pid: 0, startedAt: loop.now() } });
+    if (faults.fire('container-exit') !== undefined)
+      loop.after(FAULTY_LIFETIME_MS, () => {
+        this.#exit(id, 1);
+      });
+  }
+
+  #exit(id: string, exitCode: number): void {
+    const running = this.#containers.get(id);
+    if (running?.state.kind !== 'running') return;
+    const { startedAt } = running.state;
+    const container: ContainerStatus = {
+      ...running,
+      state: { kind: 'exited', exitCode, startedAt, finishedAt: this.#world.loop.now() },
+    };
+    this.#containers.set(id, container);
+    for (const listener of this.#listeners) listener({ kind: 'died', container });
+  }
+
+  #find(id: string): ContainerStatus {
+    const container = this.#containers.get(id);
+    if (container === undefined) throw new RuntimeError('no-such-container', `no container ${id}`);
+    return container;
+  }
+}

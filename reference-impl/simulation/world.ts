@@ -1,0 +1,20 @@
+import type { RequestListener } from 'node:http';
+import type { Recorder } from '../tracing/index.ts';
+import type { EventLoop } from './event-loop.ts';
+import type { FaultSchedule } from './fault-schedule.ts';
+
+/** What all simulated processes share. */
+export interface World {
+  readonly loop: EventLoop;
+  readonly faults: FaultSchedule;
+  readonly recorder: Recorder;
+  readonly apiServer: RequestListener;
+  /** Discards the store's history, so that watches cannot resume from an old revision. */
+  readonly compact: () => void;
+}
+
+/** Never resolved: requests are dispatched in memory. */
+export const API_URL = 'http://simulation.invalid';
+
+/** The result of any call that a crashed process makes. */
+export const never = <T>(): Promise<T> => new Promise(() => undefined);
