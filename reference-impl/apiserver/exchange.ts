@@ -87,10 +87,10 @@ export class Exchange {
   }
 
   /** Sends the head of an answer whose body is a stream. */
-  beginStream(): void {
+  beginStream(type = 'application/json'): void {
     this.#isReplied = true;
     this.#recordReply(200, {});
-    this.#response.status(200).type('application/json').set('Cache-Control', 'no-cache, private').flushHeaders();
+    this.#response.status(200).type(type).set('Cache-Control', 'no-cache, private').flushHeaders();
   }
 
   /** Less long when the client leaves. */

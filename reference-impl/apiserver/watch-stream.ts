@@ -30,6 +30,7 @@ export class WatchStream {
   readonly #recorder: Recorder;
   readonly #delays: Delays;
   readonly #resource: Resource;
+  readonly #present: ((object: JsonObject) => JsonObject) | undefined;
   /** Whether lines carry the id of their event. */
   readonly #isTraced: boolean;
   readonly #lines: { readonly line: Line; readonly dueAt: number }[] = [];
@@ -43,12 +44,14 @@ export class WatchStream {
     readonly delays: Delays;
     readonly resource: Resource;
     readonly isTraced: boolean;
+    readonly present?: ((object: JsonObject) => JsonObject) | undefined;
   }) {
     this.#response = options.response;
     this.#exchange = options.exchange;
     this.#recorder = options.recorder;
     this.#delays = options.delays;
     this.#resource = options.resource;
+    this.#present = options.present;
     this.#isTraced = options.isTraced;
   }
 
@@ -86,7 +89,12 @@ export class WatchStream {
 
   #write(line: Line): void {
     const id = this.#record(line);
-    const event = this.#isTraced ? { ...line.event, asdrawn: id } : line.event;
+    const { type, object } = line.event;
+    const shown = {
+      type,
+      object: type === 'ERROR' || type === 'BOOKMARK' ? object : (this.#present?.(object) ?? object),
+    };
+    const event = this.#isTraced ? { ...shown, asdrawn: id } : shown;
     this.#response.write(`${JSON.stringify(event)}\n`);
   }
 

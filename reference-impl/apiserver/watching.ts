@@ -36,6 +36,8 @@ export interface WatchRequest {
   readonly query: Query;
   readonly exchange: Exchange;
   readonly response: Response;
+  /** Converts an object to the form that the client asked for, such as a table row. */
+  readonly present?: ((object: JsonObject) => JsonObject) | undefined;
 }
 
 const BOOKMARK_INTERVAL_MS = 60_000;
@@ -54,6 +56,7 @@ export async function serveWatch(tools: WatchTools, request: WatchRequest): Prom
     exchange,
     recorder: tools.recorder,
     delays: tools.delays,
+    present: request.present,
     resource,
     isTraced: exchange.isTraced && response.req.get(WATCH_HEADER) === '1',
   });

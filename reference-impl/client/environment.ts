@@ -1,3 +1,4 @@
+import type { KubernetesObject } from '../api/index.ts';
 import type { Recorder } from '../tracing/index.ts';
 import type { Clock } from './clock.ts';
 import type { Transport } from './http-exchange.ts';
@@ -14,6 +15,8 @@ export interface Environment {
   readonly mutants?: ReadonlySet<string>;
   /** Told of what went wrong and will be tried again. */
   report(component: string, problem: string): void;
+  /** Records an event for `kubectl events`, in the background. Absent if the cluster keeps no events. */
+  readonly recordEvent?: (component: string, object: KubernetesObject, reason: string, message: string) => void;
 }
 
 /** A part of the control plane that runs until it is stopped. */

@@ -1,5 +1,6 @@
 import {
   type Deployment,
+  type KubernetesEvent,
   type KubernetesObject,
   type Node,
   type OwnerReference,
@@ -24,6 +25,8 @@ function resource<T extends KubernetesObject>(name: string): ResourceOf<T> {
 }
 
 export const PODS: ResourceOf<Pod> = resource('pods');
+export const EVENTS: ResourceOf<KubernetesEvent> = resource('events');
+export const NAMESPACES: ResourceOf<KubernetesObject> = resource('namespaces');
 export const NODES: ResourceOf<Node> = resource('nodes');
 export const REPLICA_SETS: ResourceOf<ReplicaSet> = resource('replicasets');
 export const DEPLOYMENTS: ResourceOf<Deployment> = resource('deployments');

@@ -64,6 +64,7 @@ export class DeploymentController extends QueuedComponent {
     const scalings = planScaling(deployment, generations);
     for (const { replicaSet, replicas } of scalings) {
       await this.client.patch(REPLICA_SETS, replicaSet, { spec: { replicas } }, { type: 'merge' });
+      this.#recordScaling(deployment, replicaSet, replicas);
     }
     if (scalings.length === 0) await this.#dropHistory(deployment, generations.old);
     await this.#updateStatus(deployment, generations);
@@ -87,6 +88,7 @@ export class DeploymentController extends QueuedComponent {
     try {
       const created = await this.client.create(REPLICA_SETS, replicaSet);
       if (this.#replicaSets.get(keyOf(created)) === undefined) this.#created.set(keyOf(created), created);
+      this.#recordScaling(deployment, created, created.spec.replicas ?? 1);
       return created;
     } catch (error) {
       if (!isRefused(error, 'AlreadyExists')) throw error;
@@ -103,6 +105,11 @@ export class DeploymentController extends QueuedComponent {
     const status = { collisionCount: (deployment.status?.collisionCount ?? 0) + 1 };
     await this.client.patch(DEPLOYMENTS, deployment, { status }, { type: 'merge', subresource: 'status' });
     throw new Error(`the name ${name} is taken by a replica set of another template; it is tried with another hash`);
+  }
+
+  #recordScaling(deployment: Deployment, { metadata }: ReplicaSet, replicas: number): void {
+    const message = `Scaled replica set ${metadata.name} to ${replicas}`;
+    this.#environment.recordEvent?.('deployment-controller', deployment, 'ScalingReplicaSet', message);
   }
 
   async #dropHistory(deployment: Deployment, old: readonly ReplicaSet[]): Promise<void> {

@@ -188,13 +188,18 @@ export class ReplicaSetController extends QueuedComponent {
     }
   }
 
+  #recordEvent(replicaSet: ReplicaSet, reason: string, message: string): void {
+    this.#options.environment.recordEvent?.('replicaset-controller', replicaSet, reason, message);
+  }
+
   async #create(replicaSet: ReplicaSet, count: number): Promise<void> {
     const key = keyOf(replicaSet);
     const wanted = this.#options.mutants.has('create-one-too-many') ? count + 1 : count;
     this.#expectations.expectCreations(key, wanted);
     for (let created = 0; created < wanted; created++) {
       try {
-        await this.client.create(PODS, podOf(replicaSet));
+        const { metadata } = await this.client.create(PODS, podOf(replicaSet));
+        this.#recordEvent(replicaSet, 'SuccessfulCreate', `Created pod ${metadata.name}`);
       } catch (error) {
         if (this.#options.mutants.has('retry-create-blindly')) {
           await this.client.create(PODS, podOf(replicaSet));
@@ -218,6 +223,7 @@ export class ReplicaSetController extends QueuedComponent {
     for (const pod of pods) {
       try {
         await this.client.delete(PODS, pod, { preconditions: { uid: pod.metadata.uid } });
+        this.#recordEvent(replicaSet, 'SuccessfulDelete', `Deleted pod ${pod.metadata.name}`);
       } catch (error) {
         this.#expectations.deletionSettled(key, pod.metadata.uid);
         if (!isRefused(error, 'NotFound') && !isRefused(error, 'Conflict')) failures.push(error);

@@ -127,6 +127,7 @@ export class PodWorker {
     if (state?.kind === 'exited' && !restarts(this.#pod, state.exitCode)) return;
     const waitMs = record.notBefore - this.#options.environment.clock.now();
     if (waitMs > 0) {
+      this.#recordEvent('BackOff', `Waiting before starting container ${name} again`);
       this.#options.syncAfter(waitMs);
       return;
     }
@@ -134,6 +135,7 @@ export class PodWorker {
       await this.#start(name);
     } catch (error) {
       if (!(error instanceof RuntimeError)) throw error;
+      this.#recordEvent('Failed', error.message);
       this.#startFailed(name, error);
     }
   }
@@ -154,6 +156,7 @@ export class PodWorker {
     try {
       await runtime.startContainer(id, subject);
       this.#update(name, { failures: 0 });
+      this.#recordEvent('Started', `Started container ${name}`);
     } catch (error) {
       this.#update(name, { instance: { id, state: { kind: 'created' } } });
       throw error;
@@ -236,6 +239,7 @@ export class PodWorker {
     const grace = metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? GRACE_SECONDS;
     const { runtime } = this.#options;
     const { id, state } = instance;
+    this.#recordEvent('Killing', `Stopping container ${name}`);
     if (state.kind === 'running') await runtime.stopContainer(id, grace * 1000, this.subject(name));
     await runtime.removeContainer(id, this.subject(name));
     this.#update(name, { instance: undefined });
@@ -249,6 +253,10 @@ export class PodWorker {
     } catch (error) {
       if (!isRefused(error, 'NotFound') && !isRefused(error, 'Conflict')) throw error;
     }
+  }
+
+  #recordEvent(reason: string, message: string): void {
+    this.#options.environment.recordEvent?.('kubelet', this.#pod, reason, message);
   }
 
   #record(name: string): ContainerRecord {

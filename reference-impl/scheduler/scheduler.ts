@@ -99,6 +99,7 @@ export class Scheduler extends QueuedComponent {
     const placement = place(pod, this.#candidates());
     if (placement.kind === 'unschedulable') {
       this.#unschedulable.add(keyOf(pod));
+      this.#environment.recordEvent?.(NAME, pod, 'FailedScheduling', placement.message);
       await this.#tellUnschedulable(pod, placement.message);
       return;
     }
@@ -106,6 +107,7 @@ export class Scheduler extends QueuedComponent {
     this.#assumed.set(uid, { ...pod, spec: { ...pod.spec, nodeName: placement.node } });
     try {
       await this.client.bind(pod, placement.node);
+      this.#environment.recordEvent?.(NAME, pod, 'Scheduled', `Assigned ${keyOf(pod)} to ${placement.node}`);
     } catch (error) {
       // The room is free again, whatever becomes of the pod.
       this.#assumed.delete(uid);
