@@ -40,40 +40,43 @@ export function readerOf(name: string): Reader {
   };
 }
 
-/** The same event as nested objects (`k8s.pod.name` becomes k8s → pod → name), for parts that the library evaluates. */
-export type NestedView = Readonly<Record<string, unknown>>;
+/** CEL distinguishes 1 from 1.0 and JSON does not, so a number without a fraction is an int. */
+export const toCelValue = (value: unknown): unknown => (Number.isSafeInteger(value) ? BigInt(Number(value)) : value);
 
-type Branch = Record<string, unknown>;
-const newBranch = (): Branch => Object.create(null) as Branch;
-const isBranch = (value: unknown): value is Branch => typeof value === 'object' && value !== null;
+/** Whether a value is an integer beyond 2^53, which attributes hold as a decimal string. */
+export const isLargeInteger = (value: unknown): boolean =>
+  typeof value === 'string' && /^-?[1-9]\d{15,19}$/.test(value) && !Number.isSafeInteger(Number(value));
 
-const views = new WeakMap<ExpressionScope, NestedView>();
-
-export function nestedViewOf(scope: ExpressionScope): NestedView {
-  const known = views.get(scope);
-  if (known !== undefined) return known;
-  const root = newBranch();
-  for (const [name, value] of Object.entries(scope.attributes ?? {})) place(root, name.split('.'), value);
-  for (const [name, read] of FIELDS) {
-    const value = read(scope);
-    if (value !== undefined) root[name] = celValueOf(value);
+/** The list that an attribute holds as JSON text, or the map of the attributes under a prefix, or else the plain value. */
+export function collectionOf(scope: ExpressionScope, name: string, value: ExpressionValue | undefined): unknown {
+  if (value === undefined) return attributesUnder(scope, `${name}.`);
+  if (typeof value !== 'string' || !value.startsWith('[')) return toCelValue(value);
+  try {
+    return JSON.parse(value, (_key, element: unknown) => toCelValue(element));
+  } catch {
+    return value;
   }
-  views.set(scope, root);
-  return root;
 }
 
-/** CEL tells 1 from 1.0, JSON does not: a whole number is an integer, as it is in the compiled form. */
-const celValueOf = (value: ExpressionValue): unknown => (Number.isSafeInteger(value) ? BigInt(value) : value);
+type Branch = Map<string, unknown>;
+const isBranch = (value: unknown): value is Branch => value instanceof Map;
 
-function place(root: Branch, path: readonly string[], value: ExpressionValue): void {
+function attributesUnder({ attributes = {} }: ExpressionScope, prefix: string): Branch | undefined {
+  const root: Branch = new Map();
+  for (const [name, value] of Object.entries(attributes))
+    if (name.startsWith(prefix)) insert(root, name.slice(prefix.length).split('.'), value);
+  return root.size === 0 ? undefined : root;
+}
+
+function insert(root: Branch, path: readonly string[], value: ExpressionValue): void {
   let branch = root;
   for (const name of path.slice(0, -1)) {
-    const next = branch[name];
-    const child = isBranch(next) ? next : newBranch();
-    branch[name] = child;
+    const next = branch.get(name);
+    const child = isBranch(next) ? next : new Map<string, unknown>();
+    branch.set(name, child);
     branch = child;
   }
   const leaf = path.at(-1) ?? '';
-  // `k8s.pod` beside `k8s.pod.name`: the longer name keeps its place, the shorter is only seen by its flat name.
-  if (!isBranch(branch[leaf])) branch[leaf] = celValueOf(value);
+  // Given both `k8s.pod` and `k8s.pod.name`, the map holds the longer name.
+  if (!isBranch(branch.get(leaf))) branch.set(leaf, toCelValue(value));
 }

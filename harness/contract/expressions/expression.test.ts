@@ -2,7 +2,8 @@ import { describe, expect, test } from '@jest/globals';
 import { Environment } from '@marcbachmann/cel-js';
 import fc from 'fast-check';
 import { caseCount } from '../../testing/case-count.ts';
-import { nestedViewOf, type ExpressionScope } from './expression-scope.ts';
+import { ExpressionErrors } from './expression-errors.ts';
+import { collectionOf, type ExpressionScope } from './expression-scope.ts';
 import { compileExpression } from './expression.ts';
 
 const SCOPE: ExpressionScope = {
@@ -12,7 +13,16 @@ const SCOPE: ExpressionScope = {
   kind: 'call',
   label: 'PATCH /api/v1/pods/web-1/status',
   status: 201,
-  attributes: { 'k8s.pod.name': 'web-1', 'k8s.pod.phase': 'Running', 'http.request-id': 'r1', ready: true, ratio: 0.5 },
+  attributes: {
+    'k8s.pod.name': 'web-1',
+    'k8s.pod.phase': 'Running',
+    'http.request-id': 'r1',
+    ready: true,
+    ratio: 0.5,
+    type: 'test',
+    roles: '["admin","dev"]',
+    big: '1790000000000000001',
+  },
 };
 
 function compiled(cel: string) {
@@ -52,6 +62,19 @@ describe('an expression is true exactly where all it needs is there', () => {
     ['k8s.pod.uid == null', undefined],
     ['constructor == "x" || toString == "x"', undefined],
     ['status + 1', 202],
+    ['status * ratio + 1', 101.5],
+    ['string(ratio * 4 + 1) == "3" && (status + 1) / 2.0 == 101.0', true],
+    ['double(9) / double(10) > 0.8', true],
+    ['int(status - (status - 4))', 4],
+    ['type == "test" && size(type) == 4 && type(type) == string', true],
+    ['"admin" in roles && size(roles) == 2 && roles[1] == "dev" && roles.startsWith("[")', true],
+    ['roles[2] == "x"', undefined],
+    ['"name" in k8s.pod', true],
+    ['big == 1790000000000000001 && big != 1790000000000000002 && big > 5 && big == "1790000000000000001"', true],
+    ['big + 1', '1790000000000000002'],
+    ['seq == 9007199254740993', false],
+    ['label.matches(label) && matches(label, label)', true],
+    ['["É"].exists(l, l.matches(r"^\\p{Lu}+$") && !has(time))', true],
     ['-status / 2', -100],
     ['status / 0', undefined],
     ['ratio / 2.0', 0.25],
@@ -78,12 +101,9 @@ test.each(
     ['has(1)', 0],
     ['label.matches("(")', 14],
     ['label.matches("(a)\\\\1")', 14],
-    ['label.matches(label)', 0],
-    ['matches(label, label)', 0],
-    ['[label].exists(l, l.matches("(a+)+$"))', 18],
+    ['[label].exists(l, l.matches("("))', 28],
     ['[1].all(a, label.split("").all(b, label.split("").all(c, b == c)))', 57],
     ['seq == 99999999999999999999', 7],
-    ['seq == 9007199254740993', 7],
     [`a${' && a'.repeat(600)}`, 0],
     ['('.repeat(3_000), 100],
     ['a'.repeat(5_000), 0],
@@ -97,11 +117,36 @@ test('a pattern that makes a backtracking engine hang does not hang here', () =>
   expect(compiled('label.matches("^([a-z]+ ?)*$")').test({ ...SCOPE, label: `${'a'.repeat(10_000)}!` })).toBe(false);
 });
 
-test('a text that grows without bound is no value, and no error', () => {
-  const grown = Array.from({ length: 6 }).reduce<string>((text) => `(${text} + ${text})`, 'label');
-  expect(compiled(`${grown} != ""`).test({ ...SCOPE, label: 'x'.repeat(1_000_000) })).toBe(false);
+test('a string too long for the runtime is reported, not thrown', () => {
+  const grown = Array.from({ length: 8 }).reduce<string>((text) => `(${text} + ${text})`, 'label');
+  expect(errorsOf(`${grown} != ""`, { ...SCOPE, label: 'x'.repeat(5_000_000) })).toHaveLength(1);
   expect(compiled(`${grown} != ""`).test(SCOPE)).toBe(true);
 });
+
+function errorsOf(cel: string, scope = SCOPE) {
+  const errors = new ExpressionErrors();
+  expect(errors.collect(() => compiled(cel).test(scope))).toBe(false);
+  return errors.remarks();
+}
+
+test.each([
+  ['k8s.pod.name > 3', 'no such overload: string > int'],
+  ['k8s.pod.name > 3 || missing == 1', 'string > int'],
+  ['status.matches("2..")', 'int.matches(string)'],
+  ['k8s.pod.name', 'expected a boolean, found a string'],
+  ['!status', 'expected a boolean, found a number'],
+  ['status / 0 > 1', 'division by zero'],
+  ['timestamp(type) > timestamp(0)', 'ISO 8601'],
+])('the error in %s is reported', (cel, message) => {
+  expect(errorsOf(cel)).toEqual([expect.stringContaining(message)]);
+});
+
+test.each(['missing > 3', 'int(missing) > 3', 'label.split("/")[20] == "x"', 'k8s.pod.name > 3 && kind == "reply"'])(
+  '%s is not true, and not an error',
+  (cel) => {
+    expect(errorsOf(cel)).toEqual([]);
+  },
+);
 
 test('only the rare parts are left to the library', () => {
   expect(compiled('kind == "call" && k8s.pod.name.endsWith("1") && status in [200] && has(time)').isSlow).toBe(false);
@@ -178,7 +223,13 @@ const library = new Environment({ unlistedVariablesAreDyn: true, homogeneousAggr
 /** What the library says; undefined where it refuses or throws. */
 function byLibrary(cel: string, event: ExpressionScope): unknown {
   try {
-    const value: unknown = library.parse(cel)(nestedViewOf(event));
+    const value: unknown = library.parse(cel)({
+      ...event,
+      ...event.attributes,
+      seq: BigInt(event.seq),
+      status: BigInt(event.status!),
+      a: collectionOf(event, 'a', undefined),
+    });
     return typeof value === 'bigint' ? Number(value) : value;
   } catch {
     return undefined;

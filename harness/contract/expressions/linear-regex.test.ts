@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { caseCount } from '../../testing/case-count.ts';
-import { compileRegex, isFlat } from './linear-regex.ts';
+import { compileRegex } from './linear-regex.ts';
 
 const matches = (pattern: string, text: string): boolean => {
   const compiled = compileRegex(pattern);
@@ -71,7 +71,7 @@ test('a pattern means what it means to JavaScript', () => {
   fc.assert(
     fc.property(pattern.filter(isJavaScript), fc.array(text, { minLength: 1, maxLength: 8 }), (source, texts) => {
       const compiled = compileRegex(source);
-      if ('error' in compiled) return;
+      if ('error' in compiled) throw new Error(`${source}: ${compiled.error}`);
       for (const one of texts)
         expect([source, one, compiled.test(one)]).toEqual([source, one, new RegExp(source).test(one)]);
     }),
@@ -102,10 +102,10 @@ describe('what only backtracking can match is refused:', () => {
     ['(?!a)b', /look-around/],
     ['(?<=a)b', /look-around/],
     ['(?<!a)b', /look-around/],
-    ['(a{1000}){1000}', /more than 2000 steps/],
-    ['(((((){500}){500}){500}){500})*', /more than 2000 steps/],
-    ['a{999999999999}b*', /more than 2000 steps/],
-    [`${'('.repeat(200)}a*${')'.repeat(200)}`, /nested more than/],
+    ['(a{1000}){1000}', /repeat/],
+    ['(((((){500}){500}){500}){500})*', /repeat/],
+    ['a{999999999999}b*', /repeat/],
+    [`${'('.repeat(1200)}a*${')'.repeat(1200)}`, /nest/],
     ['(', /Invalid regular expression/],
   ])('%s', (source, says) => {
     expect(compileRegex(source)).toMatchObject({ error: expect.stringMatching(says) });
@@ -113,15 +113,15 @@ describe('what only backtracking can match is refused:', () => {
 });
 
 test.each([
-  ['^web-[0-9]+$', true],
-  ['ready', true],
-  ['^a.*b$', true],
-  ['[0-9]+$', false],
-  ['^a*b*$', false],
-  ['^(a|b)$', false],
-  ['(a+)+', false],
-  ['^(?:x)+', false],
-  ['\\1', false],
-])('that %s is left to the own engine of the machine: %p', (source, flat) => {
-  expect(isFlat(source)).toBe(flat);
+  ['^web-[0-9]+$', 'web-12', 'web-'],
+  ['^\\p{Lu}+$', 'ÄDMIN', 'Admin'],
+  ['^\\pL\\z', 'é', '1'],
+  ['(?i)^get', 'GET /', 'PUT /'],
+  ['^[[:alpha:]\\s]+$', 'a b', 'a1'],
+  ['^(?<id>\\d+)\\/$', '12/', '12'],
+  ['^\\u00e9\\s.$', 'é\u00a0😀', 'e x'],
+  ['^[\\w-.]+$', 'a-b.c', 'a b'],
+  ['\\Q[]\\1\\E', '[]\\1', '1'],
+])('%s matches %s but not %s', (source, good, bad) => {
+  expect([matches(source, good), matches(source, bad)]).toEqual([true, false]);
 });

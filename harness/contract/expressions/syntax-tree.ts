@@ -1,0 +1,56 @@
+import { type ASTNode, Environment, ParseError } from '@marcbachmann/cel-js';
+
+const LENGTH_MAX = 4_000;
+/** These also bound every recursion over the tree. */
+const LIMITS = { maxAstNodes: 1_000, maxDepth: 100 };
+
+/** Why a text is not a valid expression. `offset` is the 0-based position in the text. */
+export interface ExpressionError {
+  readonly error: string;
+  readonly offset: number;
+}
+
+/** A node with one of the given operators. */
+export type NodeOf<Op extends ASTNode['op']> = Extract<ASTNode, { readonly op: Op }>;
+
+/** Methods whose first argument declares a variable. */
+export const MACROS: ReadonlySet<string> = new Set(['all', 'exists', 'exists_one', 'map', 'filter']);
+
+let parser: Environment | undefined;
+
+/** Parses a CEL expression without checking its types. */
+export function parseExpression(cel: string): ASTNode | ExpressionError {
+  if (cel.length > LENGTH_MAX) return { error: `longer than ${LENGTH_MAX} characters`, offset: 0 };
+  parser ??= new Environment({ unlistedVariablesAreDyn: true, limits: LIMITS });
+  try {
+    return parser.parse(cel).ast;
+  } catch (error) {
+    if (error instanceof ParseError) return { error: error.summary, offset: error.range?.start ?? 0 };
+    throw error;
+  }
+}
+
+/** The dotted name that `k8s.pod.name` or `k8s.pod["name"]` refers to. Undefined for any other node. */
+export function nameOf(node: ASTNode): string | undefined {
+  if (node.op === 'id') return node.args;
+  if (node.op !== '.' && node.op !== '[]') return undefined;
+  const key = node.op === '.' ? node.args[1] : stringLiteralOf(node.args[1]);
+  const parent = nameOf(node.args[0]);
+  return parent === undefined || key === undefined ? undefined : `${parent}.${key}`;
+}
+
+/** The value of a string literal. Undefined for any other node. */
+export const stringLiteralOf = (node: ASTNode | undefined): string | undefined =>
+  node?.op === 'value' && typeof node.args === 'string' ? node.args : undefined;
+
+/** The name in `has(name)`. Undefined for any other node. */
+export function nameTestedBy(node: ASTNode): string | undefined {
+  const [operand, extra] = node.op === 'call' && node.args[0] === 'has' ? node.args[1] : [];
+  return operand === undefined || extra !== undefined ? undefined : nameOf(operand);
+}
+
+/** The children of a node, from left to right. */
+export const childrenOf = (node: ASTNode): readonly ASTNode[] => Array.of<unknown>(node.args).flat(3).filter(isNode);
+
+const isNode = (value: unknown): value is ASTNode =>
+  typeof value === 'object' && value !== null && 'op' in value && 'args' in value;
