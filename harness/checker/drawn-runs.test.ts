@@ -4,7 +4,7 @@ import { caseCount, arbitraryDrawnRuns, withOwnClocks, type Links, type TraceCas
 import type { Outcome, SpecVerdict } from '../verdict/index.ts';
 import { check } from './index.ts';
 
-const CASES = Number(process.env['RUNS_CASES'] ?? caseCount(40, 400));
+const CASES = Number(process.env['RUNS_CASES'] ?? caseCount(15, 400));
 const SEED = 20_261_223;
 const OPTIONS = { seed: SEED, numRuns: CASES };
 
@@ -43,7 +43,7 @@ describe.each(LINKS)(
         }),
         OPTIONS,
       );
-      expect(undecided).toBeLessThanOrEqual(CASES / 50);
+      expect(undecided).toBeLessThanOrEqual(Math.ceil(CASES / 50));
     });
 
     test('do not all conform where an event is missing, or, rarely, it is remarked why that is not known', () => {

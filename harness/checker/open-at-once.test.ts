@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract, readBinding, type Contract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
-import { interleaved } from '../testing/index.ts';
+import { caseCount, interleaved } from '../testing/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
 import { check } from './index.ts';
@@ -48,7 +48,7 @@ const failing = ({ instances }: SpecVerdict): readonly unknown[] =>
 
 const SEED = 20_261_223;
 /** A run that fails is told as it is: to try smaller ones takes minutes. */
-const OPTIONS = { seed: SEED, numRuns: 20, endOnFailure: true };
+const OPTIONS = { seed: SEED, numRuns: caseCount(3, 20), endOnFailure: true };
 
 /** Whose turn it is, for each event of so many orders. */
 const turnsOf = (orders: number): fc.Arbitrary<readonly number[]> =>

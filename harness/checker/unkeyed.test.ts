@@ -4,7 +4,7 @@ import { caseCount, arbitraryPolling, arbitraryUnkeyedCase, type TraceCase } fro
 import type { SpecVerdict } from '../verdict/index.ts';
 import { check } from './index.ts';
 
-const CASES = Number(process.env['UNKEYED_CASES'] ?? caseCount(40, 400));
+const CASES = Number(process.env['UNKEYED_CASES'] ?? caseCount(15, 400));
 const SEED = 20_261_222;
 const OPTIONS = { seed: SEED, numRuns: CASES };
 

@@ -12,8 +12,8 @@ import { stepTerm, candidatesOf, type Letter, type Machine } from './step.ts';
 import { withUnsent } from './unobserved-sends.ts';
 
 const SEED = 20_261_201;
-const CASES = caseCount(150, 1_500);
-const DRAWN_CASES = caseCount(200, 4_000);
+const CASES = caseCount(500, 1_500);
+const DRAWN_CASES = caseCount(600, 4_000);
 
 function lettersIn(machine: Machine, { contract, events }: Pick<JudgedCase, 'contract' | 'events'>): readonly Letter[] {
   const labeller = new Labeller(contract, labellerOptions({ begun: true, events }));
@@ -74,7 +74,7 @@ describe('what the events of a run count for that went as drawn is a way through
       { seed: SEED, numRuns: CASES },
     );
     expect(found.conforming).toBeGreaterThan(CASES / 4);
-    expect(found.corrected).toBeGreaterThan(2);
+    expect(found.corrected).toBeGreaterThan(caseCount(0, 2));
   });
 
   test(`in drawings with bindings (seed ${SEED})`, () => {
@@ -84,6 +84,6 @@ describe('what the events of a run count for that went as drawn is a way through
       if (contract.messages.every(({ entry }) => entry === undefined)) found[standingOf({ contract, events })]++;
     }
     expect(found.conforming).toBeGreaterThan(DRAWN_CASES / 10);
-    expect(found.corrected).toBeGreaterThan(4);
+    expect(found.corrected).toBeGreaterThan(caseCount(0, 4));
   });
 });

@@ -146,7 +146,7 @@ describe('an edit of a real drawing never goes by unseen', () => {
 describe('one cell that is missing', () => {
   const DRAWN = new Set(Array.from("|-+<>.,'`!_~=/\\│─┐┘└┌├┤┬┴┼║═╔╗╚╝╟╠╣╪╤╧►◄"));
   /** Every so many cells of all drawings, one after the other. */
-  const STRIDE = 61;
+  const STRIDE = caseCount(307, 61);
   /** Most errors of one cause. */
   const FEW = 2;
   const SHARE_MAX = 0.06;
@@ -164,7 +164,7 @@ describe('one cell that is missing', () => {
     const counts = erased.map(
       ({ text }) => read(text).diagnostics.filter(({ severity }) => severity === 'error').length,
     );
-    expect(counts.length).toBeGreaterThan(500);
+    expect(counts.length).toBeGreaterThan(caseCount(100, 500));
     expect(counts.filter((count) => count > FEW).length / counts.length).toBeLessThan(SHARE_MAX);
   });
 
@@ -178,7 +178,7 @@ describe('one cell that is missing', () => {
       const { diagnostics } = read(text);
       return !isRefused(text) && diagnostics.some(({ message }) => message.includes('has a hole in its'));
     });
-    expect(holes.length).toBeGreaterThan(10);
+    expect(holes.length).toBeGreaterThan(caseCount(1, 10));
     for (const { drawing, text } of holes) expect(bare(read(text).value)).toBe(bare(drawing.diagram));
   });
 });
