@@ -33,7 +33,7 @@ export function renderHtml({ run, diagrams, sources }: ReportInput): string {
         content="default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'"
       />
       <meta name="color-scheme" content="light dark" />
-      <title>${`${runHead(run).glyph} ${runHead(run).word} - ${titleOf(run.specs)}`}</title>
+      <title>${`${runHead({ run, diagrams, sources: new Map() }).glyph} ${runHead({ run, diagrams, sources: new Map() }).word} - ${titleOf(run.specs)}`}</title>
       <style>
         ${verbatim(STYLE)}
       </style>
@@ -63,8 +63,8 @@ function banner({ run, diagrams }: ReportInput): Markup {
   const failing = run.specs.reduce((sum, spec) => sum + failingInstances(spec).length, 0);
   const arrows = run.specs.reduce((sum, { arrows: own }) => sum + own.length, 0);
   return html`<header class="${`banner ${gate === null ? toneOf(run.outcome) : 'bad'}`}">
-    <div class="seal" aria-hidden="true">${runHead(run).glyph}</div>
-    <h1>${runHead(run).word}</h1>
+    <div class="seal" aria-hidden="true">${runHead({ run, diagrams, sources: new Map() }).glyph}</div>
+    <h1>${runHead({ run, diagrams, sources: new Map() }).word}</h1>
     <p class="muted">${OUTCOME_MEANING[run.outcome]}</p>
     <div class="rest">
       <ul class="facts">

@@ -1,4 +1,5 @@
 export type { Reporter, ReportInput } from './types.ts';
 export { reporters } from './reporters.ts';
 export { shortenedLines } from './long-text.ts';
-export { specNames } from './summary.ts';
+export { reportExitCode, specNames } from './summary.ts';
+export { withoutWorkflowCommands } from './ci/workflow-commands.ts';

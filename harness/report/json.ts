@@ -11,8 +11,11 @@ const LISTED_IN_ALL_MAX = 10_000;
 const LISTED_CHARACTERS_MAX = 50_000_000;
 
 /** The verdict as data: specs/verdict.schema.json. The same verdict always gives the same bytes. */
-export function renderJson({ run }: ReportInput): string {
-  return `${printableJson(inOrder(bounded(run)))}\n`;
+export function renderJson({ run, errors = [] }: ReportInput): string {
+  const outcome = run.outcome === 'conforms' ? 'inconclusive' : run.outcome;
+  const json = printableJson(inOrder({ ...bounded(run), ...(errors.length > 0 ? { outcome, exitCode: 2, errors } : {}) }));
+  // CI runners would execute "##[...]" in a log. The escape denotes the same string.
+  return `${json.replace(/##(?=(?:vso)?\[)/gi, '#\\u0023')}\n`;
 }
 
 /** Of many instances the worst are listed, in their order; how many are left out is said, by outcome. */
@@ -43,7 +46,7 @@ function withWorst(spec: SpecVerdict, room: Room): SpecVerdict {
   room.instances -= worst.size;
   if (worst.size === instances.length) return spec;
   const omitted = OUTCOMES.flatMap((outcome) => {
-    const count = instances.filter((one, index) => one.outcome === outcome && !worst.has(index)).length;
+    const count = (spec.omitted?.[outcome] ?? 0) + instances.filter((one, index) => one.outcome === outcome && !worst.has(index)).length;
     return count === 0 ? [] : [[outcome, count] as const];
   });
   return { ...spec, instances: instances.filter((_, index) => worst.has(index)), omitted: Object.fromEntries(omitted) };

@@ -1,7 +1,11 @@
 import { maskData, maskText } from '../secrets/index.ts';
+import type { InstanceVerdict } from '../verdict/index.ts';
+import { renderGithub } from './ci/github.ts';
+import { renderJunit } from './ci/junit.ts';
+import { renderMarkdown } from './ci/markdown.ts';
+import { renderSarif } from './ci/sarif.ts';
 import { renderHtml } from './html.ts';
 import { renderJson } from './json.ts';
-import { renderJunit } from './junit.ts';
 import { renderText } from './text.ts';
 import type { Reporter, ReportInput } from './types.ts';
 
@@ -13,6 +17,7 @@ function maskSecrets(input: ReportInput): ReportInput {
   return {
     ...input,
     run: maskData(input.run),
+    errors: maskData(input.errors ?? []),
     diagrams: maskData(input.diagrams),
     sources: new Map(quoted.map(([file, text]) => [file, maskText(text)])),
   };
@@ -22,12 +27,25 @@ function maskSecrets(input: ReportInput): ReportInput {
 const masked =
   (render: Reporter['render']): Reporter['render'] =>
   (input: ReportInput) =>
-    render(maskSecrets(input));
+    render(maskSecrets(withoutTimelines(input)));
 
-/** Every report there is. A new one is a file and a row. */
+/** Only the HTML report shows timelines. */
+function withoutTimelines(input: ReportInput): ReportInput {
+  const strip = (instance: InstanceVerdict): InstanceVerdict => {
+    const { timeline, ...rest } = instance;
+    return timeline === undefined ? instance : rest;
+  };
+  const specs = input.run.specs.map((spec) => ({ ...spec, instances: spec.instances.map(strip) }));
+  return { ...input, run: { ...input.run, specs } };
+}
+
+/** All report formats. Each masks secrets unless `showSecrets` is set. */
 export const reporters: readonly Reporter[] = [
   { name: 'text', extension: 'txt', render: masked(renderText) },
-  { name: 'html', extension: 'html', render: masked(renderHtml) },
+  { name: 'html', extension: 'html', render: (input) => renderHtml(maskSecrets(input)) },
   { name: 'junit', extension: 'xml', render: masked(renderJunit) },
   { name: 'json', extension: 'json', render: masked(renderJson) },
+  { name: 'sarif', extension: 'sarif', render: masked(renderSarif) },
+  { name: 'markdown', extension: 'md', render: masked(renderMarkdown) },
+  { name: 'github', extension: 'txt', render: masked(renderGithub) },
 ];

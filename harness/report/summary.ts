@@ -10,7 +10,9 @@ import {
   type RunVerdict,
   type SpecVerdict,
   type ViolationKind,
+  type Waiver,
 } from '../verdict/index.ts';
+import type { ReportInput } from './types.ts';
 
 /** What the reports say in words, so that they all say the same. Nothing here decides anything. */
 
@@ -118,14 +120,23 @@ export function eventDetails(event: QuotedEvent): readonly string[] {
   return [...status, ...attributes];
 }
 
-/** How many of a spec's instances have each outcome, worst first; outcomes that do not occur are left out. */
-export function outcomeCounts(
-  items: readonly { readonly outcome: Outcome }[],
-): readonly (readonly [Outcome, number])[] {
-  return OUTCOMES.map((outcome) => [outcome, items.filter((item) => item.outcome === outcome).length] as const).filter(
-    ([, count]) => count > 0,
-  );
+/** The number of instances with each outcome, including those that the verdicts count but do not list. */
+export function instanceCounts(specs: readonly SpecVerdict[]): Readonly<Record<Outcome, number>> {
+  const counts = { violates: 0, incomplete: 0, inconclusive: 0, vacuous: 0, conforms: 0 };
+  for (const { instances, unlisted = 0, omitted } of specs) {
+    counts.conforms += unlisted;
+    for (const { outcome } of instances) counts[outcome]++;
+    for (const outcome of OUTCOMES) counts[outcome] += omitted?.[outcome] ?? 0;
+  }
+  return counts;
 }
+
+export const instanceTotal = ({ instances, unlisted = 0, omitted = {} }: SpecVerdict): number =>
+  Object.values(omitted).reduce((sum, count) => sum + count, instances.length + unlisted);
+
+/** An instance that is identified by its trace ID is one request. */
+export const instanceNoun = ({ key }: SpecVerdict): string =>
+  key.length === 1 && /^trace(?:[-_ ]?id)?$/i.test(key[0] ?? '') ? 'request' : 'instance';
 
 export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
   conforms: 'conform',
@@ -137,22 +148,11 @@ export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
 
 /** `3 instances`, or with what became of them: `21 instances (2 violate, 19 conform)`. */
 export function instancesLine(spec: SpecVerdict): string {
-  const counts = withUnlisted(outcomeCounts(spec.instances), spec.unlisted ?? 0);
-  const total = counted(spec.instances.length + (spec.unlisted ?? 0), 'instance');
-  if (counts.length <= 1 && counts[0]?.[0] === spec.outcome) return total;
-  return counts.length === 0
-    ? total
-    : `${total} (${counts.map(([outcome, count]) => `${count} ${OUTCOME_VERB[outcome]}`).join(', ')})`;
-}
-
-/** Runs that are not listed conform. */
-function withUnlisted(
-  counts: readonly (readonly [Outcome, number])[],
-  unlisted: number,
-): readonly (readonly [Outcome, number])[] {
-  if (unlisted === 0) return counts;
-  const listed = counts.find(([outcome]) => outcome === 'conforms')?.[1] ?? 0;
-  return [...counts.filter(([outcome]) => outcome !== 'conforms'), ['conforms', listed + unlisted]];
+  const counts = instanceCounts([spec]);
+  const present = OUTCOMES.filter((outcome) => counts[outcome] > 0);
+  const total = counted(instanceTotal(spec), 'instance');
+  if (present.every((outcome) => outcome === spec.outcome)) return total;
+  return `${total} (${present.map((outcome) => `${counts[outcome]} ${OUTCOME_VERB[outcome]}`).join(', ')})`;
 }
 
 /** What became of the drawn arrows, in words and numbers; rows of zero are left out, apart from the first two. */
@@ -216,11 +216,52 @@ export function coverageGate(run: RunVerdict): string | null {
   return `coverage ${minCoverage.reached} % is below --min-coverage ${minCoverage.percent} %`;
 }
 
-/** How a run is headed: what it came to; a gate that fails is never green. */
-export const runHead = (run: RunVerdict): { readonly glyph: string; readonly word: string; readonly tone: Outcome } =>
-  run.outcome === 'conforms' && isUncovered(run)
-    ? { glyph: OUTCOME_GLYPH.violates, word: 'too little seen', tone: 'violates' }
-    : { glyph: OUTCOME_GLYPH[run.outcome], word: run.outcome, tone: run.outcome };
+/** A result as a heading shows it. `tone` selects the colour. */
+export interface Head {
+  readonly glyph: string;
+  readonly word: string;
+  readonly tone: Outcome;
+}
+
+const headOf = (tone: Outcome, word: string = tone): Head => ({ glyph: OUTCOME_GLYPH[tone], word, tone });
+
+/** The heading of a run. It is green only if the exit code is 0. */
+export function runHead({ run, errors = [] }: ReportInput): Head {
+  if (errors.length > 0) return headOf('violates', 'error');
+  if (run.outcome === 'violates' && !run.specs.some((spec) => specHead(spec).word === 'violates'))
+    return WAIVER_HEADS['unexpected-pass'];
+  return run.outcome === 'conforms' && isUncovered(run) ? headOf('violates', 'too little seen') : headOf(run.outcome);
+}
+
+const WAIVER_HEADS: Readonly<Record<Waiver['kind'], Head>> = {
+  'unexpected-pass': headOf('violates', 'unexpected pass'),
+  'expected-failure': headOf('vacuous', 'expected failure'),
+  unexercised: headOf('vacuous', 'not exercised'),
+};
+
+export const specHead = ({ outcome, waiver }: SpecVerdict): Head =>
+  waiver === undefined ? headOf(outcome) : WAIVER_HEADS[waiver.kind];
+
+export const waiverText = ({ kind, reason }: Waiver): string =>
+  kind === 'unexpected-pass'
+    ? `the diagram conforms, so remove it from expectedFailures (listed because: ${reason})`
+    : `${WAIVER_HEADS[kind].word}: ${reason}`;
+
+/** The exit code of the process that writes this report. */
+export const reportExitCode = ({ run, errors = [] }: ReportInput): number => (errors.length > 0 ? 2 : run.exitCode);
+
+/** `2 specs: 1 violates, 1 conforms`, followed by any other reason why the run fails. */
+export function resultSentence({ run, errors = [] }: ReportInput): string {
+  const problems = [coverageGate(run) ?? [], errors.length === 0 ? [] : `${counted(errors.length, 'error')} occurred`].flat();
+  const joint = run.outcome === 'conforms' ? 'but' : 'and';
+  return runSentence(run) + (problems.length === 0 ? '' : `, ${joint} ${problems.join(' and ')}`);
+}
+
+/** `✗ violates: 1 spec: 1 violates (exit code 1)`. It contains no user text. */
+export function resultLine(input: ReportInput, paint = (_tone: Outcome, text: string): string => text): string {
+  const { glyph, word, tone } = runHead(input);
+  return `${paint(tone, `${glyph} ${word}`)}: ${resultSentence(input)} (exit code ${reportExitCode(input)})`;
+}
 
 /** What each spec is called beside the others: by its name; with its path where other files have the name as well. */
 export function specNames(specs: readonly Pick<SpecVerdict, 'spec'>[]): readonly string[] {
@@ -251,13 +292,18 @@ export function failingInstances(spec: SpecVerdict): readonly InstanceVerdict[] 
 /** One sentence about the whole run. */
 export function runSentence(run: RunVerdict): string {
   if (run.specs.length === 0) return 'no spec was checked';
-  const parts = outcomeCounts(run.specs).map(([outcome, count]) => `${count} ${wordFor(outcome, count)}`);
+  const words = run.specs.map((spec) => specHead(spec).word);
+  const parts = [...OUTCOMES, ...Object.values(WAIVER_HEADS).map(({ word }) => word)].flatMap((word) => {
+    const count = words.filter((other) => other === word).length;
+    return count === 0 ? [] : [counted(count, word, PLURALS[word] ?? word)];
+  });
   return `${counted(run.specs.length, 'spec')}: ${parts.join(', ')}`;
 }
 
-const wordFor = (outcome: Outcome, count: number): string => {
-  if (outcome !== 'conforms' && outcome !== 'violates') return outcome;
-  return count === 1 ? outcome : OUTCOME_VERB[outcome];
+const PLURALS: Readonly<Record<string, string>> = {
+  ...OUTCOME_VERB,
+  'expected failure': 'expected failures',
+  'unexpected pass': 'unexpected passes',
 };
 
 /** `half within 1.3 ms, 95 % within 8 ms, the slowest 90 ms`, where the trace shows both ends. */

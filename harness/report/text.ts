@@ -9,12 +9,13 @@ import {
   type Violation,
 } from '../verdict/index.ts';
 import { alignmentWords } from './alignment-words.ts';
+import { causeLine, causesOf, type Cause } from './causes.ts';
+import { withoutWorkflowCommands } from './ci/workflow-commands.ts';
 import { shortened } from './long-text.ts';
 import {
   arrowCounts,
   arrowName,
   counted,
-  coverageGate,
   eventDetails,
   eventsTaken,
   failingInstances,
@@ -25,8 +26,9 @@ import {
   OUTCOME_GLYPH,
   OUTCOME_MEANING,
   placeName,
-  runHead,
-  runSentence,
+  resultLine,
+ specHead,
+ waiverText,
   specNames,
   unseenChoices,
   VIOLATION_WORDS,
@@ -46,7 +48,8 @@ const DETAILS_COLUMNS = 100;
 const LINE_MAX = 2_000;
 
 /** A verdict for a terminal: one line a spec, then what went wrong, each with arrow, event and reason. */
-export function renderText({ run, colour = false }: ReportInput): string {
+export function renderText(input: ReportInput): string {
+ const { run, colour = false } = input;
   const paint = colour ? ansi : plain;
   const names = specNames(run.specs).map(printable);
   const nameColumns = Math.min(40, Math.max(0, ...names.map(displayWidth)));
@@ -56,12 +59,10 @@ export function renderText({ run, colour = false }: ReportInput): string {
     ...indent(2, failures(spec, paint)),
     ...(spec.outcome !== 'conforms' && index < run.specs.length - 1 ? [''] : []),
   ]);
-  const gate = coverageGate(run);
-  const { glyph, word, tone } = runHead(run);
-  const last = `${paint(tone, `${glyph} ${word}`)}: ${runSentence(run)}${gate === null ? '' : `, ${run.outcome === 'conforms' ? 'but' : 'and'} ${gate}`} (exit code ${run.exitCode})`;
+  const last = resultLine(input, paint);
   const replay = run.replay === undefined ? [] : [`replay: ${printable(run.replay)}`];
   return [...lines, ...(lines.length > 0 ? [''] : []), last, ...replay]
-    .map((line) => `${shortened(line, LINE_MAX).trimEnd()}\n`)
+    .map((line) => `${withoutWorkflowCommands(shortened(line, LINE_MAX)).trimEnd()}\n`)
     .join('');
 }
 
@@ -81,7 +82,8 @@ const ansi: Paint = (outcome, text) => `\u001b[${ANSI[outcome]}m${text}\u001b[39
 function headLine(spec: SpecVerdict, name: string, paint: Paint): string {
   // Logs without a common clock conform if they can have been a run: said where it is read first.
   const qualified = spec.outcome === 'conforms' && spec.reason !== undefined ? ` (${printable(spec.reason)})` : '';
-  const outcome = paint(spec.outcome, `${OUTCOME_GLYPH[spec.outcome]} ${`${spec.outcome}${qualified}`.padEnd(12)}`);
+  const { glyph, word, tone } = specHead(spec);
+  const outcome = paint(tone, `${glyph} ${`${word}${qualified}`.padEnd(12)}`);
   const counts = arrowCounts(spec)
     .map(([word, count]) => `${word} ${count}${word === 'never seen' ? unseenLines(spec) : ''}`)
     .join(' · ');
@@ -131,13 +133,24 @@ function coverage(spec: SpecVerdict): readonly string[] {
 }
 
 function failures(spec: SpecVerdict, paint: Paint): readonly string[] {
+  const causes = causesOf(spec);
+  if (spec.waiver !== undefined) return [printable(waiverText(spec.waiver)), ...causeLines(spec, causes)];
   if (spec.outcome === 'conforms') return [];
   const failing = failingInstances(spec);
-  const told = failing.slice(0, TOLD_MAX).flatMap((instance) => ['', ...failure(spec, instance, paint)]);
-  const rest = failing.slice(TOLD_MAX);
+  // An example of each cause says more than three examples of the first.
+  const examples = new Set([...new Set([...causes.map(({ instances }) => instances[0]), ...failing])].slice(0, TOLD_MAX));
+  const told = failing.filter((instance) => examples.has(instance)).flatMap((instance) => ['', ...failure(spec, instance, paint)]);
+  const rest = failing.filter((instance) => !examples.has(instance));
+  const overview = failing.length > 1 ? ['', ...causeLines(spec, causes)] : [];
   const why =
     failing.length > 0 ? [] : ['', `${spec.outcome}: ${printable(spec.reason ?? OUTCOME_MEANING[spec.outcome])}`];
-  return [...why, ...told, ...restLine(rest), ...unmatched(spec)];
+  return [...why, ...overview, ...told, ...restLine(rest), ...unmatched(spec)];
+}
+
+function causeLines(spec: SpecVerdict, causes: readonly Cause[]): readonly string[] {
+  const lines = causes.slice(0, NAMED_MAX).map((cause) =>
+    printable(causeLine(spec, cause) + (cause.arrow === undefined ? '' : ` (${placeName(spec, cause.arrow)})`)));
+  return causes.length > NAMED_MAX ? [...lines, `and ${counted(causes.length - NAMED_MAX, 'more cause')}`] : lines;
 }
 
 function restLine(rest: readonly InstanceVerdict[]): readonly string[] {

@@ -1,20 +1,27 @@
+import type { Diagnostic } from '../diagnostics/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import type { RunVerdict } from '../verdict/index.ts';
 
-/** What every report is made from. */
+/** The input of every reporter. */
 export interface ReportInput {
   readonly run: RunVerdict;
-  /** The diagram of each spec, in the order of `run.specs`; null where there is none to draw. */
+  /** The diagram of each spec, in the order of `run.specs`; null if it is not available. */
   readonly diagrams: readonly (Diagram | null)[];
-  /** The text of each file that a verdict names, by the file's path. */
+  /** The text of each spec file, by path. */
   readonly sources: ReadonlyMap<string, string>;
-  /** Terminal colours; never needed to understand a report. Default: none. */
+  /** Use terminal colours in the text report. Default: false. */
   readonly colour?: boolean;
-  /** Shows values that look like secrets instead of `•••`. */
+  /** Show values that look like secrets instead of `•••`. */
   readonly showSecrets?: boolean;
+  /** Errors that prevented part of the check, such as a broken diagram. With any, the report fails with exit code 2. */
+  readonly errors?: readonly Diagnostic[];
+  /** An http or https URL containing `{traceId}`. The HTML report uses it to link to a trace viewer. */
+  readonly traceUrl?: string;
+  /** Converts a spec's path to one relative to the repository root, for SARIF and GitHub annotations. */
+  readonly repositoryPath?: (file: string) => string;
 }
 
-/** One kind of report: a pure function of the verdict. `extension` is that of its file, without the dot. */
+/** A report format. `render` is a pure function; `extension` is the usual file extension, without the dot. */
 export interface Reporter {
   readonly name: string;
   readonly extension: string;

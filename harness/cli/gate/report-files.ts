@@ -1,0 +1,43 @@
+import { lstat, open, rm, stat, truncate } from 'node:fs/promises';
+
+/** The reports that are written to a file. Each name is a reporter, a flag and a key under `reports` in the config. */
+export const FILE_REPORTS = ['html', 'junit', 'sarif', 'markdown'] as const;
+
+export type ReportPaths = Readonly<Partial<Record<(typeof FILE_REPORTS)[number], string>>>;
+
+/** The paths of all requested report files. */
+export const reportFiles = (options: ReportPaths): string[] => FILE_REPORTS.flatMap((name) => options[name] ?? []);
+
+/** How our reports begin. The HTML report of version 0.1 has no generator tag, and is recognized by its style sheet. */
+const SIGNATURES = [
+  /^<!doctype html>[^]*(?:name="generator" content="asdrawn"|--strong-rule: #b9c0cc)/,
+  /^<\?xml [^>]*>\s*<testsuites name="asdrawn"/,
+  /^\{[^]*"driver": \{\s*"name": "asdrawn"/,
+  /^<!-- asdrawn report -->/,
+];
+const SIGNATURE_BYTES = 4096;
+
+/**
+ * Removes the reports of an earlier run, so that a run that fails early or is killed leaves no passing report behind.
+ * Files that asdrawn did not write are never touched: the path may be a mistake.
+ */
+export async function removeStaleReports(files: readonly string[]): Promise<void> {
+  for (const file of files) {
+    try {
+      if (await isOwnReport(file)) await ((await lstat(file)).isSymbolicLink() ? truncate(file) : rm(file));
+    } catch {
+      // A missing file needs no removal, and an unwritable one is reported when the report is written.
+    }
+  }
+}
+
+async function isOwnReport(file: string): Promise<boolean> {
+  if (!(await stat(file)).isFile()) return false;
+  const handle = await open(file);
+  try {
+    const start = (await handle.read(Buffer.alloc(SIGNATURE_BYTES))).buffer.toString();
+    return SIGNATURES.some((signature) => signature.test(start));
+  } finally {
+    await handle.close();
+  }
+}

@@ -1,0 +1,91 @@
+import { worstOf, type ArrowVerdict, type InstanceVerdict, type Outcome, type SpecVerdict } from '../verdict/index.ts';
+
+const BEST_FIRST: readonly Outcome[] = ['conforms', 'inconclusive', 'incomplete', 'violates', 'vacuous'];
+
+/**
+ * Removes from a verdict the failing instances that another diagram of its group describes better. A request that
+ * conforms to no diagram stays with the closest one, so it is reported once.
+ */
+export function resolveAlternatives(spec: SpecVerdict, group: readonly SpecVerdict[]): SpecVerdict {
+  const runs = group.map(runsByKey);
+  const position = group.indexOf(spec);
+  const belongsElsewhere = (instance: InstanceVerdict): boolean => {
+    if (instance.outcome === 'conforms' || !isRequest(instance)) return false;
+    // A forbidden message or a missed deadline is a fault whichever flow the request follows.
+    if (instance.violations.every(({ kind }) => kind === 'forbidden' || kind === 'too-late'))
+      if (instance.outcome === 'violates') return false;
+    const key = keyOf(instance);
+    const runCount = runs[position]?.get(key)?.length;
+    return runs.some((byKey, other) => {
+      const theirs = byKey.get(key) ?? [];
+      // With different numbers of runs, the same run number may mean different requests.
+      const rival = other !== position && theirs.length === runCount ? theirs[instance.run - 1] : undefined;
+      return rival !== undefined && (compareFit(rival, instance) || other - position) < 0;
+    });
+  };
+  const moved = new Set(spec.instances.filter(belongsElsewhere));
+  const result = moved.size === 0 ? spec : without(spec, moved);
+  if (result.outcome !== 'vacuous' || group.every(({ outcome }) => outcome === 'vacuous')) return result;
+  return { ...result, waiver: { kind: 'unexercised', reason: 'every request followed an alternative diagram' } };
+}
+
+/** Unmatched traffic and anonymous runs have no identity that could be found in another verdict. */
+const isRequest = ({ isUnnamed, violations }: InstanceVerdict): boolean =>
+  isUnnamed !== true && !violations.some(({ kind }) => kind === 'not-drawn' || kind === 'no-such-connection');
+
+const keyOf = ({ key }: InstanceVerdict): string => JSON.stringify(key);
+
+function runsByKey({ instances }: SpecVerdict): ReadonlyMap<string, readonly InstanceVerdict[]> {
+  const byKey = new Map<string, InstanceVerdict[]>();
+  for (const instance of instances.filter(isRequest)) {
+    const runs = byKey.get(keyOf(instance)) ?? [];
+    runs[instance.run - 1] = instance;
+    byKey.set(keyOf(instance), runs);
+  }
+  return byKey;
+}
+
+/** Negative if `a` fits its diagram better than `b` does. The reply status says most about the intended flow. */
+const compareFit = (a: InstanceVerdict, b: InstanceVerdict): number =>
+  BEST_FIRST.indexOf(a.outcome) - BEST_FIRST.indexOf(b.outcome) ||
+  wrongStatuses(a) - wrongStatuses(b) ||
+  a.violations.length - b.violations.length ||
+  b.events - a.events;
+
+const wrongStatuses = ({ violations }: InstanceVerdict): number =>
+  violations.filter(({ kind }) => kind === 'wrong-status').length;
+
+function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVerdict {
+  const { reason, ...rest } = spec;
+  const instances = spec.instances.filter((instance) => !moved.has(instance));
+  const counts: Partial<Record<Outcome, number>> = { conforms: spec.unlisted ?? 0, ...spec.omitted };
+  // An outcome that no instance explains concerns the trace itself, such as lost spans, and still holds.
+  const isAboutTrace = !spec.instances.some(({ outcome }) => outcome === spec.outcome);
+  const outcome = worstOf([
+    ...instances.map((instance) => instance.outcome),
+    ...BEST_FIRST.filter((name) => (counts[name] ?? 0) > 0),
+    ...(isAboutTrace ? [spec.outcome] : []),
+  ]);
+  const subject = moved.size === 1 ? '1 instance is' : `${moved.size} instances are`;
+  return {
+    ...rest,
+    ...(outcome === spec.outcome && reason !== undefined ? { reason } : {}),
+    outcome,
+    instances,
+    arrows: spec.arrows.map((arrow) => arrowWithout(arrow, moved)),
+    remarks: [...spec.remarks, `${subject} reported under an alternative diagram`],
+  };
+}
+
+function arrowWithout(arrow: ArrowVerdict, moved: ReadonlySet<InstanceVerdict>): ArrowVerdict {
+  if (arrow.status !== 'conforms' && arrow.status !== 'violates') return arrow;
+  let { events, instances, violations } = arrow;
+  for (const instance of moved) {
+    const taken = instance.taken[arrow.index] ?? 0;
+    events = Math.max(0, events - taken);
+    instances = Math.max(0, instances - Math.sign(taken));
+    violations = Math.max(0, violations - instance.violations.filter((one) => one.arrow === arrow.index).length);
+  }
+  const status = violations > 0 ? 'violates' : instances > 0 ? 'conforms' : 'unseen';
+  return { ...arrow, events, instances, violations, status };
+}

@@ -1,0 +1,104 @@
+import type { ArrowVerdict, InstanceVerdict, Outcome, SpecVerdict, Violation } from '../verdict/index.ts';
+import { arrowName, counted, failingInstances, instanceNoun, instanceTotal, OUTCOME_MEANING, OUTCOMES } from './summary.ts';
+
+/** Failing instances of one spec that have the same first violation, or the same reason. */
+export interface Cause {
+  readonly outcome: Outcome;
+  /** For example `"201" sent before "UPDATE orders"`. */
+  readonly title: string;
+  /** The arrow that is wrong, missing or awaited. */
+  readonly arrow: ArrowVerdict | undefined;
+  readonly instances: readonly [InstanceVerdict, ...InstanceVerdict[]];
+}
+
+const LABEL_MAX = 80;
+
+/** Groups the failing instances of a spec: violations first, then by frequency. */
+export function causesOf(spec: SpecVerdict): readonly Cause[] {
+  const groups = new Map<string, [InstanceVerdict, ...InstanceVerdict[]]>();
+  for (const instance of failingInstances(spec)) {
+    const signature = signatureOf(instance);
+    const group = groups.get(signature);
+    if (group === undefined) groups.set(signature, [instance]);
+    else group.push(instance);
+  }
+  return [...groups.values()]
+    .map((instances): Cause => {
+      const [first] = instances;
+      const arrow = spec.arrows[first.violations[0]?.arrow ?? first.expected[0] ?? -1];
+      return { outcome: first.outcome, title: titleOf(spec, first), arrow, instances };
+    })
+    .sort((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) || b.instances.length - a.instances.length);
+}
+
+/** `4 of 20 requests`. */
+export function causeShare(spec: SpecVerdict, { outcome, instances }: Cause): string {
+  const bound = (spec.omitted?.[outcome] ?? 0) > 0 ? 'at least ' : '';
+  return `${bound}${instances.length} of ${counted(instanceTotal(spec), instanceNoun(spec))}`;
+}
+
+/** `4 of 20 requests: "201" sent before "UPDATE orders"`. */
+export const causeLine = (spec: SpecVerdict, cause: Cause): string => `${causeShare(spec, cause)}: ${cause.title}`;
+
+function signatureOf({ outcome, violations: [first], reason = '', expected }: InstanceVerdict): string {
+  // Reasons quote line numbers and IDs, which differ between instances with the same problem.
+  if (first === undefined || outcome !== 'violates')
+    return JSON.stringify([outcome, expected[0], reason.replace(/\w+/g, (word) => (/\d/.test(word) ? '#' : word))]);
+  const { kind, arrow, mustFollow, event } = first;
+  return JSON.stringify([
+    kind,
+    arrow,
+    kind === 'missing' ? null : mustFollow,
+    kind === 'wrong-status' ? event?.status : null,
+    arrow === null || kind === 'wrong-participant' ? [event?.from, event?.to] : null,
+  ]);
+}
+
+function titleOf(spec: SpecVerdict, { outcome, violations: [first], reason, expected }: InstanceVerdict): string {
+  if (first !== undefined && outcome === 'violates') return violationTitle(spec, first);
+  const awaited = spec.arrows[expected[0] ?? -1];
+  if (reason !== undefined || awaited === undefined) return reason ?? OUTCOME_MEANING[outcome];
+  return `the trace ends before ${describeArrow(awaited)}`;
+}
+
+function violationTitle(spec: SpecVerdict, { kind, arrow, mustFollow, event }: Violation): string {
+  const drawn = spec.arrows[arrow ?? -1];
+  const ends = event === null ? '' : ` from ${event.from} to ${event.to}`;
+  const subject = drawn === undefined ? `a message${ends}` : quoteArrow(drawn);
+  const other = spec.arrows[mustFollow ?? -1];
+  switch (kind) {
+    case 'out-of-order':
+      return `${subject} sent ${other === undefined ? 'out of order' : `before ${describeArrow(other)}`}`;
+    case 'missing':
+      return `${drawn === undefined ? subject : describeArrow(drawn)} is missing`;
+    case 'repeated':
+      return `${subject} sent too many times`;
+    case 'unexpected':
+      return `${subject} sent where the diagram does not allow it`;
+    case 'wrong-status':
+      return `${event?.status === undefined ? 'a different status' : `status ${event.status}`} ${drawn?.style === 'dashed' ? 'instead of' : 'for'} ${subject}`;
+    case 'not-drawn':
+      return `${subject} is not in the diagram`;
+    case 'no-such-connection':
+      return `${subject} uses a connection that the topology does not have`;
+    case 'wrong-branch':
+      return `${subject} sent although the guard of its branch is false`;
+    case 'after-destruction':
+      return `${subject} sent after its participant was destroyed`;
+    case 'too-late':
+      return `${subject} missed its deadline${other === undefined ? '' : ` after ${describeArrow(other)}`}`;
+    case 'forbidden':
+      return `${subject} is forbidden by the binding`;
+    case 'wrong-participant':
+      return `${subject} sent between the wrong participants,${ends}`;
+  }
+}
+
+function quoteArrow(arrow: ArrowVerdict): string {
+  const text = arrow.text === '' ? arrowName(arrow) : arrow.text;
+  return `"${text.length > LABEL_MAX ? `${text.slice(0, LABEL_MAX - 1)}…` : text}"`;
+}
+
+/** A reply label such as "ok" says little without its sender. */
+const describeArrow = (arrow: ArrowVerdict): string =>
+  arrow.style === 'dashed' && arrow.text !== '' ? `${quoteArrow(arrow)} from ${arrow.from}` : quoteArrow(arrow);

@@ -1,0 +1,79 @@
+import { gateOutcome, type SpecVerdict } from '../../verdict/index.ts';
+import { causeLine, causesOf } from '../causes.ts';
+import { counted, coverageGate, instanceName, instanceNoun, OUTCOME_MEANING, specNames, VIOLATION_WORDS, waiverText } from '../summary.ts';
+import type { ReportInput } from '../types.ts';
+
+/** One problem at one source location, as SARIF, GitHub annotations and the Markdown summary list it. */
+export interface Finding {
+  /** A violation kind, an outcome or a diagnostic code. */
+  readonly rule: string;
+  readonly ruleDescription: string;
+  /** There is an `error` exactly when the exit code is not 0. */
+  readonly level: 'error' | 'note';
+  /** The name of the diagram. */
+  readonly subject: string;
+  readonly message: string;
+  readonly detail?: string;
+  /** The number of instances with this problem. */
+  readonly count?: number;
+  readonly location: { readonly file: string; readonly line: number; readonly column: number } | undefined;
+}
+
+/** Lists everything that fails the run, followed by the waived problems. */
+export function findingsOf({ run, errors = [] }: ReportInput): readonly Finding[] {
+  const names = specNames(run.specs);
+  const findings = [
+    ...errors.map(
+      (error): Finding => ({
+        rule: error.code,
+        ruleDescription: 'an error prevented a complete check',
+        level: 'error',
+        subject: error.code,
+        message: error.message,
+        detail: error.hint,
+        location: error,
+      }),
+    ),
+    ...run.specs.flatMap((spec, index) => specFindings(spec, names[index] ?? '')),
+  ];
+  const [first] = run.specs;
+  const addForRun = (rule: string, ruleDescription: string, message: string): void => {
+    findings.push({ rule, ruleDescription, level: 'error', subject: rule, message, location: first && startOf(first) });
+  };
+  const gate = coverageGate(run);
+  if (gate !== null) addForRun('coverage', 'diagram coverage is below the threshold', gate);
+  if (errors.length === 0 && run.specs.every((spec) => gateOutcome(spec) === null))
+    addForRun('vacuous', OUTCOME_MEANING.vacuous, 'no spec was checked');
+  return findings.sort((a, b) => Number(a.level === 'note') - Number(b.level === 'note'));
+}
+
+const startOf = ({ spec, arrows }: SpecVerdict): Finding['location'] =>
+  arrows[0] ?? { file: spec.file, line: 1, column: 1 };
+
+function specFindings(spec: SpecVerdict, subject: string): readonly Finding[] {
+  const { outcome, waiver } = spec;
+  const level = (gateOutcome(spec) ?? 'conforms') === 'conforms' ? 'note' : 'error';
+  const base = { level, subject, location: startOf(spec), rule: outcome, ruleDescription: OUTCOME_MEANING[outcome] } as const;
+  if (waiver?.kind === 'unexpected-pass')
+    return [{ ...base, rule: waiver.kind, ruleDescription: 'an expected failure passed', message: waiverText(waiver) }];
+  if (outcome === 'conforms') return [];
+  const suffix = waiver === undefined ? '' : ` (${waiverText(waiver)})`;
+  const causes = causesOf(spec).map((cause): Finding => {
+    const [instance] = cause.instances;
+    const [violation] = instance.violations;
+    return {
+      ...base,
+      rule: violation?.kind ?? cause.outcome,
+      ruleDescription:
+        violation === undefined ? OUTCOME_MEANING[cause.outcome] : `diagram violated: ${VIOLATION_WORDS[violation.kind]}`,
+      message: causeLine(spec, cause) + suffix,
+      detail: `Example: ${instanceName(instance)}${violation === undefined ? '' : `: ${violation.text}`}`,
+      count: cause.instances.length,
+      location: cause.arrow ?? base.location,
+    };
+  });
+  const omitted = Object.entries(spec.omitted ?? {}).reduce((sum, [name, count]) => sum + (name === 'conforms' ? 0 : count), 0);
+  if (omitted > 0)
+    causes.push({ ...base, count: omitted, message: `${counted(omitted, `more failing ${instanceNoun(spec)}`)}, not listed${suffix}` });
+  return causes.length > 0 ? causes : [{ ...base, message: (spec.reason ?? OUTCOME_MEANING[outcome]) + suffix }];
+}

@@ -1,0 +1,58 @@
+import { printable } from '../../diagnostics/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { shortened } from '../long-text.ts';
+import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
+import type { ReportInput } from '../types.ts';
+import { findingsOf, type Finding } from './findings.ts';
+
+/** These limits keep the summary below the 1 MiB that GitHub accepts. */
+const ITEMS_MAX = 100;
+const ROWS_MAX = 500;
+const TEXT_MAX = 400;
+
+/** A Markdown summary for a CI job page or a pull request comment. */
+export function renderMarkdown(input: ReportInput): string {
+  const { specs, replay } = input.run;
+  const names = specNames(specs);
+  const rows = specs.map((spec, index) => tableRow(spec, names[index] ?? ''));
+  const notes = specs.flatMap(({ remarks }, index) => remarks.map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`));
+  const blocks = [
+    ['<!-- asdrawn report -->'],
+    [`### ${resultLine(input)}`],
+    limited(findingsOf(input).map(findingItem), ITEMS_MAX),
+    rows.length === 0 ? [] : [...TABLE_HEAD, ...limited(rows, ROWS_MAX)],
+    notes.length === 0 ? [] : ['#### Notes', '', ...limited(notes, ITEMS_MAX)],
+    replay === undefined ? [] : [`Replay: ${code(replay)}`],
+  ];
+  return `${blocks.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n')}\n`;
+}
+
+const TABLE_HEAD = [
+  '| Diagram | Result | Instances | Conform | Violate | Incomplete | Inconclusive | Coverage |',
+  '| --- | --- | --: | --: | --: | --: | --: | --: |',
+];
+
+function tableRow(spec: SpecVerdict, name: string): string {
+  const { glyph, word } = specHead(spec);
+  const { conforms, violates, incomplete, inconclusive } = instanceCounts([spec]);
+  const counts = [instanceTotal(spec), conforms, violates, incomplete, inconclusive].join(' | ');
+  // Parsers disagree about a backslash before an escaped pipe, so a space separates them.
+  const cell = code(name).replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
+  return `| ${cell} | ${glyph} ${word} | ${counts} | ${spec.coverage.percent}% |`;
+}
+
+function findingItem({ level, message, detail = '', location }: Finding): string {
+  const place = location === undefined ? '' : ` at ${code(`${location.file}:${location.line}`)}`;
+  return `- ${level === 'error' ? '✗' : '○'} ${code(message)}${place}${detail === '' ? '' : `\n  - ${code(detail)}`}`;
+}
+
+const limited = (lines: readonly string[], max: number): readonly string[] =>
+  lines.length <= max ? lines : [...lines.slice(0, max), '', `And ${lines.length - max} more: see the HTML report.`];
+
+/** User text goes in a code span: backslash escapes would not stop autolinks, @mentions or issue references. */
+function code(text: string): string {
+  const shown = printable(shortened(text, TEXT_MAX)) || ' ';
+  const longest = Math.max(0, ...(shown.match(/`+/g) ?? []).map((run) => run.length));
+  const fence = '`'.repeat(longest + 1);
+  return longest === 0 ? `${fence}${shown}${fence}` : `${fence} ${shown} ${fence}`;
+}

@@ -1,0 +1,45 @@
+import { printable, printableJson } from '../../diagnostics/index.ts';
+import { shortened } from '../long-text.ts';
+import { instanceCounts, reportExitCode } from '../summary.ts';
+import type { ReportInput } from '../types.ts';
+import { findingsOf, type Finding } from './findings.ts';
+
+/** SARIF 2.1.0 with one result per cause, located at the arrow in the diagram. */
+export function renderSarif(input: ReportInput): string {
+  const findings = findingsOf(input);
+  const rules = [...new Map(findings.map(({ rule, ruleDescription }) => [rule, ruleDescription]))];
+  const exitCode = reportExitCode(input);
+  const run = {
+    tool: { driver: { name: 'asdrawn', rules: rules.map(([id, text]) => ({ id, shortDescription: { text } })) } },
+    invocations: [{ executionSuccessful: exitCode !== 2, exitCode }],
+    columnKind: 'utf16CodeUnits',
+    results: findings.map((finding) => resultOf(finding, input)),
+    properties: { instances: instanceCounts(input.run.specs) },
+  };
+  return `${printableJson({ $schema: 'https://json.schemastore.org/sarif-2.1.0.json', version: '2.1.0', runs: [run] })}\n`;
+}
+
+function resultOf({ rule, level, message, detail, count, location }: Finding, { repositoryPath }: ReportInput): object {
+  const physicalLocation = location && {
+    artifactLocation: { uri: uriOf(repositoryPath?.(location.file) ?? location.file) },
+    region: { startLine: location.line, startColumn: location.column },
+  };
+  return {
+    ruleId: rule,
+    level,
+    message: { text: (detail === undefined ? [message] : [message, detail]).map(plainText).join('\n') },
+    occurrenceCount: count,
+    locations: physicalLocation === undefined ? [] : [{ physicalLocation }],
+  };
+}
+
+/** In a SARIF message, `[text](target)` is a link and `{0}` is a placeholder (sections 3.11.5 and 3.11.6). */
+const plainText = (text: string): string =>
+  printable(shortened(text))
+    .replace(/[\\[\]]/g, '\\$&')
+    .replace(/[{}]/g, '$&$&');
+
+function uriOf(path: string): string {
+  const encoded = path.replace(/\p{Cs}/gu, '�').split('/').map(encodeURIComponent).join('/');
+  return path.startsWith('/') ? `file://${encoded}` : encoded;
+}
