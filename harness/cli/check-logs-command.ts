@@ -1,19 +1,17 @@
 import { checkLogs, problemOfLogs } from '../checker/index.ts';
 import type { Diagnostic } from '../diagnostics/index.ts';
 import { readTraceText, type Trace } from '../trace/index.ts';
-import { judgeRun, onlyIfSure } from '../verdict/index.ts';
-import { report, type Gate, type ReportFiles } from './write-reports.ts';
+import { conclude, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 import { outputProblem, readText } from './files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { tell } from './tell.ts';
+import type { TraceOptions } from './trace-input.ts';
 
-export interface CheckLogsCommandOptions extends SpecOptions, ReportFiles, Gate {
+export interface CheckLogsCommandOptions extends SpecOptions, TraceOptions, ReportFiles, Gate {
   /** `A=a.ndjson`, or `A,B=ab.ndjson` for participants that share a clock. */
   readonly logs: readonly string[];
   readonly cut?: boolean;
-  readonly trace?: string;
-  readonly endpoint?: string;
   readonly partial?: boolean;
   readonly finish?: boolean;
   readonly sure?: boolean;
@@ -31,13 +29,12 @@ export async function checkLogsCommand(
   const read = await readLogs(named);
   const sources = new Map([...loaded.sources, ...read.sources]);
   if (tell(io, [...loaded.diagnostics, ...read.diagnostics], sources)) return EXIT_AUTHOR_ERROR;
-  const blocked = await outputProblem([options.html, options.junit], sources.keys());
+  const blocked = await outputProblem(reportFiles(options), sources.keys());
   if (blocked !== null) return tell(io, [blocked.problem], sources) ? EXIT_AUTHOR_ERROR : 0;
   const unfit = problemOf(loaded, [...named.keys()]);
   if (unfit !== null) return refuse(io, unfit);
   const verdicts = loaded.specs.map(({ contract }) => checkLogs(contract, read.logs, { cut: options.cut === true }));
-  const run = judgeRun(options.sure === true ? verdicts.map(onlyIfSure) : verdicts, undefined, options.minCoverage);
-  return report(io, { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources }, options);
+  return conclude(io, loaded, { verdicts, sources }, options);
 }
 
 /** A participant that saw nothing has a log without events, which the verdict remarks. */

@@ -1,63 +1,111 @@
-import { printable } from '../diagnostics/index.ts';
-import { reporters, type ReportInput } from '../report/index.ts';
+import { appendFile } from 'node:fs/promises';
+import { printable, type Diagnostic, type Read } from '../diagnostics/index.ts';
+import { reporters, reportExitCode, withoutWorkflowCommands, type ReportInput } from '../report/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { judgeRun, onlyIfSure, type SpecVerdict } from '../verdict/index.ts';
-import { writeText } from './files.ts';
+import { problem, reasonOf, writeText, type Problem } from './files.ts';
+import { FILE_REPORTS, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
+import { repositoryPath } from './gate/repository-path.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
 import { tell } from './tell.ts';
 import type { TraceOptions } from './trace-input.ts';
 import { tellUnmatched } from './unmatched.ts';
 
+export { reportFiles };
+
+/** The options that decide the exit code, given the verdicts. */
 export interface Gate {
-  /** Percent of arrows, operands and iterations that must be seen. */
+  /** The percentage of arrows, branches and loop counts that must be seen. */
   readonly minCoverage?: number;
+  /** A pass becomes inconclusive if something was not checked. */
+  readonly sure?: boolean;
+  /** Applies the config file's rules. `hasErrors`: some diagrams may have no verdict. */
+  readonly policy?: (verdicts: readonly SpecVerdict[], hasErrors: boolean) => Read<readonly SpecVerdict[]>;
+  /** The policy needs every instance listed in the verdicts. */
+  readonly listAll?: boolean;
 }
 
-export interface ReportFiles {
-  readonly html?: string;
-  readonly junit?: string;
+export interface ReportFiles extends ReportPaths {
   readonly json?: boolean;
+  readonly github?: boolean;
+  readonly traceUrl?: string;
 }
 
 interface Conclusion {
   readonly verdicts: readonly SpecVerdict[];
   readonly sources: ReadonlyMap<string, string>;
-  /** The trace, or as much of it as shows what its events are like. */
-  readonly example: () => Promise<Trace>;
+  /** The trace or a sample of it, from which binding entries are suggested. */
+  readonly example?: () => Promise<Trace>;
+  /** Errors other than those in the specs, already printed. They make the exit code 2. */
+  readonly errors?: readonly Diagnostic[];
 }
 
+/** Applies the gate to the verdicts, writes the reports and returns the exit code. */
 export async function conclude(
   io: Io,
   loaded: LoadedSpecs,
-  { verdicts, sources, example }: Conclusion,
-  options: SpecOptions & TraceOptions & ReportFiles & Gate & { readonly sure?: boolean },
+  { verdicts, sources, example, errors: otherErrors = [] }: Conclusion,
+  options: SpecOptions & TraceOptions & ReportFiles & Gate,
 ): Promise<number> {
-  const run = judgeRun(options.sure === true ? verdicts.map(onlyIfSure) : verdicts, undefined, options.minCoverage);
-  const code = await report(io, { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources }, options);
-  if (options.json !== true && code !== EXIT_AUTHOR_ERROR)
-    tellUnmatched(io, loaded, { run, trace: await example() }, options);
+  const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
+  const gated = options.policy?.(verdicts, specErrors.length > 0) ?? { value: verdicts, diagnostics: [] };
+  tell(io, gated.diagnostics, sources);
+  const run = judgeRun(options.sure === true ? gated.value.map(onlyIfSure) : gated.value, undefined, options.minCoverage);
+  const errors = [...specErrors, ...otherErrors, ...gated.diagnostics];
+  const code = await report(io, { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources, errors }, options);
+  if (options.json === true || code === EXIT_AUTHOR_ERROR || example === undefined) return code;
+
+  const isEnforced = (_: unknown, index: number): boolean => run.specs[index]?.waiver === undefined;
+  const out = (text: string): void => {
+    io.out(withoutWorkflowCommands(text));
+  };
+  tellUnmatched(
+    { ...io, out },
+    { ...loaded, specs: loaded.specs.filter(isEnforced) },
+    { run: { ...run, specs: run.specs.filter(isEnforced) }, trace: await example() },
+    options,
+  );
   return code;
 }
 
-/** Writes the reports that were asked for, then prints the verdict: what is printed is true of what was written. */
-export async function report(io: Io, input: ReportInput, files: ReportFiles): Promise<number> {
-  const written: string[] = [];
-  for (const [name, file] of [
-    ['html', files.html],
-    ['junit', files.junit],
-  ] as const) {
-    if (file === undefined) continue;
-    const failed = await writeText(file, render(name, input));
-    if (failed !== null) {
-      tell(io, [failed.problem], input.sources);
-      return EXIT_AUTHOR_ERROR;
-    }
-    written.push(`${name}: ${printable(file)}\n`);
+/** Writes the requested reports, then prints the verdict. Returns the exit code. */
+export async function report(io: Io, verdict: ReportInput, options: ReportFiles): Promise<number> {
+  const { traceUrl } = options;
+  const input = { ...verdict, repositoryPath, ...(traceUrl === undefined ? {} : { traceUrl }) };
+  const failed = (await writeFiles(input, options)) ?? (options.github === true ? await appendJobSummary(input) : null);
+  if (failed !== null) {
+    // The reports written so far would contradict the exit code.
+    await removeStaleReports(reportFiles(options));
+    tell(io, [failed.problem], input.sources);
+    return EXIT_AUTHOR_ERROR;
   }
-  io.out(files.json === true ? render('json', input) : render('text', { ...input, colour: io.isColour }));
-  if (files.json !== true) io.out(written.join(''));
-  return input.run.exitCode;
+  if (options.json === true) io.out(render('json', input));
+  else {
+    if (options.github === true) io.out(render('github', input));
+    io.out(render('text', { ...input, colour: io.isColour }));
+    for (const name of FILE_REPORTS)
+      if (options[name] !== undefined) io.out(withoutWorkflowCommands(`${name}: ${printable(options[name])}\n`));
+  }
+  return reportExitCode(input);
+}
+
+async function writeFiles(input: ReportInput, paths: ReportPaths): Promise<Problem | null> {
+  for (const name of FILE_REPORTS) {
+    const file = paths[name];
+    const failed = file === undefined ? null : await writeText(file, render(name, input));
+    if (failed !== null) return failed;
+  }
+  return null;
+}
+
+async function appendJobSummary(input: ReportInput): Promise<Problem | null> {
+  const file = process.env['GITHUB_STEP_SUMMARY'] ?? '';
+  if (file === '') return null;
+  return appendFile(file, `\n${render('markdown', input)}`).then(
+    () => null,
+    (error: unknown) => problem('CLI900', file, `cannot write the job summary: ${reasonOf(error)}`, 'check GITHUB_STEP_SUMMARY'),
+  );
 }
 
 function render(name: string, input: ReportInput): string {

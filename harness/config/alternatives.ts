@@ -1,4 +1,4 @@
-import { worstOf, type ArrowVerdict, type InstanceVerdict, type Outcome, type SpecVerdict } from '../verdict/index.ts';
+import { percentOf, worstOf, type ArrowVerdict, type InstanceVerdict, type Outcome, type SpecVerdict } from '../verdict/index.ts';
 
 const BEST_FIRST: readonly Outcome[] = ['conforms', 'inconclusive', 'incomplete', 'violates', 'vacuous'];
 
@@ -66,13 +66,15 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
     ...BEST_FIRST.filter((name) => (counts[name] ?? 0) > 0),
     ...(isAboutTrace ? [spec.outcome] : []),
   ]);
+const arrows = spec.arrows.map((arrow) => arrowWithout(arrow, moved));
   const subject = moved.size === 1 ? '1 instance is' : `${moved.size} instances are`;
   return {
     ...rest,
     ...(outcome === spec.outcome && reason !== undefined ? { reason } : {}),
     outcome,
     instances,
-    arrows: spec.arrows.map((arrow) => arrowWithout(arrow, moved)),
+arrows,
+coverage: coverageWith(spec, arrows),
     remarks: [...spec.remarks, `${subject} reported under an alternative diagram`],
   };
 }
@@ -88,4 +90,12 @@ function arrowWithout(arrow: ArrowVerdict, moved: ReadonlySet<InstanceVerdict>):
   }
   const status = violations > 0 ? 'violates' : instances > 0 ? 'conforms' : 'unseen';
   return { ...arrow, events, instances, violations, status };
+}
+
+/** An arrow that only the moved instances consumed is no longer covered. */
+function coverageWith({ coverage, arrows: before }: SpecVerdict, after: readonly ArrowVerdict[]): SpecVerdict['coverage'] {
+  const lost = before.filter(({ instances }, index) => instances > 0 && after[index]?.instances === 0).length;
+  const seen = Math.max(0, coverage.seen - lost);
+  const arrows = { ...coverage.arrows, seen: Math.max(0, coverage.arrows.seen - lost) };
+  return { ...coverage, seen, arrows, percent: percentOf(seen, coverage.possible) };
 }

@@ -61,7 +61,8 @@ function explain(error: DefinedError): readonly [ConfigPath, Problem] {
     .split('/')
     .slice(1)
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
-  const schema: { description?: string; properties?: object } = { ...error.parentSchema };
+  // The failing part of CONFIG_SCHEMA.
+ const schema = error.parentSchema as { description?: string; properties?: object };
   if (error.keyword === 'additionalProperties') {
     const key = error.params.additionalProperty;
     const known = Object.keys(schema.properties ?? {});

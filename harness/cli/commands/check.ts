@@ -1,25 +1,34 @@
 import type { Command } from 'commander';
-import type { CheckOptions } from '../check-command.ts';
-import type { CheckLogsCommandOptions } from '../check-logs-command.ts';
+import type { CheckFlags } from '../gate/run-check.ts';
 import { examples, type CommandContext } from './definition.ts';
-import { append } from './option-values.ts';
+import { append, once } from './option-values.ts';
 import { addReportOptions } from './report-options.ts';
 import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { addTraceOptions } from './trace-options.ts';
+
+const EXIT_CODES = `
+Exit codes:
+  0  the trace conforms
+  1  a diagram is violated, coverage is too low, or an expected failure passed
+  2  error in a diagram, binding, trace, config or command line
+  3  incomplete or inconclusive
+  4  a diagram matched no event`;
 
 /** Adds `asdrawn check`. */
 export function addCheckCommand(program: Command, { io, exitWith }: CommandContext): void {
   const command = program
     .command('check')
     .description('check a trace against diagrams')
-    .argument('<spec...>', SPECS_HELP);
+    .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`)
+.option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
+.option('--no-config', 'ignore asdrawn.config.yaml');
   addTraceOptions(command);
   addSpecOptions(command);
   addReportOptions(command);
   command
     .option('--partial', 'the trace may continue: report missing messages as incomplete, not as violations')
     .option('--finish', 'for incomplete instances, show the shortest sequence of messages that would complete them')
-    .option('--sure', 'report inconclusive if a warning says that something was not checked')
+    .option('--sure', 'report inconclusive if a note says that something was not checked')
     .option(
       '--logs <participant=file>',
       'log of one participant, or of several separated by commas; repeatable',
@@ -27,12 +36,10 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
       [],
     )
     .option('--cut', 'with --logs: each log may be truncated')
-    .addHelpText('after', examples('check docs/ --trace trace.ndjson --html report.html'))
-    .action(async (paths: string[], options: CheckOptions & CheckLogsCommandOptions) => {
-      const run =
-        options.logs.length > 0 || options.cut === true
-          ? (await import('../check-logs-command.ts')).checkLogsCommand
-          : (await import('../check-command.ts')).checkCommand;
-      await exitWith(run(io, paths, options));
+    .addHelpText('after', examples('check docs/checkout.md -- npm run test:integration', 'check docs/ --trace spans.jsonl --html report.html', 'check --github    # with asdrawn.config.yaml'))
+    .addHelpText('after', EXIT_CODES)
+    .action(async (paths: string[], flags: CheckFlags) => {
+      const { runCheck } = await import('../gate/run-check.ts');
+      await exitWith(runCheck(io, paths, flags));
     });
 }

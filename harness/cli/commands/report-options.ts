@@ -1,11 +1,22 @@
-import type { Command } from 'commander';
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import { removeStaleReports, reportFiles } from '../gate/report-files.ts';
 import { once, percent } from './option-values.ts';
 
-/** Adds the options for report files and the coverage threshold. */
+/** Adds the options for reports and the coverage threshold. Earlier reports are removed before the command runs. */
 export function addReportOptions(command: Command): Command {
   return command
     .option('--json', 'print the verdict as JSON')
     .option('--html <file>', 'write an HTML report', once)
+    .option('--trace-url <template>', 'link the HTML report to a trace viewer: a URL containing {traceId}', urlTemplate)
     .option('--junit <file>', 'write a JUnit XML report', once)
-    .option('--min-coverage <percent>', 'fail if diagram coverage is below this percentage', percent);
+    .option('--sarif <file>', 'write a SARIF report', once)
+    .option('--markdown <file>', 'write a Markdown summary', once)
+    .addOption(new Option('--github', 'print GitHub Actions annotations and write the job summary').conflicts('json'))
+    .option('--min-coverage <percent>', 'fail if diagram coverage is below this percentage', percent)
+    .hook('preAction', () => removeStaleReports(reportFiles(command.opts())));
+}
+
+function urlTemplate(text: string, before: string | undefined): string {
+  if (/^https?:\/\/[^/{]+\/.*\{traceId\}/.test(text)) return once(text, before);
+  throw new InvalidArgumentError('Use an http or https URL such as http://localhost:16686/trace/{traceId}.');
 }

@@ -1,0 +1,38 @@
+import { existsSync } from 'node:fs';
+import { dirname, isAbsolute, join } from 'node:path';
+import type { ConfigFile } from '../../config/index.ts';
+import { readText } from '../files.ts';
+import type { Io } from '../io.ts';
+import { tell } from '../tell.ts';
+
+/** Repeats `CONFIG_FILE`, so that a run without a config does not load the config module. */
+const DEFAULT_FILE = 'asdrawn.config.yaml';
+const ALTERNATIVE_FILE = 'asdrawn.config.yml';
+
+export interface LoadedConfig extends ConfigFile {
+  readonly folder: string;
+  /** Converts a path in the config to one that is valid from the current folder. */
+  readonly locate: (path: string) => string;
+}
+
+/** The config file to use, given `--config FILE` or `--no-config` (false). */
+export const findConfig = (option: string | false | undefined): string | undefined =>
+  option === false ? undefined : (option ?? [DEFAULT_FILE, ALTERNATIVE_FILE].find((file) => existsSync(file)));
+
+/** Reads a config file and prints its errors. `reportFiles` is filled even if `loaded` is null because of errors. */
+export async function loadConfig(
+  io: Io,
+  file: string,
+): Promise<{ readonly loaded: LoadedConfig | null; readonly reportFiles: readonly string[] }> {
+  const text = await readText(file);
+  if (typeof text !== 'string') {
+    tell(io, [text.problem], new Map());
+    return { loaded: null, reportFiles: [] };
+  }
+  const { readConfig } = await import('../../config/index.ts');
+  const { value, diagnostics, reportFiles } = readConfig(text, file);
+  tell(io, diagnostics, new Map([[file, text]]));
+  const folder = dirname(file);
+  const locate = (path: string): string => (isAbsolute(path) || path === '-' ? path : join(folder, path));
+  return { loaded: value && { ...value, folder, locate }, reportFiles: reportFiles.map(locate) };
+}

@@ -1,0 +1,97 @@
+import { existsSync, statSync } from 'node:fs';
+import picomatch from 'picomatch';
+import { applyPolicy, pathMatcher } from '../../config/index.ts';
+import type { Diagnostic } from '../../diagnostics/index.ts';
+import type { Gate, ReportFiles } from '../write-reports.ts';
+import type { LoadedConfig } from './load-config.ts';
+import { FILE_REPORTS } from './report-files.ts';
+import { relativePath } from './repository-path.ts';
+import type { CheckFlags } from './run-check.ts';
+
+/** Combines a config with the command line, which takes precedence. */
+export function mergeConfig(
+  loaded: LoadedConfig,
+  named: readonly string[],
+  flags: CheckFlags,
+): { readonly paths: readonly string[]; readonly options: CheckFlags } {
+  const { minCoverage, sure, partial, participants, alternatives = [] } = loaded.config;
+  const { paths, includesFile, unmatchedGlobs } = selectSpecs(loaded, named);
+  const policy: Gate['policy'] = (verdicts, hasErrors) => {
+    const { value, diagnostics } = applyPolicy(verdicts, loaded, {
+      relativePath: (file) => relativePath(loaded.folder, file),
+      isSubset: hasErrors || named.length > 0 || flags.diagram !== undefined,
+    });
+    return { value, diagnostics: [...unmatchedGlobs(), ...diagnostics] };
+  };
+  const hasLogs = flags.logs.length > 0;
+  const hasSource = hasLogs || (flags.trace ?? flags.endpoint ?? flags.command) !== undefined;
+  const options = {
+    ...(hasSource ? {} : traceSource(loaded)),
+    ...reportOptions(loaded),
+    ...(minCoverage === undefined ? {} : { minCoverage }),
+    ...(sure === undefined ? {} : { sure }),
+    ...(partial === undefined || hasLogs ? {} : { partial }),
+    ...(participants === undefined ? {} : { participants }),
+    ...(alternatives.length === 0 ? {} : { listAll: true }),
+    includesFile,
+    policy,
+    ...flags,
+  };
+  return { paths, options };
+}
+
+interface SpecSelection {
+  readonly paths: readonly string[];
+  readonly includesFile: (file: string) => boolean;
+  /** Errors for the globs that matched none of the files passed to `includesFile`. */
+  readonly unmatchedGlobs: () => readonly Diagnostic[];
+}
+
+/** A glob becomes its base folder and a filter, so its files are treated like any others found in a folder. */
+function selectSpecs({ config, folder, locate, errorAt }: LoadedConfig, named: readonly string[]): SpecSelection {
+  const matcher = (pattern: string): ((file: string) => boolean) => {
+    const matches = pathMatcher(relativePath(folder, locate(pattern)));
+    return (file) => matches(relativePath(folder, file));
+  };
+  const excludes = [config.exclude ?? []].flat().map(matcher);
+  const isAllowed = (file: string): boolean => !excludes.some((matches) => matches(file));
+  if (named.length > 0) return { paths: named, includesFile: isAllowed, unmatchedGlobs: () => [] };
+
+  const entries = [config.specs ?? []].flat().map((pattern, index) => {
+    const scanned = picomatch.scan(pattern);
+    const isGlob = scanned.isGlob && !existsSync(locate(pattern));
+    return { pattern, index, isGlob, path: locate(isGlob ? scanned.base : pattern), matches: matcher(pattern) };
+  });
+  const unmatched = new Set(entries.filter(({ isGlob }) => isGlob));
+  const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+  return {
+    paths: [...new Set(entries.map(({ path }) => path))].filter((path) => isAllowed(path) || !isFile(path)),
+    includesFile: (file) => {
+      const matching = entries.filter(({ matches }) => matches(file));
+      for (const entry of matching) unmatched.delete(entry);
+      return matching.length > 0 && isAllowed(file);
+    },
+    unmatchedGlobs: () =>
+      [...unmatched].map(({ pattern, index }) =>
+        errorAt(['specs', index], {
+          code: 'CFG107',
+          message: `"${pattern}" matches no file`,
+          hint: 'correct or remove the glob; it is relative to the config file',
+        }),
+      ),
+  };
+}
+
+function traceSource({ config: { trace, endpoint, command }, locate }: LoadedConfig): Partial<CheckFlags> {
+  if (trace !== undefined) return { trace: [trace].flat().map(locate) };
+  if (endpoint !== undefined) return { endpoint };
+  if (command === undefined) return {};
+  const shell = process.platform === 'win32' ? ['cmd.exe', '/d', '/s', '/c'] : ['sh', '-c'];
+  return { command: typeof command === 'string' ? [...shell, command] : command };
+}
+
+function reportOptions({ config: { reports = {} }, locate }: LoadedConfig): ReportFiles {
+  const options = { ...reports, github: reports.github === true && process.env['GITHUB_ACTIONS'] === 'true' };
+  for (const name of FILE_REPORTS) if (options[name] !== undefined) options[name] = locate(options[name]);
+  return options;
+}

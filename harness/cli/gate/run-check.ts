@@ -1,0 +1,38 @@
+import type { CheckOptions } from '../check-command.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { findConfig, loadConfig } from './load-config.ts';
+import { removeStaleReports, reportFiles } from './report-files.ts';
+
+/** All options of `asdrawn check`. */
+export interface CheckFlags extends CheckOptions {
+  readonly config?: string | false;
+  readonly logs: readonly string[];
+  readonly cut?: boolean;
+}
+
+/** Runs `asdrawn check` with the settings of the config file, if there is one. */
+export async function runCheck(io: Io, named: readonly string[], flags: CheckFlags): Promise<number> {
+  const file = findConfig(flags.config);
+  if (file === undefined) return dispatch(io, named, flags);
+  const { loaded, reportFiles: configured } = await loadConfig(io, file);
+  if (loaded === null) {
+    await removeStaleReports(configured);
+    return EXIT_AUTHOR_ERROR;
+  }
+  const { paths, options } = (await import('./merge-config.ts')).mergeConfig(loaded, named, flags);
+  await removeStaleReports(reportFiles(options));
+  return dispatch(io, paths, options);
+}
+
+async function dispatch(io: Io, paths: readonly string[], options: CheckFlags): Promise<number> {
+  if (paths.length === 0) {
+    io.err(
+      "asdrawn check: missing required argument 'spec'\n" +
+        `hint: name a file or folder with diagrams, or list "specs" in asdrawn.config.yaml ("${io.command} init" writes it)\n`,
+    );
+    return EXIT_AUTHOR_ERROR;
+  }
+  return options.logs.length > 0 || options.cut === true
+    ? (await import('../check-logs-command.ts')).checkLogsCommand(io, paths, options)
+    : (await import('../check-command.ts')).checkCommand(io, paths, options);
+}
