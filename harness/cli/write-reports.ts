@@ -51,9 +51,17 @@ export async function conclude(
   const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
   const gated = options.policy?.(verdicts, specErrors.length > 0) ?? { value: verdicts, diagnostics: [] };
   tell(io, gated.diagnostics, sources);
-  const run = judgeRun(options.sure === true ? gated.value.map(onlyIfSure) : gated.value, undefined, options.minCoverage);
+  const run = judgeRun(
+    options.sure === true ? gated.value.map(onlyIfSure) : gated.value,
+    undefined,
+    options.minCoverage,
+  );
   const errors = [...specErrors, ...otherErrors, ...gated.diagnostics];
-  const code = await report(io, { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources, errors }, options);
+  const code = await report(
+    io,
+    { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources, errors },
+    options,
+  );
   if (options.json === true || code === EXIT_AUTHOR_ERROR || example === undefined) return code;
 
   const isEnforced = (_: unknown, index: number): boolean => run.specs[index]?.waiver === undefined;
@@ -104,7 +112,8 @@ async function appendJobSummary(input: ReportInput): Promise<Problem | null> {
   if (file === '') return null;
   return appendFile(file, `\n${render('markdown', input)}`).then(
     () => null,
-    (error: unknown) => problem('CLI900', file, `cannot write the job summary: ${reasonOf(error)}`, 'check GITHUB_STEP_SUMMARY'),
+    (error: unknown) =>
+      problem('CLI900', file, `cannot write the job summary: ${reasonOf(error)}`, 'check GITHUB_STEP_SUMMARY'),
   );
 }
 

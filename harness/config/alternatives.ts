@@ -1,4 +1,11 @@
-import { percentOf, worstOf, type ArrowVerdict, type InstanceVerdict, type Outcome, type SpecVerdict } from '../verdict/index.ts';
+import {
+  percentOf,
+  worstOf,
+  type ArrowVerdict,
+  type InstanceVerdict,
+  type Outcome,
+  type SpecVerdict,
+} from '../verdict/index.ts';
 
 const BEST_FIRST: readonly Outcome[] = ['conforms', 'inconclusive', 'incomplete', 'violates', 'vacuous'];
 
@@ -66,15 +73,15 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
     ...BEST_FIRST.filter((name) => (counts[name] ?? 0) > 0),
     ...(isAboutTrace ? [spec.outcome] : []),
   ]);
-const arrows = spec.arrows.map((arrow) => arrowWithout(arrow, moved));
+  const arrows = spec.arrows.map((arrow) => arrowWithout(arrow, moved));
   const subject = moved.size === 1 ? '1 instance is' : `${moved.size} instances are`;
   return {
     ...rest,
     ...(outcome === spec.outcome && reason !== undefined ? { reason } : {}),
     outcome,
     instances,
-arrows,
-coverage: coverageWith(spec, arrows),
+    arrows,
+    coverage: coverageWith(spec, arrows),
     remarks: [...spec.remarks, `${subject} reported under an alternative diagram`],
   };
 }
@@ -93,7 +100,10 @@ function arrowWithout(arrow: ArrowVerdict, moved: ReadonlySet<InstanceVerdict>):
 }
 
 /** An arrow that only the moved instances consumed is no longer covered. */
-function coverageWith({ coverage, arrows: before }: SpecVerdict, after: readonly ArrowVerdict[]): SpecVerdict['coverage'] {
+function coverageWith(
+  { coverage, arrows: before }: SpecVerdict,
+  after: readonly ArrowVerdict[],
+): SpecVerdict['coverage'] {
   const lost = before.filter(({ instances }, index) => instances > 0 && after[index]?.instances === 0).length;
   const seen = Math.max(0, coverage.seen - lost);
   const arrows = { ...coverage.arrows, seen: Math.max(0, coverage.arrows.seen - lost) };

@@ -49,7 +49,10 @@ export function applyPolicy(
       select(diagram, ['expectedFailures', item]).map((index) => [index, reason] as const),
     ),
   );
-  return { value: current.map((spec, index) => withWaiver(spec, reasons.get(index), optional.has(index))), diagnostics };
+  return {
+    value: current.map((spec, index) => withWaiver(spec, reasons.get(index), optional.has(index))),
+    diagnostics,
+  };
 }
 
 function referenceMatcher(reference: string): (diagram: { readonly file: string; readonly name: string }) => boolean {

@@ -62,7 +62,7 @@ function explain(error: DefinedError): readonly [ConfigPath, Problem] {
     .slice(1)
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
   // The failing part of CONFIG_SCHEMA.
- const schema = error.parentSchema as { description?: string; properties?: object };
+  const schema = error.parentSchema as { description?: string; properties?: object };
   if (error.keyword === 'additionalProperties') {
     const key = error.params.additionalProperty;
     const known = Object.keys(schema.properties ?? {});

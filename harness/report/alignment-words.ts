@@ -26,12 +26,12 @@ export function alignmentWords(spec: SpecVerdict, alignment: Alignment): Alignme
 const countOf = ({ kind }: Move): string => (kind === 'move' ? ' (2 edits)' : '');
 
 /** An edit; or two that are one thing to people: an event that is left out here, and whose message is missing there. */
-type Move =
+export type Move =
   | AlignmentEdit
   | { readonly kind: 'move'; readonly event: QuotedEvent; readonly arrow: number; readonly before: QuotedEvent | null };
 
 /** What moves stands where it belongs: between the others that are missing there, as drawn. */
-function movesOf(edits: readonly AlignmentEdit[]): readonly Move[] {
+export function movesOf(edits: readonly AlignmentEdit[]): readonly Move[] {
   const moved = new Map<AlignmentEdit, Move>();
   const left = new Set<AlignmentEdit>();
   for (const edit of edits) {

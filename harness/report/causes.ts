@@ -1,5 +1,13 @@
 import type { ArrowVerdict, InstanceVerdict, Outcome, SpecVerdict, Violation } from '../verdict/index.ts';
-import { arrowName, counted, failingInstances, instanceNoun, instanceTotal, OUTCOME_MEANING, OUTCOMES } from './summary.ts';
+import {
+  arrowName,
+  counted,
+  failingInstances,
+  instanceNoun,
+  instanceTotal,
+  OUTCOME_MEANING,
+  OUTCOMES,
+} from './summary.ts';
 
 /** Failing instances of one spec that have the same first violation, or the same reason. */
 export interface Cause {
@@ -28,7 +36,9 @@ export function causesOf(spec: SpecVerdict): readonly Cause[] {
       const arrow = spec.arrows[first.violations[0]?.arrow ?? first.expected[0] ?? -1];
       return { outcome: first.outcome, title: titleOf(spec, first), arrow, instances };
     })
-    .sort((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) || b.instances.length - a.instances.length);
+    .sort(
+      (a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) || b.instances.length - a.instances.length,
+    );
 }
 
 /** `4 of 20 requests`. */

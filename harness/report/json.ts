@@ -13,7 +13,9 @@ const LISTED_CHARACTERS_MAX = 50_000_000;
 /** The verdict as data: specs/verdict.schema.json. The same verdict always gives the same bytes. */
 export function renderJson({ run, errors = [] }: ReportInput): string {
   const outcome = run.outcome === 'conforms' ? 'inconclusive' : run.outcome;
-  const json = printableJson(inOrder({ ...bounded(run), ...(errors.length > 0 ? { outcome, exitCode: 2, errors } : {}) }));
+  const json = printableJson(
+    inOrder({ ...bounded(run), ...(errors.length > 0 ? { outcome, exitCode: 2, errors } : {}) }),
+  );
   // CI runners would execute "##[...]" in a log. The escape denotes the same string.
   return `${json.replace(/##(?=(?:vso)?\[)/gi, '#\\u0023')}\n`;
 }
@@ -46,7 +48,9 @@ function withWorst(spec: SpecVerdict, room: Room): SpecVerdict {
   room.instances -= worst.size;
   if (worst.size === instances.length) return spec;
   const omitted = OUTCOMES.flatMap((outcome) => {
-    const count = (spec.omitted?.[outcome] ?? 0) + instances.filter((one, index) => one.outcome === outcome && !worst.has(index)).length;
+    const count =
+      (spec.omitted?.[outcome] ?? 0) +
+      instances.filter((one, index) => one.outcome === outcome && !worst.has(index)).length;
     return count === 0 ? [] : [[outcome, count] as const];
   });
   return { ...spec, instances: instances.filter((_, index) => worst.has(index)), omitted: Object.fromEntries(omitted) };

@@ -4,7 +4,7 @@ import { renderGithub } from './ci/github.ts';
 import { renderJunit } from './ci/junit.ts';
 import { renderMarkdown } from './ci/markdown.ts';
 import { renderSarif } from './ci/sarif.ts';
-import { renderHtml } from './html.ts';
+import { renderHtml } from './html/document.ts';
 import { renderJson } from './json.ts';
 import { renderText } from './text.ts';
 import type { Reporter, ReportInput } from './types.ts';

@@ -197,12 +197,6 @@ export function unseenChoices(spec: SpecVerdict): readonly string[] {
   );
 }
 
-export const CHOICE_GLYPH: Readonly<Record<ChoiceCoverage['status'], string>> = {
-  seen: ARROW_GLYPH.conforms,
-  unseen: ARROW_GLYPH.unseen,
-  'left-out': ARROW_GLYPH.unobservable,
-};
-
 /** Whether an operand, of those that could be, was never seen. */
 export const isUnseen = (fragments: readonly FragmentCoverage[], index: number, operand: number): boolean =>
   fragments
@@ -252,7 +246,10 @@ export const reportExitCode = ({ run, errors = [] }: ReportInput): number => (er
 
 /** `2 specs: 1 violates, 1 conforms`, followed by any other reason why the run fails. */
 export function resultSentence({ run, errors = [] }: ReportInput): string {
-  const problems = [coverageGate(run) ?? [], errors.length === 0 ? [] : `${counted(errors.length, 'error')} occurred`].flat();
+  const problems = [
+    coverageGate(run) ?? [],
+    errors.length === 0 ? [] : `${counted(errors.length, 'error')} occurred`,
+  ].flat();
   const joint = run.outcome === 'conforms' ? 'but' : 'and';
   return runSentence(run) + (problems.length === 0 ? '' : `, ${joint} ${problems.join(' and ')}`);
 }

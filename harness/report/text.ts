@@ -27,8 +27,8 @@ import {
   OUTCOME_MEANING,
   placeName,
   resultLine,
- specHead,
- waiverText,
+  specHead,
+  waiverText,
   specNames,
   unseenChoices,
   VIOLATION_WORDS,
@@ -49,7 +49,7 @@ const LINE_MAX = 2_000;
 
 /** A verdict for a terminal: one line a spec, then what went wrong, each with arrow, event and reason. */
 export function renderText(input: ReportInput): string {
- const { run, colour = false } = input;
+  const { run, colour = false } = input;
   const paint = colour ? ansi : plain;
   const names = specNames(run.specs).map(printable);
   const nameColumns = Math.min(40, Math.max(0, ...names.map(displayWidth)));
@@ -138,8 +138,12 @@ function failures(spec: SpecVerdict, paint: Paint): readonly string[] {
   if (spec.outcome === 'conforms') return [];
   const failing = failingInstances(spec);
   // An example of each cause says more than three examples of the first.
-  const examples = new Set([...new Set([...causes.map(({ instances }) => instances[0]), ...failing])].slice(0, TOLD_MAX));
-  const told = failing.filter((instance) => examples.has(instance)).flatMap((instance) => ['', ...failure(spec, instance, paint)]);
+  const examples = new Set(
+    [...new Set([...causes.map(({ instances }) => instances[0]), ...failing])].slice(0, TOLD_MAX),
+  );
+  const told = failing
+    .filter((instance) => examples.has(instance))
+    .flatMap((instance) => ['', ...failure(spec, instance, paint)]);
   const rest = failing.filter((instance) => !examples.has(instance));
   const overview = failing.length > 1 ? ['', ...causeLines(spec, causes)] : [];
   const why =
@@ -148,8 +152,11 @@ function failures(spec: SpecVerdict, paint: Paint): readonly string[] {
 }
 
 function causeLines(spec: SpecVerdict, causes: readonly Cause[]): readonly string[] {
-  const lines = causes.slice(0, NAMED_MAX).map((cause) =>
-    printable(causeLine(spec, cause) + (cause.arrow === undefined ? '' : ` (${placeName(spec, cause.arrow)})`)));
+  const lines = causes
+    .slice(0, NAMED_MAX)
+    .map((cause) =>
+      printable(causeLine(spec, cause) + (cause.arrow === undefined ? '' : ` (${placeName(spec, cause.arrow)})`)),
+    );
   return causes.length > NAMED_MAX ? [...lines, `and ${counted(causes.length - NAMED_MAX, 'more cause')}`] : lines;
 }
 

@@ -20,8 +20,8 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
     .command('check')
     .description('check a trace against diagrams')
     .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`)
-.option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
-.option('--no-config', 'ignore asdrawn.config.yaml');
+    .option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
+    .option('--no-config', 'ignore asdrawn.config.yaml');
   addTraceOptions(command);
   addSpecOptions(command);
   addReportOptions(command);
@@ -36,7 +36,14 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
       [],
     )
     .option('--cut', 'with --logs: each log may be truncated')
-    .addHelpText('after', examples('check docs/checkout.md -- npm run test:integration', 'check docs/ --trace spans.jsonl --html report.html', 'check --github    # with asdrawn.config.yaml'))
+    .addHelpText(
+      'after',
+      examples(
+        'check docs/checkout.md -- npm run test:integration',
+        'check docs/ --trace spans.jsonl --html report.html',
+        'check --github    # with asdrawn.config.yaml',
+      ),
+    )
     .addHelpText('after', EXIT_CODES)
     .action(async (paths: string[], flags: CheckFlags) => {
       const { runCheck } = await import('../gate/run-check.ts');

@@ -1,6 +1,15 @@
 import { gateOutcome, type SpecVerdict } from '../../verdict/index.ts';
 import { causeLine, causesOf } from '../causes.ts';
-import { counted, coverageGate, instanceName, instanceNoun, OUTCOME_MEANING, specNames, VIOLATION_WORDS, waiverText } from '../summary.ts';
+import {
+  counted,
+  coverageGate,
+  instanceName,
+  instanceNoun,
+  OUTCOME_MEANING,
+  specNames,
+  VIOLATION_WORDS,
+  waiverText,
+} from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 
 /** One problem at one source location, as SARIF, GitHub annotations and the Markdown summary list it. */
@@ -23,17 +32,15 @@ export interface Finding {
 export function findingsOf({ run, errors = [] }: ReportInput): readonly Finding[] {
   const names = specNames(run.specs);
   const findings = [
-    ...errors.map(
-      (error): Finding => ({
-        rule: error.code,
-        ruleDescription: 'an error prevented a complete check',
-        level: 'error',
-        subject: error.code,
-        message: error.message,
-        detail: error.hint,
-        location: error,
-      }),
-    ),
+    ...errors.map((error): Finding => ({
+      rule: error.code,
+      ruleDescription: 'an error prevented a complete check',
+      level: 'error',
+      subject: error.code,
+      message: error.message,
+      detail: error.hint,
+      location: error,
+    })),
     ...run.specs.flatMap((spec, index) => specFindings(spec, names[index] ?? '')),
   ];
   const [first] = run.specs;
@@ -53,7 +60,13 @@ const startOf = ({ spec, arrows }: SpecVerdict): Finding['location'] =>
 function specFindings(spec: SpecVerdict, subject: string): readonly Finding[] {
   const { outcome, waiver } = spec;
   const level = (gateOutcome(spec) ?? 'conforms') === 'conforms' ? 'note' : 'error';
-  const base = { level, subject, location: startOf(spec), rule: outcome, ruleDescription: OUTCOME_MEANING[outcome] } as const;
+  const base = {
+    level,
+    subject,
+    location: startOf(spec),
+    rule: outcome,
+    ruleDescription: OUTCOME_MEANING[outcome],
+  } as const;
   if (waiver?.kind === 'unexpected-pass')
     return [{ ...base, rule: waiver.kind, ruleDescription: 'an expected failure passed', message: waiverText(waiver) }];
   if (outcome === 'conforms') return [];
@@ -65,15 +78,24 @@ function specFindings(spec: SpecVerdict, subject: string): readonly Finding[] {
       ...base,
       rule: violation?.kind ?? cause.outcome,
       ruleDescription:
-        violation === undefined ? OUTCOME_MEANING[cause.outcome] : `diagram violated: ${VIOLATION_WORDS[violation.kind]}`,
+        violation === undefined
+          ? OUTCOME_MEANING[cause.outcome]
+          : `diagram violated: ${VIOLATION_WORDS[violation.kind]}`,
       message: causeLine(spec, cause) + suffix,
       detail: `Example: ${instanceName(instance)}${violation === undefined ? '' : `: ${violation.text}`}`,
       count: cause.instances.length,
       location: cause.arrow ?? base.location,
     };
   });
-  const omitted = Object.entries(spec.omitted ?? {}).reduce((sum, [name, count]) => sum + (name === 'conforms' ? 0 : count), 0);
+  const omitted = Object.entries(spec.omitted ?? {}).reduce(
+    (sum, [name, count]) => sum + (name === 'conforms' ? 0 : count),
+    0,
+  );
   if (omitted > 0)
-    causes.push({ ...base, count: omitted, message: `${counted(omitted, `more failing ${instanceNoun(spec)}`)}, not listed${suffix}` });
+    causes.push({
+      ...base,
+      count: omitted,
+      message: `${counted(omitted, `more failing ${instanceNoun(spec)}`)}, not listed${suffix}`,
+    });
   return causes.length > 0 ? causes : [{ ...base, message: (spec.reason ?? OUTCOME_MEANING[outcome]) + suffix }];
 }

@@ -8,12 +8,13 @@ import {
   instanceName,
   instanceCounts,
   instancesLine,
- instanceTotal,
+  instanceTotal,
   OUTCOME_MEANING,
   specNames,
- waiverText,
+  waiverText,
 } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
+import { withUniqueNames } from '../unique-names.ts';
 
 /** Test cases per spec. CI servers store every case, and a run may have millions of instances. */
 const CASES_MAX = 10_000;
@@ -44,10 +45,13 @@ interface Suite {
 export function renderJunit(input: ReportInput): string {
   const { specs } = input.run;
   const names = specNames(specs);
-  const suites = withUniqueNames<Suite>([
-    ...specs.map((spec, index) => ({ name: names[index] ?? spec.spec.name, cases: casesOf(spec), spec })),
-    ...runSuites(input),
-  ]);
+  const suites = withUniqueNames<Suite>(
+    [
+      ...specs.map((spec, index) => ({ name: names[index] ?? spec.spec.name, cases: casesOf(spec), spec })),
+      ...runSuites(input),
+    ],
+    xml,
+  );
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="asdrawn"${totals(suites.flatMap(({ cases }) => cases))}>`,
@@ -62,7 +66,11 @@ function runSuites({ run, errors = [] }: ReportInput): readonly Suite[] {
   const gate = coverageGate(run);
   const isEmpty = errors.length === 0 && run.specs.every((spec) => gateOutcome(spec) === null);
   const errorCases = errors.map(({ file, line, code, message, hint }): Case => ({
-    name: file, result: 'error', type: code, message: shortened(message), body: shortened(`${file}:${line} ${message}\nhint: ${hint}`),
+    name: file,
+    result: 'error',
+    type: code,
+    message: shortened(message),
+    body: shortened(`${file}:${line} ${message}\nhint: ${hint}`),
   }));
   return [
     { name: 'coverage', cases: gate === null ? [] : [failure('enough was seen', 'violates', gate)] },
@@ -70,22 +78,16 @@ function runSuites({ run, errors = [] }: ReportInput): readonly Suite[] {
   ].filter(({ cases }) => cases.length > 0);
 }
 
-const failure = (name: string, type: string, message: string): Case => ({ name, result: 'failure', type, message, body: message });
+const failure = (name: string, type: string, message: string): Case => ({
+  name,
+  result: 'failure',
+  type,
+  message,
+  body: message,
+});
 
-/** CI servers merge tests with equal names, and masking can make different keys equal. */
-function withUniqueNames<T extends { readonly name: string }>(items: readonly T[]): readonly T[] {
-  const uses = new Map<string, number>();
-  return items.map((item) => {
-    const base = xml(item.name);
-    let { name } = item;
-    let count = uses.get(base) ?? 1;
-    while (uses.has(xml(name))) name = `${item.name} (${++count})`;
-    uses.set(xml(name), 1).set(base, count);
-    return { ...item, name };
-  });
-}
-
-const countOf = (cases: readonly Case[], wanted: Case['result']): number => cases.filter(({ result }) => result === wanted).length;
+const countOf = (cases: readonly Case[], wanted: Case['result']): number =>
+  cases.filter(({ result }) => result === wanted).length;
 
 const totals = (cases: readonly Case[]): string =>
   ` tests="${cases.length}" failures="${countOf(cases, 'failure')}" errors="${countOf(cases, 'error')}"`;
@@ -93,7 +95,7 @@ const totals = (cases: readonly Case[]): string =>
 const suiteLines = ({ name, cases, spec }: Suite): readonly string[] => [
   `  <testsuite name="${xml(name)}"${totals(cases)} skipped="${countOf(cases, 'skipped')}">`,
   ...(spec === undefined ? [] : propertyLines(spec)),
-  ...withUniqueNames(cases).flatMap((testCase) => caseLines(name, testCase)),
+  ...withUniqueNames(cases, xml).flatMap((testCase) => caseLines(name, testCase)),
   ...(spec === undefined ? [] : [`    <system-out>${xml(noteOf(spec))}</system-out>`]),
   '  </testsuite>',
 ];
@@ -101,7 +103,9 @@ const suiteLines = ({ name, cases, spec }: Suite): readonly string[] => [
 /** Exact counts, also when not every instance has a test case. */
 const propertyLines = (spec: SpecVerdict): readonly string[] => [
   '    <properties>',
-  ...Object.entries(instanceCounts([spec])).map(([outcome, count]) => `      <property name="instances.${outcome}" value="${count}"/>`),
+  ...Object.entries(instanceCounts([spec])).map(
+    ([outcome, count]) => `      <property name="instances.${outcome}" value="${count}"/>`,
+  ),
   '    </properties>',
 ];
 
@@ -113,7 +117,13 @@ function casesOf(spec: SpecVerdict): readonly Case[] {
   if (!cases.some(({ type }) => type === outcome)) {
     const message = shortened(spec.reason ?? OUTCOME_MEANING[outcome]);
     const body = `${message}\n${spec.spec.file}\n${instancesLine(spec)}`;
-    cases.unshift({ name: 'as drawn', result: outcome === 'conforms' ? 'passed' : 'failure', type: outcome, message, body });
+    cases.unshift({
+      name: 'as drawn',
+      result: outcome === 'conforms' ? 'passed' : 'failure',
+      type: outcome,
+      message,
+      body,
+    });
   }
   if (waiver === undefined) return cases;
   const message = waiverText(waiver);
@@ -122,7 +132,10 @@ function casesOf(spec: SpecVerdict): readonly Case[] {
 }
 
 function caseOf(spec: SpecVerdict, instance: InstanceVerdict, isDetailed: boolean): Case {
-  const { outcome, violations: [first] } = instance;
+  const {
+    outcome,
+    violations: [first],
+  } = instance;
   const max = isDetailed ? undefined : BRIEF_LENGTH_MAX;
   const reason = instance.reason ?? (first === undefined ? OUTCOME_MEANING[outcome] : '');
   const message = shortened(first?.text ?? reason, max);

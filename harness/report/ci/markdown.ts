@@ -15,7 +15,9 @@ export function renderMarkdown(input: ReportInput): string {
   const { specs, replay } = input.run;
   const names = specNames(specs);
   const rows = specs.map((spec, index) => tableRow(spec, names[index] ?? ''));
-  const notes = specs.flatMap(({ remarks }, index) => remarks.map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`));
+  const notes = specs.flatMap(({ remarks }, index) =>
+    remarks.map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`),
+  );
   const blocks = [
     ['<!-- asdrawn report -->'],
     [`### ${resultLine(input)}`],

@@ -40,6 +40,10 @@ const plainText = (text: string): string =>
     .replace(/[{}]/g, '$&$&');
 
 function uriOf(path: string): string {
-  const encoded = path.replace(/\p{Cs}/gu, '�').split('/').map(encodeURIComponent).join('/');
+  const encoded = path
+    .replace(/\p{Cs}/gu, '�')
+    .split('/')
+    .map(encodeURIComponent)
+    .join('/');
   return path.startsWith('/') ? `file://${encoded}` : encoded;
 }

@@ -1,5 +1,5 @@
-import { arrivals, walkDiagram } from '../diagram/index.ts';
-import type { Diagram, Fragment, FragmentKind, Message, Note, ParticipantKind } from '../diagram/index.ts';
+import { arrivals, walkDiagram } from '../../diagram/index.ts';
+import type { Diagram, Fragment, FragmentKind, Message, Note, ParticipantKind } from '../../diagram/index.ts';
 import { textWidth, wrapText } from './text-width.ts';
 
 /** Where everything of a diagram is drawn, in pixels; y grows downwards. What it looks like is sequence-svg.ts's matter. */
@@ -7,6 +7,8 @@ export interface Layout {
   readonly left: number;
   readonly width: number;
   readonly height: number;
+  /** Where the row of participant heads ends. */
+  readonly headsBottom: number;
   readonly columns: readonly Column[];
   readonly rows: readonly Row[];
   readonly frames: readonly Frame[];
@@ -70,46 +72,42 @@ export interface Bar {
   readonly height: number;
 }
 
-export const FONT = 13;
-export const LINE = 17;
-export const HEAD_LINE = 18;
-export const SELF_WIDTH = 34;
-export const SELF_HEIGHT = 22;
+export const FONT = 12;
+export const LINE = 14;
+export const HEAD_LINE = 14;
+export const SELF_WIDTH = 26;
+export const SELF_HEIGHT = 14;
 export const BAR_WIDTH = 10;
-export const FIGURE_HEIGHT = 46;
-export const TAB_HEIGHT = 22;
+export const FIGURE_HEIGHT = 22;
+export const TAB_HEIGHT = 17;
 /** Room above and below the tip of an arrow that others overtake. */
 const TIP_ABOVE = 16;
 const TIP_BELOW = 8;
-/** Room under a row for a sentence about it. */
-export const CALLOUT_HEIGHT = 24;
 
-/** A label asks its column for so much room; what it then gets may be more, and is used. */
-const LABEL_WIDTH = 184;
+/** Labels may extend past the ends of their arrow, which keeps two diagrams narrow enough to sit side by side. */
+const LABEL_WIDTH = 290;
 const LABEL_LINES = 5;
-const HEAD_WIDTH = 150;
-const HEAD_PADDING = 14;
-const COLUMN_GAP = 44;
-/** Heads, bars and the badge on the line: no arrow is shorter. */
-const ARROW_MIN = 124;
+const HEAD_WIDTH = 90;
+const HEAD_PADDING = 6;
+const COLUMN_GAP = 6;
+/** Lifelines are spread over this width, unless their heads need more. */
+const PREFERRED_WIDTH = 430;
+const COLUMN_DISTANCE_MAX = 300;
 const NOTE_WIDTH = 190;
-const NOTE_PADDING = 9;
-const FRAME_PADDING = 10;
+const NOTE_PADDING = 6;
+const FRAME_PADDING = 6;
 const FRAME_NESTING_MAX = 24;
-const GATE_LENGTH = 96;
+const GATE_LENGTH = 56;
 const GUARD_WIDTH = 340;
-const MARGIN = 14;
+const MARGIN = 8;
 
-/**
- * Lays a sequence diagram out: a table of lifelines by rows, with frames around runs of rows. Rows named in `callouts`
- * get room for a sentence under them.
- */
-export function layoutSequence(diagram: Diagram, callouts: ReadonlySet<number>): Layout {
+/** Lays out a sequence diagram as a table of lifelines and rows, with frames around runs of rows. */
+export function layoutSequence(diagram: Diagram): Layout {
   const places = new Map(diagram.participants.map(({ id }, index) => [id, index]));
-  const xs = columnPositions(diagram, places);
   const heads = headsOf(diagram);
+  const xs = columnPositions(heads);
   const headHeight = Math.max(0, ...heads.map(({ height }) => height));
-  const placed = placeRows(diagram, { places, xs, heads, callouts, top: MARGIN + headHeight + 14 });
+  const placed = placeRows(diagram, { places, xs, heads, top: MARGIN + headHeight + 4 });
   const bottom = placed.bottom + 12;
   const bars = placeBars(diagram, { places, xs, rows: placed.rows, top: MARGIN + headHeight, bottom });
   const rows = placed.rows.map((row) => touchBars(row, bars));
@@ -133,6 +131,7 @@ export function layoutSequence(diagram: Diagram, callouts: ReadonlySet<number>):
     left: left - MARGIN,
     width: right - left + 2 * MARGIN,
     height: bottom + MARGIN,
+    headsBottom: MARGIN + headHeight + 2,
     columns,
     rows,
     frames: placed.frames,
@@ -155,60 +154,35 @@ interface Head {
 
 const NO_HEAD: Head = { lines: [], width: 0, height: 0 };
 
+/** A head wraps between words, and widens to keep a long word in one piece. */
+const headTextWidth = (label: string): number =>
+  Math.min(2 * HEAD_WIDTH, Math.max(HEAD_WIDTH, widest(label.split(/(?<=[\s-])/, 20))));
+
 const headsOf = (diagram: Diagram): readonly Head[] =>
   diagram.participants.map(({ label, kind }) => {
-    const lines = wrapText(label, FONT, HEAD_WIDTH, 4);
+    const lines = wrapText(label, FONT, headTextWidth(label), 4);
     const text = Math.max(28, ...lines.map((line) => textWidth(line, FONT)));
     const lineHeights = Math.max(1, lines.length) * HEAD_LINE;
     if (kind === 'actor') return { lines, width: text + 8, height: FIGURE_HEIGHT + lineHeights };
     const stereotype = kind === 'participant' || kind === 'database' ? 0 : 14;
     const cap = kind === 'database' ? 10 : 0;
-    return { lines, width: text + 2 * HEAD_PADDING, height: lineHeights + 18 + stereotype + cap };
+    return { lines, width: text + 2 * HEAD_PADDING, height: lineHeights + 12 + stereotype + cap };
   });
 
-/** Each column stands as far left as everything to its left allows: the longest path over "at least so far apart". */
-function columnPositions(diagram: Diagram, places: ReadonlyMap<string, number>): readonly number[] {
-  const heads = headsOf(diagram);
-  const distances = new Map<number, { readonly from: number; readonly distance: number }[]>();
-  const apart = (a: number, b: number, distance: number): void => {
-    const [from, to] = a < b ? [a, b] : [b, a];
-    const known = distances.get(to);
-    if (known === undefined) distances.set(to, [{ from, distance }]);
-    else known.push({ from, distance });
-  };
-  for (const message of diagram.messages) {
-    const from = placeOf(places, message.from);
-    const to = placeOf(places, message.to);
-    const label = widest(labelLines(message.text));
-    if (from !== null && to !== null && from !== to) apart(from, to, Math.max(ARROW_MIN, label + 44));
-    else if (from !== null && from === to) apart(from, from + 1, Math.max(label + 24, SELF_WIDTH + 70));
-    else if (to === null && from !== null) apart(from, from + 1, Math.max(GATE_LENGTH, label) + 24);
-  }
-  for (const note of diagram.notes) {
-    const [first, last] = noteColumns(note, places);
-    const { width } = noteSize(note);
-    if (note.placement === 'right') apart(last, last + 1, width + 34);
-    else if (note.placement === 'left' && first > 0) apart(first - 1, first, width + 34);
-    else if (first !== last) apart(first, last, width - 60);
-  }
-  const xs: number[] = [];
-  for (const [index, head] of heads.entries()) {
-    const previous = xs[index - 1];
-    const beside =
-      previous === undefined ? 0 : previous + ((heads[index - 1]?.width ?? 0) + head.width) / 2 + COLUMN_GAP;
-    const needed = (distances.get(index) ?? []).map(({ from, distance }) => (xs[from] ?? 0) + distance);
-    xs.push(Math.round(Math.max(beside, ...needed)));
-  }
-  return xs;
+function columnPositions(heads: readonly Head[]): readonly number[] {
+  const preferred = Math.min(COLUMN_DISTANCE_MAX, PREFERRED_WIDTH / (heads.length - 1));
+  let x = 0;
+  return heads.map(({ width }, index) => {
+    const previous = heads[index - 1];
+    if (previous !== undefined) x += Math.round(Math.max(preferred, (previous.width + width) / 2 + COLUMN_GAP));
+    return x;
+  });
 }
 
 const placeOf = (places: ReadonlyMap<string, number>, id: string | null): number | null =>
   id === null ? null : (places.get(id) ?? null);
 
-const labelLines = (text: string, room = LABEL_WIDTH): readonly string[] =>
-  wrapText(text, FONT, Math.max(LABEL_WIDTH, room), LABEL_LINES);
-
-const widest = (lines: readonly string[], fontSize = FONT): number =>
+export const widest = (lines: readonly string[], fontSize = FONT): number =>
   Math.max(0, ...lines.map((line) => textWidth(line, fontSize)));
 
 function noteColumns(note: Note, places: ReadonlyMap<string, number>): readonly [number, number] {
@@ -229,7 +203,6 @@ interface Frames {
   readonly places: ReadonlyMap<string, number>;
   readonly xs: readonly number[];
   readonly heads: readonly Head[];
-  readonly callouts: ReadonlySet<number>;
   readonly top: number;
 }
 
@@ -247,7 +220,7 @@ interface OpenFrame {
 /** Walks the diagram from top to bottom, giving each thing the next free height. */
 function placeRows(
   diagram: Diagram,
-  { places, xs, heads, callouts, top }: Frames,
+  { places, xs, heads, top }: Frames,
 ): {
   readonly rows: readonly Row[];
   readonly frames: readonly Frame[];
@@ -277,11 +250,11 @@ function placeRows(
     }
   };
   const addMessage = (message: Message, index: number): void => {
-    const row = placeMessage(message, index, y, { places, xs, heads, callouts, diagram });
+    const row = placeMessage(message, index, y, { places, xs, heads, diagram });
     rows.push(row);
     const label = widest(row.lines) / 2;
     const middle = (row.from + row.to) / 2;
-    const selfRight = row.from + Math.max(SELF_WIDTH + 64, 2 * label + 12);
+    const selfRight = row.from + Math.max(SELF_WIDTH + 12, 2 * label + 12);
     reach(
       row.isSelf ? row.from - 14 : Math.min(row.from - 14, row.to - 14, middle - label - 6),
       row.isSelf ? selfRight : Math.max(row.from + 14, row.to + 14, middle + label + 6),
@@ -301,21 +274,21 @@ function placeRows(
     const frame = open.at(-1);
     if (frame === undefined) return;
     const lines = guard === '' ? [] : wrapText(`[${guard}]`, FONT, GUARD_WIDTH, 3);
-    const start = frame.operands.length === 0 ? frame.y : y + 6;
+    const start = frame.operands.length === 0 ? frame.y : y + 3;
     frame.operands.push({ y: start, lines });
     y =
       start +
       Math.max(
-        frame.operands.length === 1 && hasTab(frame.fragment.kind) ? TAB_HEIGHT + 6 : 10,
-        lines.length * LINE + 10,
+        frame.operands.length === 1 && hasTab(frame.fragment.kind) ? TAB_HEIGHT + 1 : 2,
+        lines.length * LINE + 3,
       );
   };
   const closeFrame = (): void => {
     const frame = open.pop();
     if (frame === undefined) return;
-    const placed = finishFrame(frame, xs, y + 8);
+    const placed = finishFrame(frame, xs, y + 3);
     frames.push(placed);
-    y = placed.y + placed.height + 10;
+    y = placed.y + placed.height + 3;
     const inset = frame.nesting < FRAME_NESTING_MAX ? FRAME_PADDING : 0;
     reach(placed.x - inset, placed.x + placed.width + inset);
   };
@@ -326,7 +299,7 @@ function placeRows(
       addMessage(step.message, step.index);
     } else if (step.kind === 'enter') {
       const { fragment, index } = step;
-      open.push({ fragment, index, y: y + 6, operands: [], nesting: open.length, left: Infinity, right: -Infinity });
+      open.push({ fragment, index, y: y + 3, operands: [], nesting: open.length, left: Infinity, right: -Infinity });
     } else if (step.kind === 'operand') {
       addOperand(step.operand.guard);
     } else {
@@ -365,25 +338,25 @@ function placeMessage(
   message: Message,
   index: number,
   top: number,
-  { places, xs, heads, callouts, diagram }: Omit<Frames, 'top'> & { readonly diagram: Diagram },
+  { places, xs, heads, diagram }: Omit<Frames, 'top'> & { readonly diagram: Diagram },
 ): Row {
   const from = placeOf(places, message.from);
   const to = placeOf(places, message.to);
   const start = from === null ? null : (xs[from] ?? 0);
   const end = to === null ? null : (xs[to] ?? 0);
   const isSelf = from !== null && from === to;
-  const lines = labelLines(message.text, start === null || end === null ? 0 : Math.abs(end - start) - 44);
+  const lines = wrapText(message.text, FONT, LABEL_WIDTH, LABEL_LINES);
   // A participant that this message creates has its head at the end of the arrow.
   const created = to === null || diagram.participants[to]?.createdBy !== index ? NO_HEAD : (heads[to] ?? NO_HEAD);
-  const y = Math.round(top + 12 + Math.max(lines.length * LINE + 2, created.height / 2 - 4));
-  const below = isSelf ? SELF_HEIGHT + 12 : Math.max(16, created.height / 2 + 6);
+  const y = Math.round(top + 5 + Math.max(Math.max(1, lines.length) * LINE, created.height / 2 - 4));
+  const below = isSelf ? SELF_HEIGHT + 8 : Math.max(8, created.height / 2 + 6);
   return {
     index,
     message,
-    top: top + 2,
+    top,
     y,
     tipY: y,
-    bottom: y + below + (callouts.has(index) ? CALLOUT_HEIGHT : 0),
+    bottom: y + below,
     // A found end lies left of its receiver, a lost end right of its sender.
     from: start ?? (end ?? 0) - GATE_LENGTH,
     to: end === null ? (start ?? 0) + GATE_LENGTH : end - Math.sign(end - (start ?? 0)) * (created.width / 2),
@@ -395,7 +368,7 @@ function placeMessage(
 function finishFrame(frame: OpenFrame, xs: readonly number[], bottom: number): Frame {
   const isEmpty = frame.left > frame.right;
   const left = isEmpty ? (xs[0] ?? 0) - 20 : frame.left;
-  const tabWidth = textWidth(frame.fragment.kind, FONT) + 26;
+  const tabWidth = textWidth(frame.fragment.kind, FONT) + 20;
   const guards = Math.max(
     0,
     ...frame.operands.map(({ lines }, index) => widest(lines) + (index === 0 ? tabWidth + 16 : 16)),
@@ -485,7 +458,7 @@ function extent(
   for (const { from, to, lines, isSelf } of rows) {
     const label = widest(lines);
     const middle = (from + to) / 2;
-    if (isSelf) reach(from, from + Math.max(label + 12, SELF_WIDTH + 64));
+    if (isSelf) reach(from, from + Math.max(label + 12, SELF_WIDTH + 12));
     else reach(Math.min(from, to, middle - label / 2), Math.max(from, to, middle + label / 2));
   }
   return { left, right };

@@ -1,8 +1,6 @@
-import { displayWidth } from '../diagnostics/index.ts';
-
 /**
  * How wide a text is drawn, in pixels, without a browser to ask. Widths of the printable ASCII characters in thousandths of the
- * font size, after Helvetica's metrics; other characters by their terminal columns. System fonts differ by some
+ * font size, after Helvetica's metrics; other characters as narrow or wide. System fonts differ by some
  * percent, so the sum is widened: a label may leave a little room, but it must not run into its neighbour.
  */
 const WIDENED = 1.12;
@@ -14,12 +12,14 @@ const ASCII_WIDTHS: readonly number[] = [
   260, 334, 584,
 ];
 const FIRST_PRINTABLE = 0x20;
+/** East Asian characters and emoji start about here. */
+const FIRST_WIDE = 0x2600;
 
 export function textWidth(text: string, fontSize: number): number {
   let thousandths = 0;
   for (const character of text) {
     const code = character.codePointAt(0) ?? 0;
-    thousandths += ASCII_WIDTHS[code - FIRST_PRINTABLE] ?? displayWidth(character) * 560;
+    thousandths += ASCII_WIDTHS[code - FIRST_PRINTABLE] ?? (code < FIRST_WIDE ? 620 : 1_000);
   }
   return (thousandths * fontSize * WIDENED) / 1000;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Diagram, Message } from '../diagram/index.ts';
+import type { Diagram, Message } from '../../diagram/index.ts';
 import { drawSequence } from './sequence-svg.ts';
 
 const AT = { line: 1, column: 1 };
@@ -26,8 +26,7 @@ const drawn = (...messages: readonly Message[]): string => {
     activations: [],
     steps: [],
   };
-  const none = { callouts: new Map(), verdictOf: () => undefined, isUnseen: () => false };
-  return drawSequence({ diagram, ...none, prefix: 'p' }).markup;
+  return drawSequence({ diagram }).markup;
 };
 
 /** Where the line of each message begins and ends. */

@@ -1,0 +1,135 @@
+import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../verdict/index.ts';
+import { movesOf, type Move } from '../alignment-words.ts';
+import { shortened } from '../long-text.ts';
+import type { Mark } from '../sequence/sequence-svg.ts';
+import { labelWithStatus, VIOLATION_WORDS } from '../summary.ts';
+import type { Fact, Step } from './model.ts';
+import type { SpecView } from './spec-view.ts';
+
+const ATTRIBUTES_MAX = 64;
+
+const EDIT_WORDS: Readonly<Record<Move['kind'], string>> = {
+  missing: 'missing',
+  move: 'moved',
+  skip: 'extra',
+  status: 'wrong status',
+  guard: 'wrong branch',
+  received: 'must be lost',
+};
+
+/** The events of an instance with their differences from the diagram marked, and a placeholder for each missing message. */
+export function actualSteps(
+  view: SpecView,
+  instance: InstanceVerdict,
+  { hasAttributes }: { readonly hasAttributes: boolean },
+): readonly Step[] {
+  const rows = instance.timeline ?? instance.excerpt;
+  if (rows.length === 0) return [];
+  const moves = instance.alignment?.kind === 'found' ? movesOf(instance.alignment.edits) : missingMoves(instance, rows);
+  const endsOf = participantFinder(view, rows);
+  const timesOf = timeFinder(rows);
+  const placeholdersBefore = (event: QuotedEvent | null): Step[] =>
+    moves.flatMap((move) => ('before' in move && isSameEvent(move.before, event) ? [placeholder(view, move)] : []));
+
+  const steps = rows.flatMap((row): Step[] => {
+    const { event } = row;
+    const move = moves.find((one) => 'event' in one && isSameEvent(one.event, event));
+    const step: Step = {
+      ...endsOf(row),
+      ...timesOf(event),
+      kind: event.kind,
+      arrow: row.arrow ?? move?.arrow ?? null,
+      mark: markOf(row, move, instance),
+      source: event.source,
+      line: event.line,
+      label: labelWithStatus(event),
+      attributes: hasAttributes ? attributesOf(event) : [],
+    };
+    return [...placeholdersBefore(event), step];
+  });
+  return [...steps, ...placeholdersBefore(null)];
+}
+
+/** One line of an OTLP file holds many events, so the location alone does not identify one. */
+const isSameEvent = (a: QuotedEvent | null, b: QuotedEvent | null): boolean =>
+  a?.seq === b?.seq && a?.line === b?.line && a?.source === b?.source;
+
+/** Without an alignment, a missing message goes before the event that required it, or at the end. */
+const missingMoves = ({ violations }: InstanceVerdict, rows: readonly Excerpt[]): readonly Move[] =>
+  violations.flatMap(({ kind, arrow, mustFollow }) => {
+    if (kind !== 'missing' || arrow === null) return [];
+    const next = mustFollow === null ? undefined : rows.find((row) => row.arrow === mustFollow);
+    return [{ kind, arrow, before: next?.event ?? null }];
+  });
+
+function markOf({ violating }: Excerpt, move: Move | undefined, { violations: [first] }: InstanceVerdict): Mark | null {
+  // The event quoted by a "missing" violation only revealed the gap.
+  const isAtFault = violating && first !== undefined && first.kind !== 'missing';
+  if (move !== undefined) return { tone: isAtFault ? 'bad' : 'warn', text: EDIT_WORDS[move.kind] };
+  return isAtFault ? { tone: 'bad', text: VIOLATION_WORDS[first.kind] } : null;
+}
+
+function placeholder({ spec, messages }: SpecView, { kind, arrow }: Move): Step {
+  const drawn = spec.arrows[arrow];
+  return {
+    from: messages[arrow]?.from ?? null,
+    to: messages[arrow]?.to ?? null,
+    kind: drawn?.style === 'dashed' ? 'reply' : 'call',
+    arrow,
+    mark: kind === 'move' ? { tone: 'warn', text: 'belongs here' } : { tone: 'bad', text: 'missing' },
+    source: null,
+    line: 0,
+    label: drawn?.text ?? '',
+    startMs: null,
+    durationMs: null,
+    attributes: [],
+  };
+}
+
+const foldName = (name: string): string => name.toLowerCase().replace(/[\s_-]/g, '');
+
+/** Puts events on the diagram's lifelines. The matched events show which participant each name in the trace is. */
+function participantFinder(
+  { spec, diagram, messages }: SpecView,
+  rows: readonly Excerpt[],
+): (row: Excerpt) => Pick<Step, 'from' | 'to'> {
+  const ids = new Map<string, string>();
+  for (const { id, label } of diagram?.participants ?? []) ids.set(foldName(id), id).set(foldName(label), id);
+  // An erratum may have other ends than the diagram shows.
+  const messageOf = ({ arrow }: Excerpt): SpecView['messages'][number] =>
+    arrow === null || spec.arrows[arrow]?.erratum === true ? undefined : messages[arrow];
+  for (const row of rows)
+    for (const end of ['from', 'to'] as const) {
+      const id = messageOf(row)?.[end] ?? null;
+      if (id !== null) ids.set(foldName(row.event[end]), id);
+    }
+  const endOf = (row: Excerpt, end: 'from' | 'to'): string =>
+    messageOf(row)?.[end] ?? ids.get(foldName(row.event[end])) ?? shortened(row.event[end], 200);
+  return (row) => ({ from: endOf(row, 'from'), to: endOf(row, 'to') });
+}
+
+function timeFinder(rows: readonly Excerpt[]): (event: QuotedEvent) => Pick<Step, 'startMs' | 'durationMs'> {
+  const origin = Math.min(...rows.map(({ event }) => event.time ?? Infinity));
+  const replies = new Map(rows.map(({ event }) => [event.replyTo, event]));
+  const rounded = (ms: number): number => Math.round(ms * 100) / 100;
+  return ({ id, time, receivedTime }) => {
+    if (time === undefined) return { startMs: null, durationMs: null };
+    const reply = id === undefined ? undefined : replies.get(id);
+    const end = reply?.receivedTime ?? reply?.time ?? receivedTime;
+    // A negative duration comes from two clocks that disagree.
+    return {
+      startMs: rounded(time - origin),
+      durationMs: end === undefined || end < time ? null : rounded(end - time),
+    };
+  };
+}
+
+function attributesOf({ from, to, status, attributes = {} }: QuotedEvent): readonly Fact[] {
+  const all = Object.entries(attributes);
+  return [
+    ['Traced as', `${from} → ${to}`],
+    ...(status === undefined ? [] : [['Status', String(status)] as const]),
+    ...all.slice(0, ATTRIBUTES_MAX).map(([name, value]): Fact => [name, String(value)]),
+    ...(all.length > ATTRIBUTES_MAX ? [['Not shown', `${all.length - ATTRIBUTES_MAX} more attributes`] as const] : []),
+  ];
+}

@@ -1,0 +1,72 @@
+import type { InstanceVerdict, SpecVerdict } from '../../verdict/index.ts';
+import { alignmentWords } from '../alignment-words.ts';
+import type { Mark } from '../sequence/sequence-svg.ts';
+import { arrowName, placeName, VIOLATION_WORDS } from '../summary.ts';
+import { actualSteps } from './actual-steps.ts';
+import type { Detail, Fact } from './model.ts';
+import type { SpecView } from './spec-view.ts';
+
+const LISTED_MAX = 10;
+const BRIEF_NOTE: Fact = [
+  'Note',
+  'Attributes and further explanations are left out to keep the report small. Check this instance on its own to see them.',
+];
+
+/** Everything that the page shows about one instance. A brief detail has no attributes and only the first violation. */
+export function detailOf(
+  view: SpecView,
+  instance: InstanceVerdict,
+  { isBrief }: { readonly isBrief: boolean },
+): Detail {
+  const rows = instance.timeline ?? instance.excerpt;
+  const events = [instance.violations[0]?.event, ...rows.map(({ event }) => event)];
+  const explanation = explain(view.spec, instance);
+  const isPartial = rows.length > 0 && (instance.timeline === undefined || rows.length < instance.events);
+  return {
+    traceId: events.find((event) => event?.traceId !== undefined)?.traceId ?? instance.key['traceId'] ?? '',
+    steps: actualSteps(view, instance, { hasAttributes: !isBrief }),
+    marks: [...diagramMarks(instance)],
+    explanation: [
+      ...(isBrief ? [...explanation.slice(0, 1), BRIEF_NOTE] : explanation),
+      ...(isPartial ? [['Note', 'The events shown are an excerpt of this instance.'] as const] : []),
+    ],
+  };
+}
+
+/** The first violation is marked, and so is every missing message. Other violations often just follow from the first. */
+function diagramMarks({ outcome, violations, expected }: InstanceVerdict): ReadonlyMap<number, Mark> {
+  const marks = new Map<number, Mark>();
+  const [first] = violations;
+  if (outcome === 'incomplete') for (const arrow of expected) marks.set(arrow, { tone: 'warn', text: 'expected next' });
+  if (first === undefined) return marks;
+  for (const { kind, arrow } of violations)
+    if (kind === 'missing' && arrow !== null) marks.set(arrow, { tone: 'warn', text: 'missing' });
+  if (first.kind === 'out-of-order' && first.mustFollow !== null)
+    marks.set(first.mustFollow, { tone: 'warn', text: 'must come first' });
+  if (first.arrow !== null) marks.set(first.arrow, { tone: 'bad', text: VIOLATION_WORDS[first.kind] });
+  return marks;
+}
+
+function explain(spec: SpecVerdict, { violations, reason, expected, alignment }: InstanceVerdict): readonly Fact[] {
+  const [first, ...later] = violations;
+  const arrows = (first?.expected ?? expected).flatMap((index) => spec.arrows[index] ?? []);
+  const fix = alignment && alignmentWords(spec, alignment);
+  return [
+    ...facts('First violation', first === undefined ? [] : [first.text]),
+    ...facts('Reason', reason === undefined ? [] : [reason]),
+    ...facts(
+      'Expected',
+      arrows.map((arrow) => `${arrowName(arrow)} (${placeName(spec, arrow)})`),
+    ),
+    ...facts(
+      'Later violations',
+      later.map(({ text }) => text),
+    ),
+    ...facts('Smallest fix', fix === undefined ? [] : [fix.head, ...fix.sentences]),
+  ];
+}
+
+function facts(name: string, lines: readonly string[]): readonly Fact[] {
+  const more = lines.length > LISTED_MAX ? [`and ${lines.length - LISTED_MAX} more`] : [];
+  return lines.length === 0 ? [] : [[name, [...lines.slice(0, LISTED_MAX), ...more].join('\n')]];
+}

@@ -1,0 +1,121 @@
+// The markup for one instance. The reporter renders the first instance with it, and the page's script all others.
+import type { Diagram, Message } from '../../diagram/index.ts';
+import { html, NOTHING, type Markup } from '../markup.ts';
+import { drawSequence } from '../sequence/sequence-svg.ts';
+import { counted, milliseconds } from '../summary.ts';
+import { factList, outcomeText, section, table } from './elements.ts';
+import type { Detail, PageInstance, PageSpec, Step } from './model.ts';
+
+const NOWHERE = { line: 0, column: 0 };
+
+/** The events of an instance as a sequence diagram, on the same lifelines as the author's. */
+export function actualDiagram(spec: PageSpec, detail: Detail | undefined): Markup {
+  if (detail === undefined || detail.steps.length === 0)
+    return html`<p class="empty">
+      The report does not include the events of this instance. Check a smaller trace to see them.
+    </p>`;
+  const { steps } = detail;
+  const participants = new Map(spec.participants.map((participant) => [participant.id, participant]));
+  for (const id of steps.flatMap(({ from, to }) => [from, to]))
+    if (id !== null && !participants.has(id)) participants.set(id, { id, label: id, kind: 'participant' });
+  const diagram: Diagram = {
+    name: 'what actually happened',
+    file: spec.file,
+    dialect: 'mermaid',
+    participants: [...participants.values()].map((participant) => ({ ...participant, at: NOWHERE })),
+    messages: steps.map(messageOf),
+    items: steps.map((_, message) => ({ message })),
+    fragments: [],
+    notes: [],
+    activations: [],
+    steps: [],
+  };
+  const styles = steps.map((step, index) => ({
+    attributes: html`data-step="${index}"`,
+    name: stepName(spec, step) + (step.mark === null ? '' : ` (${step.mark.text})`),
+    status: step.source === null ? 'placeholder' : step.arrow === null ? 'unseen' : 'matched',
+    gutter: timeText(step.startMs),
+    mark: step.mark,
+  }));
+  return drawSequence({ diagram, styles });
+}
+
+const messageOf = ({ from, to, label, kind }: Step): Message => ({
+  from,
+  to,
+  text: label,
+  line: kind === 'reply' ? 'dashed' : 'solid',
+  head: kind === 'async' ? 'open' : kind === 'lost' ? 'cross' : 'arrow',
+  at: NOWHERE,
+});
+
+export const timeText = (ms: number | null): string => (ms === null ? '' : milliseconds(ms));
+
+/** `Orders → Postgres: UPDATE orders`. */
+export function stepName({ participants }: PageSpec, { from, to, kind, label }: Step): string {
+  const nameOf = (id: string | null): string => participants.find((one) => one.id === id)?.label ?? id ?? '';
+  return from === null && to === null
+    ? label
+    : `${nameOf(from)} ${kind === 'reply' ? '⇢' : '→'} ${nameOf(to)}: ${label}`;
+}
+
+/** A link to the instance in the team's trace viewer. Only http and https templates are used. */
+export function traceLink(template: string | null, detail: Detail | undefined): Markup {
+  if (template === null || !/^https?:\/\//.test(template) || detail === undefined || detail.traceId === '')
+    return NOTHING;
+  const url = template.replaceAll('{traceId}', encodeURIComponent(detail.traceId.replace(/\p{Cs}/gu, '�')));
+  return html`<a href="${url}" target="_blank" rel="noreferrer">Open trace ↗</a>`;
+}
+
+/** The explanation of an instance, and its events as a table with a waterfall if they have times. */
+export function instanceDetails(spec: PageSpec, detail: Detail | undefined): Markup {
+  if (detail === undefined) return NOTHING;
+  const { steps, explanation } = detail;
+  if (steps.length === 0) return factList(explanation);
+  const totalMs = Math.max(...steps.map(({ startMs, durationMs }) => (startMs ?? 0) + (durationMs ?? 0)));
+  const isTimed = totalMs > 0;
+  const rows = steps.map(
+    (step, index) =>
+      html`<tr class="${step.mark === null ? '' : `marked ${step.mark.tone}`}">
+        <td class="long">
+          <button class="link" data-step="${index}">${stepName(spec, step)}</button>
+          <span class="tone">${step.mark?.text ?? ''}</span>
+        </td>
+        <td class="mono muted">${step.source === null ? '' : `${step.source}:${step.line}`}</td>
+        ${isTimed ? timeCells(step, totalMs) : NOTHING}
+      </tr>`,
+  );
+  const headings = [
+    'Message',
+    'Location',
+    ...(isTimed ? ['#Start', '#Duration', `0 to ${milliseconds(totalMs)}`] : []),
+  ];
+  const note = counted(steps.filter(({ source }) => source !== null).length, 'event');
+  return html`${factList(explanation)}${section({ title: isTimed ? 'Waterfall' : 'Events', note, isOpen: explanation.length > 0 }, table(headings, rows))}`;
+}
+
+function timeCells({ startMs, durationMs }: Step, totalMs: number): Markup {
+  const percent = (ms: number): string => `${((100 * ms) / totalMs).toFixed(1)}%`;
+  const bar =
+    startMs === null
+      ? NOTHING
+      : html`<i style="${`margin-left:${percent(startMs)};width:${percent(durationMs ?? 0)}`}"></i>`;
+  return html`<td class="number">${timeText(startMs)}</td>
+    <td class="number">${timeText(durationMs)}</td>
+    <td class="waterfall">${bar}</td>`;
+}
+
+/** The number of instances that the table and the picker show at a time. */
+export const INSTANCES_PER_PAGE = 200;
+
+export function instanceTable(spec: PageSpec, instances: readonly PageInstance[], start = 0): Markup {
+  const rows = instances.map(
+    ({ name, outcome, cause }, index) =>
+      html`<tr>
+        <td>${outcomeText(outcome)}</td>
+        <td class="long"><button class="link mono" data-instance="${start + index}">${name}</button></td>
+        <td class="long">${spec.causes[cause] ?? ''}</td>
+      </tr>`,
+  );
+  return table(['Outcome', 'Instance', 'Cause'], rows);
+}

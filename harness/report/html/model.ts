@@ -1,0 +1,114 @@
+import type { ParticipantKind } from '../../diagram/index.ts';
+import type { Outcome } from '../../verdict/index.ts';
+import type { Mark } from '../sequence/sequence-svg.ts';
+
+/** The data embedded in the page, from which its script draws the selected instance. */
+export interface PageData {
+  readonly specs: readonly PageSpec[];
+  readonly tables: Tables;
+  readonly traceUrl: string | null;
+}
+
+export interface PageSpec {
+  /** The ID of the spec's element. */
+  readonly id: string;
+  /** Unique in the page and stable between runs, for deep links. */
+  readonly name: string;
+  readonly file: string;
+  readonly outcome: Outcome;
+  readonly participants: readonly { readonly id: string; readonly label: string; readonly kind: ParticipantKind }[];
+  /** The name of each arrow, and facts about it over all instances. */
+  readonly arrows: readonly { readonly name: string; readonly facts: readonly Fact[] }[];
+  readonly causes: readonly string[];
+  readonly instances: readonly PageInstance[];
+}
+
+export type Fact = readonly [name: string, value: string];
+
+export interface PageInstance {
+  readonly name: string;
+  readonly outcome: Outcome;
+  /** An index into `PageSpec.causes`; -1 if the instance conforms. */
+  readonly cause: number;
+  /** Absent if the report had reached its size limit. */
+  detail?: PackedDetail;
+}
+
+/** What happened in one instance. */
+export interface Detail {
+  readonly traceId: string;
+  readonly steps: readonly Step[];
+  /** The marks to put on the author's diagram, by arrow index. */
+  readonly marks: readonly (readonly [arrow: number, mark: Mark])[];
+  /** Violations, expected arrows, the smallest fix and notes. */
+  readonly explanation: readonly Fact[];
+}
+
+/** The part of a step that repeats across instances. */
+export interface StepShape {
+  /** A participant ID of the diagram, or the name in the trace if it has none. */
+  readonly from: string | null;
+  readonly to: string | null;
+  readonly kind: string;
+  readonly arrow: number | null;
+  readonly mark: Mark | null;
+  /** The trace file. Null for a message that should have occurred here but did not. */
+  readonly source: string | null;
+}
+
+/** One row of the "what actually happened" diagram. */
+export interface Step extends StepShape {
+  readonly label: string;
+  readonly line: number;
+  /** Measured from the earliest event of the instance. */
+  readonly startMs: number | null;
+  /** Until the reply of a call; otherwise until the receipt. */
+  readonly durationMs: number | null;
+  readonly attributes: readonly Fact[];
+}
+
+/** Values that repeat are stored once, and packed details refer to them by index. */
+export interface Tables {
+  readonly shapes: readonly StepShape[];
+  readonly labels: readonly string[];
+  readonly facts: readonly Fact[];
+  readonly marks: readonly Detail['marks'][];
+}
+
+export type PackedStep = readonly [
+  shape: number,
+  label: number,
+  line: number,
+  startMs: number | null,
+  durationMs: number | null,
+  ...attributes: number[],
+];
+export type PackedDetail = readonly [
+  traceId: string,
+  steps: readonly PackedStep[],
+  marks: number,
+  explanation: readonly number[],
+];
+
+export function unpackDetail([traceId, steps, marks, explanation]: PackedDetail, tables: Tables): Detail {
+  const factsAt = (indexes: readonly number[]): Fact[] => indexes.map((index) => entry(tables.facts, index));
+  return {
+    traceId,
+    steps: steps.map(([shape, label, line, startMs, durationMs, ...attributes]) => ({
+      ...entry(tables.shapes, shape),
+      label: entry(tables.labels, label),
+      line,
+      startMs,
+      durationMs,
+      attributes: factsAt(attributes),
+    })),
+    marks: entry(tables.marks, marks),
+    explanation: factsAt(explanation),
+  };
+}
+
+function entry<T>(table: readonly T[], index: number): T {
+  const value = table[index];
+  if (value === undefined) throw new Error(`no table entry ${index}: details and tables are written together`);
+  return value;
+}

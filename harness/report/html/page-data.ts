@@ -1,0 +1,148 @@
+import type { ArrowVerdict, InstanceVerdict } from '../../verdict/index.ts';
+import { shortened } from '../long-text.ts';
+import { ARROW_MEANING, arrowName, counted, instanceName, instanceNoun, latencyText } from '../summary.ts';
+import { withUniqueNames } from '../unique-names.ts';
+import { detailOf } from './instance-detail.ts';
+import type { Detail, Fact, PackedDetail, PageData, PageInstance, PageSpec, StepShape } from './model.ts';
+import type { SpecView } from './spec-view.ts';
+
+/**
+ * The embedded data grows in three stages, each until it has the given size: the list of instances, then events with
+ * their attributes, then events alone. The page says what was left out.
+ */
+const LIST_BYTES_MAX = 2_000_000;
+const ATTRIBUTES_BYTES_MAX = 3_000_000;
+const DATA_BYTES_MAX = 9_000_000;
+const VALUE_LENGTH_MAX = 2_000;
+const NAME_LENGTH_MAX = 200;
+
+interface Entry {
+  readonly view: SpecView;
+  readonly verdict: InstanceVerdict;
+  readonly instance: PageInstance;
+  /** Entries with a lower rank get space first. */
+  readonly rank: number;
+}
+
+/** Builds the data for the page's script, within the size limits. */
+export function pageDataOf(views: readonly SpecView[], traceUrl: string | undefined): PageData {
+  const entries = views.map(entriesOf);
+  const packer = new Packer();
+  const listed = new Set<Entry>();
+  for (const entry of entries.flat().sort((a, b) => a.rank - b.rank)) {
+    if (packer.bytes > LIST_BYTES_MAX) break;
+    packer.count(entry.instance);
+    listed.add(entry);
+  }
+  for (const { view, verdict, instance } of listed) {
+    if (packer.bytes > DATA_BYTES_MAX) break;
+    instance.detail = packer.pack(detailOf(view, verdict, { isBrief: packer.bytes > ATTRIBUTES_BYTES_MAX }));
+  }
+  const specs = views.map((view, index) =>
+    pageSpecOf(
+      view,
+      (entries[index] ?? []).filter((entry) => listed.has(entry)).map(({ instance }) => instance),
+    ),
+  );
+  return { specs: withUniqueNames(specs), tables: packer.tables, traceUrl: traceUrl ?? null };
+}
+
+/** JSON that is safe inside a script element, and has no characters that a terminal would interpret. */
+export const embeddedJson = (value: unknown): string =>
+  JSON.stringify(value).replace(
+    /[<>&\u007f-\u009f\u2028-\u202e\u2066-\u2069]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+
+const CONFORMING_EXAMPLES = 20;
+
+/** Ranks take turns between causes, so a rare cause keeps its events. Most conforming instances come last. */
+function entriesOf(view: SpecView): readonly Entry[] {
+  const failing = view.causes.flatMap(({ instances }, cause) =>
+    instances.map((verdict, rank) => ({ verdict, cause, rank })),
+  );
+  const conforming = view.spec.instances
+    .filter(({ outcome }) => outcome === 'conforms')
+    .map((verdict, rank) => ({ verdict, cause: -1, rank: rank < CONFORMING_EXAMPLES ? rank : 1e9 + rank }));
+  const named = [...failing, ...conforming].map((one) => ({
+    ...one,
+    name: shortened(instanceName(one.verdict), NAME_LENGTH_MAX),
+  }));
+  return withUniqueNames(named).map(({ verdict, cause, rank, name }) => ({
+    view,
+    verdict,
+    rank,
+    instance: { name, outcome: verdict.outcome, cause },
+  }));
+}
+
+const pageSpecOf = (view: SpecView, instances: readonly PageInstance[]): PageSpec => ({
+  id: view.id,
+  name: shortened(view.name, NAME_LENGTH_MAX),
+  file: view.spec.spec.file,
+  outcome: view.spec.outcome,
+  participants: (view.diagram?.participants ?? []).map(({ id, label, kind }) => ({ id, label: clip(label), kind })),
+  arrows: view.spec.arrows.map((arrow) => ({ name: clip(arrowName(arrow)), facts: arrowFacts(view, arrow) })),
+  causes: view.causes.map(({ title }) => clip(title)),
+  instances,
+});
+
+const clip = (text: string): string => shortened(text, VALUE_LENGTH_MAX);
+
+function arrowFacts({ spec, failuresByArrow }: SpecView, arrow: ArrowVerdict): readonly Fact[] {
+  const noun = instanceNoun(spec);
+  const failures = arrow.status === 'violates' ? ` in ${counted(failuresByArrow[arrow.index] ?? 0, noun)}` : '';
+  return [
+    ['Location', `${arrow.file}:${arrow.line}`],
+    ['Result', ARROW_MEANING[arrow.status] + failures + (arrow.reason === undefined ? '' : `: ${clip(arrow.reason)}`)],
+    ['Matched', `${counted(arrow.events, 'event')} in ${counted(arrow.instances, noun)}`],
+    ...latencyText(arrow).map((text): Fact => ['Latency', text]),
+  ];
+}
+
+/** Interns repeated values, and tracks the size of the resulting JSON. */
+class Packer {
+  bytes = 0;
+  readonly tables: { shapes: StepShape[]; labels: string[]; facts: Fact[]; marks: Detail['marks'][] } = {
+    shapes: [],
+    labels: [],
+    facts: [],
+    marks: [],
+  };
+  /** The tables hold values of different JSON shapes, so they can share one index. */
+  readonly #indexes = new Map<string, number>();
+  readonly #encoder = new TextEncoder();
+
+  pack({ traceId, steps, marks, explanation }: Detail): PackedDetail {
+    const { tables } = this;
+    const fact = ([name, value]: Fact): number => this.#intern<Fact>(tables.facts, [clip(name), clip(value)]);
+    const detail: PackedDetail = [
+      clip(traceId),
+      steps.map(({ label, line, startMs, durationMs, attributes, ...shape }) => [
+        this.#intern(tables.shapes, shape),
+        this.#intern(tables.labels, clip(label)),
+        line,
+        startMs,
+        durationMs,
+        ...attributes.map(fact),
+      ]),
+      this.#intern(tables.marks, marks),
+      explanation.map(fact),
+    ];
+    this.count({ detail });
+    return detail;
+  }
+
+  count(value: unknown): void {
+    this.bytes += this.#encoder.encode(embeddedJson(value)).length + 1;
+  }
+
+  #intern<T>(table: T[], value: T): number {
+    const key = JSON.stringify(value);
+    const known = this.#indexes.get(key);
+    if (known !== undefined) return known;
+    this.#indexes.set(key, table.length);
+    this.count(value);
+    return table.push(value) - 1;
+  }
+}

@@ -1,0 +1,159 @@
+import type { ArrowVerdict, SpecVerdict } from '../../verdict/index.ts';
+import { shortened } from '../long-text.ts';
+import { html, NOTHING, type Markup } from '../markup.ts';
+import { drawSequence, type Mark, type RowStyle } from '../sequence/sequence-svg.ts';
+import {
+  ARROW_GLYPH,
+  ARROW_MEANING,
+  arrowCounts,
+  arrowName,
+  counted,
+  instanceNoun,
+  instancesLine,
+  instanceTotal,
+  isUnseen,
+  specHead,
+} from '../summary.ts';
+import { outcomeText, section } from './elements.ts';
+import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from './instance-view.ts';
+import { unpackDetail, type PageData, type PageSpec } from './model.ts';
+import { ARROW_TONES, specTables } from './spec-tables.ts';
+import type { SpecView } from './spec-view.ts';
+
+/** One spec: its diagram beside its first instance, then the details. The script refills the `data-slot` elements. */
+export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: PageData): Markup {
+  const { spec, diagram, id } = view;
+  const [instance] = page.instances;
+  const detail = instance?.detail && unpackDetail(instance.detail, tables);
+  const marks = new Map(detail?.marks);
+  const { tone, word } = specHead(spec);
+  return html`<section class="card" id="${id}">
+    <header>
+      ${outcomeText(tone, word)}
+      <h2>${diagram?.title ?? view.name}</h2>
+      <span class="muted"
+        >${instancesLine(spec)} · coverage
+        ${spec.coverage.percent}%${spec.remarks.length === 0 ? '' : ` · ${counted(spec.remarks.length, 'note')} below`}</span
+      >
+      <span class="end" data-slot="link">${traceLink(traceUrl, detail)}</span>
+    </header>
+    <div class="compare">
+      <figure>
+        <figcaption><b>Diagram</b> <span class="muted mono">${spec.spec.file}</span></figcaption>
+        <div class="pane" data-slot="expected" tabindex="0">${expectedDiagram(view, marks)}</div>
+      </figure>
+      <figure>
+        <figcaption>
+          <b>What actually happened</b> ${instance === undefined ? NOTHING : picker(instance.name)}
+        </figcaption>
+        <div class="pane" data-slot="actual" tabindex="0">
+          ${instance === undefined ? html`<p class="empty">No instance of this diagram is listed.</p>` : actualDiagram(page, detail)}
+        </div>
+      </figure>
+    </div>
+    ${legend(spec)}
+    <div data-slot="details">${instanceDetails(page, detail)}</div>
+    ${instanceSection(spec, page)}${specTables(view, marks)}${facts(spec)}
+  </section>`;
+}
+
+const picker = (name: string): Markup =>
+  html`<span class="static muted mono">${name}</span
+    ><span class="picker scripted">
+      <select data-slot="picker" aria-label="Instance"></select>
+      <button data-move="-1" aria-label="Previous instance">‹</button>
+      <span class="muted" data-slot="position"></span>
+      <button data-move="1" aria-label="Next instance">›</button>
+    </span>`;
+
+function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
+  const { spec, diagram, messages } = view;
+  if (diagram === null || spec.arrows.some(({ style }) => style === 'step')) return stepList(view, marks);
+  const arrows = new Map(spec.arrows.map((arrow) => [messages[arrow.index], arrow]));
+  const styles = diagram.messages.map((message): RowStyle | undefined => {
+    const arrow = arrows.get(message);
+    return (
+      arrow && {
+        attributes: html`id="${view.id}-arrow-${arrow.index}" data-arrow="${arrow.index}"`,
+        name: `${shortened(arrowName(arrow), 500)} (line ${arrow.line}): ${ARROW_MEANING[arrow.status]}`,
+        status: arrow.status,
+        gutter: `${message.at.file === undefined ? '' : '↪'}${arrow.line}`,
+        badge: badgeText(view, arrow),
+        mark: marks.get(arrow.index) ?? null,
+      }
+    );
+  });
+  return drawSequence({
+    diagram,
+    styles,
+    isUnseen: (fragment, operand) => isUnseen(spec.coverage.fragments, fragment, operand),
+  });
+}
+
+/** `✗ 4` for an arrow that 4 instances violate, `✓ 20` for one seen in 20 instances. */
+function badgeText({ failuresByArrow }: SpecView, { index, status, instances, erratum }: ArrowVerdict): string {
+  const count = status === 'violates' ? (failuresByArrow[index] ?? 0) : instances;
+  const isCounted = status === 'conforms' || status === 'violates' || status === 'unseen';
+  return `${ARROW_GLYPH[status]}${isCounted ? ` ${count}` : ''}${erratum ? ' ≠' : ''}`;
+}
+
+function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
+  const numbers = new Map(view.diagram?.steps.map(({ number, at }) => [at.line, number]));
+  const items = view.spec.arrows.map(
+    (arrow) =>
+      html`<li>
+        <button
+          id="${view.id}-arrow-${arrow.index}"
+          data-arrow="${arrow.index}"
+          data-mark="${marks.get(arrow.index)?.tone ?? ''}"
+        >
+          <span class="ordinal">${numbers.get(arrow.line) ?? arrow.index + 1}</span>
+          <span class="tone ${ARROW_TONES[arrow.status]}">${badgeText(view, arrow)}</span>
+          <span>${arrowName(arrow)} <b class="mark">${marks.get(arrow.index)?.text ?? ''}</b></span>
+        </button>
+      </li>`,
+  );
+  return html`<ol class="steps">
+    ${items}
+  </ol>`;
+}
+
+function legend(spec: SpecVerdict): Markup {
+  const entries = [...new Set(spec.arrows.map(({ status }) => status))].map(
+    (status) =>
+      html`<li><span class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]}</span> ${ARROW_MEANING[status]}</li>`,
+  );
+  const errata = spec.arrows.some(({ erratum }) => erratum) ? html`<li>≠ corrected by the binding</li>` : NOTHING;
+  return html`<ul class="facts">
+    ${entries}${errata}
+    <li>Beside each arrow: its source line and a count of ${instanceNoun(spec)}s</li>
+    <li class="scripted end">Click an arrow for its events</li>
+  </ul>`;
+}
+
+function instanceSection(spec: SpecVerdict, page: PageSpec): Markup {
+  if (page.instances.length === 0) return NOTHING;
+  const hidden = page.instances.length - INSTANCES_PER_PAGE;
+  const unlisted = instanceTotal(spec) - page.instances.length;
+  return section(
+    { title: 'Instances', note: instancesLine(spec), isOpen: spec.outcome !== 'conforms' },
+    html`<div class="instances" data-slot="instances">
+        ${instanceTable(page, page.instances.slice(0, INSTANCES_PER_PAGE))}
+        ${hidden > 0 ? html`<p class="muted">Enable JavaScript to see ${counted(hidden, 'more instance')}.</p>` : NOTHING}
+      </div>
+      ${unlisted > 0 ? html`<p class="muted">Counted but not listed or searchable: ${counted(unlisted, 'more instance')}.</p>` : NOTHING}`,
+  );
+}
+
+const facts = (spec: SpecVerdict): Markup =>
+  html`<ul class="facts">
+    <li>
+      ${arrowCounts(spec)
+        .map(([word, count]) => `${word} ${count}`)
+        .join(' · ')}
+    </li>
+    <li>${spec.counts.taken} of ${spec.counts.events} events matched</li>
+    <li>order: ${spec.order}</li>
+    ${spec.key.length === 0 ? NOTHING : html`<li>instance key: ${spec.key.join(', ')}</li>`}
+    <li>${spec.binding === null ? 'no binding' : html`binding: <code>${spec.binding}</code>`}</li>
+  </ul>`;

@@ -1,0 +1,60 @@
+import type { Diagram, Message, Place } from '../../diagram/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { causesOf, type Cause } from '../causes.ts';
+import { OUTCOMES, specHead, specNames } from '../summary.ts';
+import type { ReportInput } from '../types.ts';
+
+/** A verdict together with everything that the page derives from it. */
+export interface SpecView {
+  readonly id: string;
+  readonly name: string;
+  readonly spec: SpecVerdict;
+  readonly diagram: Diagram | null;
+  readonly source: string | undefined;
+  readonly causes: readonly Cause[];
+  /** For each arrow, its message in the diagram. */
+  readonly messages: readonly (Message | undefined)[];
+  /** For each arrow, the number of instances that violate it. */
+  readonly failuresByArrow: readonly number[];
+}
+
+/** One view per spec, failures first. */
+export function specViewsOf({ run, diagrams, sources }: ReportInput): readonly SpecView[] {
+  const names = specNames(run.specs);
+  const rank = ({ spec }: SpecView): number =>
+    spec.waiver?.kind === 'unexercised' ? OUTCOMES.length : OUTCOMES.indexOf(specHead(spec).tone);
+  return run.specs
+    .map((spec, index): SpecView => ({
+      id: `spec-${index + 1}`,
+      name: names[index] ?? spec.spec.name,
+      spec,
+      diagram: diagrams[index] ?? null,
+      source: sources.get(spec.spec.file),
+      causes: causesOf(spec),
+      messages: messagesOf(spec, diagrams[index]?.messages ?? []),
+      failuresByArrow: countFailures(spec),
+    }))
+    .sort((a, b) => rank(a) - rank(b));
+}
+
+/** Arrows and messages normally share indexes. If the contract has fewer arrows, they are matched by location. */
+function messagesOf({ spec, arrows }: SpecVerdict, messages: readonly Message[]): SpecView['messages'] {
+  if (arrows.length === messages.length) return messages;
+  const keyOf = ({ file = spec.file, line, column }: Place): string => `${file}:${line}:${column}`;
+  const byLocation = new Map(messages.map((message) => [keyOf(message.at), message]));
+  return arrows.map((arrow) => byLocation.get(keyOf(arrow)));
+}
+
+/** One instance can violate an arrow several times, and counts once. */
+function countFailures({ arrows, instances }: SpecVerdict): readonly number[] {
+  const counts = arrows.map(({ violations }) => violations);
+  for (const { violations } of instances) {
+    const seen = new Set<number>();
+    for (const { arrow } of violations) {
+      if (arrow === null) continue;
+      if (seen.has(arrow)) counts[arrow] = Math.max(1, (counts[arrow] ?? 0) - 1);
+      seen.add(arrow);
+    }
+  }
+  return counts;
+}

@@ -1,0 +1,140 @@
+// Text has a contrast of at least 4.5 and lines of at least 3 (WCAG 2.2 AA). Colour is never the only signal.
+const LIGHT = `color-scheme: light;
+  --ground: #f5f6f8; --card: #ffffff; --inset: #f8f9fb; --text: #1b2330; --muted: #586273; --rule: #dde1e8; --strong-rule: #b9c0cc;
+  --ok: #17774a; --ok-soft: #e6f5ec; --bad: #c0272f; --bad-soft: #fdecec; --warn: #8a5700; --warn-soft: #fdf2dc;
+  --void: #6546b3; --void-soft: #f0ebfb; --info: #2b62a0; --info-soft: #e8f0fa; --line: #6d7787; --on-strong: #ffffff;
+  --lifeline: #d5dae2; --note: #fff8df; --note-rule: #c9ac52; --frame: #8791a0; --tint: #eef1f6;`;
+
+const DARK = `color-scheme: dark;
+  --ground: #0f1319; --card: #171c24; --inset: #12171e; --text: #e5e9f0; --muted: #9ba6b6; --rule: #2a323e; --strong-rule: #46505f;
+  --ok: #4cc38a; --ok-soft: #12291f; --bad: #ff7f85; --bad-soft: #371a1e; --warn: #e6b450; --warn-soft: #33270f;
+  --void: #b8a1f0; --void-soft: #251d3d; --info: #82b4ea; --info-soft: #16263a; --line: #98a3b3; --on-strong: #10141a;
+  --lifeline: #343d4b; --note: #2b2717; --note-rule: #8a7738; --frame: #6b7686; --tint: #1d232d;`;
+
+const BASE = `
+:root { ${LIGHT} }
+@media (prefers-color-scheme: dark) { :root { ${DARK} } }
+:root[data-theme=light] { ${LIGHT} }
+:root[data-theme=dark] { ${DARK} }
+* { box-sizing: border-box; }
+[hidden], :root:not(.js) .scripted, .js .static { display: none !important; }
+body { max-width: 1800px; margin: 0 auto; padding: 0 16px; background: var(--ground); color: var(--text);
+  font: 14px/1.5 -apple-system, BlinkMacSystemFont, "Segoe UI", Inter, Roboto, Helvetica, Arial, sans-serif; }
+h1, h2, h3, p, ul, ol, dl, dd, figure, pre { margin: 0; padding: 0; }
+h1, h2, h3, b { font-weight: 600; } h2 { font-size: 15px; overflow-wrap: anywhere; } h3 { font-size: 13px; }
+a { color: var(--info); text-underline-offset: 2px; }
+button, input, select { font: inherit; color: inherit; background: var(--card); border: 1px solid var(--strong-rule); border-radius: 6px; padding: 5px 12px; }
+::placeholder { color: var(--muted); }
+.js button, summary { cursor: pointer; } .js button:hover { background: var(--tint); }
+button.link { border: 0; padding: 0; background: none; text-align: left; user-select: text; }
+.js button.link:hover { background: none; color: var(--info); text-decoration: underline; }
+code, pre, kbd, .mono { font-family: ui-monospace, SFMono-Regular, Menlo, Consolas, "Liberation Mono", monospace; font-size: 12px; }
+kbd { margin-left: 8px; padding: 1px 5px; border: 1px solid var(--strong-rule); border-radius: 4px; background: var(--card); }
+:focus-visible { outline: 2px solid var(--info); outline-offset: -2px; }
+.muted { color: var(--muted); } .end { margin-left: auto; }
+.tone { color: var(--tone); font-weight: 600; white-space: nowrap; }
+.ok { --tone: var(--ok); --soft: var(--ok-soft); }
+.bad, .card [data-mark=bad] { --tone: var(--bad); --soft: var(--bad-soft); }
+.warn, .card [data-mark=warn] { --tone: var(--warn); --soft: var(--warn-soft); }
+.void { --tone: var(--void); --soft: var(--void-soft); }
+.info { --tone: var(--info); --soft: var(--info-soft); }
+.quiet { --tone: var(--muted); --soft: var(--inset); }`;
+
+const PAGE = `
+.top { display: flex; flex-wrap: wrap; align-items: center; gap: 8px 14px; padding: 12px 0; }
+.result { display: flex; align-items: center; gap: 9px; color: var(--tone); }
+h1 { font-size: 20px; } h1::first-letter { text-transform: uppercase; }
+.seal { display: grid; place-items: center; width: 28px; height: 28px; border-radius: 50%; background: var(--tone); color: var(--on-strong); font-weight: 700; }
+#search { flex: 1 1 180px; }
+.filters { display: flex; flex-wrap: wrap; }
+.filters button { border-radius: 0; margin-left: -1px; }
+.filters button:first-child { border-radius: 6px 0 0 6px; } .filters button:last-child { border-radius: 0 6px 6px 0; }
+.filters [aria-pressed=true] { background: var(--info-soft); box-shadow: inset 0 -2px 0 var(--info); }
+.count { margin-left: 2px; padding: 1px 7px; border-radius: 10px; background: var(--rule); font-size: 12px; }
+#matches:not(:empty) { margin-bottom: 10px; }
+.card, .causes { margin-bottom: 12px; background: var(--card); border: 1px solid var(--rule); border-radius: 8px; overflow: hidden; }
+.causes { list-style: none; max-height: 146px; overflow-y: auto; font-size: 15px; }
+.causes li + li { border-top: 1px solid var(--rule); }
+.causes a, .causes p { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 16px; padding: 9px 16px; color: inherit; text-decoration: none; overflow-wrap: anywhere; }
+.causes a:hover { background: var(--soft); }
+.causes [aria-current=true] { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); }
+.card header { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 12px; padding: 8px 16px; }
+.compare { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 1px; padding-top: 1px; background: var(--rule); }
+figure { background: var(--card); }
+figcaption { display: flex; align-items: center; gap: 10px; height: 38px; padding: 0 10px 0 16px; background: var(--inset); border-bottom: 1px solid var(--rule); font-size: 13px; white-space: nowrap; }
+figcaption .mono { overflow: hidden; text-overflow: ellipsis; }
+.picker { display: flex; flex: 1; align-items: center; gap: 6px; min-width: 0; font-size: 12px; }
+.picker select { flex: 1; width: 0; padding: 3px 4px; text-overflow: ellipsis; } .picker button { padding: 3px 10px; }
+.pane { overflow: auto; scrollbar-width: thin; scroll-padding-top: 70px; }
+.js .pane { max-height: max(320px, 100vh - var(--pane-top, 200px) - 44px); }
+.empty { padding: 60px 40px; color: var(--muted); text-align: center; }
+.facts { display: flex; flex-wrap: wrap; gap: 2px 18px; padding: 7px 16px; list-style: none; border-top: 1px solid var(--rule); background: var(--inset); color: var(--muted); font-size: 12px; }
+.pairs { display: grid; grid-template-columns: fit-content(45%) minmax(0, 1fr); gap: 4px 18px; padding: 12px 16px; border-top: 1px solid var(--rule); overflow-wrap: anywhere; }
+dt { color: var(--muted); } dd { white-space: pre-line; }
+section details { border-top: 1px solid var(--rule); }
+summary { padding: 8px 16px; font-weight: 600; } summary .muted { margin-left: 6px; font-weight: 400; }
+details p { padding: 8px 16px; } .notes { padding: 0 16px 12px 34px; overflow-wrap: anywhere; }
+.scroll { overflow: auto; } .instances .scroll { max-height: 340px; }
+table { width: 100%; border-collapse: collapse; font-size: 13px; }
+th, td { padding: 4px 16px; border-top: 1px solid var(--rule); text-align: left; }
+th { background: var(--inset); color: var(--muted); font-weight: 500; white-space: nowrap; }
+.number { width: 1%; text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
+.long { min-width: 180px; overflow-wrap: anywhere; }
+.marked { background: var(--soft); }
+.waterfall { width: 32%; min-width: 200px; }
+.waterfall i { display: block; min-width: 3px; height: 10px; border-radius: 3px; background: var(--tone, var(--info)); }
+.source { padding: 8px 0; background: var(--inset); overflow-x: auto; }
+.source span { display: block; width: max-content; min-width: 100%; background: var(--soft); }
+.source i { display: inline-block; width: 4em; margin-right: 14px; color: var(--muted); font-style: normal; text-align: right; user-select: none; }
+.steps { list-style: none; }
+.steps button { display: grid; grid-template-columns: 2em 4em minmax(0, 1fr); gap: 10px; width: 100%; border: 0; border-radius: 0; background: var(--soft); text-align: left; }
+.steps .mark { color: var(--tone); } .ordinal { color: var(--muted); text-align: right; }
+#inspector { position: fixed; z-index: 2; right: 24px; bottom: 16px; width: min(520px, 100vw - 48px); max-height: 68vh; overflow: auto; background: var(--card);
+  border: 1px solid var(--strong-rule); border-radius: 10px; box-shadow: 0 12px 36px #0004; font-size: 13px; }
+#inspector.left { right: auto; left: 24px; }
+#inspector .title { position: sticky; top: 0; display: flex; align-items: center; gap: 12px; padding: 10px 10px 10px 16px; background: var(--card); }
+#inspector h3, #inspector p { padding: 7px 16px; border-top: 1px solid var(--rule); background: var(--inset); overflow-wrap: anywhere; }
+footer { padding: 4px 0 32px; color: var(--muted); font-size: 12px; line-height: 2; overflow-wrap: anywhere; }
+@media (max-width: 900px) { .compare { grid-template-columns: minmax(0, 1fr); } }
+@media print { .js .pane, .causes, .instances .scroll { max-height: none; } #search, #theme, #inspector { display: none; } }`;
+
+const SEQUENCE = `
+.sequence { margin: 0 auto; font-size: 12px; }
+.sequence svg { display: block; width: 100%; }
+.heads { position: sticky; top: 0; background: var(--card); }
+text { fill: var(--text); text-anchor: middle; }
+.lifeline { stroke: var(--lifeline); }
+.destroyed { stroke: var(--text); stroke-width: 2; }
+.box { fill: var(--tint); stroke: var(--strong-rule); }
+.figure { fill: none; stroke: var(--text); stroke-width: 1.2; stroke-linecap: round; }
+.head { font-weight: 600; } .stereotype { fill: var(--muted); font-size: 10px; }
+.bar { fill: var(--card); stroke: var(--line); }
+.frame { fill: none; stroke: var(--frame); } .tint { fill: var(--tint); }
+.tab { fill: var(--tint); stroke: var(--frame); }
+.separator { stroke: var(--frame); stroke-dasharray: 3 3; }
+.operator { text-anchor: start; font-weight: 600; font-size: 11px; }
+.guard { text-anchor: start; fill: var(--muted); font-size: 11px; }
+.label, .guard, text.mark { paint-order: stroke; stroke: var(--soft, var(--card)); stroke-width: 4px; stroke-linejoin: round; }
+.self { text-anchor: start; }
+.note { fill: var(--note); stroke: var(--note-rule); }
+.arrow { --tone: var(--line); --status: var(--muted); outline: none; }
+.js .arrow { cursor: pointer; }
+.conforms { --status: var(--ok); } .violates { --status: var(--bad); } .unobservable, .standing { --status: var(--info); }
+.band { fill: var(--tone); fill-opacity: 0; }
+.js .arrow:hover .band, [data-mark=bad] .band, [data-mark=warn] .band { fill-opacity: 0.1; }
+.arrow:focus-visible .band, .selected .band { stroke: var(--info); stroke-width: 1.5; }
+.shaft, .stick { fill: none; stroke: var(--tone); stroke-width: 1.3; }
+.dashed { stroke-dasharray: 5 3; } .tip, .gate { fill: var(--tone); }
+[data-mark=bad] .shaft { stroke-width: 2.2; }
+.absent .label, .unseen .label, .unobservable .label { fill: var(--muted); }
+[data-mark=bad] .label, [data-mark=warn] .label { fill: var(--tone); font-weight: 600; }
+.placeholder .shaft { stroke-dasharray: 1 4; stroke-linecap: round; } .placeholder .label { font-style: italic; font-weight: 400; }
+.placeholder .tip { fill: var(--card); stroke: var(--tone); }
+.gutter { text-anchor: start; fill: var(--muted); font-size: 10px; }
+.badge rect { fill: var(--card); } .badge text { fill: var(--status); font-size: 10px; font-weight: 600; }
+.violates .badge rect { fill: var(--bad); } .violates .badge text { fill: var(--on-strong); }
+text.mark { text-anchor: start; fill: var(--tone); font-size: 10px; font-weight: 700; letter-spacing: 0.04em; text-transform: uppercase; }
+text.mark.right { text-anchor: end; }`;
+
+/** The style sheet of the HTML report. */
+export const STYLE = BASE + PAGE + SEQUENCE;

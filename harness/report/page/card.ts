@@ -1,0 +1,90 @@
+import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from '../html/instance-view.ts';
+import { unpackDetail, type Detail, type PageData, type PageInstance, type PageSpec } from '../html/model.ts';
+import { html, NOTHING } from '../markup.ts';
+import { OUTCOME_GLYPH } from '../summary.ts';
+import { fill, required, scrollWithin } from './dom.ts';
+import type { Filter } from './search.ts';
+
+/** Keeps the section of one spec in step with the filter and the selected instance. */
+export class Card {
+  readonly spec: PageSpec;
+  readonly element: HTMLElement;
+  /** The instances that pass the filter. */
+  matches: readonly PageInstance[] = [];
+  selected: PageInstance | undefined;
+  detail: Detail | undefined;
+  readonly #data: PageData;
+  /** The position in `matches` of the first listed instance; null if the lists are out of date. */
+  #listStart: number | null = null;
+
+  constructor(spec: PageSpec, data: PageData) {
+    this.spec = spec;
+    this.element = required(`#${spec.id}`, HTMLElement);
+    this.#data = data;
+  }
+
+  filter(passes: Filter): void {
+    this.matches = this.spec.instances.filter((instance) => passes(this.spec, instance));
+    this.element.hidden = this.matches.length === 0 && !passes(this.spec);
+    this.#listStart = null;
+  }
+
+  /** Shows the named instance, or the first that passes the filter. */
+  select(name: string | undefined): void {
+    const position = Math.max(
+      0,
+      this.matches.findIndex((instance) => instance.name === name),
+    );
+    const instance = this.matches[position];
+    if (instance === undefined) return;
+    this.#list(position - (position % INSTANCES_PER_PAGE));
+    required('select', HTMLSelectElement, this.element).value = String(position);
+    this.#slot('position').textContent = `${position + 1} of ${this.matches.length}`;
+    if (instance !== this.selected) this.#draw(instance);
+  }
+
+  /** The instance so many positions after the selected one, if there is one. */
+  neighbour(offset: number): PageInstance | undefined {
+    return this.matches[this.matches.findIndex((instance) => instance === this.selected) + offset];
+  }
+
+  #list(start: number): void {
+    if (start === this.#listStart) return;
+    this.#listStart = start;
+    const listed = this.matches.slice(start, start + INSTANCES_PER_PAGE);
+    const end = start + listed.length;
+    const options = listed.map(
+      ({ name, outcome }, index) => html`<option value="${start + index}">${OUTCOME_GLYPH[outcome]} ${name}</option>`,
+    );
+    const pager = html`<p>
+      ${start + 1} to ${end} of ${this.matches.length}
+      ${start > 0 ? html`<button data-page="${start - INSTANCES_PER_PAGE}">Previous page</button>` : NOTHING}
+      ${end < this.matches.length ? html`<button data-page="${end}">Next page</button>` : NOTHING}
+    </p>`;
+    fill(this.#slot('picker'), html`${options}`);
+    fill(
+      this.#slot('instances'),
+      html`${instanceTable(this.spec, listed, start)}${listed.length < this.matches.length ? pager : NOTHING}`,
+    );
+  }
+
+  #draw(instance: PageInstance): void {
+    this.selected = instance;
+    this.detail = instance.detail && unpackDetail(instance.detail, this.#data.tables);
+    fill(this.#slot('actual'), actualDiagram(this.spec, this.detail));
+    fill(this.#slot('details'), instanceDetails(this.spec, this.detail));
+    fill(this.#slot('link'), traceLink(this.#data.traceUrl, this.detail));
+    const marks = new Map(this.detail?.marks);
+    for (const row of this.element.querySelectorAll('[data-arrow], [data-source-of]')) {
+      const mark = marks.get(Number(row.getAttribute('data-arrow') ?? row.getAttribute('data-source-of')));
+      row.setAttribute('data-mark', mark?.tone ?? '');
+      row.querySelector('.mark')?.replaceChildren(mark?.text ?? '');
+    }
+    for (const pane of [this.#slot('expected'), this.#slot('actual')])
+      scrollWithin(pane, pane.querySelector('[data-mark=bad]') ?? pane.querySelector('[data-mark=warn]'));
+  }
+
+  #slot(name: string): HTMLElement {
+    return required(`[data-slot=${name}]`, HTMLElement, this.element);
+  }
+}

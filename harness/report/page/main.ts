@@ -1,0 +1,116 @@
+// The entry point of the report's script: connects clicks and keys to the page.
+import type { PageData } from '../html/model.ts';
+import type { Card } from './card.ts';
+import { required } from './dom.ts';
+import { ReportPage } from './report-page.ts';
+
+const root = document.documentElement;
+const search = required('#search', HTMLInputElement);
+const inspector = required('#inspector', HTMLElement);
+// The reporter that embedded this script also wrote the data.
+const page = new ReportPage(JSON.parse(required('#data', HTMLScriptElement).text) as PageData);
+/** The arrow that opened the inspector, which gets the focus back. */
+let opener: Element | null = null;
+
+/** Handles clicks on elements that have the attribute, including those rendered later. */
+function onClick(scope: HTMLElement, attribute: string, handle: (value: string, element: Element) => void): void {
+  scope.addEventListener('click', (event) => {
+    const element = event.target instanceof Element ? event.target.closest(`[${attribute}]`) : null;
+    if (element === null) return;
+    event.preventDefault();
+    handle(element.getAttribute(attribute) ?? '', element);
+  });
+}
+
+function connectCard(card: Card): void {
+  const { element } = card;
+  for (const [attribute, key] of [
+    ['data-arrow', 'arrow'],
+    ['data-step', 'event'],
+  ] as const)
+    onClick(element, attribute, (index, arrow) => {
+      page.select(card, card.selected, { [key]: index });
+      opener = arrow;
+      inspector.focus();
+    });
+  onClick(element, 'data-instance', (position) => {
+    page.select(card, card.matches[Number(position)]);
+    page.reveal();
+  });
+  onClick(element, 'data-page', (position) => {
+    page.select(card, card.matches[Number(position)]);
+  });
+  onClick(element, 'data-move', (offset) => {
+    page.move(card, Number(offset));
+  });
+  const picker = element.querySelector('select');
+  picker?.addEventListener('change', () => {
+    page.select(card, card.matches[Number(picker.value)]);
+  });
+}
+
+function openCause(id: string, link: Element): void {
+  const card = page.cards.find(({ spec }) => spec.id === id);
+  if (card === undefined) return;
+  if (card.element.hidden !== false) page.filter({ q: '', outcome: '' });
+  const cause = Number(link.getAttribute('data-cause') ?? -1);
+  page.select(
+    card,
+    card.matches.find((instance) => cause < 0 || instance.cause === cause),
+  );
+  page.reveal();
+}
+
+function focus(element: Element | null): void {
+  if (element instanceof HTMLElement || element instanceof SVGElement) element.focus();
+}
+
+function closeInspector(): void {
+  page.update({ arrow: '', event: '' });
+  focus(opener);
+  opener = null;
+}
+
+/** Returns whether the key was a shortcut. */
+function handleKey({ key, target }: KeyboardEvent): boolean {
+  if (target === search) {
+    if (key === 'Enter' || key === 'Escape') search.blur();
+    return false;
+  }
+  const arrow = target instanceof SVGGElement ? target : null;
+  if (key === '/') search.focus();
+  else if (key === 'Escape') closeInspector();
+  else if ((key === 'j' || key === 'k') && page.active !== undefined) page.move(page.active, key === 'j' ? 1 : -1);
+  else if (arrow === null) return false;
+  else if (key === 'Enter' || key === ' ') arrow.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  else if (key === 'ArrowDown') focus(arrow.nextElementSibling);
+  else if (key === 'ArrowUp') focus(arrow.previousElementSibling);
+  else return false;
+  return true;
+}
+
+page.cards.forEach(connectCard);
+onClick(root, 'data-spec', openCause);
+onClick(root, 'data-outcome', (outcome) => {
+  page.filter({ outcome });
+});
+onClick(inspector, 'data-close', closeInspector);
+search.addEventListener('input', () => {
+  page.filter({ q: search.value });
+});
+required('#theme', HTMLElement).addEventListener('click', () => {
+  root.dataset['theme'] = getComputedStyle(root).colorScheme === 'dark' ? 'light' : 'dark';
+});
+addEventListener('keydown', (event) => {
+  if (!event.ctrlKey && !event.metaKey && !event.altKey && handleKey(event)) event.preventDefault();
+});
+addEventListener('hashchange', () => {
+  page.restore();
+});
+
+root.classList.add('js');
+// The first pair of diagrams fills the rest of the first screen.
+const firstPane = document.querySelector('.pane')?.getBoundingClientRect().top ?? 0;
+if (document.querySelector('nav [open]') === null)
+  page.cards[0]?.element.style.setProperty('--pane-top', `${firstPane + scrollY}px`);
+page.restore();

@@ -1,0 +1,287 @@
+import type { Diagram, Head } from '../../diagram/index.ts';
+import { html, NOTHING, type Markup } from '../markup.ts';
+import {
+  BAR_WIDTH,
+  FIGURE_HEIGHT,
+  HEAD_LINE,
+  hasTab,
+  layoutSequence,
+  LINE,
+  SELF_HEIGHT,
+  SELF_WIDTH,
+  TAB_HEIGHT,
+  widest,
+  type Bar,
+  type Column,
+  type Frame,
+  type NoteBox,
+  type Row,
+} from './sequence-layout.ts';
+import { ARROW_GLYPH } from '../summary.ts';
+import { textWidth } from './text-width.ts';
+
+/** A highlight on an arrow, with a few words that say what is wrong. */
+export interface Mark {
+  readonly tone: 'bad' | 'warn';
+  readonly text: string;
+}
+
+/** The decoration of one message. */
+export interface RowStyle {
+  /** Attributes by which the page's script identifies the arrow. */
+  readonly attributes: Markup;
+  /** The tooltip and accessible name. */
+  readonly name: string;
+  /** A CSS class. */
+  readonly status: string;
+  /** Text in the left margin, followed by the badge. */
+  readonly gutter: string;
+  readonly badge?: string;
+  readonly mark: Mark | null;
+}
+
+export interface StyledDiagram {
+  readonly diagram: Diagram;
+  /** By message index. */
+  readonly styles?: readonly (RowStyle | undefined)[];
+  /** Whether an operand of a fragment was never entered. */
+  readonly isUnseen?: (fragment: number, operand: number) => boolean;
+}
+
+const GUTTER_FONT = 10;
+const GUTTER_MIN = 64;
+/** Leaves space for a mark beside the labels of a narrow diagram. */
+const WIDTH_MIN = 580;
+/** A diagram scales between these factors to fit its pane. A wider one scrolls. */
+const SCALE_MIN = 0.75;
+const SCALE_MAX = 1.25;
+
+/** Draws a diagram as two SVG elements, so that the participants stay visible while the messages scroll. */
+export function drawSequence({ diagram, styles = [], isUnseen = () => false }: StyledDiagram): Markup {
+  const layout = layoutSequence(diagram);
+  const { headsBottom, columns } = layout;
+  const widthOf = (part: 'gutter' | 'badge'): number =>
+    styles.reduce((max, style) => Math.max(max, textWidth(style?.[part] ?? '', GUTTER_FONT)), 0);
+  const badgeOffset = widthOf('gutter') + 14;
+  const gutter = Math.max(GUTTER_MIN, badgeOffset + widthOf('badge') + 8);
+  const width = Math.max(WIDTH_MIN, layout.width + gutter);
+  const left = layout.left - (width + gutter - layout.width) / 2;
+  const frames = layout.frames.map((frame) => drawFrame(frame, isUnseen));
+  const body = [
+    columns.map(drawLifeline),
+    layout.bars.map(drawBar),
+    frames.map(({ tab }) => tab),
+    columns.filter(({ headTop }) => headTop >= headsBottom).map(drawHead),
+    layout.notes.map(drawNote),
+    layout.rows.map((row) => drawRow(row, styles[row.index], { left, width, gutter, badgeOffset })),
+  ].flat();
+  return html`<div
+    class="sequence"
+    role="group"
+    aria-label="Sequence diagram: ${diagram.name}"
+    style="${`min-width:${Math.round(width * SCALE_MIN)}px;max-width:${Math.round(width * SCALE_MAX)}px`}"
+  >
+    <svg class="heads" viewBox="${left} 0 ${width} ${headsBottom}">
+      ${columns.filter(({ headTop }) => headTop < headsBottom).map(drawHead)}
+    </svg>
+    <svg viewBox="${left} ${headsBottom} ${width} ${layout.height - headsBottom}">
+      ${frames.map(({ box }) => box)}${body}
+    </svg>
+  </div>`;
+}
+
+const drawLifeline = ({ x, headTop, headHeight, bottom, destroyed }: Column): Markup =>
+  html`<line
+      class="lifeline"
+      x1="${x}"
+      y1="${headTop + headHeight}"
+      x2="${x}"
+      y2="${bottom}"
+    />${destroyed ? html`<path class="destroyed" d="M${x - 9} ${bottom - 9}L${x + 9} ${bottom + 9}M${x + 9} ${bottom - 9}L${x - 9} ${bottom + 9}" />` : NOTHING}`;
+
+const drawBar = ({ x, y, height }: Bar): Markup =>
+  html`<rect class="bar" x="${x}" y="${y}" width="${BAR_WIDTH}" height="${height}" rx="2" />`;
+
+function drawHead(column: Column): Markup {
+  const { x, kind, headTop: top, headHeight: height, headWidth: width } = column;
+  const stereotype = ['boundary', 'control', 'entity', 'collections', 'queue'].includes(kind)
+    ? html`<text class="stereotype" x="${x}" y="${top + 17}">«${kind}»</text>`
+    : NOTHING;
+  const names = (first: number): Markup => textLines('head', column.lines, { x, y: first, line: HEAD_LINE });
+  const nameHeight = column.lines.length * HEAD_LINE;
+  if (kind === 'actor') {
+    return html`<g class="participant"
+      ><circle class="figure" cx="${x}" cy="${top + 4}" r="3.5" /><path
+        class="figure"
+        d="M${x} ${top + 8}v7m-6 -4h12m-11 10l5 -6l5 6"
+      />${names(top + FIGURE_HEIGHT + 12)}</g
+    >`;
+  }
+  const box =
+    kind === 'database'
+      ? html`<path
+          class="box"
+          d="M${x - width / 2} ${top + 7}v${height - 14}c0 9 ${width} 9 ${width} 0v${14 - height}c0 -9 ${-width} -9 ${-width} 0c0 9 ${width} 9 ${width} 0"
+        />`
+      : html`<rect class="box" x="${x - width / 2}" y="${top}" width="${width}" height="${height}" rx="5" />`;
+  const shift = kind === 'database' ? 8 : stereotype === NOTHING ? 0 : 14;
+  return html`<g class="participant"
+    >${box}${stereotype}${names(top + shift + (height - shift - nameHeight) / 2 + 11)}</g
+  >`;
+}
+
+function textLines(
+  name: string,
+  lines: readonly string[],
+  { x, y, line }: { readonly x: number; readonly y: number; readonly line: number },
+): Markup {
+  if (lines.length === 0) return NOTHING;
+  const spans = lines.map((text, index) => html`<tspan x="${x}" y="${y + index * line}">${text}</tspan>`);
+  return html`<text class="${name}">${spans}</text>`;
+}
+
+function drawNote({ x, y, width, height, lines }: NoteBox): Markup {
+  const fold = 9;
+  const outline = html`<path
+      class="note"
+      d="M${x} ${y}H${x + width - fold}L${x + width} ${y + fold}V${y + height}H${x}Z"
+    /><path class="note" d="M${x + width - fold} ${y}V${y + fold}H${x + width}" />`;
+  return html`<g>${outline}${textLines('note-text', lines, { x: x + width / 2, y: y + LINE + 2, line: LINE })}</g>`;
+}
+
+function drawFrame(
+  { kind, index: fragment, x, y, width, height, tabWidth, operands }: Frame,
+  isUnseen: NonNullable<StyledDiagram['isUnseen']>,
+): {
+  readonly box: Markup;
+  readonly tab: Markup;
+} {
+  const isTinted = kind === 'rect';
+  const box = html`<rect
+    class="${isTinted ? 'tint' : 'frame'}"
+    x="${x}"
+    y="${y}"
+    width="${width}"
+    height="${height}"
+    rx="6"
+  />`;
+  if (!hasTab(kind)) return { box, tab: NOTHING };
+  const separators = operands
+    .slice(1)
+    .map((operand) => html`<line class="separator" x1="${x}" y1="${operand.y}" x2="${x + width}" y2="${operand.y}" />`);
+  const guards = operands.map((operand, index) => {
+    const place = { x: index === 0 ? x + tabWidth + 10 : x + 10, y: operand.y + 12, line: LINE };
+    return textLines('guard', isUnseen(fragment, index) ? unseen(operand.lines) : operand.lines, place);
+  });
+  const tab = html`<g
+    ><path class="tab" d="M${x} ${y + 6}a6 6 0 0 1 6 -6H${x + tabWidth}V${y + TAB_HEIGHT - 8}l-8 8H${x}Z" /><text
+      class="operator"
+      x="${x + 9}"
+      y="${y + 12}"
+      >${kind === 'par_over' ? 'par over' : kind}</text
+    >${separators}${guards}</g
+  >`;
+  return { box, tab };
+}
+
+/** An operand that was never entered says so where its guard stands, or would stand. */
+const unseen = ([first = '', ...rest]: readonly string[]): readonly string[] => [
+  `${ARROW_GLYPH.unseen} ${first}`,
+  ...rest,
+];
+
+interface RowBounds {
+  readonly left: number;
+  readonly width: number;
+  readonly gutter: number;
+  readonly badgeOffset: number;
+}
+
+function drawRow(row: Row, style: RowStyle | undefined, { left, width, gutter, badgeOffset }: RowBounds): Markup {
+  const centre = row.isSelf ? row.from + widest(row.lines) / 2 : (row.from + row.to) / 2;
+  const place = { x: row.isSelf ? row.from + 8 : centre, y: row.y - 6 - (row.lines.length - 1) * LINE, line: LINE };
+  const arrow = html`${textLines(row.isSelf ? 'label self' : 'label', row.lines, place)}${drawLine(row)}`;
+  if (style === undefined) return html`<g class="arrow unseen">${arrow}</g>`;
+  // The mark goes on the side that the label leaves free.
+  const [side, markX] =
+    centre < left + (gutter + width) / 2 + 40 ? ['right', left + width - 12] : ['left', left + gutter + 8];
+  const y = row.y - 2;
+  return html`<g
+    ${style.attributes}
+    class="arrow ${style.status}"
+    data-mark="${style.mark?.tone ?? ''}"
+    role="button"
+    tabindex="0"
+  >
+    <title>${style.name}</title>
+    <rect class="band" x="${left + 3}" y="${row.top}" width="${width - 6}" height="${row.bottom - row.top}" rx="4" />
+    <text class="gutter" x="${left + 10}" y="${y}">${style.gutter}</text>
+    ${drawBadge(style.badge, left + badgeOffset, y)}${arrow}
+    <text class="mark ${side}" x="${markX}" y="${y - 1}">${style.mark?.text ?? ''}</text>
+  </g>`;
+}
+
+/** How far a line is level before it slants, by the side to which it goes. */
+const levelOf = (from: number, to: number): number =>
+  Math.sign(to - from) * Math.min(LEVEL_MAX, Math.abs(to - from) / 2);
+const LEVEL_MAX = 56;
+
+function drawBadge(text: string | undefined, x: number, y: number): Markup {
+  if (text === undefined) return NOTHING;
+  const width = textWidth(text, GUTTER_FONT) + 8;
+  return html`<g class="badge"
+    ><rect x="${x}" y="${y - 11.5}" width="${width}" height="16" rx="8" /><text x="${x + width / 2}" y="${y}"
+      >${text}</text
+    ></g
+  >`;
+}
+
+function drawLine(row: Row): Markup {
+  const { from, to, y, tipY, isSelf, message } = row;
+  const dashed = message.line === 'dashed' ? ' dashed' : '';
+  const direction = isSelf ? -1 : Math.sign(to - from);
+  const end = isSelf ? y + SELF_HEIGHT : tipY;
+  const straight = tipY === y ? html`M${from} ${y}H${to}` : html`M${from} ${y}h${levelOf(from, to)}L${to} ${tipY}`;
+  const path = isSelf ? html`M${from} ${y}h${SELF_WIDTH}v${SELF_HEIGHT}H${to}` : straight;
+  const found = message.from === null ? html`<circle class="gate" cx="${from}" cy="${y}" r="4" />` : NOTHING;
+  const lost = message.to === null ? html`<circle class="gate" cx="${to}" cy="${y}" r="4" />` : NOTHING;
+  return html`<path
+      class="${`shaft${dashed}`}"
+      d="${path}"
+    />${slanted(drawHeadOf(message.head, to, end, direction), row)}${found}${lost}`;
+}
+
+/** A head points along its line. */
+function slanted(head: Markup, { from, to, y, tipY, isSelf }: Row): Markup {
+  if (isSelf || tipY === y || head === NOTHING) return head;
+  const across = to - from - levelOf(from, to);
+  const degrees = Math.round((Math.atan((tipY - y) / across) * 180) / Math.PI);
+  return html`<g transform="${`rotate(${degrees} ${to} ${tipY})`}">${head}</g>`;
+}
+
+function drawHeadOf(head: Head, x: number, y: number, direction: number): Markup {
+  const back = x - direction * 8;
+  switch (head) {
+    case 'none':
+      return NOTHING;
+    case 'arrow':
+      return html`<path class="tip" d="M${x} ${y}L${back} ${y - 4}V${y + 4}Z" />`;
+    case 'open':
+      return html`<path class="stick" d="M${back} ${y - 6}L${x} ${y}L${back} ${y + 6}" />`;
+    case 'cross': {
+      const middle = x - direction * 8;
+      return html`<path
+        class="stick"
+        d="M${middle - 5} ${y - 5}L${middle + 5} ${y + 5}M${middle + 5} ${y - 5}L${middle - 5} ${y + 5}"
+      />`;
+    }
+    case 'half-top':
+      return html`<path class="tip" d="M${x} ${y}L${back} ${y - 6}V${y}Z" />`;
+    case 'half-bottom':
+      return html`<path class="tip" d="M${x} ${y}L${back} ${y + 6}V${y}Z" />`;
+    case 'stick-top':
+      return html`<path class="stick" d="M${x} ${y}L${back} ${y - 6}" />`;
+    case 'stick-bottom':
+      return html`<path class="stick" d="M${x} ${y}L${back} ${y + 6}" />`;
+  }
+}
