@@ -49,11 +49,12 @@ function namesOf({
   logs,
   trace,
   endpoint,
+ command,
   partial,
   finish,
 }: CheckLogsCommandOptions): ReadonlyMap<string, string> | string {
   if (logs.length === 0) return '--cut is for logs\nhint: add --logs PARTICIPANT=FILE';
-  if (trace !== undefined || endpoint !== undefined)
+  if ((trace ?? endpoint ?? command) !== undefined)
     return '--logs and --trace or --endpoint are two sources\nhint: name one of them';
   if (partial === true) return '--partial is for one trace\nhint: --cut lets each log lack events at its end';
   if (finish === true) return '--finish is for one trace\nhint: what logs lack is told of each as far as it is known';

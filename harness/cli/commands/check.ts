@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { CheckFlags } from '../gate/run-check.ts';
 import { examples, type CommandContext } from './definition.ts';
 import { append, once } from './option-values.ts';
@@ -21,7 +21,7 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
     .description('check a trace against diagrams')
     .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`)
     .option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
-    .option('--no-config', 'ignore asdrawn.config.yaml');
+    .option('--no-config', 'ignore asdrawn.config.yaml').addOption(new Option('--config-participants-only').hideHelp());
   addTraceOptions(command);
   addSpecOptions(command);
   addReportOptions(command);

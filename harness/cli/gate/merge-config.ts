@@ -82,7 +82,7 @@ function selectSpecs({ config, folder, locate, errorAt }: LoadedConfig, named: r
   };
 }
 
-function traceSource({ config: { trace, endpoint, command }, locate }: LoadedConfig): Partial<CheckFlags> {
+function traceSource({ config: { trace, endpoint, command }, locate }: LoadedConfig): object {
   if (trace !== undefined) return { trace: [trace].flat().map(locate) };
   if (endpoint !== undefined) return { endpoint };
   if (command === undefined) return {};

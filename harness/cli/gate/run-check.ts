@@ -6,6 +6,8 @@ import { removeStaleReports, reportFiles } from './report-files.ts';
 /** All options of `asdrawn check`. */
 export interface CheckFlags extends CheckOptions {
   readonly config?: string | false;
+  /** Take only the participant names from the config. The test matcher uses this. */
+  readonly configParticipantsOnly?: boolean;
   readonly logs: readonly string[];
   readonly cut?: boolean;
 }
@@ -15,6 +17,10 @@ export async function runCheck(io: Io, named: readonly string[], flags: CheckFla
   const file = findConfig(flags.config);
   if (file === undefined) return dispatch(io, named, flags);
   const { loaded, reportFiles: configured } = await loadConfig(io, file);
+  if (flags.configParticipantsOnly === true) {
+    const options = { ...flags, participants: loaded?.config.participants ?? {} };
+    return loaded === null ? EXIT_AUTHOR_ERROR : dispatch(io, named, options);
+  }
   if (loaded === null) {
     await removeStaleReports(configured);
     return EXIT_AUTHOR_ERROR;
