@@ -49,7 +49,7 @@ function namesOf({
   logs,
   trace,
   endpoint,
- command,
+  command,
   partial,
   finish,
 }: CheckLogsCommandOptions): ReadonlyMap<string, string> | string {

@@ -21,7 +21,8 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
     .description('check a trace against diagrams')
     .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`)
     .option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
-    .option('--no-config', 'ignore asdrawn.config.yaml').addOption(new Option('--config-participants-only').hideHelp());
+    .option('--no-config', 'ignore asdrawn.config.yaml')
+    .addOption(new Option('--config-participants-only').hideHelp());
   addTraceOptions(command);
   addSpecOptions(command);
   addReportOptions(command);
