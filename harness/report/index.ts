@@ -3,3 +3,4 @@ export { reporters } from './reporters.ts';
 export { shortenedLines } from './long-text.ts';
 export { reportExitCode, specNames } from './summary.ts';
 export { withoutWorkflowCommands } from './ci/workflow-commands.ts';
+export { escapeText } from './markup.ts';

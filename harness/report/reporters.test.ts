@@ -14,6 +14,7 @@ import type {
   RunVerdict,
   SpecVerdict,
 } from '../verdict/index.ts';
+import { SCRIPT, SCRIPT_HASH } from './html/page-script.generated.ts';
 import { reporters } from './index.ts';
 import type { ReportInput } from './index.ts';
 
@@ -569,7 +570,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     expect(render('text', input(73))).toContain(
       '1 conforms, but coverage 72 % is below --min-coverage 73 % (exit code 1)',
     );
-    for (const name of ['text', 'html', 'junit']) {
+    for (const name of ['text', 'html', 'junit', 'sarif', 'markdown', 'github']) {
       expect(render(name, input(73))).toContain('coverage 72 % is below --min-coverage 73 %');
       expect(render(name, input(72))).not.toContain('is below');
     }
@@ -658,10 +659,10 @@ describe('junit', () => {
   });
 
   test('a failing instance tells what happened; of many, the failing ones come first', () => {
-    const green = Array.from({ length: 300 }, (_, index) => instance(`p${index}`));
+    const green = Array.from({ length: 10_100 }, (_, index) => instance(`p${index}`));
     const { testsuites } = parse(render('junit', inputOf([spec({ ...RED, instances: [...green, VIOLATING] })])));
     const suite = testsuites.testsuite[0]!;
-    expect(suite.testcase).toHaveLength(200);
+    expect(suite.testcase).toHaveLength(10_000);
     expect(suite.testcase[0]).toMatchObject({
       classname: 'pod',
       name: 'pod=web-2',
@@ -687,7 +688,7 @@ describe('junit', () => {
         '\n',
       );
     };
-    const expected = 'expected: docs/pod.mmd:7 OK';
+    const expected = 'the trace may go on, and messages are missing\n\nexpected: docs/pod.mmd:7 OK';
     expect(bodyOf({})).toBe(expected);
     expect(bodyOf({ alignment })).toBe(
       [
@@ -749,8 +750,12 @@ describe('the published schema of verdicts', () => {
 
 describe('html', () => {
   const body = (page: string): string => page.replace(/^<!doctype html>\n/, '').trimEnd();
-  /** The style sheet is our own text; the rest must be well formed. */
-  const withoutStyle = (page: string): string => body(page).replace(/<style>[^]*?<\/style>/, '');
+  /** The style sheet and script are our own text, and the data may contain no "<". The rest must be well formed. */
+  const withoutStyle = (page: string): string =>
+    body(page)
+      .replace(/<style>[^]*?<\/style>/, '')
+      .replace(`<script>${SCRIPT}</script>`, '')
+      .replace(/<script type="application\/json" id="data">[^<]*<\/script>/, '');
 
   test('no text of a trace, a diagram or a source becomes markup, wherever it stands', () => {
     const good = elementsOf(withoutStyle(render('html', inputOf([GREEN, RED]))));
@@ -763,18 +768,20 @@ describe('html', () => {
         const elements = elementsOf(withoutStyle(page));
         expect(elements.filter(({ name }) => !names.has(name))).toEqual([]);
         expect(elements.flatMap((element) => element.attributes).filter((name) => !attributes.has(name))).toEqual([]);
-        for (const [, href = ''] of page.matchAll(/href="([^"]*)"/g)) expect(href).toMatch(/^#spec-\d+(-arrow-\d+)?$/);
+        for (const [, href = ''] of withoutStyle(page).matchAll(/href="([^"]*)"/g))
+          expect(href).toMatch(/^#spec-\d+(-arrow-\d+)?$/);
       }),
       { numRuns: 60 },
     );
   });
 
-  test('the page needs nothing from outside, runs nothing, and says so to the browser', () => {
+  test('the page needs nothing from outside, runs only its own script, and says so to the browser', () => {
     const page = render('html', inputOf([GREEN, RED]));
-    expect(page).not.toMatch(/<(script|link|img|iframe|object|embed|form|base)\b|@import|url\(/i);
-    expect(page.replaceAll('http://www.w3.org/2000/svg', '')).not.toMatch(/https?:/);
+    expect(withoutStyle(page)).not.toContain('<script');
+    expect(page).not.toMatch(/<(link|img|iframe|object|embed|form|base)\b|@import|url\(/i);
+    expect(page).not.toMatch(/https?:/);
     expect(page).toContain(
-      `content="default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'"`,
+      `content="default-src 'none'; style-src 'unsafe-inline'; script-src '${SCRIPT_HASH}'; base-uri 'none'; form-action 'none'"`,
     );
   });
 
@@ -802,39 +809,40 @@ describe('html', () => {
   });
 
   test('every arrow has its glyph and its count, and says why it has none', () => {
-    const page = render('html', inputOf([RED]));
+    const page = withoutStyle(render('html', inputOf([RED])));
     const badges = [...page.matchAll(/class="badge"\s*>.*?<text[^>]*>([^<]*)</g)].map(([, text]) => text);
-    expect(badges).toEqual(['✓ 2', '✓ 2 ≠', '✗ 1', '✗ 2', '⊘', '?', '○ 0']);
+    expect(badges).toEqual(['✓ 2', '✓ 2 ≠', '✗ 1', '✗ 1', '⊘', '?', '○ 0']);
     expect(page).toContain('binding is done elsewhere');
   });
 
   test('an operand that was never entered says so in the drawing, and every way has its row', () => {
-    const page = render('html', inputOf([RED]));
+    const page = withoutStyle(render('html', inputOf([RED])));
     expect(page).toContain('>○ [no room]<');
     expect(page).not.toContain('○ [room left]');
     expect(page).toMatch(/several iterations.*never seen/s);
     expect(render('html', inputOf([GREEN]))).not.toContain('○ [');
   });
 
-  test('the first divergence is told before the drawing, and pointed at in it', () => {
-    const page = render('html', inputOf([RED]));
-    const told = page.indexOf('✗ first divergence: out of order');
-    expect(told).toBeGreaterThan(0);
-    expect(told).toBeLessThan(page.indexOf('<svg'));
+  test('the cause precedes the diagram, and is marked in it, in the events and in the source', () => {
+    const page = withoutStyle(render('html', inputOf([RED])));
+    const cause = page.search(/1 of 2 instances:.*?&quot;201&quot; sent before &quot;OK&quot; from etcd/);
+    expect(cause).toBeGreaterThan(0);
+    expect(cause).toBeLessThan(page.indexOf('<svg'));
     const drawn = (index: number): string =>
-      page.slice(page.indexOf(`<g id="spec-1-arrow-${index}"`), page.indexOf(`<g id="spec-1-arrow-${index + 1}"`));
-    expect(drawn(3)).toContain('first divergence: out of order');
-    expect(drawn(2)).toContain('this had to come first');
-    expect(page).toMatch(/<tr class="hit"\s*>.*?run\.ndjson:42/);
-    expect(page).toMatch(/run\.ndjson:41.*?<tr class="due"\s*>.*?missing here:.*?etcd ⇢ API: OK.*?<tr class="hit"/);
-    expect(page).toContain('<span class="hit"><i>8</i>    API--&gt;&gt;-Dev: 201</span>');
-    expect(render('html', inputOf([GREEN]))).not.toContain('first divergence');
+      page.slice(page.indexOf(`id="spec-1-arrow-${index}"`), page.indexOf(`id="spec-1-arrow-${index + 1}"`));
+    expect(drawn(3)).toContain('out of order');
+    expect(drawn(2)).toContain('must come first');
+    expect(page).toMatch(
+      /run\.ndjson:41.*?<tr class="marked bad".*?etcd ⇢ API Server: OK.*?missing.*?<tr class="marked bad".*?run\.ndjson:42/,
+    );
+    expect(page).toMatch(/data-mark="bad"\s*><i>8<\/i> {4}API--&gt;&gt;-Dev: 201</);
+    expect(render('html', inputOf([GREEN]))).not.toContain('data-mark="bad"');
   });
 
   test('of many instances two hundred are listed, the failing ones first, and how many more there are', () => {
     const instances = [...Array.from({ length: 300 }, (_, index) => instance(`p${index}`)), VIOLATING];
     const page = render('html', inputOf([spec({ ...RED, instances })]));
-    expect(page).toContain('and 101 more instances; the JSON report lists 1,000, the worst');
+    expect(page).toContain('Enable JavaScript to see 101 more instances');
     expect(page.match(/>pod=p\d+</g)).toHaveLength(199);
   });
 
@@ -880,7 +888,7 @@ describe('html', () => {
     expect(report.split(`${arrow?.file ?? ''}:${arrow?.line ?? 0} `)).toHaveLength(21);
   });
 
-  test.each(['text', 'html', 'json', 'junit'])('no label is too long for the %s report', (name) => {
+  test.each(reporters.map(({ name }) => name))('no label is too long for the %s report', (name) => {
     const label = 'x'.repeat(1_000_000);
     const [first] = VIOLATING.violations;
     const violations = first === undefined ? [] : [{ ...first, text: `"${label}" never happened` }];
@@ -897,14 +905,14 @@ describe('html', () => {
   test('steps are a list with a verdict on each', () => {
     const steps = RED.arrows.map((verdict) => ({ ...verdict, style: 'step' as const }));
     const page = render('html', { ...inputOf([spec({ ...RED, arrows: steps })]), diagrams: [null] });
-    expect(page).not.toContain('<svg');
+    expect(page).toMatch(/data-slot="expected"[^>]*>\s*<ol class="steps"/);
     expect(page.match(/class="ordinal"/g)).toHaveLength(7);
-    expect(page).toContain('▲ first divergence');
+    expect(page).toContain('class="mark">out of order');
   });
 
   test('a verdict without a diagram to draw still lists every arrow', () => {
     const page = render('html', { ...inputOf([RED]), diagrams: [null] });
-    expect(page).not.toContain('<svg');
+    expect(page.match(/ id="spec-1-arrow-/g)).toHaveLength(7);
     expect(page).toMatch(/<details open="open"\s*><summary>Every arrow/);
   });
 
