@@ -20,7 +20,10 @@ import {
 export type TraceOptions = Omit<SourceOptions, 'trace'> & { readonly trace?: string };
 
 /** An open trace. Its diagnostics come from `load`, `sample` or `source.summary`, and the caller prints them. */
-export interface OpenedTrace extends TraceContent, Pick<RawTrace, 'files' | 'isOver'> {}
+export interface OpenedTrace extends TraceContent, Pick<RawTrace, 'files' | 'isOver'> {
+  /** The failure of the traced command, if any, to include in reports. `withTrace` prints it. */
+  readonly errors: readonly Diagnostic[];
+}
 
 /**
  * Opens the trace, calls `use` and cleans up. Returns the exit code of `use`, unless the trace could not be opened or the
@@ -45,8 +48,8 @@ export async function withTrace(
     const raw = await obtain({ io, options, own });
     const code = await useContent(raw, { io, options, own }, use);
     if (raw.failure === undefined) return code;
-    io.err(`asdrawn: ${raw.failure.message}\n`);
-    return Math.max(raw.failure.exitCode, code === EXIT_AUTHOR_ERROR ? code : 0);
+    tell(io, [raw.failure.error], new Map());
+    return raw.failure.exitCode;
   } finally {
     for (const resource of resources) await resource.dispose();
   }
@@ -111,10 +114,11 @@ async function useContent(
   };
   if (hasErrors(raw.diagnostics)) return fail();
   try {
+    const errors = raw.failure === undefined ? [] : [raw.failure.error];
     const content = await openContent(raw, context);
     return 'problem' in content
       ? fail(content.problem)
-      : await use({ ...content, files: raw.files, isOver: raw.isOver });
+      : await use({ ...content, files: raw.files, isOver: raw.isOver, errors });
   } catch (error) {
     if (error instanceof UnreadableTrace) return fail(error.problem);
     throw error;

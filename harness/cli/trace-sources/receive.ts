@@ -8,6 +8,7 @@ import { RECEIVER_SOURCE, type Receiver } from '../../receiver/index.ts';
 import { isOtlpJson, lossDocument, type ByteInput } from '../../spans/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from '../files.ts';
 import { interruptible, type Interruption } from '../interrupt.ts';
+import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { openReceiver } from './open-receiver.ts';
 import { runCommand } from './run-command.ts';
 import { Spool } from './spool.ts';
@@ -16,7 +17,6 @@ import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 const QUIET_MS = 1000;
 /** Services started elsewhere do not get our variables, and SDKs export every 5 seconds by default. */
 const EXTERNAL_QUIET_MS = 6000;
-const EXIT_COMMAND_FAILED = 1;
 
 /** The requests received so far. Losses are written among them, so a saved trace gives the same verdict later. */
 class Recording {
@@ -86,7 +86,13 @@ async function record(
   const message = command !== undefined && signal.aborted ? 'the command was interrupted' : ended;
   if (message === null) return undefined;
   await recording.write(lossDocument(`${message}, so spans may be missing`));
-  return { message, exitCode: code() ?? EXIT_COMMAND_FAILED };
+  const error = problem(
+    'CLI415',
+    '<command>',
+    message,
+    'see its output above; the run fails even if the spans conform',
+  ).problem;
+  return { error, exitCode: code() ?? EXIT_AUTHOR_ERROR };
 }
 
 function noSpans({ counts }: Receiver, { firstRejection }: Recording): Problem {

@@ -54,7 +54,7 @@ export interface RawTrace {
   /** Problems with obtaining the trace, whatever it contains. */
   readonly diagnostics: readonly Diagnostic[];
   /** Set if the traced command did not succeed. */
-  readonly failure?: { readonly message: string; readonly exitCode: number } | undefined;
+  readonly failure?: { readonly error: Diagnostic; readonly exitCode: number } | undefined;
 }
 
 export interface OpenContext {
