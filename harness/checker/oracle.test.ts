@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { lateMessages, type Contract, type ContractMessage, type Node, type Order } from '../contract/index.ts';
-import { judgedCase, judgeNaively, seedOf, Tally, type NaiveVerdict } from '../testing/index.ts';
+import { caseCount, isDeepRun, judgedCase, judgeNaively, seedOf, Tally, type NaiveVerdict } from '../testing/index.ts';
 import type { SourcedEvent } from '../trace/index.ts';
 
 const SEED = 20_260_101;
@@ -8,7 +8,7 @@ const SEED = 20_260_101;
 describe('the cases by which checker and naive oracle are compared', () => {
   test('tell each rule from its neighbours: a checker that misread the contract would differ', () => {
     const told = new Tally();
-    const cases = 4000;
+    const cases = caseCount(600, 4000);
     for (let index = 0; index < cases; index++) {
       const { contract, events } = judgedCase(seedOf(SEED, index));
       const found = judge(contract, events);
@@ -23,8 +23,9 @@ describe('the cases by which checker and naive oracle are compared', () => {
       'unordered as ordered',
       'overtaken as in line',
     ];
-    expect(told.rare(Object.fromEntries(needed.map((name) => [name, 0.002])), cases)).toEqual([]);
-    expect(told.rare({ 'calls as sends': 0.0002, 'replies of no call': 0.0002 }, cases)).toEqual([]);
+    expect(told.rare(Object.fromEntries(needed.map((name) => [name, isDeepRun ? 0.002 : 0.001])), cases)).toEqual([]);
+    // These two are too rare for a small sample.
+    if (isDeepRun) expect(told.rare({ 'calls as sends': 0.0002, 'replies of no call': 0.0002 }, cases)).toEqual([]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { Command, CommanderError } from 'commander';
-import { printableLines } from '../diagnostics/index.ts';
+import { printableLines, withoutWorkflowCommands } from '../diagnostics/index.ts';
 import { maskOutput } from '../secrets/index.ts';
 import { addBindCommand } from './commands/bind.ts';
 import { addCheckCommand } from './commands/check.ts';
@@ -26,11 +26,11 @@ const COMMANDS = [
 
 /** Runs one command line; returns the exit code (docs/verdicts.md). */
 export async function runProgram(world: Io, args: readonly string[], version: string): Promise<number> {
-  // Errors quote user text, which must not reach the terminal as control sequences.
+  // Errors quote user text, which must not reach the terminal or a CI runner as commands.
   const io: Io = maskOutput({
     ...world,
     err: (text) => {
-      world.err(printableLines(text));
+      world.err(withoutWorkflowCommands(printableLines(text)));
     },
   });
   let code = 0;
@@ -42,7 +42,10 @@ export async function runProgram(world: Io, args: readonly string[], version: st
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     // Commander also throws after --help and --version, which are not errors.
-    return error.exitCode === 0 ? 0 : EXIT_AUTHOR_ERROR;
+    if (error.exitCode === 0) return 0;
+    const { removeReportsAfterUsageError } = await import('./gate/usage-error.ts');
+    await removeReportsAfterUsageError(io, args);
+    return EXIT_AUTHOR_ERROR;
   }
 }
 

@@ -3,3 +3,4 @@ export { hasErrors } from './types.ts';
 export { editDistance } from './edit-distance.ts';
 export { renderDiagnostic, renderDiagnostics, sortDiagnostics } from './render.ts';
 export { displayWidth, expandTabs, printable, printableJson, printableLines } from './display-width.ts';
+export { withoutWorkflowCommands } from './workflow-commands.ts';

@@ -10,7 +10,7 @@ import {
 } from '../verdict/index.ts';
 import { alignmentWords } from './alignment-words.ts';
 import { causeLine, causesOf, type Cause } from './causes.ts';
-import { withoutWorkflowCommands } from './ci/workflow-commands.ts';
+import { withoutWorkflowCommands } from '../diagnostics/index.ts';
 import { shortened } from './long-text.ts';
 import {
   arrowCounts,

@@ -3,7 +3,7 @@ import { shortened } from '../long-text.ts';
 import { resultLine } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { findingsOf, type Finding } from './findings.ts';
-import { withoutWorkflowCommands } from './workflow-commands.ts';
+import { withoutWorkflowCommands } from '../../diagnostics/index.ts';
 
 const MESSAGE_MAX = 1_500;
 
