@@ -57,6 +57,8 @@ export interface Lifeline {
   readonly label: string;
   /** Names are compared after folding (`foldName`): case, blanks, `-` and `_` do not count. */
   readonly traced: readonly Selector[];
+  /** Declared as an `actor`. */
+  readonly isActor?: true;
 }
 
 /** `POST /api/v1/pods/{pod}/binding`: `*` is one segment, `{name}` one segment captured as a parameter. */
@@ -65,10 +67,15 @@ export interface UrlTemplate {
   readonly segments: readonly TemplateSegment[];
   /** Query parameters that must be there; null: with any value. Others are free. */
   readonly query: readonly { readonly key: string; readonly value: string | null }[];
+  /** More specific templates of other arrows: `/members/self` is not a value of `/members/{id}`. */
+  readonly except?: readonly UrlTemplate[];
 }
+
+/** One segment of a path, or one word of a label. */
 export type TemplateSegment =
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'any' }
+  /** `parts`: text mixed with placeholders, as in `stock:{sku}`. `many`: an ellipsis, which matches one or more path segments. */
+  | { readonly kind: 'any'; readonly parts?: readonly TemplateSegment[]; readonly many?: true }
   | { readonly kind: 'capture'; readonly parameter: string };
 
 /** What a reply's text says of its status: one number, `4xx`, any 2xx or gRPC 0, any 4xx or 5xx; or any of several of these. */
@@ -91,6 +98,8 @@ export interface Matcher {
   readonly words?: readonly TemplateSegment[];
   /** Equal to the event's label after folding blanks and case. */
   readonly label?: string;
+  /** Other spellings that match instead of `template`, `words` or `label`, such as the label without its markup. */
+  readonly also?: readonly Pick<Matcher, 'words' | 'label'>[];
   readonly when?: string;
   readonly status?: StatusRule;
   /**
@@ -122,6 +131,8 @@ export interface ContractMessage {
   readonly kind: 'call' | 'reply' | 'send';
   /** For a reply: the contract message that it answers. */
   readonly replyOf?: number;
+  /** The arrowhead expects no reply: `-)` or `-x`. */
+  readonly oneWay?: true;
   readonly match: Matcher;
   /**
    * Whether its receipt is owed: `free` (a crossed arrow): the message may be lost; `never`: it must not be received.
@@ -292,6 +303,12 @@ export interface Contract {
   readonly parameters: readonly Parameter[];
   /** The parameters that name an instance, outer before inner (`[deployment, pod]`); empty: one instance, or one per trace id. */
   readonly key: readonly string[];
+  /** Set if the binding has `instance`: whether it chose the trace ID or the parameters in `key`. */
+  readonly instance?: 'traceId' | 'key';
+  /** Only requests whose entry call returned this status are checked. */
+  readonly entryStatus?: StatusRule;
+  /** How to report a reply that is sent while a call without a reply arrow is still open. The default is a warning. */
+  readonly unawaited?: 'violate' | 'allow';
   /** CEL: events for which it is not true are outside the contract. */
   readonly only?: string;
   /** Pairs of contract messages (earlier, later) whose drawn order is not promised. */

@@ -70,6 +70,8 @@ export interface SpanFacts {
   readonly labels: readonly string[];
   readonly sender: SpanEnd;
   readonly receiver: SpanEnd;
+  /** The message's first span has no parent, so it began a new trace. */
+  readonly startsTrace?: boolean;
   /** On a reply: the operation failed. */
   readonly failed?: boolean;
   /** `missing-parent`: a parent or linked span was not recorded. `batch`: one span processed messages of several traces. */

@@ -1,6 +1,9 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import type { Alignment, InstanceVerdict, SpecVerdict } from '../../verdict/index.ts';
+import { planCheck } from '../adaptation/plan.ts';
+import { prepareEvents } from '../adaptation/prepare.ts';
+import { reviewFindings } from '../adaptation/review.ts';
 import { alignRuns, FailedRuns, type AlignmentBounds } from '../alignment/align.ts';
 import { toldByAlignment } from '../alignment/explain.ts';
 import { machineOf } from '../automaton/compile.ts';
@@ -50,18 +53,26 @@ export interface CheckOptions extends SliceBounds {
  * `compileContract` made and any trace that a reader made.
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
+  const plan = planCheck(contract, trace);
+  const prepared = prepareEvents(plan, trace.events);
+  return assemble(
+    reviewFindings(prepared, checkPrepared(plan.contract, { ...trace, events: prepared.events }, options)),
+  );
+}
+
+function checkPrepared(contract: Contract, trace: Trace, options: CheckOptions): Findings {
   const labelling = labellerOptions(trace);
   const found = findingsOf(contract, trace, labelling, options);
   const { unanswered, ...awaiting } = labelling;
   const mayBeAnswered = !(options.complete ?? trace.ended) && (unanswered?.size ?? 0) > 0 && asksServedCall(contract);
-  if (!mayBeAnswered || !found.instances.some(isWrong)) return assemble(found);
+  if (!mayBeAnswered || !found.instances.some(isWrong)) return found;
   // While the trace goes on, what is wrong must be so, too, if these calls are answered after all.
   const sure = new Set(findingsOf(contract, trace, awaiting, options).instances.filter(isWrong).map(nameOf));
   const why = 'an event may be nested in a call that has no reply yet (record its "parent")';
-  return assemble({
+  return {
     ...found,
     instances: found.instances.map((one) => (sure.has(nameOf(one)) ? one : doubted(one, why))),
-  });
+  };
 }
 
 const isWrong = ({ outcome }: InstanceVerdict): boolean => outcome === 'violates';

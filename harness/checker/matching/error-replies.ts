@@ -1,9 +1,10 @@
 import type { Contract, ContractMessage, Matcher } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { callsOfReplies } from './call-pairs.ts';
-import { statusOf, type LabelledEvent } from './matcher.ts';
+import type { LabelledEvent } from './matcher.ts';
 import { withoutRetried } from './retries.ts';
 import { NO_RULES } from './rule-match.ts';
+import { readStatus, statusOf } from './status.ts';
 
 /** By drawn arrow: the statuses of errors that answered a call whose reply is not drawn. */
 export type FailedCalls = ReadonlyMap<number, readonly number[]>;
@@ -66,11 +67,12 @@ function asFailedReply(labelled: LabelledEvent, open: ReadonlySet<number>): Labe
   return { ...labelled, rules: { ...rules, failed: [reply] } };
 }
 
-/** The status of a reply that is an error, of gRPC or of HTTP; null: it is none. */
+/** Stands for the status of a failure that has no code, such as a timeout. */
+export const NO_CODE = -1;
+
+/** The status of an error reply, or null for any other event. */
 export function errorOf(event: TraceEvent): number | null {
-  if (event.kind !== 'reply') return null;
-  const status = statusOf(event) ?? 0;
-  return (status >= 1 && status <= 16) || status >= 400 ? status : null;
+  return event.kind === 'reply' && readStatus(event)?.failed === true ? (statusOf(event) ?? NO_CODE) : null;
 }
 
 /** Drawn solid, without a reply. */

@@ -1,27 +1,32 @@
-import {
-  compileExpression,
-  foldLabel,
-  foldName,
-  matchTemplate,
-  readRequestLine,
-  wordsMatcher,
-  type Contract,
-  type ContractMessage,
-  type ExpressionScope,
-  type Matcher,
-  type RequestLine,
-  type Selector,
-  type UrlTemplate,
-} from '../../contract/index.ts';
-import type { Trace, Attribute, SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { foldName, type Contract, type ContractMessage, type ExpressionScope } from '../../contract/index.ts';
+import type { Trace, SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { Recent } from '../base/bounded-map.ts';
 import { oneWayMessages, unansweredCalls } from './call-pairs.ts';
+import {
+  callsAnswered,
+  compileMessage,
+  hasText,
+  isAsMessage,
+  isAsReply,
+  isReceivedAsDrawn,
+  receiptFits,
+  signOf,
+  type CompiledMessage,
+  type CompiledVia,
+} from './compiled-message.ts';
+import { attributeOf } from './content.ts';
 import { OpenCalls, type CallLabel, type ClosedCall, type OpenCall } from './open-calls.ts';
+import { perContract } from './per-contract.ts';
 import { answerAmong, answeredCalls, boundAnswers, isOverAtOnce } from './reply-limits.ts';
 import type { RuleLabel } from './rule-match.ts';
-import { asksStatusAlone, isOtherStatus, withoutSilent, allowsStatus, isNumbered, type Reading } from './status.ts';
+import { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, type Test } from './selectors.ts';
+import { readStatus, statusFits, asksStatusAlone, withoutSilent, type Reading } from './status.ts';
 import { NO_VALUES, ValueSets, type Values } from './value-sets.ts';
 
+export { callsAnswered, isAsReply } from './compiled-message.ts';
+export { contentOf } from './content.ts';
+export { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, type Test } from './selectors.ts';
+export { statusFits, statusOf } from './status.ts';
 export type { Values } from './value-sets.ts';
 
 /** What an event can be, before anybody asks for order. */
@@ -39,6 +44,11 @@ export interface Label {
   readonly call?: number;
   /** That call was answered already, and it is no answer. */
   readonly isLate?: true;
+}
+
+/** An event that may be marked as part of a request that the diagram does not describe. */
+export interface ScopedEvent extends TraceEvent {
+  readonly isOutOfScope?: boolean;
 }
 
 export interface LabelledEvent extends Label {
@@ -66,13 +76,6 @@ export const REMEMBERED_MAX = 1_000_000;
 
 /** How far a chain of parents is followed: a real one is a few calls deep, a longer one is a loop. */
 const PARENTS_MAX = 1_000;
-
-export type Test = (scope: ExpressionScope) => boolean;
-
-export interface CompiledSelector {
-  readonly name: string;
-  readonly when: Test | null;
-}
 
 /** A message that an event can be, judged by the event alone. `isAsDrawn`: its status and its receipt are what is drawn. */
 export interface Candidate {
@@ -117,6 +120,20 @@ export function labellerOptions({ begun, events }: Pick<Trace, 'begun' | 'events
 export const hasParents = (events: readonly SourcedEvent[]): boolean =>
   events.some(({ event }) => event.parent !== undefined);
 
+/** The parts of a matcher that do not depend on the trace. */
+const compiledParts = perContract((contract) => ({
+  selectors: contract.lifelines.map((lifeline) => lifeline.traced.map(compileSelector)),
+  messages: contract.messages.filter(({ entry }) => entry === undefined).map(compileMessage),
+  boundAnswers: boundAnswers(contract),
+  answerable: answeredCalls(contract),
+  oneWay: oneWayMessages(contract),
+  byEnds: new Map<string, Map<string, readonly CompiledMessage[]>>(),
+  folded: new Map<string, string>(),
+}));
+
+/** The name caches outlive a trace, so they are emptied when they reach this size. */
+const NAMES_CACHED_MAX = 10_000;
+
 /** Labels the events of one trace, in order. What an event can be depends on what its call and its parents can be. */
 export class Labeller {
   readonly #contract: Contract;
@@ -130,9 +147,9 @@ export class Labeller {
     readonly valueOf: (scope: ExpressionScope) => string | null;
   }[];
   /** Messages by the names of both ends, as the trace writes them: few names, many events. */
-  readonly #byEnds = new Map<string, Map<string, readonly CompiledMessage[]>>();
+  readonly #byEnds: Map<string, Map<string, readonly CompiledMessage[]>>;
   readonly #lists = new Map<string, readonly number[]>();
-  readonly #folded = new Map<string, string>();
+  readonly #folded: Map<string, string>;
   readonly #remembered: Recent<Remembered>;
   readonly #openCalls: OpenCalls;
   readonly #links: readonly string[];
@@ -153,11 +170,15 @@ export class Labeller {
   #within: Within | null = null;
 
   constructor(contract: Contract, options: LabellerOptions) {
+    const compiled = compiledParts(contract);
     this.#contract = contract;
     this.#options = options;
+    if (compiled.folded.size > NAMES_CACHED_MAX) for (const cache of [compiled.folded, compiled.byEnds]) cache.clear();
     this.#only = testOf(contract.only);
-    this.#selectors = contract.lifelines.map((lifeline) => lifeline.traced.map(compileSelector));
-    this.#messages = contract.messages.filter(({ entry }) => entry === undefined).map(compileMessage);
+    this.#selectors = compiled.selectors;
+    this.#messages = compiled.messages;
+    this.#byEnds = compiled.byEnds;
+    this.#folded = compiled.folded;
     this.#connected = new Set((contract.connections ?? []).map(([low, high]) => `${low}-${high}`));
     this.#hasWhens = contract.lifelines.some(({ traced }) => traced.some(({ when }) => when !== undefined));
     this.#standing = new Set(contract.standing.map((entry) => entry.message));
@@ -166,9 +187,9 @@ export class Labeller {
     ];
     const rememberedMax = options.rememberedMax ?? REMEMBERED_MAX;
     this.#openCalls = new OpenCalls(rememberedMax, contract.key);
-    this.#boundAnswers = boundAnswers(contract);
-    this.#answerable = answeredCalls(contract);
-    this.#oneWay = oneWayMessages(contract);
+    this.#boundAnswers = compiled.boundAnswers;
+    this.#answerable = compiled.answerable;
+    this.#oneWay = compiled.oneWay;
     this.#remembered = new Recent(rememberedMax);
     this.#hops = new Recent(rememberedMax);
     this.#parameters = contract.parameters.flatMap(({ name, from }) =>
@@ -249,8 +270,8 @@ export class Labeller {
   }
 
   /** Does `only` let it into the contract? */
-  #isInScope(event: TraceEvent): boolean {
-    return this.#only === null || this.#only(event);
+  #isInScope(event: ScopedEvent): boolean {
+    return event.isOutOfScope !== true && (this.#only === null || this.#only(event));
   }
 
   #fold(name: string): string {
@@ -317,7 +338,7 @@ export class Labeller {
 
   #withoutSilent(possible: readonly CompiledMessage[], event: TraceEvent, own: Values): readonly CompiledMessage[] {
     if (event.kind !== 'reply' || !possible.some(({ message }) => asksStatusAlone(message))) return possible;
-    if (statusOf(event) !== undefined || !possible.some((compiled) => hasText(compiled, event))) return possible;
+    if (readStatus(event) !== undefined || !possible.some((compiled) => hasText(compiled, event))) return possible;
     const readings = possible
       .filter((compiled) => this.#match(compiled, event, own) !== null)
       .map((compiled) => ({
@@ -362,7 +383,7 @@ export class Labeller {
   #kindFits(message: ContractMessage, event: TraceEvent): boolean {
     switch (message.kind) {
       case 'call':
-        return event.kind === 'call';
+        return event.kind === 'call' || (event.span !== undefined && (event.kind === 'async' || event.kind === 'self'));
       case 'reply':
         return event.kind === 'reply' || (isAsMessage(message, event) && isReceivedAsDrawn(message, event));
       case 'send':
@@ -536,185 +557,7 @@ export class Labeller {
 const isOneOf = (calls: readonly number[], { messages }: CallLabel): boolean =>
   calls.some((message) => messages.includes(message));
 
-interface CompiledVia {
-  readonly relays: readonly (readonly CompiledSelector[])[];
-  readonly link: string;
-}
-
-interface CompiledMessage {
-  readonly message: ContractMessage;
-  readonly via: CompiledVia | null;
-  /** What the event must say, apart from its ends: the captured parameters, or null. */
-  readonly content: (event: TraceEvent) => Values | null;
-  /** The same of a reply that a solid arrow is drawn for. */
-  readonly replyContent: (event: TraceEvent) => Values | null;
-  /** The same of a message by itself that a dashed arrow is drawn for. */
-  readonly messageContent: (event: TraceEvent) => Values | null;
-}
-
-/** Is the event a reply, and the message a solid arrow that may be drawn for one? */
-export const isAsReply = ({ match }: ContractMessage, { kind }: TraceEvent): boolean =>
-  kind === 'reply' && match.orReply !== undefined;
-
-/** Is the event no reply, and the message a dashed arrow that may be drawn for such a one? */
-const isAsMessage = ({ kind, match }: ContractMessage, event: TraceEvent): boolean =>
-  kind === 'reply' && event.kind !== 'reply' && match.orMessage !== undefined;
-
-/** What is lost is only what is drawn so. */
-const isReceivedAsDrawn = ({ receipt }: ContractMessage, { kind }: TraceEvent): boolean =>
-  kind !== 'lost' || receipt !== undefined;
-
-/** The messages of which a reply must answer one, to be this message; null: any. */
-export function callsAnswered(message: ContractMessage, event: TraceEvent): readonly number[] | null {
-  if (isAsReply(message, event)) return message.match.orReply?.calls ?? null;
-  if (isAsMessage(message, event)) return null;
-  return message.kind === 'reply' && message.replyOf !== undefined ? [message.replyOf] : null;
-}
-
-/** What tells that an event is this message, which it can be, if it is a reply without a status. */
-function signOf(compiled: CompiledMessage, event: TraceEvent): Reading['sign'] {
-  if (event.kind !== 'reply' || statusOf(event) !== undefined) return null;
-  if (hasText(compiled, event)) return 'text';
-  const { message } = compiled;
-  return asksStatusAlone(message) && isOtherStatus(event.label, message) ? 'silence' : null;
-}
-
-/** Is the label of a reply what is drawn at a dashed arrow? */
-function hasText({ message, content, messageContent }: CompiledMessage, event: TraceEvent): boolean {
-  if (message.kind === 'reply') return messageContent(event) !== null;
-  const { label, words } = message.match;
-  return !isAsReply(message, event) && (label ?? words) !== undefined && content(event) !== null;
-}
-
-const FREE: Matcher['inside'] = { kind: 'free' };
-const NOTHING_CAPTURED: Values = new Map();
-
-function compileMessage(message: ContractMessage): CompiledMessage {
-  const { match } = message;
-  return {
-    message,
-    via:
-      match.via === undefined
-        ? null
-        : { relays: match.via.relays.map((relay) => relay.map(compileSelector)), link: match.via.link },
-    content: contentOf(match),
-    replyContent: replyContentOf(match),
-    messageContent: match.orMessage === undefined ? () => null : contentOf({ label: match.orMessage, inside: FREE }),
-  };
-}
-
-/** A reply fits by its label, with or without the status that begins it, or by a number that the drawn text names. */
-function replyContentOf(match: Matcher): CompiledMessage['replyContent'] {
-  const byLabel = contentOf(match);
-  const { orReply } = match;
-  if (orReply?.calls == null) return byLabel;
-  const test = testOf(match.when);
-  return (event) => {
-    const captures = byLabel(event) ?? byLabel({ ...event, label: event.label.replace(LEADING_STATUS, '') });
-    if (captures !== null) return captures;
-    const isNamed = isNumbered(orReply.status, statusOf(event)) && (test === null || test(event));
-    return isNamed ? NOTHING_CAPTURED : null;
-  };
-}
-
-export function contentOf({ when, label, template, words }: Matcher): CompiledMessage['content'] {
-  const test = testOf(when);
-  const wordsIn = words === undefined ? null : wordsMatcher(words);
-  const folded = label === undefined ? null : foldLabel(label);
-  // Labels repeat: folding one text again and again would cost more than all the rest.
-  const equalLabels = new Map<string, boolean>();
-  const isLabel = (text: string): boolean => {
-    let isEqual = equalLabels.get(text);
-    if (isEqual === undefined) {
-      isEqual = foldLabel(text) === folded;
-      if (equalLabels.size < LABELS_CACHED_MAX) equalLabels.set(text, isEqual);
-    }
-    return isEqual;
-  };
-  return (event) => {
-    if (folded !== null && !isLabel(event.label)) return null;
-    const captures =
-      wordsIn !== null
-        ? wordsIn(event.label)
-        : template === undefined
-          ? NOTHING_CAPTURED
-          : captureRequest(template, event);
-    return captures === null || (test !== null && !test(event)) ? null : captures;
-  };
-}
-
-const LABELS_CACHED_MAX = 1_000;
-
-function captureRequest(template: UrlTemplate, event: TraceEvent): Values | null {
-  const request = requestOf(event);
-  return request === null ? null : matchTemplate(template, request.method, request.path, request.query);
-}
-
-/** Method, path and query of an event: from OpenTelemetry's HTTP attributes, else from a label of that form. */
-function requestOf(event: TraceEvent): RequestLine | null {
-  const method = attributeOf(event, 'http.request.method');
-  const path = attributeOf(event, 'url.path');
-  if (typeof method !== 'string' || typeof path !== 'string') return readRequestLine(event.label);
-  const query = attributeOf(event, 'url.query');
-  return { method, path, query: typeof query === 'string' ? query : null };
-}
-
-/** An attribute by its own name: `constructor` is one only if the trace says so. */
-function attributeOf({ attributes }: TraceEvent, name: string): Attribute | undefined {
-  return attributes !== undefined && Object.hasOwn(attributes, name) ? attributes[name] : undefined;
-}
-
-/** The status that a reply shows: its own field, OpenTelemetry's attributes, or a label that begins with one (`401 Unauthorized`). */
-export function statusOf(event: TraceEvent): number | undefined {
-  if (event.status !== undefined) return event.status;
-  const attribute = attributeOf(event, 'http.response.status_code') ?? attributeOf(event, 'rpc.grpc.status_code');
-  if (typeof attribute === 'number') return attribute;
-  const leading = LEADING_STATUS.exec(event.label)?.[1];
-  return leading === undefined ? undefined : Number(leading);
-}
-
-const LEADING_STATUS = /^\s*([1-5]\d\d)(?!\d)/;
-
-/** A message that must not be received fits only an event that shows no receipt. */
-function receiptFits({ receipt }: ContractMessage, { kind, point }: TraceEvent): boolean {
-  return receipt !== 'never' || kind === 'lost' || point === 'send';
-}
-
-/** Is its status what is drawn, as far as it shows one? */
-export function statusFits({ status: drawn, orReply }: Matcher, event: TraceEvent): boolean {
-  const rule = event.kind === 'reply' ? (drawn ?? orReply?.status) : drawn;
-  if (rule === undefined) return true;
-  const status = statusOf(event);
-  // A status that the trace does not show proves nothing; the verdict remarks how often that happened.
-  if (status === undefined) return true;
-  return allowsStatus(rule, status);
-}
-
 const hopKey = (from: string, to: string, link: string): string => `${from}>${to}#${link}`;
-
-export function compileSelector(selector: Selector): CompiledSelector {
-  return { name: foldName(selector.name), when: testOf(selector.when) };
-}
-
-export function matchesAny(selectors: readonly CompiledSelector[], folded: string, scope: ExpressionScope): boolean {
-  return selectors.some(({ name, when }) => name === folded && (when === null || when(scope)));
-}
-
-export function testOf(expression: string | undefined): Test | null {
-  if (expression === undefined) return null;
-  const compiled = compileExpression(expression);
-  if ('error' in compiled) throw new Error(`"${expression}" was compiled when the contract was made, and now is not`);
-  return compiled.test;
-}
-
-export function valueOf(expression: string): (scope: ExpressionScope) => string | null {
-  const compiled = compileExpression(expression);
-  if ('error' in compiled) throw new Error(`"${expression}" was compiled when the contract was made, and now is not`);
-  return (scope) => {
-    const value = compiled.value(scope);
-    return value === undefined || value === '' ? null : String(value);
-  };
-}
 
 /** For each event of the trace, the drawn arrows that it can be taken for; empty: it is outside this contract. */
 export function arrowsOfEvents(contract: Contract, trace: Trace): readonly (readonly number[])[] {
@@ -723,16 +566,6 @@ export function arrowsOfEvents(contract: Contract, trace: Trace): readonly (read
     const { messages, wrongStatus } = labeller.label(event);
     return [...new Set([...messages, ...wrongStatus].map((message) => contract.messages[message]?.drawn ?? -1))];
   });
-}
-
-/** The drawn arrows for which some event of the trace can be taken just as they are drawn, with their status. */
-export function arrowsSeen(contract: Contract, trace: Trace): ReadonlySet<number> {
-  const labeller = new Labeller(contract, labellerOptions(trace));
-  return new Set(
-    trace.events.flatMap(({ event }) =>
-      labeller.label(event).messages.map((message) => contract.messages[message]?.drawn ?? -1),
-    ),
-  );
 }
 
 /** What an event can be taken for; a reply with a status that is not drawn is taken for the reply it would be. */
@@ -745,3 +578,13 @@ export const readingsOfEvent = ({ messages, wrongStatus, rules }: Label): readon
   ...wrongStatus,
   ...(rules?.denied ?? []),
 ];
+
+/** The indexes of the arrows that at least one event matches, including its status. */
+export function arrowsSeen(contract: Contract, trace: Trace): ReadonlySet<number> {
+  const labeller = new Labeller(contract, labellerOptions(trace));
+  return new Set(
+    trace.events.flatMap(({ event }) =>
+      labeller.label(event).messages.map((message) => contract.messages[message]?.drawn ?? -1),
+    ),
+  );
+}

@@ -90,7 +90,8 @@ function standingOf(
   if (reply === undefined) return 'unanswered';
   const event = facts.trace[reply]?.event;
   const status = event === undefined ? undefined : statusOf(event);
-  if (status === undefined || !facts.on.includes(status)) return 'over';
+  const isRetryable = status === undefined ? event?.span?.failed === true : facts.on.includes(status);
+  if (!isRetryable) return 'over';
   return reply < later ? 'failed' : 'open';
 }
 

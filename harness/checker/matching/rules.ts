@@ -2,6 +2,7 @@ import type { Contract, ContractMessage, EventPattern } from '../../contract/ind
 import type { TraceEvent } from '../../trace/index.ts';
 import { testOf, valueOf, type Label, type Test, type Values } from './matcher.ts';
 import { EventMatcher } from './pattern.ts';
+import { perContract } from './per-contract.ts';
 import { NO_RULES } from './rule-match.ts';
 
 /** Adds to a label what the rules of one contract say; null where the contract has no such rule. */
@@ -10,8 +11,10 @@ export function rulesOf(contract: Contract): Rules | null {
     contract.forbidden !== undefined ||
     contract.ends !== undefined ||
     contract.messages.some(({ entry }) => entry !== undefined);
-  return hasRules ? new Rules(contract) : null;
+  return hasRules ? compiledRules(contract) : null;
 }
+
+const compiledRules = perContract((contract) => new Rules(contract));
 
 class Rules {
   readonly #only: Test | null;

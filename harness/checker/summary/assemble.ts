@@ -1,8 +1,10 @@
 import type { Trace } from '../../trace/index.ts';
 import { worstOf, type ArrowVerdict, type SpecVerdict, type UnmatchedTraffic } from '../../verdict/index.ts';
+import { countedText } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import type { Findings } from './findings.ts';
 import { clockRemarks, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
+import { suspectedTypos } from './suspected-typos.ts';
 import { unseenNames } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
 import { remarksOf, uncheckedIn } from './warnings.ts';
@@ -26,7 +28,10 @@ export function assemble(findings: Findings): SpecVerdict {
   const unseen = unseenNames(contract, named, { isVacuous, isWhole, count: events });
   const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
   const notes = uncheckedIn(findings);
-  const unchecked = notes.status.length + notes.unsure.length + notes.gaps.length;
+  const { counted = [] } = findings;
+  const typos = suspectedTypos(findings, arrows);
+  const unchecked = [notes.status, notes.unsure, notes.gaps, typos, counted.filter((one) => one.isUnchecked)].flat()
+    .length;
   const taken = inside - (findings.ignored ?? []).length - (findings.leftOut ?? 0);
   return {
     v: 1,
@@ -46,6 +51,8 @@ export function assemble(findings: Findings): SpecVerdict {
       ...unseen.causes,
       ...unseen.others,
       ...remarksOf(findings, arrows, notes),
+      ...typos,
+      ...counted.map(countedText),
       ...clockRemarks(contract, latencies),
     ],
     ...(unchecked === 0 ? {} : { unchecked }),

@@ -3,6 +3,7 @@ import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { FailedCalls } from '../matching/error-replies.ts';
 import type { LabelledEvent } from '../matching/matcher.ts';
+import type { Counted } from './counted.ts';
 import type { ForeignCause } from './cross-instance.ts';
 
 /** What was found out about a trace, or about several logs. */
@@ -15,6 +16,8 @@ export interface Findings {
   readonly instances: readonly InstanceVerdict[];
   readonly reason: string | null;
   readonly failed: FailedCalls;
+  /** Warnings that relate several events, and so cannot be derived from examples. */
+  readonly counted?: readonly Counted[];
   /** Of those inside, the events without the whole key that no instance took; a stream does not follow them. */
   readonly ignored?: readonly LabelledEvent[];
   /** By drawn arrow: instances that were given an event of another one; a stream does not count them. */

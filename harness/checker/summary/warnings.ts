@@ -5,8 +5,10 @@ import { unique } from '../automaton/step.ts';
 import { grouped } from '../base/group-by.ts';
 import { callsOfReplies } from '../matching/call-pairs.ts';
 import { statuslessAnswersOf, errorOf } from '../matching/error-replies.ts';
-import { candidatesOfEvent, statusOf, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
 import { EventMatcher } from '../matching/pattern.ts';
+import { isStatusChecked, readStatus } from '../matching/status.ts';
+import { arrowsText, arrowText, NAMED_MAX } from './arrow-names.ts';
 import { danglingNames } from './dangling-ids.ts';
 import { countAll, type Findings } from './findings.ts';
 import { loneDomains } from './isolated-clocks.ts';
@@ -22,11 +24,12 @@ export function remarksOf(
   const unseen = neverSeen({ arrows, instances });
   if (unseen.length > 0 && unseen.length < arrows.length)
     remarks.push(`never seen in this trace: ${unseen.map((arrow) => arrowText(contract, arrow)).join(', ')}`);
-  if (!hasOneDomain(trace.events) && instances.some(({ outcome }) => outcome === 'inconclusive'))
+  const isFromSpans = trace.events[0]?.event.span !== undefined;
+  if (!isFromSpans && !hasOneDomain(trace.events) && instances.some(({ outcome }) => outcome === 'inconclusive'))
     remarks.push(
       'between domains only replyTo, parent, causes and receipts in another domain (receivedDomain) prove an order: more of them may decide what is inconclusive here',
     );
-  if (findings.isWhole === true && !hasOneDomain(trace.events))
+  if (findings.isWhole === true && !isFromSpans && !hasOneDomain(trace.events))
     remarks.push(
       ...loneDomains(
         trace.events,
@@ -35,7 +38,7 @@ export function remarksOf(
     );
   remarks.push(...status);
   const isRepeated = instances.some(({ violations }) => violations.some(({ kind }) => kind === 'repeated'));
-  if (contract.key.length === 0 && isRepeated)
+  if (contract.key.length === 0 && isRepeated && !isFromSpans)
     remarks.push(
       'if what happened again belongs to another run, name the parameter that tells runs apart (`instance` in the binding), or record trace ids',
     );
@@ -75,18 +78,19 @@ function unsureRemarks(findings: Findings): readonly string[] {
 
 function statusRemarks({ contract, trace, inside, tally }: Findings): readonly string[] {
   const remark = (events: readonly SourcedEvent[], where: string): readonly string[] => {
-    const count = countAll(
-      events.filter(({ event }) => statusOf(event) === undefined),
-      tally,
-    );
+    const count = countAll(events, tally);
     const replies = count === 1 ? '1 reply shows' : `${count} replies show`;
     return count === 0 ? [] : [`${replies} no status, where ${where}: that was not checked`];
   };
   const named = inside.filter(({ messages }) =>
     messages.some((one) => contract.messages[one]?.match.status !== undefined),
   );
+  const hasUncheckedStatus = ({ messages, sourced }: LabelledEvent): boolean =>
+    !messages
+      .flatMap((one) => contract.messages[one]?.match.status ?? [])
+      .some((rule) => isStatusChecked(rule, sourced.event));
   const ofDrawing = remark(
-    named.map(({ sourced }) => sourced),
+    named.filter(hasUncheckedStatus).map(({ sourced }) => sourced),
     'the drawing names one',
   );
   if (contract.errors !== 'violate') return ofDrawing;
@@ -96,7 +100,7 @@ function statusRemarks({ contract, trace, inside, tally }: Findings): readonly s
   return [
     ...ofDrawing,
     ...remark(
-      others.flatMap(([reply]) => trace.events[reply] ?? []),
+      others.flatMap(([reply]) => trace.events[reply] ?? []).filter(({ event }) => readStatus(event) === undefined),
       'errors violate',
     ),
   ];
@@ -119,23 +123,11 @@ function sharedRemarks({ contract, shared = [] }: Findings, key: string): readon
   ];
 }
 
-/** The first few, as they are drawn. */
-function arrowsText(contract: Contract, arrows: readonly number[]): string {
-  const named = arrows
-    .toSorted((a, b) => a - b)
-    .slice(0, NAMED_MAX)
-    .map((arrow) => arrowText(contract, contract.drawn[arrow]));
-  return `${named.join(', ')}${arrows.length > NAMED_MAX ? ` and ${arrows.length - NAMED_MAX} more` : ''}`;
-}
-
 const gapRemarks = ({ contract }: Findings): readonly string[] =>
   (contract.gaps ?? []).map(
     ({ text, ...at }) =>
       `${placeName(contract, at)} refers to${text === '' ? ' another drawing' : ` "${text}"`}: what happens there was not checked`,
   );
-
-/** Arrows that are named in one remark. */
-const NAMED_MAX = 5;
 
 /** Events that carry the parameter by which instances are told apart only through others. */
 function keylessRemarks({ contract, inside, tally }: Findings, key: string): readonly string[] {
@@ -209,10 +201,6 @@ function foreignRemarks({ contract, foreign = [] }: Findings, key: string): read
     return `${arrowText(contract, arrow)} was set off ${times} by ${arrowText(contract, cause)} of another "${key}" (${place}, by ${other}); if that is wrong, say so in the binding: \`inside: ${cause?.text ?? ''}\``;
   });
 }
-
-/** `line 18 "bind pod"`. */
-const arrowText = (contract: Contract, arrow: DrawnArrow | undefined): string =>
-  `${placeName(contract, arrow)}${arrow === undefined || arrow.text === '' ? '' : ` "${arrow.text}"`}`;
 
 /** The arrow that is drawn solid for the reply to this one, with its status. */
 function solidReplyTo({ messages }: Contract, arrow: number): number | undefined {

@@ -52,7 +52,10 @@ const lifelineOf = (id: string, label: string): Lifeline => ({
 
 /** Flattens a diagram of messages. */
 export function drawingOf(diagram: Diagram): Drawing {
-  const lifelines = diagram.participants.map(({ id, label }) => lifelineOf(id, onOneLine(label === '' ? id : label)));
+  const lifelines = diagram.participants.map(({ id, label, kind }): Lifeline => ({
+    ...lifelineOf(id, onOneLine(label === '' ? id : label)),
+    ...(kind === 'actor' ? { isActor: true } : {}),
+  }));
   const indexById = new Map(diagram.participants.map(({ id }, index) => [id, index]));
   const endOf = (id: string | null): number | null => (id === null ? null : (indexById.get(id) ?? null));
   const nameOf = (id: string | null): string => (id === null ? '' : (lifelines[endOf(id) ?? -1]?.label ?? id));

@@ -79,6 +79,12 @@ const ways = {
   erratum: { ...why, description: 'drawn wrong: match and when hold instead of the drawn text. The reason' },
 } as const;
 
+const reply = {
+  type: 'boolean',
+  description:
+    'true: a solid arrow is the reply to the latest open call. false: a dashed arrow is a message, not a reply.',
+} as const;
+
 const omitted = {
   absent: { ...why, description: 'this system never sends it: removed, and its order with it. The reason' },
   unobservable: {
@@ -165,7 +171,7 @@ export const BINDING_SCHEMA = {
       minLength: 1,
       minProperties: 1,
       additionalProperties: false,
-      properties: { ...ways, ...omitted },
+      properties: { ...ways, ...omitted, reply },
       dependencies: MESSAGE_CONFLICTS,
     },
     messageOrOccurrences: {
@@ -173,7 +179,7 @@ export const BINDING_SCHEMA = {
       minLength: 1,
       minProperties: 1,
       additionalProperties: false,
-      properties: { ...ways, ...omitted },
+      properties: { ...ways, ...omitted, reply },
       dependencies: MESSAGE_CONFLICTS,
       minItems: 1,
       items: { $ref: '#/definitions/message' },
@@ -343,6 +349,18 @@ export const BINDING_SCHEMA = {
       enum: ['sequential', 'once'],
       default: 'sequential',
       description: 'whether an instance that is over may go through the drawing again',
+    },
+    entryStatus: {
+      type: ['integer', 'string', 'array'],
+      minItems: 1,
+      items: { type: ['integer', 'string'] },
+      description: 'Checks only requests whose entry call returned this status: 201, 2xx, OK, or a list of them.',
+    },
+    unawaited: {
+      enum: ['warn', 'violate', 'allow'],
+      default: 'warn',
+      description:
+        'How to report a participant that replies while its own call, which has no reply arrow, is still open.',
     },
     errors: {
       enum: ['note', 'violate'],

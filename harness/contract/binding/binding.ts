@@ -21,6 +21,8 @@ export interface BindingContent {
   readonly within?: Readonly<Record<string, string>>;
   readonly forbid?: Readonly<Record<string, EventBinding>>;
   readonly runs?: 'sequential' | 'once';
+  readonly entryStatus?: number | string | readonly (number | string)[];
+  readonly unawaited?: 'warn' | 'violate' | 'allow';
   readonly errors?: 'note' | 'violate';
   readonly retry?: number;
   readonly retryOn?: readonly number[];
@@ -58,6 +60,7 @@ export interface MessageDetails {
   readonly erratum?: string;
   readonly absent?: string;
   readonly unobservable?: string;
+  readonly reply?: boolean;
   readonly lost?: boolean;
   readonly retry?: number;
   readonly retryOn?: readonly number[];

@@ -1,5 +1,6 @@
 import type { Read } from '../../diagnostics/index.ts';
 import { arrivals, connectedParticipants, type Diagram, type Fragment, type Place } from '../../diagram/index.ts';
+import { withArrowRoles } from '../arrows/arrow-roles.ts';
 import { Addresses, lifelineNamed } from '../arrows/addresses.ts';
 import { boundArrows, type Bound } from '../arrows/bound-arrows.ts';
 import { drawingOf, drawnFragments, type Drawing } from '../arrows/drawing.ts';
@@ -37,6 +38,7 @@ import { messagesIn, nodesOf } from '../walk-term.ts';
 import { planArrows, type ArrowPlan } from './arrow-plans.ts';
 import { withEntries } from './entries.ts';
 import { chooseFragments } from './fragment-choices.ts';
+import { entryStatusOf, instanceKey } from './instances.ts';
 import { lifetimesOf } from './lifetimes.ts';
 import { draftMessages, replacedArrows, withKeys } from './messages.ts';
 import { refuseBreaks, refuseDepth, refuseForeignKeys, refuseLength } from './refusals.ts';
@@ -48,6 +50,8 @@ export interface CompileOptions {
   readonly order?: Order;
   /** `false`: judge the bare drawing, as if the binding said nothing of what differs (absent, erratum, unordered, ordered). */
   readonly errata?: boolean;
+  /** Traced names for participants that the binding does not name. Entries for other participants are ignored. */
+  readonly participants?: BindingContent['participants'];
 }
 
 /**
@@ -93,7 +97,13 @@ function show(diagram: Diagram, content: BindingContent, findings: Findings): Sh
   refuseLength(drawing, findings);
   const addresses = new Addresses(drawing);
   const bound = boundArrows(content.messages, drawing, addresses, findings);
-  return { drawing, bound, addresses, choices: chooseFragments(diagram, content, findings), steps: [] };
+  return {
+    drawing: withArrowRoles(drawing, bound),
+    bound,
+    addresses,
+    choices: chooseFragments(diagram, content, findings),
+    steps: [],
+  };
 }
 
 function compile(diagram: Diagram, binding: Binding | null, options: CompileOptions, findings: Findings): Contract {
@@ -101,14 +111,15 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
   const content = options.errata === false ? withoutErrata(said) : said;
   const { drawing, bound, addresses, choices, steps } = show(diagram, content, findings);
   const order = options.order ?? content.order ?? 'lifeline';
-  const lifelines = traceParticipants(drawing.lifelines, content, findings);
+  const lifelines = traceParticipants(drawing.lifelines, content, options.participants, findings);
   const parameters = new Parameters(declaredParameters(content));
   const pairing = pair(diagram, drawing, choices, findings);
   const plans = planArrows(drawing, bound, pairing, content, findings);
   const answerable = answerableCalls(drawing.arrows, new Set(pairing.callOf.values()), diagram.fragments);
   const sources = { plans, lifelines, drawn: drawing.drawn, pairing, answerable, parameters, addresses, findings };
   const drafts = draftMessages(sources);
-  const key = keyOf(binding, parameters, findings);
+  const instance = instanceKey(binding, parameters, findings);
+  const { key } = instance;
   const messages = withKeys(drafts, key.at(-1), sources);
   const term = termOf(diagram, { drawing, choices, steps, plans, messages, key, findings });
   const overtaken = overtakenArrows(diagram);
@@ -138,7 +149,9 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     messages: withEntries(messages, term),
     term,
     parameters: parameters.list,
-    key,
+    ...instance,
+    ...entryStatusOf(content, findings),
+    ...(content.unawaited === undefined || content.unawaited === 'warn' ? {} : { unawaited: content.unawaited }),
     ...(content.only === undefined ? {} : { only: content.only }),
     unordered: unorderedPairs(plans, unordered, overtaken),
     ...listed(
@@ -247,9 +260,12 @@ const listed = <Key extends string, Entry>(key: Key, entries: readonly Entry[]):
 function traceParticipants(
   lifelines: readonly Lifeline[],
   content: BindingContent,
+  defaults: BindingContent['participants'],
   findings: Findings,
 ): readonly Lifeline[] {
   const traced = new Map<number, readonly Selector[]>();
+  for (const [name, selectors] of Object.entries(defaults ?? {}))
+    traced.set(lifelineNamed(lifelines, name), [selectors].flat().map(selectorOf));
   for (const [name, selectors] of Object.entries(content.participants ?? {})) {
     const index = lifelineNamed(lifelines, name);
     if (index < 0) {
@@ -301,26 +317,6 @@ function pair(diagram: Diagram, drawing: Drawing, choices: FragmentChoices, find
 }
 
 const SKIPPABLE: ReadonlySet<string> = new Set(['opt', 'loop', 'break']);
-
-/** Guessed parameters name an instance only where no binding says what does. */
-function keyOf(binding: Binding | null, parameters: Parameters, findings: Findings): readonly string[] {
-  const last = parameters.list.filter(({ guessed }) => guessed === (binding === null)).at(-1);
-  const instance = binding?.content.instance;
-  if (instance === undefined) return last === undefined ? [] : [last.name];
-  const names = [instance].flat();
-  for (const [position, name] of names.entries())
-    if (parameters.get(name) === undefined)
-      findings.atValue(typeof instance === 'string' ? ['instance'] : ['instance', position], {
-        code: 'BND124',
-        message: `${quoted(name)} is no declared parameter`,
-        hint: suggest(
-          name,
-          parameters.list.map((parameter) => parameter.name),
-          'parameters',
-        ),
-      });
-  return names.filter((name) => parameters.get(name) !== undefined);
-}
 
 interface TermSources {
   readonly drawing: Drawing;

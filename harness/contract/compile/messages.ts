@@ -9,6 +9,7 @@ import { capturesOf, matchDrawnText, Parameters, showsExample } from '../pattern
 import { readStatusRule } from '../patterns/status-rule.ts';
 import type { ContractMessage, DrawnArrow, Lifeline, Matcher, Replaced } from '../types.ts';
 import type { ArrowPlan } from './arrow-plans.ts';
+import { preferSpecific } from './overlaps.ts';
 
 /** Where the messages of a contract are made from. */
 export interface MessageSources {
@@ -31,7 +32,9 @@ const LINK = 'etcd.revision';
 
 /** The alphabet, without knowing yet which parameter is the key: the drawing's own placeholders are found on the way. */
 export function draftMessages(sources: MessageSources): readonly Draft[] {
-  return sources.plans.flatMap((plan) => (plan.omitted === null ? draftsOf(plan, sources) : []));
+  const drafts = sources.plans.flatMap((plan) => (plan.omitted === null ? draftsOf(plan, sources) : []));
+  const bound = new Set(sources.plans.flatMap(({ arrow, bound: entry }) => (entry === null ? [] : [arrow.drawn])));
+  return preferSpecific(drafts, bound);
 }
 
 function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
@@ -46,6 +49,7 @@ function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
     to: arrow.to,
     kind,
     ...(call === undefined ? {} : { replyOf: call }),
+    ...(arrow.isOneWay && kind === 'send' ? { oneWay: true as const } : {}),
     ...receiptOf(plan),
     ...(plan.retry === null ? {} : { retry: plan.retry }),
     match: { ...withReply(matchOf(plan, part, position, sources), plan, sources), inside },
@@ -109,12 +113,13 @@ function boundMatch(plan: ArrowPlan, details: MessageDetails, path: Path, source
     const patternPath = sources.findings.isText(path) ? path : [...path, 'match'];
     return { ...patternMatch(match, [when], patternPath, sources), ...relayed };
   }
-  const { label, words, orMessage, ...asked } = drawnMatch(plan, sources);
+  const { label, words, also, orMessage, ...asked } = drawnMatch(plan, sources);
   const isProse = when !== undefined || via !== undefined;
   return {
     ...asked,
     ...(isProse || label === undefined ? {} : { label }),
     ...(isProse || words === undefined ? {} : { words }),
+    ...(isProse || also === undefined ? {} : { also }),
     ...(isProse || orMessage === undefined ? {} : { orMessage }),
     ...conjunction([when]),
     ...relayed,

@@ -5,12 +5,17 @@ export const onOneLine = (text: string): string => text.replace(/<br\s*\/?>|\r?\
 
 /** Names of participants are equal when they differ only in case, blanks, `-` and `_`: `API Server` = `api-server`. */
 export const foldName = (name: string): string =>
-  onOneLine(name)
+  onOneLine(name.normalize('NFKC'))
     .replace(/[\s_-]+/gu, '')
     .toLowerCase();
 
 /** Labels are equal when they differ only in case and in how their words are spaced. */
-export const foldLabel = (label: string): string => onOneLine(label).trim().replace(/\s+/gu, ' ').toLowerCase();
+export const foldLabel = (label: string): string =>
+  onOneLine(label.normalize('NFKC'))
+    .replace(/[\u200b\u2060\u00ad]/gu, '')
+    .trim()
+    .replace(/\s+/gu, ' ')
+    .toLowerCase();
 
 const WORD = /[\p{L}\p{N}_]/u;
 

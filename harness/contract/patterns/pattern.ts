@@ -1,6 +1,6 @@
 import { compileExpression } from '../expressions/expression.ts';
 import type { TemplateSegment, UrlTemplate } from '../types.ts';
-import { holdsPlaceholder, readWords } from './label-words.ts';
+import { readWords } from './label-words.ts';
 import { readTemplate } from './template.ts';
 
 /** What a pattern of a binding means: a request, the words of a label, an exact label, or a condition. */
@@ -11,26 +11,24 @@ export type Pattern =
   | { readonly kind: 'when'; readonly when: string }
   | { readonly kind: 'wrong'; readonly error: string; readonly offset: number };
 
-/** Letters, digits, blanks and `-`, `_`, `.`: no expression worth writing, so a label. */
-const PLAIN_WORDS = /^[\p{L}\p{N}_ .-]+$/u;
+/** Plain words, or a cache key, topic or RPC method, such as `GET stock:*` or `shop.Stock/Reserve`. It has no comparison, quote or bracket. */
+const LABEL = /^(?!\w+\s+\/)[\p{L}\p{N}_ .:/*#@$-]+$/u;
+const PLACEHOLDER = /^[^"'=]*\{[A-Za-z_][\w.-]*\}|(?:^|\s)\{[A-Za-z_][\w.-]*\}(?:\s|$)/u;
 const CONSTANT = /^\s*(true|false|null)\s*$/u;
 
 /** Reads a pattern; one that is none of these says what is wrong with it, read as an expression. */
 export function readPattern(text: string): Pattern {
   const template = readTemplate(text);
   if (template !== null) return 'error' in template ? { kind: 'wrong', ...template } : { kind: 'template', template };
-  if (PLAIN_WORDS.test(text) && !CONSTANT.test(text)) return { kind: 'label', label: text };
+  if (LABEL.test(text) && !CONSTANT.test(text)) {
+    const words = readWords(text);
+    return words === null ? { kind: 'label', label: text } : { kind: 'words', words };
+  }
   const error = conditionError(text);
   if (error === null) return { kind: 'when', when: text };
-  const words = readWords(text);
-  if (words !== null) return { kind: 'words', words };
-  return { kind: 'wrong', ...(holdsPlaceholder(text) ? placeholderError(text) : error) };
+  const words = PLACEHOLDER.test(text) ? readWords(text) : null;
+  return words === null ? { kind: 'wrong', ...error } : { kind: 'words', words };
 }
-
-const placeholderError = (text: string): { readonly error: string; readonly offset: number } => ({
-  error: '{name} stands for a whole word, between blanks, or for a whole segment of a path',
-  offset: Math.max(0, text.indexOf('{')),
-});
 
 /** Why a text is no condition, or null. */
 export function conditionError(cel: string): { readonly error: string; readonly offset: number } | null {

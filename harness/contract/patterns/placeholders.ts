@@ -1,9 +1,14 @@
-import type { Matcher, Parameter, TemplateSegment } from '../types.ts';
-import { findRequest, queryOf, segmentsOf } from './template.ts';
+import type { Matcher, Parameter, TemplateSegment, UrlTemplate } from '../types.ts';
+import { findRequest, type RequestLine } from './request-line.ts';
+import { parametersIn, splitSegment } from './segments.ts';
+import { otherSpellings } from './spellings.ts';
+import { decoded, printTemplate, queryOf, segmentsOf } from './template.ts';
 
 /** Parameters by name: those that the binding declares, then those that the drawing's own texts suggest. */
 export class Parameters {
   readonly #byName = new Map<string, Parameter>();
+  /** Parameters that fill a word or path segment somewhere, not just a part of one. */
+  readonly #standalone = new Set<string>();
 
   constructor(declared: readonly Parameter[]) {
     for (const parameter of declared) this.#byName.set(parameter.name, parameter);
@@ -11,6 +16,11 @@ export class Parameters {
 
   get list(): readonly Parameter[] {
     return [...this.#byName.values()];
+  }
+
+  /** The last guessed parameter, preferring those that fill a word or path segment. */
+  get guessedKey(): Parameter | undefined {
+    return this.list.findLast(({ name }) => this.#standalone.has(name)) ?? this.list.at(-1);
   }
 
   get(name: string): Parameter | undefined {
@@ -23,6 +33,13 @@ export class Parameters {
 
   /** The parameter that a drawn word or path segment stands for, guessed where it has the looks of a placeholder. */
   of(word: string): Parameter | undefined {
+    const parameter = this.ofPart(word);
+    if (parameter !== undefined) this.#standalone.add(parameter.name);
+    return parameter;
+  }
+
+  /** Like `of`, for a placeholder inside a word. */
+  ofPart(word: string): Parameter | undefined {
     const known = this.withExample(word);
     if (known !== undefined) return known;
     const name = guessedName(word);
@@ -33,8 +50,13 @@ export class Parameters {
   }
 }
 
-/** `{pod}`, `<pod-name>`, `:id`: the name stands in the placeholder. */
-const BRACKETED = /^(?:\{([A-Za-z_][\w.-]*)\}|<([A-Za-z_][\w. -]*)>|:([A-Za-z_][\w-]*))$/u;
+/** `{id}`, `{{id}}`, `${id}`, `{id:int}`, `<pod-name>`, `<int:id>`, `:id` and `$id`. */
+const BRACKETED =
+  /^(?:\$?\{\{? ?([A-Za-z_][\w.-]*)(?::\w+)? ?\}\}?|<(?:\w+:)?([A-Za-z_][\w. -]*)>|[:$]([A-Za-z_][\w-]*))$/u;
+/** The spellings that are unambiguous inside a word. `List<Order>` has no placeholder. */
+const EMBEDDED =
+  /(\$?\{\{[A-Za-z_][\w.-]*\}\}|\$?\{[A-Za-z_][\w.-]*\}|(?<![\p{L}<])<[A-Za-z_][\w.-]*>|(?<=[:./-])\*(?!\*)|(?<=\/):[A-Za-z_]\w*|(?<=[:-])(?:\.{3}|…)$)/u;
+const ELLIPSIS = /^(?:\.{3}|…|\*\*)$/u;
 /** `my-pod-xxx`, `my-pod-x…`, `podxxx`: the name is what stands before. */
 const CROSSED = /^([A-Za-z_](?:[\w.-]*[\w.])??)(?:[-_]x+(?:…|\.\.\.)|[-_]x{2,}|x{3,})$/iu;
 /** `xxxxxxxx`, `…`: anything, without a name. */
@@ -51,30 +73,64 @@ function guessedName(word: string): string | undefined {
 }
 
 /** How a drawn text is matched where no pattern is bound: as a request if it holds one, else word for word. */
-export function matchDrawnText(text: string, parameters: Parameters): Pick<Matcher, 'template' | 'words' | 'label'> {
-  const request = findRequest(text);
-  if (request !== null) {
-    const segments = segmentsOf(request.path).map((segment) => segmentOf(segment, parameters));
-    const query = queryOf(request.query).map(({ key, value }) => ({
-      key,
-      value: value !== null && parameters.of(value) === undefined && !ANYTHING.test(value) ? value : null,
-    }));
-    return { template: { method: request.method, segments, query } };
-  }
+export function matchDrawnText(
+  text: string,
+  parameters: Parameters,
+): Pick<Matcher, 'template' | 'words' | 'label' | 'also'> {
   const label = text.trim();
   if (label === '') return {};
+  const request = findRequest(text);
+  if (request !== null) {
+    const template = templateOf(request, parameters);
+    return label === printTemplate(template) ? { template } : { template, also: [{ label }] };
+  }
+  const match = matchWords(label, parameters);
+  const also = otherSpellings(label).map((spelling) => matchWords(spelling, parameters));
+  return also.length === 0 ? match : { ...match, also };
+}
+
+function templateOf({ method, path, query }: RequestLine, parameters: Parameters): UrlTemplate {
+  const isVariable = (value: string): boolean =>
+    value === '*' || /\.{3}|…/u.test(value) || wordOf(value, parameters).kind !== 'text';
+  return {
+    method,
+    // `GET /orders...` trails off, and `POST /login(user,password)` has an argument list.
+    segments: segmentsOf(path.replace(/(?<=[\p{L}\p{N}}])(?:\.{3}|…|\([\p{L}_,]*\))$/u, '')).map((segment) =>
+      segmentOf(segment, parameters),
+    ),
+    query: queryOf(query)
+      .filter(({ key }) => !ELLIPSIS.test(key) && !BRACKETED.test(key.replace(/^\$/u, '')))
+      .map(({ key, value }) => ({ key, value: value === null || isVariable(value) ? null : value })),
+  };
+}
+
+function matchWords(label: string, parameters: Parameters): Pick<Matcher, 'words' | 'label'> {
   const words = label.split(/\s+/u).map((word) => wordOf(word, parameters));
   return words.some(({ kind }) => kind !== 'text') ? { words } : { label };
 }
 
+const captureOf = (parameter: Parameter | undefined): TemplateSegment =>
+  parameter === undefined ? { kind: 'any' } : { kind: 'capture', parameter: parameter.name };
+
+/** OData's reserved path segments, which only look like `$name`. */
+const RESERVED = /^\$(?:batch|count|metadata|ref|value)$/u;
+const FORMATTING_TAG = /^<(?:b|i|u|em|strong|code|tt|small)>./iu;
+
 function wordOf(word: string, parameters: Parameters): TemplateSegment {
+  if (RESERVED.test(word) || FORMATTING_TAG.test(word)) return { kind: 'text', text: word };
   const parameter = parameters.of(word);
-  if (parameter !== undefined) return { kind: 'capture', parameter: parameter.name };
-  return ANYTHING.test(word) ? { kind: 'any' } : { kind: 'text', text: word };
+  if (parameter !== undefined || ANYTHING.test(word)) return captureOf(parameter);
+  return splitSegment(word, EMBEDDED, (token) => captureOf(parameters.ofPart(token)));
 }
 
-const segmentOf = (segment: string, parameters: Parameters): TemplateSegment =>
-  segment === '*' ? { kind: 'any' } : wordOf(segment, parameters);
+function segmentOf(segment: string, parameters: Parameters): TemplateSegment {
+  if (segment === '*') return { kind: 'any' };
+  if (ELLIPSIS.test(segment)) return { kind: 'any', many: true };
+  // Two spellings that only paths use: `[id]`, and `:id` before an extension.
+  const spelled = segment.replace(/^\[([A-Za-z_]\w*)\]$|^:([A-Za-z_]\w*)(?=[.:])/u, '{$1$2}');
+  const read = wordOf(spelled, parameters);
+  return read.kind === 'text' ? { kind: 'text', text: decoded(segment).normalize() } : read;
+}
 
 /** Whether a drawn text shows one value of the parameter. */
 export const showsExample = (text: string, parameter: Parameter): boolean =>
@@ -82,6 +138,4 @@ export const showsExample = (text: string, parameter: Parameter): boolean =>
 
 /** The parameters that a request, or the words of a label, capture. */
 export const capturesOf = ({ template, words = [] }: Pick<Matcher, 'template' | 'words'>): string[] =>
-  [...(template?.segments ?? []), ...words].flatMap((segment) =>
-    segment.kind === 'capture' ? [segment.parameter] : [],
-  );
+  [...(template?.segments ?? []), ...words].flatMap(parametersIn);

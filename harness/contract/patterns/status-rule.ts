@@ -1,4 +1,6 @@
 import type { SingleStatusRule, StatusRule } from '../types.ts';
+import { plainLabel } from './spellings.ts';
+import { GRPC_ERRORS, REASON_PHRASES } from './status-names.ts';
 
 /** Words that promise a status, whole and in any case. Others (`running`, `return pod object`) promise nothing. */
 const SUCCESS =
@@ -10,6 +12,13 @@ const NEGATION = /(?<![\p{L}\p{N}_])(no|not|non|without)(?![\p{L}\p{N}_])/iu;
 const STATUS = String.raw`(10[0-3]|20[0-8]|226|30[0-8]|4[0-2]\d|431|451|499|50\d|51[01]|52\d)(?![\p{L}\p{N}_.%])`;
 const BEFORE = String.raw`(?<![\p{L}\p{N}_./:#-])`;
 const NAMED = String.raw`(?:[Hh][Tt][Tt][Pp](?:\/[\d.]+)?|[Ss]tatus(?:\s+[Cc]ode)?|[Cc]ode)\s*[:=]?\s*`;
+const WITH_PHRASE = [...REASON_PHRASES].map(([phrase, status]) => String.raw`${status}\s+\(?${phrase}`).join('|');
+/** A number that is the value of a field, as in `balance: 500`, or an amount of money. */
+const FIELD_VALUE = new RegExp(
+  String.raw`(?<=\p{L}"?)(?<!(?:status|code|https?|error|fail(?:ed|ure|s)?|success|response|reply|result|returns?|denied|declined|rejected|invalid|redirect|${[...REASON_PHRASES.keys()].join('|')})"?)\s?[:=]\s*(?!${WITH_PHRASE})\d{3}\b|[$€£]\d+|\b\d{3}\s(?:USD|EUR|GBP)\b`,
+  'giu',
+);
+const GRPC_CODES = new Map([...GRPC_ERRORS].map(([code, { name }]) => [name.replaceAll('_', ''), code]));
 
 /** A number counts as a status only where statuses stand: first, in parentheses, after "status", before a reason phrase, last. */
 const STATUS_PLACES: readonly RegExp[] = [
@@ -19,6 +28,11 @@ const STATUS_PLACES: readonly RegExp[] = [
   new RegExp(String.raw`${BEFORE}${NAMED}${STATUS}`, 'u'),
   new RegExp(String.raw`${BEFORE}${STATUS}(?:\s+\p{Lu}\p{L}*){1,4}\s*$`, 'u'),
   new RegExp(String.raw`${BEFORE}${STATUS}\s*$`, 'u'),
+  new RegExp(String.raw`${BEFORE}(?=${WITH_PHRASE})${STATUS}`, 'iu'),
+  new RegExp(
+    String.raw`\b(?:returns?|responds?|repl(?:y|ies)|answers?|fails?|rejects?|redirects?|error)\s+(?:with\s+)?(?:an?\s+)?${STATUS}(?=\s*[,;:+(-]|\s+(?:with|and|if|when|to|for|because|error|response|status)\b)`,
+    'iu',
+  ),
 ];
 
 /** `4xx`, wherever it stands; not `non-2xx`, `no 5xx`. */
@@ -33,8 +47,10 @@ const WORD_ALONE = /^\s*(?:an?\s+|any\s+)?(ok|okay|success|error|failed|failure)
 const CHOICES_WITHIN = 500;
 
 /** What a reply's text says of its status, or undefined where it names none. Any of several that it names will do. */
-export function readStatusRule(text: string): StatusRule | undefined {
-  const rules = numbersIn(text);
+export function readStatusRule(label: string): StatusRule | undefined {
+  const text = plainLabel(label).replace(FIELD_VALUE, '');
+  const numbers = numbersIn(text);
+  const rules = numbers.length > 0 ? numbers : grpcNamesIn(text);
   if (rules.length === 0) return ruleOfWords(text);
   const distinct = [...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values()];
   const [only] = distinct;
@@ -53,6 +69,37 @@ function numbersIn(text: string): SingleStatusRule[] {
   const listed = choices.flatMap((choice) => choice.split(LISTED)).flatMap((one) => numberIn(one) ?? []);
   const words = choices.filter((choice) => WORD_ALONE.test(choice)).flatMap((choice) => ruleOfWords(choice) ?? []);
   return [...(first === null ? [] : [first]), ...classes, ...listed, ...(choices.length > 1 ? words : [])];
+}
+
+/** `NOT_FOUND` anywhere, and `NotFound` or a one-word name where it stands alone: `order CANCELLED` is not a status. */
+function grpcNamesIn(text: string): SingleStatusRule[] {
+  const choices = text.slice(0, CHOICES_WITHIN).split(/\s+or\s+|[/|,]/u);
+  const rules = choices.map((choice): SingleStatusRule | undefined => {
+    const alone = choice.replace(/\b(?:grpc|status|codes?|error|returns?|\d+)\b|[().:]/giu, ' ').trim();
+    const name = /\b[A-Z]+(?:_[A-Z]+)+\b/u.exec(choice)?.[0] ?? (/^[A-Z][a-z]*[A-Z]/u.test(alone) ? alone : '');
+    const status = GRPC_CODES.get(name.replaceAll('_', '').toUpperCase());
+    return status === undefined ? undefined : { kind: 'exact', status };
+  });
+  if (rules.every((rule) => rule === undefined)) return [];
+  // In `user or NOT_FOUND`, the other alternative is the successful result.
+  const others: SingleStatusRule[] = /\sor\s|[/|]/u.test(text) ? [{ kind: 'success' }] : [];
+  return rules.flatMap((rule, index) => rule ?? ruleOfWords(choices[index] ?? '') ?? others);
+}
+
+/** The rule as it would be written on an arrow. */
+export function printStatusRule(rule: StatusRule): string {
+  switch (rule.kind) {
+    case 'exact':
+      return GRPC_ERRORS.get(rule.status)?.name ?? String(rule.status);
+    case 'class':
+      return `${rule.hundreds}xx`;
+    case 'success':
+      return 'OK';
+    case 'error':
+      return 'error';
+    case 'anyOf':
+      return rule.rules.map(printStatusRule).join(' or ');
+  }
 }
 
 function numberIn(text: string): SingleStatusRule | null {

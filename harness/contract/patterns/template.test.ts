@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { UrlTemplate } from '../types.ts';
-import { findRequest, matchTemplate, printTemplate, readRequestLine, readTemplate } from './template.ts';
+import { findRequest, readRequestLine } from './request-line.ts';
+import { matchTemplate, printTemplate, readTemplate } from './template.ts';
 
 function template(pattern: string): UrlTemplate {
   const read = readTemplate(pattern);
@@ -19,6 +20,12 @@ describe('a template matches a request of its form and captures what it names', 
     ['PUT /registry/pods/*/{pod}', 'PUT /registry/pods/default/web-1/status', null],
     ['PUT /registry/pods/*/{pod}', 'PUT /registry/pods//web-1', null],
     ['GET /', 'GET /', {}],
+    ['GET /pods/web-*', 'GET /pods/web-1', {}],
+    ['GET /pods/web-*', 'GET /pods/db-1', null],
+    ['GET /pods/{pod}.json', 'GET /pods/a.json.json', { pod: 'a.json' }],
+    ['GET /pods/{pod}.json', 'GET /pods/.json', null],
+    ['GET /.../pods/{pod}', 'GET /api/pods/v1/pods/a', { pod: 'a' }],
+    ['GET /.../pods/{pod}', 'GET /pods/a', null],
     ['GET /a/{x}/b/{x}', 'GET /a/1/b/1', { x: '1' }],
     ['GET /a/{x}/b/{x}', 'GET /a/1/b/2', null],
     ['GET /pods?watch', 'GET /pods?fieldManager=kubectl&watch=true', {}],
@@ -40,14 +47,13 @@ test('a template is printed as it is written', () => {
 });
 
 test.each([
-  ['GET /pods/web-*', 11 - 1],
   ['GET /pods/{pod', 10],
-  ['GET /pods/{pod}.json', 10],
+  ['GET /pods/{pod}}.json', 10],
   ['GET /pods/{two words}', undefined],
 ])('%s is no template', (pattern, offset) => {
   const read = readTemplate(pattern);
   if (offset === undefined) expect(read).toBeNull();
-  else expect(read).toMatchObject({ error: expect.stringContaining('whole path segment'), offset });
+  else expect(read).toMatchObject({ error: expect.stringContaining('malformed placeholder'), offset });
 });
 
 test.each([

@@ -1,34 +1,8 @@
 import type { TemplateSegment, UrlTemplate } from '../types.ts';
+import { readRequestLine } from './request-line.ts';
+import { matchSegment, printSegment, readSegment } from './segments.ts';
 
-/** Methods that a label or pattern may begin with: HTTP's, and two that stores and watches are traced with. */
-const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS', 'WATCH', 'TXN'] as const;
-const METHOD = METHODS.join('|');
-
-const REQUEST_LINE = new RegExp(`^\\s*(${METHOD})\\s+(/\\S*)\\s*$`, 'u');
-/** A path inside prose ends at a blank, a quote or a parenthesis. */
-const REQUEST_IN_TEXT = new RegExp(`(?:^|[^\\p{L}\\p{N}_])(${METHOD})\\s+(/[^\\s()"'\`,;]*)`, 'u');
-
-/** A method and a target as a label shows them; `query` is the raw text after `?`, null where there is none. */
-export interface RequestLine {
-  readonly method: string;
-  readonly path: string;
-  readonly query: string | null;
-}
-
-/** Reads a label that is a request and nothing else, `PUT /registry/pods/default/web-1`. */
-export const readRequestLine = (label: string): RequestLine | null => requestOf(REQUEST_LINE.exec(label));
-
-/** Finds the first request in a drawn text, `Create Pod (POST /api/v1/namespaces/default/pods)`. */
-export const findRequest = (text: string): RequestLine | null => requestOf(REQUEST_IN_TEXT.exec(text));
-
-function requestOf(found: RegExpExecArray | null): RequestLine | null {
-  const [, method, target] = found ?? [];
-  if (method === undefined || target === undefined) return null;
-  const mark = target.indexOf('?');
-  const path = mark < 0 ? target : target.slice(0, mark);
-  return { method, path: path.replace(/[.:!]+$/u, ''), query: mark < 0 ? null : target.slice(mark + 1) };
-}
-
+/** The segments of a path, ignoring one leading and one trailing slash. */
 export const segmentsOf = (path: string): string[] => {
   const segments = path.split('/');
   if (segments[0] === '') segments.shift();
@@ -47,9 +21,6 @@ export const queryOf = (query: string | null): UrlTemplate['query'] =>
       return { key: decodedQuery(part.slice(0, equals)), value: decodedQuery(part.slice(equals + 1)) };
     });
 
-/** One word that stands for the value of a parameter. */
-export const CAPTURE = /^\{([A-Za-z_][\w.-]*)\}$/u;
-
 /** What is wrong with a template, and where in its text. */
 export interface TemplateError {
   readonly error: string;
@@ -62,19 +33,14 @@ export function readTemplate(pattern: string): UrlTemplate | TemplateError | nul
   if (request === null) return null;
   const segments: TemplateSegment[] = [];
   for (const segment of segmentsOf(request.path)) {
-    const name = CAPTURE.exec(segment)?.[1];
-    if (segment === '*') segments.push({ kind: 'any' });
-    else if (name !== undefined) segments.push({ kind: 'capture', parameter: name });
-    else if (/[*{}]/u.test(segment)) return { error: segmentError(segment), offset: pattern.indexOf(segment) };
-    else segments.push({ kind: 'text', text: decoded(segment) });
+    const read: TemplateSegment = segment === '...' ? { kind: 'any', many: true } : readSegment(segment);
+    const parts = read.kind === 'any' ? (read.parts ?? []) : [read];
+    if (parts.some((part) => part.kind === 'text' && /[{}]/u.test(part.text)))
+      return { error: `"${segment}" has a malformed placeholder: write {name} or *`, offset: pattern.indexOf(segment) };
+    segments.push(read.kind === 'text' ? { kind: 'text', text: decoded(segment).normalize() } : read);
   }
   return { method: request.method, segments, query: queryOf(request.query) };
 }
-
-const segmentError = (segment: string): string =>
-  `"${segment}": * and {name} stand for a whole path segment, between two slashes`;
-
-const NO_CAPTURES: ReadonlyMap<string, string> = new Map();
 
 /**
  * Whether a request is of this form: its captures by parameter, or null. One trailing slash does not count, percent
@@ -87,40 +53,38 @@ export function matchTemplate(
   query: string | null,
 ): ReadonlyMap<string, string> | null {
   if (method !== template.method) return null;
-  let captures: Map<string, string> | null = null;
-  // Cut in place: this runs for every event, and an array of segments each time costs more than comparing them.
-  const end = path.endsWith('/') ? path.length - 1 : path.length;
-  let from = path.startsWith('/') ? 1 : 0;
-  for (const [index, wanted] of template.segments.entries()) {
-    if (from > end) return null;
-    const slash = path.indexOf('/', from);
-    const to = slash < 0 || slash > end ? end : slash;
-    if (index === template.segments.length - 1 && to < end) return null;
-    switch (wanted.kind) {
-      case 'any':
-        if (to === from) return null;
-        break;
-      case 'text':
-        if (!isSegment(path, from, to, wanted.text)) return null;
-        break;
-      case 'capture': {
-        const value = decoded(path.slice(from, to));
-        captures ??= new Map();
-        // A name that stands twice must hold one value.
-        if (value === '' || (captures.get(wanted.parameter) ?? value) !== value) return null;
-        captures.set(wanted.parameter, value);
-      }
-    }
-    from = to + 1;
-  }
-  if (from <= end) return null;
-  return template.query.length > 0 && !hasQuery(template.query, query) ? null : (captures ?? NO_CAPTURES);
+  const captures = matchPath(template.segments, valuesOf(path));
+  if (captures === null || (template.query.length > 0 && !hasQuery(template.query, query))) return null;
+  return template.except?.some((other) => matchTemplate(other, method, path, query) !== null) === true
+    ? null
+    : captures;
 }
 
-function isSegment(path: string, from: number, to: number, text: string): boolean {
-  if (to - from === text.length && path.startsWith(text, from)) return true;
-  const raw = path.slice(from, to);
-  return raw.includes('%') && decoded(raw) === text;
+/** One path is matched against several templates in a row, so the latest split is kept. */
+let latest: { readonly path: string; readonly values: readonly string[] } = { path: '', values: [] };
+
+function valuesOf(path: string): readonly string[] {
+  if (path !== latest.path) latest = { path, values: segmentsOf(path).map((value) => decoded(value).normalize()) };
+  return latest.values;
+}
+
+/** Wildcard matching: after a mismatch, the latest ellipsis consumes one more segment. */
+function matchPath(segments: readonly TemplateSegment[], values: readonly string[]): Map<string, string> | null {
+  if (values.length < segments.length) return null;
+  let captures = new Map<string, string>();
+  let retry: { readonly index: number; at: number; readonly captures: Map<string, string> } | undefined;
+  let index = 0;
+  for (let at = 0; at < values.length; at++, index++) {
+    const segment = segments[index];
+    if (segment?.kind === 'any' && segment.many === true) retry = { index, at, captures: new Map(captures) };
+    else if (segment === undefined || !matchSegment(segment, values[at] ?? '', captures)) {
+      if (retry === undefined) return null;
+      index = retry.index;
+      at = ++retry.at;
+      captures = new Map(retry.captures);
+    }
+  }
+  return index === segments.length ? captures : null;
 }
 
 function hasQuery(wanted: UrlTemplate['query'], query: string | null): boolean {
@@ -132,7 +96,8 @@ function hasQuery(wanted: UrlTemplate['query'], query: string | null): boolean {
 
 const decodedQuery = (text: string): string => decoded(text.replaceAll('+', ' '));
 
-function decoded(text: string): string {
+/** Decodes percent escapes. */
+export function decoded(text: string): string {
   if (!text.includes('%')) return text;
   try {
     return decodeURIComponent(text);
@@ -147,15 +112,4 @@ export function printTemplate(template: UrlTemplate): string {
   const path = template.segments.map((segment) => `/${printSegment(segment)}`).join('');
   const query = template.query.map(({ key, value }) => (value === null ? key : `${key}=${value}`)).join('&');
   return `${template.method} ${path === '' ? '/' : path}${query === '' ? '' : `?${query}`}`;
-}
-
-function printSegment(segment: TemplateSegment): string {
-  switch (segment.kind) {
-    case 'any':
-      return '*';
-    case 'capture':
-      return `{${segment.parameter}}`;
-    case 'text':
-      return segment.text;
-  }
 }

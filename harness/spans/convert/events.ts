@@ -1,6 +1,12 @@
 /** Creates the events of one message from its spans. Positions are assigned later. */
-import { type SpanEnd, type SpanFacts } from '../../trace/index.ts';
-import { EXTERNAL_CALLER, GRPC_STATUS_NAMES, grpcStatusOf, type SpanEvent } from '../../trace/span-events/index.ts';
+import {
+  EXTERNAL_CALLER,
+  GRPC_STATUS_NAMES,
+  grpcStatusOf,
+  type SpanEvent,
+  type SpanEnd,
+  type SpanFacts,
+} from '../../trace/index.ts';
 import type { Span, SpanAttributes } from '../span.ts';
 import { mergeAttributes } from './attributes.ts';
 import type { Clocks } from './clocks.ts';
@@ -37,7 +43,14 @@ function eventOf(span: Span, { traceId, parent, gap }: Context, message: Message
     traceId,
     time: span.startMs,
     attributes,
-    span: { protocol, labels, sender, receiver, gap },
+    span: {
+      protocol,
+      labels,
+      sender,
+      receiver,
+      gap,
+      startsTrace: parent === undefined && span.parentSpanId === undefined,
+    },
   };
   if (parent?.event.id !== undefined) event.parent = parent.event.id;
   return { event, source: span.source, line: span.line };
@@ -83,6 +96,7 @@ export function incomingCall(node: SpanNode, context: Context): [SpanEvent, Span
   });
   if (client === undefined) return [call, replyTo(call, span, end, observed(end))];
   call.event.time = client.startMs;
+  if (client.parentSpanId === undefined) call.event.span = { ...call.event.span, startsTrace: true };
   const received = clocks.end(client);
   if (hasGivenUp(client)) {
     const reply = replyTo(

@@ -1,6 +1,5 @@
 /** Converts spans to trace events. The conversion is pure and does not depend on any diagram. */
-import { type SourcedEvent } from '../../trace/index.ts';
-import { sequenceEvents } from '../../trace/span-events/index.ts';
+import { sequenceEvents, type SourcedEvent } from '../../trace/index.ts';
 import type { Span } from '../span.ts';
 import { Clocks } from './clocks.ts';
 import { connectConsumers, linkedTraceIds } from './messaging.ts';

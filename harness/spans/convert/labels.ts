@@ -1,6 +1,5 @@
 /** The labels that people write on an arrow for each kind of span. The first label of a list becomes the event's label. */
-import { type SpanFacts } from '../../trace/index.ts';
-import { summarizeSql } from '../../trace/span-events/index.ts';
+import { summarizeSql, type SpanFacts } from '../../trace/index.ts';
 import type { SpanAttributes } from '../span.ts';
 import { allTexts, firstText } from './attributes.ts';
 

@@ -1,5 +1,5 @@
 /** Walks span trees from causes to effects and collects the events of each trace. */
-import type { SpanEvent } from '../../trace/span-events/index.ts';
+import type { SpanEvent } from '../../trace/index.ts';
 import type { Clocks } from './clocks.ts';
 import { delivery, incomingCall, outgoingCall, publish, selfMessage, type Context } from './events.ts';
 import { isConsumer } from './messaging.ts';

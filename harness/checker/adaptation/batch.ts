@@ -1,0 +1,26 @@
+import type { ContractMessage } from '../../contract/index.ts';
+import type { SourcedEvent, SpanEvent } from '../../trace/index.ts';
+import type { Warnings } from '../summary/counted.ts';
+import type { CheckPlan } from './plan.ts';
+
+/** The state that the steps of `prepareEvents` share. */
+export interface Batch {
+  readonly plan: CheckPlan;
+  readonly warnings: Warnings;
+  /** By trace ID: why a violation in that trace may be an artifact of the recording. */
+  readonly gaps: Map<string | undefined, string>;
+}
+
+/** A copy of a span event that is being adapted to one contract. */
+export interface Draft extends SpanEvent {
+  readonly event: SpanEvent['event'] & { isOutOfScope?: boolean };
+  readonly original: SourcedEvent;
+  /** Its parent or, for a reply, its call. */
+  readonly cause: Draft | undefined;
+  /** The messages that it matches. */
+  messages: readonly ContractMessage[];
+  /** See `Resolved.assumed`. */
+  assumed: readonly number[] | undefined;
+  /** The entry request that it belongs to. */
+  entry: Draft | undefined;
+}

@@ -1,0 +1,68 @@
+/**
+ * Span events arrive as one sequence, part of whose order is arbitrary. Where that part could decide a verdict, the events get
+ * one clock domain per process, so that the checker considers every order that the spans allow.
+ */
+import type { Contract } from '../../contract/index.ts';
+import { proveOrder, receiptEnd, type SpanFacts } from '../../trace/index.ts';
+import { grouped } from '../base/group-by.ts';
+import type { Draft } from './batch.ts';
+
+/** Returns the events unchanged if their sequence is safe to check, and otherwise with clock domains. */
+export function withDomainsIfNeeded(contract: Contract, drafts: readonly Draft[]): readonly Draft[] {
+  if (comparesAcrossLifelines(contract)) return drafts.map(withDomains);
+  if (hasOneClockPerLifeline(drafts)) return drafts;
+  const separated = drafts.map(withDomains);
+  return isEachLifelineOrdered(separated) ? drafts : separated;
+}
+
+const comparesAcrossLifelines = ({
+  order,
+  ordered,
+  bridged,
+  standing,
+  timings,
+  ends,
+  fragments = [],
+}: Contract): boolean =>
+  order === 'strict' ||
+  (ordered ?? timings ?? ends) !== undefined ||
+  bridged.length + standing.length > 0 ||
+  fragments.some(({ kind }) => kind === 'critical');
+
+/** False if replicas, or several observers of one database, share a lifeline. */
+function hasOneClockPerLifeline(drafts: readonly Draft[]): boolean {
+  const clocks = new Map<number | null, string>();
+  const agrees = (lifeline: number | null, { clock }: SpanFacts['sender']): boolean => {
+    if (!clocks.has(lifeline)) clocks.set(lifeline, clock);
+    return clocks.get(lifeline) === clock;
+  };
+  return drafts.every(({ event: { span, point }, messages }) =>
+    messages.every(({ from, to }) => (point === 'receive' || agrees(from, span.sender)) && agrees(to, span.receiver)),
+  );
+}
+
+function withDomains(draft: Draft): Draft {
+  const { event } = draft;
+  const { sender, receiver } = event.span;
+  const received =
+    event.receivedSeq === undefined ? {} : { receivedDomain: receiver.clock, receivedTime: receiver.tickMs };
+  return { ...draft, event: { ...event, domain: sender.clock, ...received } };
+}
+
+function isEachLifelineOrdered(drafts: readonly Draft[]): boolean {
+  const proof = proveOrder(drafts);
+  if (proof.kind !== 'order') return false;
+  const { order } = proof;
+  const ends = drafts.flatMap(({ event, messages }, index) =>
+    messages.flatMap(({ from, to }) => [
+      ...(event.point === 'receive' ? [] : [{ lifeline: from, end: 2 * index }]),
+      { lifeline: to, end: receiptEnd(index, event) },
+    ]),
+  );
+  return [...grouped(ends, ({ lifeline }) => lifeline).values()].every((own) => {
+    const sorted = [...new Set(own.map(({ end }) => end))].sort(
+      (one, other) => order.rankOf(one) - order.rankOf(other),
+    );
+    return sorted.every((end, index) => index === 0 || order.isBefore(sorted[index - 1] ?? 0, end));
+  });
+}

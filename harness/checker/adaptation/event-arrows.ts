@@ -1,0 +1,40 @@
+/** Matches events to arrows as `check` does, without checking their order. */
+import type { Contract } from '../../contract/index.ts';
+import type { SourcedEvent, Trace } from '../../trace/index.ts';
+import { Labeller, labellerOptions, type Label } from '../matching/matcher.ts';
+import { planCheck } from './plan.ts';
+import { prepareEvents } from './prepare.ts';
+
+/** For each event of the trace, the indexes of the arrows that it matches, with any status. */
+export function arrowsOfEvents(contract: Contract, trace: Trace): readonly (readonly number[])[] {
+  return matchAll(contract, trace).map((match) =>
+    arrowsOf(contract, [...(match?.messages ?? []), ...(match?.wrongStatus ?? [])]),
+  );
+}
+
+/** The indexes of the arrows that at least one event matches, including its status. */
+export function arrowsSeen(contract: Contract, trace: Trace): ReadonlySet<number> {
+  return new Set(
+    arrowsOf(
+      contract,
+      matchAll(contract, trace).flatMap((match) => match?.messages ?? []),
+    ),
+  );
+}
+
+const arrowsOf = (contract: Contract, messages: readonly number[]): number[] => [
+  ...new Set(messages.map((message) => contract.messages[message]?.drawn ?? -1)),
+];
+
+function matchAll(contract: Contract, trace: Trace): (Label | undefined)[] {
+  const plan = planCheck(contract, trace);
+  const { events } = plan.spans === null ? trace : prepareEvents(plan, trace.events);
+  const labeller = new Labeller(plan.contract, labellerOptions({ ...trace, events }));
+  const matches = new Map(
+    events.map((one: SourcedEvent & { readonly original?: SourcedEvent }) => [
+      one.original ?? one,
+      labeller.label(one.event),
+    ]),
+  );
+  return trace.events.map((sourced) => matches.get(sourced));
+}

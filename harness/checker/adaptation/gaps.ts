@@ -1,0 +1,84 @@
+/** Reports what is missing from the spans of a trace, so that it is not mistaken for a fault of the system. */
+import { readStatus } from '../matching/status.ts';
+import type { Batch, Draft } from './batch.ts';
+
+const CHECK_EXPORT = 'check sampling, context propagation, and that every service flushes its spans before it exits';
+
+/** Adds warnings for the events in scope, and records the traces whose violations are not reliable. */
+export function findGaps(batch: Batch, drafts: readonly Draft[]): void {
+  const reported = new Set<string>();
+  for (const draft of drafts) {
+    if (draft.entry === undefined) continue;
+    notePeer(batch, draft);
+    const gap = gapOf(batch, draft);
+    if (gap === undefined) continue;
+    if (!batch.gaps.has(draft.event.traceId)) batch.gaps.set(draft.event.traceId, gap.key);
+    if (!reported.has(gap.key)) batch.warnings.add({ ...gap, isUnchecked: true }, draft);
+    reported.add(gap.key);
+  }
+}
+
+function gapOf(
+  { plan }: Batch,
+  { event, messages, assumed, cause, entry, original }: Draft,
+): { key: string; fix: string } | undefined {
+  const { gap, sender } = event.span;
+  const isInstrumented = (lifeline: number | null): boolean => plan.spans?.instrumented.has(lifeline) === true;
+  // A client may send a `traceparent` header without exporting its own span.
+  const isFromOutside =
+    plan.shape !== 'trace' &&
+    entry?.event === event &&
+    messages.some(({ from, index }) => plan.entries.has(index) && !isInstrumented(from));
+  if (gap === 'missing-parent' && !isFromOutside)
+    return {
+      key: `the trace is incomplete: a span of ${sender.aliases === undefined ? event.from : event.to} has a missing parent`,
+      fix: CHECK_EXPORT,
+    };
+  if (gap === 'batch')
+    return {
+      key: `${event.to} processed several messages in one span, so its calls cannot be assigned to one message`,
+      fix: 'record one process span per message',
+    };
+  if (assumed !== undefined && assumed.length > 1)
+    return {
+      key: `${peerOf(original)} could be any of several participants`,
+      fix: 'name it under `participants` in the binding',
+    };
+  if (
+    event.kind !== 'reply' ||
+    cause?.event.span.receiver.aliases === undefined ||
+    !cause.messages.some(({ to }) => isInstrumented(to))
+  )
+    return undefined;
+  const status = readStatus(event);
+  const wasReached =
+    status?.failed === false || status?.http !== undefined || (status?.grpc ?? GRPC_UNAVAILABLE) !== GRPC_UNAVAILABLE;
+  return wasReached
+    ? { key: `the trace is incomplete: ${event.from} sent no span for a call that it received`, fix: CHECK_EXPORT }
+    : undefined;
+}
+
+const GRPC_UNAVAILABLE = 14;
+
+const peerOf = ({ event }: Draft['original']): string =>
+  event.span?.sender.aliases === undefined ? event.to : event.from;
+
+/** Says so when a service is seen only from its caller's side, or a peer was identified by its arrows. */
+function notePeer({ plan, warnings }: Batch, { event, messages, assumed, original }: Draft): void {
+  const { protocol, receiver } = event.span;
+  const isServiceCall = event.kind === 'call' && protocol !== 'database' && receiver.aliases !== undefined;
+  const lifeline = assumed?.[0] ?? (isServiceCall ? messages[0]?.to : undefined) ?? null;
+  if (lifeline === null || plan.spans?.instrumented.has(lifeline) === true) return;
+  const name = plan.contract.lifelines[lifeline]?.label ?? '';
+  if (assumed?.[0] === undefined)
+    warnings.add({
+      key: `${name} sent no spans, so calls to it were checked on the caller's side`,
+      isUnchecked: false,
+    });
+  else
+    warnings.add({
+      key: `${name} sent no spans, and was assumed to be ${peerOf(original)} because the labels match`,
+      fix: `to confirm this, add \`participants: { ${JSON.stringify(name)}: ${JSON.stringify(peerOf(original))} }\` to the binding`,
+      isUnchecked: true,
+    });
+}

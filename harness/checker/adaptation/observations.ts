@@ -1,0 +1,61 @@
+/** Collects the facts about an entire trace that `planCheck` needs. Each fact depends on single events only. */
+import { EXTERNAL_CALLER, type SourcedEvent } from '../../trace/index.ts';
+import type { ArrowIndex } from './arrow-index.ts';
+import { presenceOf, resolveParticipants, type Presence } from './participants.ts';
+
+/** Which lifelines and messages occur in a trace, and how. */
+export interface Observations extends Presence {
+  /** Messages that a non-reply event matches. */
+  readonly matched: ReadonlySet<number>;
+  /** Messages matched by an event that starts a trace, has a missing parent, or has a recorded cause, respectively. */
+  readonly roots: ReadonlySet<number>;
+  readonly orphans: ReadonlySet<number>;
+  readonly caused: ReadonlySet<number>;
+  /** Messages that a publish matches. */
+  readonly published: ReadonlySet<number>;
+  /** Lifelines that stand for a message broker. */
+  readonly brokers: ReadonlySet<number | null>;
+  /** Lifelines that received a request from outside. */
+  readonly entered: ReadonlySet<number | null>;
+  /** Whether every matching event has a trace ID, or a parent to inherit one from. */
+  readonly hasTraceIds: boolean;
+}
+
+/** Scans the events. One example of each kind of event gives the same result as all of them. */
+export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Observations {
+  const presence = presenceOf(index, events);
+  const set = (): Set<number> => new Set();
+  const found = {
+    matched: set(),
+    roots: set(),
+    orphans: set(),
+    caused: set(),
+    published: set(),
+    brokers: set(),
+    entered: set(),
+    hasTraceIds: true,
+  };
+  for (const { event } of events) {
+    const { span, kind, parent, traceId } = event;
+    if (kind === 'reply') continue;
+    const { from, to } = span === undefined ? event : resolveParticipants(index, presence, event, span);
+    const isMessaging = span?.protocol === 'messaging';
+    const isDelivery = isMessaging && event.point === 'receive';
+    const origin =
+      span?.gap === 'missing-parent'
+        ? found.orphans
+        : (span?.startsTrace ?? parent === undefined)
+          ? found.roots
+          : found.caused;
+    // A delivery with a recorded publish also matches an arrow that comes straight from the producer.
+    for (const message of index.matching(event, isDelivery && parent !== undefined ? null : from, to)) {
+      found.matched.add(message.index);
+      origin.add(message.index);
+      if (isMessaging && !isDelivery) found.published.add(message.index);
+      if (traceId === undefined && parent === undefined) found.hasTraceIds = false;
+    }
+    if (isMessaging) for (const lifeline of index.lifelinesNamed(isDelivery ? from : to)) found.brokers.add(lifeline);
+    if (event.from === EXTERNAL_CALLER) for (const lifeline of index.lifelinesNamed(to)) found.entered.add(lifeline);
+  }
+  return { ...presence, ...found };
+}

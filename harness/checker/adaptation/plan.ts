@@ -1,0 +1,102 @@
+/** Makes the decisions that depend on an entire trace: what an instance is, and which arrows are observable. */
+import { holdsConcurrent, type Contract, type ContractMessage } from '../../contract/index.ts';
+import type { Trace } from '../../trace/index.ts';
+import { loopsAround } from '../algebra/lifetimes.ts';
+import { perContract } from '../matching/per-contract.ts';
+import { mostInOne } from '../matching/reply-limits.ts';
+import { arrowIndexOf } from './arrow-index.ts';
+import { observe, type Observations } from './observations.ts';
+import type { Presence } from './participants.ts';
+import { removeMessages } from './remove-messages.ts';
+import { declaredUnobservable, unobservableInSpans, type Unobservable } from './unobservable.ts';
+
+/** How a contract is checked against one trace. It applies to every partition of that trace. */
+export interface CheckPlan {
+  /** The contract to check: without unobservable messages, and without a guessed key if trace IDs replace it. */
+  readonly contract: Contract;
+  /** Each trace ID is checked on its own. */
+  readonly byTrace: boolean;
+  /** `tree`: one request and its effects. `trace`: several requests in one trace. `flow`: anything else. */
+  readonly shape: 'tree' | 'trace' | 'flow';
+  /** The initiator's requests. */
+  readonly entries: ReadonlySet<number>;
+  /** Null unless the events were made from spans. */
+  readonly spans: Presence | null;
+  readonly unobservable: ReadonlyMap<number, Unobservable>;
+  readonly losses: readonly string[];
+}
+
+/** Plans a check. `events` may be just one example of each kind of event. */
+export function planCheck(original: Contract, trace: Pick<Trace, 'events' | 'unobservable' | 'losses'>): CheckPlan {
+  const { events, losses = [] } = trace;
+  const index = arrowIndexOf(original);
+  const hasSpans = events.length > 0 && events.every(({ event }) => event.span !== undefined);
+  const hasDeclaredKey = original.instance === 'key' || (original.binding !== null && original.key.length > 0);
+  const usesTraceIds =
+    (!hasDeclaredKey || original.entryStatus !== undefined) && events.some(({ event }) => event.traceId !== undefined);
+  const seen = hasSpans || usesTraceIds ? observe(index, events) : null;
+  const spans = hasSpans ? seen : null;
+  const unobservable = new Map([
+    ...(spans === null ? [] : unobservableInSpans(index, spans)),
+    ...declaredUnobservable(index, trace.unobservable),
+  ]);
+  const contract = removeMessages(original, unobservable);
+  const shape = seen?.hasTraceIds === true ? shapeOf(contract, seen, hasSpans) : 'flow';
+  const isKeyedByTrace = shape !== 'flow' && !hasDeclaredKey;
+  return {
+    contract: isKeyedByTrace ? withoutKey(contract) : contract,
+    byTrace: isKeyedByTrace && contract.exclusive !== true && contract.standing.length === 0,
+    shape,
+    entries: entriesOf(contract),
+    spans,
+    unobservable,
+    losses,
+  };
+}
+
+const requestsOf = (contract: Contract): ContractMessage[] =>
+  arrowIndexOf(contract).messages.filter(({ kind, from, to }) => kind !== 'reply' && from !== to);
+
+/** The requests that the first sender makes before it receives a request itself. */
+const entriesOf = perContract((contract): ReadonlySet<number> => {
+  const requests = requestsOf(contract);
+  const initiator = requests[0]?.from;
+  const called = requests.findIndex(
+    ({ to, match, drawn }) =>
+      to === initiator && match.orReply === undefined && contract.drawn[drawn]?.style !== 'dashed',
+  );
+  return new Set(
+    requests
+      .slice(0, called < 0 ? undefined : called)
+      .flatMap(({ from, index }) => (from === initiator ? [index] : [])),
+  );
+});
+
+function shapeOf(contract: Contract, { roots, orphans, caused }: Observations, hasSpans: boolean): CheckPlan['shape'] {
+  const entries = entriesOf(contract);
+  const requests = requestsOf(contract);
+  const startsOwnTrace = ({ index, match: { inside } }: ContractMessage): boolean =>
+    roots.has(index) && !caused.has(index) && (inside.kind !== 'caller' || inside.call === null);
+  const loops = loopsAround(contract.term);
+  const hasOneEntry =
+    mostInOne(contract.term, entries) === 1 && [...entries].every((entry) => (loops.get(entry) ?? []).length === 0);
+  if (
+    hasOneEntry &&
+    !holdsConcurrent(contract.term) &&
+    !requests.some((one) => !entries.has(one.index) && startsOwnTrace(one))
+  )
+    return 'tree';
+  if (contract.instance === 'traceId') return 'trace';
+  if (contract.key.length === 0) return hasSpans && requests.slice(1).some(startsOwnTrace) ? 'flow' : 'trace';
+  return hasSpans && !requests.some((one) => startsOwnTrace(one) || (entries.has(one.index) && orphans.has(one.index)))
+    ? 'trace'
+    : 'flow';
+}
+
+const withoutKey = perContract((contract): Contract => {
+  if (contract.key.length === 0) return contract;
+  const unkeyed = JSON.stringify({ ...contract, key: [] }, (name, value: unknown) =>
+    name === 'keyed' ? false : value,
+  );
+  return JSON.parse(unkeyed) as Contract;
+});

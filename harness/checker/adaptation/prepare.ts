@@ -1,0 +1,58 @@
+/** Adapts the events of a partition to a plan, before they are matched. */
+import type { SourcedEvent } from '../../trace/index.ts';
+import { grouped } from '../base/group-by.ts';
+import { Warnings } from '../summary/counted.ts';
+import { arrowIndexOf } from './arrow-index.ts';
+import type { Batch, Draft } from './batch.ts';
+import { withDomainsIfNeeded } from './clock-domains.ts';
+import { findGaps } from './gaps.ts';
+import type { Presence } from './participants.ts';
+import type { CheckPlan } from './plan.ts';
+import { draftsOf } from './rename.ts';
+import { scopeSpans, scopeTraces } from './scope.ts';
+import { adjustTimes, resequence } from './ties.ts';
+
+/** The events to check, and what `reviewFindings` needs to know about them. */
+export interface Prepared extends Batch {
+  /** As many events as were given. Span events may be in another order, and refer to their `original`. */
+  readonly events: readonly (SourcedEvent & { readonly original?: SourcedEvent })[];
+}
+
+/** Renames, scopes and orders events. They must include every event of each of their trace IDs. */
+export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[]): Prepared {
+  const batch: Batch = { plan, warnings: new Warnings(), gaps: new Map() };
+  if (plan.spans !== null) return { ...batch, events: prepareSpans(batch, plan.spans, events) };
+  if (plan.shape === 'flow') return { ...batch, events };
+  const traced = inheritTraceIds(events);
+  return { ...batch, events: plan.shape === 'tree' ? scopeTraces(batch, traced) : traced };
+}
+
+function prepareSpans(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
+  const { contract, shape } = batch.plan;
+  const isAcrossTraces = shape === 'flow' || contract.exclusive === true || contract.standing.length > 0;
+  const prepared = [...grouped(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
+    const drafts = draftsOf(arrowIndexOf(contract), presence, trace);
+    scopeSpans(batch, drafts);
+    if (drafts.every(({ entry }) => entry === undefined)) return drafts;
+    findGaps(batch, drafts);
+    const isChanged = adjustTimes(batch, drafts);
+    return isAcrossTraces ? drafts : withDomainsIfNeeded(contract, isChanged ? resequence(contract, drafts) : drafts);
+  });
+  if (!isAcrossTraces) return prepared;
+  const merged = withDomainsIfNeeded(contract, resequence(contract, prepared));
+  // Without a key, trace IDs would split the flow into its requests.
+  if (shape === 'flow' && contract.key.length === 0) for (const { event } of merged) delete event.traceId;
+  return merged;
+}
+
+/** An event without a trace ID belongs to the trace of its call or parent. */
+function inheritTraceIds(events: readonly SourcedEvent[]): readonly SourcedEvent[] {
+  if (events.every(({ event }) => event.traceId !== undefined)) return events;
+  const traceIds = new Map<string | undefined, string | undefined>();
+  return events.map((sourced) => {
+    const { event } = sourced;
+    const traceId = event.traceId ?? traceIds.get(event.replyTo ?? event.parent);
+    if (event.id !== undefined) traceIds.set(event.id, traceId);
+    return traceId === undefined || traceId === event.traceId ? sourced : { ...sourced, event: { ...event, traceId } };
+  });
+}

@@ -1,0 +1,221 @@
+/** Corrects the findings of a partition for what the recording could not show, and adds the related warnings. */
+import { printStatusRule, type Contract } from '../../contract/index.ts';
+import type { InstanceVerdict, Violation, ViolationKind } from '../../verdict/index.ts';
+import { grouped } from '../base/group-by.ts';
+import { errorOf } from '../matching/error-replies.ts';
+import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { TRACE_KEY } from '../slicing/slices.ts';
+import { arrowsText, messageText } from '../summary/arrow-names.ts';
+import type { Findings } from '../summary/findings.ts';
+import { excerptAround, quote } from '../violations/excerpt.ts';
+import type { Prepared } from './prepare.ts';
+import { findUnawaited, type Unawaited } from './unawaited.ts';
+
+/** Violations that a single event proves, whatever else is missing. */
+const SELF_EVIDENT: ReadonlySet<ViolationKind> = new Set([
+  'wrong-status',
+  'forbidden',
+  'not-drawn',
+  'no-such-connection',
+]);
+const NO_KEY =
+  'the diagram spans several traces, and no key connects them (add `parameters` and `instance` to the binding)';
+
+/** Returns the findings with reviewed instances and with `counted` warnings. */
+export function reviewFindings(prepared: Prepared, findings: Findings): Findings {
+  const { plan, warnings } = prepared;
+  const eventsOf = instanceEvents(findings);
+  const unawaited = findUnawaited(plan.contract, prepared.events, findings.inside);
+  const isStrict = plan.contract.unawaited === 'violate';
+  if (!isStrict) for (const one of unawaited) warnOfUnawaited(prepared, one);
+  const checked = isStrict ? withUnawaited(findings, unawaited, eventsOf) : findings.instances;
+  const instances = checked.map((instance) => {
+    if (instance.outcome === 'conforms') return reviewPass(prepared, instance);
+    return instance.outcome === 'violates' ? reviewFailure(prepared, instance, eventsOf(instance)) : instance;
+  });
+  if (findings.inside.length > 0) warnOfPlan(prepared);
+  return { ...findings, instances, counted: [...(findings.counted ?? []), ...warnings.list] };
+}
+
+type EventsOf = (instance: InstanceVerdict) => readonly LabelledEvent[];
+
+/** Looks up the matched events that carry an instance's key, together with the rest of their traces. */
+function instanceEvents({ contract, inside }: Findings): EventsOf {
+  let byTrace: ReadonlyMap<string | undefined, readonly LabelledEvent[]> | undefined;
+  let byValue: typeof byTrace;
+  const name = contract.key.at(-1);
+  return ({ key }) => {
+    const traces = (byTrace ??= grouped(inside, ({ sourced }) => sourced.event.traceId));
+    if (name === undefined) return traces.get(key[TRACE_KEY]) ?? [];
+    const keyed = (byValue ??= grouped(inside, ({ values }) => values.get(name))).get(key[name]) ?? [];
+    const traceIds = new Set(keyed.map(({ sourced }) => sourced.event.traceId));
+    return traceIds.has(undefined) ? keyed : [...traceIds].flatMap((id) => traces.get(id) ?? []);
+  };
+}
+
+function reviewPass(
+  { plan: { contract, unobservable, losses } }: Prepared,
+  instance: InstanceVerdict,
+): InstanceVerdict {
+  const silent = [...unobservable].find(
+    ([message, why]) => why.silent !== undefined && isRequired(contract, message, instance),
+  );
+  const reason =
+    losses[0] ??
+    (silent === undefined
+      ? undefined
+      : `${silent[1].reason}, so ${messageText(contract, silent[0])} could not be checked`);
+  return reason === undefined ? instance : { ...instance, outcome: 'inconclusive', reason };
+}
+
+/** Whether the instance passed through the place of a removed message. */
+function isRequired({ messages, fragments = [] }: Contract, message: number, { taken }: InstanceVerdict): boolean {
+  const arrow = messages[message]?.drawn ?? -1;
+  const siblings = fragments.flatMap(({ operands }) => operands).find(({ arrows }) => arrows.includes(arrow))?.arrows;
+  if (siblings === undefined || siblings.some((one) => one in taken)) return true;
+  const fragment = fragments.find(({ operands }) => operands.some(({ arrows }) => arrows === siblings));
+  if (fragment?.kind === 'alt')
+    return fragment.outer === null && !fragment.operands.some(({ arrows }) => arrows.some((one) => one in taken));
+  return fragment?.outer === null && !['opt', 'loop', 'break'].includes(fragment.kind);
+}
+
+function reviewFailure(
+  prepared: Prepared,
+  instance: InstanceVerdict,
+  events: readonly LabelledEvent[],
+): InstanceVerdict {
+  const { plan, gaps } = prepared;
+  const { key, run, events: count, violations, expected, excerpt, taken } = instance;
+  const gap =
+    gaps.size === 0
+      ? undefined
+      : events.map(({ sourced }) => gaps.get(sourced.event.traceId)).find((one) => one !== undefined);
+  const loss = violations.some(({ kind }) => kind === 'missing' || kind === 'wrong-participant')
+    ? plan.losses[0]
+    : undefined;
+  const why = gap ?? loss ?? (isUncorrelated(prepared, events) ? NO_KEY : undefined);
+  if (why === undefined || violations.some(({ kind }) => SELF_EVIDENT.has(kind))) {
+    offerEntryStatus(prepared, events);
+    return instance;
+  }
+  const reason = `${why}; in the recorded spans, ${violations[0]?.text ?? ''}`;
+  return { key, run, outcome: 'inconclusive', reason, events: count, violations: [], expected, excerpt, taken };
+}
+
+/** Whether several runs of a multi-request flow may have been mixed up. */
+function isUncorrelated(
+  { plan: { spans, shape, contract, entries } }: Prepared,
+  events: readonly LabelledEvent[],
+): boolean {
+  const [first = -1] = entries;
+  return (
+    spans !== null &&
+    shape === 'flow' &&
+    contract.key.length === 0 &&
+    events.filter(({ messages }) => messages.includes(first)).length > 1
+  );
+}
+
+function offerEntryStatus(
+  { plan: { contract, entries, shape }, warnings }: Prepared,
+  events: readonly LabelledEvent[],
+): void {
+  if (shape !== 'tree' || contract.entryStatus !== undefined) return;
+  const replies = contract.messages.filter(({ replyOf }) => entries.has(replyOf ?? -1));
+  const failed = events.find(
+    (event) =>
+      errorOf(event.sourced.event) !== null &&
+      replies.some(({ index }) => candidatesOfEvent(event).includes(index)) &&
+      event.messages.every((message) => contract.messages[message]?.match.status === undefined),
+  );
+  if (failed === undefined) return;
+  const statuses = [
+    ...new Set(replies.map(({ match: { status } }) => (status === undefined ? 'OK' : printStatusRule(status)))),
+  ];
+  const value = statuses.length > 1 ? `[${statuses.join(', ')}]` : statuses.join();
+  const fix = `if the diagram is not meant to cover such requests, add \`entryStatus: ${value}\` to the binding`;
+  warnings.add(
+    { key: 'a request returned an error that the diagram does not show', fix, isUnchecked: false },
+    failed.sourced,
+  );
+}
+
+function warnOfPlan({ plan: { contract, unobservable, shape, losses }, warnings }: Prepared): void {
+  for (const key of losses) warnings.add({ key, isUnchecked: true });
+  const silent = [...unobservable].filter(([, why]) => why.silent !== undefined);
+  for (const [reason, messages] of grouped(silent, ([, why]) => why.reason)) {
+    const arrows = arrowsText(
+      contract,
+      messages.flatMap(([message]) => contract.messages[message]?.drawn ?? []),
+    );
+    const fix =
+      'export its spans, map its service name under `participants`, or mark these arrows `unobservable` in the binding';
+    warnings.add({ key: `${reason}, so these arrows were not checked: ${arrows}`, fix, isUnchecked: true });
+  }
+  if (contract.instance === 'traceId' && shape === 'flow')
+    warnings.add({
+      key: 'the binding has `instance: traceId`, but some events have no trace ID, so all were checked as one instance',
+      fix: 'record "traceId" on every event',
+      isUnchecked: true,
+    });
+  if (contract.entryStatus !== undefined && shape !== 'tree')
+    warnings.add({
+      key: '`entryStatus` was ignored',
+      fix: 'it needs trace IDs and a diagram with one entry request',
+      isUnchecked: false,
+    });
+}
+
+const unawaitedText = (contract: Contract, { callMessage, replyMessage }: Unawaited): string =>
+  `the reply ${messageText(contract, replyMessage)} was sent while the call ${messageText(contract, callMessage)} was still open`;
+
+function warnOfUnawaited({ plan, warnings }: Prepared, unawaited: Unawaited): void {
+  const fix =
+    'if the call must finish first, draw its reply or add `unawaited: violate` to the binding; if not, draw it as an async arrow';
+  warnings.add({ key: unawaitedText(plan.contract, unawaited), fix, isUnchecked: true }, unawaited.reply.sourced);
+}
+
+/** Adds each violation to its instance, or to an instance of its own if no key identifies one. */
+function withUnawaited(
+  { contract, instances }: Findings,
+  unawaited: readonly Unawaited[],
+  eventsOf: EventsOf,
+): readonly InstanceVerdict[] {
+  const pending = new Map(unawaited.map((one) => [one.call, one]));
+  const arrowOf = (message: number | undefined): number | null => contract.messages[message ?? -1]?.drawn ?? null;
+  const fail = (instance: InstanceVerdict, events: readonly LabelledEvent[]): InstanceVerdict => {
+    const violations = events
+      .flatMap((event) => pending.get(event) ?? [])
+      .map((one): Violation => {
+        pending.delete(one.call);
+        return {
+          kind: 'out-of-order',
+          arrow: arrowOf(one.replyMessage),
+          event: quote(one.reply.sourced),
+          mustFollow: arrowOf(one.callMessage),
+          expected: [],
+          text: unawaitedText(contract, one),
+        };
+      });
+    if (violations[0] === undefined) return instance;
+    const excerpt =
+      instance.outcome === 'violates'
+        ? instance.excerpt
+        : excerptAround(events, violations[0].event, ({ messages }) => arrowOf(messages[0]));
+    return { ...instance, outcome: 'violates', violations: [...instance.violations, ...violations], excerpt };
+  };
+  const failed = instances.map((instance) => (pending.size === 0 ? instance : fail(instance, eventsOf(instance))));
+  return [...failed, ...[...pending.values()].map(({ call, reply }) => fail(ANONYMOUS, [call, reply]))];
+}
+
+const ANONYMOUS: InstanceVerdict = {
+  key: {},
+  run: 1,
+  isUnnamed: true,
+  outcome: 'violates',
+  events: 0,
+  violations: [],
+  expected: [],
+  excerpt: [],
+  taken: {},
+};

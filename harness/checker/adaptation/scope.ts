@@ -1,0 +1,106 @@
+/** Marks the requests that a diagram does not describe, even if they share an inner call with it. */
+import type { SourcedEvent } from '../../trace/index.ts';
+import { grouped } from '../base/group-by.ts';
+import { callsOfReplies } from '../matching/call-pairs.ts';
+import { statusFits } from '../matching/status.ts';
+import { messageText } from '../summary/arrow-names.ts';
+import { arrowIndexOf } from './arrow-index.ts';
+import type { Batch, Draft } from './batch.ts';
+
+/** Assigns the span events of one trace to entry requests. Each further entry in a trace becomes an instance of its own. */
+export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
+  const { shape, entries, contract } = batch.plan;
+  const isEntry = ({ messages }: Draft): boolean => messages.some(({ index }) => entries.has(index));
+  const isOrphan = ({ event }: Draft): boolean => event.span.gap === 'missing-parent';
+  const roots = drafts.filter(({ cause }) => cause === undefined);
+  // If the top of a trace is lost, its entry is unknown. It is kept, and reported as having missing parents.
+  const mayStart = shape !== 'tree' || roots.every(isOrphan);
+  const first = drafts.find(isEntry) ?? (mayStart ? roots.find(({ messages }) => messages.length > 0) : undefined);
+  const isSplit = shape === 'tree' && first?.messages.every(({ retry }) => retry === undefined) === true;
+  let count = 0;
+  for (const draft of drafts) {
+    const { cause, event, messages } = draft;
+    if (cause?.entry !== undefined) draft.entry = cause.entry;
+    else if (isEntry(draft)) draft.entry = isSplit ? draft : first;
+    else if (cause === undefined && isOrphan(draft)) draft.entry = first;
+    else if (messages.length > 0 && (cause === undefined || cause === first?.cause || shape !== 'tree'))
+      draft.entry = first;
+    if (draft.entry === draft && ++count > 1) event.traceId = `${event.traceId ?? ''}#${count}`;
+    else if (draft.entry?.event.traceId !== undefined) event.traceId = draft.entry.event.traceId;
+  }
+  const excluded = new Set(
+    drafts
+      .filter((draft) => draft.cause !== undefined && draft.cause === draft.entry && isExcludedByStatus(batch, draft))
+      .map(({ entry }) => entry),
+  );
+  const shared = drafts.find(({ entry, messages }) => entry === undefined && messages.length > 0);
+  if (shared !== undefined) noteOtherEntry(batch, shared);
+  for (const draft of drafts) {
+    if (draft.entry !== undefined && !excluded.has(draft.entry)) continue;
+    // An unmatched root request stays visible as unmatched traffic, which reveals a typo in the first arrow.
+    draft.event.isOutOfScope = draft.cause !== undefined || draft.messages.length > 0 || contract.closed;
+    draft.messages = [];
+    draft.entry = undefined;
+  }
+}
+
+/** The same for events in the trace format, where a trace is in or out of scope as a unit. */
+export function scopeTraces(batch: Batch, events: readonly SourcedEvent[]): readonly SourcedEvent[] {
+  const traces = grouped(events, ({ event }) => event.traceId);
+  const excluded = new Set(
+    [...traces].flatMap(([id, trace]) => (id !== undefined && isOutOfScope(batch, trace) ? trace : [])),
+  );
+  const index = arrowIndexOf(batch.plan.contract);
+  const isVisible = ({ event }: SourcedEvent): boolean =>
+    !index.contract.closed && traces.get(event.traceId)?.[0]?.event === event && index.matching(event).length === 0;
+  if (excluded.size === 0) return events;
+  return events.map((sourced) =>
+    excluded.has(sourced) && !isVisible(sourced)
+      ? { ...sourced, event: { ...sourced.event, isOutOfScope: true } }
+      : sourced,
+  );
+}
+
+function isOutOfScope(batch: Batch, trace: readonly SourcedEvent[]): boolean {
+  const { contract, entries } = batch.plan;
+  const index = arrowIndexOf(contract);
+  const messagesOf = ({ event }: SourcedEvent): number[] =>
+    event.kind === 'reply' ? [] : index.matching(event).map((one) => one.index);
+  const entry = trace.findIndex((sourced) => messagesOf(sourced).some((message) => entries.has(message)));
+  if (entry >= 0) {
+    if (contract.entryStatus === undefined) return false;
+    const reply = trace[[...callsOfReplies(trace)].find(([, call]) => call === entry)?.[0] ?? -1];
+    return reply !== undefined && isExcludedByStatus(batch, reply);
+  }
+  const [root] = trace;
+  // With `closed`, traffic that no arrow allows must stay a violation.
+  if (
+    contract.closed ||
+    root === undefined ||
+    root.event.kind === 'reply' ||
+    root.event.parent !== undefined ||
+    messagesOf(root).length > 0
+  )
+    return false;
+  const shared = trace.find((sourced) => messagesOf(sourced).length > 0);
+  if (shared !== undefined) noteOtherEntry(batch, shared);
+  return shared !== undefined;
+}
+
+function isExcludedByStatus({ plan, warnings }: Batch, reply: SourcedEvent): boolean {
+  const status = plan.contract.entryStatus;
+  if (
+    status === undefined ||
+    plan.shape !== 'tree' ||
+    reply.event.kind !== 'reply' ||
+    statusFits({ status, inside: { kind: 'free' } }, reply.event)
+  )
+    return false;
+  warnings.add({ key: '`entryStatus` excluded a request that returned another status', isUnchecked: false }, reply);
+  return true;
+}
+
+function noteOtherEntry({ plan: { contract, entries }, warnings }: Batch, at: SourcedEvent): void {
+  const key = `a request that shares a call with this diagram is out of scope, because it did not enter through ${messageText(contract, [...entries][0])}`;
+  warnings.add({ key, isUnchecked: false }, at);
+}

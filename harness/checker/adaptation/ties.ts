@@ -1,0 +1,154 @@
+/** Orders span events whose timestamps are too close to prove an order. The diagram's order is assumed for them. */
+import { messagesIn, nodesOf, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { sequenceEvents, type EventEnd, type SourcedEvent, type SpanEnd, type TieBreaker } from '../../trace/index.ts';
+import { loopsAround } from '../algebra/lifetimes.ts';
+import { grouped } from '../base/group-by.ts';
+import { perContract } from '../matching/per-contract.ts';
+import { messageText } from '../summary/arrow-names.ts';
+import type { Batch, Draft } from './batch.ts';
+
+/** A server span ends after the reply was written. This much of a delay is normal. */
+const REPLY_LAG_MS = 5;
+
+interface MatchedEnd {
+  readonly draft: Draft;
+  readonly at: SpanEnd;
+  readonly isSend: boolean;
+  readonly position: number;
+}
+
+const loopsOf = perContract(({ term }) => loopsAround(term));
+
+/** For each `par` and `alt`, the operand of each message in it. */
+const operandsOf = perContract(({ term }) =>
+  nodesOf(term).flatMap((node) =>
+    node.kind === 'par' || node.kind === 'alt'
+      ? [
+          new Map(
+            node.operands.flatMap((operand, index) => messagesIn(operand).map((message) => [message, index] as const)),
+          ),
+        ]
+      : [],
+  ),
+);
+
+/** Whether the diagram can put the first event before the second, and never the second before the first. */
+function isDrawnBefore(contract: Contract, earlier: Draft, later: Draft): boolean {
+  const precedes = ({ index: one }: ContractMessage, { index: other }: ContractMessage): boolean =>
+    one < other &&
+    operandsOf(contract).every(
+      (operands) => !operands.has(one) || !operands.has(other) || operands.get(one) === operands.get(other),
+    );
+  const mayPrecede = (first: Draft, second: Draft): boolean =>
+    first.messages.some((one) => second.messages.some((other) => precedes(one, other)));
+  return mayPrecede(earlier, later) && !mayPrecede(later, earlier);
+}
+
+/** Corrects the reply times of one trace, and returns whether its events must be sequenced again. */
+export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
+  let isChanged = drafts.some(({ event, original }) => event.point !== original.event.point);
+  for (const ends of grouped(matchedEnds(drafts), ({ at }) => at.clock).values())
+    for (const [index, end] of ends.entries()) {
+      const previous = ends[index - 1];
+      if (previous === undefined) continue;
+      if (end.isSend && end.draft.event.kind === 'reply' && advanceReply(batch, end, ends, index)) isChanged = true;
+      if (previous.at.tickMs === end.at.tickMs && isOpenTie(batch, previous, end)) isChanged = true;
+    }
+  return isChanged;
+}
+
+function matchedEnds(drafts: readonly Draft[]): MatchedEnd[] {
+  const ends: MatchedEnd[] = [];
+  for (const draft of drafts) {
+    if (draft.messages.length === 0) continue;
+    const { seq, receivedSeq = seq, kind, span } = draft.event;
+    if (span.sender.aliases === undefined) ends.push({ draft, at: span.sender, isSend: true, position: seq });
+    if (span.receiver.aliases === undefined && kind !== 'self')
+      ends.push({ draft, at: span.receiver, isSend: false, position: receivedSeq });
+  }
+  return ends.sort((one, other) => one.at.tickMs - other.at.tickMs || one.position - other.position);
+}
+
+function isOpenTie({ plan: { contract }, warnings }: Batch, previous: MatchedEnd, end: MatchedEnd): boolean {
+  const isInOrder = isDrawnBefore(contract, previous.draft, end.draft);
+  const areSeparateSends = previous.isSend && end.isSend && previous.at !== end.at && end.draft.event.kind !== 'reply';
+  if (areSeparateSends && (isInOrder || isDrawnBefore(contract, end.draft, previous.draft))) {
+    const names = (isInOrder ? [previous, end] : [end, previous]).map(({ draft }) =>
+      messageText(contract, draft.messages[0]?.index),
+    );
+    warnings.add(
+      { key: `${names.join(' and ')} have the same timestamp, so their order was not checked`, isUnchecked: true },
+      end.draft,
+    );
+  }
+  return !isInOrder || previous.draft.messages.some(({ index }) => (loopsOf(contract).get(index) ?? []).length > 0);
+}
+
+/**
+ * Moves a reply back to the earliest time at which it may have been written. Otherwise `res.send(); audit()` would look like
+ * a call before the reply, because the server span ends later. Returns whether the reply passed another event.
+ */
+function advanceReply(
+  { plan: { contract }, warnings }: Batch,
+  { draft, at }: MatchedEnd,
+  ends: readonly MatchedEnd[],
+  index: number,
+): boolean {
+  let tickMs = at.tickMs - REPLY_LAG_MS;
+  let passed: Draft | undefined;
+  for (let before = index - 1; before >= 0; before--) {
+    const end = ends[before];
+    if (end === undefined || end.at.tickMs < tickMs) break;
+    if (end.draft.entry !== draft.entry) continue;
+    if (isDrawnBefore(contract, draft, end.draft)) passed = end.draft;
+    else tickMs = end.at.tickMs;
+  }
+  draft.event.span = { ...draft.event.span, sender: { clock: at.clock, tickMs } };
+  if (passed === undefined) return false;
+  const [reply, other] = [draft, passed].map(({ messages }) => messageText(contract, messages[0]?.index));
+  warnings.add(
+    { key: `${other} started as the server span of ${reply} ended, so their order was not checked`, isUnchecked: true },
+    draft,
+  );
+  return true;
+}
+
+/** Sequences the events again, breaking ties by the diagram's order. */
+export function resequence(contract: Contract, drafts: readonly Draft[]): Draft[] {
+  const byEvent = new Map<SourcedEvent, Draft>(drafts.map((draft) => [draft, draft]));
+  return sequenceEvents(drafts, drafts[0]?.event.seq ?? 1, diagramOrder(contract, byEvent)).flatMap(
+    (one) => byEvent.get(one) ?? [],
+  );
+}
+
+function diagramOrder(contract: Contract, drafts: ReadonlyMap<SourcedEvent, Draft>): TieBreaker {
+  const loops = loopsOf(contract);
+  const latest = new Map<string, number>();
+  const keyOf = ({ at, sourced }: EventEnd): string => `${at.clock} ${sourced.event.traceId ?? ''}`;
+  const latestAt = (end: EventEnd): number => latest.get(keyOf(end)) ?? -1;
+  /** Unmatched ends go first, because they may be the causes of matched ones. */
+  const messageOf = (end: EventEnd): number => {
+    const messages = drafts.get(end.sourced)?.messages ?? [];
+    return (
+      (messages.length > 1 ? (messages.find(({ index }) => index > latestAt(end)) ?? messages[0]) : messages[0])
+        ?.index ?? -1
+    );
+  };
+  /** Of two calls that start together, the one that returns first was made first. */
+  const returned = new Map<SourcedEvent | undefined, number>();
+  for (const { event, cause } of drafts.values())
+    if (event.kind === 'reply') returned.set(cause, event.span.receiver.tickMs);
+  return {
+    precedes(one, other) {
+      const [first, second] = [messageOf(one), messageOf(other)];
+      if (first === second) return (returned.get(one.sourced) ?? 0) < (returned.get(other.sourced) ?? 0);
+      // Within one loop, the current iteration finishes before the next one starts.
+      const shareLoop = loops.get(first)?.some((loop) => loops.get(second)?.includes(loop) === true) === true;
+      return shareLoop && first > latestAt(one) !== second > latestAt(one) ? first > second : first < second;
+    },
+    placed(end) {
+      const message = messageOf(end);
+      if (message >= 0) latest.set(keyOf(end), message);
+    },
+  };
+}

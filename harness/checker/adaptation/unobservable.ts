@@ -1,0 +1,107 @@
+/** Finds the arrows that a trace source cannot record. */
+import type { ContractMessage } from '../../contract/index.ts';
+import type { Trace } from '../../trace/index.ts';
+import type { ArrowIndex } from './arrow-index.ts';
+import type { Observations } from './observations.ts';
+
+/** Why a message cannot be observed. */
+export interface Unobservable {
+  readonly reason: string;
+  /** The lifeline of a service that should have recorded it, but sent no spans. */
+  readonly silent?: number;
+  /** The message is a poll, whose reply arrow is the delivery and stays observable. */
+  readonly keepsReply?: boolean;
+}
+
+/** The messages of participants that the source declares unobservable, by message index. */
+export function declaredUnobservable(
+  index: ArrowIndex,
+  declared: Trace['unobservable'] = [],
+): Map<number, Unobservable> {
+  const found = new Map<number, Unobservable>();
+  for (const { participant, reason } of declared)
+    for (const lifeline of index.lifelinesNamed(participant))
+      for (const message of index.messages)
+        if (message.from === lifeline || message.to === lifeline) found.set(message.index, { reason });
+  return found;
+}
+
+const ACKNOWLEDGEMENT = /^\W*(?:$|(?:basic\.)?n?ack|ok\b|confirm|commit|accepted|published|queued|enqueued|offset)/iu;
+const POLL = /^\W*(?:subscribe|poll|consume|fetch|pull|receive|listen|read|dequeue)/iu;
+const BROKER_PROTOCOL = 'polls and acknowledgements between a service and its broker are not recorded as messages';
+
+/** The messages that spans cannot record, by message index. A message that any event matches is always observable. */
+export function unobservableInSpans(index: ArrowIndex, seen: Observations): Map<number, Unobservable> {
+  const found = new Map<number, Unobservable>();
+  if (seen.instrumented.size === 0) return found;
+  for (const message of index.messages) {
+    if (seen.matched.has(message.index)) continue;
+    const why =
+      message.replyOf === undefined
+        ? ofRequest(message, index, seen)
+        : ofReply(message, found.get(message.replyOf), index, seen);
+    if (why !== undefined) found.set(message.index, why);
+  }
+  return found;
+}
+
+const textOf = ({ contract }: ArrowIndex, { drawn }: ContractMessage): string => contract.drawn[drawn]?.text ?? '';
+const isActor = ({ contract }: ArrowIndex, lifeline: number | null): boolean =>
+  contract.lifelines[lifeline ?? -1]?.isActor === true;
+
+function ofReply(
+  message: ContractMessage,
+  call: Unobservable | undefined,
+  index: ArrowIndex,
+  seen: Observations,
+): Unobservable | undefined {
+  if (call !== undefined) return call.keepsReply === true ? undefined : call;
+  if (message.from === message.to) return { reason: 'an internal span has no reply' };
+  return seen.published.has(message.replyOf ?? -1) && ACKNOWLEDGEMENT.test(textOf(index, message))
+    ? { reason: BROKER_PROTOCOL }
+    : undefined;
+}
+
+function ofRequest(message: ContractMessage, index: ArrowIndex, seen: Observations): Unobservable | undefined {
+  const { from, to, drawn, match } = message;
+  if (from === null || to === null) return undefined;
+  if (from !== to && !seen.instrumented.has(from) && !seen.instrumented.has(to))
+    return withoutObserver(message, index, seen);
+  // A binding entry or a request line states that the arrow is recorded.
+  if (index.contract.bound?.includes(drawn) === true || match.template !== undefined) return undefined;
+  if (from === to) return { reason: 'no internal span has this name' };
+  const text = textOf(index, message);
+  if (seen.brokers.has(to) && POLL.test(text))
+    return { reason: BROKER_PROTOCOL, keepsReply: !/^\W*subscribe/iu.test(text) };
+  if ((seen.brokers.has(to) || seen.brokers.has(from)) && BARE_ACKNOWLEDGEMENT.test(text))
+    return { reason: BROKER_PROTOCOL };
+  return isHumanAction(message, index, seen) ? HUMAN_ACTION : undefined;
+}
+
+const BARE_ACKNOWLEDGEMENT =
+  /^\W*(?:(?:basic\.)?n?ack(?:nowledge)?|commit|confirm|delete(?= message))(?: message| offsets?)?\W*$/iu;
+const HUMAN_ACTION: Unobservable = { reason: 'spans do not record what a person does or sees' };
+
+/** An arrow between an actor and a service, unless it may be a request or reply whose label just does not match. */
+function isHumanAction({ from, to, match, drawn }: ContractMessage, index: ArrowIndex, seen: Observations): boolean {
+  const actor = seen.instrumented.has(from) ? to : from;
+  if (!isActor(index, actor) || seen.instrumented.has(actor)) return false;
+  const requests = index.messages.filter((one) => one.from === actor && seen.matched.has(one.index));
+  if (actor === from) return requests.length > 0 || !seen.entered.has(to);
+  const mayBeReply = match.orReply !== undefined || index.contract.drawn[drawn]?.style === 'dashed';
+  return !mayBeReply || !requests.some((one) => one.to === from && one.kind === 'send');
+}
+
+/** Neither end recorded spans. In front of the first service that is normal, and behind it a service is silent. */
+function withoutObserver({ from, to, match }: ContractMessage, index: ArrowIndex, seen: Observations): Unobservable {
+  const labelOf = (lifeline: number | null): string => index.contract.lifelines[lifeline ?? -1]?.label ?? '';
+  const first = index.messages.findIndex((one) => seen.instrumented.has(one.from) || seen.instrumented.has(one.to));
+  const isClient = (lifeline: number | null): boolean =>
+    !seen.brokers.has(lifeline) && index.messages.slice(0, first + 1).some((one) => one.from === lifeline);
+  if (match.template === undefined) {
+    if (isActor(index, from) || isActor(index, to)) return HUMAN_ACTION;
+    if (isClient(from) || isClient(to)) return { reason: `neither ${labelOf(from)} nor ${labelOf(to)} sent spans` };
+  }
+  const silent = (isClient(from) || seen.brokers.has(from) ? to : from) ?? -1;
+  return { reason: `${labelOf(silent)} sent no spans`, silent };
+}

@@ -1,0 +1,53 @@
+/** Compiles the binding keys that define an instance: `instance` and `entryStatus`. */
+import type { Binding, BindingContent } from '../binding/binding.ts';
+import type { Findings } from '../findings.ts';
+import { quoted, suggest } from '../patterns/names.ts';
+import type { Parameters } from '../patterns/placeholders.ts';
+import { readStatusRule } from '../patterns/status-rule.ts';
+import type { Contract, SingleStatusRule } from '../types.ts';
+
+/** A guessed parameter is the key only if there is no binding. A parameter named `traceId` takes priority over the keyword. */
+export function instanceKey(
+  binding: Binding | null,
+  parameters: Parameters,
+  findings: Findings,
+): Pick<Contract, 'key' | 'instance'> {
+  const instance = binding?.content.instance;
+  if (instance === undefined) {
+    const last = binding === null ? parameters.guessedKey : parameters.list.findLast(({ guessed }) => !guessed);
+    return { key: last === undefined ? [] : [last.name] };
+  }
+  const names = [instance].flat();
+  if (names.join() === 'traceId' && parameters.get('traceId') === undefined) return { key: [], instance: 'traceId' };
+  for (const [position, name] of names.entries())
+    if (parameters.get(name) === undefined)
+      findings.atValue(typeof instance === 'string' ? ['instance'] : ['instance', position], {
+        code: 'BND124',
+        message: `${quoted(name)} is no declared parameter`,
+        hint: /^trace[_.-]?id$/iu.test(name)
+          ? 'to check each trace separately, write instance: traceId'
+          : suggest(
+              name,
+              parameters.list.map((parameter) => parameter.name),
+              'parameters',
+            ),
+      });
+  return { key: names.filter((name) => parameters.get(name) !== undefined), instance: 'key' };
+}
+
+/** Reads `entryStatus` like the label of a reply. */
+export function entryStatusOf({ entryStatus }: BindingContent, findings: Findings): Pick<Contract, 'entryStatus'> {
+  if (entryStatus === undefined) return {};
+  const rules = [entryStatus].flat().flatMap((status): readonly SingleStatusRule[] => {
+    if (typeof status === 'number' && status >= 0 && status < 600) return [{ kind: 'exact', status }];
+    const rule = readStatusRule(String(status));
+    if (rule !== undefined) return rule.kind === 'anyOf' ? rule.rules : [rule];
+    findings.atValue(['entryStatus'], {
+      code: 'BND200',
+      message: `${quoted(String(status))} is not a status`,
+      hint: 'write a code (201), a class (2xx), a gRPC name (NOT_FOUND), OK or error',
+    });
+    return [];
+  });
+  return { entryStatus: { kind: 'anyOf', rules } };
+}
