@@ -198,6 +198,8 @@ export type Node =
       readonly keyed: boolean;
       /** The parameter whose values have iterations of their own, which run beside each other. */
       readonly each?: string;
+      /** For a concurrent loop: it must handle every instance that the previous loop handled. */
+      readonly required?: true;
     }
   /** An operand with a bound guard, which must be true of the event that enters it. */
   | { readonly kind: 'guarded'; readonly guard: number; readonly body: Node }
@@ -259,6 +261,17 @@ export interface EventPattern {
 /** A message that must never occur. */
 export interface Forbidden extends EventPattern {
   readonly name: string;
+}
+
+/** Deviations that are allowed for an instance with one of the `after` events. `omit` and `repeat` list contract messages. */
+export interface ContractException {
+  readonly reason: string;
+  readonly after: readonly EventPattern[];
+  readonly stop: boolean;
+  readonly omit: readonly number[];
+  readonly repeat: readonly number[];
+  /** Reply statuses. */
+  readonly fail: readonly number[];
 }
 
 /** When a lifeline exists: from the receipt of one contract message to the end of another. */
@@ -330,6 +343,7 @@ export interface Contract {
    */
   readonly connections?: readonly (readonly [number, number])[];
   readonly guards?: readonly Guard[];
+  readonly exceptions?: readonly ContractException[];
   readonly timings?: readonly Timing[];
   readonly forbidden?: readonly Forbidden[];
   /** The event that ends an instance. */

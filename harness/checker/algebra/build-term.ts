@@ -211,14 +211,15 @@ class Builder {
    */
   #concurrent(loops: readonly Node[]): Term {
     const bodies = loops.map((loop) => (loop.kind === 'loop' ? loop.body : loop));
-    const chain = bodies.reduceRight<Term>((later, body) => {
+    const chain = bodies.reduceRight<Term>((later, body, index) => {
       const any = this.#terms.loop(this.#between, this.#terms.alt([this.build(body), this.#unkeyedRest(body)]));
       const mention = this.#mention(body);
       // A loop that never mentions the instance cannot gate the ones after it.
       if (mention === FAIL) return this.#beside([any, later]);
       const others = this.#terms.loop(this.#between, this.#unkeyedRest(body));
       const own = this.#terms.seq(this.#pipeline, mention, this.#beside([any, later]));
-      return this.#terms.seq(this.#pipeline, others, this.#terms.opt(own));
+      const isRequired = loops[index]?.kind === 'loop' && loops[index].required === true;
+      return this.#terms.seq(this.#pipeline, others, isRequired ? own : this.#terms.opt(own));
     }, EMPTY);
     // What the loops do for other instances may come at any time, also before this one exists.
     const served = bodies.map((body) => this.#terms.loop(this.#between, this.#unkeyedRest(body)));

@@ -5,7 +5,8 @@ import type { Machine } from '../automaton/step.ts';
 import { allot } from '../correlation/assign.ts';
 import { SlicesJudge, type Judge, type JudgedSlices } from '../correlation/resolve.ts';
 import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
-import { judgeInstance, RUNS_MAX, unjudged, type TraceFacts } from '../monitor/instance.ts';
+import { checkWithExceptions } from '../monitor/exceptions.ts';
+import { RUNS_MAX, unjudged, type TraceFacts } from '../monitor/instance.ts';
 import { CommonEvents } from '../slicing/broadcast-events.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
 import { keyOfNobody, type Slice } from '../slicing/slices.ts';
@@ -50,7 +51,7 @@ export function judgeSlices(
       // One instance with more values than can be looked at says nothing of the others.
       const own = machine === null ? withinBounds(() => expanded(contract, part, options)) : { machine, part };
       if (typeof own === 'string') return [unjudged(part, own)];
-      return judgeInstance(own.machine, own.part, { ...told, runs: { left, max: runsMax } });
+      return checkWithExceptions(own.machine, own.part, { ...told, runs: { left, max: runsMax } });
     };
   };
   // What is only tried must not use up what a machine can hold.

@@ -37,6 +37,7 @@ const IS_KNOWN: Readonly<Record<keyof Required<Contract>, boolean>> = {
   timings: false,
   forbidden: false,
   ends: false,
+  exceptions: false,
   runs: false,
   errors: false,
   exclusive: false,

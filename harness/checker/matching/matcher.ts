@@ -559,15 +559,6 @@ const isOneOf = (calls: readonly number[], { messages }: CallLabel): boolean =>
 
 const hopKey = (from: string, to: string, link: string): string => `${from}>${to}#${link}`;
 
-/** For each event of the trace, the drawn arrows that it can be taken for; empty: it is outside this contract. */
-export function arrowsOfEvents(contract: Contract, trace: Trace): readonly (readonly number[])[] {
-  const labeller = new Labeller(contract, labellerOptions(trace));
-  return trace.events.map(({ event }) => {
-    const { messages, wrongStatus } = labeller.label(event);
-    return [...new Set([...messages, ...wrongStatus].map((message) => contract.messages[message]?.drawn ?? -1))];
-  });
-}
-
 /** What an event can be taken for; a reply with a status that is not drawn is taken for the reply it would be. */
 export const candidatesOfEvent = ({ messages, wrongStatus }: Label): readonly number[] =>
   messages.length > 0 ? messages : wrongStatus;
@@ -578,13 +569,3 @@ export const readingsOfEvent = ({ messages, wrongStatus, rules }: Label): readon
   ...wrongStatus,
   ...(rules?.denied ?? []),
 ];
-
-/** The indexes of the arrows that at least one event matches, including its status. */
-export function arrowsSeen(contract: Contract, trace: Trace): ReadonlySet<number> {
-  const labeller = new Labeller(contract, labellerOptions(trace));
-  return new Set(
-    trace.events.flatMap(({ event }) =>
-      labeller.label(event).messages.map((message) => contract.messages[message]?.drawn ?? -1),
-    ),
-  );
-}

@@ -6,6 +6,8 @@ export interface RuleLabel {
   readonly forbidden: readonly number[];
   /** It ends its instance. */
   readonly ends: boolean;
+  /** The entries of `Contract.exceptions` that it triggers. */
+  readonly exceptions?: readonly number[];
   /** It is an error, and answers one of these messages, whose reply is not drawn, or is one of them, drawn without a status. */
   readonly failed: readonly number[];
   /** One try too many of this message: more than the binding allows. */

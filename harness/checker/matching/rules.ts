@@ -10,6 +10,7 @@ export function rulesOf(contract: Contract): Rules | null {
   const hasRules =
     contract.forbidden !== undefined ||
     contract.ends !== undefined ||
+    contract.exceptions !== undefined ||
     contract.messages.some(({ entry }) => entry !== undefined);
   return hasRules ? compiledRules(contract) : null;
 }
@@ -20,6 +21,7 @@ class Rules {
   readonly #only: Test | null;
   readonly #forbidden: readonly EventMatcher[];
   readonly #ends: EventMatcher | null;
+  readonly #triggers: readonly { readonly exception: number; readonly matcher: EventMatcher }[];
   readonly #guards: readonly (Test | null)[];
   readonly #entries = new Map<number, ContractMessage[]>();
   readonly #lists = new Map<string, readonly number[]>();
@@ -30,6 +32,9 @@ class Rules {
     this.#only = testOf(contract.only);
     this.#forbidden = (contract.forbidden ?? []).map(matcher);
     this.#ends = contract.ends === undefined ? null : matcher(contract.ends);
+    this.#triggers = (contract.exceptions ?? []).flatMap(({ after }, exception) =>
+      after.map((pattern) => ({ exception, matcher: matcher(pattern) })),
+    );
     this.#guards = (contract.guards ?? []).map(({ when }) => testOf(when));
     for (const message of contract.messages)
       if (message.entry !== undefined)
@@ -46,9 +51,22 @@ class Rules {
     const captured = this.#forbidden.map((forbidden) => forbidden.match(event));
     const ending = this.#ends?.match(event) ?? null;
     const forbidden = captured.flatMap((found, index) => (found === null ? [] : [index]));
+    const exceptions: number[] = [];
+    for (const { exception, matcher } of this.#triggers) {
+      const values = matcher.match(event);
+      if (values === null || exceptions.includes(exception)) continue;
+      exceptions.push(exception);
+      captured.push(values);
+    }
     const extended = { ...label, messages, wrongStatus };
-    if (denied.length === 0 && forbidden.length === 0 && ending === null) return extended;
-    const rules = { ...NO_RULES, denied, forbidden, ends: ending !== null };
+    if (denied.length === 0 && forbidden.length === 0 && ending === null && exceptions.length === 0) return extended;
+    const rules = {
+      ...NO_RULES,
+      denied,
+      forbidden,
+      ends: ending !== null,
+      ...(exceptions.length > 0 && { exceptions }),
+    };
     return { ...extended, rules, values: this.#values(label, [...captured, ending], event) };
   }
 

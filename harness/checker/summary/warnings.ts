@@ -9,6 +9,7 @@ import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
 import { EventMatcher } from '../matching/pattern.ts';
 import { isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowsText, arrowText, NAMED_MAX } from './arrow-names.ts';
+import { exceptionNotes } from '../monitor/exceptions.ts';
 import { danglingNames } from './dangling-ids.ts';
 import { countAll, type Findings } from './findings.ts';
 import { loneDomains } from './isolated-clocks.ts';
@@ -51,7 +52,7 @@ export function remarksOf(
       ...(tally?.dangling ??
         danglingNames([...inside.map(({ sourced }) => sourced), ...findings.unmatched], trace.events)),
     );
-  return [...remarks, ...ruleRemarks(findings), ...gaps];
+  return [...remarks, ...ruleRemarks(findings), ...exceptionNotes(contract, instances), ...gaps];
 }
 
 /** Remarks that say that something was not checked, or guessed. */

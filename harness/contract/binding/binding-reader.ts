@@ -70,8 +70,11 @@ function expressionDiagnostics(content: BindingContent, binding: Binding): Diagn
 }
 
 /** Events that are no drawn message. */
-const eventsIn = ({ forbid, ends }: BindingContent): (readonly [Path, EventBinding])[] => [
+const eventsIn = ({ forbid, ends, exceptions = {} }: BindingContent): (readonly [Path, EventBinding])[] => [
   ...(ends === undefined ? [] : [[['ends'], ends] as const]),
+  ...Object.entries(exceptions).flatMap(([reason, { after }]) =>
+    after.map((event, index) => [['exceptions', reason, 'after', index], event] as const),
+  ),
   ...Object.entries(forbid ?? {}).map(([name, event]) => [['forbid', name], event] as const),
 ];
 

@@ -1,3 +1,5 @@
+import { EXCEPTIONS_SCHEMA } from './exceptions-schema.ts';
+
 /**
  * The binding language as data. The same keys carry their description to editors (specs/binding.schema.json is this schema)
  * and their form to the reader. Keywords of one type do not touch values of another, so alternatives need no `oneOf`, whose
@@ -314,6 +316,10 @@ export const BINDING_SCHEMA = {
         additionalProperties: false,
         properties: {
           times,
+          required: {
+            type: 'boolean',
+            description: 'for a concurrent loop: it must handle every instance that the previous loop handled',
+          },
           each: {
             type: 'string',
             minLength: 1,
@@ -334,6 +340,7 @@ export const BINDING_SCHEMA = {
       description: 'text of an operand: what must be true of the event that enters it',
     },
     ends: { $ref: '#/definitions/eventPattern' },
+    exceptions: EXCEPTIONS_SCHEMA,
     within: {
       type: 'object',
       propertyNames: { pattern: String.raw`^\s*\S.*\s\.\.\s+\S` },

@@ -18,6 +18,7 @@ export interface BindingContent {
   readonly optional?: readonly string[];
   readonly guards?: Readonly<Record<string, string>>;
   readonly ends?: EventBinding;
+  readonly exceptions?: Readonly<Record<string, ExceptionBinding>>;
   readonly within?: Readonly<Record<string, string>>;
   readonly forbid?: Readonly<Record<string, EventBinding>>;
   readonly runs?: 'sequential' | 'once';
@@ -30,7 +31,16 @@ export interface BindingContent {
   readonly closed?: boolean;
 }
 
+export interface ExceptionBinding {
+  readonly after: readonly EventBinding[];
+  readonly stop?: boolean;
+  readonly omit?: readonly string[];
+  readonly repeat?: readonly string[];
+  readonly fail?: readonly number[];
+}
+
 export interface LoopBinding {
+  readonly required?: boolean;
   readonly times?: number | string;
   readonly each?: string;
 }

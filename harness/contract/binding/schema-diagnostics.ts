@@ -1,23 +1,15 @@
-import { Ajv } from 'ajv';
-import type { DefinedError, ErrorObject, ValidateFunction } from 'ajv';
+import type { DefinedError, ErrorObject } from 'ajv';
 import type { Diagnostic } from '../../diagnostics/index.ts';
 import { quoted, suggest } from '../patterns/names.ts';
-import { BINDING_SCHEMA } from './binding-schema.ts';
 import { pointerOf, type BindingContent } from './binding.ts';
+import { bindingValidator } from './schema-validator.ts';
 import type { YamlDocument } from './yaml-document.ts';
 
-let validator: ValidateFunction<BindingContent> | undefined;
-/** Compiled on first use: it costs more than reading a small diagram does. */
-const validatorOnce = (): ValidateFunction<BindingContent> =>
-  (validator ??= new Ajv({ allErrors: true, verbose: true, allowUnionTypes: true }).compile<BindingContent>(
-    BINDING_SCHEMA,
-  ));
-/** Whether a value has the form of a binding. */
-export const isBindingContent = (value: unknown): value is BindingContent => validatorOnce()(value);
+export const isBindingContent = (value: unknown): value is BindingContent => bindingValidator()(value);
 
 /** What is wrong with the value that `isBindingContent` has just refused, with the place of each mistake. */
 export function schemaDiagnostics(document: YamlDocument, file: string): Diagnostic[] {
-  const { errors } = validatorOnce();
+  const { errors } = bindingValidator();
   const seen = new Set<string>();
   return (errors ?? [])
     .filter(isWorthTelling)

@@ -37,6 +37,7 @@ import type {
 import { messagesIn, nodesOf } from '../walk-term.ts';
 import { planArrows, type ArrowPlan } from './arrow-plans.ts';
 import { withEntries } from './entries.ts';
+import { compileExceptions } from './exceptions.ts';
 import { chooseFragments } from './fragment-choices.ts';
 import { entryStatusOf, instanceKey } from './instances.ts';
 import { lifetimesOf } from './lifetimes.ts';
@@ -170,6 +171,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
       timedArrows(content, drawing, diagram, { addresses, drawnOrder }, findings).map(inMessages(plans)),
     ),
     ...listed('forbidden', forbiddenEvents(content, lifelines, sources)),
+    ...listed('exceptions', compileExceptions(content, sources)),
     ...endingEvent(content, lifelines, sources),
     ...switches(content),
     ...listed('lifetimes', diagram.dialect === 'steps' ? [] : lifetimesOf(diagram, plans)),
@@ -208,7 +210,7 @@ function withoutErrata(content: BindingContent): BindingContent {
   const messages = Object.entries(content.messages ?? {}).map(
     ([key, entry]) => [key, isList(entry) ? entry.map(asDrawn) : asDrawn(entry)] as const,
   );
-  return { ...content, messages: Object.fromEntries(messages), unordered: [], ordered: [] };
+  return { ...content, messages: Object.fromEntries(messages), unordered: [], ordered: [], exceptions: {} };
 }
 
 const inMessages =

@@ -59,6 +59,15 @@ export function chooseFragments(diagram: Diagram, content: BindingContent, findi
   }
   for (const [address, binding] of Object.entries(content.loops ?? {})) {
     const named = fragmentsNamed(diagram, 'loop', address);
+    for (const fragment of typeof binding === 'object' && binding.required === true ? named : []) {
+      choices.bounds.set(fragment, { min: 0, max: null, required: true });
+      if (choices.concurrent.has(fragment)) continue;
+      findings.atKey(['loops', address, 'required'], {
+        code: 'BND701',
+        message: `\`required\` needs a concurrent loop, and ${quoted(address)} is not one`,
+        hint: 'use `times: 1+`, or list the loop in `concurrent`',
+      });
+    }
     if (named.length === 0 || !named.every((fragment) => choices.concurrent.has(fragment))) continue;
     const { times, each } = typeof binding === 'object' ? binding : { times: binding };
     const bounds = readBounds(String(times ?? '0+'));

@@ -4,6 +4,7 @@ import type { ContractMessage, Guard, Node } from '../types.ts';
 
 /** How often a message or loop may come. */
 export interface Bounds {
+  readonly required?: true;
   readonly min: number;
   readonly max: number | null;
 }
@@ -39,8 +40,8 @@ export function arrowTerm(messages: readonly ContractMessage[], times: Bounds | 
   return times === null ? body : loopOf(body, times, null);
 }
 
-const loopOf = (body: Built, { min, max }: Bounds, fragment: number | null): Built => ({
-  node: { kind: 'loop', body: body.node, min, max, fragment, keyed: body.keyed },
+const loopOf = (body: Built, bounds: Bounds, fragment: number | null): Built => ({
+  node: { kind: 'loop', body: body.node, ...bounds, fragment, keyed: body.keyed },
   keyed: body.keyed,
 });
 

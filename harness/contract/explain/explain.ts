@@ -13,6 +13,7 @@ import type {
   StatusRule,
 } from '../types.ts';
 import { clean, lineName, lineOf, messagesIn, nodesOf, placeName } from '../walk-term.ts';
+import { exceptionLines } from './explain-exceptions.ts';
 import { repetitions, structuredLines } from './explain-structure.ts';
 import {
   guessedPlaceholders,
@@ -108,6 +109,7 @@ function ruleLines(contract: Contract): string[] {
     ...timings.map(({ from, to, maxMs }) => `${linesOf(to)} comes within ${maxMs} ms after ${linesOf(from)}`),
     ...forbidden.map(({ name, ...pattern }) => `"${clean(name)}" must never occur: ${patternText(contract, pattern)}`),
     ...(contract.ends === undefined ? [] : [`an instance is over at ${patternText(contract, contract.ends)}`]),
+    ...exceptionLines(contract, (pattern) => patternText(contract, pattern)),
     ...(contract.runs === 'once' ? ['an instance goes through the drawing only once'] : []),
     ...(contract.errors === 'violate'
       ? ['a call that is answered by an error violates, where no reply is drawn, or one that names no status']

@@ -1,6 +1,7 @@
 import { foldName, mistypedFrom, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../trace/index.ts';
-import { arrowsOfEvents, compileSelector, contentOf, matchesAny, testOf } from '../matching/matcher.ts';
+import { compileSelector, contentOf, matchesAny, testOf } from '../matching/matcher.ts';
+import { arrowsOfEvents } from './event-arrows.ts';
 
 /** The one thing that tells an event from a drawn message. */
 export type Difference = 'label' | 'kind' | 'sender' | 'receiver' | 'serves';

@@ -1,0 +1,174 @@
+import type { Contract, ContractException, Node } from '../../contract/index.ts';
+import type { InstanceVerdict } from '../../verdict/index.ts';
+import { TERMS_MAX } from '../algebra/terms.ts';
+import { machineOf, withinBounds } from '../automaton/compile.ts';
+import type { Machine } from '../automaton/step.ts';
+import { statusOf, type LabelledEvent } from '../matching/matcher.ts';
+import { hasWholeKey, type Slice } from '../slicing/slices.ts';
+import { judgeInstance, unjudged, type TraceFacts } from './instance.ts';
+
+/** Checks one instance. If it does not conform as it is, the exceptions that its events trigger apply (docs/exceptions.md). */
+export function checkWithExceptions(machine: Machine, slice: Slice, facts: TraceFacts): InstanceVerdict[] {
+  const { contract } = machine;
+  if (contract.exceptions === undefined) return judgeInstance(machine, slice, facts);
+  const triggered = new Set(slice.events.flatMap((event) => triggeredBy(contract, event)));
+  const plain = { ...slice, events: slice.events.filter((event) => !isOnlyTrigger(event)) };
+  if (triggered.size === 0 || conforms(machine, plain, facts)) return judgeInstance(machine, plain, facts);
+
+  const { excused, used } = findExcusedEvents(machine, slice.events);
+  const reduced = { ...plain, events: plain.events.filter(({ index }) => !excused.has(index)) };
+  for (const index of excused) facts.accounted?.add(index);
+  // No exception excuses a call that was made and not answered.
+  const unanswered = unansweredCalls(contract, reduced);
+  const omitting = [...triggered].filter(({ omit }) => omit.length > 0);
+  const relaxed = withOptionalMessages(
+    machine,
+    omitting.flatMap(({ omit }) => omit).filter((message) => !unanswered.has(message)),
+  );
+  if (typeof relaxed === 'string') return [unjudged(slice, relaxed)];
+
+  // The full key is required: scaling a deployment to zero must not excuse each of its pods.
+  const stopping = slice.events
+    .filter((event) => hasWholeKey(slice, event))
+    .flatMap((event) => triggeredBy(contract, event))
+    .filter(({ stop }) => stop);
+  const stops = stopping.length > 0 && unanswered.size === 0 && isCleanPrefix(relaxed, reduced, facts);
+  const reason = [...new Set([...used, ...omitting, ...(stops ? stopping : [])])].map(describeException).join(', ');
+  return judgeInstance(relaxed, reduced, stops ? { ...facts, complete: false } : facts).map((verdict) => {
+    const isAllowed = verdict.outcome === 'conforms' || (stops && verdict.outcome === 'incomplete');
+    return isAllowed ? { ...verdict, outcome: 'conforms', reason, expected: [], excerpt: [] } : verdict;
+  });
+}
+
+/** One note for each exception that was applied, so that a pass never hides it. */
+export function exceptionNotes({ exceptions = [] }: Contract, instances: readonly InstanceVerdict[]): string[] {
+  return exceptions
+    .map(describeException)
+    .filter((text) => instances.some(({ reason }) => reason?.includes(text) === true))
+    .map((text) => `some instances conform under the binding's ${text}`);
+}
+
+const describeException = ({ reason }: ContractException): string => `exception "${reason}"`;
+
+const triggeredBy = ({ exceptions }: Contract, { rules }: LabelledEvent): readonly ContractException[] =>
+  rules?.exceptions?.flatMap((index) => exceptions?.[index] ?? []) ?? [];
+
+function isOnlyTrigger({ messages, wrongStatus, rules }: LabelledEvent): boolean {
+  if (rules?.exceptions === undefined || rules.ends || rules.second !== null) return false;
+  return messages.length + wrongStatus.length + rules.forbidden.length + rules.failed.length === 0;
+}
+
+/** The facts without the collectors that a check writes to. */
+function trialFacts({ begun, complete, standing, order, latest, mayLetGo }: TraceFacts): TraceFacts {
+  return { begun, complete, standing, order, ...(latest && { latest }), ...(mayLetGo && { mayLetGo }) };
+}
+
+function conforms(machine: Machine, slice: Slice, facts: TraceFacts): boolean {
+  return judgeInstance(machine, slice, { ...trialFacts(facts), isTried: true }).every(
+    ({ outcome }) => outcome === 'conforms',
+  );
+}
+
+/** The messages of the calls that lack a reply which the diagram requires. */
+function unansweredCalls(contract: Contract, { events }: Slice): ReadonlySet<number> {
+  const answered = new Set(events.filter(isReply).map(callOf));
+  const needReply = new Set(contract.messages.map(({ replyOf }) => replyOf));
+  return new Set(
+    events.flatMap(({ index, messages }) =>
+      answered.has(index) ? [] : messages.filter((message) => needReply.has(message)),
+    ),
+  );
+}
+
+/** Whether the instance is unfinished but correct so far. */
+function isCleanPrefix(machine: Machine, slice: Slice, facts: TraceFacts): boolean {
+  return judgeInstance(machine, slice, { ...trialFacts(facts), complete: false }).at(-1)?.outcome === 'incomplete';
+}
+
+const isReply = ({ sourced }: LabelledEvent): boolean => sourced.event.kind === 'reply';
+
+/** The index of the call that an event replies to or is nested in; -1 if there is none. */
+const callOf = ({ call, answers }: LabelledEvent): number => call ?? answers?.at(-1) ?? -1;
+
+/** The failed calls and repetitions that exceptions allow, with their replies and nested events. */
+function findExcusedEvents(
+  { contract, originals }: Machine,
+  events: readonly LabelledEvent[],
+): { excused: ReadonlySet<number>; used: ReadonlySet<ContractException> } {
+  const failed = findFailedCalls(contract, events);
+  const [excused, used] = [new Set<number>(), new Set(failed.values())];
+  const seen = new Set<number>();
+  const allowances: { message: number; exception: ContractException }[] = [];
+  const consumeAllowance = ({ messages }: LabelledEvent): boolean => {
+    const at = allowances.findIndex(({ message }) =>
+      messages.some((one) => seen.has(one) && (originals?.get(one) ?? one) === message),
+    );
+    if (at < 0) return false;
+    for (const { exception } of allowances.splice(at, 1)) used.add(exception);
+    return true;
+  };
+  for (const event of events) {
+    const isForbidden = (event.rules?.forbidden.length ?? 0) > 0;
+    if (!isForbidden && (failed.has(event.index) || excused.has(callOf(event)) || consumeAllowance(event)))
+      excused.add(event.index);
+    else for (const message of event.messages) seen.add(message);
+    for (const exception of triggeredBy(contract, event))
+      allowances.push(...exception.repeat.map((message) => ({ message, exception })));
+  }
+  return { excused, used };
+}
+
+/** The reply must follow the trigger, or be the trigger. The call may already have been in flight. */
+function findFailedCalls(contract: Contract, events: readonly LabelledEvent[]): ReadonlyMap<number, ContractException> {
+  const byStatus = new Map<number | undefined, ContractException>();
+  const failed = new Map<number, ContractException>();
+  for (const event of events) {
+    for (const exception of triggeredBy(contract, event))
+      for (const status of exception.fail) byStatus.set(status, exception);
+    const exception = isReply(event) ? byStatus.get(statusOf(event.sourced.event)) : undefined;
+    if (exception !== undefined && callOf(event) >= 0) failed.set(callOf(event), exception);
+  }
+  return failed;
+}
+
+const VARIANTS = new WeakMap<Machine, Map<string, Machine | string>>();
+
+/** The compiled contract in which these messages and their replies are optional, or the limit that compiling exceeded. */
+function withOptionalMessages(machine: Machine, messages: readonly number[]): Machine | string {
+  if (messages.length === 0) return machine;
+  const { contract, originals } = machine;
+  const isListed = (message: number): boolean => messages.includes(originals?.get(message) ?? message);
+  const optional = contract.messages
+    .filter(({ index, replyOf = -1 }) => isListed(index) || isListed(replyOf))
+    .map(({ index }) => index);
+  const variants = VARIANTS.get(machine) ?? new Map<string, Machine | string>();
+  const variant =
+    variants.get(optional.join()) ??
+    withinBounds(() => machineOf({ ...contract, term: makeOptional(contract.term, optional) }, TERMS_MAX, originals));
+  VARIANTS.set(machine, variants.set(optional.join(), variant));
+  return variant;
+}
+
+function makeOptional(node: Node, messages: readonly number[]): Node {
+  const visit = (child: Node): Node => makeOptional(child, messages);
+  switch (node.kind) {
+    case 'message':
+      return messages.includes(node.message)
+        ? { kind: 'loop', body: node, min: 0, max: 1, fragment: null, keyed: false }
+        : node;
+    case 'seq':
+      return { ...node, items: node.items.map(visit) };
+    case 'alt':
+    case 'par':
+      return { ...node, operands: node.operands.map(visit) };
+    case 'concurrent':
+      return { ...node, loops: node.loops.map(visit) };
+    case 'critical':
+      return { ...node, body: visit(node.body), options: node.options.map(visit) };
+    case 'loop':
+    case 'opt':
+    case 'guarded':
+    case 'break':
+      return { ...node, body: visit(node.body) };
+  }
+}
