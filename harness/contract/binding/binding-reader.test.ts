@@ -59,12 +59,12 @@ describe('a mistake is told at its place', () => {
     ['messages:\n  a: status == ', '2:15 BND110 this expression cannot be read: Unexpected token: EOF'],
     ['messages:\n  a: "\\u0061 =="', '2:6 BND110 this expression cannot be read: Unexpected token: EOF'],
     [
-      'messages:\n  a: [b, GET /a/*b]',
-      '2:17 BND110 this expression cannot be read: "*b": * and {name} stand for a whole path segment, between two slashes',
+      'messages:\n  a: [b, "GET /a/{b"]',
+      '2:18 BND110 this expression cannot be read: "{b" has a malformed placeholder: write {name} or *',
     ],
     [
-      'messages:\n  a: start pod-{id}',
-      '2:16 BND110 this expression cannot be read: {name} stands for a whole word, between blanks, or for a whole segment of a path',
+      'messages:\n  a: GET /pod-{id',
+      '2:11 BND110 this expression cannot be read: "pod-{id" has a malformed placeholder: write {name} or *',
     ],
     [
       'messages:\n  a: {when: label}',
