@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { access, constants, mkdir, readdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
-import { basename, dirname, join, resolve, sep } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { TextDecoder } from 'node:util';
 import type { Diagnostic } from '../diagnostics/index.ts';
+import type { InputKind } from './input/protected-files.ts';
 
 /** A file is read whole; larger ones are refused, by name. Below what one string of V8 can hold. */
 export const FILE_BYTES_MAX = 500 * 1024 * 1024;
-/** Files looked at below one directory, and how deep. */
-const WALK_FILES_MAX = 10_000;
-const WALK_DEPTH_MAX = 16;
+/** The default limit on the files below one folder. */
+const WALK_FILES_MAX = 1_000_000;
 
 export interface Problem {
   readonly problem: Diagnostic;
@@ -146,12 +146,13 @@ const unwritable = (file: string, error: unknown): Problem =>
   problem('CLI102', file, `cannot be written: ${reasonOf(error)}`, 'name a file in a folder that you may write to');
 
 /**
- * What speaks against writing these files, before any work is spent: a folder that cannot be written to, one name for two
- * reports, or a report that would destroy what this run reads.
+ * Checks output paths before any work is done. Refuses a path that is not writable, is used twice, is one of the `inputs`, or
+ * contains any other spec, binding or trace. `replaces` is the kind that these outputs are, and may therefore replace.
  */
 export async function outputProblem(
   outputs: readonly (string | undefined)[],
   inputs: Iterable<string>,
+  { replaces }: { readonly replaces?: InputKind } = {},
 ): Promise<Problem | null> {
   const taken = new Map<string, string>();
   for (const input of inputs) taken.set(await placeOf(input), 'this run reads it');
@@ -160,13 +161,19 @@ export async function outputProblem(
     const failed = await writable(file);
     if (failed !== null) return failed;
     const place = await placeOf(file);
-    const use = taken.get(place);
-    if (use !== undefined)
-      return problem('CLI109', file, `cannot be written: ${use}`, 'name another file for the report');
+    const isFile = (await stat(place).catch(() => null))?.isFile();
+    const use = taken.get(place) ?? (isFile === true ? await protectedContent(place, replaces) : undefined);
+    if (use !== undefined) return problem('CLI109', file, `cannot be written: ${use}`, 'choose another output file');
     // Standard output and the like may take more than one.
-    if ((await stat(place).catch(() => null))?.isFile() !== false) taken.set(place, 'another report goes there');
+    if (isFile !== false) taken.set(place, 'another report goes there');
   }
   return null;
+}
+
+async function protectedContent(file: string, replaces: InputKind | undefined): Promise<string | undefined> {
+  const { inputKindOf } = await import('./input/protected-files.ts');
+  const kind = await inputKindOf(file);
+  return kind === null || kind === replaces ? undefined : `it contains a ${kind}, which would be lost`;
 }
 
 const placeOf = async (file: string): Promise<string> => {
@@ -206,23 +213,28 @@ export interface FilesBelow {
  * The files that a path means, in alphabetical order; dot folders and node_modules are left out. A link to a file of the same
  * directory is read if that file is not read already; one to a directory never, since links may lead in circles.
  */
-export async function filesBelow(path: string): Promise<FilesBelow | Problem> {
+export async function filesBelow(path: string, filesMax = WALK_FILES_MAX): Promise<FilesBelow | Problem> {
   try {
     if (!(await stat(path)).isDirectory()) return { isFolder: false, files: [path], strayLinks: [] };
     const found: string[] = [];
     const links: string[] = [];
-    const pending = [{ folder: path, depth: 0 }];
+    const pending = [path];
     for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-      const entries = await readdir(next.folder, { withFileTypes: true });
+      const entries = await readdir(next, { withFileTypes: true });
       for (const entry of entries) {
-        const full = join(next.folder, entry.name);
+        const full = join(next, entry.name);
         if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
         if (entry.isFile()) found.push(full);
         if (entry.isSymbolicLink()) links.push(full);
-        if (entry.isDirectory() && next.depth < WALK_DEPTH_MAX) pending.push({ folder: full, depth: next.depth + 1 });
+        if (entry.isDirectory()) pending.push(full);
       }
-      if (found.length + links.length > WALK_FILES_MAX)
-        return problem('CLI104', path, `more than ${WALK_FILES_MAX} files`, 'name the folder that holds the specs');
+      if (found.length + links.length > filesMax)
+        return problem(
+          'CLI104',
+          path,
+          `this folder contains more than ${filesMax} files`,
+          'pass a smaller folder, or raise --max-files',
+        );
     }
     const strayLinks = links.length === 0 ? [] : await followLinks(path, links, found);
     return { isFolder: true, files: found.sort(), strayLinks };
@@ -239,7 +251,7 @@ export async function filesBelow(path: string): Promise<FilesBelow | Problem> {
 /** Adds the files that links lead to inside the directory; hands back the links that lead elsewhere. */
 async function followLinks(root: string, links: readonly string[], found: string[]): Promise<readonly string[]> {
   const inside = `${await realpath(root)}${sep}`;
-  const read = new Set(await Promise.all(found.map((file) => realpath(file))));
+  const read = new Set(found.map((file) => join(inside, relative(root, file))));
   const stray: string[] = [];
   for (const link of [...links].sort()) {
     const target = await realpath(link).catch(() => null);
@@ -256,6 +268,12 @@ async function followLinks(root: string, links: readonly string[], found: string
 export function problem(code: string, file: string, message: string, hint: string): Problem {
   return { problem: { code, severity: 'error', message, hint, file: file === '' ? '""' : file, line: 1, column: 1 } };
 }
+
+/** A warning about an entire file. */
+export const warning = (code: string, file: string, message: string, hint: string): Diagnostic => ({
+  ...problem(code, file, message, hint).problem,
+  severity: 'warning',
+});
 
 const REASONS: ReadonlyMap<string, string> = new Map([
   ['ENOENT', 'there is no such file'],

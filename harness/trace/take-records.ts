@@ -193,7 +193,7 @@ export class RecordTaker {
     this.#findings.add({
       code: 'TRC110',
       message: `the trace has more than ${eventsMax} events; the rest was not read`,
-      hint: 'check a shorter run, or raise the limit (eventsMax)',
+      hint: 'check a shorter run, or raise --max-events (eventsMax in the library)',
       line,
     });
   }

@@ -1,5 +1,5 @@
 import { Option, type Command } from 'commander';
-import { chosenOnce, once } from './option-values.ts';
+import { chosenOnce, count, once } from './option-values.ts';
 
 /** Help text of the argument that lists the specs. */
 export const SPECS_HELP = 'files that contain diagrams, or folders to search for them';
@@ -12,6 +12,12 @@ export const orderOption = (description: string): Option =>
 export function addSpecOptions(command: Command): Command {
   return command
     .option('--binding <file>', 'use this binding instead of the .bindings.yaml file next to the spec', once)
+    .addOption(
+      new Option('--bindings <name>', 'use SPEC.<name>.bindings.yaml for each spec that has such a file')
+        .argParser(once)
+        .conflicts('binding'),
+    )
+    .option('--max-files <n>', 'the most files that a folder of specs may contain (default: 1000000)', count)
     .option('--diagram <name>', 'use only the diagram with this name', once)
     .option('--no-errata', "ignore the binding's absent, erratum, unordered and ordered entries")
     .addOption(orderOption("override the binding's ordering mode"));

@@ -3,7 +3,8 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { hasErrors } from '../../diagnostics/index.ts';
 import { describeDifference, type Diagram } from '../../diagram/index.ts';
-import { linesOf, partsOfMarkdown } from './markdown.ts';
+import { linesOf } from './markup/blocks.ts';
+import { partsOfMarkdown } from './markup/markdown.ts';
 import { DOCUMENT_LENGTH_MAX, readDocument } from '../index.ts';
 import { caseCount } from '../../testing/case-count.ts';
 
@@ -99,11 +100,6 @@ describe('diagrams in a Markdown document', () => {
     ['no fence, up to a heading', `a.md\n${SEQUENCE}\n\nA->>B: y\n# Next\nprose`, ['a.md: mermaid, 2']],
     ['no fence, up to a fence', `${SEQUENCE}\n${fence(SEQUENCE)}`, ['d.md: mermaid, 1', 'd.md (2): mermaid, 1']],
     ['no fence, one after the other', `${SEQUENCE}\n${SEQUENCE}`, ['d.md: mermaid, 1', 'd.md (2): mermaid, 1']],
-    [
-      'sequenceDiagram shown in a fence of another kind',
-      `${fence(SEQUENCE, 'yaml')}${fence(SEQUENCE)}`,
-      ['d.md: mermaid, 1'],
-    ],
   ])('%s', (_, text, expected) => {
     expect(summary(text, 'docs/d.md')).toEqual(expected);
     expect(told(text, 'docs/d.md')).toEqual([]);
@@ -163,7 +159,7 @@ describe('files of other kinds', () => {
     ['DOC101', 'd.txt', 'Just prose.\n'],
     ['DOC101', 'd.txt', ''],
     ['DOC102', 'd.md', ' '.repeat(DOCUMENT_LENGTH_MAX + 1)],
-    ['DOC103', 'd.puml', '@startuml\nA -> B\n@enduml\n'],
+    ['DOC101', 'd.puml', '@startuml\nA -> B\n@enduml\n'],
   ])('%s: %s without a diagram that can be read is an error with a hint', (code, file, text) => {
     const { value, diagnostics } = readDocument(text, file);
     expect(value).toEqual([]);

@@ -1,2 +1,3 @@
-export { DOCUMENT_LENGTH_MAX, readDocument } from './read-document.ts';
-export { readDocumentWithTopology } from './read-topology.ts';
+export { DOCUMENT_LENGTH_MAX } from './document.ts';
+export { readDocumentWithTopology } from './load-document.ts';
+export { readDocument } from './read-document.ts';

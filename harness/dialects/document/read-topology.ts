@@ -1,42 +1,39 @@
-import type { Diagnostic, Read } from '../../diagnostics/index.ts';
+import type { Diagnostic } from '../../diagnostics/index.ts';
 import { checkTopology, type Diagram, type Topology, type TopologyFinding } from '../../diagram/index.ts';
-import { looksLikeArchitecture, readArchitecture } from '../mermaid/index.ts';
-import { type Fence, linesOf } from './markdown.ts';
-import { endingOf, MERMAID_INFO, partsOf, readDocument } from './read-document.ts';
+import type { Dialects, Document, DocumentContents } from './document.ts';
+import { languageOf } from './markup/languages.ts';
 
 interface PlacedTopology {
   readonly line: number;
   readonly topology: Topology;
 }
 
-/**
- * `readDocument`, and for each diagram the topology that the document draws in an `architecture-beta` block: the nearest one above,
- * else the first. A message between services that it does not connect is an error. Only a document with such a block waits.
- */
-export async function readDocumentWithTopology(text: string, file: string): Promise<Read<readonly Diagram[]>> {
-  const read = readDocument(text, file);
-  const fences = architecturesIn(text, file);
-  if (fences.length === 0 || read.value.length === 0) return read;
+/** Attaches the document's `architecture-beta` blocks to its diagrams, and checks their messages against the connections. */
+export async function addTopology(
+  contents: DocumentContents,
+  { file, page }: Document,
+  { mermaid }: Dialects,
+): Promise<DocumentContents> {
+  if (
+    page?.kind !== 'page' ||
+    mermaid === undefined ||
+    contents.diagrams.every(({ value }) => value.dialect === 'steps')
+  )
+    return contents;
   const topologies: PlacedTopology[] = [];
-  const diagnostics: Diagnostic[] = [...read.diagnostics];
-  for (const { text: drawn, place, startLine } of fences) {
-    const { value, diagnostics: told } = await readArchitecture(drawn, { file, name: file, place });
-    diagnostics.push(...told);
-    // One that cannot be read forbids nothing.
-    if (value.services.length > 0) topologies.push({ line: startLine, topology: value });
+  const diagnostics = [...contents.diagnostics];
+  for (const { info, text, place, startLine } of page.blocks) {
+    if (languageOf(info) !== 'mermaid' || !mermaid.looksLikeArchitecture(text)) continue;
+    const read = await mermaid.readArchitecture(text, { file, name: file, place });
+    diagnostics.push(...read.diagnostics);
+    // An architecture that cannot be read forbids nothing.
+    if (read.value.services.length > 0) topologies.push({ line: startLine, topology: read.value });
   }
-  const diagrams = read.value.map((diagram) => withTopology(diagram, topologies));
-  return { value: diagrams, diagnostics: [...diagnostics, ...diagrams.flatMap(tellTopology)] };
-}
-
-const MARKDOWN_ENDINGS: ReadonlySet<string> = new Set(['md', 'markdown', 'mdx']);
-
-/** Only Markdown holds several drawings; the word is looked for first, since Markdown is slow to parse. */
-function architecturesIn(text: string, file: string): readonly Fence[] {
-  if (!MARKDOWN_ENDINGS.has(endingOf(file)) || !text.includes('architecture')) return [];
-  const parts = partsOf(linesOf(text));
-  if (parts.kind !== 'parts') return [];
-  return parts.fences.filter(({ info, text: body }) => MERMAID_INFO.has(info) && looksLikeArchitecture(body));
+  const diagrams = contents.diagrams.map((read) => {
+    const value = withTopology(read.value, topologies);
+    return { value, diagnostics: [...read.diagnostics, ...tellTopology(value)] };
+  });
+  return { diagrams, diagnostics };
 }
 
 function withTopology(diagram: Diagram, topologies: readonly PlacedTopology[]): Diagram {

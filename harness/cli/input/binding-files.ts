@@ -1,0 +1,104 @@
+import { readdir } from 'node:fs/promises';
+import { basename, dirname, join, parse } from 'node:path';
+import { type Binding, readBinding } from '../../contract/index.ts';
+import { type Diagnostic, editDistance, type Read } from '../../diagnostics/index.ts';
+import { bindingFileOf, findBindingFile } from '../binding-file.ts';
+import { problem, readText, warning } from '../files.ts';
+
+/** Options that choose binding files. */
+export interface BindingOptions {
+  /** Use this file for every spec. */
+  readonly binding?: string;
+  /** Prefer `SPEC.<name>.bindings.yaml` to `SPEC.bindings.yaml`. */
+  readonly bindings?: string;
+}
+
+/** The bindings in one file. Specs that share a file get the same object. */
+export interface BindingsRead extends Read<readonly Binding[]> {
+  readonly file: string | null;
+}
+
+const NO_BINDINGS: BindingsRead = { file: null, value: [], diagnostics: [] };
+
+/** Finds and reads the binding file of each spec, and adds its text to `sources`. */
+export class BindingFiles {
+  readonly #options: BindingOptions;
+  readonly #sources: Map<string, string>;
+  readonly #byFile = new Map<string, BindingsRead>();
+  readonly #specs = new Set<string>();
+  #hasVariant = false;
+
+  constructor(options: BindingOptions, sources: Map<string, string>) {
+    this.#options = options;
+    this.#sources = sources;
+  }
+
+  /** The bindings that apply to a spec file. */
+  async of(spec: string): Promise<BindingsRead> {
+    this.#specs.add(spec);
+    const { binding, bindings: name } = this.#options;
+    const variant = name === undefined ? null : await findBindingFile(spec, name);
+    this.#hasVariant ||= variant !== null;
+    const file = binding ?? variant ?? (await findBindingFile(spec));
+    if (file === null) return NO_BINDINGS;
+    const read = this.#byFile.get(file) ?? (await this.#read(file));
+    this.#byFile.set(file, read);
+    return read;
+  }
+
+  /** Reports files that look like a binding of one of the specs but are not read, and a `--bindings` name that no spec has. */
+  async findMistakes(paths: readonly string[]): Promise<readonly Diagnostic[]> {
+    const { binding, bindings: name } = this.#options;
+    if (binding !== undefined) return [];
+    const diagnostics: Diagnostic[] = [];
+    if (name !== undefined && !this.#hasVariant)
+      diagnostics.push(
+        problem(
+          'CLI302',
+          paths[0] ?? '',
+          `no spec has a binding file named SPEC.${name}.bindings.yaml`,
+          'check the name given to --bindings',
+        ).problem,
+      );
+    const listings = new Map<string, readonly string[]>();
+    for (const spec of this.#specs) {
+      const folder = dirname(spec);
+      const names = listings.get(folder) ?? (await readdir(folder).catch(() => []));
+      listings.set(folder, names);
+      const used = basename((await findBindingFile(spec)) ?? '');
+      for (const other of names.filter((candidate) => isNearMiss(candidate, spec, used, names))) {
+        const hint =
+          used === '' ? `rename it to ${basename(bindingFileOf(spec))}` : `merge it into ${used}, which is read`;
+        diagnostics.push(
+          warning(
+            'CLI301',
+            join(folder, other),
+            `this file looks like a binding for ${basename(spec)}, but it was not read`,
+            hint,
+          ),
+        );
+      }
+    }
+    return diagnostics;
+  }
+
+  async #read(file: string): Promise<BindingsRead> {
+    const text = await readText(file);
+    if (typeof text !== 'string') return { file, value: [], diagnostics: [text.problem] };
+    this.#sources.set(file, text);
+    return { file, ...readBinding(text, file) };
+  }
+}
+
+function isNearMiss(candidate: string, spec: string, used: string, siblings: readonly string[]): boolean {
+  const [, stem = '', word] =
+    /^(?:(.*)[._-])?(b[a-z]{3,9})(?:\.(?:ya?ml|json)(?:\.txt)?)?$/.exec(candidate.toLowerCase()) ?? [];
+  if (word === undefined || (word !== 'bind' && editDistance(word, 'bindings') > 2) || !candidate.includes('.'))
+    return false;
+  if (candidate.toLowerCase() === used.toLowerCase()) return false;
+  const { name, base } = parse(spec.toLowerCase());
+  if (stem === name || stem === base) return true;
+  if (used !== '' || stem.startsWith(`${name}.`)) return false;
+  const belongsToSibling = siblings.some((other) => other !== candidate && parse(other.toLowerCase()).name === stem);
+  return !belongsToSibling && (stem === '' || editDistance(stem, name) <= Math.min(2, name.length / 4));
+}

@@ -1,0 +1,119 @@
+import { resolve } from 'node:path';
+import { type Diagnostic, hasErrors, type Read } from '../../diagnostics/index.ts';
+import type { Diagram } from '../../diagram/index.ts';
+import { fileTypeOf, loadDocument, mentionsDiagram } from '../../dialects/lazy.ts';
+import { exists, filesBelow, problem, readText, warning } from '../files.ts';
+import { isOwnReport } from './protected-files.ts';
+import { diagramsInOtherFiles } from './source-drawings.ts';
+
+/** Options for searching folders. */
+export interface SearchOptions {
+  /** Filters the files found in folders. */
+  readonly includesFile?: (file: string) => boolean;
+  /** The most files that one folder may contain. */
+  readonly maxFiles?: number;
+}
+
+/** A diagram with its parse diagnostics. */
+export interface FoundDiagram extends Read<Diagram> {
+  /** Its file was named by the user, not found in a folder. */
+  readonly isNamed: boolean;
+  /** Unless it has a binding, it may match no event. */
+  readonly isOptional: boolean;
+}
+
+/** The result of a search. `diagnostics` has those that belong to no diagram. */
+export interface FoundSpecs {
+  readonly diagrams: FoundDiagram[];
+  readonly diagnostics: Diagnostic[];
+  readonly sources: Map<string, string>;
+}
+
+/**
+ * Diagrams in these files must be exercised by the trace. The list must not grow: a check that passes on a folder would start
+ * to fail when we learn to read another kind of file in it.
+ */
+const REQUIRED_FILE = /\.(?:mmd|mermaid|md|markdown|txt|utxt|atxt)$/i;
+const NO_DIAGRAM: ReadonlySet<string> = new Set(['DOC101', 'DOC106', 'DOC109']);
+const TOO_LARGE: ReadonlySet<string> = new Set(['DOC102', 'DOC104', 'DOC105']);
+
+/** Reads the diagrams in the given files and folders. A file that several paths lead to is read once. */
+export async function findSpecs(paths: readonly string[], options: SearchOptions): Promise<FoundSpecs> {
+  const found: FoundSpecs = { diagrams: [], diagnostics: [], sources: new Map() };
+  const named = new Set(paths.map((path) => resolve(path)));
+  const counts = new Map<string, number>();
+  for (const path of paths) {
+    const { value: files, diagnostics } = await documentsAt(path, named, options);
+    found.diagnostics.push(...diagnostics);
+    for (const file of files) {
+      const key = resolve(file);
+      if (!counts.has(key)) counts.set(key, await readSpecFile(file, named.has(key), found));
+    }
+    const isEmptyFolder = files[0] !== path && files.every((file) => counts.get(resolve(file)) === 0);
+    if (isEmptyFolder && !hasErrors(found.diagnostics))
+      found.diagnostics.push(
+        problem(
+          'CLI105',
+          path,
+          'no file in this folder contains a sequence diagram',
+          'check the path; docs/finding-diagrams.md lists the supported formats',
+        ).problem,
+      );
+  }
+  return found;
+}
+
+async function documentsAt(
+  path: string,
+  named: ReadonlySet<string>,
+  { includesFile = () => true, maxFiles }: SearchOptions,
+): Promise<Read<readonly string[]>> {
+  const below =
+    path === '-' && !(await exists(path))
+      ? problem(
+          'CLI101',
+          '-',
+          'only --trace reads standard input, not a spec',
+          'save the diagram in a file and pass its path',
+        )
+      : await filesBelow(path, maxFiles);
+  if ('problem' in below) return { value: [], diagnostics: [below.problem] };
+  if (!below.isFolder) return { value: below.files, diagnostics: [] };
+  const files = below.files.filter((file) => includesFile(file));
+  const others = files.filter((file) => fileTypeOf(file) === null && !named.has(resolve(file)));
+  const links = below.strayLinks.filter(
+    (link) => includesFile(link) && (fileTypeOf(link) !== null || !/\.\w+$/.test(link)),
+  );
+  return {
+    value: files.filter((file) => fileTypeOf(file) !== null),
+    diagnostics: [...links.map(strayLink), ...(await diagramsInOtherFiles(path, others))],
+  };
+}
+
+const strayLink = (link: string): Diagnostic =>
+  warning(
+    'CLI110',
+    link,
+    'this link is broken or leads out of the folder, so it was not read',
+    'to check its target, pass that path too',
+  );
+
+/** Adds a file's contents to `found`, and returns the number of its diagrams. */
+async function readSpecFile(file: string, isNamed: boolean, found: FoundSpecs): Promise<number> {
+  const text = await readText(file);
+  if (typeof text !== 'string') {
+    // A file in another encoding is probably prose, but it may contain a diagram.
+    const isSkipped = !isNamed && text.problem.code === 'CLI108';
+    found.diagnostics.push(isSkipped ? { ...text.problem, severity: 'warning' } : text.problem);
+    return 0;
+  }
+  if (!isNamed && isOwnReport(text)) return 0;
+  found.sources.set(file, text);
+  const { diagrams, diagnostics } = await loadDocument(text, file, { isDiscovered: !isNamed });
+  const isAboutProse = ({ code }: Diagnostic): boolean =>
+    NO_DIAGRAM.has(code) || (TOO_LARGE.has(code) && !mentionsDiagram(text));
+  found.diagnostics.push(...diagnostics.filter((diagnostic) => isNamed || !isAboutProse(diagnostic)));
+  for (const diagram of diagrams)
+    found.diagrams.push({ ...diagram, isNamed, isOptional: !isNamed && !REQUIRED_FILE.test(file) });
+  return diagrams.length;
+}

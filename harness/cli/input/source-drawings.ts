@@ -1,0 +1,66 @@
+import type { Diagnostic } from '../../diagnostics/index.ts';
+import { loadDocument, mentionsDiagram, overlookedDiagrams } from '../../dialects/lazy.ts';
+import { warning } from '../files.ts';
+import { readStart } from './file-start.ts';
+
+/** Documents and diagram sources in formats that we do not read. */
+const OTHER_DOCUMENT = /\.(?:ipynb|org|textile|wiki|mediawiki|typ|dox|mdoc|svx|astro|d2|diag|seqdiag|msc|uml)$/i;
+/** Source files, whose comments may contain diagrams. */
+const SOURCE_FILE =
+  /\.(?:[cm]?[jt]sx?|go|rs|py|rb|java|kts?|scala|swift|c|h|cc|cpp|cxx|hh|hpp|cs|fs|hs|ex|exs|erl|clj|lisp|el|lua|php|sh|sql|proto|tex|vue)$/i;
+
+/** Source files that are looked into, and how much of each. */
+export const SOURCES_MAX = 500;
+export const SOURCE_BYTES_MAX = 64 * 1024;
+const DOCUMENT_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Longer lines are no rows of drawings; the bound also keeps the expressions below cheap. */
+const ROW_MAX = 400;
+const COMMENT = /^\s*(?:\/\/|#|\*|;;|--|%)/u;
+const ARROW = /[-─═]{2}[>►▶→]|[<◄◀←][-─═]{2}/u;
+const LIFELINES = /[|│┆┊].*[|│┆┊]/u;
+
+const LISTED_FILES_MAX = 3;
+
+/** Warns about diagrams in those files of a folder that are not read as documents. */
+export async function diagramsInOtherFiles(folder: string, files: readonly string[]): Promise<readonly Diagnostic[]> {
+  const diagnostics: Diagnostic[] = [];
+  for (const file of files.filter((name) => OTHER_DOCUMENT.test(name))) {
+    const text = (await readStart(file, DOCUMENT_BYTES_MAX)).toString();
+    if (mentionsDiagram(text)) diagnostics.push(...overlookedDiagrams(text.split('\n'), file));
+  }
+  const withAscii: string[] = [];
+  for (const file of files.filter((name) => SOURCE_FILE.test(name)).slice(0, SOURCES_MAX)) {
+    const text = (await readStart(file, SOURCE_BYTES_MAX)).toString();
+    if (mentionsDiagram(text))
+      diagnostics.push(
+        ...overlookedDiagrams(
+          text.split('\n').map((line) => (COMMENT.test(line) ? line : '')),
+          file,
+        ),
+      );
+    if (
+      mayHoldDrawing(text) &&
+      (await loadDocument(text, file)).diagrams.some(({ value }) => value.messages.length > 1)
+    )
+      withAscii.push(file);
+  }
+  return withAscii.length === 0 ? diagnostics : [...diagnostics, unreadSources(folder, withAscii)];
+}
+
+function unreadSources(folder: string, files: readonly string[]): Diagnostic {
+  const names = `${files.slice(0, LISTED_FILES_MAX).join(', ')}${files.length > LISTED_FILES_MAX ? ', …' : ''}`;
+  const subject = files.length === 1 ? '1 source file' : `${files.length} source files`;
+  return warning(
+    'CLI111',
+    folder,
+    `diagrams in the comments of ${subject} were not checked: ${names}`,
+    'to check a source file, pass its path',
+  );
+}
+
+/** Arrows and lifelines in comments are worth a closer look. */
+function mayHoldDrawing(text: string): boolean {
+  const rows = text.split('\n').filter((line) => line.length <= ROW_MAX && COMMENT.test(line));
+  return rows.some((row) => LIFELINES.test(row)) && rows.filter((row) => ARROW.test(row)).length > 1;
+}
