@@ -70,7 +70,13 @@ async function openSpans(
   const documentBytesMax = maxBatchMb === undefined || options.trace === undefined ? undefined : maxBatchMb * MEBIBYTE;
   try {
     const spans = own(
-      await openSpanSource(inputs, { formats, partial, temporaryFolder, documentBytesMax, groupSpansMax: maxSpans }),
+      await openSpanSource(inputs, {
+        formats: options.formats ?? formats,
+        partial,
+        temporaryFolder,
+        documentBytesMax,
+        groupSpansMax: maxSpans,
+      }),
     );
     const summary = { ...spans.summary(), diagnostics: [...earlier, ...spans.summary().diagnostics] };
     const source = { ...spans, summary: () => summary };

@@ -36,7 +36,7 @@ class Recording {
 export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   const { io, options, own } = context;
   const { saveTrace } = options;
-  const blocked = await outputProblem([saveTrace], []);
+  const blocked = await outputProblem([saveTrace], [], { replaces: 'trace' });
   if (blocked !== null) return rawTraceOf(blocked);
   const recording = new Recording(own(new Spool(io.temporaryFolder)));
   const receiver = await openReceiver(options, {

@@ -1,6 +1,6 @@
 import type { Diagnostic, Read } from '../../diagnostics/index.ts';
 import type { Address } from '../../receiver/index.ts';
-import type { ByteInput } from '../../spans/index.ts';
+import type { ByteInput, SpanFormat } from '../../spans/index.ts';
 import type { EventSource, Trace, TraceReadOptions } from '../../trace/index.ts';
 import type { Problem } from '../files.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
@@ -28,6 +28,8 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   /** Milliseconds. */
   readonly maxWait?: number;
   readonly maxSpans?: number;
+  /** Replaces the table of formats when spans are decoded. */
+  readonly formats?: readonly SpanFormat[];
   /** How to read a native trace. Default: `traceReadOptions(options, [])`. */
   readonly readOptions?: TraceReadOptions;
 }
