@@ -325,7 +325,9 @@ describe('a cluster', () => {
 
   test('an unknown component cannot be paused', async () => {
     await start();
-    await expect(cluster.pause('etcd')).rejects.toThrow('no component "etcd"; there are: kubelet, controller-manager');
+    await expect(cluster.pause('etcd')).rejects.toThrow(
+      'no component "etcd"; choose one of: kubelet, controller-manager',
+    );
   });
 });
 

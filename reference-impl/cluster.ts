@@ -1,15 +1,17 @@
 import type { RunningContainer, RunningSystem, StartOptions } from '../harness/system/types.ts';
+import { textAt } from './api/index.ts';
 import { createApiServer } from './apiserver/index.ts';
-import { type Component, type Environment, systemClock } from './client/index.ts';
+import { ApiClient, type Component, type Environment, systemClock } from './client/index.ts';
 import { ControllerManager, DeploymentController } from './controllers/index.ts';
+import { createEventWriter, EventExpiry, NamespaceController } from './housekeeping/index.ts';
 import { Kubelet } from './kubelet/index.ts';
 import { mutantsOf, refuseUnknownMutants } from './mutants.ts';
 import { podAddresses, runningContainers } from './nodes.ts';
 import { becameQuiet } from './quiescence.ts';
 import { type ContainerRuntime, type ImageRegistry, ProcessRuntime } from './runtime/index.ts';
 import { Scheduler } from './scheduler/index.ts';
-import { createMemStore, type Store } from './store/index.ts';
-import { createRecorder, createTraceEndpoint } from './tracing/index.ts';
+import { createMemStore, prefixRange, type Store } from './store/index.ts';
+import { createRecorder, createTraceEndpoint, type Recorder } from './tracing/index.ts';
 
 export interface ClusterOptions extends StartOptions {
   /** Port of the API; 0 (default): any that is free. The trace is served on another port. */
@@ -22,7 +24,11 @@ export interface ClusterOptions extends StartOptions {
   readonly images?: ImageRegistry;
   readonly restartBackoffMs?: number;
   readonly heartbeatMs?: number;
-  /** Told of what went wrong in a component and is tried again. Default: nobody. */
+  /** Enables Events and the cleanup of deleted namespaces. Both add requests to the trace. */
+  readonly housekeeping?: { readonly eventTtlMs: number };
+  readonly bodyBytesMax?: number;
+  readonly traceEventsMax?: number;
+  /** Called when a component meets an error that it will retry. */
   readonly report?: (component: string, problem: string) => void;
 }
 
@@ -40,12 +46,12 @@ const RESUME_WAIT_MAX_MS = 2_000;
 
 /** Starts everything, and resolves when the nodes are ready and the controllers and the scheduler watch. */
 export async function startCluster(options: ClusterOptions): Promise<Cluster> {
-  refuseUnknownMutants(options.mutants);
-  if (!Number.isInteger(options.nodes) || options.nodes < 1 || options.nodes > NODES_MAX) {
-    throw new Error(`a cluster has 1 to ${NODES_MAX} nodes, not ${options.nodes}`);
-  }
   const cluster = new RunningCluster(options, options.store ?? createMemStore());
   try {
+    refuseUnknownMutants(options.mutants);
+    if (!Number.isInteger(options.nodes) || options.nodes < 1 || options.nodes > NODES_MAX) {
+      throw new Error(`a cluster has 1 to ${NODES_MAX} nodes, not ${options.nodes}`);
+    }
     await cluster.start();
   } catch (error) {
     await cluster.stop();
@@ -58,31 +64,38 @@ class RunningCluster implements Cluster {
   apiUrl = '';
   traceUrl = '';
   readonly #options: ClusterOptions;
-  readonly #recorder = createRecorder();
+  readonly #recorder: Recorder;
   readonly #store: Store;
   /** What to free, in the order in which it came about. */
-  readonly #open: (() => Promise<void>)[] = [];
+  readonly #open: (() => Promise<void> | void)[] = [];
   readonly #runtimes: ContainerRuntime[] = [];
   /** By the names that `pause` knows; there is one kubelet for each node. */
   readonly #components = new Map<string, Component[]>();
-  readonly #nextPodIp = podAddresses();
+  readonly #nextAddress = podAddresses();
+  /** Addresses of the pods that were in the store at start-up. */
+  readonly #usedAddresses = new Set<string | undefined>();
   #isFinished = false;
   #stopped: Promise<void> | undefined;
 
   constructor(options: ClusterOptions, store: Store) {
     this.#options = options;
     this.#store = store;
+    this.#open.push(() => store.close());
+    this.#recorder = createRecorder(options.traceEventsMax === undefined ? {} : { eventsMax: options.traceEventsMax });
   }
 
   async start(): Promise<void> {
+    await this.#readStoredState();
     await this.#startServers();
-    const environment: Environment = {
+    const environment = await this.#startHousekeeping({
       apiUrl: this.apiUrl,
       recorder: this.#recorder,
       clock: systemClock,
       mutants: new Set(mutantsOf('client', this.#options.mutants)),
-      report: (component, problem) => this.#options.report?.(component, problem),
-    };
+      report: (component, problem) => {
+        if (this.#stopped === undefined) this.#options.report?.(component, problem);
+      },
+    });
     // Nodes first: the scheduler's first list shows them all, and no early pod finds none.
     await Promise.all(this.#nodeNumbers().map((number) => this.#startNode(environment, number)));
     await Promise.all(this.#controlPlane(environment).map((component) => component.start()));
@@ -116,7 +129,7 @@ class RunningCluster implements Cluster {
     this.#isFinished = true;
     const isQuiet = await this.#becameQuiet(FINISH_WAIT_MAX_MS);
     if (!isQuiet) {
-      const problem = `it did not come to rest within ${FINISH_WAIT_MAX_MS} ms; the trace ends in the middle`;
+      const problem = `still busy after ${FINISH_WAIT_MAX_MS} ms, so the trace is cut short`;
       this.#options.report?.('cluster', problem);
     }
     // The end is written before anything is torn down, so that the tearing down is no part of the trace.
@@ -144,15 +157,17 @@ class RunningCluster implements Cluster {
   async #free(): Promise<void> {
     // Together: a kubelet may be waiting for a container that obeys nothing but a kill.
     const runtimes = this.#runtimes.map((runtime) => runtime.close());
-    await Promise.all([...runtimes, ...this.#all().map((component) => component.stop())]);
-    for (const close of this.#open.toReversed()) await close();
+    try {
+      await Promise.all([...runtimes, ...this.#all().map((component) => component.stop())]);
+    } finally {
+      for (const close of this.#open.toReversed()) await close();
+    }
   }
 
   async #startServers(): Promise<void> {
-    const { dispatch, replyDelaysMs, watchDelaysMs, mutants, port, tracePort } = this.#options;
+    const { dispatch, replyDelaysMs, watchDelaysMs, mutants, port, tracePort, bodyBytesMax } = this.#options;
     const recorder = this.#recorder;
     const store = this.#store;
-    this.#open.push(() => store.close());
     const server = createApiServer({
       store,
       recorder,
@@ -160,6 +175,8 @@ class RunningCluster implements Cluster {
       replyDelaysMs,
       watchDelaysMs,
       mutants: mutantsOf('apiserver', mutants),
+      logSourceOf: (node) => this.#runtimes[nodeNumberOf(node) - 1],
+      ...(bodyBytesMax === undefined ? {} : { bodyBytesMax }),
     });
     const api = await server.listen(port);
     this.#open.push(() => api.close());
@@ -167,6 +184,39 @@ class RunningCluster implements Cluster {
     this.#open.push(() => trace.close());
     this.apiUrl = api.url;
     this.traceUrl = trace.url;
+  }
+
+  /** A durable store may hold the nodes and pods of an earlier run. */
+  async #readStoredState(): Promise<void> {
+    const stored = async (resource: string, ...path: readonly string[]): Promise<(string | undefined)[]> => {
+      const { kvs } = await this.#store.range(prefixRange(`/registry/${resource}/`));
+      return kvs.map(({ value }) => textAt(JSON.parse(value), ...path));
+    };
+    for (const address of await stored('pods', 'status', 'podIP')) this.#usedAddresses.add(address);
+    // A stored node without a kubelet would stay Ready, and its pods would never run.
+    const nodes = Math.max(0, ...(await stored('nodes', 'metadata', 'name')).map(nodeNumberOf));
+    if (nodes > this.#options.nodes)
+      throw new Error(`the store holds a cluster of ${nodes} nodes\nhint: start it with --nodes ${nodes}`);
+  }
+
+  #nextPodIp(): string {
+    let address = this.#nextAddress();
+    while (this.#usedAddresses.has(address)) address = this.#nextAddress();
+    return address;
+  }
+
+  /** Returns the environment for the other components. */
+  async #startHousekeeping(environment: Environment): Promise<Environment> {
+    const { housekeeping } = this.#options;
+    if (housekeeping === undefined) return environment;
+    const components = [new EventExpiry(environment, housekeeping.eventTtlMs), new NamespaceController(environment)];
+    for (const component of components) this.#add('housekeeping', component);
+    await Promise.all(components.map((component) => component.start()));
+    const client = new ApiClient(environment, { userAgent: 'controller-manager/events' });
+    this.#open.push(() => {
+      client.stop();
+    });
+    return { ...environment, recordEvent: createEventWriter(environment, client) };
   }
 
   #nodeNumbers(): readonly number[] {
@@ -182,7 +232,7 @@ class RunningCluster implements Cluster {
       environment,
       node: `node-${number}`,
       runtime,
-      nextPodIp: this.#nextPodIp,
+      nextPodIp: () => this.#nextPodIp(),
       mutants: new Set(mutantsOf('kubelet', mutants)),
       ...(restartBackoffMs === undefined ? {} : { restartBackoffMs }),
       ...(heartbeatMs === undefined ? {} : { heartbeatMs }),
@@ -212,7 +262,7 @@ class RunningCluster implements Cluster {
     const found = this.#components.get(name);
     const names = [...this.#components.keys()].join(', ');
     if (found === undefined) {
-      return Promise.reject(new Error(`no component ${JSON.stringify(name)}; there are: ${names}`));
+      return Promise.reject(new Error(`no component ${JSON.stringify(name)}; choose one of: ${names}`));
     }
     found.forEach(act);
     return Promise.resolve();
@@ -221,4 +271,9 @@ class RunningCluster implements Cluster {
   #all(): readonly Component[] {
     return [...this.#components.values()].flat();
   }
+}
+
+/** 0 for a node that this cluster did not create. */
+function nodeNumberOf(name: string | undefined): number {
+  return Number(/^node-(\d+)$/.exec(name ?? '')?.[1] ?? 0);
 }

@@ -12,11 +12,11 @@ export interface Resource {
   readonly subresources: readonly Subresource[];
 }
 
-export type Subresource = 'status' | 'binding' | 'scale';
+export type Subresource = 'status' | 'binding' | 'scale' | 'log';
 
 /** One row per resource; nothing else is needed to serve one more. */
 export const RESOURCES: readonly Resource[] = [
-  core('pods', 'Pod', ['po'], ['status', 'binding']),
+  core('pods', 'Pod', ['po'], ['status', 'binding', 'log']),
   { ...core('nodes', 'Node', ['no'], ['status']), namespaced: false },
   { ...core('namespaces', 'Namespace', ['ns'], ['status']), namespaced: false },
   core('events', 'Event', ['ev'], []),

@@ -1,17 +1,24 @@
 import type { Request } from 'express';
 import { applyJsonPatch, applyMergePatch, applyStrategicMergePatch, nestsTooDeep, NESTING_MAX } from '../api/index.ts';
-import { isJsonArray, isJsonObject } from '../api/index.ts';
+import { decodeProtobuf, isJsonArray, isJsonObject, isProtobuf } from '../api/index.ts';
 import type { Json, JsonObject } from '../api/index.ts';
 import { badRequest, failure, unsupportedMediaType } from './status-error.ts';
 
 const JSON_TYPE = 'application/json';
+const OBJECT_TYPES = [JSON_TYPE, 'application/vnd.kubernetes.protobuf'];
 
-/** A body's bytes as JSON; undefined when there are none. */
+/** Decodes a JSON or protobuf body. Undefined if the body is empty. */
 export function parseBody(bytes: unknown): Json | undefined {
   if (!Buffer.isBuffer(bytes) || bytes.length === 0) return undefined;
-  const value = parse(bytes.toString('utf8'));
+  const value = isProtobuf(bytes) ? parseProtobuf(bytes) : parse(bytes.toString('utf8'));
   if (nestsTooDeep(value)) throw badRequest(`the body of the request nests deeper than ${NESTING_MAX} levels`);
   return value;
+}
+
+function parseProtobuf(bytes: Buffer): Json {
+  const decoded = decodeProtobuf(bytes);
+  if (!decoded.ok) throw badRequest(decoded.message);
+  return decoded.value;
 }
 
 function parse(text: string): Json {
@@ -29,10 +36,10 @@ export function mediaTypeOf(request: Request): string {
   return (request.get('content-type') ?? JSON_TYPE).split(';', 1)[0]?.trim().toLowerCase() ?? '';
 }
 
-/** Refuses bodies that are not JSON. */
-export function requireJson(request: Request): void {
+/** Rejects bodies that are neither JSON nor protobuf. */
+export function requireObjectType(request: Request): void {
   const type = mediaTypeOf(request);
-  if (type !== JSON_TYPE) throw unsupportedMediaType(type, [JSON_TYPE]);
+  if (!OBJECT_TYPES.includes(type)) throw unsupportedMediaType(type, OBJECT_TYPES);
 }
 
 type ApplyPatch = (target: JsonObject) => JsonObject;

@@ -1,8 +1,10 @@
 import type { Request, Response } from 'express';
 import { textAt } from '../api/index.ts';
 import type { Json, JsonObject, Resource, Subresource } from '../api/index.ts';
-import { parseBody, patchOf, requireJson } from './body.ts';
+import { parseBody, patchOf, requireObjectType } from './body.ts';
 import type { Exchange } from './exchange.ts';
+import { type LogSource, serveLogs } from './kubectl/logs.ts';
+import { tableFormatOf, type ToTable } from './kubectl/table.ts';
 import { listObjects } from './listing.ts';
 import type { MutantName } from './mutants.ts';
 import type { Registry, Updated, Wanted } from './registry.ts';
@@ -17,6 +19,7 @@ import type { WatchTools } from './watching.ts';
 /** What the handlers of requests work with. */
 export interface Services extends WatchTools {
   readonly registry: Registry;
+  readonly logSourceOf: ((node: string) => LogSource | undefined) | undefined;
   readonly mutants: ReadonlySet<MutantName>;
 }
 
@@ -42,6 +45,7 @@ export const COLLECTION: Partial<Record<Method, Handler>> = { get: listOrWatch, 
 export const OBJECT: Partial<Record<Method, Handler>> = { get, put: replace, patch, delete: remove };
 export const SUBRESOURCES: Record<Subresource, Partial<Record<Method, Handler>>> = {
   status: { get, put: replaceStatus, patch: patchStatus },
+  log: { get: getLogs },
   binding: { post: bind },
   scale: { get: getScale, put: replaceScale, patch: patchScale },
 };
@@ -49,18 +53,21 @@ export const SUBRESOURCES: Record<Subresource, Partial<Record<Method, Handler>>>
 async function listOrWatch(call: Call): Promise<void> {
   const { services, request, response, exchange, resource, namespace } = call;
   const query = queryOf(request.originalUrl);
+  const toTable = tableFormat(call);
   if (query.flag('watch')) {
+    const present = toTable && ((object: JsonObject): JsonObject => toTable([object]));
     // Clients watch a single object by the field selector metadata.name.
-    await serveWatch(services, { resource, namespace, name: undefined, query, exchange, response });
+    await serveWatch(services, { resource, namespace, name: undefined, query, exchange, response, present });
     return;
   }
-  await exchange.reply(200, await listObjects(services.store, resource, namespace, query));
+  const list = await listObjects(services.store, resource, namespace, query);
+  await exchange.reply(200, toTable?.(list.items, { ...list.metadata }) ?? list, list);
 }
 
 async function create(call: Call): Promise<void> {
   const { services, request, exchange, resource, namespace } = call;
   if (resource.namespaced && namespace === undefined) throw badRequest('an object is created in a namespace');
-  requireJson(request);
+  requireObjectType(request);
   const early = services.mutants.has('reply-before-write')
     ? (object: JsonObject): Promise<void> => exchange.reply(201, object)
     : undefined;
@@ -70,11 +77,30 @@ async function create(call: Call): Promise<void> {
 }
 
 async function get(call: Call): Promise<void> {
-  await call.exchange.reply(200, await call.services.registry.get(targetOf(call)));
+  const object = await call.services.registry.get(targetOf(call));
+  await call.exchange.reply(200, tableFormat(call)?.([object]) ?? object, object);
+}
+
+function tableFormat({ request, resource, services }: Call): ToTable | undefined {
+  return tableFormatOf(request, resource, () => services.registry.now());
+}
+
+async function getLogs(call: Call): Promise<void> {
+  const { services, request, response, exchange } = call;
+  const pod = await services.registry.get(targetOf(call));
+  const source = services.logSourceOf?.(textAt(pod, 'spec', 'nodeName') ?? '');
+  await serveLogs({
+    pod,
+    source,
+    query: queryOf(request.originalUrl),
+    clock: services.delays.clock,
+    exchange,
+    response,
+  });
 }
 
 async function replace(call: Call): Promise<void> {
-  requireJson(call.request);
+  requireObjectType(call.request);
   const { registry } = call.services;
   await replyUpdated(call, await registry.replace(targetOf(call), parseBody(call.request.body), call.exchange.gate));
 }
@@ -86,7 +112,7 @@ async function patch(call: Call): Promise<void> {
 }
 
 async function replaceStatus(call: Call): Promise<void> {
-  requireJson(call.request);
+  requireObjectType(call.request);
   const target = targetOf(call);
   const { registry } = call.services;
   const desired = typedBody(parseBody(call.request.body), call.resource, call.namespace);
@@ -104,7 +130,7 @@ async function patchStatus(call: Call): Promise<void> {
 
 async function bind(call: Call): Promise<void> {
   const { services, request, exchange } = call;
-  requireJson(request);
+  requireObjectType(request);
   const target = targetOf(call);
   const binding = parseBody(request.body);
   if (services.mutants.has('bind-without-write')) {
@@ -124,7 +150,7 @@ async function getScale(call: Call): Promise<void> {
 }
 
 async function replaceScale(call: Call): Promise<void> {
-  requireJson(call.request);
+  requireObjectType(call.request);
   const body = parseBody(call.request.body);
   await scaleBy(call, () => asObject(body));
 }

@@ -12,17 +12,18 @@ import { withCause } from '../tracing/index.ts';
 import type { Recorder } from '../tracing/index.ts';
 import { parseBody } from './body.ts';
 import { Delays } from './delays.ts';
-import { DISCOVERY } from './discovery.ts';
+import { DISCOVERY } from './kubectl/discovery.ts';
 import { Exchange, keyOfPath } from './exchange.ts';
 import { COLLECTION, OBJECT, SUBRESOURCES } from './handlers.ts';
 import type { Handler, Services } from './handlers.ts';
 import { closeServer, HOST_SOURCES } from './host.ts';
 import { selectMutants } from './mutants.ts';
-import { OPENAPI } from './openapi.ts';
+import { OPENAPI } from './kubectl/openapi.ts';
 import { Registry } from './registry.ts';
 import type { Sources } from './registry.ts';
 import {
   badRequest,
+  dryRunUnsupported,
   internal,
   methodNotAllowed,
   noSuchPath,
@@ -50,6 +51,8 @@ export interface ApiServerOptions {
   readonly sources?: Sources;
   /** The clock for delays, watch timeouts and bookmarks. Default: the machine's. */
   readonly clock?: Clock;
+  /** Finds the container logs of a node. Default: no node serves logs. */
+  readonly logSourceOf?: Services['logSourceOf'];
 }
 
 export interface ApiServer {
@@ -95,7 +98,16 @@ class Assembly {
     const store = new TracedStore(options.store, recorder, (key) => this.#cache.get(key)?.object);
     const registry = new Registry(store, this.#cache, options.sources ?? HOST_SOURCES, mutants);
     const delays = new Delays(options.watchDelaysMs ?? [], clock);
-    this.#services = { store, registry, cache: this.#cache, recorder, delays, mutants, open: new Set() };
+    this.#services = {
+      store,
+      registry,
+      cache: this.#cache,
+      recorder,
+      delays,
+      mutants,
+      open: new Set(),
+      logSourceOf: options.logSourceOf,
+    };
     this.#replyDelays = new Delays(options.replyDelaysMs ?? [], clock);
     this.#ready = withCause(undefined, () => this.#start());
     // Whoever waits for it hears of a failure; without this, one that comes before the first request would end the process.
@@ -146,7 +158,7 @@ class Assembly {
     });
     app.use(async (_request, _response, next) => {
       await this.#ready;
-      next(this.#isLost ? unavailable('the store tells of no changes any more') : undefined);
+      next(this.#isLost ? unavailable('the watch on the store has ended; restart the API server') : undefined);
     });
     this.#routeDiscovery();
     for (const resource of RESOURCES) this.#routeResource(resource);
@@ -203,6 +215,7 @@ class Assembly {
     this.app.all(path, async (request, response) => {
       const handler = handlers[request.method.toLowerCase()];
       if (handler === undefined) throw methodNotAllowed();
+      if (/[?&]dryRun=/.test(request.originalUrl)) throw dryRunUnsupported();
       const { namespace, name } = request.params;
       await handler({
         services: this.#services,
@@ -250,7 +263,7 @@ function parsedOrNothing(bytes: unknown): Json | undefined {
 /** Our own refusals as they are, those of Express and its body parser by their type; anything else is a bug of ours. */
 function statusErrorOf(error: unknown, bodyBytesMax: number): StatusError {
   if (error instanceof StatusError) return error;
-  if (error instanceof StoreError) return unavailable(`the store refuses: ${error.code}`);
+  if (error instanceof StoreError) return unavailable(`the store rejected the request: ${error.code}`);
   if (isHttpError(error)) return error.status === 413 ? tooLarge(bodyBytesMax) : badRequest(error.message);
   process.emitWarning(error instanceof Error ? error : String(error), 'ApiServerBug');
   return internal();

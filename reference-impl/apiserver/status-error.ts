@@ -57,6 +57,10 @@ const quoted = ({ name = '' }: Subject): string => JSON.stringify(name);
 
 export const badRequest = (message: string): StatusError => failure({ code: 400, reason: 'BadRequest', message });
 
+/** Ignoring the option would make the change for real. */
+export const dryRunUnsupported = (): StatusError =>
+  badRequest('server-side dry runs are not supported; use --dry-run=client');
+
 export const notFound = (subject: Subject): StatusError =>
   failure({ code: 404, reason: 'NotFound', message: `${qualified(subject)} ${quoted(subject)} not found`, subject });
 

@@ -3,6 +3,7 @@ import {
   isJsonArray,
   isJsonObject,
   isLabelSelector,
+  listAt,
   numberAt,
   own,
   textAt,
@@ -10,7 +11,7 @@ import {
 } from '../api/index.ts';
 import { formatLabelSelector, withProperty, withValueAt } from '../api/index.ts';
 import type { DeleteOptions, Json, JsonObject, Scale, Status } from '../api/index.ts';
-import { badRequest, conflict, invalid } from './status-error.ts';
+import { badRequest, conflict, dryRunUnsupported, invalid } from './status-error.ts';
 import { isReadyToGo, nextGeneration, subjectOf, timestamp } from './strategies.ts';
 import type { Target } from './strategies.ts';
 import type { Wanted } from './registry.ts';
@@ -85,6 +86,7 @@ export function scaledObject(target: Target, object: JsonObject, scale: JsonObje
 /** The options in a DELETE's body or, for the grace period, its query. */
 export function deleteOptions(body: Json | undefined, graceInQuery: string | undefined): DeleteOptions {
   if (body !== undefined && !isJsonObject(body)) throw badRequest('DeleteOptions must be an object');
+  if (listAt(body, 'dryRun').length > 0) throw dryRunUnsupported();
   const grace = own(body, 'gracePeriodSeconds') ?? (graceInQuery === undefined ? undefined : Number(graceInQuery));
   if (grace !== undefined && !(typeof grace === 'number' && Number.isInteger(grace) && grace >= 0)) {
     throw badRequest('gracePeriodSeconds must be a whole number, 0 or greater');
@@ -107,6 +109,8 @@ export function deleteOptions(body: Json | undefined, graceInQuery: string | und
 
 /** What a deletion does to the present state: a pod that runs on a node is first asked to stop. */
 export function deletion(target: Target, object: JsonObject, options: DeleteOptions, now: Date): Wanted {
+  if (target.resource.name === 'namespaces' && target.name === 'default')
+    throw badRequest('the default namespace cannot be deleted');
   checkPreconditions(target, object, options);
   const grace = graceSeconds(target, object, options);
   const isLeaving = textAt(object, 'metadata', 'deletionTimestamp') !== undefined;

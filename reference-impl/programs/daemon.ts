@@ -16,10 +16,10 @@ export class Daemon {
   #hasExited = false;
   #output = '';
 
-  constructor(program: string, args: readonly string[], cwd: string) {
+  constructor(program: string, args: readonly string[], cwd: string, variables: NodeJS.ProcessEnv = {}) {
     this.#name = program;
     // Only PATH is inherited, so that KUBECONFIG, DOCKER_HOST, ETCD_* and proxy settings cannot redirect the server.
-    const env = { PATH: process.env['PATH'] ?? '', HOME: cwd };
+    const env = { PATH: process.env['PATH'] ?? '', HOME: cwd, ...variables };
     // Its own process group keeps Ctrl-C away from it: the owner first cleans up, and then stops it.
     const child = spawn(program, args, { cwd, env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
     const keep = (chunk: Buffer | Error): void => {

@@ -1,10 +1,14 @@
-import { RESOURCES } from '../api/index.ts';
-import type { Resource } from '../api/index.ts';
+import { RESOURCES } from '../../api/index.ts';
+import type { Resource } from '../../api/index.ts';
 
 const VERBS = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'] as const;
 
+/** The resources that `kubectl get all` lists. */
+const IN_ALL = ['pods', 'replicasets', 'deployments'];
+
 const SUBRESOURCE_KINDS = {
   status: (kind: string) => ({ kind, verbs: ['get', 'patch', 'update'] }),
+  log: (kind: string) => ({ kind, verbs: ['get'] }),
   binding: () => ({ kind: 'Binding', verbs: ['create'] }),
   scale: () => ({ group: 'autoscaling', version: 'v1', kind: 'Scale', verbs: ['get', 'patch', 'update'] }),
 } as const;
@@ -14,7 +18,7 @@ export const DISCOVERY: ReadonlyMap<string, unknown> = new Map<string, unknown>(
   // The version decides which kubectl a version-dispatching kubectl runs.
   [
     '/version',
-    { major: '1', minor: '32', gitVersion: 'v1.32.0+asdrawn', platform: `${process.platform}/${process.arch}` },
+    { major: '1', minor: '33', gitVersion: 'v1.33.0+asdrawn', platform: `${process.platform}/${process.arch}` },
   ],
   ['/api', { kind: 'APIVersions', versions: ['v1'], serverAddressByClientCIDRs: [] }],
   ['/apis', { kind: 'APIGroupList', apiVersion: 'v1', groups: [appsGroup()] }],
@@ -36,7 +40,15 @@ function resourceList(groupVersion: string): object {
 function rowsOf(resource: Resource): readonly object[] {
   const { name, singular, kind, namespaced, shortNames } = resource;
   return [
-    { name, singularName: singular, namespaced, kind, verbs: VERBS, shortNames },
+    {
+      name,
+      singularName: singular,
+      namespaced,
+      kind,
+      verbs: VERBS,
+      shortNames,
+      categories: IN_ALL.includes(name) ? ['all'] : [],
+    },
     ...resource.subresources.map((subresource) => ({
       name: `${name}/${subresource}`,
       singularName: '',

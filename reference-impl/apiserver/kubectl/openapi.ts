@@ -1,5 +1,5 @@
-import { RESOURCES } from '../api/index.ts';
-import type { Resource } from '../api/index.ts';
+import { RESOURCES } from '../../api/index.ts';
+import type { Resource } from '../../api/index.ts';
 
 const GROUP_VERSIONS: ReadonlyMap<string, string> = new Map([
   ['api/v1', 'v1'],
@@ -29,7 +29,7 @@ function documentOf(apiVersion: string): object {
   const resources = RESOURCES.filter((resource) => resource.apiVersion === apiVersion);
   return {
     openapi: '3.0.0',
-    info: { title: 'Kubernetes', version: 'v1.32.0' },
+    info: { title: 'Kubernetes', version: 'v1.33.0' },
     paths: Object.fromEntries(resources.map((resource) => [objectPath(resource), { patch: patchOperation(resource) }])),
     components: { schemas: {} },
   };

@@ -1,0 +1,3 @@
+export { EventExpiry } from './event-expiry.ts';
+export { createEventWriter } from './event-writer.ts';
+export { NamespaceController } from './namespace-controller.ts';
