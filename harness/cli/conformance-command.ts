@@ -1,81 +1,150 @@
-import { loadSystem, play, readScenario } from '../system/index.ts';
-import { judgeAll } from './check-command.ts';
-import { report, type Gate, type ReportFiles } from './write-reports.ts';
-import { outputProblem, readText } from './files.ts';
+import { check } from '../checker/index.ts';
+import { printable } from '../diagnostics/index.ts';
+import { adaptScenario } from '../kubernetes/index.ts';
+import { loadSystem, play, readScenario, type Played, type Scenario, type SystemUnderTest } from '../system/index.ts';
+import { judgeRun, onlyIfSure, type SpecVerdict } from '../verdict/index.ts';
+import { outputProblem, readText, type Problem } from './files.ts';
+import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { interruptible } from './interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
-import { loadSpecs, type SpecOptions } from './specs.ts';
+import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
+import { targetFiles, targetFlags, type TargetOptions } from './target/options.ts';
+import { defaultScenario, withShippedSpecs } from './target/shipped-specs.ts';
+import { targetSystem } from './target/target-system.ts';
 import { tell } from './tell.ts';
+import { report, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 
-export interface ConformanceOptions extends SpecOptions, ReportFiles, Gate {
-  readonly system: string;
-  readonly scenario: string;
+export interface ConformanceOptions extends SpecOptions, TargetOptions, ReportFiles, Gate {
+  readonly system?: string;
+  readonly scenario?: string;
+  /** Milliseconds. */
+  readonly waitTimeout?: number;
 }
 
-/** `asdrawn conformance SPEC… --system MODULE --scenario FILE`: start a system, drive it as User, judge its own trace. */
-export async function conformanceCommand(
-  io: Io,
-  paths: readonly string[],
-  options: ConformanceOptions,
-): Promise<number> {
+interface Failure {
+  readonly message: string;
+  readonly hint: string;
+}
+
+interface Run {
+  readonly loaded: LoadedSpecs;
+  readonly played: Extract<Played, { kind: 'played' }>;
+  /** The parts of the scenario that the system could not perform. */
+  readonly omissions: readonly string[];
+  readonly replay: string;
+}
+
+/** `asdrawn conformance`: runs a scenario on a control plane and checks its trace. Returns the exit code. */
+export async function conformanceCommand(io: Io, specs: readonly string[], flags: ConformanceOptions): Promise<number> {
+  const { paths, options } = withShippedSpecs(specs, { scenario: defaultScenario(), ...flags });
   const loaded = await loadSpecs(paths, options);
   if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
-  const scenarioText = await readText(options.scenario);
-  if (typeof scenarioText !== 'string') {
-    tell(io, [scenarioText.problem], loaded.sources);
-    return EXIT_AUTHOR_ERROR;
-  }
-  const scenario = readScenario(scenarioText);
-  if (typeof scenario === 'string') return complain(io, `${options.scenario}: ${scenario}`, 'see docs/scenarios.md');
-  const blocked = await outputProblem([options.html, options.junit], [...loaded.sources.keys(), options.scenario]);
-  if (blocked !== null) {
-    tell(io, [blocked.problem], loaded.sources);
-    return EXIT_AUTHOR_ERROR;
-  }
-  const system = await loadSystem(options.system);
-  if (typeof system === 'string')
-    return complain(io, system, 'name a module that exports `system`, e.g. reference-impl/system.ts');
+  const written = await loadScenario(options.scenario);
+  if (!('steps' in written)) return fail(io, written);
+  const inputs = [...loaded.sources.keys(), options.scenario, ...targetFiles(options)];
+  const system = (await outputProblem(reportFiles(options), inputs)) ?? (await chooseSystem(io, options));
+  if (!('start' in system)) return fail(io, system);
+
+  const { scenario, omissions } =
+    system.external === true ? adaptScenario(written) : { scenario: written, omissions: [] };
   const { played, interrupted } = await interruptible(async ({ signal, code }) => ({
-    played: await play(system, scenario, { signal }),
+    played: await play(system, scenario, { signal, awaitTimeoutMs: options.waitTimeout }),
     interrupted: code(),
   }));
   if (interrupted !== null) {
-    io.err('asdrawn: interrupted; the system was stopped and nothing was judged\n');
+    io.err('asdrawn: interrupted; the system was stopped and nothing was checked\n');
     return interrupted;
   }
-  if (played.kind === 'failed') return complain(io, played.message, played.hint);
+  if (played.kind === 'failed') return fail(io, system.external === true ? { ...played, hint: TARGET_HINT } : played);
   if (tell(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
-  if (played.stuck !== null) io.err(`the scenario got stuck: ${played.stuck}\n`);
-  const replay = `${io.command} conformance ${paths.map(shellWord).join(' ')} --system ${shellWord(options.system)} --scenario ${shellWord(options.scenario)}${judgementFlags(options)}${coverageFlag(options)}`;
-  const run = judgeAll(loaded, played.trace, played.stuck === null && played.trace.ended, {
-    replay,
-    minCoverage: options.minCoverage,
-  });
-  const code = await report(
-    io,
-    { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources: loaded.sources },
-    options,
-  );
-  // A system that never got where the scenario waits for it has not conformed, whatever the arrows say.
-  return code === 0 && played.stuck !== null ? 3 : code;
+  return checkAndReport(io, { loaded, played, omissions, replay: replayCommand(io, paths, options) }, options);
 }
 
-/** What changes the judgement must be in the line that repeats it. */
-export const judgementFlags = ({ order, diagram, binding, errata }: SpecOptions): string =>
-  [
-    ['order', order],
-    ['diagram', diagram],
-    ['binding', binding],
-  ]
+const TARGET_HINT =
+  'the target must let this user create, change and delete namespaces, pods, replica sets and deployments; --scenario can leave out steps';
+
+async function loadScenario(file: string): Promise<Scenario | Failure | Problem> {
+  const text = await readText(file);
+  if (typeof text !== 'string') return text;
+  const scenario = readScenario(text);
+  return typeof scenario === 'string' ? { message: `${file}: ${scenario}`, hint: 'see docs/scenarios.md' } : scenario;
+}
+
+async function chooseSystem(io: Io, options: ConformanceOptions): Promise<SystemUnderTest | Failure | Problem> {
+  if (options.system === undefined) {
+    const hint = 'add --system MODULE, --target URL or --kubeconfig FILE';
+    return (await targetSystem(io, options)) ?? { message: 'no system was given', hint };
+  }
+  const system = await loadSystem(options.system);
+  return typeof system === 'string'
+    ? { message: system, hint: 'pass a module that exports `system`; see docs/scenarios.md' }
+    : system;
+}
+
+async function checkAndReport(
+  io: Io,
+  { loaded, played, omissions, replay }: Run,
+  options: ConformanceOptions,
+): Promise<number> {
+  const { trace, stuck, broken, diagnostics } = played;
+  const complete = stuck === null && trace.ended && !hasLostEvents(diagnostics);
+  const checked = loaded.specs.map(({ contract }) => check(contract, trace, { complete }));
+  const { verdicts, diagrams } = settleVerdicts(io, loaded, checked, diagnostics);
+  const problems =
+    stuck === null
+      ? broken.map(({ invariant, message }) => `the invariant ${invariant} is broken: ${message}`)
+      : [`the scenario got stuck: ${stuck}`];
+  for (const line of [...omissions, ...problems]) io.err(`${printable(line)}\n`);
+  const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, problems));
+  const run = judgeRun(options.sure === true ? noted.map(onlyIfSure) : noted, replay, options.minCoverage);
+  const isBroken = stuck === null && broken.length > 0;
+  const code = await report(
+    io,
+    { run: isBroken ? { ...run, outcome: 'violates', exitCode: 1 } : run, diagrams, sources: loaded.sources },
+    options,
+  );
+  const isAuditLog = trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;
+  if (code !== 0 && isAuditLog && (options.bindings ?? options.binding) === undefined) {
+    io.err('hint: the trace is an audit log; for the Kubernetes diagrams, add --bindings audit\n');
+  }
+  return code;
+}
+
+/** Puts what happened to the run into a verdict, so that no report shows a plain pass for a run that failed. */
+function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], problems: readonly string[]): SpecVerdict {
+  const noted =
+    omissions.length === 0
+      ? verdict
+      : { ...verdict, remarks: [...verdict.remarks, omissions.join('; ')], unchecked: (verdict.unchecked ?? 0) + 1 };
+  if (problems.length === 0 || verdict.outcome !== 'conforms') return noted;
+  return { ...noted, outcome: 'inconclusive', reason: problems.join('; ') };
+}
+
+function replayCommand(io: Io, paths: readonly string[], options: ConformanceOptions): string {
+  const { system, scenario, minCoverage, waitTimeout, sure } = options;
+  return [
+    `${io.command} conformance ${paths.map(shellWord).join(' ')}`,
+    targetFlags(options),
+    formatFlags({ system, scenario, 'wait-timeout': waitTimeout === undefined ? undefined : `${waitTimeout}ms` }),
+    judgementFlags(options),
+    formatFlags({ 'min-coverage': minCoverage?.toString() }),
+    sure === true ? ' --sure' : '',
+  ].join('');
+}
+
+/** The flags that change how specs are checked, for a replay command. */
+export const judgementFlags = ({ order, diagram, binding, bindings, errata }: SpecOptions): string =>
+  formatFlags({ order, diagram, binding, bindings }) + (errata === false ? ' --no-errata' : '');
+
+function formatFlags(flags: Readonly<Record<string, string | undefined>>): string {
+  return Object.entries(flags)
     .map(([name, value]) => (value === undefined ? '' : ` --${name} ${shellWord(value)}`))
-    .concat(errata === false ? [' --no-errata'] : [])
     .join('');
+}
 
-const coverageFlag = ({ minCoverage }: Gate): string =>
-  minCoverage === undefined ? '' : ` --min-coverage ${minCoverage}`;
-
-function complain(io: Io, message: string, hint: string): number {
-  io.err(`asdrawn: ${message}\nhint: ${hint}\n`);
+function fail(io: Io, failure: Failure | Problem): number {
+  if ('problem' in failure) tell(io, [failure.problem], new Map());
+  else io.err(`asdrawn: ${printable(failure.message)}\nhint: ${failure.hint}\n`);
   return EXIT_AUTHOR_ERROR;
 }

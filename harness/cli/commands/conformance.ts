@@ -1,5 +1,7 @@
 import type { Command } from 'commander';
 import type { ConformanceOptions } from '../conformance-command.ts';
+import { addTargetOptions } from '../target/options.ts';
+import { duration } from '../trace-sources/receiver-options.ts';
 import { examples, type CommandContext } from './definition.ts';
 import { once } from './option-values.ts';
 import { addReportOptions } from './report-options.ts';
@@ -9,14 +11,27 @@ import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
 export function addConformanceCommand(program: Command, { io, exitWith }: CommandContext): void {
   const command = program
     .command('conformance')
-    .description('start a system, run a scenario and check its trace')
-    .argument('<spec...>', SPECS_HELP);
+    .description('run a scenario on a control plane and check its trace')
+    .argument('[spec...]', `${SPECS_HELP} (default: the Kubernetes diagrams in this package)`);
   addSpecOptions(command);
   addReportOptions(command);
   command
-    .requiredOption('--system <module>', 'module that exports the system under test', once)
-    .option('--scenario <file>', 'scenario to run', 'specs/conformance.scenario.json')
-    .addHelpText('after', examples('conformance specs --system system.mjs'))
+    .option('--system <module>', 'module that exports the system under test', once)
+    .option(
+      '--scenario <file>',
+      'scenario to run (default: specs/conformance.scenario.json, or the one in this package)',
+    )
+    .option('--wait-timeout <duration>', 'time limit of each step that waits for pods (default: 20s)', duration)
+    .option('--sure', 'report inconclusive if a step was not performed or something was not checked');
+  addTargetOptions(command)
+    .addHelpText(
+      'after',
+      examples(
+        'conformance specs --system system.mjs',
+        'conformance --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8002',
+        'conformance --kubeconfig test.kubeconfig --trace audit.log --html report.html',
+      ),
+    )
     .action(async (paths: string[], options: ConformanceOptions) => {
       const { conformanceCommand } = await import('../conformance-command.ts');
       await exitWith(conformanceCommand(io, paths, options));

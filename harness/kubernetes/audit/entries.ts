@@ -8,7 +8,7 @@ import {
   type SpanOrigin,
 } from '../../spans/index.ts';
 import type { Attribute } from '../../trace/index.ts';
-import { listAt, textAt, valueAt } from '../json.ts';
+import { listAt, numberAt, textAt, valueAt } from '../json.ts';
 
 /** The scope of spans that come from audit entries. */
 export const AUDIT_SCOPE = 'audit.k8s.io';
@@ -73,12 +73,11 @@ function toSpan(entry: unknown, origin: SpanOrigin): Span | string {
 function requestFields(entry: unknown): Fields {
   const verb = textAt(entry, 'verb') ?? '';
   const [path, query] = (textAt(entry, 'requestURI') ?? '').split(/\?(.*)/s);
-  const status = valueAt(entry, 'responseStatus', 'code');
   return {
     'http.request.method': METHODS.get(verb) ?? verb.toUpperCase(),
     'url.path': path,
     'url.query': query,
-    'http.response.status_code': typeof status === 'number' ? status : undefined,
+    'http.response.status_code': numberAt(entry, 'responseStatus', 'code'),
     'user_agent.original': textAt(entry, 'userAgent'),
     'user.name': textAt(entry, 'impersonatedUser', 'username') ?? textAt(entry, 'user', 'username'),
     'k8s.audit.id': textAt(entry, 'auditID'),
@@ -102,9 +101,15 @@ function objectFields(entry: unknown): Fields {
     'k8s.namespace.name': textAt(entry, 'objectRef', 'namespace'),
     'k8s.object.name': name,
     'k8s.object.created': textAt(metadata, 'creationTimestamp'),
+    'k8s.replicas.desired': desiredReplicas(valueAt(entry, 'responseObject')),
     ...ownerFields(metadata),
     ...nameField(resource?.slice(0, -1), name),
   };
+}
+
+function desiredReplicas(object: unknown): number | undefined {
+  // A Scale omits a count of 0.
+  return numberAt(object, 'spec', 'replicas') ?? (textAt(object, 'kind') === 'Scale' ? 0 : undefined);
 }
 
 function ownerFields(metadata: unknown): Fields {
@@ -114,7 +119,7 @@ function ownerFields(metadata: unknown): Fields {
   const suffix = `-${textAt(metadata, 'labels', 'pod-template-hash') ?? ''}`;
   const deployment =
     kind === 'replicaset' && name?.endsWith(suffix) === true ? name.slice(0, -suffix.length) : undefined;
-  return { ...nameField('deployment', deployment), ...nameField(kind, name) };
+  return { 'k8s.owner.kind': textAt(owner, 'kind'), ...nameField('deployment', deployment), ...nameField(kind, name) };
 }
 
 function nameField(kind: string | undefined, name: string | undefined): Fields {
@@ -130,6 +135,7 @@ function podFields(entry: unknown): Fields {
   return {
     // The phase that the request sets. The response would also show a phase that an earlier request set.
     'k8s.pod.phase': textAt(request, 'status', 'phase') ?? textAt(jsonPatch, 'value'),
+    'k8s.deletion.grace_seconds': numberAt(response, 'metadata', 'deletionGracePeriodSeconds'),
     'k8s.pod.uid': textAt(response, 'metadata', 'uid'),
     'k8s.node.name': textAt(request, 'target', 'name') ?? textAt(response, 'spec', 'nodeName'),
   };

@@ -12,7 +12,7 @@ export interface AuditedRequest {
 }
 
 /** Attributes that describe the object rather than one request: its owners, its UID and its creation time. */
-const OBJECT_ATTRIBUTE = /^k8s\.(?:(?!node)\w+\.name|pod\.uid|object\.created)$/;
+const OBJECT_ATTRIBUTE = /^k8s\.(?:(?!node)\w+\.name|owner\.kind|pod\.uid|object\.created)$/;
 
 /** Groups audit entries into requests, in order of receipt. */
 export function toRequests(entries: readonly Span[]): readonly AuditedRequest[] {
@@ -44,7 +44,19 @@ function withObjectAttributes(requests: readonly AuditedRequest[]): readonly Aud
     }
     return object;
   });
-  return requests.map((request, index) => ({ ...request, attributes: { ...shared[index], ...request.attributes } }));
+  return requests.map((request, index) => ({
+    ...request,
+    attributes: withKeys({ ...shared[index], ...request.attributes }),
+  }));
+}
+
+/** Adds `k8s.pod.key` and the like, as NAMESPACE/NAME. A name alone is not unique in a cluster. */
+function withKeys(attributes: Record<string, Attribute>): SpanAttributes {
+  for (const kind of ['pod', 'replicaset', 'deployment']) {
+    const name = attributes[`k8s.${kind}.name`];
+    if (name !== undefined) attributes[`k8s.${kind}.key`] = [attributes['k8s.namespace.name'], name].join('/');
+  }
+  return attributes;
 }
 
 /** The etcd key of the request's object, without the `/registry` prefix. Undefined for a collection. */

@@ -1,0 +1,31 @@
+import { existsSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { SpecOptions } from '../specs.ts';
+import type { TargetOptions } from './options.ts';
+
+const SCENARIO = join('specs', 'conformance.scenario.json');
+
+/** The scenario in the project's own `specs` folder, or else the one in the package. */
+export const defaultScenario = (): string => (existsSync(SCENARIO) ? SCENARIO : shippedScenario());
+
+/**
+ * Without spec arguments, selects the Kubernetes diagrams in the package. For a cluster with trace files, it also selects
+ * their bindings for audit logs.
+ */
+export function withShippedSpecs<T extends SpecOptions & TargetOptions>(
+  paths: readonly string[],
+  options: T,
+): { readonly paths: readonly string[]; readonly options: T } {
+  if (paths.length > 0) return { paths, options };
+  const usesAuditLog = options.kubeconfig !== undefined && options.trace !== undefined && options.binding === undefined;
+  return { paths: [dirname(shippedScenario())], options: usesAuditLog ? { bindings: 'audit', ...options } : options };
+}
+
+/** This file is at a different depth in the sources and in the bundle, so the package root is searched for. */
+function shippedScenario(): string {
+  let dir = dirname(fileURLToPath(import.meta.url));
+  while (!existsSync(join(dir, SCENARIO)) && dirname(dir) !== dir) dir = dirname(dir);
+  const path = join(dir, SCENARIO);
+  return relative('', path).startsWith('..') ? path : relative('', path);
+}

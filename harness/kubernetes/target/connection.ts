@@ -1,0 +1,93 @@
+import { type IncomingMessage, request as httpRequest } from 'node:http';
+import { request as httpsRequest, type RequestOptions } from 'node:https';
+import { Readable } from 'node:stream';
+import { messageOf, TargetError } from './target-error.ts';
+
+/** What identifies the user to the API server. */
+export interface Credentials {
+  readonly headers: Readonly<Record<string, string | string[]>>;
+  readonly cert?: string | undefined;
+  readonly key?: string | undefined;
+}
+
+/** How to reach an API server. */
+export interface Connection {
+  /** The base URL, without a trailing slash. */
+  readonly server: string;
+  readonly tls?: Pick<RequestOptions, 'ca' | 'servername' | 'rejectUnauthorized'>;
+  /** Called for every request, because tokens expire. */
+  readonly credentials?: () => Promise<Credentials>;
+}
+
+const PROBE_MS = 15_000;
+const STATUSES_WITHOUT_BODY = [204, 205, 304];
+
+/** Validates the URL of an API server. The error does not repeat the URL, which may hold a password. */
+export function parseServerUrl(text: string): string {
+  const url = URL.canParse(text) ? new URL(text) : undefined;
+  if (url === undefined || !/^https?:$/.test(url.protocol) || url.username + url.password + url.search !== '') {
+    throw new TargetError(
+      'KUB201',
+      'the API server must be an http or https URL without credentials or a query',
+      'write it like http://127.0.0.1:8001, and put credentials in a kubeconfig',
+    );
+  }
+  return url.origin + url.pathname.replace(/\/+$/, '');
+}
+
+/** Like `fetch`, with the connection's TLS settings and credentials. Redirects are not followed. */
+export async function fetchFrom({ tls, credentials }: Connection, url: string, init: RequestInit): Promise<Response> {
+  const isSecure = url.startsWith('https:');
+  // As in kubectl, credentials are never sent in clear text.
+  const identity = isSecure ? await credentials?.() : undefined;
+  const body = typeof init.body === 'string' ? init.body : '';
+  const options: RequestOptions = {
+    ...tls,
+    ...identity,
+    method: init.method,
+    signal: init.signal ?? undefined,
+    headers: {
+      accept: 'application/json',
+      'content-length': Buffer.byteLength(body),
+      ...Object.fromEntries(new Headers(init.headers)),
+      ...identity?.headers,
+    },
+  };
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    (isSecure ? httpsRequest : httpRequest)(url, options, resolve).on('error', reject).end(body);
+  });
+  const status = response.statusCode ?? 500;
+  if (!STATUSES_WITHOUT_BODY.includes(status)) return new Response(Readable.toWeb(response), { status });
+  response.resume();
+  return new Response(null, { status });
+}
+
+/** Throws `TargetError` unless the server can be reached and accepts the credentials. */
+export async function checkConnection(connection: Connection): Promise<void> {
+  const { server } = connection;
+  const response = await fetchFrom(connection, `${server}/api`, { signal: AbortSignal.timeout(PROBE_MS) }).catch(
+    (error: unknown) => {
+      if (error instanceof TargetError) throw error;
+      const problem = messageOf(error);
+      throw /cert|ssl|tls|pem|decoder/i.test(problem)
+        ? new TargetError(
+            'KUB205',
+            `TLS connection to ${server} failed: ${problem}`,
+            'use --kubeconfig, and check its certificate-authority, client-certificate and client-key',
+          )
+        : new TargetError(
+            'KUB204',
+            `cannot connect to ${server}: ${problem}`,
+            'check the address, and that the API server is running',
+          );
+    },
+  );
+  await response.body?.cancel();
+  if (response.status === 401 || response.status === 403) {
+    throw new TargetError(
+      'KUB206',
+      `${server} denied access (${response.status})`,
+      'use --kubeconfig with a valid token or client certificate; credentials are sent over https only',
+    );
+  }
+}

@@ -1,0 +1,14 @@
+# Graceful deletion in a Kubernetes audit log. The etcd arrows are checked if the API server's spans are given too.
+order: causal # the kubelet may be notified before etcd's reply has been handled
+only: has(k8s.pod.name) && !has(k8s.dry_run)
+instance: pod
+parameters:
+  pod: k8s.pod.key # NAMESPACE/NAME
+messages:
+  set deletionTimestamp:
+    match: PUT /registry/pods/*/*
+    when: k8s.verb == "delete" && k8s.deletion.grace_seconds > 0
+    retry: 9 # the API server repeats a write after a conflict
+  pod is terminating: { unobservable: the API server records no watch events }
+  delete pod: DELETE /api/v1/namespaces/*/pods/*
+  remove pod: { match: DELETE /registry/pods/*/*, retry: 9 }
