@@ -17,7 +17,7 @@ export interface CheckLogsCommandOptions extends SpecOptions, TraceOptions, Repo
   readonly sure?: boolean;
 }
 
-/** `asdrawn check SPEC… --logs A=FILE --logs B=FILE [--cut]`: judge logs that no common clock orders. */
+/** `asdrawn check SPEC… --logs A=FILE --logs B=FILE [--cut]`: checks logs that share no clock. */
 export async function checkLogsCommand(
   io: Io,
   paths: readonly string[],
@@ -37,7 +37,7 @@ export async function checkLogsCommand(
   return conclude(io, loaded, { verdicts, sources }, options);
 }
 
-/** A participant that saw nothing has a log without events, which the verdict remarks. */
+/** An empty log is valid. The verdict has a note about it. */
 const SAW_NOTHING = 'TRC111';
 
 function refuse(io: Io, text: string): number {
@@ -53,17 +53,18 @@ function namesOf({
   partial,
   finish,
 }: CheckLogsCommandOptions): ReadonlyMap<string, string> | string {
-  if (logs.length === 0) return '--cut is for logs\nhint: add --logs PARTICIPANT=FILE';
+  if (logs.length === 0) return '--cut requires --logs\nhint: add --logs PARTICIPANT=FILE';
   if ((trace ?? endpoint ?? command) !== undefined)
-    return '--logs and --trace or --endpoint are two sources\nhint: name one of them';
-  if (partial === true) return '--partial is for one trace\nhint: --cut lets each log lack events at its end';
-  if (finish === true) return '--finish is for one trace\nhint: what logs lack is told of each as far as it is known';
+    return '--logs cannot be combined with another trace source\nhint: use only one of --logs, --trace, --endpoint and -- COMMAND';
+  if (partial === true) return '--partial cannot be used with --logs\nhint: use --cut if the logs may be truncated';
+  if (finish === true)
+    return '--finish cannot be used with --logs\nhint: remove --finish; the report lists the known missing messages of each log';
   const named = new Map<string, string>();
   for (const text of logs) {
     const at = text.indexOf('=');
     const name = text.slice(0, Math.max(at, 0)).trim();
     if (name === '') return `--logs "${text}" names no participant\nhint: --logs PARTICIPANT=FILE`;
-    if (named.has(name)) return `two logs of ${name}\nhint: name each participant once`;
+    if (named.has(name)) return `more than one log was given for ${name}\nhint: name each participant once`;
     named.set(name, text.slice(at + 1));
   }
   return named;
@@ -97,7 +98,7 @@ function problemOf({ specs }: LoadedSpecs, names: readonly string[]): string | n
     const problems = specs.map(({ contract }) => problemOfLogs(contract, [name]));
     const [first] = problems;
     if (first !== undefined && problems.every((found) => found !== null))
-      return `${first}\nhint: --logs takes a participant as drawn, or several with commas: --logs A,B=FILE`;
+      return `${first}\nhint: --logs takes a participant of the diagram, or several separated by commas: --logs A,B=FILE`;
   }
   for (const { contract } of specs) {
     const known = names.filter((name) => problemOfLogs(contract, [name]) === null);

@@ -1,10 +1,10 @@
 import type { Alignment, AlignmentEdit, ArrowVerdict, QuotedEvent, SpecVerdict } from '../verdict/index.ts';
 import { arrowName, counted } from './summary.ts';
 
-/** A step is a sentence or two: what it begins with tells which. */
+/** A numbered step can be several sentences long. Its beginning identifies it. */
 const NAME_MAX = 80;
 
-/** What would align trace and drawing, for people: `2 edits`, and a sentence for each; or why it is not known. */
+/** An alignment in words: `2 edits` and a sentence for each, or why it was not computed. */
 export interface AlignmentWords {
   readonly head: string;
   readonly sentences: readonly string[];
@@ -25,12 +25,12 @@ export function alignmentWords(spec: SpecVerdict, alignment: Alignment): Alignme
 /** So that the sentences add up to what the head says. */
 const countOf = ({ kind }: Move): string => (kind === 'move' ? ' (2 edits)' : '');
 
-/** An edit; or two that are one thing to people: an event that is left out here, and whose message is missing there. */
+/** An edit, or a removal and an insertion of the same arrow combined into a move. */
 export type Move =
   | AlignmentEdit
   | { readonly kind: 'move'; readonly event: QuotedEvent; readonly arrow: number; readonly before: QuotedEvent | null };
 
-/** What moves stands where it belongs: between the others that are missing there, as drawn. */
+/** Pairs removals with insertions. Each move takes the position of its insertion. */
 export function movesOf(edits: readonly AlignmentEdit[]): readonly Move[] {
   const moved = new Map<AlignmentEdit, Move>();
   const left = new Set<AlignmentEdit>();
@@ -52,11 +52,11 @@ function sentenceOf(arrows: readonly ArrowVerdict[], move: Move): string {
     case 'move':
       return `${arrow} belongs ${whereTo(move.before)}, not at ${placeOf(move.event)}`;
     case 'skip':
-      return `${placeOf(move.event)}, ${arrow}, is one too many`;
+      return `${placeOf(move.event)}, ${arrow}, is extra`;
     case 'status':
-      return `${placeOf(move.event)}, ${arrow}, has ${statusName(move.event)} that is not drawn for it`;
+      return `${placeOf(move.event)}, ${arrow}, has ${statusName(move.event)} that the diagram does not allow`;
     case 'guard':
-      return `${placeOf(move.event)}, ${arrow}, enters a branch whose guard is not true of it`;
+      return `${placeOf(move.event)}, ${arrow}, enters a branch whose guard is false`;
     case 'received':
       return `${placeOf(move.event)}, ${arrow}, was received, though it must be lost`;
   }

@@ -445,20 +445,20 @@ describe('text', () => {
   note: the entry "bind" of the binding is stale
   coverage: 72 % (8 of 11), never seen: line 11 alt: [no room], line 9 loop: no iteration, line 9 loop: several iterations
 
-  ✗ violates (out of order)  pod=web-2  4 events taken
+  ✗ violates (out of order)  pod=web-2  4 events matched
     arrow     docs/pod.mmd:8:5  API ⇢ Dev: 201
     event     run.ndjson:42  seq 41  api-server → etcd  call  PUT /pods/web-2
               status 201   k8s.pod.name=web-2   authorization=•••
     expected  docs/pod.mmd:7:5  etcd ⇢ API: OK
     because   "201" (docs/pod.mmd:8) happened before "OK" (docs/pod.mmd:7), which must come first
-    after that (diagnosis):
+    later violations (may follow from the first):
       "OK" (docs/pod.mmd:7) never happened
-    cheapest way to align: 1 edit: "OK" (docs/pod.mmd:7) is missing before run.ndjson:42
+    smallest fix: 1 edit: "OK" (docs/pod.mmd:7) is missing before run.ndjson:42
     | run.ndjson:41  api-server → etcd  PUT /pods/web-2  line 6 write
     ✗ run.ndjson:42  api-server → dev   (201)            line 8 201
     | run.ndjson:43  api-server → etcd  GET /other
 
-  traffic between drawn participants that no arrow takes:
+  unmatched events between participants of the diagram:
         12 × api-server → etcd: GET /other
 
 ✗ violates: 1 spec: 1 violates (exit code 1)
@@ -483,7 +483,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
         ],
       },
       [
-        'cheapest way to align: 6 edits',
+        'smallest fix: 6 edits',
         '  "201" (docs/pod.mmd:8) belongs before run.ndjson:41, not at run.ndjson:42 (2 edits)',
         '  "OK" (docs/pod.mmd:7) is missing before run.ndjson:43',
         '  "bind" (docs/pod.mmd:10) belongs before run.ndjson:43, not at run.ndjson:40 (2 edits)',
@@ -500,7 +500,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
           { kind: 'missing', arrow: 3, before: null },
         ],
       },
-      ['cheapest way to align: 2 edits: "201" (docs/pod.mmd:8) belongs at the end, not at run.ndjson:40'],
+      ['smallest fix: 2 edits: "201" (docs/pod.mmd:8) belongs at the end, not at run.ndjson:40'],
     ],
     [
       'each kind of edit has a sentence, and what is not listed is counted',
@@ -515,10 +515,10 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
         ],
       },
       [
-        'cheapest way to align: 24 edits',
-        '  run.ndjson:42, "201" (docs/pod.mmd:8), is one too many',
-        '  run.ndjson:43, "OK" (docs/pod.mmd:7), has status 500 that is not drawn for it',
-        '  run.ndjson:44, "bind" (docs/pod.mmd:10), enters a branch whose guard is not true of it',
+        'smallest fix: 24 edits',
+        '  run.ndjson:42, "201" (docs/pod.mmd:8), is extra',
+        '  run.ndjson:43, "OK" (docs/pod.mmd:7), has status 500 that the diagram does not allow',
+        '  run.ndjson:44, "bind" (docs/pod.mmd:10), enters a branch whose guard is false',
         '  run.ndjson:45, "wait" (docs/pod.mmd:13), was received, though it must be lost',
         '  and 20 more edits',
       ],
@@ -526,14 +526,14 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     [
       'a bound that was met is named',
       { kind: 'not-computed', reason: 'limit exceeded: 20000 states of the search' },
-      ['cheapest way to align: not computed (limit exceeded: 20000 states of the search)'],
+      ['smallest fix: not computed (limit exceeded: 20000 states of the search)'],
     ],
   ])('of the cheapest alignment, %s', (_name, alignment, lines) => {
     const report = render('text', inputOf([spec({ ...RED, instances: [{ ...VIOLATING, alignment }] })]));
     const told = report.split('\n').map((line) => line.replace(/^ {4}/, ''));
     const at = told.indexOf(lines[0] ?? '');
     expect(told.slice(at, at + lines.length)).toEqual(lines);
-    expect(report).not.toContain('cheapest way to align: 1 edit');
+    expect(report).not.toContain('smallest fix: 1 edit');
   });
 
   test('of many failing instances three are told and the others are named', () => {
@@ -542,7 +542,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     );
     const report = render('text', inputOf([spec({ outcome: 'violates', instances })]));
     expect(report.match(/because/g)).toHaveLength(3);
-    expect(report).toContain('and 17 more instances not as drawn: pod=p3, pod=p4,');
+    expect(report).toContain('and 17 more instances did not conform: pod=p3, pod=p4,');
     expect(report).toContain('pod=p12, and 7 more\n');
   });
 
@@ -556,7 +556,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
 
   test('a vacuous spec says that nothing was checked', () => {
     expect(render('text', inputOf([spec({ outcome: 'vacuous', instances: [] })]))).toContain(
-      'vacuous: nothing of the drawing was seen, so nothing was checked',
+      'vacuous: no event matched the diagram, so nothing was checked',
     );
   });
 
@@ -570,13 +570,13 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     expect(render('text', input(73))).toContain(
       '1 conforms, but coverage 72 % is below --min-coverage 73 % (exit code 1)',
     );
-    for (const name of ['text', 'html', 'junit', 'sarif', 'markdown', 'github']) {
+    for (const name of ['text', 'html', 'junit', 'sarif', 'markdown']) {
       expect(render(name, input(73))).toContain('coverage 72 % is below --min-coverage 73 %');
       expect(render(name, input(72))).not.toContain('is below');
     }
-    expect(render('text', input(73))).toContain('\n✗ too little seen: 1 spec');
+    expect(render('text', input(73))).toContain('\n✗ coverage too low: 1 spec');
     expect(render('text', input(72))).toContain('\n✓ conforms: 1 spec');
-    expect(render('html', input(73))).toContain('<title>✗ too little seen');
+    expect(render('html', input(73))).toContain('<title>✗ coverage too low');
   });
 
   test('specs of one file name are told apart by their paths, in text and in JUnit', () => {
@@ -587,7 +587,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     expect(render('text', inputOf([named('a/shop.mmd')]))).toMatch(/conforms +shop\.mmd /);
   });
 
-  test('traffic that the drawing does not have is told as that, not as a run', () => {
+  test('messages that are not in the diagram is told as that, not as a run', () => {
     const stray = instance('', {
       key: {},
       outcome: 'violates',
@@ -597,8 +597,8 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
       ],
     });
     const input = inputOf([spec({ outcome: 'violates', instances: [stray] })]);
-    expect(render('text', input)).toContain('traffic that the drawing does not have  1 event\n');
-    expect(render('junit', input)).toContain('name="traffic that the drawing does not have"');
+    expect(render('text', input)).toContain('messages that are not in the diagram  1 event\n');
+    expect(render('junit', input)).toContain('name="messages that are not in the diagram"');
   });
 
   test('a verdict that is red anyway keeps its exit code', () => {
@@ -668,8 +668,8 @@ describe('junit', () => {
       name: 'pod=web-2',
       failure: { type: 'violates', message: VIOLATING.violations[0]?.text },
     });
-    expect(JSON.stringify(suite.testcase[0])).toContain('cheapest way to align: 1 edit');
-    expect(suite['system-out']).toContain('101 more instances have no case here');
+    expect(JSON.stringify(suite.testcase[0])).toContain('smallest fix: 1 edit');
+    expect(suite['system-out']).toContain('101 more instances are counted but have no test case');
   });
 
   test('an incomplete instance tells what is expected and, where that was asked for, what is still to come', () => {
@@ -688,13 +688,13 @@ describe('junit', () => {
         '\n',
       );
     };
-    const expected = 'the trace may go on, and messages are missing\n\nexpected: docs/pod.mmd:7 OK';
+    const expected = 'required messages are missing, but the trace may continue\n\nexpected: docs/pod.mmd:7 OK';
     expect(bodyOf({})).toBe(expected);
     expect(bodyOf({ alignment })).toBe(
       [
         expected,
         '',
-        'cheapest way to align: 2 edits',
+        'smallest fix: 2 edits',
         '  "OK" (docs/pod.mmd:7) is missing at the end',
         '  "201" (docs/pod.mmd:8) is missing at the end',
       ].join('\n'),

@@ -14,11 +14,11 @@ import {
 } from '../verdict/index.ts';
 import type { ReportInput } from './types.ts';
 
-/** What the reports say in words, so that they all say the same. Nothing here decides anything. */
+/** Wording and counts that all reports share, so that they agree. */
 
 export const OUTCOMES: readonly Outcome[] = ['violates', 'incomplete', 'inconclusive', 'vacuous', 'conforms'];
 
-/** A glyph for each outcome and arrow, told apart without colour. */
+/** Symbols that distinguish outcomes without colour. */
 export const OUTCOME_GLYPH: Readonly<Record<Outcome, string>> = {
   conforms: '✓',
   violates: '✗',
@@ -28,11 +28,11 @@ export const OUTCOME_GLYPH: Readonly<Record<Outcome, string>> = {
 };
 
 export const OUTCOME_MEANING: Readonly<Record<Outcome, string>> = {
-  conforms: 'everything happened as drawn',
-  violates: 'something happened that the drawing does not allow, or did not happen although it is owed',
-  incomplete: 'the trace may go on, and messages are missing',
-  inconclusive: 'the trace does not prove that it happened as drawn, nor that it did not',
-  vacuous: 'nothing of the drawing was seen, so nothing was checked',
+  conforms: 'the trace follows the diagram',
+  violates: 'a message is not allowed by the diagram, or a required message is missing',
+  incomplete: 'required messages are missing, but the trace may continue',
+  inconclusive: 'the trace has too little information to decide whether it follows the diagram',
+  vacuous: 'no event matched the diagram, so nothing was checked',
 };
 
 export const ARROW_GLYPH: Readonly<Record<ArrowVerdict['status'], string>> = {
@@ -45,12 +45,12 @@ export const ARROW_GLYPH: Readonly<Record<ArrowVerdict['status'], string>> = {
 };
 
 export const ARROW_MEANING: Readonly<Record<ArrowVerdict['status'], string>> = {
-  conforms: 'seen, as drawn',
+  conforms: 'seen',
   violates: 'violated',
   unseen: 'never seen',
   absent: 'never sent by this system',
   unobservable: 'cannot be seen in this trace',
-  standing: 'holds from before the run',
+  standing: 'precondition',
 };
 
 export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
@@ -84,22 +84,22 @@ export function arrowName(arrow: ArrowVerdict): string {
   return arrow.text === '' ? ends : `${ends}: ${arrow.text}`;
 }
 
-/** What breaks a rule about all traffic is told as an instance of its own, and is none. */
+/** Violations that belong to no instance are reported as a pseudo-instance with one of these names. */
 const STRAY_NAMES: Partial<Readonly<Record<ViolationKind, string>>> = {
-  'not-drawn': 'traffic that the drawing does not have',
-  'no-such-connection': 'traffic that the topology does not connect',
+  'not-drawn': 'messages that are not in the diagram',
+  'no-such-connection': 'messages between unconnected services',
 };
 
 const strayName = ({ violations: [first] }: InstanceVerdict): string | undefined =>
   first === undefined ? undefined : STRAY_NAMES[first.kind];
 
-/** `2 events taken`; of stray traffic how many are told. */
+/** `2 events matched`; for a pseudo-instance, the number of events reported. */
 export const eventsTaken = (instance: InstanceVerdict): string =>
   strayName(instance) === undefined
-    ? `${counted(instance.events, 'event')} taken`
+    ? `${counted(instance.events, 'event')} matched`
     : counted(instance.violations.length, 'event');
 
-/** `pod=web-1`, with the run where it is not the first; `run 1` for a contract without a key; `unnamed` where nothing says whose run it is. */
+/** `pod=web-1`, plus the run number after the first; `run 1` without a key; `unnamed` for an anonymous instance. */
 export function instanceName(instance: InstanceVerdict): string {
   const { key, run, isUnnamed = false } = instance;
   const stray = strayName(instance);
@@ -113,7 +113,7 @@ export function labelWithStatus({ label, status }: QuotedEvent): string {
   return status === undefined || label.includes(String(status)) ? label : `${label} (${status})`.trim();
 }
 
-/** `status 409`, `k8s.pod.name=web-1`: what tells an event from others, its ends apart. */
+/** The status and attributes of an event: `status 409`, `k8s.pod.name=web-1`. */
 export function eventDetails(event: QuotedEvent): readonly string[] {
   const status = event.status === undefined ? [] : [`status ${event.status}`];
   const attributes = Object.entries(event.attributes ?? {}).map(([name, value]) => `${name}=${String(value)}`);
@@ -155,7 +155,7 @@ export function instancesLine(spec: SpecVerdict): string {
   return `${total} (${present.map((outcome) => `${counts[outcome]} ${OUTCOME_VERB[outcome]}`).join(', ')})`;
 }
 
-/** What became of the drawn arrows, in words and numbers; rows of zero are left out, apart from the first two. */
+/** Arrow counts by status. Zero counts are left out, except for the first two. */
 export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, number])[] {
   const having = (...statuses: readonly ArrowVerdict['status'][]): number =>
     spec.arrows.filter(({ status }) => statuses.includes(status)).length;
@@ -173,19 +173,19 @@ export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, numb
 }
 
 const CHOICE_WORDS: Readonly<Record<Exclude<ChoiceCoverage['kind'], 'operand'>, string>> = {
-  none: 'passed by',
+  none: 'skipped',
   zero: 'no iteration',
   one: 'one iteration',
   many: 'several iterations',
 };
 
-/** `[found]`, or `operand 2` where it has no text; `passed by`, `no iteration`. */
+/** `[found]`, or `operand 2` where it has no text; `skipped`, `no iteration`. */
 export function choiceName({ kind, operand = 0, text = '' }: ChoiceCoverage): string {
   if (kind !== 'operand') return CHOICE_WORDS[kind];
   return text === '' ? `operand ${operand + 1}` : `[${text}]`;
 }
 
-/** What of the fragments was never seen, with the line and the kind of each. */
+/** The branches and iteration counts that were never seen, each with its location. */
 export function unseenChoices(spec: SpecVerdict): readonly string[] {
   return spec.coverage.fragments.flatMap((fragment) =>
     fragment.choices
@@ -203,7 +203,7 @@ export const isUnseen = (fragments: readonly FragmentCoverage[], index: number, 
     .find(({ fragment }) => fragment === index)
     ?.choices.some((choice) => choice.operand === operand && choice.status === 'unseen') === true;
 
-/** Why a run is red although all is as drawn; null: it is not, or nothing was asked. */
+/** The message for coverage below the threshold, or null. */
 export function coverageGate(run: RunVerdict): string | null {
   const { minCoverage } = run;
   if (minCoverage === undefined || !isUncovered(run)) return null;
@@ -224,7 +224,7 @@ export function runHead({ run, errors = [] }: ReportInput): Head {
   if (errors.length > 0) return headOf('violates', 'error');
   if (run.outcome === 'violates' && !run.specs.some((spec) => specHead(spec).word === 'violates'))
     return WAIVER_HEADS['unexpected-pass'];
-  return run.outcome === 'conforms' && isUncovered(run) ? headOf('violates', 'too little seen') : headOf(run.outcome);
+  return run.outcome === 'conforms' && isUncovered(run) ? headOf('violates', 'coverage too low') : headOf(run.outcome);
 }
 
 const WAIVER_HEADS: Readonly<Record<Waiver['kind'], Head>> = {
@@ -260,7 +260,7 @@ export function resultLine(input: ReportInput, paint = (_tone: Outcome, text: st
   return `${paint(tone, `${glyph} ${word}`)}: ${resultSentence(input)} (exit code ${reportExitCode(input)})`;
 }
 
-/** What each spec is called beside the others: by its name; with its path where other files have the name as well. */
+/** The display name of each spec. It includes the path if several files use the same name. */
 export function specNames(specs: readonly Pick<SpecVerdict, 'spec'>[]): readonly string[] {
   const files = new Map<string, Set<string>>();
   for (const { spec } of specs) files.set(spec.name, (files.get(spec.name) ?? new Set()).add(spec.file));
@@ -270,7 +270,7 @@ export function specNames(specs: readonly Pick<SpecVerdict, 'spec'>[]): readonly
   });
 }
 
-/** Where drawing and system honestly differ: one row an arrow, in drawn order. */
+/** The arrows that are not checked as drawn, in diagram order. */
 export function notedArrows(spec: SpecVerdict): readonly { readonly word: string; readonly arrow: ArrowVerdict }[] {
   return spec.arrows.flatMap((arrow) => {
     if (arrow.erratum) return [{ word: 'erratum', arrow }];
@@ -303,11 +303,11 @@ const PLURALS: Readonly<Record<string, string>> = {
   'unexpected pass': 'unexpected passes',
 };
 
-/** `half within 1.3 ms, 95 % within 8 ms, the slowest 90 ms`, where the trace shows both ends. */
+/** `p50 1.3 ms, p95 8 ms, max 90 ms`, if the trace has send and receive times. */
 export function latencyText({ latencyMs }: ArrowVerdict): readonly string[] {
   if (latencyMs === undefined) return [];
   const { p50, p95, max } = latencyMs;
-  return [`half within ${milliseconds(p50)}, 95 % within ${milliseconds(p95)}, the slowest ${milliseconds(max)}`];
+  return [`p50 ${milliseconds(p50)}, p95 ${milliseconds(p95)}, max ${milliseconds(max)}`];
 }
 
 /** Three significant digits at most: `0.4 ms`, `1.25 ms`, `90 ms`. */

@@ -35,8 +35,8 @@ import {
 } from './summary.ts';
 import type { ReportInput } from './types.ts';
 
-/** Instances that are told in full; of the rest, only the names. */
-const TOLD_MAX = 3;
+/** The number of instances shown in full. The rest are only named. */
+const EXAMPLES_MAX = 3;
 const NAMED_MAX = 10;
 const EXPECTED_MAX = 6;
 const LATER_MAX = 5;
@@ -44,10 +44,10 @@ const UNMATCHED_MAX = 5;
 const EDITS_SHOWN = 6;
 const UNSEEN_MAX = 6;
 const DETAILS_COLUMNS = 100;
-/** Of characters. */
+/** In characters. */
 const LINE_MAX = 2_000;
 
-/** A verdict for a terminal: one line a spec, then what went wrong, each with arrow, event and reason. */
+/** The terminal report: one line per spec, then the causes of failure and a few examples. */
 export function renderText(input: ReportInput): string {
   const { run, colour = false } = input;
   const paint = colour ? ansi : plain;
@@ -122,7 +122,7 @@ function notes(spec: SpecVerdict): readonly string[] {
 
 const remarks = (spec: SpecVerdict): readonly string[] => spec.remarks.map((remark) => `note: ${printable(remark)}`);
 
-/** What of the fragments was never seen, where anything of the drawing was. */
+/** The branches never seen, unless the spec is vacuous. */
 function coverage(spec: SpecVerdict): readonly string[] {
   const unseen = unseenChoices(spec);
   if (unseen.length === 0 || spec.outcome === 'vacuous') return [];
@@ -139,16 +139,16 @@ function failures(spec: SpecVerdict, paint: Paint): readonly string[] {
   const failing = failingInstances(spec);
   // An example of each cause says more than three examples of the first.
   const examples = new Set(
-    [...new Set([...causes.map(({ instances }) => instances[0]), ...failing])].slice(0, TOLD_MAX),
+    [...new Set([...causes.map(({ instances }) => instances[0]), ...failing])].slice(0, EXAMPLES_MAX),
   );
-  const told = failing
+  const shown = failing
     .filter((instance) => examples.has(instance))
     .flatMap((instance) => ['', ...failure(spec, instance, paint)]);
   const rest = failing.filter((instance) => !examples.has(instance));
   const overview = failing.length > 1 ? ['', ...causeLines(spec, causes)] : [];
   const why =
     failing.length > 0 ? [] : ['', `${spec.outcome}: ${printable(spec.reason ?? OUTCOME_MEANING[spec.outcome])}`];
-  return [...why, ...overview, ...told, ...restLine(rest), ...unmatched(spec)];
+  return [...why, ...overview, ...shown, ...restLine(rest), ...unmatched(spec)];
 }
 
 function causeLines(spec: SpecVerdict, causes: readonly Cause[]): readonly string[] {
@@ -164,7 +164,7 @@ function restLine(rest: readonly InstanceVerdict[]): readonly string[] {
   if (rest.length === 0) return [];
   const names = rest.slice(0, NAMED_MAX).map((instance) => printable(instanceName(instance)));
   const more = rest.length > NAMED_MAX ? `, and ${rest.length - NAMED_MAX} more` : '';
-  return ['', `and ${counted(rest.length, 'more instance')} not as drawn: ${names.join(', ')}${more}`];
+  return ['', `and ${counted(rest.length, 'more instance')} did not conform: ${names.join(', ')}${more}`];
 }
 
 function unmatched(spec: SpecVerdict): readonly string[] {
@@ -174,7 +174,7 @@ function unmatched(spec: SpecVerdict): readonly string[] {
     .map(
       ({ from, to, label, events }) => `  ${String(events).padStart(6)} × ${printable(`${from} → ${to}: ${label}`)}`,
     );
-  return ['', 'traffic between drawn participants that no arrow takes:', ...rows];
+  return ['', 'unmatched events between participants of the diagram:', ...rows];
 }
 
 function failure(spec: SpecVerdict, instance: InstanceVerdict, paint: Paint): readonly string[] {
@@ -222,13 +222,17 @@ function expectedLines(spec: SpecVerdict, expected: readonly number[]): readonly
 function laterLines(later: readonly Violation[]): readonly string[] {
   if (later.length === 0) return [];
   const more = later.length > LATER_MAX ? [`  and ${later.length - LATER_MAX} more`] : [];
-  return ['after that (diagnosis):', ...later.slice(0, LATER_MAX).map(({ text }) => `  ${printable(text)}`), ...more];
+  return [
+    'later violations (may follow from the first):',
+    ...later.slice(0, LATER_MAX).map(({ text }) => `  ${printable(text)}`),
+    ...more,
+  ];
 }
 
 function alignmentLines(spec: SpecVerdict, { alignment }: InstanceVerdict): readonly string[] {
   if (alignment === undefined) return [];
   const { head, sentences } = alignmentWords(spec, alignment);
-  const said = `cheapest way to align: ${head}`;
+  const said = `smallest fix: ${head}`;
   const [only] = sentences.map(printable);
   if (only !== undefined && sentences.length === 1) return [`${printable(said)}: ${only}`];
   const shown = sentences.slice(0, EDITS_SHOWN).map((sentence) => `  ${printable(sentence)}`);

@@ -1,6 +1,6 @@
 import type { Outcome, RunVerdict, SpecVerdict } from './types.ts';
 
-/** One run, one code: the first outcome in this order that occurs decides. 2 is kept for errors of the author. */
+/** The first outcome in this list that occurs decides the exit code. Code 2 is reserved for invalid input. */
 const BY_PRECEDENCE: readonly (readonly [Outcome, RunVerdict['exitCode']])[] = [
   ['violates', 1],
   ['incomplete', 3],
@@ -9,18 +9,22 @@ const BY_PRECEDENCE: readonly (readonly [Outcome, RunVerdict['exitCode']])[] = [
   ['conforms', 0],
 ];
 
-/** The outcome of several together. Nothing at all is vacuous: an empty run is never green. */
+/** The worst of several outcomes. An empty list is vacuous, so a run that checks nothing never passes. */
 export function worstOf(outcomes: readonly Outcome[]): Outcome {
   return BY_PRECEDENCE.find(([outcome]) => outcomes.includes(outcome))?.[0] ?? 'vacuous';
 }
 
+/** The exit code for an outcome. */
 export function exitCodeOf(outcome: Outcome): RunVerdict['exitCode'] {
   const row = BY_PRECEDENCE.find(([name]) => name === outcome);
   if (row === undefined) throw new Error(`no exit code for outcome ${outcome}: the table lists them all`);
   return row[1];
 }
 
-/** `replay`: a line to paste that repeats the run. `minCoverage`: percent; a run that conforms and covers less has exit code 1. */
+/**
+ * Combines the verdicts of several specs into one with an exit code. `replay` is a command that repeats the run. A
+ * conforming run with less than `minCoverage` percent coverage has exit code 1.
+ */
 export function judgeRun(specs: readonly SpecVerdict[], replay?: string, minCoverage?: number): RunVerdict {
   const outcome = worstOf(specs.flatMap((spec) => gateOutcome(spec) ?? []));
   const run: RunVerdict = {
@@ -48,7 +52,7 @@ export function gateOutcome({ outcome, waiver }: SpecVerdict): Outcome | null {
   }
 }
 
-/** The verdict where only what was checked counts: one that conforms is inconclusive if something was not. */
+/** Downgrades a conforming verdict to inconclusive if something was guessed or not checked. */
 export function onlyIfSure(verdict: SpecVerdict): SpecVerdict {
   const { outcome, unchecked = 0 } = verdict;
   if (outcome !== 'conforms' || unchecked === 0) return verdict;
@@ -56,11 +60,11 @@ export function onlyIfSure(verdict: SpecVerdict): SpecVerdict {
   return { ...verdict, outcome: 'inconclusive', reason: `${what} not checked` };
 }
 
-/** The run shows less of its drawings than was asked for. */
+/** Whether the run's coverage is below its threshold. */
 export const isUncovered = ({ minCoverage }: RunVerdict): boolean =>
   minCoverage !== undefined && minCoverage.reached < minCoverage.percent;
 
-/** Percent of all that the drawings hold and the traces could show, rounded down. */
+/** The coverage of all specs that count, in percent, rounded down. */
 function coverageOfRun(all: readonly SpecVerdict[]): number {
   const specs = all.filter((spec) => gateOutcome(spec) !== null);
   const seen = specs.reduce((sum, { coverage }) => sum + coverage.seen, 0);
@@ -70,5 +74,5 @@ function coverageOfRun(all: readonly SpecVerdict[]): number {
   );
 }
 
-/** Rounded down, so that 100 means all; 0 of nothing. */
+/** A percentage, rounded down so that 100 means all. It is 0 if the total is 0. */
 export const percentOf = (part: number, whole: number): number => (whole === 0 ? 0 : Math.floor((100 * part) / whole));

@@ -1,36 +1,41 @@
 import type { Contract, DrawnArrow, Order } from '../contract/index.ts';
 import type { Attribute } from '../trace/index.ts';
 
-/** Plain JSON data; nothing in a report says more than this does. */
+/**
+ * The result of a check. `conforms`: the trace follows the diagram. `violates`: it does not. `incomplete`: required
+ * messages are missing from a trace that may continue. `inconclusive`: the trace cannot decide it. `vacuous`: no event
+ * matched the diagram.
+ */
 export type Outcome = 'conforms' | 'violates' | 'incomplete' | 'inconclusive' | 'vacuous';
 
+/** The ways in which a trace can violate a diagram or its binding. */
 export type ViolationKind =
-  /** the event came although `mustFollow` had not happened yet */
+  /** The event occurred before `mustFollow`. */
   | 'out-of-order'
-  /** `arrow` never happened */
+  /** `arrow` never occurred. */
   | 'missing'
-  /** the arrow had happened already and may not happen again here */
+  /** The arrow had already occurred and may not repeat here. */
   | 'repeated'
-  /** the arrow is not possible any more (another branch was taken, the run was over) */
+  /** The arrow is no longer possible: another branch was chosen, or the run had ended. */
   | 'unexpected'
-  /** right call, wrong status in its reply */
+  /** The reply has the wrong status. */
   | 'wrong-status'
-  /** a message between drawn participants that no arrow allows (`closed: true`) */
+  /** With `closed: true`, a message between participants of the diagram matches no arrow. */
   | 'not-drawn'
-  /** a message between drawn participants that the document's topology does not connect */
+  /** The document's topology does not connect the sender and the receiver. */
   | 'no-such-connection'
-  /** the event entered an operand whose bound guard is not true of it */
+  /** The event entered a branch whose guard in the binding is false. */
   | 'wrong-branch'
-  /** the participant had been destroyed */
+  /** The participant had been destroyed. */
   | 'after-destruction'
-  /** later after another arrow than the binding allows, or not yet although that time has passed; `mustFollow` is the other arrow */
+  /** The arrow missed the binding's deadline, which is measured from `mustFollow`. */
   | 'too-late'
-  /** a message that the binding forbids */
+  /** The binding forbids this message. */
   | 'forbidden'
-  /** the arrow never happened; `event` is like it, but comes from or goes to another drawn participant */
+  /** The arrow never occurred. `event` resembles it but has a different sender or receiver. */
   | 'wrong-participant';
 
-/** An event as a verdict quotes it. `source` and `line` say where it was read. */
+/** A trace event quoted in a verdict. `source` and `line` give its location in the trace. */
 export interface QuotedEvent {
   readonly seq: number;
   readonly source: string;
@@ -49,21 +54,21 @@ export interface QuotedEvent {
   readonly attributes?: Readonly<Record<string, Attribute>>;
 }
 
-/** Indexes are into `SpecVerdict.arrows`. */
+/** One difference between the trace and the diagram. Arrow numbers are indexes into `SpecVerdict.arrows`. */
 export interface Violation {
   readonly kind: ViolationKind;
   /** The arrow that is wrong or missing; null where the event matches none. */
   readonly arrow: number | null;
   readonly event: QuotedEvent | null;
-  /** For `out-of-order`: the arrow that had to come first. For `missing`: an arrow that came although this one had not. */
+  /** For `out-of-order`, the arrow that must come first. For `missing`, an arrow that occurred without it. */
   readonly mustFollow: number | null;
-  /** Every arrow that was possible at this point; of a reply with a wrong status, those that it would be with another one. */
+  /** The arrows allowed at this point. For `wrong-status`, the replies that another status would match. */
   readonly expected: readonly number[];
-  /** One sentence for people. */
+  /** A readable description. Its wording may change between releases. */
   readonly text: string;
 }
 
-/** An event near the violation, and what it was taken for: an arrow, or null (no arrow of this instance). */
+/** An event and the arrow that consumed it in this instance, or null if none did. */
 export interface Excerpt {
   readonly event: QuotedEvent;
   readonly arrow: number | null;
@@ -71,63 +76,71 @@ export interface Excerpt {
 }
 
 /**
- * One edit of a trace: the event is left out (`arrow`: what it looks like); the message of `arrow` is added, at the latest right
- * before the event `before` (null: behind the last one); or the event is taken although its status (`status`) or the guard of
- * its branch (`guard`) is wrong, or although it was `received` and must be lost.
+ * One edit to a trace. `skip` removes an event that resembles `arrow`. `missing` inserts the message of `arrow`, at
+ * the latest just before the event `before` (null: at the end). The other kinds accept an event although its `status`
+ * is wrong, its branch's `guard` is false, or it was `received` when it must be lost.
  */
 export type AlignmentEdit =
   | { readonly kind: 'skip' | 'status' | 'guard' | 'received'; readonly event: QuotedEvent; readonly arrow: number }
   | { readonly kind: 'missing'; readonly arrow: number; readonly before: QuotedEvent | null };
 
 /**
- * The cheapest edits that make a failed run what the drawing allows, a whole message (send and receipt) being one edit: at most 20
- * of the `cost` are listed, in the order of the trace. Or the bound that was met in looking for them.
+ * The fewest edits that make a failed run conform, or the limit that stopped the search. A message's send and receipt
+ * count as one edit. `cost` is the number of edits; at most 20 are listed, in trace order.
  */
 export type Alignment =
   | { readonly kind: 'found'; readonly cost: number; readonly edits: readonly AlignmentEdit[] }
   | { readonly kind: 'not-computed'; readonly reason: string };
 
+/** The result for one run through the diagram, such as one request. */
 export interface InstanceVerdict {
-  /** `{pod: "web-1"}`; empty for a contract without a key. */
+  /** The values that identify the instance, such as `{pod: "web-1"}`. Empty if the contract has no key. */
   readonly key: Readonly<Record<string, string>>;
-  /** 1-based: the same key may go through the drawing several times. */
+  /** Starts at 1. The same key can run through the diagram several times. */
   readonly run: number;
-  /** The contract tells instances apart, and nothing tells whose run this is. */
+  /** The contract has a key, but no event of this run carries it. */
   readonly isUnnamed?: true;
   readonly outcome: Outcome;
-  /** Why, where the outcome alone does not say (`begun before the trace`, a bound that was met). */
+  /** Explains the outcome, for example that the run began before the trace or that a limit was exceeded. */
   readonly reason?: string;
-  /** Events taken by an arrow. */
+  /** The number of events that arrows consumed. */
   readonly events: number;
   readonly violations: readonly Violation[];
-  /** Where it violates, and not only a rule of the binding; where it is incomplete, if that was asked: what is still to come. */
+  /**
+   * Present if the diagram itself is violated, not just a binding rule. With the `finish` option, it also lists the
+   * messages that would complete an incomplete instance.
+   */
   readonly alignment?: Alignment;
-  /** Arrows that are owed or possible next, where the instance is not finished. */
+  /** For an unfinished instance, the arrows that are required or allowed next. */
   readonly expected: readonly number[];
   /** The trace around the first violation, or around the end of an unfinished instance; empty when it conforms. */
   readonly excerpt: readonly Excerpt[];
   /** The events of this run in order, from its start. Collected only for the HTML report, and left out of JSON. */
   readonly timeline?: readonly Excerpt[];
-  /** How often each arrow was taken, by arrow index; 0 entries left out. */
+  /** How often each arrow occurred, by arrow index. Zero counts are left out. */
   readonly taken: Readonly<Record<number, number>>;
 }
 
+/** The result for one arrow, over all instances. */
 export interface ArrowVerdict extends DrawnArrow {
-  /** Events taken for it, and instances in which that happened at least once. */
+  /** The number of events it consumed, and of instances in which it consumed at least one. */
   readonly events: number;
   readonly instances: number;
-  /** Violations whose `arrow` it is. */
+  /** The number of violations attributed to it. */
   readonly violations: number;
-  /** `unseen`: no event anywhere. The last three come from the binding. */
+  /**
+   * `unseen`: no event matched. `absent`: the binding says that the system never sends it. `unobservable`: the trace
+   * cannot show it. `standing`: it is a precondition, established before the run.
+   */
   readonly status: 'conforms' | 'violates' | 'unseen' | 'absent' | 'unobservable' | 'standing';
-  /** Reason given by the binding (absent, unobservable, erratum, standing), else absent. */
+  /** Why the arrow is absent, unobservable, a precondition or an erratum (corrected by the binding). */
   readonly reason?: string;
   readonly erratum: boolean;
-  /** Milliseconds from send to receipt where the trace shows both times: half of the events were at most `p50`. */
+  /** Percentiles of the time from send to receipt, if the trace has both times. */
   readonly latencyMs?: { readonly p50: number; readonly p95: number; readonly max: number };
 }
 
-/** Traffic between drawn participants that no arrow takes: which, and how many events. */
+/** A message between participants of the diagram that matched no arrow, and how often it occurred. */
 export interface UnmatchedTraffic {
   readonly from: string;
   readonly to: string;
@@ -136,21 +149,22 @@ export interface UnmatchedTraffic {
 }
 
 /**
- * What the trace showed of the drawing, over all instances: its arrows, the operands of its fragments, and for each loop
- * whether it went round never, once, several times. What the binding says cannot be seen is left out.
+ * How much of the diagram the trace exercised: arrows, branches, and zero, one or several iterations of each loop.
+ * Parts that cannot be observed are not counted.
  */
 export interface Coverage {
-  /** Arrows, operands and numbers of iterations: all that were seen, of all that could be. */
+  /** The number of arrows, branches and iteration counts seen, out of `possible`. */
   readonly seen: number;
   readonly possible: number;
   /** Rounded down, so that 100 means all; 0 where nothing could be seen. */
   readonly percent: number;
-  /** Of these, the arrows. */
+  /** The same counts for arrows alone. */
   readonly arrows: { readonly seen: number; readonly possible: number };
-  /** Fragments in drawn order, without those that choose nothing (`rect`, `group`, `ref`). */
+  /** Fragments in diagram order, except those without a choice (`rect`, `group`, `ref`). */
   readonly fragments: readonly FragmentCoverage[];
 }
 
+/** The coverage of one fragment, such as an `alt` or a `loop`. */
 export interface FragmentCoverage {
   /** Index into `Diagram.fragments`. */
   readonly fragment: number;
@@ -164,8 +178,8 @@ export interface FragmentCoverage {
 }
 
 /**
- * One way through a fragment: an operand; `none`: it was passed by without any; or how often a loop went round each time that
- * it was come to. `instances`: in how many that was seen. `left-out`: the trace cannot show it.
+ * One path through a fragment: a branch (`operand`), skipping it (`none`), or a loop's iteration count. `instances`
+ * counts the instances that followed it. The status `left-out` means that the trace cannot show it.
  */
 export interface ChoiceCoverage {
   readonly kind: 'operand' | 'none' | 'zero' | 'one' | 'many';
@@ -177,6 +191,7 @@ export interface ChoiceCoverage {
   readonly status: 'seen' | 'unseen' | 'left-out';
 }
 
+/** The result of checking a trace against one diagram. */
 export interface SpecVerdict {
   readonly v: 1;
   readonly spec: Contract['spec'];
@@ -187,22 +202,22 @@ export interface SpecVerdict {
   readonly arrows: readonly ArrowVerdict[];
   readonly coverage: Coverage;
   readonly instances: readonly InstanceVerdict[];
-  /** Runs that conform and are not listed, since there are so many. */
+  /** The number of conforming runs that are counted but not listed in `instances`. */
   readonly unlisted?: number;
-  /** Only in reports that list no more instances than a reader can use: how many of each outcome are left out. */
+  /** The number of further instances of each outcome that were left out to limit the size. */
   readonly omitted?: Readonly<Partial<Record<Outcome, number>>>;
   readonly key: readonly string[];
   readonly counts: {
-    /** Events read, events taken by an arrow of this spec, events that no arrow of this spec allows or mentions. */
+    /** Events read, events consumed by an arrow of this spec, and events unrelated to this spec. */
     readonly events: number;
     readonly taken: number;
     readonly outside: number;
   };
   /** Traffic between drawn participants that matched no arrow, most frequent first, at most 20 rows. */
   readonly unmatched: readonly UnmatchedTraffic[];
-  /** Messages for people about the contract itself: stale binding entries, arrows never bound, matches without a key. */
+  /** Warnings and notes, for example about unused binding entries or events without a key. */
   readonly remarks: readonly string[];
-  /** Of these remarks, how many say that something was not checked, or guessed: what is wrong there went unnoticed. */
+  /** How many notes in `remarks` report that something was guessed or not checked. */
   readonly unchecked?: number;
   /** Present when this spec counts towards the exit code differently from its `outcome`. */
   readonly waiver?: Waiver;
@@ -217,13 +232,14 @@ export interface Waiver {
   readonly reason: string;
 }
 
+/** The combined result for all diagrams. `specs/verdict.schema.json` describes its JSON form. */
 export interface RunVerdict {
   readonly v: 1;
   readonly outcome: Outcome;
   readonly exitCode: 0 | 1 | 3 | 4;
   readonly specs: readonly SpecVerdict[];
-  /** The coverage that was asked for, in percent, and what all specs reached together; less makes a green run red. */
+  /** The required coverage and the coverage of all specs together, in percent. Too little fails the run. */
   readonly minCoverage?: { readonly percent: number; readonly reached: number };
-  /** A line to paste that repeats this run. */
+  /** A command that repeats this run. */
   readonly replay?: string;
 }

@@ -172,11 +172,11 @@ function bodyOf(spec: SpecVerdict, { violations, expected, alignment }: Instance
 }
 
 const alignmentText = ({ head, sentences }: AlignmentWords): string =>
-  [`cheapest way to align: ${head}`, ...sentences.map((sentence) => `  ${sentence}`)].join('\n');
+  [`smallest fix: ${head}`, ...sentences.map((sentence) => `  ${sentence}`)].join('\n');
 
 function noteOf(spec: SpecVerdict): string {
   const left = instanceTotal(spec) - Math.min(spec.instances.length, CASES_MAX);
-  const bound = left > 0 ? [`${left} more instances have no case here.`] : [];
+  const bound = left > 0 ? [`${left} more instances are counted but have no test case.`] : [];
   return [
     arrowCounts(spec)
       .map(([word, count]) => `${word} ${count}`)
