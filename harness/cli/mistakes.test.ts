@@ -40,7 +40,7 @@ const MISTAKES: readonly Mistake[] = [
     files: { 'd.mmd': DRAWING, 't.ndjson': '{"kind":"call"}\n'.repeat(500) },
     args: check(),
     code: 2,
-    says: /and 1980 more in this trace/,
+    says: /and 1480 more in this trace/,
     at: /t\.ndjson:1:1/,
   },
   {
@@ -153,11 +153,11 @@ const MISTAKES: readonly Mistake[] = [
     says: /two sources/,
   },
   {
-    claim: 'two traces',
+    claim: 'two endpoints',
     files: {},
-    args: check('--trace', 't.ndjson'),
+    args: check('--endpoint', 'a', '--endpoint', 'b'),
     code: 2,
-    says: /--trace .*can be given only once/,
+    says: /--endpoint .*can be given only once/,
   },
   ...[
     ['--junit', 'a.xml', 'b.xml'],

@@ -1,13 +1,11 @@
-import { hasErrors, renderDiagnostic, type Diagnostic } from '../diagnostics/index.ts';
+import { hasErrors, printable, renderDiagnostic, type Diagnostic } from '../diagnostics/index.ts';
 import type { Io } from './io.ts';
 
-/** Diagnostics told in full: the twenty of a trace, and the one that says how many more it has. The rest are counted. */
-const TOLD_MAX = 21;
+/** Different diagnostics printed in full: enough for the twenty of a trace and its closing count. */
+const PRINTED_MAX = 21;
+const LINES_PER_FILE_MAX = 10;
 
-/**
- * Prints diagnostics to the error stream, errors first; says how many more there are. True when one is an error.
- * What is merely remarked (severity info) belongs to `asdrawn parse`, not to every check.
- */
+/** Prints errors and warnings to the error stream. Returns whether there is an error. */
 export function tell(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
   return tellAll(
     io,
@@ -16,12 +14,36 @@ export function tell(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<st
   );
 }
 
+/** Prints diagnostics of every severity, errors first. Repeats are printed once, with their count and locations. */
 export function tellAll(io: Io, diagnostics: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
-  const errors = diagnostics.filter(({ severity }) => severity === 'error');
-  const others = diagnostics.filter(({ severity }) => severity !== 'error');
-  const ordered = [...errors, ...others];
-  for (const diagnostic of ordered.slice(0, TOLD_MAX))
-    io.err(`${renderDiagnostic(diagnostic, sources.get(diagnostic.file))}\n`);
-  if (ordered.length > TOLD_MAX) io.err(`… and ${ordered.length - TOLD_MAX} more\n`);
+  const errorsFirst = diagnostics.toSorted((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'));
+  const groups = groupBy(errorsFirst, ({ code, severity, message, hint }) =>
+    JSON.stringify([code, severity, message, hint]),
+  );
+  for (const [first, ...repeats] of groups.slice(0, PRINTED_MAX)) {
+    io.err(`${renderDiagnostic(first, sources.get(first.file))}\n`);
+    if (repeats.length > 0) io.err(`(${repeats.length + 1} times; also at ${locationsOf(repeats)})\n`);
+  }
+  for (const rest of groupBy(groups.slice(PRINTED_MAX).flat(), ({ code }) => code))
+    io.err(`… and ${rest.length} more ${rest[0].code} at ${locationsOf(rest)}\n`);
   return hasErrors(diagnostics);
+}
+
+/** Names every file, so that no unchecked diagram goes unmentioned. */
+function locationsOf(diagnostics: readonly Diagnostic[]): string {
+  const files = groupBy(diagnostics, ({ file }) => file).map((inFile) => {
+    const lines = [...new Set(inFile.map(({ line }) => line))];
+    return `${printable(inFile[0].file)}:${lines.slice(0, LINES_PER_FILE_MAX).join(',')}${lines.length > LINES_PER_FILE_MAX ? ',…' : ''}`;
+  });
+  return files.join(', ');
+}
+
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [T, ...T[]][] {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const item of items) {
+    const group = groups.get(keyOf(item));
+    if (group === undefined) groups.set(keyOf(item), [item]);
+    else group.push(item);
+  }
+  return [...groups.values()];
 }

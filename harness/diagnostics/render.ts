@@ -1,3 +1,4 @@
+import { maskKeepingLength, maskText } from '../secrets/index.ts';
 import { displayWidth, expandTabs, printable } from './display-width.ts';
 import type { Diagnostic, Severity } from './types.ts';
 
@@ -12,7 +13,7 @@ const DIAGNOSTICS_MAX = 20;
 export function renderDiagnostic(diagnostic: Diagnostic, sourceText?: string): string {
   const lines = [headLine(diagnostic)];
   if (sourceText !== undefined) lines.push(...codeFrame(diagnostic, sourceText));
-  if (diagnostic.hint !== '') lines.push(`hint: ${printable(diagnostic.hint)}`);
+  if (diagnostic.hint !== '') lines.push(`hint: ${printable(maskText(diagnostic.hint))}`);
   return lines.join('\n');
 }
 
@@ -50,14 +51,14 @@ const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 function headLine({ file, line, column, code, severity, message }: Diagnostic): string {
   const said = severity === 'error' ? message : `${severity}: ${message}`;
-  return `${printable(file)}:${line}:${column} ${code} ${printable(said)}`;
+  return `${printable(maskText(file))}:${line}:${column} ${code} ${printable(maskText(said))}`;
 }
 
 function codeFrame(diagnostic: Diagnostic, sourceText: string): readonly string[] {
   const bounds = boundsOfLine(sourceText, diagnostic.line);
   if (bounds === undefined) return [];
   const part = partAround(sourceText, bounds, bounds[0] + diagnostic.column - 1);
-  const line = sourceText.slice(...part).replace(/\r$/, '');
+  const line = maskKeepingLength(sourceText.slice(...part)).replace(/\r$/, '');
   const shift = part[0] - bounds[0];
   const start = Math.min(Math.max(diagnostic.column - 1 - shift, 0), line.length);
   const wanted = (diagnostic.endColumn ?? diagnostic.column + 1) - 1 - shift;

@@ -179,6 +179,10 @@ describe('what is wrong with a line is told with its place', () => {
 
   test.each([
     [event({ kind: 'response' }), 'write "kind":"reply"'],
+    ['{"time":NaN}', 'JSON has no such value: write null, or leave the field out'],
+    ['{"seq":1,}', 'remove the trailing comma'],
+    ['# run 1', 'remove comments and Markdown fences from the trace'],
+    [`${CALL}\r${CALL}`, 'end each event with a line feed (LF or CRLF)'],
     [event({ kind: 'push' }), 'write "kind":"async"'],
     [
       event({ kind: 'stream' }),

@@ -54,7 +54,11 @@ export function createTraceReader(source: string, options: TraceReadOptions = {}
       splitter.end();
       const linear = linearise(events, findings);
       taker.tellEmpty();
-      return { value: { events: linear, begun: taker.isBegun, ended: taker.isEnded }, diagnostics: findings.all() };
+      const { isBegun: begun, isEnded: ended, losses } = taker;
+      return {
+        value: { events: linear, begun, ended, ...(losses.length > 0 ? { losses } : {}) },
+        diagnostics: findings.all(),
+      };
     },
   };
 }

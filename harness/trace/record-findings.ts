@@ -1,3 +1,4 @@
+import { maskText } from '../secrets/index.ts';
 import type { Finding } from './findings.ts';
 import { isField, meantBy, REQUIRED_FIELDS } from './mistyped.ts';
 import { receivedDomainOf } from './proven-order.ts';
@@ -51,9 +52,21 @@ export function syntaxFinding(record: TraceRecord, error: unknown): Finding {
   return {
     code: 'TRC102',
     message: 'the line is not JSON',
-    hint: `a line of a trace looks like ${EXAMPLE}`,
+    hint: syntaxHint(record.text.slice(0, offset), record.text.slice(offset)),
     ...placeAt(record, offset),
   };
+}
+
+/** Names the usual causes, given the text before and after the position of the error. */
+function syntaxHint(before: string, after: string): string {
+  if (/^-?(?:NaN|Infinity|None|undefined)/.test(after))
+    return 'JSON has no such value: write null, or leave the field out';
+  if (/^(?:'|True|False)/.test(after)) return 'this looks like Python output: write it with json.dumps()';
+  if (/^(?:#|\/[/*]|```)/.test(after)) return 'remove comments and Markdown fences from the trace';
+  if (after.trim() === ',' || (/^[}\]]/.test(after) && before.trimEnd().endsWith(',')))
+    return 'remove the trailing comma';
+  if (after.startsWith('{') && before.trimEnd().endsWith('}')) return 'end each event with a line feed (LF or CRLF)';
+  return `a line of a trace looks like ${EXAMPLE}`;
 }
 
 /** Where JSON.parse stopped. V8 names the position of most errors; where it does not, scanning tokens finds it. */
@@ -200,7 +213,7 @@ function nameOf(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'an array';
   if (typeof value === 'object') return 'an object';
-  const text = JSON.stringify(value);
+  const text = maskText(JSON.stringify(value));
   return text.length > 40 ? `${text.slice(0, 40)}…` : text;
 }
 

@@ -46,6 +46,8 @@ export class RecordTaker {
   /** There are more events than the limit: the rest is not read. */
   isFull = false;
   events = 0;
+  /** Set by a `problem` marker; see `Trace.losses`. */
+  losses: readonly string[] = [];
   readonly mistyped = new MistypedFields();
   #toldAfterEnd = false;
   /** Whether the first event had a `seq`. All others must do the same. */
@@ -211,6 +213,7 @@ export class RecordTaker {
 
   #takeMarker(marker: Marker, line: number): void {
     if (marker.kind === 'problem') {
+      this.losses = ['the trace has a problem marker'];
       this.#findings.add({
         code: 'TRC116',
         severity: 'warning',

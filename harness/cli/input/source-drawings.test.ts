@@ -54,7 +54,7 @@ test('several are counted', async () => {
   mkdirSync(join(folder, 'inside'));
   writeFileSync(join(folder, 'a.ts'), inComments('//'));
   writeFileSync(join(folder, 'inside', 'b.rs'), inComments('///'));
-  expect((await parse(folder)).complained).toContain('2 source files in this folder hold drawings');
+  expect((await parse(folder)).complained).toContain('2 source files were not checked');
 });
 
 test.each([

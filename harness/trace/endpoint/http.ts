@@ -1,5 +1,6 @@
 // Uses node:http because fetch accepts a truncated gzip body without an error, and forwards custom headers to other origins.
 import type { IncomingMessage } from 'node:http';
+import { maskText } from '../../secrets/index.ts';
 import type { Finding } from '../findings.ts';
 import { badStatus, interrupted, notATrace, timedOut, tooBig, transportFailure } from './failures.ts';
 import type { FetchTraceOptions } from './types.ts';
@@ -64,14 +65,16 @@ export async function fetchPage(
   const signal = options.signal === undefined ? timeout : AbortSignal.any([timeout, options.signal]);
   const url = new URL(source);
   if (after !== null) url.searchParams.set('after', String(after));
+  const headers = { ...target.headers, ...options.headers };
   let response: IncomingMessage | undefined;
   try {
-    response = await get(url, { ...target.headers, ...options.headers }, signal);
+    response = await get(url, headers, signal);
     const status = response.statusCode ?? 0;
     const retryAfterMs = parseRetryAfter(response.headers['retry-after']);
     if (status === 204 || status === 304) return { failure: null, retryAfterMs };
     if (status === 429 || status === 503) return { failure: badStatus(source, status), retryAfterMs };
-    const failure = status === 200 ? await readBody(response, source, bytesMax, sink) : badStatus(source, status);
+    const failure =
+      status === 200 ? await readBody(response, { source, headers }, bytesMax, sink) : badStatus(source, status);
     // A body without a declared length ends normally when the request is aborted.
     signal.throwIfAborted();
     return { failure, retryAfterMs: failure === null ? retryAfterMs : null };
@@ -115,7 +118,7 @@ async function decompressed(response: IncomingMessage): Promise<AsyncIterable<Bu
 
 async function readBody(
   response: IncomingMessage,
-  source: string,
+  { source, headers }: Target,
   bytesMax: number,
   sink: PageSink,
 ): Promise<Finding | null> {
@@ -130,13 +133,19 @@ async function readBody(
     if (bytes > bytesMax) return tooBig(bytesMax);
     const text = decode(chunk);
     if (text === null) return notUtf8;
-    const start: string | undefined = hasStarted ? undefined : /[^\s\u001e].{0,39}/.exec(text)?.[0];
+    const start: string | undefined = hasStarted ? undefined : /[^\s\u001e].{0,4000}/.exec(text)?.[0];
     hasStarted ||= start !== undefined;
     if (start !== undefined && !/^[{[]/.test(start))
-      return notATrace(source, `text that is not a trace: it begins with ${JSON.stringify(start)}`);
+      return notATrace(source, `text that is not a trace: it begins with ${JSON.stringify(excerpt(start, headers))}`);
     if (!(await sink(text))) return null;
   }
   return decode() === null ? notUtf8 : null;
+}
+
+/** The start of a response, without the credentials that a server may echo. */
+function excerpt(text: string, headers: Target['headers']): string {
+  const secrets = Object.values(headers).map((value) => value.replace(/^\w+ /, ''));
+  return maskText(text, secrets).slice(0, 40);
 }
 
 /** Decodes UTF-8 chunks, returning null for invalid bytes. Call it without a chunk at the end. */

@@ -1,0 +1,123 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { captureIo } from '../../testing/capture-io.ts';
+import { runProgram } from '../index.ts';
+
+const page = (body: string, info = 'mermaid') => `\`\`\`${info}\nsequenceDiagram\n${body}\n\`\`\`\n`;
+const TRACE = '{"seq":1,"from":"A","to":"B","kind":"async","label":"ping","attributes":{"size":"12"}}\n';
+const forbid = (when: string) => `forbid:\n  big:\n    match: 'A -> B: ping'\n    when: ${when}\n`;
+
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
+  write({ 'docs/ok.md': page('A-)B: ping'), 't.ndjson': TRACE });
+});
+afterEach(() => {
+  rmSync(folder, { recursive: true });
+});
+
+function write(files: Record<string, string>, below = '') {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, below, name)), { recursive: true });
+    writeFileSync(join(folder, below, name), text);
+  }
+}
+
+/** `./` stands for the test's folder. */
+async function run(command: string): Promise<string> {
+  const io = captureIo();
+  const args = `${command} --trace ./t.ndjson`
+    .split(' ')
+    .map((arg) => (arg.startsWith('./') ? join(folder, arg) : arg));
+  const code = await runProgram(io, args, '0.0.0');
+  return `exit ${code}\n${io.complained()}${io.printed()}`.replaceAll(`${folder}/`, '');
+}
+
+test.each<[string, Record<string, string>, RegExp]>([
+  [
+    'a broken diagram does not hide the others',
+    { 'two.md': page('A->>: x') + page('A-)B: ping') },
+    /^exit 2.*MER104.*ok\.md.*two\.md \(2\)/s,
+  ],
+  ['an unused MDX diagram is listed', { 'new.mdx': page('X-)Y: z') }, /^exit 0.*new\.mdx/s],
+  [
+    'an unused MDX diagram with a binding fails',
+    { 'new.mdx': page('X-)Y: z'), 'new.bindings.yaml': 'closed: true' },
+    /^exit 4/,
+  ],
+  ['an unused Markdown diagram fails', { 'old.md': page('X-)Y: z') }, /^exit 4/],
+  ['unused diagrams alone never pass', { 'ok.md': 'Prose.', 'new.mdx': page('X-)Y: z') }, /^exit 4/],
+  ['prose that is too deep to parse is no error', { 'deep.md': `${'>'.repeat(99)} # x` }, /^exit 0/],
+  [
+    "a list does not take another file's binding",
+    { 'ok.txt': '1. a\n1. b', 'ok.bindings.yaml': 'closed: true' },
+    /^exit 0/,
+  ],
+  [
+    'a list with its own binding is a spec',
+    { 's.md': '1. a\n3. b', 's.bindings.yaml': 'closed: true' },
+    /^exit 2.*STP103/s,
+  ],
+  ['deep folders are searched', { [`${'d/'.repeat(20)}deep.md`]: page('A-)B: ping\nB-)A: pong') }, /^exit 1/],
+  [
+    'unchecked diagrams are all named in one warning',
+    { 'a.org': page('X->>Y: z'), 'b.ts': '// sequenceDiagram\n// X->>Y: z', 'c.md': page('X->>Y: z', 'js') },
+    /^exit 0\ndocs\/a\.org:2:1 DOC301.*\nhint.*\n\(3 times; also at docs\/b\.ts:1, docs\/c\.md:2\)/,
+  ],
+  ['a type error in an expression does not pass', { 'ok.bindings.yaml': forbid('size > 5') }, /^exit 3.*string > int/s],
+  ['the corrected expression is checked', { 'ok.bindings.yaml': forbid('int(size) > 5') }, /^exit 1/],
+])('%s', async (_, files, expected) => {
+  write(files, 'docs');
+  expect(await run('check ./docs')).toMatch(expected);
+});
+
+test.each([
+  'ok.binding.yml',
+  'ok.md.bindings.yaml',
+  'ok-bindings.yaml',
+  'ok.bindigns.yaml',
+  'ok.bindings.json',
+  'bindings.yaml',
+])('%s is reported as a binding that was not read', async (name) => {
+  write({ [name]: 'closed: true' }, 'docs');
+  expect(await run('check ./docs')).toContain(`docs/${name}:1:1 CLI301`);
+});
+
+test('--bindings selects a variant, which is otherwise ignored without a warning', async () => {
+  write({ 'docs/ok.strict.bindings.yaml': forbid('has(size)') });
+  expect(await run('check ./docs')).toMatch(/^exit 0(?!.*CLI301)/s);
+  expect(await run('check ./docs --bindings strict')).toMatch(/^exit 1/);
+  expect(await run('check ./docs --bindings strct')).toMatch(/^exit 2.*CLI302/s);
+  expect(await run('check ./docs --max-files 1')).toMatch(/^exit 2.*CLI104/s);
+});
+
+test('paths from a shell glob may overlap and include a how-to list', async () => {
+  write({ 'docs/setup.md': '1. Clone\n1. Run' });
+  expect(await run('check ./docs/ok.md ./docs/setup.md ./docs')).toBe(await run('check ./docs'));
+});
+
+test.each([
+  'check ./docs --html',
+  'check ./docs --junit',
+  'check ./docs --sarif',
+  'check ./docs --markdown',
+  'bind ./docs/ok.md --force --out',
+])('%s overwrites no spec or trace, whether this run reads it or not', async (command) => {
+  write({ 'other.md': page('X-)Y: z'), 'other.json': TRACE });
+  for (const file of ['docs/ok.md', 't.ndjson', 'other.md', 'other.json']) {
+    const before = readFileSync(join(folder, file), 'utf8');
+    expect(await run(`${command} ./${file}`)).toMatch(/^exit 2.*CLI109/s);
+    expect(readFileSync(join(folder, file), 'utf8')).toBe(before);
+  }
+});
+
+test('reports inside the checked folder are replaced, and not read as specs', async () => {
+  write({ 'docs/bad.md': page('A-)B: ping\nB->>A: pong') });
+  const command = 'check ./docs --html ./docs/r.html --markdown ./docs/r.md --sarif ./docs/r.json';
+  const first = await run(command);
+  expect(first).toMatch(/^exit 1/);
+  expect(await run(command)).toBe(first);
+  expect(await run('check ./docs')).toMatch(/^exit 1(?!.*docs\/r\.)/s);
+});
