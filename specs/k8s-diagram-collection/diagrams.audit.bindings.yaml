@@ -18,24 +18,28 @@ messages:
   Notify ReplicaSet change: { unobservable: the API server records no watch events }
   Delegate handling ReplicaSet change: { unobservable: both controllers run in one process }
   List Pods matching ReplicaSet selector: { absent: the controller reads its informer's cache }
+  Create Pod: { when: has(k8s.pod.key) } # the conditions on the key link the three loops
+  Persist Pod object: { when: has(k8s.pod.key) }
   Delete Pod object:
     match: db.operation.name == "DELETE" || (db.operation.name == "PUT" && k8s.deletion.grace_seconds > 0)
     erratum: a bound pod is only marked for deletion here; its kubelet removes it (specs/pod-deletion)
     retry: 9 # the API server repeats a write after a conflict
-  update pod object: { retry: 9 }
+  update pod object: { when: has(k8s.pod.key), retry: 9 }
   Notify Pod change: { unobservable: the API server records no watch events }
   "Scheduler -> ApiServer: Get Pod details": { absent: the watch event carries the entire pod }
   Assign Node to Pod:
     match: POST /api/v1/namespaces/*/pods/*/binding
+    when: has(k8s.pod.key)
     erratum: a pod is bound through pods/binding; pods/status cannot set the node
   "ApiServer --> Scheduler: return status object":
     when: status == 201
     erratum: pods/binding replies 201
   "Kubelet -> ApiServer: Get Pod details":
+    when: has(k8s.pod.key)
     times: 1+ # it reads again after a 403, which it gets until the node authorizer has seen the binding
   update pod status with container id and status:
     match: PATCH /api/v1/namespaces/*/pods/*/status
-    when: k8s.pod.phase == "Running"
+    when: has(k8s.pod.key) && k8s.pod.phase == "Running"
 exceptions:
   the pod was deleted before it ran:
     after: [k8s.resource == "pods" && k8s.verb == "delete" && status == 200]

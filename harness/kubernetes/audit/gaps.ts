@@ -51,11 +51,11 @@ function warn(
 export function coversAllCreations(requests: readonly AuditedRequest[]): boolean {
   // Creation times are rounded down to whole seconds.
   const startMs = Math.floor((requests[0]?.received.startMs ?? 0) / 1000) * 1000;
-  const created = new Set<string>();
+  const created = new Set(requests.filter(isCreation).map(storeKeyOf));
   return requests.every((request) => {
     const key = storeKeyOf(request);
     if (key === undefined || request.status === 404) return true;
-    if (isCreation(request)) created.add(key);
-    return created.has(key) || Date.parse(String(request.attributes['k8s.object.created'])) >= startMs;
+    const createdAt = request.attributes['k8s.object.created'];
+    return createdAt === undefined ? created.has(key) : Date.parse(String(createdAt)) >= startMs;
   });
 }
