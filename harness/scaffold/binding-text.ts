@@ -1,5 +1,4 @@
-import { compileContract, readBinding } from '../contract/index.ts';
-import { hasErrors, printable } from '../diagnostics/index.ts';
+import { printable } from '../diagnostics/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { textOf } from './patterns.ts';
@@ -12,85 +11,24 @@ import {
   type Relayed,
   type Scaffold,
 } from './scaffold.ts';
-import { comment, scalar } from './yaml-text.ts';
+import type { Sample } from './sample.ts';
+import { compileChecked, verify, type Inferred } from './verify.ts';
+import { comment, scalar, section } from './yaml-text.ts';
 
-export interface BindingTextOptions {
-  /** The document holds several diagrams: each binding says which one it is for. */
-  readonly isOneOfSeveral: boolean;
-}
-
-/** A first binding file as text, and how many arrows it leaves open. */
-export interface BindingText {
-  readonly text: string;
-  readonly arrows: number;
-  /** Arrows for which the trace holds events, by what is drawn and what is written. */
-  readonly matched: number;
-  /** Lines of the arrows that nobody could tell. */
-  readonly open: readonly number[];
-  /** Lines of replies that no event is, as they are drawn: their status did not occur, or their call did not. */
-  readonly unseen: readonly number[];
-  /** Runs go on beside each other, and nothing tells whose an event is. */
-  readonly areRunsMixed?: boolean;
-}
-
-/**
- * Writes a first binding for a diagram: what is sure as entries, what is only likely as comments. What it writes is read without
- * an error; an entry that would not be is made a comment.
- */
-export function firstBinding(
-  diagram: Diagram,
-  trace: Trace,
-  options: BindingTextOptions = { isOneOfSeveral: false },
-): BindingText {
-  if (diagram.dialect === 'steps') return firstStepsBinding(diagram, trace, options);
-  const made = scaffold(diagram, trace);
-  const open = made.proposals.filter(({ arrow }) => !made.matched.includes(arrow.index));
+/** Maps arrows to events mainly by their words. Uncertain entries, and any that would not compile, become comments. */
+export function inferFromWords(diagram: Diagram, sample: Sample): Inferred {
+  const made = scaffold(diagram, sample.masked);
+  const open = made.proposals.filter(({ arrow }) => !made.matched.includes(arrow.index)).map(({ arrow }) => arrow.line);
   let entries = entriesOf(made.contract, made.proposals);
   for (;;) {
-    const text = textFor(diagram, made, entries, options);
-    const wrong = wrongLines(diagram, text);
-    const kept = entries.filter((entry) => !wrong.some((line) => lineOfEntry(text, entry) === line));
-    if (wrong.length === 0 || kept.length === entries.length)
-      return {
-        text,
-        arrows: made.contract.drawn.length,
-        matched: made.matched.length,
-        open: open.map(({ arrow }) => arrow.line),
-        unseen: made.contract.drawn
-          .filter(({ index }) => !made.matched.includes(index) && open.every(({ arrow }) => arrow.index !== index))
-          .map(({ line }) => line),
-        areRunsMixed: made.areRunsMixed === true,
-      };
+    const written = new Set(entries.flatMap(({ proposals }) => proposals));
+    const lines = bodyLines(made, entries, made.proposals.filter((proposal) => !written.has(proposal)));
+    const { contract, errors } = compileChecked(diagram, lines);
+    const kept = entries.filter(({ address }) => !errors.some((line) => lines[line - 1]?.startsWith(`  ${scalar(address)}:`)));
+    if (kept.length === entries.length)
+      return { ...verify(contract, sample.trace), lines, open, orderOnly: [], areRunsMixed: made.areRunsMixed === true };
     entries = kept;
   }
-}
-
-const FILE = 'first.bindings.yaml';
-
-/** Lines of the text that reading or compiling complains of. */
-function wrongLines(diagram: Diagram, text: string): readonly number[] {
-  const read = readBinding(text, FILE);
-  const diagnostics = hasErrors(read.diagnostics) ? read.diagnostics : compileContract(diagram, read.value).diagnostics;
-  return diagnostics.filter(({ file, severity }) => file === FILE && severity === 'error').map(({ line }) => line);
-}
-
-const lineOfEntry = (text: string, { address }: Entry): number =>
-  text.split('\n').findIndex((line) => line.startsWith(`  ${scalar(address)}:`)) + 1;
-
-function textFor(
-  diagram: Diagram,
-  made: Scaffold,
-  entries: readonly Entry[],
-  { isOneOfSeveral }: BindingTextOptions,
-): string {
-  const told = new Set(entries.flatMap(({ proposals }) => proposals.map(({ arrow }) => arrow.index)));
-  const open = made.proposals.filter(({ arrow }) => !told.has(arrow.index));
-  return [
-    ...head(diagram),
-    ...(isOneOfSeveral ? [`diagram: ${scalar(diagram.name)}`] : []),
-    ...bodyLines(made, entries, open),
-    '',
-  ].join('\n');
 }
 
 /** The lines of a binding, without its head. */
@@ -99,17 +37,6 @@ export const bodyLines = (made: Scaffold, entries: readonly Entry[], open: reado
   ...participantLines(made),
   ...section('messages', entries.flatMap(entryLines), open.flatMap(openLines)),
 ];
-
-const head = (diagram: Diagram): readonly string[] => [
-  comment(`A first binding for ${diagram.name}, guessed from a trace: read it before you rely on it.`),
-  comment('What seems sure stands here; what is only likely stands in comments. docs/bindings.md explains each key.'),
-];
-
-/** A key without content would be no map: then all of it is a comment. */
-function section(key: string, entries: readonly string[], comments: readonly string[]): readonly string[] {
-  if (entries.length > 0) return [`${key}:`, ...entries, ...comments];
-  return comments.length > 0 ? [`# ${key}:`, ...comments] : [];
-}
 
 function parameterLines({ parameters: { parameters, instance, others }, areRunsMixed }: Scaffold): readonly string[] {
   const lines = parameters.flatMap(({ name, from, example, values }) => {
@@ -217,8 +144,8 @@ function openLines({ arrow, candidates, patterns }: Proposal): readonly string[]
 
 const quoted = (text: string): string => JSON.stringify(text);
 
-/** Every step must say something: what is not known is said to be unobservable, so it can never be green. */
-function firstStepsBinding(diagram: Diagram, trace: Trace, { isOneOfSeveral }: BindingTextOptions): BindingText {
+/** Every step needs an entry. Each starts as unobservable, so an unedited binding cannot pass. */
+export function stepLines(diagram: Diagram, trace: Trace): readonly string[] {
   const steps = proposeSteps(diagram, trace);
   const lines = steps.flatMap(({ step, candidates, patterns }) => [
     comment(printable(step.text), 2),
@@ -230,11 +157,5 @@ function firstStepsBinding(diagram: Diagram, trace: Trace, { isOneOfSeveral }: B
     ),
     `  ${step.number}: { unobservable: not bound yet }`,
   ]);
-  const text = [
-    ...head(diagram),
-    ...(isOneOfSeveral ? [`diagram: ${scalar(diagram.name)}`] : []),
-    ...section('steps', lines, []),
-    '',
-  ].join('\n');
-  return { text, arrows: steps.length, matched: 0, open: steps.map(({ step }) => step.at.line), unseen: [] };
+  return section('steps', lines, []);
 }

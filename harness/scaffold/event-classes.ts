@@ -1,4 +1,5 @@
 import { foldName, readRequestLine, type RequestLine } from '../contract/index.ts';
+import { MASK } from '../secrets/index.ts';
 import type { Trace, TraceEvent } from '../trace/index.ts';
 import { wordsOf } from './words.ts';
 
@@ -117,6 +118,7 @@ class Varying {
     const group = this.#groups.get(groupOf(event, raw));
     return raw.map((text, place): Piece => {
       if (SEPARATORS.test(text)) return { kind: 'text', text };
+      if (text.includes(MASK)) return { kind: 'varies', attribute: null };
       const attribute = this.#attributeFor(text, event, group);
       if (attribute !== null || looksLikeIdentifier(text)) return { kind: 'varies', attribute };
       // `7-cup`: made of names.

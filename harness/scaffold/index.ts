@@ -1,2 +1,9 @@
-export { firstBinding, type BindingText, type BindingTextOptions } from './binding-text.ts';
+export { firstBinding, type BindingText, type BindingTextOptions } from './first-binding.ts';
+export { printShape, type LabelShape } from './label-shapes.ts';
+export { mergeBindings } from './merge-bindings.ts';
+export { firstEvents, SAMPLE_EVENTS, sampleOf } from './sample.ts';
+export { callTreeOf, type CallTree } from './structure/call-tree.ts';
+export { isHealthCheck } from './structure/scoring.ts';
 export { unmatchedText, type UnmatchedOptions } from './unmatched-text.ts';
+export { describeSample, verify, type SampleCheck } from './verify.ts';
+export { plural, scalar } from './yaml-text.ts';

@@ -1,5 +1,5 @@
 import { compileExpression, type Contract, type UrlTemplate } from '../contract/index.ts';
-import type { Trace } from '../trace/index.ts';
+import type { Trace, TraceEvent } from '../trace/index.ts';
 import { isNamingKey, isTransport, type EventClass } from './event-classes.ts';
 import { alignedSegments, likenessOfRequest } from './likeness.ts';
 
@@ -48,7 +48,7 @@ export function guessParameters(contract: Contract, classes: readonly EventClass
   const keys = new Map([...examples].map(([example, key]) => [key, example] as const));
   const parameters: GuessedParameter[] = [];
   for (const key of new Set([...keys.keys(), ...(best === undefined ? [] : [best.key])])) {
-    const from = expressionFor(key, trace);
+    const from = expressionFor(key, trace.events.map(({ event }) => event));
     if (from === null) continue;
     const name = nameFor(
       key,
@@ -176,10 +176,10 @@ function determines(inner: GuessedParameter, outer: GuessedParameter, trace: Tra
 }
 
 /** CEL that finds the attribute in an event; null where the language has no way to write it. */
-function expressionFor(key: string, trace: Trace): string | null {
+export function expressionFor(key: string, events: readonly TraceEvent[]): string | null {
   const dot = key.indexOf('.');
   const forms = dot < 0 ? [key] : [key, `${key.slice(0, dot)}[${JSON.stringify(key.slice(dot + 1))}]`];
-  const shown = trace.events.find(({ event }) => event.attributes?.[key] !== undefined)?.event;
+  const shown = events.find((event) => event.attributes?.[key] !== undefined);
   if (shown === undefined) return null;
   for (const form of forms) {
     const compiled = compileExpression(form);
@@ -189,7 +189,7 @@ function expressionFor(key: string, trace: Trace): string | null {
 }
 
 /** `k8s.pod.name` → `pod`, `orderId` → `order`, `job` → `job`. */
-function nameFor(key: string, taken: readonly string[]): string {
+export function nameFor(key: string, taken: readonly string[]): string {
   const stripped = key.replace(/[._-](?:name|id|uid|uuid|key|number)$/iu, '').replace(/(?:Id|ID|Name|Key|Uuid)$/u, '');
   const last = stripped.split('.').at(-1) ?? '';
   const name = /^[A-Za-z_][\w-]*$/u.test(last) ? last : 'instance';

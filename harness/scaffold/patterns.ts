@@ -9,7 +9,7 @@ export type ParameterOf = (attribute: string) => string | undefined;
  */
 export function patternOf(one: EventClass, rivals: readonly EventClass[], parameterOf: ParameterOf): string {
   if (one.method !== null) return `${one.method} /${one.pieces.map((piece) => segment(piece, parameterOf)).join('/')}`;
-  if (one.pieces.every(({ kind }) => kind === 'text')) return exact(one.sample);
+  if (one.pieces.every(({ kind }) => kind === 'text')) return exactPattern(one.sample);
   const prefix = prefixOf(one);
   const isOwn = rivals.every((rival) => rival === one || !textOf(rival).startsWith(prefix));
   return prefix.trim().length >= 3 && isOwn
@@ -34,7 +34,8 @@ function segment(piece: Piece, parameterOf: ParameterOf): string {
 const PLAIN = /^[\p{L}\p{N}_][\p{L}\p{N}_ .-]*$/u;
 const CONSTANT = /^\s*(?:true|false|null)\s*$/u;
 
-const exact = (label: string): string =>
+/** A pattern that matches only this label. */
+export const exactPattern = (label: string): string =>
   PLAIN.test(label) && !CONSTANT.test(label) ? label : `label == ${JSON.stringify(label)}`;
 
 function prefixOf({ pieces }: EventClass): string {
@@ -45,5 +46,6 @@ function prefixOf({ pieces }: EventClass): string {
     .join('');
 }
 
-const expression = (piece: Piece): string =>
-  piece.kind === 'varies' ? '[^\\s/]+' : piece.text.replace(/[.*+?^${}()|[\]\\]/gu, '\\$&');
+const expression = (piece: Piece): string => (piece.kind === 'varies' ? '[^\\s/]+' : escapeRegExp(piece.text));
+
+export const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/gu, '\\$&');

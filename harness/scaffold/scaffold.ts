@@ -17,7 +17,7 @@ import { guessParameters, type GuessedParameters } from './parameters.ts';
 import { namesakesOf, type Namesake } from './participants.ts';
 import { patternOf } from './patterns.ts';
 import { poolsOf, withPools, type Pools } from './pools.ts';
-import { beginningOf, type Candidate, type Sight } from './sight.ts';
+import type { Candidate, Sight } from './sight.ts';
 import { likenessOfWords, rarityIn, wordsOf } from './words.ts';
 
 /** An arrow that no event of the trace matched by itself, and what it could be. */
@@ -54,10 +54,10 @@ const SURE_BY_LEAD = { likeness: 0.4, lead: 0.2 };
 const ROUNDS_MAX = 6;
 
 /** Proposes a first binding for a diagram from nothing but a trace. */
-export function scaffold(diagram: Diagram, whole: Trace): Scaffold {
+export function scaffold(diagram: Diagram, sample: Trace): Scaffold {
   const contract = compileContract(diagram, []).value;
-  const pools = poolsOf(contract, beginningOf(whole));
-  const trace = withPools(beginningOf(whole), pools);
+  const pools = poolsOf(contract, sample);
+  const trace = withPools(sample, pools);
   const classes = classesOf(trace);
   const namesakes = namesakesOf(contract, classes, trace);
   const parameters = guessParameters(contract, classes, trace);
@@ -94,9 +94,9 @@ function areMixed({ eventsOf, trace }: Sight, matched: readonly number[]): boole
  * What the arrows of a bound contract that no event matched could be. The binding is taken as it is, but for participants that it
  * traces as what is not there: an arrow that matches under their right names needs nothing of its own.
  */
-export function proposeFor(contract: Contract, whole: Trace): Scaffold {
-  const pools = poolsOf(contract, beginningOf(whole));
-  const trace = withPools(beginningOf(whole), pools);
+export function proposeFor(contract: Contract, sample: Trace): Scaffold {
+  const pools = poolsOf(contract, sample);
+  const trace = withPools(sample, pools);
   const classes = classesOf(trace);
   const namesakes = namesakesOf(contract, classes, trace);
   const key = contract.parameters.find(({ name }) => name === contract.key.at(-1))?.from ?? null;
@@ -350,7 +350,7 @@ const STEP_LIKENESS = 0.34;
 
 /** Prose has no arrows: events whose words, and whose two ends, a step mentions. */
 export function proposeSteps(diagram: Diagram, trace: Trace): readonly StepProposal[] {
-  const classes = classesOf(beginningOf(trace));
+  const classes = classesOf(trace);
   const weightOf = rarityIn(classes.map(({ words }) => words));
   return diagram.steps.map((step) => {
     const said = wordsOf(step.text);

@@ -4,10 +4,14 @@ import { printable } from '../diagnostics/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { bodyLines } from './binding-text.ts';
+import { infer } from './first-binding.ts';
+import type { Inferred } from './verify.ts';
 import { textOf } from './patterns.ts';
 import type { Pools } from './pools.ts';
-import { beginningOf, type Candidate } from './sight.ts';
+import { sampleOf } from './sample.ts';
+import type { Candidate } from './sight.ts';
 import { entriesOf, proposeFor, scaffold, type Scaffold } from './scaffold.ts';
+import { plural } from './yaml-text.ts';
 
 export interface UnmatchedOptions {
   /** Drawn arrows that no event of the trace was taken for, by index: the verdict knows them. */
@@ -34,8 +38,10 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
   if (diagram.dialect === 'steps' || trace.events.length === 0) return '';
   if (!contract.messages.some(({ kind, drawn }) => kind !== 'reply' && unseen.has(drawn))) return '';
   const isBound = contract.binding !== null;
-  const made = isBound ? proposeFor(contract, trace) : scaffold(diagram, trace);
-  const begun = beginningOf(trace);
+  if (!isBound && trace.events[0]?.event.span !== undefined) return spanSuggestion(diagram, contract, trace, options);
+  const sample = sampleOf(trace);
+  const begun = sample.masked;
+  const made = isBound ? proposeFor(contract, begun) : scaffold(diagram, begun);
   const nearly = nearMisses(contract, begun, unseen);
   const nearTo = ({ index }: DrawnArrow): readonly NearMiss[] => nearly.filter(({ arrow }) => arrow === index);
   // What others wait for comes first, however unlike it anything is.
@@ -72,14 +78,30 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
     ...solved
       .slice(0, ARROWS_MAX)
       .flatMap((arrow) => [`  line ${arrow.line}  ${nameOf(arrow)}: matched by names below`, ...near(arrow)]),
-    ...pasteLines(
-      { ...made, proposals: proposals.filter(({ arrow }) => !alreadyBound.has(arrow.index)) },
-      isBound,
-      options,
-    ),
+    ...(!isBound && sample.hasStructure
+      ? newBindingLines(quickInference(diagram, trace).lines, options)
+      : pasteLines({ ...made, proposals: proposals.filter(({ arrow }) => !alreadyBound.has(arrow.index)) }, isBound, options)),
   ];
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
+
+/** A suggestion must not slow the check down, so it uses a smaller sample and search than `bind`. */
+const quickInference = (diagram: Diagram, trace: Trace): Inferred => infer(diagram, sampleOf(trace, 2_000), 20);
+
+/** Spans have enough structure to suggest a complete binding. It is shown only if it matches further arrows. */
+function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): string {
+  const { lines, matched, isShapeOnly, sample } = quickInference(diagram, trace);
+  const solved = contract.drawn.filter(({ index, style }) => style === 'solid' && options.unseen.has(index) && matched.has(index));
+  const name = options.name ?? contract.spec.name;
+  if (solved.length === 0 || (isShapeOnly === true && sample.conforming === 0)) return '';
+  const head = `${name}: ${plural(solved.length, 'arrow')} that no event matched can be matched with a binding`;
+  return [head, ...newBindingLines(lines, options)].map((line) => `${printable(line)}\n`).join('');
+}
+
+const newBindingLines = (body: readonly string[], { bindingFile, command }: UnmatchedOptions): readonly string[] =>
+  body.length === 0
+    ? [`to begin a binding: ${command}`]
+    : [`lines for ${bindingFile}, or let it be written: ${command}`, ...body.map((line) => `  ${line}`)];
 
 /** Arrows that need no line of their own: with participants and parameters named, they match as they are drawn. */
 function solvedArrows({ messages, drawn }: Contract, made: Scaffold, unseen: ReadonlySet<number>): DrawnArrow[] {
@@ -111,15 +133,14 @@ function servesLine({ drawn }: Contract, miss: NearMiss, unseen: ReadonlySet<num
   return `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  is as drawn, but does not serve ${text}${why}`;
 }
 
-function pasteLines(made: Scaffold, isBound: boolean, { bindingFile, command }: UnmatchedOptions): readonly string[] {
+function pasteLines(made: Scaffold, isBound: boolean, options: UnmatchedOptions): readonly string[] {
   const entries = entriesOf(made.contract, made.proposals);
   // What the binding says already is not said again; a participant is named only where its name is wrong.
   const wrong = made.namesakes.filter(({ name, why }) => name !== null && why !== 'same');
   const body = bodyLines(isBound ? { ...made, parameters: NONE, namesakes: wrong } : made, entries, []);
   const rest = wrong.length > 0 ? ', in place of what it says of these participants' : '';
-  const written = isBound ? rest : `, or let it be written: ${command}`;
-  if (body.length === 0) return isBound ? [] : [`to begin a binding: ${command}`];
-  return [`lines for ${bindingFile}${written}`, ...body.map((line) => `  ${line}`)];
+  if (!isBound) return newBindingLines(body, options);
+  return body.length === 0 ? [] : [`lines for ${options.bindingFile}${rest}`, ...body.map((line) => `  ${line}`)];
 }
 
 const NONE: Scaffold['parameters'] = { parameters: [], instance: [], others: [] };

@@ -1,7 +1,7 @@
 import { printable } from '../diagnostics/index.ts';
 
 /** Letters first, then nothing that YAML could read as something else. */
-const PLAIN = /^[\p{L}_/][\p{L}\p{N}_ ./*()>=-]*$/u;
+const PLAIN = /^[\p{L}_/(][\p{L}\p{N}_ ./*()>=-]*$/u;
 const RESERVED = /^(?:true|false|null|yes|no|on|off|y|n|\.?inf|\.?nan)$/iu;
 
 /** A text as a YAML scalar on one line; JSON's quotes where a plain one could be misread. */
@@ -19,3 +19,12 @@ export function comment(text: string, indent = 0): string {
   const line = printable(text).replace(/\s+/gu, ' ').trim();
   return `${' '.repeat(indent)}# ${line.length > COMMENT_MAX ? `${line.slice(0, COMMENT_MAX)}…` : line}`;
 }
+
+/** A top-level map. Without entries the key is a comment too, since an empty value would be invalid. */
+export function section(key: string, entries: readonly string[], comments: readonly string[]): readonly string[] {
+  if (entries.length > 0) return [`${key}:`, ...entries, ...comments];
+  return comments.length > 0 ? [`# ${key}:`, ...comments] : [];
+}
+
+/** For example `1 event` or `2 events`. */
+export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,0 +1,113 @@
+import { compileContract } from '../contract/index.ts';
+import type { Diagram } from '../diagram/index.ts';
+import type { Trace } from '../trace/index.ts';
+import { inferFromWords, stepLines } from './binding-text.ts';
+import { sampleOf, type Sample } from './sample.ts';
+import { inferFromStructure } from './structure/infer.ts';
+import { conformingShare, describeSample, verify, type Inferred, type SampleCheck } from './verify.ts';
+import { comment, scalar } from './yaml-text.ts';
+
+export interface BindingTextOptions {
+  /** The document has several diagrams, so the binding must name its own. */
+  readonly isOneOfSeveral: boolean;
+  /** How many events to read from the start of the trace. Default: 50,000. */
+  readonly sampleEvents?: number | undefined;
+  /** How many partial mappings the search keeps after each arrow. Default: 200. */
+  readonly searchWidth?: number | undefined;
+}
+
+/** An inferred binding and what remains to review. Arrows are listed by their line in the diagram's file. */
+export interface BindingText {
+  /** The YAML file. */
+  readonly text: string;
+  readonly arrows: number;
+  /** How many arrows match an event of the sample with this binding. */
+  readonly matched: number;
+  /** Arrows that could not be mapped. */
+  readonly open: readonly number[];
+  /** Replies that match no event, because their status or their call did not occur. */
+  readonly unseen: readonly number[];
+  /** Runs overlap in the sample, and no trace ID or attribute separates them. */
+  readonly areRunsMixed?: boolean;
+  /** Arrows that were mapped by order alone. A sample with a bug would make these entries wrong. */
+  readonly orderOnly?: readonly number[];
+  /** Arrows that the binding excludes from checking. */
+  readonly unobservable?: readonly number[];
+  /** Few labels share a word with their events, so the sample may show another flow of the same shape. */
+  readonly isShapeOnly?: boolean;
+  /** The result of checking the sample with this binding. Absent for a numbered list. */
+  readonly sample?: SampleCheck;
+}
+
+/**
+ * Infers a binding for a diagram from a sample trace, and checks the sample with it. The text is always a valid binding;
+ * arrows that could not be mapped appear as comments.
+ */
+export function firstBinding(diagram: Diagram, trace: Trace, options: BindingTextOptions = { isOneOfSeveral: false }): BindingText {
+  const sample = sampleOf(trace, options.sampleEvents);
+  const fileOf = (notes: readonly string[], lines: readonly string[]): string =>
+    [
+      comment(`A first binding for ${diagram.name}, inferred from a sample trace. Review it before you commit it.`),
+      ...notes.map((note) => comment(note)),
+      ...(options.isOneOfSeveral ? [`diagram: ${scalar(diagram.name)}`] : []),
+      ...lines,
+      '',
+    ].join('\n');
+  if (diagram.dialect === 'steps') {
+    const open = diagram.steps.map(({ at }) => at.line);
+    return { text: fileOf([], stepLines(diagram, sample.masked)), arrows: open.length, matched: 0, open, unseen: [] };
+  }
+  const best = infer(diagram, sample, options.searchWidth);
+  const isUnrelated = best.isShapeOnly === true && best.sample.conforming === 0 && best.open.length > 0;
+  const inferred = isUnrelated ? commentedOut(diagram, best, sample) : best;
+  const summary = summarize(inferred);
+  return { text: fileOf(notesOn(summary), inferred.lines), ...summary };
+}
+
+/** Structure decides where the sample has it. Words also find relayed messages and nested keys, so they win if they do better. */
+export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): Inferred {
+  const byStructure = inferFromStructure(diagram, sample, searchWidth);
+  if (sample.hasStructure && byStructure?.sample.outcome === 'conforms' && byStructure.open.length === 0) return byStructure;
+  const byWords = inferFromWords(diagram, sample);
+  if (byStructure === null) return byWords;
+  const quality = (one: Inferred): number => one.matched.size * (1 + conformingShare(one));
+  if (!sample.hasStructure) return conformingShare(byStructure) === 1 && quality(byStructure) > quality(byWords) ? byStructure : byWords;
+  const hasTraceIds = sample.trace.events.every(({ event }) => event.traceId !== undefined);
+  const needsRelay = byWords.contract.messages.some(({ match }) => match.via !== undefined);
+  return (needsRelay || !hasTraceIds) && quality(byWords) > quality(byStructure) ? byWords : byStructure;
+}
+
+/** Neither the words nor the shape fit, so the sample probably shows another flow. Binding to it would cause false violations. */
+function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): Inferred {
+  const verified = verify(compileContract(diagram, []).value, sample.trace);
+  return {
+    ...verified,
+    lines: [comment('No flow in the sample fits this diagram. The closest one would need:'), ...lines.map((line) => `# ${line}`)],
+    open: verified.contract.drawn.filter(({ index }) => !verified.matched.has(index)).map(({ line }) => line),
+    orderOnly: [],
+  };
+}
+
+type Summary = Required<Omit<BindingText, 'text'>>;
+
+function summarize({ contract, matched, open, orderOnly, sample, isShapeOnly = false, areRunsMixed = false }: Inferred): Summary {
+  const excluded = new Set(contract.notes.flatMap(({ kind, drawn }) => (kind === 'unobservable' ? [drawn] : [])));
+  const rest = contract.drawn.filter(({ index, line }) => !matched.has(index) && !open.includes(line));
+  return {
+    arrows: contract.drawn.length,
+    matched: matched.size,
+    open,
+    unseen: rest.filter(({ index }) => !excluded.has(index)).map(({ line }) => line),
+    unobservable: rest.filter(({ index }) => excluded.has(index)).map(({ line }) => line),
+    orderOnly,
+    isShapeOnly,
+    areRunsMixed,
+    sample,
+  };
+}
+
+const notesOn = ({ sample, orderOnly, isShapeOnly }: Summary): readonly string[] => [
+  `With this binding, ${describeSample(sample)}.`,
+  ...(orderOnly.length === 0 ? [] : ['Entries marked ORDER ONLY assume that the sample is correct: check them first.']),
+  ...(isShapeOnly ? ['Few labels resemble their events. Make sure that the sample shows this flow.'] : []),
+];

@@ -1,0 +1,31 @@
+import { maskData } from '../secrets/index.ts';
+import type { Trace } from '../trace/index.ts';
+
+/** The part of a trace that inference reads. */
+export interface Sample {
+  /** For checking. */
+  readonly trace: Trace;
+  /** The same events with their secrets masked. All text that is written comes from these. */
+  readonly masked: Trace;
+  /** Some event has a parent or a trace ID. */
+  readonly hasStructure: boolean;
+}
+
+/** By default, inference reads this many events. */
+export const SAMPLE_EVENTS = 50_000;
+
+/** Takes the first events of a trace. Requests with a trace ID are kept complete. */
+export function firstEvents(trace: Trace, count = SAMPLE_EVENTS): Trace {
+  if (trace.events.length <= count) return trace;
+  const events = trace.events.slice(0, count);
+  const unfinished = new Set(trace.events.slice(count).map(({ event }) => event.traceId));
+  const complete = events.filter(({ event }) => !unfinished.has(event.traceId));
+  return unfinished.has(undefined) || complete.length === 0 ? { ...trace, events, ended: false } : { ...trace, events: complete };
+}
+
+/** Takes the first events of a trace, and masks their secrets. */
+export function sampleOf(source: Trace, count = SAMPLE_EVENTS): Sample {
+  const trace = firstEvents(source, count);
+  const hasStructure = trace.events.some(({ event }) => event.parent !== undefined || event.traceId !== undefined);
+  return { trace, masked: maskData(trace), hasStructure };
+}

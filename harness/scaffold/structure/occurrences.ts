@@ -1,0 +1,118 @@
+import type { CallNode, CallTree } from './call-tree.ts';
+
+/** The events that an arrow would stand for, summarized by where they first occur. */
+export interface Occurrences {
+  readonly events: readonly number[];
+  /** The entry point that they belong to. */
+  readonly entry: CallNode;
+  readonly firstInRequest: ReadonlyMap<number, number>;
+  readonly firstInFlow: ReadonlyMap<string, number>;
+}
+
+/** How two sets of events relate in the sample. Each number is a share from 0 to 1. */
+export interface Comparison {
+  /** Of the runs with both: those in which the second comes first. */
+  readonly reversed: number;
+  /** Of the runs with the first: those without the second. */
+  readonly firstAlone: number;
+  readonly secondAlone: number;
+  /** False if the trace does not link their requests, so only their order is known. */
+  readonly areCorrelated: boolean;
+}
+
+/** Returns the cached value, computing it on first use. */
+export function cached<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Value): Value {
+  const value = cache.get(key) ?? compute();
+  cache.set(key, value);
+  return value;
+}
+
+/** Cached statistics on the order and co-occurrence of events. A flow is the requests that share a key or trace ID. */
+export class Statistics {
+  readonly #tree: CallTree;
+  readonly #flows: ReadonlyMap<number, string>;
+  readonly #repetitions = new Map<CallNode, readonly Occurrences[]>();
+  readonly #comparisons = new Map<Occurrences, Map<Occurrences, Comparison>>();
+
+  constructor(tree: CallTree, keyAttribute: string | undefined) {
+    this.#tree = tree;
+    this.#flows = flowsOf(tree, keyAttribute);
+  }
+
+  /** The first occurrence of a node in each request, then the second, and so on. Entry points are counted per flow. */
+  repetitionsOf(node: CallNode): readonly Occurrences[] {
+    return cached(this.#repetitions, node, () => {
+      const counts = new Map<string | number | undefined, number>();
+      const lists: number[][] = [];
+      for (const event of node.events) {
+        const run = node.parent === null ? this.#flows.get(event) : this.#tree.roots[event];
+        const count = counts.get(run) ?? 0;
+        counts.set(run, count + 1);
+        // A message through a broker is ordered by its publish.
+(lists[count] ??= []).push(node.delivery === undefined ? event : (this.#tree.parents[event] ?? event));
+      }
+      let entry = node;
+      while (entry.parent !== null) entry = entry.parent;
+      // Uncorrelated requests to one endpoint may be separate runs, so each of them counts as a first occurrence.
+      if (counts.has(undefined)) lists[0] = node.events;
+      return lists.map((events) => this.summarize(events, entry));
+    });
+  }
+
+  summarize(events: readonly number[], entry: CallNode): Occurrences {
+    const [firstInRequest, firstInFlow] = [new Map<number, number>(), new Map<string, number>()];
+    for (const event of events) {
+      const root = this.#tree.roots[event] ?? event;
+      const flow = this.#flows.get(root);
+      if (!firstInRequest.has(root)) firstInRequest.set(root, event);
+      if (flow !== undefined && !firstInFlow.has(flow)) firstInFlow.set(flow, event);
+    }
+    return { events, entry, firstInRequest, firstInFlow };
+  }
+
+  compare(first: Occurrences, second: Occurrences): Comparison {
+    const known = cached(this.#comparisons, first, () => new Map<Occurrences, Comparison>());
+    return cached(known, second, () => {
+      const inRequest = compareRuns(first.firstInRequest, second.firstInRequest);
+      const inFlow = compareRuns(first.firstInFlow, second.firstInFlow);
+      if (first.entry === second.entry) return inRequest.firstAlone < 1 || inFlow.firstAlone === 1 ? inRequest : inFlow;
+      if (first.firstInFlow.size > 0 && second.firstInFlow.size > 0) return inFlow;
+      const byRank = compareRuns(new Map(first.events.entries()), new Map(second.events.entries()));
+      return { ...byRank, areCorrelated: false };
+    });
+  }
+}
+
+function compareRuns<Run>(first: ReadonlyMap<Run, number>, second: ReadonlyMap<Run, number>): Comparison {
+  let [both, reversed] = [0, 0];
+  for (const [run, position] of first) {
+    const other = second.get(run);
+    if (other === undefined) continue;
+    both += 1;
+    if (other < position) reversed += 1;
+  }
+  return {
+    reversed: reversed / Math.max(1, both),
+    firstAlone: 1 - both / Math.max(1, first.size),
+    secondAlone: 1 - both / Math.max(1, second.size),
+    areCorrelated: true,
+  };
+}
+
+/** The flow of each request, by its first event: by trace ID if that joins any requests, else by key or first path ID. */
+function flowsOf({ events, roots, shapes }: CallTree, keyAttribute: string | undefined): ReadonlyMap<number, string> {
+  const readers = [
+    (event: number) => events[event]?.traceId,
+    (event: number) => (keyAttribute === undefined ? undefined : events[event]?.attributes?.[keyAttribute]),
+    (event: number) => shapes[event]?.tokens.find(({ variable }) => variable !== undefined)?.text,
+  ];
+  for (const read of readers) {
+    const flows = new Map<number, string>();
+    for (const [event, root] of roots.entries()) {
+      const value = read(event);
+      if (value !== undefined && !flows.has(root)) flows.set(root, String(value));
+    }
+    if (new Set(flows.values()).size < flows.size) return flows;
+  }
+  return new Map();
+}

@@ -1,0 +1,134 @@
+import type { Contract, StatusRule } from '../../contract/index.ts';
+import type { Diagram } from '../../diagram/index.ts';
+import type { Pools } from '../pools.ts';
+import { arrowsOf, relationsOf, type Arrow, type Relation } from './arrows.ts';
+import { brokerShortcuts, type CallNode, type CallTree } from './call-tree.ts';
+import { labelSimilarity, type LabelSimilarity } from './label-similarity.ts';
+import { hasName, nameSimilarity, roleOf } from './name-similarity.ts';
+import { cached, Statistics, type Occurrences } from './occurrences.ts';
+
+/** What an arrow stands for. `call` is a position in `MappingProblem.arrows`. */
+export type Choice =
+  | { readonly kind: 'message'; readonly node: CallNode; readonly seen: Occurrences;
+ /** Another branch stands for the same events. */
+ readonly isShared: boolean }
+  | { readonly kind: 'reply'; readonly call: number; readonly seen: Occurrences | null }
+  | { readonly kind: 'none'; readonly seen: null };
+
+/** Choices for the first arrows of a diagram, or for all of them, and the participant names that they imply. */
+export interface Mapping {
+  readonly choices: readonly Choice[];
+  readonly names: ReadonlyMap<number, string>;
+  readonly score: number;
+}
+
+interface ProblemInput {
+  readonly diagram: Diagram;
+  /** The diagram compiled without a binding. */
+  readonly contract: Contract;
+  readonly tree: CallTree;
+  readonly pools: Pools;
+  /** An attribute that seems to link the requests of one flow. */
+  readonly keyAttribute: string | undefined;
+}
+
+/** The most frequent nodes of the call tree are candidates. */
+const NODES_MAX = 1_000;
+
+/** A diagram and a sample, with the cached comparisons that the search needs. */
+export class MappingProblem {
+  readonly contract: Contract;
+  readonly tree: CallTree;
+  readonly pools: Pools;
+  readonly arrows: readonly Arrow[];
+  readonly relations: readonly (readonly Relation[])[];
+  readonly nodes: readonly CallNode[];
+  readonly statistics: Statistics;
+  readonly names: readonly string[];
+  /** Lifelines that stand for people. */
+  readonly people: ReadonlySet<number>;
+  readonly hasParents: boolean;
+  readonly #nameSimilarities: readonly ReadonlyMap<string, number>[];
+  readonly #nameScores = new Map<string, number>();
+  readonly #labels = new Map<Arrow, Map<CallNode, LabelSimilarity>>();
+  readonly #rivals = new Map<CallNode, readonly CallNode[]>();
+  readonly #replies = new Map<Arrow, Map<Occurrences, Occurrences>>();
+
+  constructor({ diagram, contract, tree, pools, keyAttribute }: ProblemInput) {
+ this.pools = pools;
+    this.contract = contract;
+    this.tree = tree;
+    this.arrows = arrowsOf(diagram, contract);
+    this.relations = relationsOf(this.arrows);
+    this.nodes = [...tree.nodes, ...brokerShortcuts(tree)].sort((a, b) => b.events.length - a.events.length).slice(0, NODES_MAX);
+    this.statistics = new Statistics(tree, keyAttribute);
+    this.names = [...new Set(this.nodes.flatMap(({ from, to }) => [from, to]))];
+    this.hasParents = tree.nodes.some(({ parent }) => parent !== null);
+    const actors = new Set(diagram.participants.filter(({ kind }) => kind === 'actor').map(({ id }) => id));
+    this.people = new Set(
+      contract.lifelines.flatMap(({ id, label }, index) => (actors.has(id) || roleOf(label) === 'person' ? [index] : [])),
+    );
+    this.#nameSimilarities = contract.lifelines.map(
+      (lifeline) => new Map(this.names.map((name) => [name, nameSimilarity(lifeline, name)])),
+    );
+  }
+
+  /** Lifelines that already have their traced name. */
+  get knownNames(): ReadonlyMap<number, string> {
+    return new Map(
+      this.contract.lifelines.flatMap((lifeline, index) => {
+        const name = this.names.find((one) => hasName(lifeline, one));
+        return name === undefined ? [] : [[index, name] as const];
+      }),
+    );
+  }
+
+  nameSimilarity(lifeline: number, name: string): number {
+    return this.#nameSimilarities[lifeline]?.get(name) ?? 0;
+  }
+
+  /** The similarity, less the amount by which the lifeline or the name has a better partner. */
+  nameScore(lifeline: number, name: string): number {
+    return cached(this.#nameScores, `${lifeline} ${name}`, () => {
+      const ofName = this.#nameSimilarities.map((row) => row.get(name) ?? 0);
+      const best = Math.max(...ofName, ...(this.#nameSimilarities[lifeline]?.values() ?? []));
+      return 2 * this.nameSimilarity(lifeline, name) - best;
+    });
+  }
+
+  /** The nodes that neither participants nor parent distinguish from this one. */
+  rivalsOf(node: CallNode): readonly CallNode[] {
+    return cached(this.#rivals, node, () =>
+      this.nodes.filter(
+        ({ from, to, parent, text }) => from === node.from && to === node.to && parent === node.parent && text !== node.text,
+      ),
+    );
+  }
+
+  labelSimilarity(arrow: Arrow, node: CallNode): LabelSimilarity {
+    const known = cached(this.#labels, arrow, () => new Map<CallNode, LabelSimilarity>());
+    return cached(known, node, () => labelSimilarity(arrow, node, this.rivalsOf(node)));
+  }
+
+  /** The replies to these calls that have the status named by the arrow, or null if there are none. */
+  repliesTo(calls: Occurrences, arrow: Arrow): Occurrences | null {
+    const known = cached(this.#replies, arrow, () => new Map<Occurrences, Occurrences>());
+    const found = cached(known, calls, () => {
+      const replies = calls.events.flatMap((call) => this.tree.replies.get(call) ?? []);
+      const fitting = replies.filter((reply) => allowsStatus(arrow.status, this.tree.events[reply]?.status));
+      return this.statistics.summarize(fitting, calls.entry);
+    });
+    return found.events.length === 0 ? null : found;
+  }
+}
+
+function allowsStatus(rule: StatusRule | undefined, status: number | undefined): boolean {
+  if (rule === undefined || status === undefined) return true;
+  if (rule.kind === 'anyOf') return rule.rules.some((one) => allowsStatus(one, status));
+  if (rule.kind === 'exact') return rule.status === status;
+  if (rule.kind === 'class') return Math.floor(status / 100) === rule.hundreds;
+  return (rule.kind === 'error') === isErrorStatus(status);
+}
+
+/** gRPC codes are below 100, and all but 0 are errors. */
+export const isErrorStatus = (status: number): boolean => status >= 400 || (status > 0 && status < 100);

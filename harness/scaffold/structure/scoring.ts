@@ -1,0 +1,153 @@
+import { isInLoop, type Arrow, type Relation } from './arrows.ts';
+import { asParent, type CallNode } from './call-tree.ts';
+import { isErrorStatus, type Choice, type Mapping, type MappingProblem } from './problem.ts';
+
+/**
+ * What each kind of evidence adds to the score of a mapping. Similar words only break ties, but two distinctive words
+ * outweigh a reversed order: if the sample has "refund" before "charge", that is a bug to report, not a mapping.
+ */
+export const WEIGHTS = {
+  message: 2.5,
+  reply: 1.5,
+  sharedEvents: -0.1,
+  name: 1.5,
+  sharedName: -1.2,
+  exactLabel: 3,
+  distinctiveWord: 1,
+  similarWords: 0.5,
+  /** The node is not an entry point, and no arrow above stands for any of its callers. */
+  foreignParent: -3,
+  startsMidRequest: -0.6,
+  /** The node's caller is drawn, but is not the call that the sender is handling at this point. */
+  distantParent: -0.8,
+  newRequest: -0.5,
+  reversedOrder: -1.5,
+  bothBranches: -3.5,
+  missingCompanion: -1.2,
+  requiredButUnmapped: -1,
+  wrongRepetition: -0.5,
+  wrongArrowStyle: -0.3,
+  branchOutcome: 0.4,
+  healthCheck: -1.5,
+  undrawnChild: -0.1,
+} as const;
+
+/** One step of the search: the next arrow, after the choices made so far. */
+export interface Step {
+  readonly problem: MappingProblem;
+  readonly mapping: Mapping;
+  readonly arrow: Arrow;
+  readonly relations: readonly Relation[];
+}
+
+const HEALTH_CHECK = /\b(?:health[a-z]*|ready[z]?|readiness|livez|liveness|metrics|ping|favicon)\b/iu;
+
+export const isHealthCheck = (label: string): boolean => HEALTH_CHECK.test(label);
+
+/** The evidence that depends only on the arrow and the node. */
+export function ownScore(problem: MappingProblem, arrow: Arrow, node: CallNode): number {
+  const { isExact, isDistinctive, sharesWord, words } = problem.labelSimilarity(arrow, node);
+  const repeats = node.parent !== null && problem.statistics.repetitionsOf(node).length > 1;
+  const isOneWay = arrow.isOneWay || arrow.drawn.style === 'dashed';
+  return (
+    WEIGHTS.message +
+    WEIGHTS.exactLabel * Number(isExact) +
+    WEIGHTS.distinctiveWord * Number(isDistinctive) +
+    WEIGHTS.similarWords * words +
+    WEIGHTS.wrongRepetition * Number(repeats !== isInLoop(arrow)) +
+    WEIGHTS.wrongArrowStyle * Number(isOneWay && node.kind === 'call') +
+    WEIGHTS.healthCheck * Number(!sharesWord && isHealthCheck(node.text)) +
+    WEIGHTS.branchOutcome * outcomeAgreement(problem, arrow, node)
+  );
+}
+
+const FAILURE = /\b(?:fail|error|declin|den[iy]|reject|invalid|refus|unauthori|forbid|insufficient|out of|not found)/iu;
+
+/** From -1 to 1: a branch named after a failure should map to events of requests that failed, and others should not. */
+function outcomeAgreement({ tree }: MappingProblem, { scopes }: Arrow, { events }: CallNode): number {
+  if (!scopes.some(({ kind }) => kind === 'alt' || kind === 'break')) return 0;
+  const failed = events.filter((event) =>
+    isErrorStatus(tree.events[tree.replies.get(tree.roots[event] ?? -1) ?? -1]?.status ?? 0),
+  );
+  return ((scopes.some(({ guard }) => FAILURE.test(guard)) ? 1 : -1) * failed.length) / events.length;
+}
+
+/** Scores nodes by their position in the call tree. `handled` is the open call or latest message to the sender. */
+export function positionScorer({ problem, mapping, relations }: Step, handled: CallNode | undefined): (node: CallNode) => number {
+  const above = new Set(
+    mapping.choices.flatMap((choice, at) =>
+      choice.kind === 'message' && relations[at]?.kind !== 'exclusive' ? [asParent(choice.node)] : [],
+    ),
+  );
+  const parents = new Set([...above].map(({ parent }) => parent));
+  return ({ parent }) => {
+    if (!problem.hasParents || parent === handled) return 0;
+    if (parent === null) return above.size === 0 ? 0 : WEIGHTS.newRequest + (handled ? WEIGHTS.distantParent : 0);
+    if (above.size === 0) return WEIGHTS.startsMidRequest;
+    if (handled === undefined && parents.has(parent)) return 0;
+    for (let caller: CallNode | null = parent; caller !== null; caller = caller.parent)
+      if (above.has(caller)) return WEIGHTS.distantParent;
+    return WEIGHTS.foreignParent * (handled === undefined ? 1 : 3);
+  };
+}
+
+/** How far the sample disagrees with what the diagram says about this arrow and those above it. Never positive. */
+export function consistencyScore(step: Step, choice: Choice): number {
+  const { problem, mapping, arrow, relations } = step;
+  const unmapped = WEIGHTS.requiredButUnmapped * unmappedCount(step, choice);
+  if (choice.seen === null) return unmapped;
+  let [reversed, together, alone] = [0, 0, 0];
+  for (const [at, earlier] of mapping.choices.entries()) {
+    const relation = relations[at];
+    if (earlier.seen === null || earlier.seen === choice.seen || relation === undefined) continue;
+    const found = problem.statistics.compare(earlier.seen, choice.seen);
+    const areMessages = earlier.kind === 'message' && choice.kind === 'message';
+    // In a loop, an optional arrow may first occur in a later iteration than the arrow below it.
+    const isOrdered = relation.kind === 'sequential' && (!relation.sharesLoop || relation.needsEarlier);
+    // A reply is compared only with what its sender did, or each reversed call would count twice.
+    const isOwnWork = choice.kind === 'reply' && problem.arrows[at]?.from === arrow.from && at > choice.call;
+    if (isOrdered && (areMessages || isOwnWork)) reversed = Math.max(reversed, found.reversed);
+    if (!found.areCorrelated) continue;
+    if (relation.kind === 'exclusive') {
+      if (isOwn(earlier) && isOwn(choice) && !relation.sharesLoop) together = Math.max(together, 1 - Math.max(found.firstAlone, found.secondAlone));
+      continue;
+    }
+    if (relation.needsLater && isOwn(earlier)) alone = Math.max(alone, found.firstAlone);
+    if (relation.needsEarlier && isOwn(choice)) alone = Math.max(alone, found.secondAlone);
+  }
+  return (
+    unmapped +
+    WEIGHTS.reversedOrder * reversed +
+    WEIGHTS.bothBranches * together ** 2 +
+    WEIGHTS.missingCompanion * Math.sqrt(alone)
+  );
+}
+
+const isOwn = (choice: Choice): boolean => choice.kind === 'message' && !choice.isShared;
+
+/** Whether the choice shows that the arrow's branch was taken. A reply without a status fits every branch. */
+function provesBranch(arrow: Arrow | undefined, choice: Choice): boolean {
+  return choice.kind === 'message' ? !choice.isShared : choice.seen !== null && arrow?.status !== undefined;
+}
+
+/** Counts arrows that have no events although their branch was taken. Each is counted at the step that reveals it. */
+function unmappedCount({ problem: { arrows, relations: all }, mapping: { choices }, arrow, relations }: Step, choice: Choice): number {
+  const isMissing = (one: Arrow | undefined, { kind }: Choice): boolean => kind === 'none' && one?.from !== one?.to;
+  const isRequired = (at: number): boolean =>
+    choices.some(
+      (other, by) => provesBranch(arrows[by], other) && (by < at ? all[at]?.[by]?.needsLater : all[by]?.[at]?.needsEarlier),
+    );
+  if (isMissing(arrow, choice)) return Number(isRequired(choices.length));
+  if (!provesBranch(arrow, choice)) return 0;
+  return choices.filter((other, at) => isMissing(arrows[at], other) && relations[at]?.needsEarlier && !isRequired(at)).length;
+}
+
+/** Counts the calls that a mapped call makes in the sample, but that no arrow stands for. */
+export function undrawnCalls({ nodes }: MappingProblem, { choices }: Mapping): number {
+  const mapped = new Set<CallNode | null>(choices.flatMap((choice) => (choice.kind === 'message' ? [asParent(choice.node)] : [])));
+  return nodes.filter((node) => node.kind === 'call' && mapped.has(node.parent) && !mapped.has(node)).length;
+}
+
+/** Prefers the endpoint that the diagram describes most completely. */
+export const coverageScore = (problem: MappingProblem, mapping: Mapping): number =>
+  WEIGHTS.undrawnChild * Math.sqrt(undrawnCalls(problem, mapping));

@@ -1,0 +1,148 @@
+import { EXTERNAL_CALLER } from '../../trace/index.ts';
+import { isInLoop, type Arrow } from './arrows.ts';
+import { asParent, type CallNode } from './call-tree.ts';
+import { cached } from './occurrences.ts';
+import type { Choice, Mapping, MappingProblem } from './problem.ts';
+import { consistencyScore, coverageScore, ownScore, positionScorer, WEIGHTS, type Step } from './scoring.ts';
+
+/** Partial mappings kept after each arrow, by default. */
+export const SEARCH_WIDTH = 200;
+/** Above this many arrows the beam narrows, so that the work stays about constant. */
+const FULL_WIDTH_ARROWS = 40;
+
+interface Option {
+  readonly choice: Choice;
+  readonly gain: number;
+}
+
+/** Finds the best mappings of arrows to call tree nodes, best first, by beam search from the top of the diagram. */
+export function searchMappings(problem: MappingProblem, searchWidth = SEARCH_WIDTH): readonly Mapping[] {
+  const width = Math.ceil(searchWidth * Math.min(1, (FULL_WIDTH_ARROWS / problem.arrows.length) ** 2));
+  let beam: readonly Mapping[] = [{ choices: [], names: problem.knownNames, score: 0 }];
+  for (const [at, arrow] of problem.arrows.entries()) {
+    const ownScores = new Map<CallNode, number>();
+    beam = beam
+      .flatMap((mapping) => {
+        const step = { problem, mapping, arrow, relations: problem.relations[at] ?? [] };
+        return optionsFor(step, ownScores).map(({ choice, gain }) => ({
+          mapping,
+          choice,
+          score: mapping.score + gain + consistencyScore(step, choice),
+        }));
+      })
+      .sort(byScore)
+      .slice(0, width)
+      .map(({ mapping, choice, score }) => ({ ...extend(mapping, arrow, choice), score }));
+  }
+  return beam.map((mapping) => ({ ...mapping, score: mapping.score + coverageScore(problem, mapping) })).sort(byScore);
+}
+
+const byScore = (a: { readonly score: number }, b: { readonly score: number }): number => b.score - a.score;
+
+const extend = ({ choices, names }: Mapping, { from, to }: Arrow, choice: Choice): Omit<Mapping, 'score'> => ({
+  choices: [...choices, choice],
+  names: choice.kind === 'message' ? new Map(names).set(from, choice.node.from).set(to, choice.node.to) : names,
+});
+
+function optionsFor(step: Step, ownScores: Map<CallNode, number>): readonly Option[] {
+  const incoming = openIncoming(step);
+  const handled = incoming.map((at) => step.mapping.choices[at]).findLast((choice) => choice?.kind === 'message');
+  const positionScore = positionScorer(step, handled && asParent(handled.node));
+  const messages = step.problem.nodes.flatMap((node): Option[] => {
+    const names = namesScore(step, node);
+    if (names === null || !isPlausible(step, node)) return [];
+    const seen = step.problem.statistics.repetitionsOf(node)[timesUsed(step, node)];
+    if (seen === undefined) return [];
+    const own = cached(ownScores, node, () => ownScore(step.problem, step.arrow, node));
+    const isShared = step.mapping.choices.some((other) => other.seen === seen);
+    const choice = { kind: 'message', node, seen, isShared } as const;
+    return [{ choice, gain: (isShared ? sharedScore(step, node) : own) + names + positionScore(node) }];
+  });
+  return [replyOption(step, incoming) ?? { choice: { kind: 'none', seen: null }, gain: 0 }, ...messages];
+}
+
+/** The arrows above that lead to this arrow's sender on its path, and have no reply yet. */
+function openIncoming({ problem, mapping: { choices }, arrow, relations }: Step): readonly number[] {
+  const open = new Set<number>();
+  for (const [at, choice] of choices.entries()) {
+    const earlier = problem.arrows[at];
+    if (earlier === undefined || relations[at]?.kind !== 'sequential') continue;
+    if (choice.kind !== 'reply') {
+      if (earlier.to === arrow.from && earlier.from !== earlier.to) open.add(at);
+    } else if (relations[at].needsEarlier || isInEveryBranch(problem, choices, at)) open.delete(choice.call);
+  }
+  return [...open];
+}
+
+/** A reply in an `opt` leaves the call open below it. Replies in several branches of an `alt` close it. */
+function isInEveryBranch({ relations }: MappingProblem, choices: readonly Choice[], at: number): boolean {
+  const callOf = (choice: Choice | undefined): number => (choice?.kind === 'reply' ? choice.call : -1);
+  return (relations[at] ?? []).some(({ kind }, other) => kind === 'exclusive' && callOf(choices[other]) === callOf(choices[at]));
+}
+
+/** Reads the arrow as the reply to the latest open call in the other direction. A solid arrow needs a reply in the sample. */
+function replyOption({ problem, mapping, arrow }: Step, incoming: readonly number[]): Option | undefined {
+  const isDashed = arrow.drawn.style === 'dashed';
+  const call = incoming.findLast((at) => {
+    const [earlier, choice] = [problem.arrows[at], mapping.choices[at]];
+    if (earlier?.from !== arrow.to || earlier.isOneWay || earlier.drawn.style !== 'solid') return false;
+    return choice?.kind !== 'message' || choice.node.kind === 'call';
+  });
+  if (call === undefined || (!isDashed && arrow.template !== undefined)) return undefined;
+  const answered = mapping.choices[call];
+  const calls = answered?.seen ?? null;
+  if (!isDashed && calls?.events.some((event) => problem.tree.replies.has(event)) !== true) return undefined;
+  const seen = calls === null ? null : problem.repliesTo(calls, arrow);
+  const isNew = seen !== null && answered?.kind === 'message' && !answered.isShared;
+  return { choice: { kind: 'reply', call, seen }, gain: isNew ? WEIGHTS.reply : 0 };
+}
+
+/** The score for the participant names that this node implies, or null if they conflict with earlier choices. */
+function namesScore({ problem, mapping: { names }, arrow }: Step, node: CallNode): number | null {
+  if ((arrow.from === arrow.to) !== (node.from === node.to)) return null;
+  if ((names.get(arrow.from) ?? node.from) !== node.from || (names.get(arrow.to) ?? node.to) !== node.to) return null;
+  if (node.delivery !== undefined && [...names.values()].includes(node.delivery.from)) return null;
+  let score = 0;
+  for (const [lifeline, name] of new Map([[arrow.from, node.from], [arrow.to, node.to]])) {
+    if (names.has(lifeline)) continue;
+    score += WEIGHTS.name * problem.nameScore(lifeline, name);
+    if (![...names.values()].includes(name)) continue;
+    // Two databases can both be traced as `postgresql`, and all callers without spans have one name.
+    if (problem.nameSimilarity(lifeline, name) < 0.5 && name !== EXTERNAL_CALLER) return null;
+    score += WEIGHTS.sharedName;
+  }
+  return score;
+}
+
+/** Frameworks emit many internal spans, so position alone is not enough for a self-message. */
+function isPlausible({ problem, arrow }: Step, node: CallNode): boolean {
+  const { contradicts, sharesWord, isExact } = problem.labelSimilarity(arrow, node);
+  return !contradicts && (arrow.from !== arrow.to || sharesWord || isExact);
+}
+
+/** How many occurrences of the node the arrows above consume on this arrow's path. A loop consumes all of them. */
+function timesUsed({ problem, mapping, arrow, relations }: Step, node: CallNode): number {
+  const used = new Set<Choice['seen']>();
+  for (const [at, choice] of mapping.choices.entries()) {
+    const earlier = problem.arrows[at];
+    if (choice.kind !== 'message' || choice.node !== node || relations[at]?.kind === 'exclusive') continue;
+    // Repeated requests to an entry point are usually separate runs.
+    const isExhausted = node.parent === null || (earlier !== undefined && isInLoop(earlier));
+    const isNamed = earlier?.drawn.text === arrow.drawn.text || problem.labelSimilarity(arrow, node).isExact;
+    if (isExhausted && !isNamed) return Infinity;
+    used.add(choice.seen);
+  }
+  return used.size;
+}
+
+/**
+ * Two branches may make the same call: "mark as paid" and "mark as failed" are both `UPDATE orders`. But the sample may also
+ * never take the second branch. So unless the label names the call, this pays only if other arrows of the branch have events.
+ */
+function sharedScore({ problem, mapping, arrow }: Step, node: CallNode): number {
+  const isRepeatedLabel = mapping.choices.some(
+    (choice, at) => choice.kind === 'message' && choice.node === node && problem.arrows[at]?.drawn.text === arrow.drawn.text,
+  );
+  const { isExact, words } = problem.labelSimilarity(arrow, node);
+  return isRepeatedLabel || isExact ? WEIGHTS.message : WEIGHTS.sharedEvents * (2 - words);
+}

@@ -1,0 +1,75 @@
+import { arrowsSeen, check } from '../checker/index.ts';
+import { compileContract, readBinding, type Contract } from '../contract/index.ts';
+import type { Diagram } from '../diagram/index.ts';
+import { maskData } from '../secrets/index.ts';
+import type { Trace } from '../trace/index.ts';
+import type { Outcome } from '../verdict/index.ts';
+
+/** The result of checking the sample against the binding or diagram that was inferred from it. */
+export interface SampleCheck {
+  readonly outcome: Outcome;
+  readonly instances: number;
+  readonly conforming: number;
+  /** The first violation, or why there is no definite result. */
+  readonly problem?: string;
+}
+
+/** A contract and how it fared on the sample. */
+export interface Verified {
+  readonly contract: Contract;
+  readonly sample: SampleCheck;
+  /** The arrows that match an event, by index. */
+  readonly matched: ReadonlySet<number>;
+}
+
+/** The result of one inference method. Arrows are listed by line. */
+export interface Inferred extends Verified {
+  /** The binding, without its header. */
+  readonly lines: readonly string[];
+  readonly open: readonly number[];
+  readonly orderOnly: readonly number[];
+  readonly isShapeOnly?: boolean;
+  readonly areRunsMixed?: boolean;
+}
+
+const FILE = 'inferred.bindings.yaml';
+
+/** Compiles a diagram with the lines of a binding, and returns the numbers of the lines that have errors. */
+export function compileChecked(diagram: Diagram, lines: readonly string[]): { readonly contract: Contract; readonly errors: readonly number[] } {
+  const read = readBinding(`${lines.join('\n')}\n`, FILE);
+  const isValid = read.diagnostics.every(({ severity }) => severity !== 'error');
+  const compiled = compileContract(diagram, isValid ? read.value : []);
+  const errors = [...read.diagnostics, ...compiled.diagnostics].filter(({ file, severity }) => file === FILE && severity === 'error');
+  return { contract: compiled.value, errors: errors.map(({ line }) => line) };
+}
+
+/** Compiles a diagram with the lines of a binding. Returns null if they have an error. */
+export function compileLines(diagram: Diagram, lines: readonly string[]): Contract | null {
+  const { contract, errors } = compileChecked(diagram, lines);
+  return errors.length === 0 ? contract : null;
+}
+
+/** Checks the sample against a contract. */
+export function verify(contract: Contract, trace: Trace): Verified {
+  const { outcome, instances, unlisted = 0, reason } = check(contract, trace);
+  const failed = instances.filter((instance) => instance.outcome !== 'conforms');
+  const first = maskData(failed.find(({ violations }) => violations.length > 0) ?? failed[0]);
+  const problem = first?.violations[0]?.text ?? first?.reason ?? maskData(reason);
+  const total = instances.length + unlisted;
+  return {
+    contract,
+    sample: { outcome, instances: total, conforming: total - failed.length, ...(problem === undefined ? {} : { problem }) },
+    matched: arrowsSeen(contract, trace),
+  };
+}
+
+export const conformingShare = ({ sample }: Verified): number => sample.conforming / Math.max(1, sample.instances);
+
+/** For example `the sample conforms (20 instances)`. */
+export function describeSample({ outcome, instances, conforming }: SampleCheck): string {
+  const all = `${instances} instance${instances === 1 ? '' : 's'}`;
+  if (outcome === 'conforms') return `the sample conforms (${all})`;
+  if (outcome === 'vacuous') return 'the sample does not exercise this diagram';
+  const result = outcome === 'violates' ? 'the sample violates the diagram' : `the check of the sample is ${outcome}`;
+  return `${result} (${conforming} of ${all} conforming)`;
+}
