@@ -47,7 +47,7 @@ describe('asdrawn bind', () => {
     const { code, said } = await run('bind', 'login.mmd', '--trace', 't.ndjson');
     expect(code).toBe(0);
     expect(said).toMatch(
-      /4 of 4 arrows have events in this trace\nwritten: login.bindings.yaml\nnext: asdrawn check login.mmd --trace t.ndjson\n/,
+      /4 of 4 arrows have events in this trace\n {2}the sample conforms \(1 instance\)\nwritten: login.bindings.yaml\nnext: asdrawn check login.mmd --trace t.ndjson\n/,
     );
     expect((await run('check', 'login.mmd', '--trace', 't.ndjson')).code).toBe(0);
   });

@@ -1,73 +1,89 @@
 import { inlineReferences } from '../contract/index.ts';
-import { printable, type Diagnostic } from '../diagnostics/index.ts';
-import { firstBinding, type BindingText } from '../scaffold/index.ts';
-import { readTraceText } from '../trace/index.ts';
-import { exists, problem, readText, writeText } from './files.ts';
+import { printable } from '../diagnostics/index.ts';
+import type { Diagram } from '../diagram/index.ts';
+import { firstBinding, mergeBindings, type BindingText } from '../scaffold/index.ts';
+import { bindingFileOf, findBindingFile } from './binding-file.ts';
+import { exists, outputProblem, problem, readText, type Problem } from './files.ts';
+import { writeWithBackup } from './generate/backup.ts';
+import { bindingSummary } from './generate/binding-summary.ts';
+import { emptySample, fail, withSample, type SampleOptions } from './generate/sample-input.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
-import { bindingFileOf } from './binding-file.ts';
 import { shellWord } from './shell-word.ts';
 import { readDiagrams } from './specs.ts';
 import { tell } from './tell.ts';
+import { traceArguments } from './trace-input.ts';
 
-export interface BindOptions {
-  readonly trace: string;
-  /** `-`: print it. Default: beside the spec, where the other commands find it. */
+export interface BindOptions extends SampleOptions {
+  /** `-` prints the binding. Default: next to the spec, where the other commands find it. */
   readonly out?: string;
   readonly diagram?: string;
-  /** Overwrite a file that is there. */
+  /** Replace an existing binding, keeping a backup. */
   readonly force?: boolean;
+  readonly searchWidth?: number;
 }
 
-/** `asdrawn bind SPEC --trace FILE`: writes a first binding, guessed from the trace. */
-export async function bindCommand(io: Io, spec: string, options: BindOptions): Promise<number> {
-  const { diagrams: read, all, diagnostics, sources } = await readDiagrams([spec], options.diagram);
-  const inlined = read.map((diagram) => inlineReferences(diagram, all));
-  const diagrams = inlined.map(({ value }) => value);
-  const text = options.trace === '-' ? await io.readStdin() : await readText(options.trace);
-  const source = options.trace === '-' ? '<stdin>' : options.trace;
-  const trace = typeof text === 'string' ? readTraceText(text, source) : null;
-  const out = options.out ?? bindingFileOf(spec);
-  const found: Diagnostic[] = [
-    ...diagnostics,
-    ...inlined.flatMap((one) => one.diagnostics),
-    ...(trace?.diagnostics ?? []),
-  ];
-  if (typeof text !== 'string') found.push(text.problem);
-  else sources.set(source, text);
-  if (new Set(all.map(({ file }) => file)).size > 1)
-    found.push(problem('CLI122', spec, 'a binding belongs to one file, and this is a folder', 'name the file').problem);
-  if (out !== '-' && options.force !== true && (await exists(out)))
-    found.push(
-      problem(
-        'CLI123',
-        out,
-        'this file is there already, and is not overwritten',
-        'add --force, --out FILE, or --out - to print',
-      ).problem,
-    );
-  if (tell(io, found, sources) || trace === null) return EXIT_AUTHOR_ERROR;
-  const bindings = diagrams.map((diagram) => firstBinding(diagram, trace.value, { isOneOfSeveral: all.length > 1 }));
-  const written = bindings.map((binding) => binding.text).join('---\n');
-  if (out === '-') {
-    io.out(written);
+interface Bound {
+  readonly diagram: Diagram;
+  readonly binding: BindingText;
+}
+
+/**
+ * `asdrawn bind`: writes a binding inferred from a sample trace. `print` receives the YAML for `--out -`. Its values are
+ * already masked, and masking it again as text would corrupt an entry such as `Get token: ...`.
+ */
+export async function bindCommand(io: Io, spec: string, options: BindOptions, print: Io['out']): Promise<number> {
+  const { diagrams, all, diagnostics, sources } = await readDiagrams([spec], options.diagram);
+  const inlined = withoutProse(diagrams).map((diagram) => inlineReferences(diagram, all));
+  if (tell(io, [...diagnostics, ...inlined.flatMap((one) => one.diagnostics)], sources)) return EXIT_AUTHOR_ERROR;
+  const [file = spec, ...others] = new Set(all.map((diagram) => diagram.file));
+  if (others.length > 0) return fail(io, problem('CLI122', spec, 'a binding belongs to one file, and this is a folder', 'name the file'));
+  const usual = (await findBindingFile(file)) ?? bindingFileOf(file);
+  const out = options.out ?? usual;
+  const refused = await refusalOf(out, options, [...sources.keys(), ...[options.trace ?? []].flat()]);
+  if (refused !== null) return fail(io, refused);
+  return withSample(io, options, sources.keys(), async (trace, files) => {
+    if (trace.events.length === 0 && options.trace === undefined) return fail(io, emptySample(out));
+    const settings = { ...options, isOneOfSeveral: all.length > 1 };
+    const bound = inlined.map(({ value: diagram }) => ({ diagram, binding: firstBinding(diagram, trace, settings) }));
+    if (out === '-') {
+      print(joined(bound));
+      return 0;
+    }
+    // Checked again, since a trace folder or the traced command may have produced this file.
+    const text = (await refusalOf(out, options, files)) ?? (bound.length < all.length ? await merged(out, bound) : joined(bound));
+    if (typeof text !== 'string') return fail(io, text);
+    for (const { diagram, binding } of bound) io.out(bindingSummary(diagram.name, binding));
+    const failed = await writeWithBackup(io, out, text);
+    if (failed !== null) return fail(io, failed);
+    const flags = [...(out === usual ? [] : ['--binding', out]), ...(options.diagram === undefined ? [] : ['--diagram', options.diagram])];
+    io.out(`written: ${printable(out)}\nnext: ${io.command} check ${[spec, ...flags].map(shellWord).join(' ')} ${traceArguments(options)}\n`);
     return 0;
-  }
-  const failed = await writeText(out, written);
-  if (failed !== null) return tell(io, [failed.problem], sources) ? EXIT_AUTHOR_ERROR : 0;
-  for (const [index, binding] of bindings.entries())
-    io.out(`${printable(diagrams[index]?.name ?? spec)}: ${summaryOf(binding)}\n`);
-  io.out(
-    `written: ${printable(out)}\nnext: ${io.command} check ${shellWord(spec)} --trace ${shellWord(options.trace)}\n`,
-  );
-  return 0;
+  });
 }
 
-function summaryOf({ arrows, matched, open, unseen, areRunsMixed }: BindingText): string {
-  const lines = (some: readonly number[]): string => `line${some.length === 1 ? '' : 's'} ${some.join(', ')}`;
-  const rest = [
-    ...(open.length === 0 ? [] : [`; left open: ${lines(open)}`]),
-    ...(unseen.length === 0 ? [] : [`; no event as drawn: ${lines(unseen)}`]),
-    ...(areRunsMixed === true ? ['; but nothing tells runs apart that go on beside each other: see the file'] : []),
-  ];
-  return `${matched} of ${arrows} arrows have events in this trace${rest.join('')}`;
+/** A binding turns a numbered list into a contract. Next to real diagrams, that takes `--diagram`. */
+function withoutProse(diagrams: readonly Diagram[]): readonly Diagram[] {
+  const drawn = diagrams.filter(({ dialect }) => dialect !== 'steps');
+  return drawn.length > 0 ? drawn : diagrams;
+}
+
+async function refusalOf(out: string, { force }: BindOptions, inputs: readonly string[]): Promise<Problem | null> {
+  if (out === '-') return null;
+  if (force === true || !(await exists(out))) return outputProblem([out], inputs);
+  const hint = 'add --force to replace a binding and keep a backup, or use --out FILE, or --out - to print';
+  return problem('CLI123', out, 'this file already exists', hint);
+}
+
+const joined = (bound: readonly Bound[]): string => bound.map(({ binding }) => binding.text).join('---\n');
+
+/** The existing file with only these diagrams' bindings replaced. */
+async function merged(file: string, bound: readonly Bound[]): Promise<string | Problem> {
+  const existing = (await exists(file)) ? await readText(file) : '';
+  if (typeof existing !== 'string') return existing;
+  const text = bound.reduce<string | null>(
+    (before, { diagram, binding }) => (before === null ? null : mergeBindings(before, diagram, binding.text)),
+    existing,
+  );
+  const message = "this file is not valid YAML, so the other diagrams' bindings cannot be kept";
+  return text ?? problem('CLI503', file, message, 'fix the file first, or use --out - to print the new binding');
 }

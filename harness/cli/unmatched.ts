@@ -6,13 +6,14 @@ import { bindingFileOf } from './binding-file.ts';
 import type { Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
 import type { LoadedSpecs } from './specs.ts';
+import { traceArguments, type TraceOptions } from './trace-input.ts';
 
-/** After a verdict: for each spec the arrows that nothing matched, what they could be, and the lines that would say so. */
+/** Prints each spec's unmatched arrows, with candidate events and suggested binding entries. */
 export function tellUnmatched(
   io: Io,
   { specs }: LoadedSpecs,
   { run, trace }: { readonly run: RunVerdict; readonly trace: Trace },
-  { trace: traceFile, binding }: { readonly trace?: string; readonly binding?: string },
+  options: TraceOptions & { readonly binding?: string },
 ): void {
   const names = specNames(run.specs);
   for (const [index, { diagram, contract }] of specs.entries()) {
@@ -22,8 +23,8 @@ export function tellUnmatched(
     const text = unmatchedText(diagram, contract, trace, {
       unseen,
       ...(names[index] === undefined ? {} : { name: names[index] }),
-      bindingFile: binding ?? bindingFileOf(file),
-      command: `${io.command} bind ${shellWord(file)} --trace ${shellWord(traceFile ?? 'FILE')}`,
+      bindingFile: options.binding ?? contract.binding ?? bindingFileOf(file),
+      command: `${io.command} bind ${shellWord(file)} ${traceArguments(options)}`,
     });
     if (text !== '') io.out(`\n${text}`);
   }

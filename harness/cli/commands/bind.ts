@@ -1,21 +1,31 @@
 import type { Command } from 'commander';
 import type { BindOptions } from '../bind-command.ts';
+import { addSampleOptions } from '../generate/sample-options.ts';
+import { positiveCount } from '../trace-sources/receiver-options.ts';
 import { examples, type CommandContext } from './definition.ts';
 import { once } from './option-values.ts';
 
 /** Adds `asdrawn bind`. */
-export function addBindCommand(program: Command, { io, exitWith }: CommandContext): void {
-  program
+export function addBindCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
+  const command = program
     .command('bind')
     .description('write a binding, inferred from a sample trace')
     .argument('<spec>', 'file with diagrams')
-    .requiredOption('--trace <file>', 'trace file (NDJSON), or - for standard input', once)
-    .option('--out <file>', 'file to write, or - to print; default: next to the spec', once)
-    .option('--diagram <name>', 'use only the diagram with this name', once)
-    .option('--force', 'overwrite an existing file')
-    .addHelpText('after', examples('bind docs/checkout.md --trace trace.ndjson'))
+    .option('--out <file>', 'file to write, or - to print (default: next to the spec)', once)
+    .option('--diagram <name>', "bind only this diagram, and keep the other diagrams' bindings", once)
+    .option('--force', 'replace an existing binding, and keep a copy as FILE.bak')
+    .option('--search-width <n>', 'candidate mappings to keep after each arrow (default: 200)', positiveCount);
+  addSampleOptions(command)
+    .addHelpText(
+      'after',
+      examples(
+        'bind docs/checkout.md -- npm run test:integration',
+        'bind docs/checkout.md --trace spans.jsonl --out -',
+        'bind docs/flows.md --diagram Refund --force --trace spans.jsonl',
+      ),
+    )
     .action(async (spec: string, options: BindOptions) => {
       const { bindCommand } = await import('../bind-command.ts');
-      await exitWith(bindCommand(io, spec, options));
+      await exitWith(bindCommand(io, spec, options, unmaskedOut));
     });
 }

@@ -1,0 +1,32 @@
+import { printable } from '../../diagnostics/index.ts';
+import { describeSample, type BindingText, type SampleCheck } from '../../scaffold/index.ts';
+
+const listLines = (label: string, lines: readonly number[] = []): readonly string[] =>
+  lines.length === 0 ? [] : [`${label}: line${lines.length === 1 ? '' : 's'} ${lines.join(', ')}`];
+
+/** The result of checking the sample, and the first problem if there is one. */
+export const sampleLines = (sample: SampleCheck): readonly string[] => [
+  describeSample(sample),
+  ...(sample.problem === undefined || sample.outcome === 'vacuous' ? [] : [`first problem: ${sample.problem}`]),
+];
+
+/** A heading with indented details, safe to print. */
+export const paragraph = (heading: string, details: readonly string[]): string =>
+  [heading, ...details.map((line) => `  ${line}`)].map((line) => `${printable(line)}\n`).join('');
+
+/** What was inferred for one diagram, and what to review. */
+export function bindingSummary(name: string, binding: BindingText): string {
+  const { arrows, matched, open, unseen, orderOnly, unobservable, sample } = binding;
+  const counts = [
+    `${matched} of ${arrows} arrows have events in this trace`,
+    ...listLines('left open', open),
+    ...listLines('no event as drawn', unseen),
+  ];
+  return paragraph(`${name}: ${counts.join('; ')}`, [
+    ...(sample === undefined ? [] : sampleLines(sample)),
+    ...listLines('mapped by order alone, please review', orderOnly),
+    ...listLines('marked unobservable, so not checked', unobservable),
+    ...(binding.isShapeOnly === true ? ['few labels resemble their events: make sure that the sample shows this flow'] : []),
+    ...(binding.areRunsMixed === true ? ['concurrent runs cannot be separated: record a trace ID or an ID attribute'] : []),
+  ]);
+}

@@ -1,0 +1,42 @@
+import { firstEvents, SAMPLE_EVENTS } from '../../scaffold/index.ts';
+import { collectTrace, type Trace } from '../../trace/index.ts';
+import { outputProblem, problem, type Problem } from '../files.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { tell } from '../tell.ts';
+import { withTrace } from '../trace-input.ts';
+import type { TraceOptions } from '../trace-sources/types.ts';
+
+/** The flags of the commands that learn from a sample trace. */
+export interface SampleOptions extends TraceOptions {
+  readonly sampleEvents?: number;
+}
+
+/** Reads the start of a trace and passes it to `use`, with the files that it came from. */
+export async function withSample(
+  io: Io,
+  options: SampleOptions,
+  specs: Iterable<string>,
+  use: (trace: Trace, files: readonly string[]) => Promise<number>,
+): Promise<number> {
+  const refused = await outputProblem([options.saveTrace], specs);
+  if (refused !== null) return fail(io, refused);
+  return withTrace(io, options, async ({ source, sources, files, isOver }) => {
+    const { sampleEvents = SAMPLE_EVENTS } = options;
+    const { value, diagnostics } = await collectTrace(source, sampleEvents + 1);
+    if (tell(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
+    const isTruncated = value.events.length > sampleEvents;
+    if (isTruncated) io.err(`note: using the first ${sampleEvents} events of the trace; raise --sample-events to use more\n`);
+    const ended = isTruncated ? source.isBatchedByTrace === true : isOver;
+    return use(firstEvents({ ...value, ended }, sampleEvents), [files, options.saveTrace ?? []].flat());
+  });
+}
+
+/** Prints an error and returns the exit code for it. */
+export function fail(io: Io, error: Problem): number {
+  tell(io, [error.problem], new Map());
+  return EXIT_AUTHOR_ERROR;
+}
+
+/** The error for an output that would be based on no events. */
+export const emptySample = (output: string): Problem =>
+  problem('CLI501', output, 'not written, because the trace has no events', 'use a trace or command that exercises the system');
