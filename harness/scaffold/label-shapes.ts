@@ -33,7 +33,8 @@ export function printShape(
   return `${method === null ? '' : `${method} `}${text.join('')}`;
 }
 
-const SEPARATOR = /([\s/:,;()[\]="'`|]+)/u;
+/** A dot separates only next to a number, as in the topic `order.17.created`. */
+const SEPARATOR = /([\s/:,;()[\]="'`|]+|(?<=\p{L})\.(?=\d)|(?<=\.\d{1,20})\.(?=\p{L}))/u;
 const ROUTE_PARAMETER = /^(?::(\w+)\??|\{(\w+)[^}]*\}|<(?:\w+:)?(\w+)>|\[(\w+)\]|\*+)$/u;
 /** Words that contain a digit but are not IDs. */
 const NUMBERED_NAME = /^(?:v\d+(?:\.\d+)*(?:(?:alpha|beta)\d*)?|\d\.\d|oauth\d|saml2|s3|ec2|[23](?:fa|ds)|[a-z]\d{1,2}[a-z]|ipv\d|sha\d+)$/iu;
