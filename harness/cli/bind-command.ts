@@ -36,7 +36,8 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   const inlined = withoutProse(diagrams).map((diagram) => inlineReferences(diagram, all));
   if (tell(io, [...diagnostics, ...inlined.flatMap((one) => one.diagnostics)], sources)) return EXIT_AUTHOR_ERROR;
   const [file = spec, ...others] = new Set(all.map((diagram) => diagram.file));
-  if (others.length > 0) return fail(io, problem('CLI122', spec, 'a binding belongs to one file, and this is a folder', 'name the file'));
+  if (others.length > 0)
+    return fail(io, problem('CLI122', spec, 'a binding belongs to one file, and this is a folder', 'name the file'));
   const usual = (await findBindingFile(file)) ?? bindingFileOf(file);
   const out = options.out ?? usual;
   const refused = await refusalOf(out, options, [...sources.keys(), ...[options.trace ?? []].flat()]);
@@ -50,13 +51,19 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       return 0;
     }
     // Checked again, since a trace folder or the traced command may have produced this file.
-    const text = (await refusalOf(out, options, files)) ?? (bound.length < all.length ? await merged(out, bound) : joined(bound));
+    const text =
+      (await refusalOf(out, options, files)) ?? (bound.length < all.length ? await merged(out, bound) : joined(bound));
     if (typeof text !== 'string') return fail(io, text);
     for (const { diagram, binding } of bound) io.out(bindingSummary(diagram.name, binding));
     const failed = await writeWithBackup(io, out, text);
     if (failed !== null) return fail(io, failed);
-    const flags = [...(out === usual ? [] : ['--binding', out]), ...(options.diagram === undefined ? [] : ['--diagram', options.diagram])];
-    io.out(`written: ${printable(out)}\nnext: ${io.command} check ${[spec, ...flags].map(shellWord).join(' ')} ${traceArguments(options)}\n`);
+    const flags = [
+      ...(out === usual ? [] : ['--binding', out]),
+      ...(options.diagram === undefined ? [] : ['--diagram', options.diagram]),
+    ];
+    io.out(
+      `written: ${printable(out)}\nnext: ${io.command} check ${[spec, ...flags].map(shellWord).join(' ')} ${traceArguments(options)}\n`,
+    );
     return 0;
   });
 }
@@ -69,7 +76,7 @@ function withoutProse(diagrams: readonly Diagram[]): readonly Diagram[] {
 
 async function refusalOf(out: string, { force }: BindOptions, inputs: readonly string[]): Promise<Problem | null> {
   if (out === '-') return null;
-  if (force === true || !(await exists(out))) return outputProblem([out], inputs);
+  if (force === true || !(await exists(out))) return outputProblem([out], inputs, { replaces: 'binding' });
   const hint = 'add --force to replace a binding and keep a backup, or use --out FILE, or --out - to print';
   return problem('CLI123', out, 'this file already exists', hint);
 }

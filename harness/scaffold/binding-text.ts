@@ -22,11 +22,23 @@ export function inferFromWords(diagram: Diagram, sample: Sample): Inferred {
   let entries = entriesOf(made.contract, made.proposals);
   for (;;) {
     const written = new Set(entries.flatMap(({ proposals }) => proposals));
-    const lines = bodyLines(made, entries, made.proposals.filter((proposal) => !written.has(proposal)));
+    const lines = bodyLines(
+      made,
+      entries,
+      made.proposals.filter((proposal) => !written.has(proposal)),
+    );
     const { contract, errors } = compileChecked(diagram, lines);
-    const kept = entries.filter(({ address }) => !errors.some((line) => lines[line - 1]?.startsWith(`  ${scalar(address)}:`)));
+    const kept = entries.filter(
+      ({ address }) => !errors.some((line) => lines[line - 1]?.startsWith(`  ${scalar(address)}:`)),
+    );
     if (kept.length === entries.length)
-      return { ...verify(contract, sample.trace), lines, open, orderOnly: [], areRunsMixed: made.areRunsMixed === true };
+      return {
+        ...verify(contract, sample.trace),
+        lines,
+        open,
+        orderOnly: [],
+        areRunsMixed: made.areRunsMixed === true,
+      };
     entries = kept;
   }
 }

@@ -43,7 +43,11 @@ export interface BindingText {
  * Infers a binding for a diagram from a sample trace, and checks the sample with it. The text is always a valid binding;
  * arrows that could not be mapped appear as comments.
  */
-export function firstBinding(diagram: Diagram, trace: Trace, options: BindingTextOptions = { isOneOfSeveral: false }): BindingText {
+export function firstBinding(
+  diagram: Diagram,
+  trace: Trace,
+  options: BindingTextOptions = { isOneOfSeveral: false },
+): BindingText {
   const sample = sampleOf(trace, options.sampleEvents);
   const fileOf = (notes: readonly string[], lines: readonly string[]): string =>
     [
@@ -67,11 +71,13 @@ export function firstBinding(diagram: Diagram, trace: Trace, options: BindingTex
 /** Structure decides where the sample has it. Words also find relayed messages and nested keys, so they win if they do better. */
 export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): Inferred {
   const byStructure = inferFromStructure(diagram, sample, searchWidth);
-  if (sample.hasStructure && byStructure?.sample.outcome === 'conforms' && byStructure.open.length === 0) return byStructure;
+  if (sample.hasStructure && byStructure?.sample.outcome === 'conforms' && byStructure.open.length === 0)
+    return byStructure;
   const byWords = inferFromWords(diagram, sample);
   if (byStructure === null) return byWords;
   const quality = (one: Inferred): number => one.matched.size * (1 + conformingShare(one));
-  if (!sample.hasStructure) return conformingShare(byStructure) === 1 && quality(byStructure) > quality(byWords) ? byStructure : byWords;
+  if (!sample.hasStructure)
+    return conformingShare(byStructure) === 1 && quality(byStructure) > quality(byWords) ? byStructure : byWords;
   const hasTraceIds = sample.trace.events.every(({ event }) => event.traceId !== undefined);
   const needsRelay = byWords.contract.messages.some(({ match }) => match.via !== undefined);
   return (needsRelay || !hasTraceIds) && quality(byWords) > quality(byStructure) ? byWords : byStructure;
@@ -82,7 +88,10 @@ function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): In
   const verified = verify(compileContract(diagram, []).value, sample.trace);
   return {
     ...verified,
-    lines: [comment('No flow in the sample fits this diagram. The closest one would need:'), ...lines.map((line) => `# ${line}`)],
+    lines: [
+      comment('No flow in the sample fits this diagram. The closest one would need:'),
+      ...lines.map((line) => `# ${line}`),
+    ],
     open: verified.contract.drawn.filter(({ index }) => !verified.matched.has(index)).map(({ line }) => line),
     orderOnly: [],
   };
@@ -90,7 +99,15 @@ function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): In
 
 type Summary = Required<Omit<BindingText, 'text'>>;
 
-function summarize({ contract, matched, open, orderOnly, sample, isShapeOnly = false, areRunsMixed = false }: Inferred): Summary {
+function summarize({
+  contract,
+  matched,
+  open,
+  orderOnly,
+  sample,
+  isShapeOnly = false,
+  areRunsMixed = false,
+}: Inferred): Summary {
   const excluded = new Set(contract.notes.flatMap(({ kind, drawn }) => (kind === 'unobservable' ? [drawn] : [])));
   const rest = contract.drawn.filter(({ index, line }) => !matched.has(index) && !open.includes(line));
   return {

@@ -37,7 +37,8 @@ export function printShape(
 const SEPARATOR = /([\s/:,;()[\]="'`|]+|(?<=\p{L})\.(?=\d)|(?<=\.\d{1,20})\.(?=\p{L}))/u;
 const ROUTE_PARAMETER = /^(?::(\w+)\??|\{(\w+)[^}]*\}|<(?:\w+:)?(\w+)>|\[(\w+)\]|\*+)$/u;
 /** Words that contain a digit but are not IDs. */
-const NUMBERED_NAME = /^(?:v\d+(?:\.\d+)*(?:(?:alpha|beta)\d*)?|\d\.\d|oauth\d|saml2|s3|ec2|[23](?:fa|ds)|[a-z]\d{1,2}[a-z]|ipv\d|sha\d+)$/iu;
+const NUMBERED_NAME =
+  /^(?:v\d+(?:\.\d+)*(?:(?:alpha|beta)\d*)?|\d\.\d|oauth\d|saml2|s3|ec2|[23](?:fa|ds)|[a-z]\d{1,2}[a-z]|ipv\d|sha\d+)$/iu;
 /** Labels with more tokens are not compared with each other. */
 const TOKENS_MAX = 60;
 
@@ -62,7 +63,9 @@ function requestOf({ attributes, label }: TraceEvent): { readonly method: string
 
 /** The server's route, token by token, if it describes this path. A catch-all route says nothing about IDs. */
 function routeOf({ attributes }: TraceEvent, path: readonly string[]): readonly string[] {
-  const route = String(attributes?.['http.route'] ?? '').split(/(\/)/u).filter(Boolean);
+  const route = String(attributes?.['http.route'] ?? '')
+    .split(/(\/)/u)
+    .filter(Boolean);
   const fits = route.every((text, at) => text === path[at] || (!text.includes('*') && ROUTE_PARAMETER.test(text)));
   return fits && route.length === path.length ? route : [];
 }
@@ -105,7 +108,9 @@ const isFixed = (event: TraceEvent | undefined): boolean =>
 /** Path segments that follow a collection name without being IDs. */
 const ACTIONS: ReadonlySet<string> = new Set(
   `me new all list search login logout register create update delete add remove get count status health batch bulk cancel
-   confirm validate verify check reserve release refund charge capture authorize start stop send sync import export`.split(/\s+/u),
+   confirm validate verify check reserve release refund charge capture authorize start stop send sync import export`.split(
+    /\s+/u,
+  ),
 );
 
 /** Finds IDs that look like words (`/users/alice`) by comparing labels that differ in a single token. */
@@ -130,7 +135,9 @@ function withOpenPositions(events: readonly TraceEvent[], shapes: readonly Label
     tokens: tokens.map((token, at) => {
       const { count = 0, values = new Set() } = seen[index]?.[at] ?? {};
       const isMostlyUnique = method === null && values.size >= 8 && values.size * 2 > count;
-      return isMostlyUnique || (values.size >= 3 && followsCollection(tokens, at)) ? { ...token, variable: 'id' } : token;
+      return isMostlyUnique || (values.size >= 3 && followsCollection(tokens, at))
+        ? { ...token, variable: 'id' }
+        : token;
     }),
   }));
 }

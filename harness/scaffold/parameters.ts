@@ -48,7 +48,10 @@ export function guessParameters(contract: Contract, classes: readonly EventClass
   const keys = new Map([...examples].map(([example, key]) => [key, example] as const));
   const parameters: GuessedParameter[] = [];
   for (const key of new Set([...keys.keys(), ...(best === undefined ? [] : [best.key])])) {
-    const from = expressionFor(key, trace.events.map(({ event }) => event));
+    const from = expressionFor(
+      key,
+      trace.events.map(({ event }) => event),
+    );
     if (from === null) continue;
     const name = nameFor(
       key,

@@ -1,3 +1,4 @@
+import { readPattern } from '../contract/index.ts';
 import type { EventClass, Piece } from './event-classes.ts';
 
 /** The parameter, by the attribute that has its value. */
@@ -30,13 +31,9 @@ function segment(piece: Piece, parameterOf: ParameterOf): string {
   return parameter === undefined ? '*' : `{${parameter}}`;
 }
 
-/** Plain words are an exact label; what looks like a request, or a constant of CEL, is not. */
-const PLAIN = /^[\p{L}\p{N}_][\p{L}\p{N}_ .-]*$/u;
-const CONSTANT = /^\s*(?:true|false|null)\s*$/u;
-
 /** A pattern that matches only this label. */
 export const exactPattern = (label: string): string =>
-  PLAIN.test(label) && !CONSTANT.test(label) ? label : `label == ${JSON.stringify(label)}`;
+  label.trim() !== '' && readPattern(label).kind === 'label' ? label : `label == ${JSON.stringify(label)}`;
 
 function prefixOf({ pieces }: EventClass): string {
   const end = pieces.findIndex(({ kind }) => kind === 'varies');

@@ -20,7 +20,9 @@ export function firstEvents(trace: Trace, count = SAMPLE_EVENTS): Trace {
   const events = trace.events.slice(0, count);
   const unfinished = new Set(trace.events.slice(count).map(({ event }) => event.traceId));
   const complete = events.filter(({ event }) => !unfinished.has(event.traceId));
-  return unfinished.has(undefined) || complete.length === 0 ? { ...trace, events, ended: false } : { ...trace, events: complete };
+  return unfinished.has(undefined) || complete.length === 0
+    ? { ...trace, events, ended: false }
+    : { ...trace, events: complete };
 }
 
 /** Takes the first events of a trace, and masks their secrets. */

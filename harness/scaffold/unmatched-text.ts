@@ -80,7 +80,11 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
       .flatMap((arrow) => [`  line ${arrow.line}  ${nameOf(arrow)}: matched by names below`, ...near(arrow)]),
     ...(!isBound && sample.hasStructure
       ? newBindingLines(quickInference(diagram, trace).lines, options)
-      : pasteLines({ ...made, proposals: proposals.filter(({ arrow }) => !alreadyBound.has(arrow.index)) }, isBound, options)),
+      : pasteLines(
+          { ...made, proposals: proposals.filter(({ arrow }) => !alreadyBound.has(arrow.index)) },
+          isBound,
+          options,
+        )),
   ];
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
@@ -91,7 +95,9 @@ const quickInference = (diagram: Diagram, trace: Trace): Inferred => infer(diagr
 /** Spans have enough structure to suggest a complete binding. It is shown only if it matches further arrows. */
 function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): string {
   const { lines, matched, isShapeOnly, sample } = quickInference(diagram, trace);
-  const solved = contract.drawn.filter(({ index, style }) => style === 'solid' && options.unseen.has(index) && matched.has(index));
+  const solved = contract.drawn.filter(
+    ({ index, style }) => style === 'solid' && options.unseen.has(index) && matched.has(index),
+  );
   const name = options.name ?? contract.spec.name;
   if (solved.length === 0 || (isShapeOnly === true && sample.conforming === 0)) return '';
   const head = `${name}: ${plural(solved.length, 'arrow')} that no event matched can be matched with a binding`;

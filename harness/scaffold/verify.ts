@@ -35,11 +35,16 @@ export interface Inferred extends Verified {
 const FILE = 'inferred.bindings.yaml';
 
 /** Compiles a diagram with the lines of a binding, and returns the numbers of the lines that have errors. */
-export function compileChecked(diagram: Diagram, lines: readonly string[]): { readonly contract: Contract; readonly errors: readonly number[] } {
+export function compileChecked(
+  diagram: Diagram,
+  lines: readonly string[],
+): { readonly contract: Contract; readonly errors: readonly number[] } {
   const read = readBinding(`${lines.join('\n')}\n`, FILE);
   const isValid = read.diagnostics.every(({ severity }) => severity !== 'error');
   const compiled = compileContract(diagram, isValid ? read.value : []);
-  const errors = [...read.diagnostics, ...compiled.diagnostics].filter(({ file, severity }) => file === FILE && severity === 'error');
+  const errors = [...read.diagnostics, ...compiled.diagnostics].filter(
+    ({ file, severity }) => file === FILE && severity === 'error',
+  );
   return { contract: compiled.value, errors: errors.map(({ line }) => line) };
 }
 
@@ -58,7 +63,12 @@ export function verify(contract: Contract, trace: Trace): Verified {
   const total = instances.length + unlisted;
   return {
     contract,
-    sample: { outcome, instances: total, conforming: total - failed.length, ...(problem === undefined ? {} : { problem }) },
+    sample: {
+      outcome,
+      instances: total,
+      conforming: total - failed.length,
+      ...(problem === undefined ? {} : { problem }),
+    },
     matched: arrowsSeen(contract, trace),
   };
 }

@@ -26,7 +26,11 @@ export function bindingSummary(name: string, binding: BindingText): string {
     ...(sample === undefined ? [] : sampleLines(sample)),
     ...listLines('mapped by order alone, please review', orderOnly),
     ...listLines('marked unobservable, so not checked', unobservable),
-    ...(binding.isShapeOnly === true ? ['few labels resemble their events: make sure that the sample shows this flow'] : []),
-    ...(binding.areRunsMixed === true ? ['concurrent runs cannot be separated: record a trace ID or an ID attribute'] : []),
+    ...(binding.isShapeOnly === true
+      ? ['few labels resemble their events: make sure that the sample shows this flow']
+      : []),
+    ...(binding.areRunsMixed === true
+      ? ['concurrent runs cannot be separated: record a trace ID or an ID attribute']
+      : []),
   ]);
 }

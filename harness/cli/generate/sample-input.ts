@@ -18,14 +18,15 @@ export async function withSample(
   specs: Iterable<string>,
   use: (trace: Trace, files: readonly string[]) => Promise<number>,
 ): Promise<number> {
-  const refused = await outputProblem([options.saveTrace], specs);
+  const refused = await outputProblem([options.saveTrace], specs, { replaces: 'trace' });
   if (refused !== null) return fail(io, refused);
   return withTrace(io, options, async ({ source, sources, files, isOver }) => {
     const { sampleEvents = SAMPLE_EVENTS } = options;
     const { value, diagnostics } = await collectTrace(source, sampleEvents + 1);
     if (tell(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
     const isTruncated = value.events.length > sampleEvents;
-    if (isTruncated) io.err(`note: using the first ${sampleEvents} events of the trace; raise --sample-events to use more\n`);
+    if (isTruncated)
+      io.err(`note: using the first ${sampleEvents} events of the trace; raise --sample-events to use more\n`);
     const ended = isTruncated ? source.isBatchedByTrace === true : isOver;
     return use(firstEvents({ ...value, ended }, sampleEvents), [files, options.saveTrace ?? []].flat());
   });
@@ -39,4 +40,9 @@ export function fail(io: Io, error: Problem): number {
 
 /** The error for an output that would be based on no events. */
 export const emptySample = (output: string): Problem =>
-  problem('CLI501', output, 'not written, because the trace has no events', 'use a trace or command that exercises the system');
+  problem(
+    'CLI501',
+    output,
+    'not written, because the trace has no events',
+    'use a trace or command that exercises the system',
+  );

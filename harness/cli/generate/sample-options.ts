@@ -4,4 +4,6 @@ import { positiveCount } from '../trace-sources/receiver-options.ts';
 
 /** Adds the trace options and the size of the sample. */
 export const addSampleOptions = (command: Command): Command =>
-  addTraceOptions(command.option('--sample-events <n>', 'events to read from the start of the trace (default: 50000)', positiveCount));
+  addTraceOptions(
+    command.option('--sample-events <n>', 'events to read from the start of the trace (default: 50000)', positiveCount),
+  );

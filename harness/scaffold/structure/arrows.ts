@@ -1,4 +1,10 @@
-import { readStatusRule, type Contract, type DrawnArrow, type StatusRule, type UrlTemplate } from '../../contract/index.ts';
+import {
+  readStatusRule,
+  type Contract,
+  type DrawnArrow,
+  type StatusRule,
+  type UrlTemplate,
+} from '../../contract/index.ts';
 import type { Diagram, FragmentKind } from '../../diagram/index.ts';
 
 /** One operand of a fragment that encloses an arrow. */

@@ -1,3 +1,4 @@
+import { EXTERNAL_CALLER } from '../../trace/index.ts';
 import { addressOf } from '../scaffold.ts';
 import { comment, plural, scalar, section } from '../yaml-text.ts';
 import type { ArrowEntry, EntryDetails } from './entries.ts';
@@ -17,20 +18,30 @@ export interface Draft {
 export const draftLines = (problem: MappingProblem, { mapping, key, entries }: Draft): readonly string[] => [
   ...keyLines(key),
   ...participantLines(problem, mapping),
-  ...section('messages', messageLines(problem, entries), entries.filter(isOpen).flatMap((entry) => openLines(problem, entry))),
+  ...section(
+    'messages',
+    messageLines(problem, entries),
+    entries.filter(isOpen).flatMap((entry) => openLines(problem, entry)),
+  ),
 ];
 
 /** The arrow has no events and no entry. */
-export const isOpen = ({ choice, details }: ArrowEntry): boolean => choice.kind === 'none' && details.unobservable === undefined;
+export const isOpen = ({ choice, details }: ArrowEntry): boolean =>
+  choice.kind === 'none' && details.unobservable === undefined;
 
 /** Only its order or branch chose this entry over its alternatives. */
-export const isOrderOnly = ({ choice, alternatives }: ArrowEntry): boolean => choice.kind === 'message' && alternatives.length > 0;
+export const isOrderOnly = ({ choice, alternatives }: ArrowEntry): boolean =>
+  choice.kind === 'message' && alternatives.length > 0;
 
 function keyLines(key: InstanceKey): readonly string[] {
   if (key.kind !== 'parameter') return key.kind === 'traceId' ? ['instance: traceId'] : [];
   const source = key.from === null ? `{ example: ${scalar(`{${key.name}}`)} }` : scalar(key.from);
   const name = scalar(key.name);
-  return ['parameters:', `  ${name}: ${source} ${comment(`${plural(key.values, 'value')} in the trace`)}`, `instance: ${name}`];
+  return [
+    'parameters:',
+    `  ${name}: ${source} ${comment(`${plural(key.values, 'value')} in the trace`)}`,
+    `instance: ${name}`,
+  ];
 }
 
 function participantLines(problem: MappingProblem, { names }: Mapping): readonly string[] {
@@ -45,15 +56,25 @@ function participantLines(problem: MappingProblem, { names }: Mapping): readonly
       if (isExpected) missing.push(comment(`${key}: not found in the trace`, 2));
     } else if (!hasName(lifeline, name)) {
       const pool = pools.get(name);
-      const reason = problem.nameSimilarity(index, name) >= 0.5 ? 'similar name' : 'same position in the call tree';
-      mapped.push(`  ${key}: ${pool === undefined ? scalar(name) : `[${pool.map(scalar).join(', ')}]`} ${comment(reason)}`);
+      const reason =
+        name === EXTERNAL_CALLER
+          ? 'any caller that records no spans'
+          : problem.nameSimilarity(index, name) >= 0.5
+            ? 'similar name'
+            : 'same position in the call tree';
+      mapped.push(
+        `  ${key}: ${pool === undefined ? scalar(name) : `[${pool.map(scalar).join(', ')}]`} ${comment(reason)}`,
+      );
     }
   }
   return section('participants', mapped, missing);
 }
 
 /** The key under `messages` for an arrow, and all arrows that this key addresses. */
-function addressFor({ contract }: MappingProblem, { arrow: { drawn } }: ArrowEntry): readonly [string, readonly number[]] {
+function addressFor(
+  { contract }: MappingProblem,
+  { arrow: { drawn } }: ArrowEntry,
+): readonly [string, readonly number[]] {
   const { address, arrows } = addressOf(contract, drawn);
   return [scalar(address ?? `${drawn.from} ${drawn.style === 'dashed' ? '-->' : '->'} ${drawn.to}`), arrows];
 }
@@ -73,7 +94,9 @@ function messageLines(problem: MappingProblem, entries: readonly ArrowEntry[]): 
 }
 
 function valueOf(details: EntryDetails): string {
-  const pairs = Object.entries(details).map(([key, value]) => `${key}: ${typeof value === 'string' ? scalar(value) : String(value)}`);
+  const pairs = Object.entries(details).map(
+    ([key, value]) => `${key}: ${typeof value === 'string' ? scalar(value) : String(value)}`,
+  );
   if (pairs.length === 1 && details.match !== undefined) return scalar(details.match);
   return pairs.length === 0 ? '{}' : `{ ${pairs.join(', ')} }`;
 }

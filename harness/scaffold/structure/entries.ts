@@ -32,7 +32,10 @@ export function entriesFor(problem: MappingProblem, mapping: Mapping, key: Insta
     const choice = mapping.choices[at];
     if (choice === undefined) return [];
     const others = alternativesTo(problem, mapping, arrow, choice).map((node) => patternOf(node, key));
-    const details = choice.kind === 'message' ? { match: patternOf(choice.node, key) } : otherDetails(problem, mapping, arrow, choice);
+    const details =
+      choice.kind === 'message'
+        ? { match: patternOf(choice.node, key) }
+        : otherDetails(problem, mapping, arrow, choice);
     return [{ arrow, choice, details, alternatives: [...new Set(others)].slice(0, ALTERNATIVES_MAX) }];
   });
 }
@@ -48,12 +51,15 @@ function whyUnobservable(problem: MappingProblem, { names, choices }: Mapping, a
   const { from, to, scopes, drawn, template } = arrow;
   const above = problem.arrows.slice(0, problem.arrows.indexOf(arrow));
   if (from === to) {
-    const tracesSteps = problem.arrows.some((other, at) => other.from === from && other.to === from && choices[at]?.seen);
+    const tracesSteps = problem.arrows.some(
+      (other, at) => other.from === from && other.to === from && choices[at]?.seen,
+    );
     return tracesSteps && scopes.some(isConditional) ? undefined : 'internal step that the sample does not record';
   }
   const opposite = choices[above.findLastIndex((other) => other.from === to && other.to === from)];
   if (opposite?.kind === 'message') {
-    const isAcknowledgement = opposite.node.kind === 'async' && drawn.style === 'dashed' && ACKNOWLEDGEMENT.test(drawn.text);
+    const isAcknowledgement =
+      opposite.node.kind === 'async' && drawn.style === 'dashed' && ACKNOWLEDGEMENT.test(drawn.text);
     return isAcknowledgement ? 'acknowledgement of an asynchronous message' : undefined;
   }
   if (template !== undefined) return undefined;
@@ -63,18 +69,27 @@ function whyUnobservable(problem: MappingProblem, { names, choices }: Mapping, a
 
 const ACKNOWLEDGEMENT = /^\s*$|\b(?:ack\w*|ok|accepted|(?:en)?queued|published|confirm\w*|stored|offset)\b/iu;
 
-function alternativesTo(problem: MappingProblem, { names, choices }: Mapping, arrow: Arrow, choice: Choice): readonly CallNode[] {
+function alternativesTo(
+  problem: MappingProblem,
+  { names, choices }: Mapping,
+  arrow: Arrow,
+  choice: Choice,
+): readonly CallNode[] {
   if (choice.kind === 'reply') return [];
   const mapped = new Set<CallNode | null>(choices.flatMap((other) => (other.kind === 'message' ? [other.node] : [])));
   if (choice.kind === 'none')
-    return problem.nodes.filter((node) => node.from === names.get(arrow.from) && node.to === names.get(arrow.to) && !mapped.has(node));
+    return problem.nodes.filter(
+      (node) => node.from === names.get(arrow.from) && node.to === names.get(arrow.to) && !mapped.has(node),
+    );
   const { isExact, isDistinctive } = problem.labelSimilarity(arrow, choice.node);
   if (isExact || isDistinctive) return [];
   // A call is also identified by the participants that it calls in turn.
   const callees = [...mapped].flatMap((node) => (node?.parent === choice.node ? [node.to] : []));
   return problem
     .rivalsOf(choice.node)
-    .filter((rival) => callees.every((callee) => problem.nodes.some(({ parent, to }) => parent === rival && to === callee)));
+    .filter((rival) =>
+      callees.every((callee) => problem.nodes.some(({ parent, to }) => parent === rival && to === callee)),
+    );
 }
 
 /** A binding pattern for the events of a node, with wildcards for IDs and secrets. */
@@ -85,6 +100,8 @@ export function patternOf(node: CallNode, key: InstanceKey): string {
   if (method !== null) return pattern;
   if (tokens.every(({ variable }) => variable === undefined)) return exactPattern(node.text);
   if (readPattern(pattern).kind === 'words' && !tokens.some(({ text }) => text.includes(MASK))) return pattern;
-  const parts = tokens.map(({ text, variable }) => (variable === undefined ? escapeRegExp(text) : text.includes(MASK) ? '.+' : '[^ ]+'));
+  const parts = tokens.map(({ text, variable }) =>
+    variable === undefined ? escapeRegExp(text) : text.includes(MASK) ? '.+' : '[^ ]+',
+  );
   return `label.matches(${JSON.stringify(`^${parts.join('')}$`)})`;
 }

@@ -26,13 +26,20 @@ export function inferFromStructure(diagram: Diagram, sample: Sample, searchWidth
   if (diagram.messages.length > ARROWS_MAX) return null;
   const problem = problemOf(diagram, sample.masked);
   const mappings = searchMappings(problem, searchWidth);
-  const close = mappings.filter(({ score }) => score > (mappings[0]?.score ?? 0) - NEAR_TIE).slice(0, MAPPINGS_VERIFIED);
+  const close = mappings
+    .filter(({ score }) => score > (mappings[0]?.score ?? 0) - NEAR_TIE)
+    .slice(0, MAPPINGS_VERIFIED);
   // Without parents or trace IDs there is too little structure to settle a tie.
   if (!sample.hasStructure && close.length > 1) return null;
   let best: Inferred | null = null;
   for (const mapping of close.filter(({ choices }) => choices.some(({ kind }) => kind === 'message')))
     for (const key of instanceKeys(problem.tree, mapping)) {
-      const draft = refine(diagram, problem, { mapping, key, entries: entriesFor(problem, mapping, key) }, sample.trace);
+      const draft = refine(
+        diagram,
+        problem,
+        { mapping, key, entries: entriesFor(problem, mapping, key) },
+        sample.trace,
+      );
       const found = verified(diagram, problem, draft, sample.trace);
       if (found !== null && (best === null || conformingShare(found) > conformingShare(best))) best = found;
       if (best?.sample.outcome === 'conforms') return best;
@@ -46,14 +53,21 @@ function problemOf(diagram: Diagram, sample: Trace): MappingProblem {
   const trace = withPools(sample, pools);
   const { parameters, instance } = guessParameters(contract, classesOf(trace), trace);
   const keyAttribute = parameters.find(({ name }) => name === instance.at(-1))?.attribute;
-  return new MappingProblem({ diagram, contract, pools, keyAttribute, tree: callTreeOf(trace.events.map(({ event }) => event)) });
+  return new MappingProblem({
+    diagram,
+    contract,
+    pools,
+    keyAttribute,
+    tree: callTreeOf(trace.events.map(({ event }) => event)),
+  });
 }
 
 function verified(diagram: Diagram, problem: MappingProblem, draft: Draft, trace: Trace): Inferred | null {
   const lines = draftLines(problem, draft);
   const contract = compileLines(diagram, lines);
   if (contract === null) return null;
-  const linesOf = (test: (entry: ArrowEntry) => boolean): number[] => draft.entries.filter(test).map(({ arrow }) => arrow.drawn.line);
+  const linesOf = (test: (entry: ArrowEntry) => boolean): number[] =>
+    draft.entries.filter(test).map(({ arrow }) => arrow.drawn.line);
   return {
     ...verify(contract, trace),
     lines,
@@ -85,7 +99,11 @@ function refine(diagram: Diagram, problem: MappingProblem, draft: Draft, trace: 
   const paired = withoutFalsePairs(draft.entries, compile(draft.entries));
   const entries = withoutFalseNesting(paired, compile(paired));
   const bare = entries.map((entry) => {
-    const { arrow, choice, details: { match = '', ...details } } = entry;
+    const {
+      arrow,
+      choice,
+      details: { match = '', ...details },
+    } = entry;
     const isRedundant = choice.kind === 'message' && problem.labelSimilarity(arrow, choice.node).isExact;
     // A drawn placeholder would become the instance key, unless the binding names one.
     const affectsKey = match.includes('{') || (draft.key.kind !== 'traceId' && match.includes('*'));

@@ -33,11 +33,15 @@ const SLOTS_MAX = 300;
 /** The ways to identify an instance that are worth verifying, in order of preference. */
 export function instanceKeys(tree: CallTree, { choices }: Mapping): readonly InstanceKey[] {
   const messages = choices.filter((choice) => choice.kind === 'message');
-  const hasTraceIds = messages.every(({ node }) => node.events.every((event) => tree.events[event]?.traceId !== undefined));
+  const hasTraceIds = messages.every(({ node }) =>
+    node.events.every((event) => tree.events[event]?.traceId !== undefined),
+  );
   const isOneRequest = new Set(messages.map(({ seen }) => seen.entry)).size === 1;
   if (hasTraceIds && isOneRequest) return [{ kind: 'traceId' }];
   const slots = messages.flatMap(({ node, seen }) => slotsOf(tree, node, seen.entry)).slice(0, SLOTS_MAX);
-  const parameters = groupsOf(slots).slice(0, PARAMETERS_TRIED).map((group) => parameterOf(tree, group));
+  const parameters = groupsOf(slots)
+    .slice(0, PARAMETERS_TRIED)
+    .map((group) => parameterOf(tree, group));
   return hasTraceIds ? [{ kind: 'traceId' }, ...parameters] : [...parameters, { kind: 'none' }];
 }
 
@@ -66,7 +70,9 @@ function groupsOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
   }
   const reach = (group: readonly Slot[]): number => new Set(group.map(({ entry }) => entry)).size;
   // One value in one place is no evidence of a key.
-  return groups.filter((group) => reach(group) > 1 || (group[0]?.values.size ?? 0) > 1).sort((a, b) => reach(b) - reach(a));
+  return groups
+    .filter((group) => reach(group) > 1 || (group[0]?.values.size ?? 0) > 1)
+    .sort((a, b) => reach(b) - reach(a));
 }
 
 function parameterOf({ events }: CallTree, group: readonly Slot[]): KeyParameter {

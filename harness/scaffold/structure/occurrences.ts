@@ -49,7 +49,7 @@ export class Statistics {
         const count = counts.get(run) ?? 0;
         counts.set(run, count + 1);
         // A message through a broker is ordered by its publish.
-(lists[count] ??= []).push(node.delivery === undefined ? event : (this.#tree.parents[event] ?? event));
+        (lists[count] ??= []).push(node.delivery === undefined ? event : (this.#tree.parents[event] ?? event));
       }
       let entry = node;
       while (entry.parent !== null) entry = entry.parent;

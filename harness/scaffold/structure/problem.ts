@@ -9,9 +9,13 @@ import { cached, Statistics, type Occurrences } from './occurrences.ts';
 
 /** What an arrow stands for. `call` is a position in `MappingProblem.arrows`. */
 export type Choice =
-  | { readonly kind: 'message'; readonly node: CallNode; readonly seen: Occurrences;
- /** Another branch stands for the same events. */
- readonly isShared: boolean }
+  | {
+      readonly kind: 'message';
+      readonly node: CallNode;
+      readonly seen: Occurrences;
+      /** Another branch stands for the same events. */
+      readonly isShared: boolean;
+    }
   | { readonly kind: 'reply'; readonly call: number; readonly seen: Occurrences | null }
   | { readonly kind: 'none'; readonly seen: null };
 
@@ -55,18 +59,22 @@ export class MappingProblem {
   readonly #replies = new Map<Arrow, Map<Occurrences, Occurrences>>();
 
   constructor({ diagram, contract, tree, pools, keyAttribute }: ProblemInput) {
- this.pools = pools;
+    this.pools = pools;
     this.contract = contract;
     this.tree = tree;
     this.arrows = arrowsOf(diagram, contract);
     this.relations = relationsOf(this.arrows);
-    this.nodes = [...tree.nodes, ...brokerShortcuts(tree)].sort((a, b) => b.events.length - a.events.length).slice(0, NODES_MAX);
+    this.nodes = [...tree.nodes, ...brokerShortcuts(tree)]
+      .sort((a, b) => b.events.length - a.events.length)
+      .slice(0, NODES_MAX);
     this.statistics = new Statistics(tree, keyAttribute);
     this.names = [...new Set(this.nodes.flatMap(({ from, to }) => [from, to]))];
     this.hasParents = tree.nodes.some(({ parent }) => parent !== null);
     const actors = new Set(diagram.participants.filter(({ kind }) => kind === 'actor').map(({ id }) => id));
     this.people = new Set(
-      contract.lifelines.flatMap(({ id, label }, index) => (actors.has(id) || roleOf(label) === 'person' ? [index] : [])),
+      contract.lifelines.flatMap(({ id, label }, index) =>
+        actors.has(id) || roleOf(label) === 'person' ? [index] : [],
+      ),
     );
     this.#nameSimilarities = contract.lifelines.map(
       (lifeline) => new Map(this.names.map((name) => [name, nameSimilarity(lifeline, name)])),
@@ -100,7 +108,8 @@ export class MappingProblem {
   rivalsOf(node: CallNode): readonly CallNode[] {
     return cached(this.#rivals, node, () =>
       this.nodes.filter(
-        ({ from, to, parent, text }) => from === node.from && to === node.to && parent === node.parent && text !== node.text,
+        ({ from, to, parent, text }) =>
+          from === node.from && to === node.to && parent === node.parent && text !== node.text,
       ),
     );
   }

@@ -21,6 +21,8 @@ export const WEIGHTS = {
   /** The node's caller is drawn, but is not the call that the sender is handling at this point. */
   distantParent: -0.8,
   newRequest: -0.5,
+  /** No trace ID or key links the request to the arrows above. */
+  unlinkedRequest: -0.8,
   reversedOrder: -1.5,
   bothBranches: -3.5,
   missingCompanion: -1.2,
@@ -73,7 +75,10 @@ function outcomeAgreement({ tree }: MappingProblem, { scopes }: Arrow, { events 
 }
 
 /** Scores nodes by their position in the call tree. `handled` is the open call or latest message to the sender. */
-export function positionScorer({ problem, mapping, relations }: Step, handled: CallNode | undefined): (node: CallNode) => number {
+export function positionScorer(
+  { problem, mapping, relations }: Step,
+  handled: CallNode | undefined,
+): (node: CallNode) => number {
   const above = new Set(
     mapping.choices.flatMap((choice, at) =>
       choice.kind === 'message' && relations[at]?.kind !== 'exclusive' ? [asParent(choice.node)] : [],
@@ -96,7 +101,7 @@ export function consistencyScore(step: Step, choice: Choice): number {
   const { problem, mapping, arrow, relations } = step;
   const unmapped = WEIGHTS.requiredButUnmapped * unmappedCount(step, choice);
   if (choice.seen === null) return unmapped;
-  let [reversed, together, alone] = [0, 0, 0];
+  let [reversed, together, alone, unlinked] = [0, 0, 0, 0];
   for (const [at, earlier] of mapping.choices.entries()) {
     const relation = relations[at];
     if (earlier.seen === null || earlier.seen === choice.seen || relation === undefined) continue;
@@ -107,9 +112,13 @@ export function consistencyScore(step: Step, choice: Choice): number {
     // A reply is compared only with what its sender did, or each reversed call would count twice.
     const isOwnWork = choice.kind === 'reply' && problem.arrows[at]?.from === arrow.from && at > choice.call;
     if (isOrdered && (areMessages || isOwnWork)) reversed = Math.max(reversed, found.reversed);
-    if (!found.areCorrelated) continue;
+    if (!found.areCorrelated) {
+      unlinked = Number(choice.kind === 'message' && choice.node.parent === null);
+      continue;
+    }
     if (relation.kind === 'exclusive') {
-      if (isOwn(earlier) && isOwn(choice) && !relation.sharesLoop) together = Math.max(together, 1 - Math.max(found.firstAlone, found.secondAlone));
+      if (isOwn(earlier) && isOwn(choice) && !relation.sharesLoop)
+        together = Math.max(together, 1 - Math.max(found.firstAlone, found.secondAlone));
       continue;
     }
     if (relation.needsLater && isOwn(earlier)) alone = Math.max(alone, found.firstAlone);
@@ -117,6 +126,7 @@ export function consistencyScore(step: Step, choice: Choice): number {
   }
   return (
     unmapped +
+    WEIGHTS.unlinkedRequest * unlinked +
     WEIGHTS.reversedOrder * reversed +
     WEIGHTS.bothBranches * together ** 2 +
     WEIGHTS.missingCompanion * Math.sqrt(alone)
@@ -131,20 +141,27 @@ function provesBranch(arrow: Arrow | undefined, choice: Choice): boolean {
 }
 
 /** Counts arrows that have no events although their branch was taken. Each is counted at the step that reveals it. */
-function unmappedCount({ problem: { arrows, relations: all }, mapping: { choices }, arrow, relations }: Step, choice: Choice): number {
+function unmappedCount(
+  { problem: { arrows, relations: all }, mapping: { choices }, arrow, relations }: Step,
+  choice: Choice,
+): number {
   const isMissing = (one: Arrow | undefined, { kind }: Choice): boolean => kind === 'none' && one?.from !== one?.to;
   const isRequired = (at: number): boolean =>
     choices.some(
-      (other, by) => provesBranch(arrows[by], other) && (by < at ? all[at]?.[by]?.needsLater : all[by]?.[at]?.needsEarlier),
+      (other, by) =>
+        provesBranch(arrows[by], other) && (by < at ? all[at]?.[by]?.needsLater : all[by]?.[at]?.needsEarlier),
     );
   if (isMissing(arrow, choice)) return Number(isRequired(choices.length));
   if (!provesBranch(arrow, choice)) return 0;
-  return choices.filter((other, at) => isMissing(arrows[at], other) && relations[at]?.needsEarlier && !isRequired(at)).length;
+  return choices.filter((other, at) => isMissing(arrows[at], other) && relations[at]?.needsEarlier && !isRequired(at))
+    .length;
 }
 
 /** Counts the calls that a mapped call makes in the sample, but that no arrow stands for. */
 export function undrawnCalls({ nodes }: MappingProblem, { choices }: Mapping): number {
-  const mapped = new Set<CallNode | null>(choices.flatMap((choice) => (choice.kind === 'message' ? [asParent(choice.node)] : [])));
+  const mapped = new Set<CallNode | null>(
+    choices.flatMap((choice) => (choice.kind === 'message' ? [asParent(choice.node)] : [])),
+  );
   return nodes.filter((node) => node.kind === 'call' && mapped.has(node.parent) && !mapped.has(node)).length;
 }
 

@@ -77,7 +77,9 @@ function openIncoming({ problem, mapping: { choices }, arrow, relations }: Step)
 /** A reply in an `opt` leaves the call open below it. Replies in several branches of an `alt` close it. */
 function isInEveryBranch({ relations }: MappingProblem, choices: readonly Choice[], at: number): boolean {
   const callOf = (choice: Choice | undefined): number => (choice?.kind === 'reply' ? choice.call : -1);
-  return (relations[at] ?? []).some(({ kind }, other) => kind === 'exclusive' && callOf(choices[other]) === callOf(choices[at]));
+  return (relations[at] ?? []).some(
+    ({ kind }, other) => kind === 'exclusive' && callOf(choices[other]) === callOf(choices[at]),
+  );
 }
 
 /** Reads the arrow as the reply to the latest open call in the other direction. A solid arrow needs a reply in the sample. */
@@ -103,7 +105,10 @@ function namesScore({ problem, mapping: { names }, arrow }: Step, node: CallNode
   if ((names.get(arrow.from) ?? node.from) !== node.from || (names.get(arrow.to) ?? node.to) !== node.to) return null;
   if (node.delivery !== undefined && [...names.values()].includes(node.delivery.from)) return null;
   let score = 0;
-  for (const [lifeline, name] of new Map([[arrow.from, node.from], [arrow.to, node.to]])) {
+  for (const [lifeline, name] of new Map([
+    [arrow.from, node.from],
+    [arrow.to, node.to],
+  ])) {
     if (names.has(lifeline)) continue;
     score += WEIGHTS.name * problem.nameScore(lifeline, name);
     if (![...names.values()].includes(name)) continue;
@@ -141,7 +146,8 @@ function timesUsed({ problem, mapping, arrow, relations }: Step, node: CallNode)
  */
 function sharedScore({ problem, mapping, arrow }: Step, node: CallNode): number {
   const isRepeatedLabel = mapping.choices.some(
-    (choice, at) => choice.kind === 'message' && choice.node === node && problem.arrows[at]?.drawn.text === arrow.drawn.text,
+    (choice, at) =>
+      choice.kind === 'message' && choice.node === node && problem.arrows[at]?.drawn.text === arrow.drawn.text,
   );
   const { isExact, words } = problem.labelSimilarity(arrow, node);
   return isRepeatedLabel || isExact ? WEIGHTS.message : WEIGHTS.sharedEvents * (2 - words);
