@@ -1,0 +1,28 @@
+import type { Command } from 'commander';
+import type { RecordFlags } from '../generate/record-command.ts';
+import { addSampleOptions } from '../generate/sample-options.ts';
+import { positiveCount } from '../trace-sources/receiver-options.ts';
+import { examples, type CommandContext } from './definition.ts';
+import { once } from './option-values.ts';
+
+/** Adds `asdrawn record`. */
+export function addRecordCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
+  const command = program
+    .command('record')
+    .description('write a Mermaid diagram for each entry point of a trace')
+    .option('--out <folder>', 'folder for the .mmd files (default: print them as Markdown)', once)
+    .option('--entry <text>', 'record only entry points whose service or label contains this text', once)
+    .option('--internal', 'also draw internal spans, as self-messages')
+    .option('--force', 'replace existing diagrams, and keep each as FILE.bak')
+    .option('--max-diagrams <n>', 'most diagrams to write (default: 50)', positiveCount)
+    .option('--max-calls <n>', 'most distinct calls in one diagram (default: 200)', positiveCount);
+  addSampleOptions(command)
+    .addHelpText(
+      'after',
+      examples('record --out docs/flows -- npm run test:integration', 'record --trace spans.jsonl --entry checkout'),
+    )
+    .action(async (options: RecordFlags) => {
+      const { recordCommand } = await import('../generate/record-command.ts');
+      await exitWith(recordCommand(io, options, unmaskedOut));
+    });
+}

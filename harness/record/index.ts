@@ -1,0 +1,1 @@
+export { recordDiagrams, type RecordedDiagram, type Recording, type RecordOptions } from './record.ts';
