@@ -1,0 +1,149 @@
+import { writeFile } from 'node:fs/promises';
+import { CONFIG_FILE } from '../../config/index.ts';
+import { printable } from '../../diagnostics/index.ts';
+import { firstBinding, plural, verify, type BindingText, type SampleCheck } from '../../scaffold/index.ts';
+import type { Trace } from '../../trace/index.ts';
+import { bindingFileOf, findBindingFile } from '../binding-file.ts';
+import { exists, problem, reasonOf, type Problem } from '../files.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../specs.ts';
+import { tell } from '../tell.ts';
+import { hasTraceSource } from '../trace-input.ts';
+import { bindingSummary, paragraph, sampleLines } from './binding-summary.ts';
+import { configPath, configText, sourceSetting } from './init-config.ts';
+import { emptySample, fail, withSample, type SampleOptions } from './sample-input.ts';
+
+interface Found extends LoadedSpec {
+  /** The diagram as the config names it: `FILE` or `FILE#NAME`. */
+  readonly address: string;
+  readonly isOneOfSeveral: boolean;
+}
+
+interface Plan extends Found {
+  readonly sample: SampleCheck;
+  /** The binding to write, if the diagram needs one. */
+  readonly binding?: BindingText;
+  readonly advice?: string;
+}
+
+/** `asdrawn init`: lists the diagrams and, given a trace, writes the config and bindings that do not exist yet. */
+export async function initCommand(io: Io, paths: readonly string[], options: SampleOptions): Promise<number> {
+  const loaded = await loadSpecs(paths.length === 0 ? ['.'] : paths, {});
+  const hasErrors = tell(io, loaded.diagnostics, loaded.sources);
+  const found = loaded.specs.map((spec) => withAddress(spec, loaded));
+  if (found.length === 0) {
+    io.err(
+      `No usable diagram was found. To create some from a run: ${io.command} record --out docs/flows -- npm test\n`,
+    );
+    return EXIT_AUTHOR_ERROR;
+  }
+  io.out(
+    paragraph(
+      `found ${plural(found.length, 'diagram')}`,
+      found.map(({ address }) => address),
+    ),
+  );
+  const exitCode = hasErrors ? EXIT_AUTHOR_ERROR : 0;
+  if (!hasTraceSource(options)) {
+    io.out(
+      `Nothing was written. To write the config and bindings, add a test command or --trace FILE:\n  ${io.command} init -- npm test\n`,
+    );
+    return exitCode;
+  }
+  if (options.saveTrace !== undefined && (await exists(options.saveTrace)))
+    return fail(
+      io,
+      problem('CLI123', options.saveTrace, 'this file already exists', 'init overwrites nothing: name a new file'),
+    );
+  return withSample(io, options, loaded.sources.keys(), async (trace) => {
+    if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
+    const plans = await Promise.all(found.map((spec) => planFor(spec, trace, options)));
+    for (const { address, binding, sample, advice } of plans)
+      io.out(
+        binding === undefined
+          ? paragraph(`${address}:`, [sampleLines(sample), advice ?? []].flat())
+          : bindingSummary(address, binding),
+      );
+    for (const [file, text] of filesFor(plans, paths, options)) {
+      const failed = await create(io, file, text);
+      if (failed !== null) return fail(io, failed);
+    }
+    for (const line of closingAdvice(plans, hasErrors, options)) io.out(`${line}\n`);
+    io.out(`next: ${io.command} check\n`);
+    return exitCode;
+  });
+}
+
+function withAddress(spec: LoadedSpec, { diagrams }: LoadedSpecs): Found {
+  const { file, name } = spec.diagram;
+  const isOneOfSeveral = diagrams.filter((diagram) => diagram.file === file).length > 1;
+  return { ...spec, isOneOfSeveral, address: `${configPath(file)}${isOneOfSeveral ? `#${name}` : ''}` };
+}
+
+/** A project has many diagrams that the trace does not exercise, so this is stricter than `bind` about accepting a mapping. */
+async function planFor(spec: Found, trace: Trace, { sampleEvents }: SampleOptions): Promise<Plan> {
+  const { diagram, contract, isOneOfSeveral } = spec;
+  const { sample, matched } = verify(contract, trace);
+  const existing = await findBindingFile(diagram.file);
+  if (existing !== null) return { ...spec, sample, advice: `kept ${existing}` };
+  if (sample.outcome === 'conforms' && matched.size === contract.drawn.length) return { ...spec, sample };
+  const binding = firstBinding(diagram, trace, { isOneOfSeveral, sampleEvents });
+  const { sample: bound = sample, open, isShapeOnly } = binding;
+  const isBetter = binding.matched > matched.size || (bound.outcome === 'conforms' && sample.outcome !== 'conforms');
+  if (!isBetter) return { ...spec, sample };
+  const isConvincing = isShapeOnly !== true && (bound.conforming > 0 || open.length * 3 <= binding.matched);
+  if (isConvincing) return { ...spec, sample: bound, binding };
+  return {
+    ...spec,
+    sample,
+    advice: 'no binding written: the closest flow in the trace fits poorly; see it with the bind command',
+  };
+}
+
+function filesFor(
+  plans: readonly Plan[],
+  paths: readonly string[],
+  options: SampleOptions,
+): ReadonlyMap<string, string> {
+  const files = new Map<string, string>();
+  for (const { diagram, binding } of plans) {
+    const file = bindingFileOf(diagram.file);
+    if (binding !== undefined) files.set(file, [files.get(file) ?? [], binding.text].flat().join('---\n'));
+  }
+  // Top-level folders, so that diagrams added later are checked too.
+  const specs =
+    paths.length > 0
+      ? paths.map(configPath)
+      : plans.map(({ diagram }) => configPath(diagram.file).replace(/\/.*/su, ''));
+  const unexercised = plans.filter(({ sample }) => sample.outcome === 'vacuous').map(({ address }) => address);
+  return files.set(CONFIG_FILE, configText([...new Set(specs)], [...new Set(unexercised)], options));
+}
+
+async function create(io: Io, file: string, text: string): Promise<Problem | null> {
+  const isKept = await exists(file);
+  try {
+    if (!isKept) await writeFile(file, text, { flag: 'wx' });
+  } catch (error) {
+    return problem(
+      'CLI102',
+      file,
+      `cannot be written: ${reasonOf(error)}`,
+      'run init in a folder that you can write to',
+    );
+  }
+  io.out(`${isKept ? 'kept, already exists' : 'written'}: ${printable(file)}\n`);
+  return null;
+}
+
+function closingAdvice(plans: readonly Plan[], hasErrors: boolean, options: SampleOptions): readonly string[] {
+  const outcomes = plans.map(({ sample }) => sample.outcome);
+  return [
+    hasErrors && 'Some files have errors. Fix them, or list them under "exclude" in the config.',
+    outcomes.includes('violates') &&
+      'The check will fail. Fix the system or the diagram, or list the diagram under "expectedFailures".',
+    outcomes.every((outcome) => outcome === 'vacuous') &&
+      'The check will fail until the trace exercises at least one diagram.',
+    sourceSetting(options) === null &&
+      'The trace source contains a secret or cannot be repeated. Set "command" or "trace" in the config.',
+  ].filter((line) => line !== false);
+}

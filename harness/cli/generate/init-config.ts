@@ -1,0 +1,34 @@
+import { relative, sep } from 'node:path';
+import { Document } from 'yaml';
+import { hasSecret } from '../../secrets/index.ts';
+import type { SampleOptions } from './sample-input.ts';
+
+/** A path as the config writes it: relative to the working directory, with forward slashes. */
+export const configPath = (path: string): string => relative('.', path).split(sep).join('/') || '.';
+
+/** The config key that repeats this trace source. Null for standard input, `--listen`, or a source that contains a secret. */
+export function sourceSetting({ command, endpoint, trace = [] }: SampleOptions): object | null {
+  const files = [trace].flat();
+  if (hasSecret([command ?? [], endpoint ?? []].flat().join(' '))) return null;
+  if (command !== undefined) return { command };
+  if (endpoint !== undefined) return { endpoint };
+  return files.length === 0 || files.includes('-') ? null : { trace: files.map(configPath) };
+}
+
+/** The text of a new `asdrawn.config.yaml`. */
+export function configText(specs: readonly string[], unexercised: readonly string[], options: SampleOptions): string {
+  const yaml = (content: object): string => new Document(content).toString({ lineWidth: 0 });
+  const source = sourceSetting(options);
+  return [
+    '# yaml-language-server: $schema=node_modules/asdrawn/specs/config.schema.json\n',
+    yaml({ version: 1, specs }),
+    source === null ? '# Set the trace source, for example:\n# command: [npm, test]\n' : yaml(source),
+    yaml({ reports: { html: 'reports/asdrawn.html' } }),
+    ...(unexercised.length === 0
+      ? []
+      : [
+          '# These diagrams matched no event and are not checked. Remove each line once a test covers it.\n',
+          yaml({ allowUnexercised: unexercised }),
+        ]),
+  ].join('');
+}
