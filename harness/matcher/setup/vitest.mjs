@@ -1,0 +1,4 @@
+import { expect } from 'vitest';
+import { toConformTo } from '../harness/matcher/index.js';
+
+expect.extend({ toConformTo });
