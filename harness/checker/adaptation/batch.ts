@@ -21,6 +21,8 @@ export interface Draft extends SpanEvent {
   messages: readonly ContractMessage[];
   /** See `Resolved.assumed`. */
   assumed: readonly number[] | undefined;
+  /** For a call, when its caller received the reply. */
+  returnedMs: number | undefined;
   /** The entry request that it belongs to. */
   entry: Draft | undefined;
 }

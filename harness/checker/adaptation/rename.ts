@@ -24,6 +24,7 @@ export function draftsOf(index: ArrowIndex, presence: Presence, events: readonly
       cause,
       messages: [],
       assumed: undefined,
+      returnedMs: undefined,
       entry: undefined,
     };
     const { event } = draft;
@@ -31,6 +32,7 @@ export function draftsOf(index: ArrowIndex, presence: Presence, events: readonly
     else if (cause !== undefined) {
       event.from = cause.event.to;
       event.to = cause.event.from;
+      cause.returnedMs = span.receiver.tickMs;
       draft.messages = index.replying(event, cause.messages);
     }
     if (id !== undefined) byId.set(id, draft);

@@ -9,6 +9,8 @@ import type { Batch, Draft } from './batch.ts';
 
 /** A server span ends after the reply was written. This much of a delay is normal. */
 const REPLY_LAG_MS = 5;
+/** Under load the delay can be this long. It is assumed only for a call that the reply did not wait for. */
+const REPLY_LAG_MAX_MS = 200;
 
 interface MatchedEnd {
   readonly draft: Draft;
@@ -52,7 +54,9 @@ export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
       const previous = ends[index - 1];
       if (previous === undefined) continue;
       if (end.isSend && end.draft.event.kind === 'reply' && advanceReply(batch, end, ends, index)) isChanged = true;
-      if (previous.at.tickMs === end.at.tickMs && isOpenTie(batch, previous, end)) isChanged = true;
+      if (previous.at.tickMs !== end.at.tickMs) continue;
+      warnOfTie(batch, previous.isSend ? previous : (ends[index - 2] ?? previous), end);
+      isChanged ||= isOpenTie(batch.plan.contract, previous.draft, end.draft);
     }
   return isChanged;
 }
@@ -69,19 +73,24 @@ function matchedEnds(drafts: readonly Draft[]): MatchedEnd[] {
   return ends.sort((one, other) => one.at.tickMs - other.at.tickMs || one.position - other.position);
 }
 
-function isOpenTie({ plan: { contract }, warnings }: Batch, previous: MatchedEnd, end: MatchedEnd): boolean {
-  const isInOrder = isDrawnBefore(contract, previous.draft, end.draft);
-  const areSeparateSends = previous.isSend && end.isSend && previous.at !== end.at && end.draft.event.kind !== 'reply';
-  if (areSeparateSends && (isInOrder || isDrawnBefore(contract, end.draft, previous.draft))) {
-    const names = (isInOrder ? [previous, end] : [end, previous]).map(({ draft }) =>
-      messageText(contract, draft.messages[0]?.index),
-    );
-    warnings.add(
-      { key: `${names.join(' and ')} have the same timestamp, so their order was not checked`, isUnchecked: true },
-      end.draft,
-    );
-  }
-  return !isInOrder || previous.draft.messages.some(({ index }) => (loopsOf(contract).get(index) ?? []).length > 0);
+const isOpenTie = (contract: Contract, previous: Draft, next: Draft): boolean =>
+  !isDrawnBefore(contract, previous, next) ||
+  previous.messages.some(({ index }) => (loopsOf(contract).get(index) ?? []).length > 0);
+
+/** Warns if the diagram orders two requests, and the opposite order would have left the same timestamps. */
+function warnOfTie({ plan: { contract }, warnings }: Batch, one: MatchedEnd, other: MatchedEnd): void {
+  const isRequest = ({ isSend, draft }: MatchedEnd): boolean => isSend && draft.event.kind !== 'reply';
+  if (!isRequest(one) || !isRequest(other) || one.at === other.at || one.at.tickMs !== other.at.tickMs) return;
+  const [first, second] = isDrawnBefore(contract, one.draft, other.draft)
+    ? [one.draft, other.draft]
+    : [other.draft, one.draft];
+  const outlastsTick = ({ returnedMs = -Infinity }: Draft): boolean => returnedMs > one.at.tickMs;
+  if (!isDrawnBefore(contract, first, second) || (outlastsTick(second) && !outlastsTick(first))) return;
+  const names = [first, second].map(({ messages }) => messageText(contract, messages[0]?.index));
+  warnings.add(
+    { key: `${names.join(' and ')} have the same timestamp, so their order was not checked`, isUnchecked: true },
+    second,
+  );
 }
 
 /**
@@ -98,10 +107,15 @@ function advanceReply(
   let passed: Draft | undefined;
   for (let before = index - 1; before >= 0; before--) {
     const end = ends[before];
-    if (end === undefined || end.at.tickMs < tickMs) break;
+    if (end === undefined || end.at.tickMs < at.tickMs - REPLY_LAG_MAX_MS) break;
     if (end.draft.entry !== draft.entry) continue;
-    if (isDrawnBefore(contract, draft, end.draft)) passed = end.draft;
-    else tickMs = end.at.tickMs;
+    if (!isDrawnBefore(contract, draft, end.draft)) {
+      tickMs = Math.max(tickMs, end.at.tickMs);
+      break;
+    }
+    if (!mayFollowReply(end, at.tickMs)) return false;
+    passed = end.draft;
+    tickMs = Math.min(tickMs, end.at.tickMs);
   }
   draft.event.span = { ...draft.event.span, sender: { clock: at.clock, tickMs } };
   if (passed === undefined) return false;
@@ -111,6 +125,12 @@ function advanceReply(
     draft,
   );
   return true;
+}
+
+/** Whether an event that precedes the end of a server span may still have followed the reply. */
+function mayFollowReply({ draft: { returnedMs }, at }: MatchedEnd, spanEndMs: number): boolean {
+  const isInstant = returnedMs === undefined || returnedMs === at.tickMs;
+  return isInstant ? at.tickMs >= spanEndMs - REPLY_LAG_MS : returnedMs >= spanEndMs;
 }
 
 /** Sequences the events again, breaking ties by the diagram's order. */
@@ -135,13 +155,11 @@ function diagramOrder(contract: Contract, drafts: ReadonlyMap<SourcedEvent, Draf
     );
   };
   /** Of two calls that start together, the one that returns first was made first. */
-  const returned = new Map<SourcedEvent | undefined, number>();
-  for (const { event, cause } of drafts.values())
-    if (event.kind === 'reply') returned.set(cause, event.span.receiver.tickMs);
+  const returnedMs = ({ sourced }: EventEnd): number => drafts.get(sourced)?.returnedMs ?? 0;
   return {
     precedes(one, other) {
       const [first, second] = [messageOf(one), messageOf(other)];
-      if (first === second) return (returned.get(one.sourced) ?? 0) < (returned.get(other.sourced) ?? 0);
+      if (first === second) return returnedMs(one) < returnedMs(other);
       // Within one loop, the current iteration finishes before the next one starts.
       const shareLoop = loops.get(first)?.some((loop) => loops.get(second)?.includes(loop) === true) === true;
       return shareLoop && first > latestAt(one) !== second > latestAt(one) ? first > second : first < second;
