@@ -6,6 +6,8 @@ import type { CheckPlan } from './plan.ts';
 /** The state that the steps of `prepareEvents` share. */
 export interface Batch {
   readonly plan: CheckPlan;
+  /** The limit on the search through the orders of events with equal timestamps. */
+  readonly statesMax: number | undefined;
   readonly warnings: Warnings;
   /** By trace ID: why a violation in that trace may be an artifact of the recording. */
   readonly gaps: Map<string | undefined, string>;

@@ -1,5 +1,6 @@
 /** Reports what is missing from the spans of a trace, so that it is not mistaken for a fault of the system. */
 import { readStatus } from '../matching/status.ts';
+import { messageText } from '../summary/arrow-names.ts';
 import type { Batch, Draft } from './batch.ts';
 
 const CHECK_EXPORT = 'check sampling, context propagation, and that every service flushes its spans before it exits';
@@ -10,6 +11,7 @@ export function findGaps(batch: Batch, drafts: readonly Draft[]): void {
   for (const draft of drafts) {
     if (draft.entry === undefined) continue;
     notePeer(batch, draft);
+    noteHiddenTarget(batch, draft);
     const gap = gapOf(batch, draft);
     if (gap === undefined) continue;
     if (!batch.gaps.has(draft.event.traceId)) batch.gaps.set(draft.event.traceId, gap.key);
@@ -81,4 +83,15 @@ function notePeer({ plan, warnings }: Batch, { event, messages, assumed, origina
       fix: `to confirm this, add \`participants: { ${JSON.stringify(name)}: ${JSON.stringify(peerOf(original))} }\` to the binding`,
       isUnchecked: true,
     });
+}
+
+function noteHiddenTarget({ plan, warnings }: Batch, { event, messages: [message] }: Draft): void {
+  if (message === undefined || event.span.protocol !== 'database' || !event.span.labels.includes(`${event.label} ?`))
+    return;
+  if (message.match.words === undefined && message.match.label?.includes(' ') !== true) return;
+  warnings.add({
+    key: `only the command of ${messageText(plan.contract, message.index)} was checked, because the span has no key or table`,
+    fix: 'let the instrumentation record `db.query.text`',
+    isUnchecked: true,
+  });
 }

@@ -1,5 +1,5 @@
 /** Collects the facts about an entire trace that `planCheck` needs. Each fact depends on single events only. */
-import { EXTERNAL_CALLER, type SourcedEvent } from '../../trace/index.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import { presenceOf, resolveParticipants, type Presence } from './participants.ts';
 
@@ -55,7 +55,8 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
       if (traceId === undefined && parent === undefined) found.hasTraceIds = false;
     }
     if (isMessaging) for (const lifeline of index.lifelinesNamed(isDelivery ? from : to)) found.brokers.add(lifeline);
-    if (event.from === EXTERNAL_CALLER) for (const lifeline of index.lifelinesNamed(to)) found.entered.add(lifeline);
+    if (kind === 'call' && parent === undefined)
+      for (const lifeline of index.lifelinesNamed(to)) found.entered.add(lifeline);
   }
   return { ...presence, ...found };
 }

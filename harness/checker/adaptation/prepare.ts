@@ -10,7 +10,8 @@ import type { Presence } from './participants.ts';
 import type { CheckPlan } from './plan.ts';
 import { draftsOf } from './rename.ts';
 import { scopeSpans, scopeTraces } from './scope.ts';
-import { adjustTimes, resequence } from './ties.ts';
+import { resequence } from './tie-order.ts';
+import { adjustTimes } from './ties.ts';
 
 /** The events to check, and what `reviewFindings` needs to know about them. */
 export interface Prepared extends Batch {
@@ -19,8 +20,8 @@ export interface Prepared extends Batch {
 }
 
 /** Renames, scopes and orders events. They must include every event of each of their trace IDs. */
-export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[]): Prepared {
-  const batch: Batch = { plan, warnings: new Warnings(), gaps: new Map() };
+export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[], statesMax?: number): Prepared {
+  const batch: Batch = { plan, statesMax, warnings: new Warnings(), gaps: new Map() };
   if (plan.spans !== null) return { ...batch, events: prepareSpans(batch, plan.spans, events) };
   if (plan.shape === 'flow') return { ...batch, events };
   const traced = inheritTraceIds(events);
@@ -36,10 +37,10 @@ function prepareSpans(batch: Batch, presence: Presence, events: readonly Sourced
     if (drafts.every(({ entry }) => entry === undefined)) return drafts;
     findGaps(batch, drafts);
     const isChanged = adjustTimes(batch, drafts);
-    return isAcrossTraces ? drafts : withDomainsIfNeeded(contract, isChanged ? resequence(contract, drafts) : drafts);
+    return isAcrossTraces ? drafts : withDomainsIfNeeded(contract, isChanged ? resequence(batch, drafts) : drafts);
   });
   if (!isAcrossTraces) return prepared;
-  const merged = withDomainsIfNeeded(contract, resequence(contract, prepared));
+  const merged = withDomainsIfNeeded(contract, resequence(batch, prepared));
   // Without a key, trace IDs would split the flow into its requests.
   if (shape === 'flow' && contract.key.length === 0) for (const { event } of merged) delete event.traceId;
   return merged;

@@ -36,9 +36,11 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
   const shared = drafts.find(({ entry, messages }) => entry === undefined && messages.length > 0);
   if (shared !== undefined) noteOtherEntry(batch, shared);
   for (const draft of drafts) {
+    // An unmatched internal span is not traffic, so `closed` does not apply to it.
+    if (draft.event.kind === 'self' && draft.messages.length === 0) draft.event.isOutOfScope = true;
     if (draft.entry !== undefined && !excluded.has(draft.entry)) continue;
     // An unmatched root request stays visible as unmatched traffic, which reveals a typo in the first arrow.
-    draft.event.isOutOfScope = draft.cause !== undefined || draft.messages.length > 0 || contract.closed;
+    draft.event.isOutOfScope ??= draft.cause !== undefined || draft.messages.length > 0 || contract.closed;
     draft.messages = [];
     draft.entry = undefined;
   }

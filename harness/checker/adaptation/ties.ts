@@ -1,23 +1,16 @@
-/** Orders span events whose timestamps are too close to prove an order. The diagram's order is assumed for them. */
+/** Finds span events whose timestamps are too close to prove an order. */
 import { messagesIn, nodesOf, type Contract, type ContractMessage } from '../../contract/index.ts';
-import { sequenceEvents, type EventEnd, type SourcedEvent, type SpanEnd, type TieBreaker } from '../../trace/index.ts';
 import { loopsAround } from '../algebra/lifetimes.ts';
 import { grouped } from '../base/group-by.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { messageText } from '../summary/arrow-names.ts';
 import type { Batch, Draft } from './batch.ts';
+import { matchedEnds, type MatchedEnd } from './matched-ends.ts';
 
 /** A server span ends after the reply was written. This much of a delay is normal. */
 const REPLY_LAG_MS = 5;
 /** Under load the delay can be this long. It is assumed only for a call that the reply did not wait for. */
 const REPLY_LAG_MAX_MS = 200;
-
-interface MatchedEnd {
-  readonly draft: Draft;
-  readonly at: SpanEnd;
-  readonly isSend: boolean;
-  readonly position: number;
-}
 
 const loopsOf = perContract(({ term }) => loopsAround(term));
 
@@ -56,26 +49,16 @@ export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
       if (end.isSend && end.draft.event.kind === 'reply' && advanceReply(batch, end, ends, index)) isChanged = true;
       if (previous.at.tickMs !== end.at.tickMs) continue;
       warnOfTie(batch, previous.isSend ? previous : (ends[index - 2] ?? previous), end);
-      isChanged ||= isOpenTie(batch.plan.contract, previous.draft, end.draft);
+      isChanged ||= isOpenTie(batch.plan.contract, previous, end);
     }
   return isChanged;
 }
 
-function matchedEnds(drafts: readonly Draft[]): MatchedEnd[] {
-  const ends: MatchedEnd[] = [];
-  for (const draft of drafts) {
-    if (draft.messages.length === 0) continue;
-    const { seq, receivedSeq = seq, kind, span } = draft.event;
-    if (span.sender.aliases === undefined) ends.push({ draft, at: span.sender, isSend: true, position: seq });
-    if (span.receiver.aliases === undefined && kind !== 'self')
-      ends.push({ draft, at: span.receiver, isSend: false, position: receivedSeq });
-  }
-  return ends.sort((one, other) => one.at.tickMs - other.at.tickMs || one.position - other.position);
+/** Whether the other order of two tied ends might suit the diagram better. */
+function isOpenTie(contract: Contract, previous: MatchedEnd, next: MatchedEnd): boolean {
+  const repeats = previous.draft.messages.some(({ index }) => (loopsOf(contract).get(index) ?? []).length > 0);
+  return repeats || !isDrawnBefore(contract, previous.draft, next.draft);
 }
-
-const isOpenTie = (contract: Contract, previous: Draft, next: Draft): boolean =>
-  !isDrawnBefore(contract, previous, next) ||
-  previous.messages.some(({ index }) => (loopsOf(contract).get(index) ?? []).length > 0);
 
 /** Warns if the diagram orders two requests, and the opposite order would have left the same timestamps. */
 function warnOfTie({ plan: { contract }, warnings }: Batch, one: MatchedEnd, other: MatchedEnd): void {
@@ -131,42 +114,4 @@ function advanceReply(
 function mayFollowReply({ draft: { returnedMs }, at }: MatchedEnd, spanEndMs: number): boolean {
   const isInstant = returnedMs === undefined || returnedMs === at.tickMs;
   return isInstant ? at.tickMs >= spanEndMs - REPLY_LAG_MS : returnedMs >= spanEndMs;
-}
-
-/** Sequences the events again, breaking ties by the diagram's order. */
-export function resequence(contract: Contract, drafts: readonly Draft[]): Draft[] {
-  const byEvent = new Map<SourcedEvent, Draft>(drafts.map((draft) => [draft, draft]));
-  return sequenceEvents(drafts, drafts[0]?.event.seq ?? 1, diagramOrder(contract, byEvent)).flatMap(
-    (one) => byEvent.get(one) ?? [],
-  );
-}
-
-function diagramOrder(contract: Contract, drafts: ReadonlyMap<SourcedEvent, Draft>): TieBreaker {
-  const loops = loopsOf(contract);
-  const latest = new Map<string, number>();
-  const keyOf = ({ at, sourced }: EventEnd): string => `${at.clock} ${sourced.event.traceId ?? ''}`;
-  const latestAt = (end: EventEnd): number => latest.get(keyOf(end)) ?? -1;
-  /** Unmatched ends go first, because they may be the causes of matched ones. */
-  const messageOf = (end: EventEnd): number => {
-    const messages = drafts.get(end.sourced)?.messages ?? [];
-    return (
-      (messages.length > 1 ? (messages.find(({ index }) => index > latestAt(end)) ?? messages[0]) : messages[0])
-        ?.index ?? -1
-    );
-  };
-  /** Of two calls that start together, the one that returns first was made first. */
-  const returnedMs = ({ sourced }: EventEnd): number => drafts.get(sourced)?.returnedMs ?? 0;
-  return {
-    precedes(one, other) {
-      const [first, second] = [messageOf(one), messageOf(other)];
-      if (first === second) return returnedMs(one) < returnedMs(other);
-      // Within one loop, the current iteration finishes before the next one starts.
-      const shareLoop = loops.get(first)?.some((loop) => loops.get(second)?.includes(loop) === true) === true;
-      return shareLoop && first > latestAt(one) !== second > latestAt(one) ? first > second : first < second;
-    },
-    placed(end) {
-      const message = messageOf(end);
-      if (message >= 0) latest.set(keyOf(end), message);
-    },
-  };
 }

@@ -1,5 +1,5 @@
 import { foldName, type EventPattern, type Selector } from '../../contract/index.ts';
-import type { TraceEvent } from '../../trace/index.ts';
+import type { SpanEnd, TraceEvent } from '../../trace/index.ts';
 import { compileSelector, contentOf, matchesAny, type CompiledSelector, type Values } from './matcher.ts';
 
 /** Recognises events that are no drawn message. */
@@ -21,8 +21,19 @@ export class EventMatcher {
   /** What the pattern captures from the event; null: it is another one. */
   match(event: TraceEvent): Values | null {
     if (this.#isReply !== null && this.#isReply !== (event.kind === 'reply')) return null;
-    if (this.#from !== null && !matchesAny(this.#from, foldName(event.from), event)) return null;
-    if (this.#to !== null && !matchesAny(this.#to, foldName(event.to), event)) return null;
+    if (!isAt(this.#from, event.from, event.span?.sender, event)) return null;
+    if (!isAt(this.#to, event.to, event.span?.receiver, event)) return null;
     return this.#content(event);
   }
+}
+
+/** A peer without spans also matches under its aliases, so that a rule may say either `Postgres` or `postgresql`. */
+function isAt(
+  selectors: readonly CompiledSelector[] | null,
+  name: string,
+  end: SpanEnd | undefined,
+  event: TraceEvent,
+): boolean {
+  if (selectors === null || matchesAny(selectors, foldName(name), event)) return true;
+  return end?.aliases?.some((alias) => matchesAny(selectors, foldName(alias), event)) === true;
 }

@@ -37,7 +37,10 @@ function labelTest(text: string): Test {
 /** Only the verb and table of a statement count, or the command and key of a cache operation. */
 function databaseTest(statement: string, withoutDetails: string): Test {
   const sql = summarizeSql(statement);
-  return labelTest(sql?.table === undefined ? withoutDetails.split(/\s+/u, 2).join(' ') : `${sql.verb} ${sql.table}`);
+  const words = sql?.table === undefined ? withoutDetails.split(/\s+/u, 2) : [sql.verb, sql.table];
+  // Some SDKs hide keys and statements. Such a span has the label `GET ?`.
+  const [byTarget, byVerb] = [labelTest(words.join(' ')), labelTest(`${words[0] ?? ''} ?`)];
+  return (event) => byTarget(event) ?? byVerb(event);
 }
 
 /** Apart from words such as `publish` and `to`, every word must be the topic, queue, exchange or routing key. */

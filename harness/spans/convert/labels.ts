@@ -63,7 +63,7 @@ function databaseLabels(attributes: SpanAttributes, name: string): string[] {
   const table = firstText(attributes, ['db.collection.name']) ?? sql?.table;
   const summary = allTexts(attributes, ['db.query.summary']);
   if (verb === undefined) return summary;
-  if (table === undefined) return [...summary, verb];
+  if (table === undefined) return query === undefined ? [...summary, verb, `${verb} ?`] : [...summary, verb];
   return [`${verb} ${unqualified(table)}`, `${verb} ${table}`, `${table}.${verb}`, verb, ...summary];
 }
 
@@ -71,5 +71,7 @@ function cacheLabels(statement: string): string[] {
   const [word = '', key] = statement.trim().split(/\s+/u, 2);
   const command = word.toUpperCase();
   // SDKs replace hidden arguments with `?` or `[2 other arguments]`.
-  return key === undefined || /^[?[]/u.test(key) ? [command] : [`${command} ${key}`, command, statement];
+  return key === undefined || /^[?[]/u.test(key)
+    ? [command, `${command} ?`]
+    : [`${command} ${key}`, command, statement];
 }

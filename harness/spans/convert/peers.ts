@@ -4,7 +4,7 @@ import type { SpanAttributes } from '../span.ts';
 import { allTexts, authorityOf, firstText } from './attributes.ts';
 import { isCache } from './labels.ts';
 
-/** A participant's name in events, and other names that a diagram may use, most specific first. */
+/** A participant's name in events, and every name that a diagram may use for it, most specific first. A bare address has none. */
 export interface Peer {
   readonly name: string;
   readonly aliases: readonly string[];
@@ -53,7 +53,7 @@ export function peerOf(protocol: SpanFacts['protocol'], attributes: SpanAttribut
     ...genericNames(protocol, system),
     host === undefined || port === undefined || host.endsWith(`:${port}`) ? host : `${host}:${port}`,
   ].filter((one) => one !== undefined);
-  return { name, aliases };
+  return { name, aliases: aliases.length === 0 ? aliases : [name, ...aliases] };
 }
 
 function genericNames(protocol: SpanFacts['protocol'], system: string | undefined): readonly string[] {

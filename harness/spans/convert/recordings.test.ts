@@ -24,11 +24,7 @@ const spansOf = (source: string): Span[] =>
 function checkSpans(spec: string, spans: readonly Span[]): SpecVerdict {
   const [diagram] = readDocument(read(spec).toString(), spec).value;
   if (diagram === undefined) throw new Error(`${spec} has no diagram`);
-  return check(
-    compileContract(diagram, []).value,
-    { events: spansToEvents(spans), begun: true, ended: true },
-    { alignment: { instancesMax: 0 } },
-  );
+  return check(compileContract(diagram, []).value, { events: spansToEvents(spans), begun: true, ended: true });
 }
 
 /** The diagrams with prose labels need a binding, and are tested with `bind`. */

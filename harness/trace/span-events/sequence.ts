@@ -16,12 +16,8 @@ export interface EventEnd {
   readonly at: SpanEnd;
 }
 
-/** Decides between ends with the same time on one clock. */
-export interface TieBreaker {
-  precedes(one: EventEnd, other: EventEnd): boolean;
-  /** Called for every end, in the final order. */
-  placed?(end: EventEnd): void;
-}
+/** Whether the first of two ends with the same time on one clock goes before the second. */
+export type TieBreaker = (one: EventEnd, other: EventEnd) => boolean;
 
 interface End extends EventEnd {
   readonly clock: Clock;
@@ -37,7 +33,7 @@ interface Clock {
   next: number;
 }
 
-const RECEIPTS_FIRST: TieBreaker = { precedes: (one, other) => one.isReceipt && !other.isReceipt };
+const RECEIPTS_FIRST: TieBreaker = (one, other) => one.isReceipt && !other.isReceipt;
 
 /** At most this many ends with equal times are compared at once. Further ones keep their input order. */
 const TIES_MAX = 256;
@@ -55,7 +51,6 @@ export function sequenceEvents(
       const end = nextEnd(clock, ties);
       end.isPlaced = true;
       while (end.clock.ends[end.clock.next]?.isPlaced === true) end.clock.next++;
-      ties.placed?.(end);
       end.sourced.event[end.isSecond ? 'receivedSeq' : 'seq'] = seq++;
       if (!end.isSecond) ordered.push(end.sourced);
     }
@@ -106,7 +101,7 @@ function earliest(clock: Clock, ties: TieBreaker): End {
     const end = clock.ends[index];
     if (end?.at.tickMs !== head.at.tickMs) break;
     if (end.isPlaced || waitsForOwnClock(end)) continue;
-    if (best === undefined || ties.precedes(end, best)) best = end;
+    if (best === undefined || ties(end, best)) best = end;
   }
   return best ?? head;
 }
