@@ -267,7 +267,7 @@ export function missingParticipants(events: readonly SourcedEvent[], names: Iter
   const spellings = new Set<string>();
   for (const { event } of events) {
     if (missing.size === 0) return missing;
-    for (const name of [event.from, event.to]) {
+    for (const name of [event.from, event.to, ...(event.span?.receiver.aliases ?? [])]) {
       if (spellings.has(name)) continue;
       if (spellings.size < SPELLINGS_MAX) spellings.add(name);
       missing.delete(foldName(name));

@@ -33,7 +33,9 @@ interface Clock {
   next: number;
 }
 
-const RECEIPTS_FIRST: TieBreaker = (one, other) => one.isReceipt && !other.isReceipt;
+/** Receipts come first, then requests, then replies. */
+const tieRank = ({ isReceipt, sourced }: EventEnd): number => (isReceipt ? 0 : sourced.event.kind === 'reply' ? 2 : 1);
+const RECEIPTS_FIRST: TieBreaker = (one, other) => tieRank(one) < tieRank(other);
 
 /** At most this many ends with equal times are compared at once. Further ones keep their input order. */
 const TIES_MAX = 256;
