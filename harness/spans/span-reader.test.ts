@@ -190,7 +190,7 @@ test('sorting on disk gives the events of the in-memory conversion, whatever the
 test('the store keeps linked traces together, and every field even when its string table is full', async () => {
   const first = {
     ...spans[0]!,
-    attributes: Object.fromEntries(Array.from({ length: 33_000 }, (_, at) => [`k${at}`, `é${at}`])),
+    attributes: Object.fromEntries(Array.from({ length: 66_000 }, (_, at) => [`k${at}`, `é${at}`])),
   };
   const attributes = { 'messaging.system': 'kafka', yes: true, no: false, half: 0.5 };
   const second = {

@@ -35,7 +35,10 @@ export const textOf = (value: unknown): string => (typeof value === 'string' ? v
 export const TRACE_ID_DIGITS = 32;
 export const SPAN_ID_DIGITS = 16;
 
-const LOWER_HEX = /^[0-9a-f]+$/;
+/** By character code: 0 for "0", 1 for other lowercase hexadecimal digits, and 2 for the rest. */
+const DIGIT_CLASSES = Uint8Array.from({ length: 128 }, (_, code) =>
+  code === 0x30 ? 0 : /[1-9a-f]/.test(String.fromCharCode(code)) ? 1 : 2,
+);
 const HEX = /^[0-9a-f]+$/i;
 const ZEROS = /^0*$/;
 const BASE64 = /^[\w+/-]+={1,2}$/;
@@ -44,10 +47,17 @@ const BASE64 = /^[\w+/-]+={1,2}$/;
 export function idOf(value: unknown, digits: number): string | undefined | null {
   if (value === undefined || value === null) return undefined;
   if (typeof value !== 'string') return null;
+  if (value.length === digits && isNormalId(value)) return value;
   if (ZEROS.test(value)) return undefined;
-  if (value.length === digits && LOWER_HEX.test(value)) return value;
   if (HEX.test(value)) return value.length <= digits ? value.toLowerCase().padStart(digits, '0') : null;
   return BASE64.test(value) ? idOf(Buffer.from(value, 'base64').toString('hex'), digits) : null;
+}
+
+/** Uses a table because a regular expression mispredicts a branch on every other random digit. */
+function isNormalId(text: string): boolean {
+  let classes = 0;
+  for (let at = 0; at < text.length; at++) classes |= DIGIT_CLASSES[text.charCodeAt(at)] ?? 2;
+  return classes === 1;
 }
 
 /** Reduces any JSON value to an attribute; see `SpanAttributes`. */

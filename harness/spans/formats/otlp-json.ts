@@ -3,7 +3,7 @@
  * fields, `instrumentationLibrarySpans`, and the wrappers of the Tempo and Jaeger query APIs.
  */
 import type { Attribute } from '../../trace/index.ts';
-import { createResource } from '../span.ts';
+import { sharedResource } from './shared-resource.ts';
 import type { Span, SpanAttributes, SpanKind, SpanLink, SpanOrigin, SpanStatus } from '../span.ts';
 import {
   addSpan,
@@ -37,7 +37,7 @@ export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin):
   if (!isObject(document)) throw new MalformedSpans('expected a JSON object with "resourceSpans"');
   const decoded: DecodedSpans = { spans: [], rejected: [] };
   for (const group of objectsOf(resourceSpansOf(document), 'resourceSpans')) {
-    const resource = createResource(attributesOf(objectOf(group['resource'])['attributes']));
+    const resource = sharedResource(attributesOf(objectOf(group['resource'])['attributes']));
     const scopes =
       group['scopeSpans'] ??
       group['scope_spans'] ??
@@ -99,10 +99,21 @@ function spanOf(span: JsonObject, context: SpanContext): Span | string {
 
 /** Truncates to microseconds, which a double holds exactly, so that no time is rounded into the next millisecond. */
 function millisecondsOf(nanoseconds: unknown): number {
-  if (typeof nanoseconds === 'string') return Number(nanoseconds.slice(0, -3)) / 1000;
+  if (typeof nanoseconds === 'string') return microsecondsOf(nanoseconds) / 1000;
   // JSON.parse has already rounded a number by up to 128 ns in either direction.
   if (typeof nanoseconds === 'number') return Math.round(nanoseconds / 1000) / 1000;
   return nanoseconds === undefined || nanoseconds === null ? 0 : NaN;
+}
+
+/** Faster than `Number()`, which takes a slow path for more than 15 digits. */
+function microsecondsOf(nanoseconds: string): number {
+  let value = 0;
+  for (let at = 0; at < nanoseconds.length; at++) {
+    const digit = nanoseconds.charCodeAt(at) - 0x30;
+    if (digit < 0 || digit > 9) return Math.round(Number(nanoseconds) / 1000);
+    if (at < nanoseconds.length - 3) value = value * 10 + digit;
+  }
+  return value;
 }
 
 function enumOf<T extends string>(value: unknown, names: readonly T[]): T | undefined {

@@ -13,6 +13,11 @@ const TAG_NUMBER = 0xfffd;
 const TAG_FALSE = 0xfffe;
 const TAG_TRUE = 0xffff;
 const SHARED_STRING_CHARS_MAX = 256;
+const SHORT_TEXT_CHARS_MAX = 32;
+/** Many values are unique. They may fill only part of the table, which leaves room for the names in later files. */
+const SHARED_VALUES_MAX = 4096;
+const NAME = { isName: true };
+const VALUE = { isName: false };
 const FIXED_BYTES_MAX = 64;
 
 export const recordLength = (records: Buffer, at: number): number => records.readUInt32LE(at);
@@ -27,8 +32,7 @@ export class RecordWriter {
   length = 0;
   readonly #stringIndexes = new Map<string, number>();
   readonly #resourceIndexes = new Map<string, number>();
-  #lastResource: SpanResource | null = null;
-  #lastResourceIndex = 0;
+  readonly #knownResources = new WeakMap<SpanResource, number>();
   #bytes = Buffer.allocUnsafe(64 * 1024);
   #view = viewOf(this.#bytes);
 
@@ -50,8 +54,8 @@ export class RecordWriter {
       this.#text(traceId);
       this.#text(spanId);
     }
-    this.#value(span.scope);
-    this.#value(span.source);
+    this.#value(span.scope, NAME);
+    this.#value(span.source, NAME);
     this.#integer(span.line);
     this.#view.setUint32(start, this.length - start, true);
   }
@@ -68,38 +72,44 @@ export class RecordWriter {
     let count = 0;
     this.#integer(0);
     for (const key in attributes) {
-      this.#value(key);
+      this.#value(key, NAME);
       this.#value(attributes[key] ?? '');
       count++;
     }
     this.#view.setUint32(start, count, true);
   }
 
-  #value(value: Attribute): void {
+  #value(value: Attribute, { isName } = VALUE): void {
     this.#reserve(0);
-    const tag = this.#tagOf(value);
+    const tag = this.#tagOf(value, isName);
     this.#view.setUint16(this.length, tag, true);
     this.length += 2;
     if (typeof value === 'number') this.#double(value);
     else if (tag === TAG_TEXT) this.#text(String(value));
   }
 
-  #tagOf(value: Attribute): number {
+  #tagOf(value: Attribute, isName: boolean): number {
     if (typeof value === 'number') return TAG_NUMBER;
     if (typeof value === 'boolean') return value ? TAG_TRUE : TAG_FALSE;
     if (value.length > SHARED_STRING_CHARS_MAX) return TAG_TEXT;
     const known = this.#stringIndexes.get(value);
     if (known !== undefined) return known;
-    if (this.strings.length === TAG_TEXT) return TAG_TEXT;
+    if (this.strings.length >= (isName ? TAG_TEXT : SHARED_VALUES_MAX)) return TAG_TEXT;
     this.#stringIndexes.set(value, this.strings.length);
     return this.strings.push(value) - 1;
   }
 
   #text(text: string): void {
     this.#reserve(text.length * 3);
-    const bytes = this.#bytes.write(text, this.length + 4);
-    this.#integer(bytes);
-    this.length += bytes;
+    const [bytes, start] = [this.#bytes, this.length + 4];
+    let length = 0;
+    // For short ASCII text, such as an ID, a loop is faster than a call into Node.
+    if (text.length <= SHORT_TEXT_CHARS_MAX)
+      for (; length < text.length && text.charCodeAt(length) < 0x80; length++)
+        bytes[start + length] = text.charCodeAt(length);
+    if (length < text.length) length = bytes.write(text, start);
+    this.#integer(length);
+    this.length += length;
   }
 
   #integer(value: number): void {
@@ -123,13 +133,13 @@ export class RecordWriter {
   }
 
   #indexOfResource(resource: SpanResource): number {
-    if (resource !== this.#lastResource) {
-      const key = JSON.stringify(resource);
-      this.#lastResource = resource;
-      this.#lastResourceIndex = this.#resourceIndexes.get(key) ?? this.resources.push(resource) - 1;
-      this.#resourceIndexes.set(key, this.#lastResourceIndex);
-    }
-    return this.#lastResourceIndex;
+    const known = this.#knownResources.get(resource);
+    if (known !== undefined) return known;
+    const key = JSON.stringify(resource);
+    const index = this.#resourceIndexes.get(key) ?? this.resources.push(resource) - 1;
+    this.#resourceIndexes.set(key, index);
+    this.#knownResources.set(resource, index);
+    return index;
   }
 }
 

@@ -1,0 +1,53 @@
+/** What happened to the spans sent to a listener. After it has stopped, `accepted` equals `checked` plus `dropped`. */
+export interface SpanCounts {
+  /** Acknowledged to the client. */
+  accepted: number;
+  /** Part of the result, and freed. */
+  checked: number;
+  /** Acknowledged but not checked, because their trace had already been freed. */
+  dropped: number;
+  /** Arrived after the quiet period of their trace. They are either checked or dropped. */
+  late: number;
+  /** Refused with a retryable error, counting every attempt. */
+  refused: number;
+  /** Refused, and not seen again. */
+  notRetried: number;
+  invalid: number;
+  /** Malformed, oversized or interrupted requests, with an unknown number of spans. */
+  rejectedRequests: number;
+  /** Spans that other spans name as their parent, but that never arrived, for example because of sampling. */
+  missingParents: number;
+}
+
+export const emptyCounts = (): SpanCounts => ({
+  accepted: 0,
+  checked: 0,
+  dropped: 0,
+  late: 0,
+  refused: 0,
+  notRetried: 0,
+  invalid: 0,
+  rejectedRequests: 0,
+  missingParents: 0,
+});
+
+export function addCounts(one: SpanCounts, other: SpanCounts): SpanCounts {
+  const sum = emptyCounts();
+  for (const name of Object.keys(sum) as (keyof SpanCounts)[]) sum[name] = one[name] + other[name];
+  return sum;
+}
+
+/** One sentence for each kind of loss. Any of them prevents a pass. */
+export function lossesOf({ dropped, notRetried, invalid, rejectedRequests }: SpanCounts): readonly string[] {
+  return [
+    dropped > 0 &&
+      `late spans dropped because their trace was already checked: ${dropped} (raise --quiet-period or --max-spans)`,
+    notRetried > 0 &&
+      `spans refused while the listener was full, and not sent again: ${notRetried} (raise --max-spans, or add listeners)`,
+    invalid > 0 && `invalid spans rejected: ${invalid}`,
+    rejectedRequests > 0 && `malformed, oversized or interrupted requests rejected: ${rejectedRequests}`,
+  ].filter((loss) => loss !== false);
+}
+
+export const countsText = (counts: SpanCounts): string =>
+  `spans: ${counts.accepted} accepted, ${counts.checked} checked, ${counts.dropped} dropped; ${counts.late} late, ${counts.refused} refused, ${counts.missingParents} missing parents`;
