@@ -14,10 +14,10 @@ import {
   type OpenContext,
   type RawTrace,
   type TraceContent,
-  type TraceOptions as SourceOptions,
+  type TraceOptions,
 } from './trace-sources/types.ts';
 
-export type TraceOptions = Omit<SourceOptions, 'trace'> & { readonly trace?: string };
+export type { TraceOptions };
 
 /** An open trace. Its diagnostics come from `load`, `sample` or `source.summary`, and the caller prints them. */
 export interface OpenedTrace extends TraceContent, Pick<RawTrace, 'files' | 'isOver'> {
@@ -31,7 +31,7 @@ export interface OpenedTrace extends TraceContent, Pick<RawTrace, 'files' | 'isO
  */
 export async function withTrace(
   io: Io,
-  options: SourceOptions,
+  options: TraceOptions,
   use: (opened: OpenedTrace) => Promise<number>,
 ): Promise<number> {
   const usageError = problemOfSource(options);
@@ -56,10 +56,10 @@ export async function withTrace(
 }
 
 /** True if the options name a trace. */
-export const hasTraceSource = (options: SourceOptions): boolean => sourceFlags(options).length > 0;
+export const hasTraceSource = (options: TraceOptions): boolean => sourceFlags(options).length > 0;
 
 /** The arguments that select the same trace again, for the end of a suggested command. */
-export function traceArguments({ trace, saveTrace, endpoint, command }: SourceOptions): string {
+export function traceArguments({ trace, saveTrace, endpoint, command }: TraceOptions): string {
   const files = [saveTrace ?? trace ?? []].flat();
   if (files.length > 0) return files.map((file) => `--trace ${shellWord(file)}`).join(' ');
   if (endpoint !== undefined) return `--endpoint ${shellWord(endpoint)}`;
@@ -67,7 +67,7 @@ export function traceArguments({ trace, saveTrace, endpoint, command }: SourceOp
 }
 
 /** The error message if the options do not name exactly one source. */
-export function problemOfSource(options: SourceOptions): string | null {
+export function problemOfSource(options: TraceOptions): string | null {
   const [first, second] = sourceFlags(options);
   if (first === undefined)
     return 'asdrawn: no trace was given\nhint: add --trace FILE, --trace - for standard input, --endpoint URL, or -- COMMAND';
@@ -79,7 +79,7 @@ export function problemOfSource(options: SourceOptions): string | null {
   return null;
 }
 
-function sourceFlags({ trace = [], endpoint, command, listen }: SourceOptions): readonly string[] {
+function sourceFlags({ trace = [], endpoint, command, listen }: TraceOptions): readonly string[] {
   return [
     [trace].flat().length > 0 && '--trace',
     endpoint !== undefined && '--endpoint',

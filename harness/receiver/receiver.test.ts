@@ -167,7 +167,7 @@ test('a full receiver answers with retryable errors', async () => {
   expect(await exportGrpc(protobuf)).toBe(grpc.status.UNAVAILABLE);
 });
 
-const page = { contentType: 'text/plain', render: () => 'text' };
+const page = { isPublic: false, contentType: 'text/plain', render: () => 'text' };
 const pages = new Map([
   ['/report', page],
   ['/health', { ...page, isPublic: true }],
