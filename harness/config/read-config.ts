@@ -1,5 +1,5 @@
 import { Ajv, type DefinedError } from 'ajv';
-import { isMap, isNode, isScalar, LineCounter, parseDocument, type Document } from 'yaml';
+import { isMap, isNode, isScalar, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { editDistance, type Diagnostic, type Read } from '../diagnostics/index.ts';
 import { CONFIG_SCHEMA, type Config } from './schema.ts';
 
@@ -37,7 +37,7 @@ export function readConfig(text: string, file: string): ConfigRead {
   try {
     config = document.toJS();
   } catch (error) {
-    return failed([errorAtOffset(0, invalidYaml(String(error).replace(/^\w*Error: /, '')))]);
+    return failed([errorAtOffset(unresolvedAliasOffset(document), invalidYaml(String(error).replace(/^\w*Error: /, '')))]);
   }
   const ajv = new Ajv({ allErrors: true, verbose: true, allowUnionTypes: true, validateSchema: false });
   const validate = ajv.compile<Config>(CONFIG_SCHEMA);
@@ -84,4 +84,15 @@ function offsetOf(document: Document, path: ConfigPath): number {
     ? parent.items.find(({ key }) => isScalar(key) && key.value === path.at(-1))?.key
     : document.getIn(path, true);
   return (isNode(node) ? node.range?.[0] : undefined) ?? offsetOf(document, path.slice(0, -1));
+}
+
+/** YAML reads an unquoted glob such as `*.md` as an alias, and reports it without a position. */
+function unresolvedAliasOffset(document: Document): number {
+  let offset: number | undefined;
+  visit(document, {
+    Alias: (_key, alias) => {
+      if (alias.resolve(document) === undefined) offset ??= alias.range?.[0];
+    },
+  });
+  return offset ?? 0;
 }

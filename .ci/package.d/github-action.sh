@@ -1,0 +1,18 @@
+# Runs the script of the GitHub Action as a runner would, on a passing and a failing trace.
+set -euo pipefail
+(cd "$root" && node -p "require('yaml').parse(fs.readFileSync('action.yml', 'utf8')).runs.steps[0].run") >step.sh
+printf 'sequenceDiagram\n  A->>B: first\n  A->>B: second\n' >'my $flow.mmd'
+export RUNNER_TEMP=$PWD GITHUB_OUTPUT=$PWD/outputs GITHUB_STEP_SUMMARY=$PWD/summary.md
+export ASDRAWN_ARGS=$'my $flow.mmd\n--trace\ntrace.ndjson\n'
+event() { echo "{\"seq\":$1,\"from\":\"A\",\"to\":\"B\",\"kind\":\"async\",\"label\":\"$2\"}"; }
+
+{ event 1 first; event 2 second; } >trace.ndjson
+bash -eo pipefail step.sh >log
+grep -qx 'exit-code=0' outputs
+test -s "$(sed -n 's/^html=//p' outputs)"
+
+event 1 first >trace.ndjson
+if bash -eo pipefail step.sh >log; then exit 1; fi
+grep -qx 'exit-code=1' outputs
+grep -q '^::error file=.*my $flow.mmd,line=3,' log
+grep -q '"second" is missing' summary.md

@@ -1,0 +1,168 @@
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { readFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
+import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
+import { runProgram } from '../../cli/index.ts';
+import { captureIo } from '../../testing/index.ts';
+
+const executablePath =
+  process.env['CHROMIUM_PATH'] ??
+  ['chromium', 'chromium-browser', 'google-chrome']
+    .flatMap((name) => (process.env['PATH'] ?? '').split(delimiter).map((folder) => join(folder, name)))
+    .find((file) => existsSync(file));
+
+const OFFLINE = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--host-resolver-rules=MAP * ~NOTFOUND'];
+const SHOP = 'harness/spans/testdata/shop';
+
+const suite = executablePath === undefined ? describe.skip : describe;
+suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)', () => {
+  let browser: Browser;
+  let folder = '';
+  let failing = '';
+  const problems: string[] = [];
+
+  async function report(name: string, ...args: string[]): Promise<string> {
+    const file = join(folder, `${name}.html`);
+    const flags = ['--html', file, '--trace-url', 'http://localhost:16686/trace/{traceId}'];
+    expect(await runProgram(captureIo(), ['check', ...args, ...flags], '0')).toBe(1);
+    return pathToFileURL(file).href;
+  }
+  const shopReport = (name: string) => report(name, `${SHOP}/technical.mmd`, '--trace', `${SHOP}/${name}.jsonl.gz`);
+
+  async function open(url: string, options: BrowserContextOptions = {}): Promise<Page> {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
+    page.setDefaultTimeout(15_000);
+    page.on('console', (message) => problems.push(message.text()));
+    page.on('pageerror', (error) => problems.push(error.message));
+    page.on('request', (request) => {
+      if (request.url().split('#')[0] !== url.split('#')[0]) problems.push(request.url());
+    });
+    await page.goto(url);
+    return page;
+  }
+
+  async function axeViolations(page: Page): Promise<unknown> {
+    await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
+    return page.evaluate(`axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations.map(({ id, nodes }) => id + ': ' + nodes[0].html + nodes[0].failureSummary))`);
+  }
+
+  /** The element is inside the window and inside its scrolling container. */
+  async function expectOnScreen(container: Locator, selector: string): Promise<void> {
+    const outer = (await container.boundingBox())!;
+    const { x, y, width, height } = (await container.locator(selector).first().boundingBox())!;
+    expect(x).toBeGreaterThanOrEqual(Math.max(0, outer.x));
+    expect(y).toBeGreaterThanOrEqual(Math.max(0, outer.y));
+    expect(x + width).toBeLessThanOrEqual(Math.min(1280, outer.x + outer.width));
+    expect(y + height).toBeLessThanOrEqual(Math.min(800, outer.y + outer.height));
+  }
+
+  const slot = (page: Page, name: string): Locator => page.locator(`section:visible [data-slot=${name}]`).first();
+  const marks = async (page: Page): Promise<string[]> => (await slot(page, 'actual').locator('.mark').allTextContents()).filter((text) => text !== '');
+
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
+    const { chromium } = await import('playwright-core');
+    browser = await chromium.launch({ executablePath: executablePath!, args: OFFLINE });
+    failing = await shopReport('bug-reply-before-write');
+  });
+  afterEach(async () => {
+    for (const context of browser.contexts()) await context.close();
+    expect(problems.splice(0)).toEqual([]);
+  });
+  afterAll(async () => {
+    rmSync(folder, { recursive: true });
+    await browser.close();
+  });
+
+  test.each([true, false])('shows the cause and the failing arrow without scrolling (scripts: %s)', async (javaScriptEnabled) => {
+    const page = await open(failing, { javaScriptEnabled });
+    expect(await page.locator('.causes a').innerText()).toMatch(/4 of 20 requests: "201 Created" sent before "UPDATE orders"/);
+    expect(await slot(page, 'expected').locator('[data-mark=bad]').textContent()).toMatch(/✗ 4\s*201 Created/);
+    expect(await marks(page)).toEqual(expect.arrayContaining(['moved', 'belongs here']));
+    await expectOnScreen(page.locator('.causes'), 'a');
+    await expectOnScreen(slot(page, 'expected'), '[data-mark=bad]');
+    await expectOnScreen(slot(page, 'actual'), '[data-mark=bad]');
+  });
+
+  test.each([['bug-double-charge', 'extra'], ['bug-skipped-call', 'missing']])('marks an arrow of %s as %s', async (name, mark) => {
+    const page = await open(await shopReport(name));
+    expect(await marks(page)).toContain(mark);
+    await expectOnScreen(slot(page, 'expected'), '[data-mark=bad]');
+  });
+
+  test('selects an instance and an arrow, and restores both from the link', async () => {
+    const page = await open(failing);
+    await slot(page, 'picker').selectOption('2');
+    await slot(page, 'expected').getByRole('button', { name: /UPDATE orders/ }).click();
+    const details = await page.locator('#inspector').innerText();
+    expect(details).toMatch(/Duration\s+[\d.]+ ms[^]*postgresql/);
+    const traceId = /[\da-f]{32}/.exec(page.url())![0];
+    expect(await page.getByText('Open trace').getAttribute('href')).toBe(`http://localhost:16686/trace/${traceId}`);
+    expect(await page.locator('.waterfall i').count()).toBeGreaterThan(11);
+
+    const linked = await open(page.url());
+    expect(await slot(linked, 'position').innerText()).toBe('3 of 20');
+    expect(await linked.locator('#inspector').innerText()).toBe(details);
+    await page.goBack();
+    await page.locator('#inspector').waitFor({ state: 'hidden' });
+  });
+
+  test('searches and filters instances', async () => {
+    const page = await open(failing);
+    const status = page.getByRole('status');
+    await page.getByRole('searchbox').fill('incrby');
+    expect(await status.innerText()).toBe('7 instances match');
+    expect(await slot(page, 'actual').textContent()).toContain('INCRBY');
+    expect(await page.locator('[data-mark=bad]').count()).toBe(0);
+    await page.locator('[data-outcome=violates]').click();
+    await page.reload();
+    expect(await status.innerText()).toBe('0 instances match');
+    await page.getByRole('searchbox').fill('');
+    expect(await status.innerText()).toBe('4 instances match');
+  });
+
+  test('works with the keyboard', async () => {
+    const page = await open(failing);
+    await page.keyboard.type('jjk');
+    expect(await slot(page, 'position').innerText()).toBe('2 of 20');
+    await slot(page, 'actual').focus();
+    for (const key of ['Tab', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+    expect(await page.locator('#inspector h2').innerText()).toContain('Gateway → Orders');
+    await page.keyboard.press('Escape');
+    expect(await page.locator(':focus').getAttribute('data-step')).toBe('1');
+    await page.keyboard.type('/jk');
+    expect(await page.getByRole('searchbox').inputValue()).toBe('jk');
+  });
+
+  test('has no accessibility violations in the dark or the light theme', async () => {
+    const page = await open(`${failing}#arrow=9`, { colorScheme: 'dark' });
+    await page.evaluate(`for (const section of document.querySelectorAll('details')) section.open = true`);
+    for (const theme of ['dark', 'light']) {
+      expect(await page.evaluate('getComputedStyle(document.body).colorScheme')).toBe(theme);
+      expect(await axeViolations(page)).toEqual([]);
+      await page.locator('#theme').click();
+    }
+  });
+
+  test('pages through many instances of several diagrams, and keeps markup as text', async () => {
+    const text = '</script><!--"><img src=x onerror=console.log(1)>';
+    const events = Array.from({ length: 205 }, (_, seq) => ({ seq, from: 'A', to: 'B', kind: 'async', label: 'first', traceId: `${text}${seq}`, attributes: { [text]: text } }));
+    writeFileSync(join(folder, 't.ndjson'), events.map((event) => JSON.stringify(event)).join('\n'));
+    writeFileSync(join(folder, 'a.mmd'), 'sequenceDiagram\nX->>Y: unused\n');
+    writeFileSync(join(folder, 'b.mmd'), 'sequenceDiagram\nA-)B: first\nB-)A: second\n');
+    const page = await open(await report('many', join(folder, 'a.mmd'), join(folder, 'b.mmd'), '--trace', join(folder, 't.ndjson')));
+    await page.getByText('Next page').click();
+    await page.locator('[data-instance="204"]').click();
+    expect(await slot(page, 'position').innerText()).toBe('205 of 205');
+    await slot(page, 'actual').locator('[data-step="0"]').click();
+    expect(await page.locator('#inspector').innerText()).toContain(text);
+    expect(await page.locator('img').count()).toBe(0);
+    expect(await axeViolations(page)).toEqual([]);
+    await page.locator('.causes a').last().click();
+    expect(page.url()).toContain('#spec=a.mmd');
+  });
+});
