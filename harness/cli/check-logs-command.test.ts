@@ -56,7 +56,12 @@ test.each<[string, readonly string[], number, RegExp]>([
   ['logs that may go on are refused', [...logs(['A', 'a']), '--partial'], 2, /--cut/],
   ['logs of which all was checked are sure', [...logs(['A', 'a']), '--sure'], 0, /conforms \(possible\)/],
   ['what logs lack is not asked for', [...logs(['A', 'a']), '--finish'], 2, /--finish cannot be used with --logs/],
-  ['that logs are not aligned is said', logs(['A', 'a'], ['B', 'wrong']), 1, /to align: not computed \(.*no one order/],
+  [
+    'that logs are not aligned is said',
+    logs(['A', 'a'], ['B', 'wrong']),
+    1,
+    /smallest fix: not computed \(.*no single order/,
+  ],
   ['--cut without logs is refused', ['--cut'], 2, /add --logs/],
 ])('%s', async (_, args, code, says) => {
   const io = captureIo();

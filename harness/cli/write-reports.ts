@@ -3,7 +3,7 @@ import { printable, type Diagnostic, type Read } from '../diagnostics/index.ts';
 import { reporters, reportExitCode, withoutWorkflowCommands, type ReportInput } from '../report/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { judgeRun, onlyIfSure, type SpecVerdict } from '../verdict/index.ts';
-import { problem, reasonOf, writeText, type Problem } from './files.ts';
+import { outputProblem, problem, reasonOf, writeText, type Problem } from './files.ts';
 import { FILE_REPORTS, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
 import { repositoryPath } from './gate/repository-path.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
@@ -99,6 +99,8 @@ export async function report(io: Io, verdict: ReportInput, options: ReportFiles)
 }
 
 async function writeFiles(input: ReportInput, paths: ReportPaths): Promise<Problem | null> {
+  const blocked = await outputProblem(reportFiles(paths), input.sources.keys());
+  if (blocked !== null) return blocked;
   for (const name of FILE_REPORTS) {
     const file = paths[name];
     const failed = file === undefined ? null : await writeText(file, render(name, input));

@@ -56,11 +56,16 @@ function runsByKey({ instances }: SpecVerdict): ReadonlyMap<string, readonly Ins
 const compareFit = (a: InstanceVerdict, b: InstanceVerdict): number =>
   BEST_FIRST.indexOf(a.outcome) - BEST_FIRST.indexOf(b.outcome) ||
   wrongStatuses(a) - wrongStatuses(b) ||
-  a.violations.length - b.violations.length ||
+  editCount(a) - editCount(b) ||
   b.events - a.events;
 
-const wrongStatuses = ({ violations }: InstanceVerdict): number =>
-  violations.filter(({ kind }) => kind === 'wrong-status').length;
+const wrongStatuses = ({ violations, alignment }: InstanceVerdict): number =>
+  alignment?.kind === 'found'
+    ? alignment.edits.filter(({ kind }) => kind === 'status').length
+    : violations.filter(({ kind }) => kind === 'wrong-status').length;
+
+const editCount = ({ violations, alignment }: InstanceVerdict): number =>
+  alignment?.kind === 'found' ? alignment.cost : violations.length;
 
 function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVerdict {
   const { reason, ...rest } = spec;

@@ -66,7 +66,8 @@ function referenceMatcher(reference: string): (diagram: { readonly file: string;
 /** Alternatives are compared request by request, so they must identify requests in the same way. */
 function keyMismatch(group: readonly SpecVerdict[]): Pick<Diagnostic, 'code' | 'message' | 'hint'> | null {
   const exercised = group.filter(({ outcome }) => outcome !== 'vacuous');
-  const keyName = ({ key }: SpecVerdict): string => (key.length === 0 ? 'no key' : key.join(', '));
+  const keyName = ({ key, instances }: SpecVerdict): string =>
+    key.join(', ') || (instances.some((one) => 'trace' in one.key) ? 'traceId' : 'no key');
   if (new Set(exercised.map(keyName)).size < 2) return null;
   const keys = exercised.map((verdict) => `${verdict.spec.name} (${keyName(verdict)})`);
   return {

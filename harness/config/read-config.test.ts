@@ -10,7 +10,10 @@ test('the published schema is up to date', () => {
 
 test('the examples in the manual form a valid config', () => {
   const manual = readFileSync(new URL('../../docs/configuration.md', import.meta.url), 'utf8');
-  const { value, diagnostics } = readConfig([...manual.matchAll(/```yaml\n([^`]*)/g)].map(([, yaml]) => yaml).join(''), 'c');
+  const { value, diagnostics } = readConfig(
+    [...manual.matchAll(/```yaml\n([^`]*)/g)].map(([, yaml]) => yaml).join(''),
+    'c',
+  );
   expect(diagnostics).toEqual([]);
   expect(value?.config.alternatives).toEqual([['docs/checkout.md#Paid', 'docs/checkout.md#Declined']]);
 });

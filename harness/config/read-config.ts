@@ -37,7 +37,9 @@ export function readConfig(text: string, file: string): ConfigRead {
   try {
     config = document.toJS();
   } catch (error) {
-    return failed([errorAtOffset(unresolvedAliasOffset(document), invalidYaml(String(error).replace(/^\w*Error: /, '')))]);
+    return failed([
+      errorAtOffset(unresolvedAliasOffset(document), invalidYaml(String(error).replace(/^\w*Error: /, ''))),
+    ]);
   }
   const ajv = new Ajv({ allErrors: true, verbose: true, allowUnionTypes: true, validateSchema: false });
   const validate = ajv.compile<Config>(CONFIG_SCHEMA);

@@ -50,6 +50,9 @@ function sentenceOf(arrows: readonly ArrowVerdict[], move: Move): string {
     case 'missing':
       return `${arrow} is missing ${whereTo(move.before)}`;
     case 'move':
+      // One line of an OTLP file holds many events.
+      if (move.before !== null && placeOf(move.before) === placeOf(move.event))
+        return `${arrow} belongs before "${move.before.label}" from ${move.before.from} (${placeOf(move.before)})`;
       return `${arrow} belongs ${whereTo(move.before)}, not at ${placeOf(move.event)}`;
     case 'skip':
       return `${placeOf(move.event)}, ${arrow}, is extra`;

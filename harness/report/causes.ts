@@ -25,7 +25,7 @@ const LABEL_MAX = 80;
 export function causesOf(spec: SpecVerdict): readonly Cause[] {
   const groups = new Map<string, [InstanceVerdict, ...InstanceVerdict[]]>();
   for (const instance of failingInstances(spec)) {
-    const signature = signatureOf(instance);
+    const signature = signatureOf(spec, instance);
     const group = groups.get(signature);
     if (group === undefined) groups.set(signature, [instance]);
     else group.push(instance);
@@ -34,7 +34,9 @@ export function causesOf(spec: SpecVerdict): readonly Cause[] {
     .map((instances): Cause => {
       const [first] = instances;
       const arrow = spec.arrows[first.violations[0]?.arrow ?? first.expected[0] ?? -1];
-      return { outcome: first.outcome, title: titleOf(spec, first), arrow, instances };
+      // "Before the call completed" is also true of the instances in which it had not started.
+      const example = instances.find(({ violations }) => pendingCall(spec, violations[0]) !== undefined) ?? first;
+      return { outcome: first.outcome, title: titleOf(spec, example), arrow, instances };
     })
     .sort(
       (a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) || b.instances.length - a.instances.length,
@@ -50,7 +52,10 @@ export function causeShare(spec: SpecVerdict, { outcome, instances }: Cause): st
 /** `4 of 20 requests: "201" sent before "UPDATE orders"`. */
 export const causeLine = (spec: SpecVerdict, cause: Cause): string => `${causeShare(spec, cause)}: ${cause.title}`;
 
-function signatureOf({ outcome, violations: [first], reason = '', expected }: InstanceVerdict): string {
+function signatureOf(
+  spec: SpecVerdict,
+  { outcome, violations: [first], reason = '', expected }: InstanceVerdict,
+): string {
   // Reasons quote line numbers and IDs, which differ between instances with the same problem.
   if (first === undefined || outcome !== 'violates')
     return JSON.stringify([outcome, expected[0], reason.replace(/\w+/g, (word) => (/\d/.test(word) ? '#' : word))]);
@@ -58,7 +63,8 @@ function signatureOf({ outcome, violations: [first], reason = '', expected }: In
   return JSON.stringify([
     kind,
     arrow,
-    kind === 'missing' ? null : mustFollow,
+    // Whether a call had not started or had not returned is often a matter of timing, with one cause.
+    kind === 'missing' ? null : (pendingCall(spec, first)?.index ?? mustFollow),
     kind === 'wrong-status' ? event?.status : null,
     arrow === null || kind === 'wrong-participant' ? [event?.from, event?.to] : null,
   ]);
@@ -71,13 +77,16 @@ function titleOf(spec: SpecVerdict, { outcome, violations: [first], reason, expe
   return `the trace ends before ${describeArrow(awaited)}`;
 }
 
-function violationTitle(spec: SpecVerdict, { kind, arrow, mustFollow, event }: Violation): string {
+function violationTitle(spec: SpecVerdict, violation: Violation): string {
+  const { kind, arrow, mustFollow, event } = violation;
+  const call = pendingCall(spec, violation);
   const drawn = spec.arrows[arrow ?? -1];
   const ends = event === null ? '' : ` from ${event.from} to ${event.to}`;
   const subject = drawn === undefined ? `a message${ends}` : quoteArrow(drawn);
   const other = spec.arrows[mustFollow ?? -1];
   switch (kind) {
     case 'out-of-order':
+      if (call !== undefined) return `${subject} sent before ${quoteArrow(call)} completed`;
       return `${subject} sent ${other === undefined ? 'out of order' : `before ${describeArrow(other)}`}`;
     case 'missing':
       return `${drawn === undefined ? subject : describeArrow(drawn)} is missing`;
@@ -102,6 +111,19 @@ function violationTitle(spec: SpecVerdict, { kind, arrow, mustFollow, event }: V
     case 'wrong-participant':
       return `${subject} sent between the wrong participants,${ends}`;
   }
+}
+
+/** If a message came before a reply that it must follow, the call of that reply, provided that it is unambiguous. */
+function pendingCall({ arrows }: SpecVerdict, violation: Violation | undefined): ArrowVerdict | undefined {
+  const reply = arrows[violation?.mustFollow ?? -1];
+  if (violation?.kind !== 'out-of-order' || reply?.style !== 'dashed') return undefined;
+  const isCall = (arrow: ArrowVerdict | undefined): boolean =>
+    arrow?.style === 'solid' && arrow.from === reply.to && arrow.to === reply.from;
+  const [last, previous] = arrows
+    .slice(0, reply.index)
+    .filter((arrow) => isCall(arrow) || (arrow.from === reply.from && arrow.to === reply.to))
+    .reverse();
+  return isCall(last) && !isCall(previous) ? last : undefined;
 }
 
 function quoteArrow(arrow: ArrowVerdict): string {

@@ -825,7 +825,7 @@ describe('html', () => {
 
   test('the cause precedes the diagram, and is marked in it, in the events and in the source', () => {
     const page = withoutStyle(render('html', inputOf([RED])));
-    const cause = page.search(/1 of 2 instances:.*?&quot;201&quot; sent before &quot;OK&quot; from etcd/);
+    const cause = page.search(/1 of 2 instances:.*?&quot;201&quot; sent before &quot;write&quot; completed/);
     expect(cause).toBeGreaterThan(0);
     expect(cause).toBeLessThan(page.indexOf('<svg'));
     const drawn = (index: number): string =>
@@ -844,6 +844,21 @@ describe('html', () => {
     const page = render('html', inputOf([spec({ ...RED, instances })]));
     expect(page).toContain('Enable JavaScript to see 101 more instances');
     expect(page.match(/>pod=p\d+</g)).toHaveLength(199);
+  });
+
+  test('10,000 failing instances take at most 10 MB, and a rare cause keeps its events', () => {
+    const failing = (label: string, violations = VIOLATING.violations.slice(0, 1)): InstanceVerdict =>
+      instance(label.trim(), {
+        outcome: 'violates',
+        violations,
+        timeline: [{ event: quoted(1, { label }), arrow: 1, violating: true }],
+      });
+    const instances = Array.from({ length: 9_999 }, (_, index) => failing(String(index).padEnd(1_200)));
+    const specs = [spec({ ...RED, instances: [...instances, failing(' rare ', VIOLATING.violations.slice(1))] })];
+    const page = render('html', inputOf(specs, { showSecrets: true }));
+    expect(Buffer.byteLength(page)).toBeLessThanOrEqual(10_000_000);
+    expect(page.match(/"name":"pod=/g)).toHaveLength(10_000);
+    expect(page.includes('" rare "')).toBe(true);
   });
 
   test('of many instances JSON lists the worst, in their order, and counts the others', () => {

@@ -135,8 +135,8 @@ export const instanceTotal = ({ instances, unlisted = 0, omitted = {} }: SpecVer
   Object.values(omitted).reduce((sum, count) => sum + count, instances.length + unlisted);
 
 /** An instance that is identified by its trace ID is one request. */
-export const instanceNoun = ({ key }: SpecVerdict): string =>
-  key.length === 1 && /^trace(?:[-_ ]?id)?$/i.test(key[0] ?? '') ? 'request' : 'instance';
+export const instanceNoun = ({ instances: [first] }: SpecVerdict): string =>
+  Object.keys(first?.key ?? {}).join() === 'trace' ? 'request' : 'instance';
 
 export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
   conforms: 'conform',
@@ -310,5 +310,6 @@ export function latencyText({ latencyMs }: ArrowVerdict): readonly string[] {
   return [`p50 ${milliseconds(p50)}, p95 ${milliseconds(p95)}, max ${milliseconds(max)}`];
 }
 
-/** Three significant digits at most: `0.4 ms`, `1.25 ms`, `90 ms`. */
-export const milliseconds = (value: number): string => `${Number(value.toPrecision(3))} ms`;
+/** `0.4 ms`, `1.25 ms`, `90 ms`, `2204 ms`. */
+export const milliseconds = (value: number): string =>
+  `${value < 100 ? Number(value.toPrecision(3)) : Math.round(value)} ms`;

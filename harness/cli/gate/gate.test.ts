@@ -42,7 +42,10 @@ function trace(requests: (string | number)[][], attributes = (_request: number):
 
 const REPORTS = { html: 'out/r.html', junit: 'out/r.xml', sarif: 'out/r.sarif', markdown: 'out/r.md' };
 function config(more: object = {}): void {
-  write('asdrawn.config.yaml', JSON.stringify({ version: 1, specs: 'docs', trace: 'trace.ndjson', reports: REPORTS, ...more }));
+  write(
+    'asdrawn.config.yaml',
+    JSON.stringify({ version: 1, specs: 'docs', trace: 'trace.ndjson', reports: REPORTS, ...more }),
+  );
 }
 
 async function run(...args: string[]) {
@@ -51,7 +54,8 @@ async function run(...args: string[]) {
   return { code, out: io.printed(), all: io.printed() + io.complained() };
 }
 
-const numbers = (text: string, pattern: RegExp): number[] => [...text.matchAll(pattern)].map(([, digits]) => Number(digits));
+const numbers = (text: string, pattern: RegExp): number[] =>
+  [...text.matchAll(pattern)].map(([, digits]) => Number(digits));
 const sum = (text: string, pattern: RegExp): number => numbers(text, pattern).reduce((a, b) => a + b, 0);
 
 /** Runs the gate, and asserts that every format has the same exit code and counts. */
@@ -63,7 +67,12 @@ async function gate() {
   expect(verdict.exitCode).toBe(code);
   for (const text of [out, html, sarif, markdown])
     expect(new Set(numbers(text, /(?:exit code |exit code <b>|"exitCode": )(\d)/g))).toEqual(new Set([code]));
-  expect([/<failure|<error/.test(junit), sarif.includes('"level": "error"'), /^::error/m.test(out), markdown.includes('### ✓')]).toEqual([code !== 0, code !== 0, code !== 0, code === 0]);
+  expect([
+    /<failure|<error/.test(junit),
+    sarif.includes('"level": "error"'),
+    /^::error/m.test(out),
+    markdown.includes('### ✓'),
+  ]).toEqual([code !== 0, code !== 0, code !== 0, code === 0]);
 
   const instances = verdict.specs.flatMap((spec) => spec.instances);
   for (const [column, outcome] of ['conforms', 'violates', 'incomplete', 'inconclusive'].entries()) {
@@ -105,10 +114,17 @@ describe('all formats agree with the exit code', () => {
   });
 
   test('on violations, grouped by cause and located at the arrow', async () => {
-    trace([['save', 201], ['save', 500], [201, 'save'], [201, 'save']]);
+    trace([
+      ['save', 201],
+      ['save', 500],
+      [201, 'save'],
+      [201, 'save'],
+    ]);
     const { code, all, sarif, junit, html } = await gate();
     expect(code).toBe(1);
-    expect(all).toContain('::error file=docs/paid.mmd,line=4,col=1,title=paid.mmd::2 of 4 requests: "201" sent before "save"');
+    expect(all).toContain(
+      '::error file=docs/paid.mmd,line=4,col=1,title=paid.mmd::2 of 4 requests: "201" sent before "save"',
+    );
     expect(all).toContain('\n  1 of 4 requests: status 500 instead of "201" (line 4)');
     expect(JSON.parse(sarif).runs[0].results[0]).toMatchObject({
       ruleId: 'out-of-order',
@@ -133,7 +149,10 @@ describe('all formats agree with the exit code', () => {
 
   test('on a broken diagram beside a conforming one', async () => {
     write('docs/broken.mmd', diagram('A->>: hello'));
-    expect(await gate()).toMatchObject({ code: 2, verdict: { outcome: 'inconclusive', specs: [{ outcome: 'conforms' }] } });
+    expect(await gate()).toMatchObject({
+      code: 2,
+      verdict: { outcome: 'inconclusive', specs: [{ outcome: 'conforms' }] },
+    });
   });
 });
 
@@ -143,7 +162,10 @@ describe('the config', () => {
     config({ specs: ['./docs/**/*.mmd', 'docs/paid.mmd'], exclude: ['docs/old/'] });
     mkdirSync('.git');
     process.chdir('docs');
-    expect(await run('check', '--config', '../asdrawn.config.yaml')).toMatchObject({ code: 0, out: expect.stringContaining('1 spec:') });
+    expect(await run('check', '--config', '../asdrawn.config.yaml')).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('1 spec:'),
+    });
     expect((await run('check', 'old/a.mmd', '--config', '../asdrawn.config.yaml')).code).toBe(4);
     expect(read('../out/r.sarif')).toContain('"uri": "docs/old/a.mmd"');
   });
@@ -200,7 +222,16 @@ describe('alternatives', () => {
   });
 
   test.each<[string, (string | number)[][], number, string[], string[]]>([
-    ['each request follows one diagram', [['save', 201], ['release', 402]], 0, ['conforms'], ['conforms']],
+    [
+      'each request follows one diagram',
+      [
+        ['save', 201],
+        ['release', 402],
+      ],
+      0,
+      ['conforms'],
+      ['conforms'],
+    ],
     ['one diagram is not exercised', [['save', 201]], 0, [], ['conforms']],
     ['a request that follows neither is reported once', [[201], ['release', 402]], 1, ['conforms'], ['violates']],
     ['a mixture of both flows fails', [['save', 402]], 1, ['violates'], []],
@@ -230,7 +261,11 @@ describe('a run that exits with 2', () => {
     ['a missing trace', [], { trace: 'missing.ndjson' }],
     ['an invalid config', [], { typo: true }],
     ['an unknown flag', ['--typo'], {}],
-    ['a missing spec', ['missing.mmd', '--no-config', ...Object.entries(REPORTS).flatMap(([name, file]) => [`--${name}`, file])], {}],
+    [
+      'a missing spec',
+      ['missing.mmd', '--no-config', ...Object.entries(REPORTS).flatMap(([name, file]) => [`--${name}`, file])],
+      {},
+    ],
     ['an unwritable job summary', ['--github'], {}],
   ])('leaves no passing report after %s', async (_name, args, more) => {
     await run('check');
@@ -300,7 +335,9 @@ describe('secrets', () => {
 
   test('in an endpoint URL or error response are masked', async () => {
     const server = createServer((request, response) => {
-      response.writeHead(401, { connection: 'close' }).end(`rejected ${request.url ?? ''} ${String(request.headers['x-team'])}`);
+      response
+        .writeHead(401, { connection: 'close' })
+        .end(`rejected ${request.url ?? ''} ${String(request.headers['x-team'])}`);
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     try {

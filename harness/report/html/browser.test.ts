@@ -15,7 +15,15 @@ const executablePath =
     .flatMap((name) => (process.env['PATH'] ?? '').split(delimiter).map((folder) => join(folder, name)))
     .find((file) => existsSync(file));
 
-const OFFLINE = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--host-resolver-rules=MAP * ~NOTFOUND'];
+const OFFLINE = [
+  '--disable-gpu',
+  '--disable-quic',
+  '--no-first-run',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+  '--host-resolver-rules=MAP * ~NOTFOUND',
+];
 const SHOP = 'harness/spans/testdata/shop';
 
 const suite = executablePath === undefined ? describe.skip : describe;
@@ -47,7 +55,9 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
 
   async function axeViolations(page: Page): Promise<unknown> {
     await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
-    return page.evaluate(`axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations.map(({ id, nodes }) => id + ': ' + nodes[0].html + nodes[0].failureSummary))`);
+    return page.evaluate(
+      `axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations.map(({ id, nodes }) => id + ': ' + nodes[0].html + nodes[0].failureSummary))`,
+    );
   }
 
   /** The element is inside the window and inside its scrolling container. */
@@ -61,7 +71,8 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
   }
 
   const slot = (page: Page, name: string): Locator => page.locator(`section:visible [data-slot=${name}]`).first();
-  const marks = async (page: Page): Promise<string[]> => (await slot(page, 'actual').locator('.mark').allTextContents()).filter((text) => text !== '');
+  const marks = async (page: Page): Promise<string[]> =>
+    (await slot(page, 'actual').locator('.mark').allTextContents()).filter((text) => text !== '');
 
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
@@ -78,17 +89,25 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
     await browser.close();
   });
 
-  test.each([true, false])('shows the cause and the failing arrow without scrolling (scripts: %s)', async (javaScriptEnabled) => {
-    const page = await open(failing, { javaScriptEnabled });
-    expect(await page.locator('.causes a').innerText()).toMatch(/4 of 20 requests: "201 Created" sent before "UPDATE orders"/);
-    expect(await slot(page, 'expected').locator('[data-mark=bad]').textContent()).toMatch(/✗ 4\s*201 Created/);
-    expect(await marks(page)).toEqual(expect.arrayContaining(['moved', 'belongs here']));
-    await expectOnScreen(page.locator('.causes'), 'a');
-    await expectOnScreen(slot(page, 'expected'), '[data-mark=bad]');
-    await expectOnScreen(slot(page, 'actual'), '[data-mark=bad]');
-  });
+  test.each([true, false])(
+    'shows the cause and the failing arrow without scrolling (scripts: %s)',
+    async (javaScriptEnabled) => {
+      const page = await open(failing, { javaScriptEnabled });
+      expect(await page.locator('.causes a').innerText()).toMatch(
+        /4 of 20 requests: "201 Created" sent before "UPDATE orders"/,
+      );
+      expect(await slot(page, 'expected').locator('[data-mark=bad]').textContent()).toMatch(/✗ 4\s*201 Created/);
+      expect(await marks(page)).toEqual(expect.arrayContaining(['moved', 'belongs here']));
+      await expectOnScreen(page.locator('.causes'), 'a');
+      await expectOnScreen(slot(page, 'expected'), '[data-mark=bad]');
+      await expectOnScreen(slot(page, 'actual'), '[data-mark=bad]');
+    },
+  );
 
-  test.each([['bug-double-charge', 'extra'], ['bug-skipped-call', 'missing']])('marks an arrow of %s as %s', async (name, mark) => {
+  test.each([
+    ['bug-double-charge', 'extra'],
+    ['bug-skipped-call', 'missing'],
+  ])('marks an arrow of %s as %s', async (name, mark) => {
     const page = await open(await shopReport(name));
     expect(await marks(page)).toContain(mark);
     await expectOnScreen(slot(page, 'expected'), '[data-mark=bad]');
@@ -97,7 +116,9 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
   test('selects an instance and an arrow, and restores both from the link', async () => {
     const page = await open(failing);
     await slot(page, 'picker').selectOption('2');
-    await slot(page, 'expected').getByRole('button', { name: /UPDATE orders/ }).click();
+    await slot(page, 'expected')
+      .getByRole('button', { name: /UPDATE orders/ })
+      .click();
     const details = await page.locator('#inspector').innerText();
     expect(details).toMatch(/Duration\s+[\d.]+ ms[^]*postgresql/);
     const traceId = /[\da-f]{32}/.exec(page.url())![0];
@@ -150,11 +171,21 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
 
   test('pages through many instances of several diagrams, and keeps markup as text', async () => {
     const text = '</script><!--"><img src=x onerror=console.log(1)>';
-    const events = Array.from({ length: 205 }, (_, seq) => ({ seq, from: 'A', to: 'B', kind: 'async', label: 'first', traceId: `${text}${seq}`, attributes: { [text]: text } }));
+    const events = Array.from({ length: 205 }, (_, seq) => ({
+      seq,
+      from: 'A',
+      to: 'B',
+      kind: 'async',
+      label: 'first',
+      traceId: `${text}${seq}`,
+      attributes: { [text]: text },
+    }));
     writeFileSync(join(folder, 't.ndjson'), events.map((event) => JSON.stringify(event)).join('\n'));
     writeFileSync(join(folder, 'a.mmd'), 'sequenceDiagram\nX->>Y: unused\n');
     writeFileSync(join(folder, 'b.mmd'), 'sequenceDiagram\nA-)B: first\nB-)A: second\n');
-    const page = await open(await report('many', join(folder, 'a.mmd'), join(folder, 'b.mmd'), '--trace', join(folder, 't.ndjson')));
+    const page = await open(
+      await report('many', join(folder, 'a.mmd'), join(folder, 'b.mmd'), '--trace', join(folder, 't.ndjson')),
+    );
     await page.getByText('Next page').click();
     await page.locator('[data-instance="204"]').click();
     expect(await slot(page, 'position').innerText()).toBe('205 of 205');

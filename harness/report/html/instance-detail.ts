@@ -23,7 +23,7 @@ export function detailOf(
   const explanation = explain(view.spec, instance);
   const isPartial = rows.length > 0 && (instance.timeline === undefined || rows.length < instance.events);
   return {
-    traceId: events.find((event) => event?.traceId !== undefined)?.traceId ?? instance.key['traceId'] ?? '',
+    traceId: events.find((event) => event?.traceId !== undefined)?.traceId ?? instance.key['trace'] ?? '',
     steps: actualSteps(view, instance, { hasAttributes: !isBrief }),
     marks: [...diagramMarks(instance)],
     explanation: [

@@ -32,7 +32,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
       ${outcomeText(tone, word)}
       <h2>${diagram?.title ?? view.name}</h2>
       <span class="muted"
-        >${instancesLine(spec)} · coverage
+        >${instancesLine(spec).replace('instance', instanceNoun(spec))} · coverage
         ${spec.coverage.percent}%${spec.remarks.length === 0 ? '' : ` · ${counted(spec.remarks.length, 'note')} below`}</span
       >
       <span class="end" data-slot="link">${traceLink(traceUrl, detail)}</span>

@@ -122,6 +122,7 @@ text { fill: var(--text); text-anchor: middle; }
 .conforms { --status: var(--ok); } .violates { --status: var(--bad); } .unobservable, .standing { --status: var(--info); }
 .band { fill: var(--tone); fill-opacity: 0; }
 .js .arrow:hover .band, [data-mark=bad] .band, [data-mark=warn] .band { fill-opacity: 0.1; }
+.arrow[data-mark=warn] .band { fill: #f5b000; fill-opacity: 0.14; }
 .arrow:focus-visible .band, .selected .band { stroke: var(--info); stroke-width: 1.5; }
 .shaft, .stick { fill: none; stroke: var(--tone); stroke-width: 1.3; }
 .dashed { stroke-dasharray: 5 3; } .tip, .gate { fill: var(--tone); }
@@ -131,7 +132,7 @@ text { fill: var(--text); text-anchor: middle; }
 .placeholder .shaft { stroke-dasharray: 1 4; stroke-linecap: round; } .placeholder .label { font-style: italic; font-weight: 400; }
 .placeholder .tip { fill: var(--card); stroke: var(--tone); }
 .gutter { text-anchor: start; fill: var(--muted); font-size: 10px; }
-.badge rect { fill: var(--card); } .badge text { fill: var(--status); font-size: 10px; font-weight: 600; }
+.badge rect { fill: none; } .badge text { fill: var(--status); font-size: 10px; font-weight: 600; }
 .violates .badge rect { fill: var(--bad); } .violates .badge text { fill: var(--on-strong); }
 text.mark { text-anchor: start; fill: var(--tone); font-size: 10px; font-weight: 700; letter-spacing: 0.04em; text-transform: uppercase; }
 text.mark.right { text-anchor: end; }`;

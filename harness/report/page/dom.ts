@@ -1,5 +1,8 @@
 import type { Markup } from '../markup.ts';
 
+const HEADS_HEIGHT = 80;
+const ROW_HEIGHT = 40;
+
 /** An element that the reporter always writes. */
 export function required<T extends Element>(selector: string, type: new () => T, root: ParentNode = document): T {
   const element = root.querySelector(selector);
@@ -17,6 +20,7 @@ export function scrollWithin(pane: Element, target: Element | null): void {
   if (target === null) return;
   const outer = pane.getBoundingClientRect();
   const inner = (target.querySelector('.shaft') ?? target).getBoundingClientRect();
-  pane.scrollTop += inner.top - outer.top - 0.75 * outer.height;
+  if (inner.top < outer.top + HEADS_HEIGHT || inner.bottom > outer.bottom - ROW_HEIGHT)
+    pane.scrollTop += inner.top - outer.top - 0.75 * outer.height;
   pane.scrollLeft += inner.left + inner.width / 2 - outer.left - outer.width / 2;
 }

@@ -3,7 +3,7 @@ import { stepName, timeText } from '../html/instance-view.ts';
 import type { Fact, Step } from '../html/model.ts';
 import { html, type Markup } from '../markup.ts';
 import type { Card } from './card.ts';
-import { fill, required } from './dom.ts';
+import { fill, required, scrollWithin } from './dom.ts';
 import type { State } from './state.ts';
 
 /** Shows the open arrow or event in the panel and highlights it in both diagrams. Hides the panel if none is open. */
@@ -21,6 +21,7 @@ export function showInspector(card: Card | undefined, state: State): void {
   const steps = step === undefined ? all.filter((one) => one.arrow === index) : [step];
   const selectors = [`[data-arrow="${index}"]`, ...steps.map((one) => `[data-step="${all.indexOf(one)}"]`)];
   for (const element of card.element.querySelectorAll(selectors.join())) element.classList.add('selected');
+  for (const pane of card.element.querySelectorAll('.pane')) scrollWithin(pane, pane.querySelector('.selected'));
   const events = steps.filter(({ source }) => source !== null).map(eventSection);
   // The panel covers the diagram that was not clicked.
   panel.classList.toggle('left', step !== undefined);

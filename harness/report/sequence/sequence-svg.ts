@@ -204,7 +204,7 @@ function drawRow(row: Row, style: RowStyle | undefined, { left, width, gutter, b
   if (style === undefined) return html`<g class="arrow unseen">${arrow}</g>`;
   // The mark goes on the side that the label leaves free.
   const [side, markX] =
-    centre < left + (gutter + width) / 2 + 40 ? ['right', left + width - 12] : ['left', left + gutter + 8];
+    centre < left + (gutter + width) / 2 + 40 ? ['right', left + width - 34] : ['left', left + gutter + 18];
   const y = row.y - 2;
   return html`<g
     ${style.attributes}
