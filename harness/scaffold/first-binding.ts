@@ -62,7 +62,8 @@ export function firstBinding(
     return { text: fileOf([], stepLines(diagram, sample.masked)), arrows: open.length, matched: 0, open, unseen: [] };
   }
   const best = infer(diagram, sample, options.searchWidth);
-  const isUnrelated = best.isShapeOnly === true && best.sample.conforming === 0 && best.open.length > 0;
+  const isUnrelated =
+    best.isShapeOnly === true && best.sample.conforming === 0 && best.open.length * 3 > best.matched.size;
   const inferred = isUnrelated ? commentedOut(diagram, best, sample) : best;
   const summary = summarize(inferred);
   return { text: fileOf(notesOn(summary), inferred.lines), ...summary };

@@ -98,7 +98,8 @@ function valueOf(details: EntryDetails): string {
     ([key, value]) => `${key}: ${typeof value === 'string' ? scalar(value) : String(value)}`,
   );
   if (pairs.length === 1 && details.match !== undefined) return scalar(details.match);
-  return pairs.length === 0 ? '{}' : `{ ${pairs.join(', ')} }`;
+  // A list item cannot be empty, so it states a default.
+  return pairs.length === 0 ? '{ times: 1 }' : `{ ${pairs.join(', ')} }`;
 }
 
 function noteOn(group: readonly ArrowEntry[]): string {

@@ -41,7 +41,12 @@ export function entriesFor(problem: MappingProblem, mapping: Mapping, key: Insta
 }
 
 function otherDetails(problem: MappingProblem, mapping: Mapping, arrow: Arrow, choice: Choice): EntryDetails {
-  if (choice.kind === 'reply') return arrow.drawn.style === 'solid' || arrow.isOneWay ? { reply: true } : {};
+  if (choice.kind === 'reply') {
+    const call = mapping.choices[choice.call]?.kind === 'none' ? problem.arrows[choice.call] : undefined;
+    if (call !== undefined && whyUnobservable(problem, mapping, call) !== undefined)
+      return { unobservable: 'reply to an unobservable call' };
+    return arrow.drawn.style === 'solid' || arrow.isOneWay ? { reply: true } : {};
+  }
   const unobservable = whyUnobservable(problem, mapping, arrow);
   return unobservable === undefined ? {} : { unobservable };
 }

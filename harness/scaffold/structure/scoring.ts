@@ -24,10 +24,12 @@ export const WEIGHTS = {
   /** No trace ID or key links the request to the arrows above. */
   unlinkedRequest: -0.8,
   reversedOrder: -1.5,
-  bothBranches: -3.5,
+  bothBranches: -5,
   missingCompanion: -1.2,
   requiredButUnmapped: -1,
   wrongRepetition: -0.5,
+  /** A dashed arrow is read as a message, although the call above it has a reply. */
+  ignoredReply: -1.5,
   wrongArrowStyle: -0.3,
   branchOutcome: 0.4,
   healthCheck: -1.5,

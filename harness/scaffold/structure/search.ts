@@ -48,6 +48,8 @@ function optionsFor(step: Step, ownScores: Map<CallNode, number>): readonly Opti
   const incoming = openIncoming(step);
   const handled = incoming.map((at) => step.mapping.choices[at]).findLast((choice) => choice?.kind === 'message');
   const positionScore = positionScorer(step, handled && asParent(handled.node));
+  const reply = replyOption(step, incoming);
+  const replyScore = step.arrow.drawn.style === 'dashed' && reply?.choice.seen ? WEIGHTS.ignoredReply : 0;
   const messages = step.problem.nodes.flatMap((node): Option[] => {
     const names = namesScore(step, node);
     if (names === null || !isPlausible(step, node)) return [];
@@ -56,9 +58,9 @@ function optionsFor(step: Step, ownScores: Map<CallNode, number>): readonly Opti
     const own = cached(ownScores, node, () => ownScore(step.problem, step.arrow, node));
     const isShared = step.mapping.choices.some((other) => other.seen === seen);
     const choice = { kind: 'message', node, seen, isShared } as const;
-    return [{ choice, gain: (isShared ? sharedScore(step, node) : own) + names + positionScore(node) }];
+    return [{ choice, gain: (isShared ? sharedScore(step, node) : own) + names + positionScore(node) + replyScore }];
   });
-  return [replyOption(step, incoming) ?? { choice: { kind: 'none', seen: null }, gain: 0 }, ...messages];
+  return [reply ?? { choice: { kind: 'none', seen: null }, gain: 0 }, ...messages];
 }
 
 /** The arrows above that lead to this arrow's sender on its path, and have no reply yet. */
