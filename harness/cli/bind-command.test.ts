@@ -55,7 +55,7 @@ describe('asdrawn bind', () => {
   test('counts no reply whose status is not the drawn one', async () => {
     writeFileSync('login.mmd', DRAWING.replace('Browser: 200', 'Browser: 402'));
     const { said } = await run('bind', 'login.mmd', '--trace', 't.ndjson');
-    expect(said).toMatch(/3 of 4 arrows have events in this trace; no event as drawn: line 5\n/);
+    expect(said).toMatch(/3 of 4 arrows have events in this trace; reply not seen: line 5\n/);
   });
 
   test('never overwrites a file that is there, unless told to', async () => {
@@ -129,8 +129,8 @@ describe('asdrawn bind', () => {
     );
     const { said } = await run('check', 'login.mmd', '--trace', 't.ndjson');
     expect(said).toContain('`statsu` (line 2, line 3) is in no event of this trace; did you mean status?');
-    expect(said).toContain('line 2  Browser -> Api: POST /login  (what the binding says of it matches no event)');
-    expect(said).not.toMatch(/lines for|to begin a binding/);
+    expect(said).toContain('line 2  Browser -> Api: POST /login  (its binding entry matches no event)');
+    expect(said).not.toMatch(/add to |to create a binding/);
   });
 
   test('a check of a drawing without a binding ends with the lines to paste', async () => {
@@ -138,8 +138,6 @@ describe('asdrawn bind', () => {
     expect(said).toMatch(
       /exit code 4\)\n\nlogin.mmd: arrows that no event matched[^]*find user: SELECT users # line 3: 1 event\n$/,
     );
-    expect(said).toMatch(
-      /lines for login.bindings.yaml, or let it be written: asdrawn bind login.mmd --trace t.ndjson\n/,
-    );
+    expect(said).toMatch(/add to login.bindings.yaml, or run: asdrawn bind login.mmd --trace t.ndjson\n/);
   });
 });

@@ -43,7 +43,7 @@ export function inferFromWords(diagram: Diagram, sample: Sample): Inferred {
   }
 }
 
-/** The lines of a binding, without its head. */
+/** The lines of a binding, without its header. */
 export const bodyLines = (made: Scaffold, entries: readonly Entry[], open: readonly Proposal[]): readonly string[] => [
   ...parameterLines(made),
   ...participantLines(made),
@@ -58,22 +58,20 @@ function parameterLines({ parameters: { parameters, instance, others }, areRunsM
   });
   const [only, ...outer] = instance.map(scalar);
   const key = only === undefined ? [] : [`instance: ${outer.length === 0 ? only : `[${[only, ...outer].join(', ')}]`}`];
-  const rest = others.length === 0 ? [] : [comment(`could name an instance as well: ${others.join(', ')}`)];
+  const rest = others.length === 0 ? [] : [comment(`other possible instance keys: ${others.join(', ')}`)];
   return [...section('parameters', lines, []), ...key, ...rest, ...(areRunsMixed === true ? MIXED : [])];
 }
 
 const MIXED = [
-  comment('instance: runs go on beside each other, and nothing in the trace tells whose an event is.'),
-  comment(
-    'Let events show an id as an attribute, at least the first of each run, and name it here (docs/bindings.md).',
-  ),
+  comment('instance: runs overlap, and the trace does not say which run an event belongs to.'),
+  comment('Record a trace ID, or an ID attribute on at least the first event of each run and name it here.'),
 ];
 
 const REASONS = {
   same: '',
-  alike: 'names are alike',
-  messages: 'messages are alike',
-  traffic: 'by who talks to whom',
+  alike: 'similar name',
+  messages: 'similar messages',
+  traffic: 'same communication partners',
   unsure: '',
 } as const;
 
@@ -91,7 +89,7 @@ function participantLines({ contract, namesakes, pools }: Scaffold): readonly st
     .map(({ lifeline, others }) =>
       comment(
         others.length === 0
-          ? `${scalar(labelOf(lifeline))}: nothing in the trace is like it`
+          ? `${scalar(labelOf(lifeline))}: not found in the trace`
           : `${scalar(labelOf(lifeline))}: ${others.map(traced).join(' or ')}?`,
         2,
       ),
@@ -135,11 +133,11 @@ function openLines({ arrow, candidates, patterns }: Proposal): readonly string[]
   const between = `line ${arrow.line}, ${ends}`;
   if (candidates.length === 0)
     return [
-      comment(`${between}: no event passes there that no arrow takes; absent, or unobservable?`, 2),
+      comment(`${between}: no unmatched event between these participants. Is the arrow absent or unobservable?`, 2),
       comment(`${scalar(name)}: { unobservable: why }`, 2),
     ];
   return [
-    comment(`${between}: which of these?`, 2),
+    comment(`${between}: uncomment the correct entry`, 2),
     ...candidates.slice(0, CANDIDATES_MAX).map(({ one, via, likeness }, index) => {
       const pattern = scalar(patterns[index] ?? '');
       const value =
@@ -147,7 +145,7 @@ function openLines({ arrow, candidates, patterns }: Proposal): readonly string[]
           ? pattern
           : `{ via: ${scalar(via.relay)}, link: ${scalar(via.link)}, match: ${quoted(patterns[index] ?? '')} }`;
       return comment(
-        `${scalar(name)}: ${value} # ${one.events.length} × ${textOf(one)}, likeness ${likeness.toFixed(2)}`,
+        `${scalar(name)}: ${value} # ${one.events.length} × ${textOf(one)}, similarity ${likeness.toFixed(2)}`,
         2,
       );
     }),

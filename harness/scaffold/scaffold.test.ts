@@ -100,10 +100,10 @@ describe('the login of the README, in a system with other names', () => {
       command: 'asdrawn bind',
     });
     expect(text).toMatch(
-      /line 3 {2}Api -> Db: find user\n +1 × gateway → postgres {2}call {2}SELECT users {2}likeness 0\.\d\d/,
+      /line 3 {2}Api -> Db: find user\n +1 × gateway → postgres {2}call {2}SELECT users {2}similarity 0\.\d\d/,
     );
-    expect(text).toMatch(/line 2 {2}Browser -> Api: POST \/login: matched by names below/);
-    expect(text).toMatch(/lines for login.bindings.yaml, or let it be written: asdrawn bind\n {2}participants:/);
+    expect(text).toMatch(/line 2 {2}Browser -> Api: POST \/login: matches with the participant names below/);
+    expect(text).toMatch(/add to login.bindings.yaml, or run: asdrawn bind\n {2}participants:/);
   });
 
   test('a check in which every arrow is matched says nothing', () => {
@@ -123,10 +123,10 @@ describe('an arrow that is blamed for being missing', () => {
   const ORDER = drawn('U->>A: start', 'A->>B: create order', 'B-->>A: 201', 'A-->>U: 200');
 
   test.each<[string, string, string]>([
-    ['label', 'A > B call create oder', 'A → B  create oder  is like it (its label differs)'],
-    ['kind', 'A > B async create order', 'A → B  create order  is like it (its kind differs: async)'],
-    ['receiver', 'A > Bee call create order', 'A → Bee  create order  is like it (its receiver differs)'],
-    ['sender', 'Ay > B call create order', 'Ay → B  create order  is like it (its sender differs)'],
+    ['label', 'A > B call create oder', 'A → B  create oder  is similar (its label differs)'],
+    ['kind', 'A > B async create order', 'A → B  create order  is similar (its kind differs: async)'],
+    ['receiver', 'A > Bee call create order', 'A → Bee  create order  is similar (its receiver differs)'],
+    ['sender', 'Ay > B call create order', 'Ay → B  create order  is similar (its sender differs)'],
   ])('is told of the event that is it but for its %s', (_, event, expected) => {
     const trace = traced('U > A call start', event, 'A > U reply 200');
     const verdict = check(compileContract(ORDER, []).value, trace);
@@ -141,7 +141,7 @@ describe('an arrow that is blamed for being missing', () => {
       drawn('U->>A: start', 'A->>B: create order', 'A->>B: create orders', 'A-->>U: 200'),
       traced('U > A call start', 'C > D call create order', 'A > B call create orders', 'A > U reply 200'),
     );
-    expect(text).not.toContain('is like it');
+    expect(text).not.toContain('is similar');
   });
 
   test('is no hint where the event that came is told of as the arrow itself', () => {
@@ -197,7 +197,7 @@ describe('participants', () => {
       drawn('Shop->>Payment: pay', 'Payment-->>Shop: OK', 'Shop->>Stock: reserve'),
       traced('Payment > Shop reply fine', 'Shop > Stock async reserve'),
     );
-    expect(text).not.toContain('Payment: nothing in the trace is like it');
+    expect(text).not.toContain('Payment: not found in the trace');
   });
 
   test('of whom the trace shows nothing alike are told in comments, never guessed', () => {
@@ -256,7 +256,7 @@ describe('parameters', () => {
     const [first, last] = ['Web > Shop async order', 'Shop > Mail async note'];
     const mixed = firstBinding(order, traced(first, first, last, last));
     expect(mixed.areRunsMixed).toBe(true);
-    expect(mixed.text).toContain('# instance: runs go on beside each other');
+    expect(mixed.text).toContain('# instance: runs overlap');
     expect(firstBinding(order, traced(first, last, first, last)).areRunsMixed).toBe(false);
     const told = traced(`${first} | order=a1`, `${first} | order=b2`, `${last} | order=a1`, `${last} | order=b2`);
     expect(firstBinding(order, told).areRunsMixed).toBe(false);
@@ -303,12 +303,12 @@ describe('arrows', () => {
   test('that several kinds of events fit are left to the reader, with each as a line to uncomment', () => {
     const text = bound(drawn('A->>B: sync'), traced('A > B async pull', 'A > B async push'));
     expect(entries(text)).toBe('');
-    expect(text).toMatch(/# line 2, A -> B: which of these\?\n {2}# sync: (pull|push) # 1 ×/);
+    expect(text).toMatch(/# line 2, A -> B: uncomment the correct entry\n {2}# sync: (pull|push) # 1 ×/);
   });
 
   test('between which nothing passes are said to be absent or unobservable', () => {
     const text = bound(drawn('A->>B: p', 'B->>C: think'), traced('A > B async p', 'C > A async q'));
-    expect(text).toMatch(/# line 3, B -> C: no event passes there/);
+    expect(text).toMatch(/# line 3, B -> C: no unmatched event between these participants/);
   });
 
   test('of a list of steps are proposed in comments; each step is unobservable until it is bound, so it cannot be green', () => {
@@ -468,15 +468,15 @@ describe('an event that is as drawn, but does not serve what it is drawn to serv
     const lines = tell(traced('z > b call other', 'b > c call x')).split('\n');
     expect(lines.slice(1, 5)).toEqual([
       '  line 2  A -> B: go',
-      '        1 × z → b  call  other  likeness 0.18',
+      '        1 × z → b  call  other  similarity 0.18',
       '  line 3  B -> C: x',
-      '    trace.ndjson:3  b → c  x  is as drawn, but does not serve line 2 "go", which no event matched',
+      '    trace.ndjson:3  b → c  x  matches, but is not nested in line 2 "go", which no event matched',
     ]);
   });
 
   test('also where that was seen', () => {
     expect(tell(traced('a > b call go', 'z > b call other', 'b > c call x'))).toContain(
-      'trace.ndjson:4  b → c  x  is as drawn, but does not serve line 2 "go", by its `parent`',
+      'trace.ndjson:4  b → c  x  matches, but is not nested in line 2 "go", according to its `parent`',
     );
   });
 });

@@ -14,9 +14,9 @@ import { entriesOf, proposeFor, scaffold, type Scaffold } from './scaffold.ts';
 import { plural } from './yaml-text.ts';
 
 export interface UnmatchedOptions {
-  /** Drawn arrows that no event of the trace was taken for, by index: the verdict knows them. */
+  /** The arrows that consumed no event, by index. */
   readonly unseen: ReadonlySet<number>;
-  /** What the drawing is called beside others; default: its name. */
+  /** The name to print. Default: the diagram's name. */
   readonly name?: string;
   /** The file that the lines are for. */
   readonly bindingFile: string;
@@ -26,13 +26,10 @@ export interface UnmatchedOptions {
 
 const ARROWS_MAX = 20;
 const CANDIDATES_MAX = 3;
-/** A drawing that is bound was thought about: an arrow without a likely event is merely one that did not happen. */
-const WORTH_TELLING = 0.3;
+/** With a binding, an arrow without a candidate this similar probably just did not occur. */
+const SIMILARITY_MIN = 0.3;
 
-/**
- * The arrows that no event of a trace matched, what each could be, and the lines of a binding that would say so; empty where every
- * arrow is matched, or nothing is likely. For a drawing that is bound, only what its binding leaves open.
- */
+/** Lists the unmatched arrows with candidate events and suggested binding entries. Empty if there is nothing to suggest. */
 export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): string {
   const { unseen } = options;
   if (diagram.dialect === 'steps' || trace.events.length === 0) return '';
@@ -44,40 +41,44 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
   const made = isBound ? proposeFor(contract, begun) : scaffold(diagram, begun);
   const nearly = nearMisses(contract, begun, unseen);
   const nearTo = ({ index }: DrawnArrow): readonly NearMiss[] => nearly.filter(({ arrow }) => arrow === index);
-  // What others wait for comes first, however unlike it anything is.
+  // A call that other arrows are nested in comes first, even without a similar event.
   const awaited = new Set(nearly.flatMap(({ serves }) => (serves !== undefined && unseen.has(serves) ? [serves] : [])));
   const proposals = made.proposals
     .filter(
       ({ arrow, candidates: [first] }) =>
         unseen.has(arrow.index) &&
-        (!isBound || awaited.has(arrow.index) || nearTo(arrow).length > 0 || (first?.likeness ?? 0) >= WORTH_TELLING),
+        (!isBound || awaited.has(arrow.index) || nearTo(arrow).length > 0 || (first?.likeness ?? 0) >= SIMILARITY_MIN),
     )
     .sort((a, b) => Number(awaited.has(b.arrow.index)) - Number(awaited.has(a.arrow.index)));
   const asDrawn = arrowsSeen(contract, begun);
   const solved = solvedArrows(contract, made, unseen).filter(({ index }) => !asDrawn.has(index));
-  // That some arrows did not happen is no news where others did, and nothing is left that they could be.
-  const isTold = asDrawn.size === 0 || proposals.some(({ candidates }) => candidates.length > 0) || nearly.length > 0;
-  if (proposals.length + solved.length === 0 || (!isTold && solved.length === 0)) return '';
+  // If other arrows matched and there are no candidates, the rest just did not occur.
+  const isUseful = asDrawn.size === 0 || proposals.some(({ candidates }) => candidates.length > 0) || nearly.length > 0;
+  if (proposals.length + solved.length === 0 || (!isUseful && solved.length === 0)) return '';
   const rest = proposals.length > ARROWS_MAX ? [`  and ${proposals.length - ARROWS_MAX} more`] : [];
   const alreadyBound = new Set(contract.bound);
   const near = (arrow: DrawnArrow): readonly string[] =>
     nearTo(arrow).map((miss) => (miss.differs === 'serves' ? servesLine(contract, miss, unseen) : nearLine(miss)));
   const lines = [
-    `${options.name ?? contract.spec.name}: arrows that no event matched, and the likeliest events that no arrow takes:`,
+    `${options.name ?? contract.spec.name}: arrows that no event matched, and the most similar unmatched events:`,
     ...proposals.slice(0, ARROWS_MAX).flatMap((proposal) => {
       const { arrow, candidates } = proposal;
       const isMatchedBut = nearTo(arrow).some(({ differs }) => differs === 'serves');
       const isWrong = alreadyBound.has(arrow.index) && !isMatchedBut;
-      const head = `  line ${arrow.line}  ${nameOf(arrow)}${isWrong ? '  (what the binding says of it matches no event)' : ''}`;
+      const head = `  line ${arrow.line}  ${nameOf(arrow)}${isWrong ? '  (its binding entry matches no event)' : ''}`;
       const likely = isMatchedBut ? [] : candidates.slice(0, CANDIDATES_MAX);
       const lines = likely.map((candidate) => candidateLine(candidate, made.pools));
-      const none = candidates.length + near(arrow).length === 0 ? ['    nothing passes there that no arrow takes'] : [];
+      const none =
+        candidates.length + near(arrow).length === 0 ? ['    no unmatched event between these participants'] : [];
       return [head, ...near(arrow), ...lines, ...none];
     }),
     ...rest,
     ...solved
       .slice(0, ARROWS_MAX)
-      .flatMap((arrow) => [`  line ${arrow.line}  ${nameOf(arrow)}: matched by names below`, ...near(arrow)]),
+      .flatMap((arrow) => [
+        `  line ${arrow.line}  ${nameOf(arrow)}: matches with the participant names below`,
+        ...near(arrow),
+      ]),
     ...(!isBound && sample.hasStructure
       ? newBindingLines(quickInference(diagram, trace).lines, options)
       : pasteLines(
@@ -106,8 +107,8 @@ function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, opti
 
 const newBindingLines = (body: readonly string[], { bindingFile, command }: UnmatchedOptions): readonly string[] =>
   body.length === 0
-    ? [`to begin a binding: ${command}`]
-    : [`lines for ${bindingFile}, or let it be written: ${command}`, ...body.map((line) => `  ${line}`)];
+    ? [`to create a binding: ${command}`]
+    : [`add to ${bindingFile}, or run: ${command}`, ...body.map((line) => `  ${line}`)];
 
 /** Arrows that need no line of their own: with participants and parameters named, they match as they are drawn. */
 function solvedArrows({ messages, drawn }: Contract, made: Scaffold, unseen: ReadonlySet<number>): DrawnArrow[] {
@@ -124,19 +125,18 @@ const nameOf = ({ from, to, text, style }: DrawnArrow): string =>
 function candidateLine({ one, via, likeness }: Candidate, pools: Pools): string {
   const [from, to] = [one.from, one.to].map((name) => pools.get(name)?.join(', ') ?? name);
   const relayed = via === null ? '' : ` (relayed by ${via.relay})`;
-  return `    ${String(one.events.length).padStart(5)} × ${from} → ${to}  ${one.kind}  ${textOf(one)}${relayed}  likeness ${likeness.toFixed(2)}`;
+  return `    ${String(one.events.length).padStart(5)} × ${from} → ${to}  ${one.kind}  ${textOf(one)}${relayed}  similarity ${likeness.toFixed(2)}`;
 }
 
 const nearLine = ({ sourced: { event, source, line }, differs }: NearMiss): string =>
-  `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  is like it (its ${differs} differs${differs === 'kind' ? `: ${event.kind}` : ''})`;
+  `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  is similar (its ${differs} differs${differs === 'kind' ? `: ${event.kind}` : ''})`;
 
 function servesLine({ drawn }: Contract, miss: NearMiss, unseen: ReadonlySet<number>): string {
   const { event, source, line } = miss.sourced;
   const served = drawn[miss.serves ?? -1];
-  const text =
-    served === undefined ? 'what it is drawn to serve' : `line ${served.line} ${JSON.stringify(served.text)}`;
-  const why = unseen.has(miss.serves ?? -1) ? ', which no event matched' : ', by its `parent`';
-  return `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  is as drawn, but does not serve ${text}${why}`;
+  const text = served === undefined ? 'the enclosing call' : `line ${served.line} ${JSON.stringify(served.text)}`;
+  const why = unseen.has(miss.serves ?? -1) ? ', which no event matched' : ', according to its `parent`';
+  return `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  matches, but is not nested in ${text}${why}`;
 }
 
 function pasteLines(made: Scaffold, isBound: boolean, options: UnmatchedOptions): readonly string[] {
@@ -144,9 +144,9 @@ function pasteLines(made: Scaffold, isBound: boolean, options: UnmatchedOptions)
   // What the binding says already is not said again; a participant is named only where its name is wrong.
   const wrong = made.namesakes.filter(({ name, why }) => name !== null && why !== 'same');
   const body = bodyLines(isBound ? { ...made, parameters: NONE, namesakes: wrong } : made, entries, []);
-  const rest = wrong.length > 0 ? ', in place of what it says of these participants' : '';
+  const rest = wrong.length > 0 ? ', replacing its entries for these participants' : '';
   if (!isBound) return newBindingLines(body, options);
-  return body.length === 0 ? [] : [`lines for ${options.bindingFile}${rest}`, ...body.map((line) => `  ${line}`)];
+  return body.length === 0 ? [] : [`add to ${options.bindingFile}${rest}`, ...body.map((line) => `  ${line}`)];
 }
 
 const NONE: Scaffold['parameters'] = { parameters: [], instance: [], others: [] };

@@ -19,8 +19,8 @@ export function bindingSummary(name: string, binding: BindingText): string {
   const { arrows, matched, open, unseen, orderOnly, unobservable, sample } = binding;
   const counts = [
     `${matched} of ${arrows} arrows have events in this trace`,
-    ...listLines('left open', open),
-    ...listLines('no event as drawn', unseen),
+    ...listLines('not mapped', open),
+    ...listLines('reply not seen', unseen),
   ];
   return paragraph(`${name}: ${counts.join('; ')}`, [
     ...(sample === undefined ? [] : sampleLines(sample)),
