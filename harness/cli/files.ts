@@ -24,7 +24,7 @@ export async function readText(file: string): Promise<string | Problem> {
       'CLI101',
       file,
       `cannot be read: ${reasonOf(error)}`,
-      'check the path; it is taken from the folder you are in',
+      'check the path, which is relative to the current folder',
     );
   }
 }
@@ -45,7 +45,7 @@ export async function textOf(
   for await (const chunk of stream) {
     bytes += chunk.length;
     if (bytes > bytesMax)
-      return problem('CLI103', file, `it is larger than ${bytesMax} bytes`, 'split it, or cut the trace');
+      return problem('CLI103', file, `it is larger than ${bytesMax} bytes`, 'split it into smaller files');
     if (decoder === null) {
       encoding = encodingOf(chunk);
       decoder = new TextDecoder(encoding, { fatal: true });
@@ -80,10 +80,10 @@ function notText(file: string, before: readonly string[], chunk: Buffer, encodin
   const told = problem(
     'CLI108',
     file,
-    `it is not a text: here are bytes that ${encoding.toUpperCase()} does not have`,
+    `this file contains bytes that are not valid ${encoding.toUpperCase()}`,
     before.length === 0 && chunk[0] === 0x1f && chunk[1] === 0x8b
-      ? 'it is compressed: unpack it first; a trace may also be piped: gunzip -c FILE | asdrawn check … --trace -'
-      : 'is it the right file? Save it as UTF-8',
+      ? 'the file is compressed: unpack it with gunzip'
+      : 'check the path, and save the file as UTF-8',
   );
   const text = before.join('') + good;
   const line = newlines(text) + 1;
@@ -143,7 +143,7 @@ async function replace(target: string, text: string): Promise<void> {
 }
 
 const unwritable = (file: string, error: unknown): Problem =>
-  problem('CLI102', file, `cannot be written: ${reasonOf(error)}`, 'name a file in a folder that you may write to');
+  problem('CLI102', file, `cannot be written: ${reasonOf(error)}`, 'choose a path in a writable folder');
 
 /**
  * Checks output paths before any work is done. Refuses a path that is not writable, is used twice, is one of the `inputs`, or
@@ -165,7 +165,7 @@ export async function outputProblem(
     const use = taken.get(place) ?? (isFile === true ? await protectedContent(place, replaces) : undefined);
     if (use !== undefined) return problem('CLI109', file, `cannot be written: ${use}`, 'choose another output file');
     // Standard output and the like may take more than one.
-    if (isFile !== false) taken.set(place, 'another report goes there');
+    if (isFile !== false) taken.set(place, 'another report uses the same path');
   }
   return null;
 }
@@ -185,7 +185,7 @@ async function writable(file: string): Promise<Problem | null> {
   try {
     const found = await stat(file).catch(() => null);
     if (file === '' || found?.isDirectory() === true)
-      return problem('CLI102', file, 'cannot be written: it is a folder', 'name a file');
+      return problem('CLI102', file, 'cannot be written: it is a folder', 'add a file name to the path');
     await makeFolder(dirname(file));
     await access(found !== null && !found.isFile() ? file : dirname(file), constants.W_OK);
     return null;
@@ -243,7 +243,7 @@ export async function filesBelow(path: string, filesMax = WALK_FILES_MAX): Promi
       'CLI101',
       path,
       `cannot be read: ${reasonOf(error)}`,
-      'check the path; it is taken from the folder you are in',
+      'check the path, which is relative to the current folder',
     );
   }
 }
@@ -281,11 +281,11 @@ const REASONS: ReadonlyMap<string, string> = new Map([
   ['ENOTDIR', 'a part of its path is a file, not a folder'],
   ['EEXIST', 'a part of its path is a file, not a folder'],
   ['ENAMETOOLONG', 'its name is too long'],
-  ['ELOOP', 'its links lead in a circle'],
-  ['ENOSPC', 'there is no room left'],
-  ['EROFS', 'nothing can be written there'],
-  ['EACCES', 'you have no permission'],
-  ['EPERM', 'you have no permission'],
+  ['ELOOP', 'its symbolic links form a loop'],
+  ['ENOSPC', 'the disk is full'],
+  ['EROFS', 'the file system is read-only'],
+  ['EACCES', 'permission denied'],
+  ['EPERM', 'permission denied'],
 ]);
 
 /** By shape, not by `instanceof`: an error of Node may belong to another realm than ours (a worker, a test runner). */

@@ -1,9 +1,9 @@
-/** What an author is told. Author errors are values, never throws; as many as can be found at once. */
+/** How serious a diagnostic is. Only an error prevents a verdict. */
 export type Severity = 'error' | 'warning' | 'info';
 
 /**
- * `code`: three letters of the room and three digits (`MER104`); never reused, each with a test that shows it.
- * `line` and `column` are 1-based in `file`; `hint` says what to write instead, in the author's words.
+ * A problem in the user's input. `code` is a stable identifier of three letters and three digits, such as `MER104`.
+ * `line` and `column` are 1-based in `file`; `hint` says how to fix the problem.
  */
 export interface Diagnostic {
   readonly code: string;
@@ -17,7 +17,7 @@ export interface Diagnostic {
   readonly endColumn?: number;
 }
 
-/** A value and what was found while making it. With an error among the diagnostics the value is the best that could be read. */
+/** A result and its diagnostics. If one of them is an error, the value is only partial. */
 export interface Read<T> {
   readonly value: T;
   readonly diagnostics: readonly Diagnostic[];

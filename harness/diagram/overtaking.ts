@@ -16,7 +16,7 @@ export interface Overtaking {
   readonly ends: readonly DrawnEnd[];
 }
 
-/** What is wrong with where a message is received. */
+/** An invalid `received` field of a message. */
 export interface OvertakingFinding {
   readonly message: number;
   readonly text: string;
@@ -34,7 +34,7 @@ export function overtakings({ messages }: Pick<Diagram, 'messages'>): readonly O
   return found;
 }
 
-/** Of messages that stand in such a group, by index, those that are received below its sending and above the next one. */
+/** For messages that overtake each other: maps a message index to the messages received between its send and the next. */
 export function arrivals(diagram: Pick<Diagram, 'messages'>): ReadonlyMap<number, readonly number[]> {
   const found = new Map<number, number[]>();
   for (const { ends } of overtakings(diagram)) {
@@ -95,8 +95,8 @@ export function receivedFrom(ends: readonly DrawnEnd[]): ReadonlyMap<number, Non
 }
 
 /**
- * A message that may be overtaken goes from one lifeline to another, and is received in the operand in which it is sent, with
- * nothing but messages drawn between the two ends; no two receipts claim one place.
+ * Validates `received`: such a message must go from one lifeline to another, and be received in the operand in which it is sent, with
+ * nothing but messages drawn between the two ends; no two receipts may share a position.
  */
 export function checkOvertaking(diagram: Diagram): readonly OvertakingFinding[] {
   const { messages } = diagram;

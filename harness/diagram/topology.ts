@@ -1,6 +1,6 @@
 import type { Diagram, Participant, Topology } from './types.ts';
 
-/** How a drawing and the topology of its document disagree. */
+/** How a diagram and the topology of its document disagree. */
 export type TopologyFinding =
   /** `message` indexes `Diagram.messages`: its ends are services that nothing connects. */
   | { readonly kind: 'no-such-connection'; readonly message: number; readonly from: string; readonly to: string }
@@ -11,8 +11,8 @@ export type TopologyFinding =
 const fold = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 
 /**
- * What a diagram draws that its topology does not allow, in drawn order; empty without a topology. A participant is the service
- * that has its id or label as id or label. A message to oneself needs no connection, nor does one from or to somebody outside.
+ * Finds the messages and participants that a diagram's topology does not allow, in order; empty without a topology. A participant is the service
+ * that has its id or label as id or label. Self-messages and messages from or to the outside need no connection.
  */
 export function checkTopology(diagram: Diagram): readonly TopologyFinding[] {
   const { topology, participants, messages } = diagram;

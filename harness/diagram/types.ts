@@ -1,5 +1,5 @@
 /**
- * What a sequence diagram *is*, free of notation. Every dialect yields this shape; everything downstream reads only this.
+ * The model of a sequence diagram, independent of notation. Every dialect produces it.
  *
  * The nouns are those of UML 2.5.1 section 17 (Interactions): lifeline (here `Participant`), message, combined fragment, operand, guard.
  */
@@ -10,13 +10,13 @@ import type { PARTICIPANT_KINDS } from './participant-kinds.ts';
 export interface Place {
   readonly line: number;
   readonly column: number;
-  /** Where that is not the diagram's own file: what is drawn here was put in for a reference. */
+  /** Set if the position is in another file than the diagram, because of a reference or an include. */
   readonly file?: string;
 }
 
 export type Dialect = 'mermaid' | 'ascii' | 'steps';
 
-/** What is drawn in place of a plain box, if anything. */
+/** The shape of a participant. */
 export type ParticipantKind = (typeof PARTICIPANT_KINDS)[number];
 
 /** One column of a diagram. `id` is the name that messages use, `label` what the reader sees. */
@@ -25,7 +25,7 @@ export interface Participant {
   readonly label: string;
   readonly kind: ParticipantKind;
   readonly at: Place;
-  /** Index of the message that creates (destroys) this participant, where the drawing says so. */
+  /** Index of the message that creates (destroys) this participant, if the diagram has one. */
   readonly createdBy?: number;
   readonly destroyedBy?: number;
 }
@@ -35,11 +35,11 @@ export type Line = 'solid' | 'dashed';
 /** `arrow` `->>`; `none` `->`; `cross` `-x`; `open` `-)` (asynchronous); the rest are Mermaid's half arrows. */
 export type Head = 'arrow' | 'none' | 'cross' | 'open' | 'half-top' | 'half-bottom' | 'stick-top' | 'stick-bottom';
 
-/** Where a message is received that is on its way while others are sent or received. */
+/** The point of receipt of a message that is in flight while others are sent or received. */
 export interface Received {
   /** Index of the last message whose sending is drawn above this receipt: the message itself, or one drawn later. */
   readonly after: number;
-  /** Which one it is, counted from 0, of the receipts that say the same `after`, from top to bottom. */
+  /** The 0-based position among receipts with the same `after`, from top to bottom. */
   readonly nth: number;
 }
 
@@ -62,7 +62,7 @@ export interface Message {
 export type FragmentKind =
   'loop' | 'alt' | 'opt' | 'par' | 'par_over' | 'critical' | 'break' | 'rect' | 'group' | 'ref';
 
-/** What stands in an operand or at the top level, in drawn order: an index into `messages` or into `fragments`. */
+/** An element of an operand or of the top level: an index into `messages` or into `fragments`. */
 export type Item = { readonly message: number } | { readonly fragment: number };
 
 /** One compartment of a fragment. `guard` is its text, '' where none is drawn. */
@@ -76,11 +76,11 @@ export interface Fragment {
   readonly kind: FragmentKind;
   readonly at: Place;
   readonly operands: readonly Operand[];
-  /** For a `ref`: the drawing that was put in for it. */
+  /** For a `ref`: the diagram that was inlined. */
   readonly inlined?: { readonly name: string; readonly file: string };
 }
 
-/** Where between two messages something stands, as far as fragments begin, part or end there. */
+/** The position of a note or activation relative to the fragment borders between two messages. */
 interface Bordered {
   /**
    * How many borders of fragments (the beginning of each operand, and the end) are passed since the message above. Absent: none, so
@@ -112,7 +112,7 @@ export interface Step {
   readonly at: Place;
 }
 
-/** One service of a topology: `id` is its name in the drawing, `label` what the reader sees. */
+/** One service of a topology: `id` is its name in the diagram, `label` what the reader sees. */
 export interface Service {
   readonly id: string;
   readonly label: string;
@@ -127,7 +127,7 @@ export interface Topology {
 }
 
 export interface Diagram {
-  /** How the document calls it: the heading or file name it stands under, else the file's own base name. */
+  /** The nearest heading or file name above the diagram, or else the base name of its file. */
   readonly name: string;
   /** The path as the user gave it. */
   readonly file: string;
@@ -143,6 +143,6 @@ export interface Diagram {
   readonly activations: readonly Activation[];
   /** Only for dialect `steps`, else empty. */
   readonly steps: readonly Step[];
-  /** Where the document has one. */
+  /** Set if the document has an architecture diagram. */
   readonly topology?: Topology;
 }

@@ -34,7 +34,7 @@ export function contradictionFinding(events: readonly SourcedEvent[], circle: re
 }
 
 const HINT =
-  'what an event names in replyTo, parent or causes came before it: it has a lower seq, or another id is meant; a receipt has a higher seq than its send';
+  'replyTo, parent and causes must refer to earlier events: check these IDs and their seq and receivedSeq values';
 
 /** The one in the first line stands first. */
 function referencesIn(events: readonly SourcedEvent[], circle: readonly number[]): readonly Reference[] {
@@ -94,6 +94,6 @@ function receiptsFinding(events: readonly SourcedEvent[], circle: readonly numbe
     code: 'TRC114',
     line: lines[0] ?? 1,
     message: `${told.join(', ')}${more > 0 ? `, and so on over ${more} more` : ''}`,
-    hint: 'positions of these domains contradict each other: in which domain does each receivedSeq count?',
+    hint: 'this order is impossible: check the receivedSeq and receivedDomain of these events',
   };
 }

@@ -40,7 +40,7 @@ export function createFindings(source: string): Findings {
         code: 'TRC119',
         severity: droppedError ? 'error' : 'warning',
         message: `and ${dropped} more in this trace`,
-        hint: 'the first ones usually share one cause',
+        hint: 'fix the problems above first; the rest usually have the same cause',
       };
       return [...kept, toDiagnostic(source, { ...last, line: kept.at(-1)?.line ?? 1 })];
     },

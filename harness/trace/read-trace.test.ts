@@ -70,11 +70,19 @@ describe('what is wrong with a line is told with its place', () => {
     {
       name: 'cut after a comma',
       line: '{"seq":1,',
-      expected: ['2:10 TRC101 the line is cut: its JSON ends too early'],
+      expected: ['2:10 TRC101 the line is truncated: its JSON ends too early'],
     },
-    { name: 'cut after a value', line: '{"seq":1', expected: ['2:9 TRC101 the line is cut: its JSON ends too early'] },
-    { name: 'cut in a text', line: '{"seq":1,"fr', expected: ['2:13 TRC101 the line is cut: its JSON ends too early'] },
-    { name: 'a lone brace', line: '{', expected: ['2:2 TRC101 the line is cut: its JSON ends too early'] },
+    {
+      name: 'cut after a value',
+      line: '{"seq":1',
+      expected: ['2:9 TRC101 the line is truncated: its JSON ends too early'],
+    },
+    {
+      name: 'cut in a text',
+      line: '{"seq":1,"fr',
+      expected: ['2:13 TRC101 the line is truncated: its JSON ends too early'],
+    },
+    { name: 'a lone brace', line: '{', expected: ['2:2 TRC101 the line is truncated: its JSON ends too early'] },
     { name: 'an unknown word', line: '{"seq": None}', expected: ['2:9 TRC102 the line is not JSON'] },
     { name: 'a missing comma', line: '{"seq":1 "from":"A"}', expected: ['2:10 TRC102 the line is not JSON'] },
     { name: 'plain text', line: 'hello', expected: ['2:1 TRC102 the line is not JSON'] },
@@ -145,7 +153,9 @@ describe('what is wrong with a line is told with its place', () => {
     {
       name: 'a marker whose kind is mistyped',
       line: '{"kind":"begn"}',
-      expected: ['2:2 TRC105 this is no event, for it has none of from, to, label; and no marker: its kind is "begn"'],
+      expected: [
+        '2:2 TRC105 this is not an event (it has none of from, to, label) and not a marker: its kind is "begn"',
+      ],
     },
     {
       name: 'an event of which most is missing',
@@ -186,11 +196,11 @@ describe('what is wrong with a line is told with its place', () => {
     [event({ kind: 'push' }), 'write "kind":"async"'],
     [
       event({ kind: 'stream' }),
-      'a "call" expects a "reply"; what nobody answers (a notification, a push) is "async"; what was not received is "lost"',
+      'use "call" for a request, "reply" for its response, "async" for a one-way message and "lost" for one that never arrived',
     ],
     [event({ kind: 'repyl' }), 'did you mean "kind":"reply"?'],
-    ['{"seq":1,"from":"A","to":"B","kind":"call","Label":"x"}', '"Label" is written: did you mean "label"?'],
-    ['{"Seq":1,"From":"A","To":"B","Kind":"call","Label":"x"}', '"Seq" is written: did you mean "seq"?'],
+    ['{"seq":1,"from":"A","to":"B","kind":"call","Label":"x"}', '"Label" is not a known field: did you mean "label"?'],
+    ['{"Seq":1,"From":"A","To":"B","Kind":"call","Label":"x"}', '"Seq" is not a known field: did you mean "seq"?'],
     ['{"kind":"begn"}', 'did you mean {"kind":"begin"}?'],
     ['{"kind":"EOF","seq":7}', 'did you mean {"kind":"end"}?'],
     ['{"kind":"start"}', 'did you mean {"kind":"begin"}?'],
@@ -262,8 +272,8 @@ describe('numbers of attributes that JSON does not tell apart', () => {
       ['warning', 3, 96],
     ]);
     expect(findingsOf(text)).toEqual([
-      '2:77 TRC118 the attribute "k" holds a number beyond 2^53: such numbers cannot be told apart',
-      '3:96 TRC118 the attribute "n" holds a number beyond 2^53: such numbers cannot be told apart',
+      '2:77 TRC118 the attribute "k" has a floating-point value beyond 2^53, so different IDs may compare as equal',
+      '3:96 TRC118 the attribute "n" has a floating-point value beyond 2^53, so different IDs may compare as equal',
     ]);
     expect(value.events).toHaveLength(3);
   });
@@ -290,7 +300,7 @@ describe('what is wrong with the trace as a whole', () => {
       expected: ['1:1 TRC111 the trace has no events'],
     },
     { name: 'an empty array', text: '[]', expected: ['1:1 TRC111 the trace has no events'] },
-    { name: 'a cut array', text: `[${CALL},`, expected: ['1:1 TRC101 the array is cut: it has no closing ]'] },
+    { name: 'a cut array', text: `[${CALL},`, expected: ['1:1 TRC101 the array is truncated: it has no closing ]'] },
     {
       name: 'text after an array',
       text: `[${CALL}]x`,
@@ -314,7 +324,7 @@ describe('what is wrong with the trace as a whole', () => {
     {
       name: 'a begin marker in the middle',
       text: lines(CALL, '{"kind":"begin"}'),
-      expected: ['2:1 TRC113 a begin marker after the first event says nothing'],
+      expected: ['2:1 TRC113 a begin marker after the first event is ignored'],
     },
     {
       name: 'events after the end marker',

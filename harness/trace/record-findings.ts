@@ -30,7 +30,7 @@ export function splitFinding(piece: Exclude<Piece, { kind: 'record' }>, lineChar
     case 'unclosed':
       return {
         code: 'TRC101',
-        message: 'the array is cut: it has no closing ]',
+        message: 'the array is truncated: it has no closing ]',
         hint: 'if the trace is still being written, add --partial',
         line: piece.line,
       };
@@ -44,8 +44,8 @@ export function syntaxFinding(record: TraceRecord, error: unknown): Finding {
   if (offset >= end) {
     return {
       code: 'TRC101',
-      message: 'the line is cut: its JSON ends too early',
-      hint: 'one event is one line (`jq -c .` writes it so); a writer that was stopped leaves its last line cut',
+      message: 'the line is truncated: its JSON ends too early',
+      hint: 'complete or remove this event; if it is the last one of a trace that is still being written, add --partial',
       ...placeAt(record, end),
     };
   }
@@ -140,7 +140,7 @@ function markerFinding(record: TraceRecord, value: object): Finding {
   const example = meant === undefined ? '{"kind":"begin"} or {"kind":"end"}' : JSON.stringify({ kind: meant });
   return {
     code: 'TRC105',
-    message: `this is no event, for it has none of ${EVENT_ONLY.join(', ')}; and no marker: its kind is ${nameOf(kind)}`,
+    message: `this is not an event (it has none of ${EVENT_ONLY.join(', ')}) and not a marker: its kind is ${nameOf(kind)}`,
     hint: meant === undefined ? `a marker is ${example}; an event is ${EXAMPLE}` : `did you mean ${example}?`,
     ...placeOfField(record, ['kind']),
   };
@@ -160,7 +160,8 @@ const NAMES_MAX = 100;
 function misspeltHint(value: object, fields: readonly string[]): string | null {
   for (const name of Object.keys(value).slice(0, NAMES_MAX)) {
     const meant = isField(name) ? undefined : meantBy(name, fields);
-    if (meant !== undefined) return `${JSON.stringify(name)} is written: did you mean ${JSON.stringify(meant)}?`;
+    if (meant !== undefined)
+      return `${JSON.stringify(name)} is not a known field: did you mean ${JSON.stringify(meant)}?`;
   }
   return null;
 }
@@ -199,11 +200,11 @@ function hintFor(field: string, value: unknown): string {
   const near = field === 'kind' && typeof value === 'string' ? meantBy(value, KINDS) : undefined;
   if (near !== undefined) return `did you mean "kind":"${near}"?`;
   if (field === 'kind')
-    return 'a "call" expects a "reply"; what nobody answers (a notification, a push) is "async"; what was not received is "lost"';
+    return 'use "call" for a request, "reply" for its response, "async" for a one-way message and "lost" for one that never arrived';
   if (field === 'time' || field === 'receivedTime')
     return 'write milliseconds since the epoch, or a time such as "2025-10-09T08:53:20.010Z"';
   if (typeof value === 'number' && !Number.isSafeInteger(value) && field.toLowerCase().endsWith('seq')) {
-    return 'a position is a counter; JSON numbers are exact only up to 2^53 - 1';
+    return 'use a counter, not a timestamp; or leave seq out to use the order of the lines';
   }
   return `the schema is specs/trace-event.schema.json; an example: ${EXAMPLE}`;
 }

@@ -1,6 +1,6 @@
 import type { Attribute, SourcedEvent, Trace, TraceEvent } from './types.ts';
 
-/** What a caller says of a message; the recorder adds its position and its id. */
+/** A message to record. The recorder adds its `seq` and `id`. */
 export interface MessageDraft {
   readonly from: string;
   readonly to: string;
@@ -20,22 +20,22 @@ export interface MessageDraft {
 
 export type ReplyDraft = Partial<Omit<MessageDraft, 'from' | 'to' | 'kind' | 'replyTo'>>;
 
-/** Writes down what happens, in the order in which it is told; positions count up from 1 in each domain. */
+/** Records messages in the order of the calls. `seq` counts up from 1 in each clock domain. */
 export interface Recorder {
   /** A message that is sent and received in one instant. Returns its id. */
   readonly message: (draft: MessageDraft) => string;
-  /** The send of a message; until `receive` names it, the trace shows only this end. Returns its id. */
+  /** The send of a message; until `receive` is called, only this end is recorded. Returns its id. */
   readonly send: (draft: MessageDraft) => string;
-  /** The receipt of a sent message, in the domain of its send or in another one. False if no such message is on its way. */
+  /** The receipt of a sent message, in the domain of its send or in another one. False if no such message is in flight. */
   readonly receive: (id: string, receivedTime?: number, receivedDomain?: string) => boolean;
-  /** The reply to a recorded call, back to who called, in one instant. Returns its id, or null if there is no such call. */
+  /** Records the reply to a call, sent and received in one instant. Returns its id, or null if there is no such call. */
   readonly reply: (call: string, draft?: ReplyDraft) => string | null;
-  /** Nothing will happen any more. */
+  /** Marks the trace as complete. */
   readonly end: () => void;
   readonly trace: () => Trace;
 }
 
-/** A recorder in memory, for tests and for programs that check themselves. Its trace declares its beginning. */
+/** Creates an in-memory recorder, for tests and for programs that check themselves. Its trace has a begin marker. */
 export function createRecorder(source = 'recorder'): Recorder {
   const events: TraceEvent[] = [];
   const indexes = new Map<string, number>();
@@ -90,7 +90,7 @@ export function createRecorder(source = 'recorder'): Recorder {
   };
 }
 
-/** The trace as text, one JSON object a line, with its markers: what `readTraceText` reads back. */
+/** Serializes a trace and its markers as NDJSON, which `readTraceText` can read. */
 export function toNdjson(trace: Trace): string {
   const lines = trace.events.map(({ event }) => JSON.stringify(event));
   if (trace.begun) lines.unshift('{"kind":"begin"}');

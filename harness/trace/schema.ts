@@ -9,7 +9,7 @@ export const traceEventSchema = {
   $id: 'urn:asdrawn:trace-event:1',
   title: 'asdrawn trace, one line (version 1)',
   description:
-    'A trace is a text with one JSON object a line: an event, or a marker that says that the trace begins or ends here.',
+    'One line of a trace in its canonical form: an event or a marker. The reader also accepts the variations listed in docs/trace-format.md.',
   type: 'object',
   if: { required: ['kind'], properties: { kind: { enum: ['begin', 'end', 'problem'] } } },
   then: { $ref: '#/definitions/marker' },
@@ -17,14 +17,14 @@ export const traceEventSchema = {
   definitions: {
     marker: {
       description:
-        'begin: nothing happened before. end: nothing will happen any more, so what is missing is missing for good. problem: the source says that the trace is not whole (title and detail as in RFC 9457).',
+        'begin: no events precede this trace. end: no events will follow, so a missing message is a violation. problem: the source lost events (title and detail as in RFC 9457).',
       type: 'object',
       required: ['kind'],
       properties: {
         kind: { enum: ['begin', 'end', 'problem'] },
         seq: { ...POSITION, description: 'Position of the marker in the trace.' },
-        title: { type: 'string', description: 'Of a problem: what it is.' },
-        detail: { type: 'string', description: 'Of a problem: what happened here.' },
+        title: { type: 'string', description: 'Short summary of a problem.' },
+        detail: { type: 'string', description: 'Explanation of a problem.' },
       },
     },
     event: {
@@ -34,49 +34,49 @@ export const traceEventSchema = {
       dependencies: { receivedDomain: ['receivedSeq'] },
       properties: {
         seq: { ...POSITION, description: 'Position of the send in its domain, strictly increasing.' },
-        from: { type: 'string', minLength: 1, description: 'Who sent it.' },
-        to: { type: 'string', minLength: 1, description: 'Who it was sent to.' },
+        from: { type: 'string', minLength: 1, description: 'Name of the sender.' },
+        to: { type: 'string', minLength: 1, description: 'Name of the receiver.' },
         kind: {
           enum: ['call', 'reply', 'async', 'lost', 'self'],
           description:
-            'call: expects a reply. reply: answers a call. async: expects none. lost: was not received. self: within one participant.',
+            'call: expects a reply. reply: responds to a call. async: expects none. lost: was not received. self: within one participant.',
         },
-        label: { type: 'string', description: 'What it says, for example "POST /api/v1/pods".' },
+        label: { type: 'string', description: 'The message, for example "POST /api/v1/pods".' },
         id: { type: 'string', minLength: 1, description: 'Unique in the trace.' },
-        replyTo: { type: 'string', minLength: 1, description: 'id of the call that this reply answers.' },
+        replyTo: { type: 'string', minLength: 1, description: 'id of the call that this is the reply to.' },
         receivedSeq: { ...POSITION, description: 'Position of the receipt, in receivedDomain.' },
         point: {
           enum: ['send', 'receive', 'both'],
           default: 'both',
-          description: 'Without receivedSeq: which end of the message this event shows. both: one instant.',
+          description: 'Without receivedSeq: which end of the message was recorded. both: one instant.',
         },
-        time: { type: 'number', description: 'Milliseconds since the epoch, of the send.' },
-        receivedTime: { type: 'number', description: 'Milliseconds since the epoch, of the receipt.' },
+        time: { type: 'number', description: 'Time of sending, in milliseconds since the epoch.' },
+        receivedTime: { type: 'number', description: 'Time of receipt, in milliseconds since the epoch.' },
         domain: {
           type: 'string',
-          description: 'The clock and counter that seq and time belong to; without it, the one of the trace.',
+          description: 'The clock domain of seq and time. Events without it share one default domain.',
         },
-        status: { type: 'integer', description: 'Of a reply: an HTTP or gRPC status code.' },
+        status: { type: 'integer', description: 'The HTTP or gRPC status code of a reply.' },
         receivedDomain: {
           type: 'string',
-          description: 'The clock and counter that receivedSeq and receivedTime belong to; without it, domain.',
+          description: 'The clock domain of receivedSeq and receivedTime. Defaults to domain.',
         },
         parent: {
           type: 'string',
           minLength: 1,
-          description: 'id of the event during whose handling this one was sent.',
+          description: 'id of the event that the sender was handling.',
         },
         causes: {
           type: 'array',
           items: { type: 'string', minLength: 1 },
           description:
-            'Further ids that happened before this one: sent before it was; and received before, where its sender received them.',
+            'ids of other events that were sent before this one. Those addressed to its sender were also received before it.',
         },
         traceId: { type: 'string', minLength: 1 },
         attributes: {
           type: 'object',
           additionalProperties: { type: ['string', 'number', 'boolean'] },
-          description: 'Flat, with OpenTelemetry names where they exist.',
+          description: 'Key-value pairs. Use OpenTelemetry names where they exist.',
         },
       },
     },

@@ -122,7 +122,7 @@ export class RecordTaker {
     this.#findings.add({
       code: 'TRC111',
       message: 'the trace has no events',
-      hint: 'was the system instrumented, and did anything happen while it was recorded?',
+      hint: 'check that the system is instrumented and handled requests during the recording',
     });
   }
 
@@ -168,7 +168,7 @@ export class RecordTaker {
         code: 'TRC117',
         severity: 'warning',
         message: `unknown field ${JSON.stringify(name)}: did you mean ${JSON.stringify(meant)}?`,
-        hint: 'what stands there was not read; fields of your own are allowed, best among the attributes',
+        hint: 'this field was ignored; rename it, or move it into "attributes"',
         ...placeOfField(record, [name]),
       });
     }
@@ -183,8 +183,8 @@ export class RecordTaker {
       this.#findings.add({
         code: 'TRC118',
         severity: 'warning',
-        message: `the attribute ${JSON.stringify(name.slice(0, NAME_SHOWN))} holds a number beyond 2^53: such numbers cannot be told apart`,
-        hint: 'JSON numbers are exact only up to 2^53 - 1: write ids as text, in quotes',
+        message: `the attribute ${JSON.stringify(name.slice(0, NAME_SHOWN))} has a floating-point value beyond 2^53, so different IDs may compare as equal`,
+        hint: 'write IDs as strings, or as integers without an exponent',
         ...placeOfField(record, [name]),
       });
     }
@@ -206,7 +206,7 @@ export class RecordTaker {
       code: 'TRC112',
       severity: 'warning',
       message: 'an event follows the end marker',
-      hint: '{"kind":"end"} is the last line of a trace: nothing happens after it',
+      hint: 'write {"kind":"end"} only as the last line',
       line,
     });
   }
@@ -217,8 +217,8 @@ export class RecordTaker {
       this.#findings.add({
         code: 'TRC116',
         severity: 'warning',
-        message: `the source says that this trace is not whole: ${[marker.title, marker.detail].filter(Boolean).join('. ') || 'no reason given'}`,
-        hint: 'instances that had begun before are inconclusive; fetch the trace earlier, or let the source keep more events',
+        message: `the source reports that it lost events: ${[marker.title, marker.detail].filter(Boolean).join('. ') || 'no reason given'}`,
+        hint: 'this trace cannot pass; fetch it earlier, or make the source keep more events',
         line,
       });
     } else if (marker.kind === 'end') {
@@ -229,8 +229,8 @@ export class RecordTaker {
       this.#findings.add({
         code: 'TRC113',
         severity: 'warning',
-        message: 'a begin marker after the first event says nothing',
-        hint: '{"kind":"begin"} is the first line of a trace: nothing happened before it',
+        message: 'a begin marker after the first event is ignored',
+        hint: 'move {"kind":"begin"} to the first line',
         line,
       });
     }

@@ -236,6 +236,8 @@ function byLibrary(cel: string, event: ExpressionScope): unknown {
   }
 }
 
+const RUNS = caseCount(300, 3_000);
+
 test('wherever the library gives a value, the closure gives the same', () => {
   let compared = 0;
   fc.assert(
@@ -246,8 +248,8 @@ test('wherever the library gives a value, the closure gives the same', () => {
       compared += 1;
       expect([cel, result.value(event)]).toEqual([cel, expected]);
     }),
-    { numRuns: caseCount(150, 3_000) },
+    { numRuns: RUNS },
   );
   // The property is worth something only if most expressions have a value.
-  expect(compared).toBeGreaterThan(1_500);
+  expect(compared).toBeGreaterThan(RUNS / 2);
 });

@@ -56,7 +56,7 @@ function diagnosticOf(diagram: Diagram, finding: TopologyFinding): Diagnostic {
       code: 'MER180',
       severity: 'error',
       message: `the architecture does not connect "${labelOf(from)}" and "${labelOf(to)}"`,
-      hint: `draw the connection there, or the message by the way that it really takes`,
+      hint: `add the connection to the architecture diagram, or route the message through connected services`,
       file,
       ...(messages[finding.message]?.at ?? { line: 1, column: 1 }),
     };
@@ -65,7 +65,7 @@ function diagnosticOf(diagram: Diagram, finding: TopologyFinding): Diagnostic {
   return {
     code: 'MER181',
     severity: 'info',
-    message: `"${labelOf(finding.participant)}" is no service of the architecture, so its messages are not looked up there`,
+    message: `"${labelOf(finding.participant)}" is not a service in the architecture diagram, so its connections are not checked`,
     hint: 'give the participant the id or the label of its service, if it has one',
     file,
     ...(stranger?.at ?? { line: 1, column: 1 }),

@@ -46,7 +46,7 @@ describe('a document that draws its architecture', () => {
     );
     expect(told).toEqual([
       '17:3 error MER180 the architecture does not connect "kubelet" and "Etcd"',
-      '18:1 info MER181 "User" is no service of the architecture, so its messages are not looked up there',
+      '18:1 info MER181 "User" is not a service in the architecture diagram, so its connections are not checked',
     ]);
   });
 

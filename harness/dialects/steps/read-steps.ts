@@ -10,13 +10,13 @@ const STEPS_MIN = 2;
 
 /** Every diagnostic of this dialect: how bad it is, and what to do about it. Codes are never reused. */
 export const CATALOGUE = {
-  STP100: ['error', 'split the document; a description that long is not read by people either'],
+  STP100: ['error', 'split the document into smaller ones'],
   STP101: ['error', 'write the steps as a numbered list: 1. The first thing that happens'],
   STP102: ['error', 'number the steps 1, 2, 3 …, each number once'],
   STP103: ['error', 'number the steps without a gap, or add the missing step'],
   STP104: ['error', 'put the steps in the order of their numbers'],
   STP105: ['error', 'say what happens in this step'],
-  STP106: ['info', 'keep each description in a document of its own if the other list is meant too'],
+  STP106: ['info', 'to check both lists, put each in its own file'],
   STP107: ['error', 'begin with step 1'],
 } as const satisfies Record<string, readonly [Severity, string]>;
 
@@ -87,11 +87,11 @@ function checkNumbers(items: readonly NumberedItem[], report: Report): void {
   items.forEach((item, index) => {
     const twin = seen.get(item.number);
     if (twin !== undefined) {
-      report('STP102', item, `step ${item.number} is there twice: also in line ${twin.line}`);
+      report('STP102', item, `step ${item.number} is repeated: it is also on line ${twin.line}`);
     } else if (index === 0 && item.number !== 1) {
       report('STP107', item, `the first step has the number ${item.number}`);
     } else if (item.number < highest) {
-      report('STP104', item, `step ${item.number} stands after step ${highest}`);
+      report('STP104', item, `step ${item.number} comes after step ${highest}`);
     } else if (index > 0 && item.number > highest + 1) {
       report('STP103', item, `${missing(highest + 1, item.number - 1)} before step ${item.number}`);
     }

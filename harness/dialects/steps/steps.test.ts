@@ -76,10 +76,10 @@ describe('a list whose numbers say no order is refused, and the step is named', 
   const cases: readonly [keyof typeof CATALOGUE, string, number, RegExp][] = [
     ['STP101', 'Just prose.', 1, /no numbered list/],
     ['STP101', '1. alone', 1, /at least two/],
-    ['STP102', '1. a\n2. b\n2. c', 3, /step 2 is there twice: also in line 2/],
+    ['STP102', '1. a\n2. b\n2. c', 3, /step 2 is repeated: it is also on line 2/],
     ['STP103', '1. a\n2. b\n\n5. c', 4, /steps 3 to 4 are missing before step 5/],
     ['STP103', '1. a\n3. b', 2, /step 2 is missing/],
-    ['STP104', '1. a\n3. b\n2. c', 3, /step 2 stands after step 3/],
+    ['STP104', '1. a\n3. b\n2. c', 3, /step 2 comes after step 3/],
     ['STP105', '1. a\n2.\n3. c', 2, /step 2 has no text/],
     ['STP107', '2. a\n3. b', 1, /first step has the number 2/],
   ];
