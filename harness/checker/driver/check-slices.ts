@@ -2,6 +2,8 @@ import { holdsConcurrent, type Contract } from '../../contract/index.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinBounds } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
+import { cachedMachine } from '../automaton/machine-cache.ts';
+import { checkNestedInstances } from '../correlation/nested-keys.ts';
 import { allot } from '../correlation/assign.ts';
 import { SlicesJudge, type Judge, type JudgedSlices } from '../correlation/resolve.ts';
 import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
@@ -43,8 +45,10 @@ export function judgeSlices(
   options: SliceBounds,
 ): JudgedSlices {
   const { termsMax = TERMS_MAX, runsMax = RUNS_MAX } = options;
+  const compile = (purpose: string): Machine =>
+    termsMax === TERMS_MAX ? cachedMachine(contract, purpose) : machineOf(contract, termsMax);
   // Where iterations of an `each` loop run beside each other, each instance has a machine of its own.
-  const shared = hasEach(contract) ? null : withinBounds(() => machineOf(contract, termsMax));
+  const shared = hasEach(contract) ? null : withinBounds(() => compile('check'));
   if (typeof shared === 'string') return { instances: [], reason: shared };
   const judgeBy = (machine: Machine | null): Judge => {
     return (part, told, left = runsMax) => {
@@ -55,8 +59,11 @@ export function judgeSlices(
     };
   };
   // What is only tried must not use up what a machine can hold.
-  const trial = (): Judge => judgeBy(shared === null ? null : machineOf(contract, termsMax));
+  const trial = (): Judge => judgeBy(shared === null ? null : compile('trial'));
   const judged = slices.filter(({ events }) => events.some(isOfTheDrawing));
+  const isCorrelated = common.length + nameless.length === 0 && judged.length <= runsMax;
+  const nested = isCorrelated ? checkNestedInstances(contract, judged, judgeBy(shared), facts) : null;
+  if (nested !== null) return { instances: nested, reason: null };
   // Whose an event is, is guessed as if such iterations came one after the other: whether that is right, is judged.
   const allotted = withinBounds(() =>
     allot(shared ?? machineOf(contract, termsMax), {

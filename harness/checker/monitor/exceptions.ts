@@ -3,6 +3,7 @@ import type { InstanceVerdict } from '../../verdict/index.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinBounds } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
+import { cachedMachine } from '../automaton/machine-cache.ts';
 import { statusOf, type LabelledEvent } from '../matching/matcher.ts';
 import { hasWholeKey, type Slice } from '../slicing/slices.ts';
 import { judgeInstance, unjudged, type TraceFacts } from './instance.ts';
@@ -50,8 +51,11 @@ export function exceptionNotes({ exceptions = [] }: Contract, instances: readonl
 
 const describeException = ({ reason }: ContractException): string => `exception "${reason}"`;
 
-const triggeredBy = ({ exceptions }: Contract, { rules }: LabelledEvent): readonly ContractException[] =>
-  rules?.exceptions?.flatMap((index) => exceptions?.[index] ?? []) ?? [];
+/** An event without any key value triggers nothing, or one loose pattern would excuse every instance. */
+function triggeredBy({ exceptions, key }: Contract, { rules, values }: LabelledEvent): readonly ContractException[] {
+  if (rules?.exceptions === undefined || (key.length > 0 && !key.some((name) => values.has(name)))) return [];
+  return rules.exceptions.flatMap((index) => exceptions?.[index] ?? []);
+}
 
 function isOnlyTrigger({ messages, wrongStatus, rules }: LabelledEvent): boolean {
   if (rules?.exceptions === undefined || rules.ends || rules.second !== null) return false;
@@ -131,8 +135,6 @@ function findFailedCalls(contract: Contract, events: readonly LabelledEvent[]): 
   return failed;
 }
 
-const VARIANTS = new WeakMap<Machine, Map<string, Machine | string>>();
-
 /** The compiled contract in which these messages and their replies are optional, or the limit that compiling exceeded. */
 function withOptionalMessages(machine: Machine, messages: readonly number[]): Machine | string {
   if (messages.length === 0) return machine;
@@ -141,12 +143,9 @@ function withOptionalMessages(machine: Machine, messages: readonly number[]): Ma
   const optional = contract.messages
     .filter(({ index, replyOf = -1 }) => isListed(index) || isListed(replyOf))
     .map(({ index }) => index);
-  const variants = VARIANTS.get(machine) ?? new Map<string, Machine | string>();
-  const variant =
-    variants.get(optional.join()) ??
-    withinBounds(() => machineOf({ ...contract, term: makeOptional(contract.term, optional) }, TERMS_MAX, originals));
-  VARIANTS.set(machine, variants.set(optional.join(), variant));
-  return variant;
+  const compile = (): Machine =>
+    machineOf({ ...contract, term: makeOptional(contract.term, optional) }, TERMS_MAX, originals);
+  return withinBounds(() => cachedMachine(contract, `omit ${optional.join()}`, compile));
 }
 
 function makeOptional(node: Node, messages: readonly number[]): Node {
