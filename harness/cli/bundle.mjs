@@ -44,8 +44,8 @@ await build({
   minifyWhitespace: true,
   minifySyntax: true,
   lineLimit: 200,
-  // Large, and loaded only for a document with an architecture diagram.
-  external: ['@mermaid-js/parser'],
+  // Loaded only for architecture diagrams, for fuzzing and for TypeScript system modules.
+  external: ['@mermaid-js/parser', 'fast-check', 'tsx'],
   plugins: [precompiledSchema],
   logLevel: 'warning',
   // CommonJS libraries call require() for Node's own modules.

@@ -1,2 +1,6 @@
-export { fuzz, isBroken, type Execution, type FuzzOptions, type FuzzResult } from './fuzz.ts';
-export { scenarioOf, type Plan } from './plan.ts';
+export type * from './types.ts';
+export { isCustomSystem } from './custom-target.ts';
+export { DEFAULT_RUNS, fuzz, fuzzWith, type Executor } from './fuzz.ts';
+export { checkAfresh, createTarget, runScenario } from './run.ts';
+export { simplerScenarios, sizeOf } from './simplify.ts';
+export { FuzzError } from './target.ts';

@@ -16,8 +16,12 @@ export interface DriveOptions {
 /** The result of the steps. `stuck`: the system did not reach an awaited state. `refused`: its API rejected a request. */
 export type Driven =
   | { readonly kind: 'done' }
-  | { readonly kind: 'stuck'; readonly step: number; readonly message: string; readonly broken: readonly BrokenInvariant[] }
-  | { readonly kind: 'refused'; readonly step: number; readonly message: string };
+  | {
+      readonly kind: 'stuck' | 'refused';
+      readonly step: number;
+      readonly message: string;
+      readonly broken: readonly BrokenInvariant[];
+    };
 
 const AWAIT_TIMEOUT_MS = 20_000;
 const VIRTUAL_AWAIT_TIMEOUT_MS = 600_000;
@@ -36,7 +40,8 @@ type WaitingStep = Extract<Step, { do: 'await' | 'settle' }>;
 /** Runs the steps of a scenario as the participant User. */
 export async function drive(system: RunningSystem, { steps }: Scenario, options: DriveOptions = {}): Promise<Driven> {
   const client = new UserClient(system, (options.patience ?? PATIENCE).requestMs, options.signal);
-  const timeoutMs = options.awaitTimeoutMs ?? (system.simulation === undefined ? AWAIT_TIMEOUT_MS : VIRTUAL_AWAIT_TIMEOUT_MS);
+  const timeoutMs =
+    options.awaitTimeoutMs ?? (system.simulation === undefined ? AWAIT_TIMEOUT_MS : VIRTUAL_AWAIT_TIMEOUT_MS);
   const driver = { ...options, system, client, timeoutMs };
   for (const [index, step] of steps.entries()) {
     const history = steps.slice(0, index + 1);
@@ -45,11 +50,19 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
         await perform(driver, step, history);
         continue;
       }
-      const broken = await waitUntilValid(driver, () => (step.do === 'await' ? checkPodCount(client, step) : checkCluster(driver, history)));
-      if (broken.length > 0) return { kind: 'stuck', step: index, message: broken.map(({ message }) => message).join('; '), broken };
+      const broken = await waitUntilValid(driver, () =>
+        step.do === 'await' ? checkPodCount(client, step) : checkCluster(driver, history),
+      );
+      if (broken.length > 0)
+        return { kind: 'stuck', step: index, message: broken.map(({ message }) => message).join('; '), broken };
     } catch (error) {
       if (!(error instanceof RejectedRequest)) throw error;
-      return { kind: 'refused', step: index, message: error.message };
+      return {
+        kind: 'refused',
+        step: index,
+        message: error.message,
+        broken: [{ invariant: 'accepts-requests', message: error.message }],
+      };
     }
   }
   return { kind: 'done' };
@@ -66,8 +79,11 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
     case 'scale':
       return client.send('PATCH', `${client.path(step.kind, step.name)}/scale`, { spec: { replicas: step.replicas } });
     case 'rollout': {
-      const image = desiredState(history).find(({ kind, name }) => kind === step.kind && name === step.name)?.image ?? 1;
-      return client.send('PATCH', client.path(step.kind, step.name), { spec: { template: { spec: podSpecOf(client.images[image]) } } });
+      const image =
+        desiredState(history).find(({ kind, name }) => kind === step.kind && name === step.name)?.image ?? 1;
+      return client.send('PATCH', client.path(step.kind, step.name), {
+        spec: { template: { spec: podSpecOf(client.images[image]) } },
+      });
     }
     case 'update':
       return raceUpdates(driver, client.path(step.kind, step.name));
@@ -82,7 +98,8 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
   }
 }
 
-const wait = ({ system, signal }: Driver, ms: number): Promise<void> => system.simulation?.advance(ms) ?? sleep(ms, undefined, { signal });
+const wait = ({ system, signal }: Driver, ms: number): Promise<void> =>
+  system.simulation?.advance(ms) ?? sleep(ms, undefined, { signal });
 
 /** All clients start from the same version, so the server must make all but one of them read again. */
 async function raceUpdates(driver: Driver, path: string): Promise<void> {
@@ -92,7 +109,10 @@ async function raceUpdates(driver: Driver, path: string): Promise<void> {
 
 async function increment(driver: Driver, path: string, object: unknown, backoffMs = 1): Promise<void> {
   const count = Number(fieldAt(object, 'metadata', 'annotations', COUNTER) ?? 0);
-  const metadata = { resourceVersion: fieldAt(object, 'metadata', 'resourceVersion'), annotations: { [COUNTER]: String(count + 1) } };
+  const metadata = {
+    resourceVersion: fieldAt(object, 'metadata', 'resourceVersion'),
+    annotations: { [COUNTER]: String(count + 1) },
+  };
   try {
     await driver.client.send('PATCH', path, { metadata });
   } catch (error) {
@@ -112,11 +132,18 @@ async function evict(client: UserClient, target: Target): Promise<void> {
   }
 }
 
-const hasStatus = (error: unknown, status: number): boolean => error instanceof RejectedRequest && error.status === status;
+const hasStatus = (error: unknown, status: number): boolean =>
+  error instanceof RejectedRequest && error.status === status;
 
 /** Returns what is still wrong when the time is up. A simulation is checked once, when it has no work left. */
-async function waitUntilValid(driver: Driver, check: () => Promise<readonly BrokenInvariant[]>): Promise<readonly BrokenInvariant[]> {
-  const { system: { simulation }, timeoutMs } = driver;
+async function waitUntilValid(
+  driver: Driver,
+  check: () => Promise<readonly BrokenInvariant[]>,
+): Promise<readonly BrokenInvariant[]> {
+  const {
+    system: { simulation },
+    timeoutMs,
+  } = driver;
   if (simulation !== undefined) {
     if (await simulation.runUntilIdle(timeoutMs)) return check();
     return [{ invariant: 'settles', message: `the system is still busy after ${timeoutMs / 1000} s of virtual time` }];
@@ -129,7 +156,10 @@ async function waitUntilValid(driver: Driver, check: () => Promise<readonly Brok
   }
 }
 
-async function checkPodCount(client: UserClient, step: Extract<Step, { do: 'await' }>): Promise<readonly BrokenInvariant[]> {
+async function checkPodCount(
+  client: UserClient,
+  step: Extract<Step, { do: 'await' }>,
+): Promise<readonly BrokenInvariant[]> {
   const pods = await podsOf(client, step);
   const running = pods.filter((pod) => fieldAt(pod, 'status', 'phase') === 'Running').length;
   if (pods.length === step.pods && running === step.running) return [];
@@ -138,7 +168,11 @@ async function checkPodCount(client: UserClient, step: Extract<Step, { do: 'awai
 }
 
 async function checkCluster({ system, client }: Driver, history: readonly Step[]): Promise<readonly BrokenInvariant[]> {
-  const objects = { deployment: await client.list('deployment'), replicaset: await client.list('replicaset'), pod: await client.list('pod') };
+  const objects = {
+    deployment: await client.list('deployment'),
+    replicaset: await client.list('replicaset'),
+    pod: await client.list('pod'),
+  };
   return checkState(history, { objects, images: client.images, containers: await system.containers?.() });
 }
 
@@ -159,4 +193,3 @@ function manifestOf({ kind, name }: Target, replicas: number, image: string): un
     spec: { replicas, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: podSpec } },
   };
 }
-

@@ -5,7 +5,17 @@ import type { RunningContainer } from './types.ts';
 import { fieldAt } from './user-client.ts';
 
 /** The properties of a control plane that diagrams cannot express. See docs/fuzzing.md. */
-export const INVARIANTS = ['settles', 'no-lost-update', 'replicas-running', 'no-orphans', 'containers-match', 'bound-once', 'no-extra-pods', 'owned-objects-kept'] as const;
+export const INVARIANTS = [
+  'accepts-requests',
+  'settles',
+  'no-lost-update',
+  'replicas-running',
+  'no-orphans',
+  'containers-match',
+  'bound-once',
+  'no-extra-pods',
+  'owned-objects-kept',
+] as const;
 
 /** An invariant that does not hold, with the evidence. */
 export interface BrokenInvariant {
@@ -26,8 +36,14 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
   const workloads = desiredState(steps);
   const live = workloads.filter(({ isDeleted }) => !isDeleted);
   return [
-    ...broken('no-lost-update', live.flatMap((workload) => lostUpdates(workload, snapshot))),
-    ...broken('replicas-running', live.flatMap((workload) => wrongReplicas(workload, snapshot))),
+    ...broken(
+      'no-lost-update',
+      live.flatMap((workload) => lostUpdates(workload, snapshot)),
+    ),
+    ...broken(
+      'replicas-running',
+      live.flatMap((workload) => wrongReplicas(workload, snapshot)),
+    ),
     ...broken('no-orphans', orphans(workloads, snapshot)),
     ...broken('containers-match', wrongContainers(snapshot)),
   ];
@@ -37,11 +53,19 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
 export function checkHistory(steps: readonly Step[], trace: Trace): readonly BrokenInvariant[] {
   const requests = successfulRequests(trace);
   // A controller may legitimately replace pods that the garbage collector removes after their owner's deletion.
-  const kept = desiredState(steps).filter(({ name }) => !steps.some((step) => step.do === 'delete' && step.name === name));
+  const kept = desiredState(steps).filter(
+    ({ name }) => !steps.some((step) => step.do === 'delete' && step.name === name),
+  );
   return [
     ...broken('bound-once', repeatedBindings(requests)),
-    ...broken('no-extra-pods', kept.flatMap((workload) => extraPods(workload, requests))),
-    ...broken('owned-objects-kept', kept.flatMap((workload) => wronglyCollected(workload, requests))),
+    ...broken(
+      'no-extra-pods',
+      kept.flatMap((workload) => extraPods(workload, requests)),
+    ),
+    ...broken(
+      'owned-objects-kept',
+      kept.flatMap((workload) => wronglyCollected(workload, requests)),
+    ),
   ];
 }
 
@@ -60,7 +84,9 @@ function lostUpdates({ kind, name, replicas, image, counter }: Workload, { objec
   const object = objects[kind].find((one) => nameOf(one) === name);
   if (object === undefined) return [`${kind} ${name} was created but does not exist`];
   const compare = (field: string, actual: unknown, expected: string | number): string[] =>
-    actual === expected ? [] : [`${kind} ${name} has ${field} ${String(actual)}, but the acknowledged writes give ${expected}`];
+    actual === expected
+      ? []
+      : [`${kind} ${name} has ${field} ${String(actual)}, but the acknowledged writes give ${expected}`];
   const counted = compare('counter', Number(fieldAt(object, 'metadata', 'annotations', COUNTER) ?? 0), counter);
   if (kind === 'pod') return counted;
   return [
@@ -86,7 +112,9 @@ function orphans(workloads: readonly Workload[], { objects }: Snapshot): string[
     return deleted.has(appOf(object)) || (owner !== undefined && !owners.has(owner));
   };
   return Object.entries(objects).flatMap(([kind, list]) =>
-    list.filter(isOrphan).map((object) => `${kind} ${nameOf(object)} still exists, although it or its owner was deleted`),
+    list
+      .filter(isOrphan)
+      .map((object) => `${kind} ${nameOf(object)} still exists, although it or its owner was deleted`),
   );
 }
 
@@ -103,7 +131,10 @@ function wrongContainers({ objects, containers }: Snapshot): string[] {
 
 function successfulRequests({ events }: Trace): readonly TraceEvent[] {
   const succeeded = new Set<string | undefined>();
-  for (const { event: { replyTo, status = 0 } } of events) if (replyTo !== undefined && status >= 200 && status < 300) succeeded.add(replyTo);
+  for (const {
+    event: { replyTo, status = 0 },
+  } of events)
+    if (replyTo !== undefined && status >= 200 && status < 300) succeeded.add(replyTo);
   return events.map(({ event }) => event).filter(({ id }) => succeeded.has(id));
 }
 
@@ -115,18 +146,24 @@ function repeatedBindings(requests: readonly TraceEvent[]): string[] {
   return [...countEach(pods)].flatMap(([pod, count]) => (count > 1 ? [`pod ${pod} was bound ${count} times`] : []));
 }
 
-const isAbout = ({ attributes }: TraceEvent, { kind, name }: Workload): boolean => attributes?.[`k8s.${kind}.name`] === name;
+const isAbout = ({ attributes }: TraceEvent, { kind, name }: Workload): boolean =>
+  attributes?.[`k8s.${kind}.name`] === name;
 
 function extraPods(workload: Workload, requests: readonly TraceEvent[]): string[] {
   // How many pods a rolling update creates depends on its timing.
   if (workload.kind !== 'replicaset') return [];
   const { length } = requests.filter((request) => isAbout(request, workload) && /^POST .*\/pods$/.test(request.label));
-  return length > workload.creationsMax ? [`replicaset ${workload.name} created ${length} pods, but needed at most ${workload.creationsMax}`] : [];
+  return length > workload.creationsMax
+    ? [`replicaset ${workload.name} created ${length} pods, but needed at most ${workload.creationsMax}`]
+    : [];
 }
 
 function wronglyCollected(workload: Workload, requests: readonly TraceEvent[]): string[] {
   return requests
-    .filter((request) => request.from === 'GarbageCollector' && request.label.startsWith('DELETE ') && isAbout(request, workload))
+    .filter(
+      (request) =>
+        request.from === 'GarbageCollector' && request.label.startsWith('DELETE ') && isAbout(request, workload),
+    )
     .map(({ label }) => `the garbage collector sent ${label}, although ${workload.kind} ${workload.name} exists`);
 }
 

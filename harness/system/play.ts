@@ -19,13 +19,15 @@ export type Played =
       readonly broken: readonly BrokenInvariant[];
       readonly firedFaults: readonly Fault[];
     }
-  | { readonly kind: 'failed'; readonly message: string; readonly hint: string; /** The system runs, but its API rejected a step. */ readonly isRejected?: true };
+  | { readonly kind: 'failed'; readonly message: string; readonly hint: string };
 
 export interface PlayOptions {
   /** Ends the play; the system is stopped all the same. */
   readonly signal?: AbortSignal;
   /** The time limit of one `await` or `settle` step. */
   readonly awaitTimeoutMs?: number | undefined;
+  /** The steps are known to be valid, so a rejected request breaks an invariant and is not a mistake in the scenario. */
+  readonly areStepsValid?: boolean;
   readonly patience?: Partial<Patience>;
   /** Where errors arrive that the system throws outside of any call; default: this process. */
   readonly strays?: StraySource;
@@ -34,12 +36,16 @@ export interface PlayOptions {
 /** Starts the system, plays the scenario, and fetches the trace from its endpoint. Always stops the system. */
 export async function play(system: SystemUnderTest, scenario: Scenario, options: PlayOptions = {}): Promise<Played> {
   if (needsSimulation(scenario) && system.simulated !== true)
-    return { kind: 'failed', message: `"${scenario.name}" has faults, latencies or delivery choices, which ${system.name} does not support`, hint: 'run it on a simulated system, or remove the `fault` steps, `latencyMs` and `choices`' };
+    return {
+      kind: 'failed',
+      message: `"${scenario.name}" has faults, latencies or delivery choices, which ${system.name} does not support`,
+      hint: 'run it on a simulated system, or remove the `fault` steps, `latencyMs` and `choices`',
+    };
   const patience: Patience = { ...PATIENCE, ...options.patience };
   const strays = listenForStrays(options.strays ?? process);
   const signals = [strays.signal, ...(options.signal === undefined ? [] : [options.signal])];
   try {
-    const played = await playOnce(system, scenario, { patience, awaitTimeoutMs: options.awaitTimeoutMs, signal: AbortSignal.any(signals) });
+    const played = await playOnce(system, scenario, { ...options, patience, signal: AbortSignal.any(signals) });
     const stray = strays.first();
     if (stray === null) return played;
     return {
@@ -52,8 +58,7 @@ export async function play(system: SystemUnderTest, scenario: Scenario, options:
   }
 }
 
-interface Bounds {
-  readonly awaitTimeoutMs: number | undefined;
+interface Bounds extends PlayOptions {
   readonly patience: Patience;
   readonly signal: AbortSignal;
 }
@@ -72,9 +77,9 @@ async function playOnce(system: SystemUnderTest, scenario: Scenario, bounds: Bou
   }
   const missing = missingIn(started);
   if (missing !== null) {
-await abandon(started, patience);
-return notRunning(system, missing);
-}
+    await abandon(started, patience);
+    return notRunning(system, missing);
+  }
   // Its form was checked one line above; a compiler cannot follow a table of names.
   const running = started as RunningSystem;
   const played = await drivenAndRead(system, running, scenario, bounds);
@@ -86,7 +91,12 @@ async function start(system: SystemUnderTest, scenario: Scenario, { patience, si
   const cancelled = new AbortController();
   let starting: Promise<unknown> | undefined;
   try {
-    return await within(patience.startMs, 'starting', () => (starting = system.start(scenario.start, { signal: cancelled.signal })), signal);
+    return await within(
+      patience.startMs,
+      'starting',
+      () => (starting = system.start(scenario.start, { signal: cancelled.signal })),
+      signal,
+    );
   } catch (error) {
     cancelled.abort();
     // start() may already have spawned processes, and only its result can stop them.
@@ -111,18 +121,19 @@ async function drivenAndRead(
   scenario: Scenario,
   bounds: Bounds,
 ): Promise<Played> {
-const { patience, signal } = bounds;
+  const { patience, signal } = bounds;
   try {
     const driven = await drive(running, scenario, bounds);
-    if (driven.kind === 'refused')
+    if (driven.kind === 'refused' && bounds.areStepsValid !== true)
       return {
         kind: 'failed',
         message: `step ${driven.step + 1} of "${scenario.name}": ${driven.message}`,
-        hint: 'correct the scenario', isRejected: true,
+        hint: 'correct the scenario',
       };
     await within(patience.finishMs, 'finish()', () => running.finish(), signal);
-    const { value: trace, diagnostics } = await (running.readTrace?.(signal) ?? fetchTrace(running.traceUrl, { signal }));
-    const stuck = driven.kind === 'stuck' ? driven : null;
+    const { value: trace, diagnostics } = await (running.readTrace?.(signal) ??
+      fetchTrace(running.traceUrl, { signal }));
+    const stuck = driven.kind === 'done' ? null : driven;
     const broken = [...(stuck?.broken ?? []), ...checkHistory(scenario.steps, trace)];
     const firedFaults = running.simulation?.firedFaults() ?? [];
     return { kind: 'played', trace, diagnostics, stuck: stuck?.message ?? null, broken, firedFaults };

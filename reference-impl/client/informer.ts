@@ -137,9 +137,9 @@ export class Informer<T extends KubernetesObject> {
     this.#markSynced();
   }
 
-  /** The change was found by listing, so no watch event will announce it. */
+  /** A workload's change was found by listing, so no watch event will announce it. */
   #recordListed(object: T): void {
-    this.#options.client.recordLocal('FoundByList', attributesOf(object));
+    if (this.#options.of.row.namespaced) this.#options.client.recordLocal('FoundByList', attributesOf(object));
   }
 
   #hasMutant(name: string): boolean {

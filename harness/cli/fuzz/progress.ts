@@ -1,19 +1,19 @@
-import type { Io } from './io.ts';
+import type { Io } from '../io.ts';
 
-/** Where nobody watches, a line a while says that it still goes on; where somebody does, one line is written over and over. */
+/** The interval between progress lines when standard error is not a terminal. */
 const QUIET_MS = 10_000;
 
 /** `\r` goes back to where the line begins, and the sequence clears it. */
 const CLEARED_LINE = '\r\u001b[K';
 
 export interface FuzzProgress {
-  /** A run is over. `isBroken`: it, or one before it, broke a drawing, so that runs shrink the case from now on. */
+  /** A run has ended. After the first one with `isBroken`, runs count as shrinking. */
   readonly endRun: (isBroken: boolean) => void;
   /** No run follows. */
   readonly end: () => void;
 }
 
-/** Says on the error stream how far the fuzzer is. `now`: milliseconds from any fixed point. */
+/** Prints progress to standard error. `runs` is Infinity for a timed search; `now` returns milliseconds. */
 export function createFuzzProgress(
   io: Pick<Io, 'err' | 'isErrorTerminal'>,
   runs: number,
@@ -27,7 +27,9 @@ export function createFuzzProgress(
   const tell = (): void => {
     const seconds = Math.round((now() - start) / 1_000);
     const far =
-      shrinks === 0 ? `${done} of ${runs} runs` : `broken after ${done} runs, shrunk in ${shrinks} more so far`;
+      shrinks === 0
+        ? `${done}${runs === Infinity ? '' : ` of ${runs}`} runs`
+        : `failed after ${done} runs, shrunk in ${shrinks} more so far`;
     io.err(isWatched ? `${CLEARED_LINE}fuzz: ${far}, ${seconds} s` : `fuzz: ${far}, ${seconds} s\n`);
   };
   if (isWatched) tell();

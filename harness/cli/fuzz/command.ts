@@ -1,0 +1,180 @@
+import { join } from 'node:path';
+import { printable, printableLines } from '../../diagnostics/index.ts';
+import {
+  checkAfresh,
+  DEFAULT_RUNS,
+  FuzzError,
+  fuzzWith,
+  type FuzzFailure,
+  type FuzzOptions,
+  type FuzzResult,
+} from '../../fuzz/index.ts';
+import { reporters, type ReportInput } from '../../report/index.ts';
+import { maskData } from '../../secrets/index.ts';
+import { readTraceText, toNdjson } from '../../trace/index.ts';
+import { exitCodeOf, judgeRun } from '../../verdict/index.ts';
+import { outputProblem } from '../files.ts';
+import { interruptible } from '../interrupt.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { removeStaleReports } from '../gate/report-files.ts';
+import type { LoadedSpecs } from '../specs.ts';
+import { targetFiles } from '../target/options.ts';
+import { tell } from '../tell.ts';
+import { WorkerPool } from './pool.ts';
+import { createFuzzProgress } from './progress.ts';
+import { formatJson, readSavedFailures, readScenarioFile, saveFailure, writeOrThrow } from './saved-failures.ts';
+import { loadFuzzSpecs, replayCommand, toFuzzError, toFuzzOptions, type Invocation } from './setup.ts';
+import { failureHtml, summaryHtml, summaryJunit } from './summary-files.ts';
+import { summaryText, type FailureSummary, type Summary } from './summary.ts';
+
+interface Context {
+  readonly io: Io;
+  readonly invocation: Invocation;
+  readonly loaded: LoadedSpecs;
+  readonly search: FuzzOptions;
+}
+
+/** `asdrawn fuzz`: searches for a failing scenario, shrinks and saves it, and prints the command that replays it. */
+export async function fuzzCommand(io: Io, invocation: Invocation): Promise<number> {
+  const { options } = invocation;
+  await removeStaleReports([options.html, options.junit].filter((file) => file !== undefined));
+  const loaded = await loadFuzzSpecs(invocation);
+  if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  try {
+    const search = await toFuzzOptions(io, loaded, options);
+    // Checked first, so that a failure is never found and then lost.
+    await checkOutputs(invocation, loaded);
+    const context = { io, invocation, loaded, search };
+    return await interruptible(async ({ signal, code }) => {
+      const result = await runSearch(context, signal);
+      if (signal.aborted) io.err('asdrawn: interrupted; the system was stopped\n');
+      return publish(context, result, code());
+    });
+  } catch (error) {
+    if (!(error instanceof FuzzError)) throw error;
+    io.err(printableLines(`asdrawn: ${error.message}\nhint: ${error.hint}\n`));
+    return EXIT_AUTHOR_ERROR;
+  }
+}
+
+const failureFiles = (out: string): FailureSummary['files'] => ({
+  scenario: join(out, 'scenario.json'),
+  trace: join(out, 'trace.ndjson'),
+  report: join(out, 'index.html'),
+});
+
+async function checkOutputs({ options }: Invocation, { sources }: LoadedSpecs): Promise<void> {
+  const { out, html, junit, system, replay } = options;
+  const files = Object.values(failureFiles(out));
+  const others = [system, replay].filter((file) => file !== undefined);
+  const blocked =
+    (await outputProblem([html, junit], others)) ??
+    (await outputProblem([...files, html, junit], [...sources.keys(), ...targetFiles(options)], { replaces: 'trace' }));
+  if (blocked !== null) throw toFuzzError(blocked);
+}
+
+async function readExamples({ invocation: { options }, search: { system } }: Context): Promise<readonly unknown[]> {
+  if (options.replay !== undefined) return [await readScenarioFile(options.replay, system)];
+  return options.saved ? readSavedFailures(options.out, system) : [];
+}
+
+async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzResult> {
+  const { io, invocation, search } = context;
+  const { jobs, json, keepTraces, out } = invocation.options;
+  const examples = await readExamples(context);
+  const runs = search.runs ?? (search.timeMs === undefined ? DEFAULT_RUNS : Infinity);
+  if (json !== true) io.out(heading(context, runs, examples.length));
+  const progress = createFuzzProgress(io, runs + examples.length, () => performance.now());
+  let kept = 0;
+  const onRun: FuzzOptions['onRun'] = async ({ trace, findings }, phase) => {
+    progress.endRun(findings.length > 0);
+    if (keepTraces === true && phase === 'search')
+      await writeOrThrow(join(out, 'traces', `${++kept}.ndjson`), toNdjson(trace));
+  };
+  const pool = jobs > 1 ? new WorkerPool(invocation, signal) : undefined;
+  try {
+    return await fuzzWith({ ...search, examples, signal, onRun }, pool);
+  } finally {
+    progress.end();
+    await pool?.close();
+  }
+}
+
+function heading(
+  {
+    invocation: {
+      options: { replay, time, seed },
+    },
+    search: { system },
+  }: Context,
+  runs: number,
+  saved: number,
+): string {
+  if (replay !== undefined) return `${printable(`fuzz: replaying ${replay}, ${system.name}`)}\n`;
+  const limits = [...(runs === Infinity ? [] : [`${runs} runs`]), ...(time === undefined ? [] : [`${time / 1000} s`])];
+  return [
+    `fuzz: ${limits.join(' or ')}, seed ${seed}, ${printable(system.name)}\n`,
+    saved > 0 ? `saved failures that run first: ${saved}\n` : '',
+    'external' in system
+      ? 'external system: only API operations are generated, no faults, delays or node counts\n'
+      : '',
+  ].join('');
+}
+
+async function publish(
+  context: Context,
+  { failure, ...result }: FuzzResult,
+  interrupted: number | null,
+): Promise<number> {
+  const {
+    io,
+    invocation: { options },
+  } = context;
+  const written = failure && (await writeFailure(context, failure));
+  // A single scenario is not expected to exercise every spec.
+  const isCleanReplay = options.replay !== undefined && result.outcome === 'vacuous' && result.explored.instances > 0;
+  const outcome = isCleanReplay ? 'conforms' : result.outcome;
+  const summary: Summary = maskData({
+    ...result,
+    outcome,
+    exitCode: interrupted ?? exitCodeOf(outcome),
+    ...(written && { failure: written.summary }),
+  });
+  if (options.html !== undefined) await writeOrThrow(options.html, summaryHtml(summary, options.html));
+  if (options.junit !== undefined) await writeOrThrow(options.junit, summaryJunit(summary));
+  io.out(options.json === true ? formatJson(summary) : (written?.text ?? '') + summaryText(summary, options));
+  return summary.exitCode;
+}
+
+async function writeFailure(
+  { io, invocation, loaded, search }: Context,
+  failure: FuzzFailure,
+): Promise<{ summary: FailureSummary; text: string }> {
+  const { scenario, findings, shrinkRuns, isMinimal, isReproduced, isComplete } = failure;
+  const files = failureFiles(invocation.options.out);
+  const replay = replayCommand(
+    io.command,
+    invocation,
+    await saveFailure(invocation.options.out, search.system, scenario),
+  );
+  const ndjson = toNdjson(failure.trace);
+  await writeOrThrow(files.scenario, formatJson(scenario));
+  await writeOrThrow(files.trace, ndjson);
+  // Read back, so that the report quotes lines of a file that still exists when the system is gone.
+  const trace = { ...failure.trace, events: readTraceText(ndjson, files.trace).value.events };
+  const failing = loaded.specs.filter((_, index) =>
+    ['violates', 'incomplete'].includes(failure.verdicts[index]?.outcome ?? ''),
+  );
+  const run = judgeRun(failing.map(({ contract }) => checkAfresh(contract, trace, isComplete)));
+  const input = { run, diagrams: failing.map(({ diagram }) => diagram), sources: loaded.sources };
+  const summary = { scenario, findings, shrinkRuns, isMinimal, isReproduced, replay, files, verdicts: run.specs };
+  // If only an invariant failed, the report of the diagrams would look like a pass.
+  await writeOrThrow(
+    files.report,
+    failing.length > 0 ? render('html', { ...input, run: { ...run, replay } }) : failureHtml(maskData(summary)),
+  );
+  return { summary, text: failing.length > 0 ? `${render('text', { ...input, colour: io.isColour })}\n` : '' };
+}
+
+const render = (format: string, input: ReportInput): string =>
+  reporters.find(({ name }) => name === format)?.render(input) ?? '';

@@ -1,0 +1,64 @@
+import { createHash } from 'node:crypto';
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzz/index.ts';
+import { asError, readScenario } from '../../system/index.ts';
+import { exists, readText, reasonOf, writeText } from '../files.ts';
+import { toFuzzError } from './setup.ts';
+
+type System = FuzzOptions['system'];
+
+/** Each system has its own folder, because its scenarios may mean nothing to another. */
+const folderOf = (out: string, { name }: System): string =>
+  join(
+    out,
+    'failures',
+    name
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N}]+/gu, '-')
+      .slice(0, 60),
+  );
+
+/** The scenarios that failed in earlier searches, in the order of their file names. */
+export async function readSavedFailures(out: string, system: System): Promise<readonly unknown[]> {
+  const folder = folderOf(out, system);
+  if (!(await exists(folder))) return [];
+  const names = await readdir(folder).catch((error: unknown) => {
+    throw new FuzzError(`cannot read ${folder}: ${reasonOf(error)}`, 'choose another --out folder');
+  });
+  const scenarios: unknown[] = [];
+  for (const name of names.filter((one) => one.endsWith('.json')).sort())
+    scenarios.push(await readScenarioFile(join(folder, name), system));
+  return scenarios;
+}
+
+/** Reads one saved scenario. Throws `FuzzError`. */
+export async function readScenarioFile(file: string, system: System): Promise<unknown> {
+  const text = await readText(file);
+  if (typeof text !== 'string') throw toFuzzError(text);
+  try {
+    if (isCustomSystem(system)) return JSON.parse(text);
+    const scenario = readScenario(text);
+    if (typeof scenario === 'string') throw new Error(scenario);
+    return scenario;
+  } catch (error) {
+    throw new FuzzError(`${file}: ${asError(error).message}`, 'correct this scenario file or delete it');
+  }
+}
+
+/** Saves a scenario under the hash of its content, so that no earlier failure is overwritten. Returns the file. */
+export async function saveFailure(out: string, system: System, scenario: unknown): Promise<string> {
+  const text = formatJson(scenario);
+  const file = join(folderOf(out, system), `${createHash('sha256').update(text).digest('hex').slice(0, 12)}.json`);
+  await writeOrThrow(file, text);
+  return file;
+}
+
+/** Indented JSON with a final newline. */
+export const formatJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
+
+/** Writes a file. Throws `FuzzError`. */
+export async function writeOrThrow(file: string, text: string): Promise<void> {
+  const failed = await writeText(file, text);
+  if (failed !== null) throw toFuzzError(failed);
+}

@@ -1,0 +1,118 @@
+import { FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzz/index.ts';
+import { importSystem, isControlPlane } from '../../system/index.ts';
+import { judgementFlags } from '../conformance-command.ts';
+import type { Problem } from '../files.ts';
+import type { Io } from '../io.ts';
+import { shellWord } from '../shell-word.ts';
+import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../specs.ts';
+import { targetFlags, type TargetOptions } from '../target/options.ts';
+
+export interface FuzzCommandOptions extends SpecOptions, TargetOptions {
+  readonly system?: string;
+  readonly runs?: number;
+  readonly time?: number;
+  readonly seed: number;
+  readonly jobs: number;
+  readonly replay?: string;
+  readonly saved: boolean;
+  readonly waitTimeout?: number;
+  readonly maxShrinkRuns?: number;
+  readonly maxInconclusive?: number;
+  readonly maxReplicas?: number;
+  readonly maxNodes?: number;
+  readonly faults: boolean;
+  readonly free?: boolean;
+  readonly mutant?: readonly string[];
+  readonly out: string;
+  readonly keepTraces?: boolean;
+  readonly json?: boolean;
+  readonly html?: string;
+  readonly junit?: string;
+}
+
+/** The parsed command line. Worker processes receive it as JSON. */
+export interface Invocation {
+  readonly paths: readonly string[];
+  readonly options: FuzzCommandOptions;
+}
+
+/** Loads the specs that the command line names. */
+export const loadFuzzSpecs = ({ paths, options }: Invocation): Promise<LoadedSpecs> => loadSpecs(paths, options);
+
+/** Loads the system and translates the flags to library options. Throws `FuzzError`. */
+export async function toFuzzOptions(io: Io, { specs }: LoadedSpecs, options: FuzzCommandOptions): Promise<FuzzOptions> {
+  const { mutant, free, replay } = options;
+  const system = await loadFuzzSystem(io, options);
+  rejectUnusableFlags(system, options);
+  return {
+    contracts: specs.map(({ contract }) => contract),
+    system,
+    seed: options.seed,
+    runs: replay === undefined ? options.runs : 0,
+    timeMs: options.time,
+    shrinkRunsMax: options.maxShrinkRuns ?? (replay === undefined ? undefined : 0),
+    waitTimeoutMs: options.waitTimeout,
+    inconclusivePercentMax: options.maxInconclusive,
+    replicasMax: options.maxReplicas,
+    nodesMax: options.maxNodes,
+    faults: options.faults,
+    start: {
+      // A saved failure is a regression test under today's flags. A replay keeps the settings in its file.
+      ...(replay === undefined && { dispatch: 'respond-first', mutants: [] }),
+      ...(free === true && { dispatch: 'free' }),
+      ...(mutant && { mutants: mutant }),
+    },
+  };
+}
+
+async function loadFuzzSystem(io: Io, options: FuzzCommandOptions): Promise<FuzzOptions['system']> {
+  if (options.system === undefined) return loadTarget(io, options);
+  const hint =
+    'export `system` as { name, scenarios, play }, or as { name, start } for a control plane; see docs/fuzzing.md';
+  const loaded = await importSystem(options.system);
+  if (typeof loaded === 'string') throw new FuzzError(loaded, hint);
+  if (isCustomSystem(loaded.system) || isControlPlane(loaded.system)) return loaded.system;
+  throw new FuzzError(`${options.system} has no valid export "system"`, hint);
+}
+
+async function loadTarget(io: Io, options: FuzzCommandOptions): Promise<FuzzOptions['system']> {
+  const { targetSystem } = await import('../target/target-system.ts');
+  const target = await targetSystem(io, options);
+  if (target === undefined)
+    throw new FuzzError('no system to fuzz was given', 'add --system MODULE, --target URL or --kubeconfig FILE');
+  if ('problem' in target) throw toFuzzError(target);
+  if (options.jobs > 1) throw new FuzzError('parallel jobs would share one cluster and its trace', 'remove --jobs');
+  return target;
+}
+
+/** Ignoring a flag would make the run look like a test of something that it did not test. */
+function rejectUnusableFlags(
+  system: FuzzOptions['system'],
+  { mutant, free, maxNodes, maxReplicas }: FuzzCommandOptions,
+): void {
+  if (!isCustomSystem(system) && system.external !== true) return;
+  const flags = {
+    '--mutant': mutant,
+    '--free': free,
+    '--max-nodes': maxNodes,
+    '--max-replicas': isCustomSystem(system) ? maxReplicas : undefined,
+  };
+  const [flag] = Object.entries(flags).find(([, value]) => value !== undefined) ?? [];
+  if (flag !== undefined) throw new FuzzError(`${flag} does not apply to ${system.name}`, `remove ${flag}`);
+}
+
+/** The command line that runs a saved scenario again. */
+export function replayCommand(program: string, { paths, options }: Invocation, file: string): string {
+  const { system, waitTimeout, out } = options;
+  const words = [
+    ...paths,
+    ...(system === undefined ? [] : ['--system', system]),
+    ...(waitTimeout === undefined ? [] : ['--wait-timeout', `${waitTimeout}ms`]),
+    ...['--out', out, '--replay', file],
+  ];
+  return `${program} fuzz ${words.map(shellWord).join(' ')}${targetFlags(options)}${judgementFlags(options)}`;
+}
+
+/** Turns a diagnostic about a file or a target into the error that ends the command. */
+export const toFuzzError = ({ problem: { file, code, message, hint } }: Problem): FuzzError =>
+  new FuzzError(`${file}: ${code} ${message}`, hint);

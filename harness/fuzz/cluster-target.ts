@@ -1,0 +1,104 @@
+import {
+  desiredState,
+  INVARIANTS,
+  play,
+  readScenario,
+  type Fault,
+  type Scenario,
+  type SystemUnderTest,
+} from '../system/index.ts';
+import { clusterScenarios } from './cluster-scenarios.ts';
+import { simplerScenarios, sizeOf } from './simplify.ts';
+import { FuzzError, sampleOne, type Target } from './target.ts';
+import type { FuzzOptions, Sample } from './types.ts';
+
+/** A kubelet's default limit of 110, halved to leave room for surge and terminating pods. */
+const PODS_PER_NODE = 55;
+
+/** Fuzzes a control plane with the built-in scenarios and invariants. */
+export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Target {
+  const [isSimulated, isExternal] = [system.simulated === true, system.external === true];
+  const { replicasMax = isExternal ? 10 : 100, nodesMax = 10, faults = true, signal, waitTimeoutMs } = options;
+  const scenarios = clusterScenarios({
+    replicasMax,
+    nodesMax: isExternal ? 1 : nodesMax,
+    hasDelays: !isExternal,
+    hasFaults: isSimulated && faults,
+  });
+  const prepare = (value: unknown): Scenario => {
+    const scenario = readScenario(JSON.stringify(value));
+    if (typeof scenario === 'string') throw new FuzzError(`invalid scenario: ${scenario}`, 'see docs/scenarios.md');
+    const nodes = Math.max(scenario.start.nodes, isSimulated || isExternal ? 1 : nodesNeeded(scenario));
+    return { ...scenario, start: { ...scenario.start, nodes, ...options.start } };
+  };
+  return {
+    invariants: INVARIANTS,
+    isDeterministic: isSimulated,
+    generate: (seed) => sampleOne(scenarios, seed),
+    play: async (value) => {
+      const scenario = prepare(value);
+      // Elsewhere a rejection is more likely a missing permission or feature than a bug.
+      const played = await play(system, scenario, {
+        areStepsValid: isSimulated,
+        awaitTimeoutMs: waitTimeoutMs,
+        ...(signal && { signal }),
+      });
+      if (played.kind === 'failed') throw new FuzzError(played.message, played.hint);
+      // A real system that timed out may only be slow. An idle simulation is certain to do nothing more.
+      const isComplete = played.trace.ended && (isSimulated || played.stuck === null);
+      const samples = describeScenario(scenario, played.firedFaults).filter(
+        ([name]) => !isExternal || name !== 'nodes',
+      );
+      return { ...played, scenario, isComplete, samples };
+    },
+    shrink: ({ scenario }, fails) => shrinkGreedily(prepare(scenario), fails),
+    stop: () => Promise.resolve(),
+  };
+}
+
+const nodesNeeded = ({ steps }: Scenario): number =>
+  Math.ceil(desiredState(steps).reduce((sum, { creationsMax }) => sum + creationsMax, 0) / PODS_PER_NODE);
+
+/** fast-check does not revisit a removal that failed earlier, so its result need not be minimal. This runs to a fixed point. */
+async function shrinkGreedily(
+  scenario: Scenario,
+  fails: (scenario: Scenario) => Promise<boolean>,
+  tried = new Set([keyOf(scenario)]),
+): Promise<void> {
+  for (const simpler of simplerScenarios(scenario)) {
+    if (tried.has(keyOf(simpler))) continue;
+    tried.add(keyOf(simpler));
+    if (await fails(simpler)) return shrinkGreedily(simpler, fails, tried);
+  }
+}
+
+function keyOf({
+  start: { nodes, replyDelaysMs, watchDelaysMs, latencyMs = {}, choices = [] },
+  steps,
+}: Scenario): string {
+  return JSON.stringify([nodes, replyDelaysMs, watchDelaysMs, latencyMs, choices, steps]);
+}
+
+function describeScenario(scenario: Scenario, fired: readonly Fault[]): readonly Sample[] {
+  const { start, steps } = scenario;
+  const named = (name: string, values: readonly Sample[1][]): Sample[] => values.map((value) => [name, value]);
+  return [
+    ['nodes', start.nodes],
+    ['operations per scenario', sizeOf(scenario).operations],
+    ...named(
+      'replicas',
+      steps.flatMap((step) => ('replicas' in step ? [step.replicas] : [])),
+    ),
+    ...named('reply and watch delay (ms)', [...start.replyDelaysMs, ...start.watchDelaysMs]),
+    ...named('channel latency (ms)', Object.values(start.latencyMs ?? {})),
+    ...named('delivery choice', start.choices ?? []),
+    ...named(
+      'operations',
+      steps.flatMap((step) => ('kind' in step ? [step.do] : [])),
+    ),
+    ...named(
+      'faults that occurred',
+      fired.map(({ fault }) => fault),
+    ),
+  ];
+}

@@ -1,0 +1,89 @@
+import fc from 'fast-check';
+import { isSecretName, MASK } from '../secrets/index.ts';
+import { asError, CustomPlayer, fieldAt } from '../system/index.ts';
+import { FuzzError, sampleOne, singleRun, type Target } from './target.ts';
+import type { CustomSystem, FuzzOptions, Sample } from './types.ts';
+
+/** Whether the value has the shape of a `CustomSystem`. */
+export function isCustomSystem(value: unknown): value is CustomSystem {
+  return (
+    typeof fieldAt(value, 'name') === 'string' &&
+    typeof fieldAt(value, 'play') === 'function' &&
+    fieldAt(value, 'scenarios') !== undefined
+  );
+}
+
+/** Fuzzes a system that has its own arbitrary. fast-check does the shrinking. */
+export function customTarget(system: CustomSystem, { waitTimeoutMs, signal }: FuzzOptions): Target {
+  const scenarios = generating(() => {
+    const arbitrary = typeof system.scenarios === 'function' ? system.scenarios(fc) : system.scenarios;
+    if (typeof fieldAt(arbitrary, 'generate') !== 'function') throw new Error('`scenarios` is not an arbitrary');
+    return arbitrary;
+  });
+  const player = new CustomPlayer(system, waitTimeoutMs, signal);
+  const rethrow = (error: unknown): never => {
+    throw new FuzzError(
+      `${system.name}: ${asError(error).message}`,
+      'fix the system module, or raise --wait-timeout if it needs more time',
+    );
+  };
+  return {
+    invariants: ['assertions'],
+    isDeterministic: false,
+    generate: (seed) => generating(() => copyAsJson(sampleOne(scenarios, seed))),
+    play: async (scenario) => {
+      // A copy, so that play() cannot change what is saved.
+      const { value: trace, diagnostics, assertion } = await player.play(copyAsJson(scenario)).catch(rethrow);
+      const broken = assertion === undefined ? [] : [{ invariant: 'assertions', message: assertion }];
+      // A failed assertion cuts the scenario short.
+      return {
+        scenario,
+        trace,
+        diagnostics,
+        isComplete: trace.ended && assertion === undefined,
+        broken,
+        samples: describeValue('scenario', scenario),
+      };
+    },
+    shrink: async ({ scenario, seed }, fails) => {
+      // The first value is the one that is known to fail.
+      let calls = 0;
+      const property = fc.asyncProperty(scenarios, async (value) => calls++ > 0 && !(await fails(value)));
+      await fc.check(property, seed === undefined ? { ...singleRun(0), examples: [[scenario]] } : singleRun(seed));
+    },
+    stop: () => player.stop().catch(rethrow),
+  };
+}
+
+function generating<T>(generate: () => T): T {
+  try {
+    return generate();
+  } catch (error) {
+    throw new FuzzError(
+      `cannot generate a scenario: ${asError(error).message}`,
+      'set `scenarios` to a fast-check arbitrary of JSON data, such as (fc) => fc.record({ items: fc.nat(5) })',
+    );
+  }
+}
+
+function copyAsJson(scenario: unknown): unknown {
+  const text = JSON.stringify(scenario ?? null, function (this: unknown, key, value: unknown) {
+    // `value` has already been through toJSON.
+    const original = fieldAt(this, key);
+    const type = Object.prototype.toString.call(original).slice('[object '.length, -1);
+    const isJson =
+      ['Object', 'Array', 'String', 'Boolean', 'Null', 'Undefined'].includes(type) || Number.isFinite(original);
+    if (!isJson) throw new Error(`${fc.stringify(original)} cannot be saved as JSON`);
+    return value;
+  });
+  return JSON.parse(text);
+}
+
+function describeValue(path: string, value: unknown): Sample[] {
+  if (Array.isArray(value))
+    return [[`${path}.length`, value.length], ...value.flatMap((item) => describeValue(`${path}[]`, item))];
+  if (typeof value !== 'object' || value === null) return [[path, typeof value === 'number' ? value : String(value)]];
+  return Object.entries(value).flatMap(([key, field]) =>
+    describeValue(`${path}.${key}`, isSecretName(key) ? MASK : field),
+  );
+}

@@ -1,0 +1,74 @@
+import { check } from '../checker/index.ts';
+import type { Contract } from '../contract/index.ts';
+import type { Trace } from '../trace/index.ts';
+import type { SpecVerdict } from '../verdict/index.ts';
+import { clusterTarget } from './cluster-target.ts';
+import { customTarget, isCustomSystem } from './custom-target.ts';
+import { FuzzError, type Target } from './target.ts';
+import type { FuzzFinding, FuzzOptions, FuzzRun } from './types.ts';
+
+const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
+
+/** Creates the target for the kind of system in the options. */
+export function createTarget(options: FuzzOptions): Target {
+  const { system } = options;
+  return isCustomSystem(system) ? customTarget(system, options) : clusterTarget(system, options);
+}
+
+/** Plays one scenario and checks every contract. */
+export async function runScenario(target: Target, contracts: readonly Contract[], input: unknown): Promise<FuzzRun> {
+  const { scenario, trace, diagnostics, isComplete, broken, samples } = await target.play(input);
+  const error = diagnostics.find(({ severity }) => severity === 'error');
+  if (error !== undefined)
+    throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint);
+  // Alignments only explain a failure, and most failing runs are discarded while shrinking.
+  const verdicts = contracts.map((contract) =>
+    check(contract, trace, { complete: isComplete, alignment: NO_ALIGNMENT }),
+  );
+  const invariants = broken.map(({ invariant, message }): FuzzFinding => ({
+    kind: 'invariant',
+    name: invariant,
+    outcome: 'violates',
+    message,
+  }));
+  return { scenario, trace, isComplete, verdicts, findings: allFindings(verdicts, invariants), samples };
+}
+
+/** The same run with full explanations in its verdicts. */
+export function explainRun(run: FuzzRun, contracts: readonly Contract[]): FuzzRun {
+  const verdicts = contracts.map((contract) => checkAfresh(contract, run.trace, run.isComplete));
+  const findings = allFindings(
+    verdicts,
+    run.findings.filter(({ kind }) => kind === 'invariant'),
+  );
+  return findings.length === 0 ? run : { ...run, verdicts, findings };
+}
+
+/** Checks a copy of the contract, so that the choice among equally good explanations cannot depend on what the checker cached. */
+export const checkAfresh = (contract: Contract, trace: Trace, complete: boolean): SpecVerdict =>
+  check({ ...contract }, trace, { complete });
+
+/** Unfinished instances are only a symptom when an invariant is broken. */
+function allFindings(verdicts: readonly SpecVerdict[], invariants: readonly FuzzFinding[]): readonly FuzzFinding[] {
+  return [
+    ...verdicts.flatMap(findingsOf).filter(({ outcome }) => outcome === 'violates' || invariants.length === 0),
+    ...invariants,
+  ];
+}
+
+/** The name of a spec in the fuzzer's output. */
+export const specName = ({ file, name }: Contract['spec']): string =>
+  file.endsWith(name) ? file : `${file} "${name}"`;
+
+function findingsOf({ spec, outcome, instances, reason }: SpecVerdict): FuzzFinding[] {
+  if (outcome !== 'violates' && outcome !== 'incomplete') return [];
+  const violation = instances.find((instance) => instance.outcome === outcome)?.violations[0];
+  return [
+    {
+      kind: 'spec',
+      name: specName(spec),
+      outcome,
+      message: violation?.text ?? reason ?? 'the trace ended before an instance finished',
+    },
+  ];
+}

@@ -1,0 +1,63 @@
+import { desiredState, type Scenario, type StartOptions, type Step } from '../system/index.ts';
+
+/**
+ * Every scenario that is one change simpler, most promising first. This includes the removal of each single operation, fault,
+ * latency and choice, so a scenario with no failing candidate is minimal in that sense.
+ */
+export function* simplerScenarios(scenario: Scenario): Generator<Scenario> {
+  const { start, steps } = scenario;
+  const { nodes, dispatch, mutants } = start;
+  // The last step checks the final state.
+  const [body, last] = [steps.slice(0, -1), steps.slice(-1)];
+  yield { ...scenario, start: { nodes, dispatch, mutants, replyDelaysMs: [], watchDelaysMs: [] } };
+  yield { ...scenario, steps: steps.filter((step) => step.do !== 'fault') };
+  for (const shorter of shorterLists(body)) yield { ...scenario, steps: [...withoutDangling(shorter), ...last] };
+  for (const [index, step] of steps.entries())
+    for (const simpler of simplerSteps(step)) yield { ...scenario, steps: steps.with(index, simpler) };
+  for (const simpler of simplerStarts(start)) yield { ...scenario, start: { ...start, ...simpler } };
+}
+
+/** The number of API operations, and of faults, latencies, delays and delivery choices. */
+export function sizeOf({ start, steps }: Scenario): { readonly operations: number; readonly disturbances: number } {
+  const { replyDelaysMs, watchDelaysMs, latencyMs = {}, choices = [] } = start;
+  const timings = [...replyDelaysMs, ...watchDelaysMs, ...Object.values(latencyMs), ...choices];
+  return {
+    operations: steps.filter((step) => 'kind' in step && step.do !== 'await').length,
+    disturbances: timings.length + steps.filter((step) => step.do === 'fault').length,
+  };
+}
+
+/** Removing a `create` step also removes the steps on that object. */
+function withoutDangling(steps: readonly Step[]): readonly Step[] {
+  const created = new Set(desiredState(steps).map(({ name }) => name));
+  return steps.filter((step) => !('name' in step) || created.has(step.name));
+}
+
+/** Removes ever smaller chunks, as delta debugging does, down to single items. */
+function* shorterLists<T>(list: readonly T[]): Generator<readonly T[]> {
+  for (let size = list.length; size >= 1; size = Math.floor(size / 2))
+    for (let end = list.length; end >= size; end -= size) yield list.toSpliced(end - size, size);
+}
+
+function smallerNumbers(value: number, min = 0): readonly number[] {
+  const candidates = [min, min + 1, Math.floor(value / 2), Math.floor(value * 0.8)];
+  return [...new Set(candidates)].filter((candidate) => candidate >= min && candidate < value);
+}
+
+function* simplerSteps(step: Step): Generator<Step> {
+  if (step.do === 'create' || step.do === 'scale')
+    for (const replicas of smallerNumbers(step.replicas ?? 0)) yield { ...step, replicas };
+  if ('skip' in step) for (const skip of smallerNumbers(step.skip)) yield { ...step, skip };
+  // A scenario that does not depend on exact timing is easier to read and to shrink further.
+  if (step.do === 'wait') yield { do: 'settle' };
+}
+
+function* simplerStarts(start: StartOptions): Generator<Partial<StartOptions>> {
+  for (const nodes of smallerNumbers(start.nodes, 1)) yield { nodes };
+  for (const entries of shorterLists(Object.entries(start.latencyMs ?? {})))
+    yield { latencyMs: Object.fromEntries(entries) };
+  for (const key of ['choices', 'replyDelaysMs', 'watchDelaysMs'] as const)
+    for (const shorter of shorterLists(start[key] ?? [])) yield { [key]: shorter };
+  for (const [index, choice] of start.choices?.entries() ?? [])
+    for (const smaller of smallerNumbers(choice)) yield { choices: start.choices?.with(index, smaller) ?? [] };
+}

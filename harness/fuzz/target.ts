@@ -1,0 +1,54 @@
+import fc from 'fast-check';
+import type { Diagnostic } from '../diagnostics/index.ts';
+import type { Trace } from '../trace/index.ts';
+import type { Sample } from './types.ts';
+
+/** The search cannot continue, for example because the system does not start. This is not a finding. */
+export class FuzzError extends Error {
+  override readonly name = 'FuzzError';
+  readonly hint: string;
+
+  constructor(message: string, hint: string) {
+    super(message);
+    this.hint = hint;
+  }
+}
+
+/** What playing a scenario produced. */
+export interface Observation {
+  readonly scenario: unknown;
+  readonly trace: Trace;
+  readonly diagnostics: readonly Diagnostic[];
+  readonly isComplete: boolean;
+  readonly broken: readonly { readonly invariant: string; readonly message: string }[];
+  readonly samples: readonly Sample[];
+}
+
+/** A scenario, and the seed that generated it. An example has none. */
+export interface Candidate {
+  readonly scenario: unknown;
+  readonly seed?: number;
+}
+
+/** One kind of system, as the search sees it. */
+export interface Target {
+  readonly invariants: readonly string[];
+  readonly isDeterministic: boolean;
+  generate(seed: number): unknown;
+  /** Throws `FuzzError` if the scenario cannot be played. */
+  play(scenario: unknown): Promise<Observation>;
+  /** Tries simpler scenarios. The last one for which `fails` is true is the result. */
+  shrink(failing: Candidate, fails: (scenario: unknown) => Promise<boolean>): Promise<void>;
+  stop(): Promise<void>;
+}
+
+/** The fast-check parameters that generate exactly one value from a seed. */
+export const singleRun = (seed: number): { seed: number; numRuns: 1; unbiased: boolean } => ({
+  seed,
+  numRuns: 1,
+  unbiased: true,
+});
+
+/** The value that a seed generates. */
+export const sampleOne = (arbitrary: fc.Arbitrary<unknown>, seed: number): unknown =>
+  fc.sample(arbitrary, singleRun(seed))[0];

@@ -1,0 +1,78 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Environment } from '../receiver/index.ts';
+import type { Span } from '../spans/index.ts';
+import type { Trace } from '../trace/index.ts';
+
+/** An OTLP receiver whose spans are divided into one trace for each scenario. */
+export interface SpanCapture {
+  readonly url: string;
+  /** Waits for late spans, then returns those that arrived since the previous call. */
+  collect(): Promise<Trace>;
+  close(): Promise<void>;
+}
+
+export interface CaptureOptions {
+  readonly quietMs: number;
+  readonly spansMax: number;
+  /** Default: a free port. */
+  readonly port: number | undefined;
+}
+
+/** The number of quiet periods to wait while spans are evidently missing. */
+const QUIET_PERIODS_MAX = 10;
+
+/** Starts a receiver on loopback, and points the `OTEL_*` variables of this process at it until `close`. */
+export async function captureSpans({ quietMs, spansMax, port = 0 }: CaptureOptions): Promise<SpanCapture> {
+  const [{ LOOPBACK, startReceiver }, { traceOfSpans }] = await Promise.all([
+    import('../receiver/index.ts'),
+    import('../spans/index.ts'),
+  ]);
+  const spans: Span[] = [];
+  const losses = new Set<string>();
+  let previousTraces = new Set<string>();
+  const add = (span: Span): void => {
+    if (previousTraces.has(span.traceId))
+      losses.add('spans arrived after their scenario was checked; raise `quietMs` in the system module');
+    else if (spans.length >= spansMax)
+      losses.add(`a scenario sent more than ${spansMax} spans; raise \`spansMax\` in the system module`);
+    else spans.push(span);
+  };
+  const receiver = await startReceiver({
+    addresses: [{ host: LOOPBACK, port }],
+    onSpans: (batch) => {
+      batch.forEach(add);
+    },
+    onRejected: (reason) => losses.add(reason),
+  });
+  const previousEnvironment = setEnvironment(receiver.env);
+  return {
+    url: receiver.url,
+    collect: async () => {
+      for (let period = 0; period < QUIET_PERIODS_MAX && !hasAllParents(spans); period++) await sleep(quietMs);
+      if (!(await receiver.settle({ quietMs }))) losses.add('spans were still arriving when the scenario was checked');
+      previousTraces = new Set(spans.map(({ traceId }) => traceId));
+      const trace = traceOfSpans(spans.splice(0), [...losses]);
+      losses.clear();
+      return trace;
+    },
+    close: () => {
+      setEnvironment(previousEnvironment);
+      return receiver.close();
+    },
+  };
+}
+
+function hasAllParents(spans: readonly Span[]): boolean {
+  const ids = new Set(spans.map(({ spanId }) => spanId));
+  return spans.length > 0 && spans.every(({ parentSpanId }) => !parentSpanId || ids.has(parentSpanId));
+}
+
+/** Returns the previous values. */
+function setEnvironment(variables: Environment): Environment {
+  const previous = Object.fromEntries(Object.keys(variables).map((name) => [name, process.env[name]]));
+  for (const [name, value] of Object.entries(variables)) {
+    if (value === undefined) delete process.env[name];
+    else process.env[name] = value;
+  }
+  return previous;
+}
