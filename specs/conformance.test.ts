@@ -9,8 +9,12 @@ import { beforeAll, describe, expect, test } from '@jest/globals';
 import { arrowsOfEvents, check } from '../harness/checker/index.ts';
 import { fetchTrace, toNdjson, type Contract, type SpecVerdict, type Trace } from '../harness/index.ts';
 import { PLAIN_START, loadSystem, play, readScenario, type Played, type Scenario } from '../harness/system/index.ts';
-import { loadSeedContracts, SPEC_NAMES } from './testing/load-specs.ts';
+import { caseCount } from '../harness/testing/index.ts';
+import { loadSeedContracts, SPEC_NAMES as SEED_NAMES } from './testing/load-specs.ts';
+import { loadAllContracts, simulate } from './testing/simulation.ts';
 
+const SPEC_NAMES = [...SEED_NAMES, 'pod deletion'];
+const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
 const ROOT = join(import.meta.dirname, '..');
 const TIMEOUT_MS = 60_000;
 
@@ -50,7 +54,7 @@ function countRequests(): { readonly server: () => number; readonly client: () =
 }
 
 describe('the reference control plane behaves as drawn', () => {
-  const contracts = loadSeedContracts();
+  const contracts = loadAllContracts();
   let trace: Trace = { events: [], begun: false, ended: false };
   let verdicts: readonly SpecVerdict[] = [];
   let requests = { server: 0, client: 0 };
@@ -61,6 +65,7 @@ describe('the reference control plane behaves as drawn', () => {
     counting.stop();
     requests = { server: counting.server(), client: counting.client() };
     expect(played.stuck).toBeNull();
+    expect(played.broken).toEqual([]);
     expect(played.diagnostics).toEqual([]);
     ({ trace } = played);
     verdicts = contracts.map((contract) => check(contract, trace));
@@ -126,10 +131,18 @@ describe('the reference control plane behaves as drawn', () => {
     }
   });
 
-  describe.each(SPEC_NAMES.map((name, index) => [name, index] as const))(
+  describe.each(SEED_NAMES.map((name, index) => [name, index] as const))(
     '%s: without its events an arrow is missed,',
     (_, index) => {
       const contract = contracts[index] as Contract;
+      let trace: Trace;
+      beforeAll(async () => {
+        const kind = (['pod', 'replicaset'] as const)[index] ?? 'deployment';
+        const replicas = caseCount(1, 3);
+        const scaleDown =
+          kind === 'replicaset' ? [{ do: 'scale', kind, name: 'a', replicas: replicas - 1 } as const] : [];
+        trace = await simulate([{ do: 'create', kind, name: 'a', replicas }, { do: 'settle' }, ...scaleDown]);
+      });
       const arrows = contract.drawn.filter(
         (arrow) => !NEVER_WITNESSED.includes(`${SPEC_NAMES[index]} step ${arrow.index + 1}`),
       );
@@ -142,7 +155,7 @@ describe('the reference control plane behaves as drawn', () => {
         const taken = arrowsOfEvents(contract, trace);
         const events = trace.events.filter((_event, at) => taken[at]?.includes(arrow) !== true);
         expect(events.length).toBeLessThan(trace.events.length);
-        const verdict = check(contract, { ...trace, events });
+        const verdict = check(contract, { ...trace, events }, { alignment: NO_ALIGNMENT });
         expect(verdict.outcome).toBe('violates');
         const violations = verdict.instances.flatMap((instance) => instance.violations);
         const named = violations.filter(
@@ -185,4 +198,20 @@ describe('a control plane whose scheduler does not act', () => {
     },
     TIMEOUT_MS,
   );
+});
+
+test.each([
+  ['bound and never started', 'kubelet', 'Kubelet'],
+  ['created and never bound', 'scheduler', 'Scheduler'],
+])('a pod that is %s violates the 33-arrow diagram on a complete trace', async (_, component, participant) => {
+  const contract = loadSeedContracts()[1]!;
+  const notified = await simulate([
+    { do: 'pause', component },
+    { do: 'create', kind: 'replicaset', name: 'shop', replicas: 2 },
+  ]);
+  const neverNotified = { ...notified, events: notified.events.filter(({ event }) => event.to !== participant) };
+  for (const trace of [notified, neverNotified]) {
+    expect(check(contract, trace).outcome).toBe('violates');
+    expect(check(contract, trace, { complete: false }).outcome).toBe('incomplete');
+  }
 });
