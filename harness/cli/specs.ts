@@ -100,7 +100,7 @@ async function select(paths: readonly string[], options: SpecOptions): Promise<S
   const prose = new Set(entries.filter((entry) => isProse(entry, entries, options)));
   const all = entries.filter((entry) => !prose.has(entry));
   const wanted = all.filter(({ value }) => options.diagram === undefined || value.name === options.diagram);
-  const diagnostics = [...found.diagnostics, ...all.flatMap((entry) => entry.diagnostics)];
+  const diagnostics = [...found.diagnostics, ...all.flatMap(parseDiagnostics)];
   if (wanted.length === 0 && all[0] !== undefined) {
     const hint = `choose one of: ${all.map(({ value }) => value.name).join(', ')}`;
     diagnostics.push(
@@ -109,6 +109,16 @@ async function select(paths: readonly string[], options: SpecOptions): Promise<S
   }
   const passedOver = [...prose].map(({ value }) => value.file);
   return { all, wanted, passedOver, diagnostics, texts: found.sources, sources, bindingFiles };
+}
+
+/**
+ * PlantUML that needs a URL or an unsupported preprocessor feature is not broken. If it was only found in a folder and has no
+ * binding, it is named as not checked, and does not fail the run.
+ */
+function parseDiagnostics({ diagnostics, isNamed, bindings }: Entry): readonly Diagnostic[] {
+  const unsupported = diagnostics.find(({ code }) => code === 'PUM103' || code === 'PUM104');
+  if (unsupported === undefined || isNamed || bindings.file !== null) return diagnostics;
+  return [{ ...unsupported, severity: 'warning', message: `this diagram was not checked: ${unsupported.message}` }];
 }
 
 /** A numbered list is a spec only if a binding is meant for it, or if the user named it and there is nothing else to check. */

@@ -14,7 +14,7 @@ export interface Place {
   readonly file?: string;
 }
 
-export type Dialect = 'mermaid' | 'ascii' | 'steps';
+export type Dialect = 'mermaid' | 'plantuml' | 'ascii' | 'steps';
 
 /** The shape of a participant. */
 export type ParticipantKind = (typeof PARTICIPANT_KINDS)[number];

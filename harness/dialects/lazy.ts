@@ -3,3 +3,4 @@ export type { DocumentContents } from './document/document.ts';
 export { fileTypeOf } from './document/file-types.ts';
 export { loadDocument } from './document/load-document.ts';
 export { mentionsDiagram, overlookedDiagrams } from './document/unread-diagrams.ts';
+export type { IncludeResolver } from './plantuml/index.ts';

@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import { type Diagnostic, hasErrors, type Read } from '../../diagnostics/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
-import { fileTypeOf, loadDocument, mentionsDiagram } from '../../dialects/lazy.ts';
+import { fileTypeOf, type IncludeResolver, loadDocument, mentionsDiagram } from '../../dialects/lazy.ts';
 import { exists, filesBelow, problem, readText, warning } from '../files.ts';
+import { createIncludeResolver } from './includes.ts';
 import { isOwnReport } from './protected-files.ts';
 import { diagramsInOtherFiles } from './source-drawings.ts';
 
@@ -30,7 +31,7 @@ export interface FoundSpecs {
 }
 
 /**
- * Diagrams in these files must be exercised by the trace. The list must not grow: a check that passes on a folder would start
+ * Mermaid and ASCII diagrams in these files must be exercised by the trace. The list must not grow: a check that passes on a folder would start
  * to fail when we learn to read another kind of file in it.
  */
 const REQUIRED_FILE = /\.(?:mmd|mermaid|md|markdown|txt|utxt|atxt)$/i;
@@ -42,12 +43,14 @@ export async function findSpecs(paths: readonly string[], options: SearchOptions
   const found: FoundSpecs = { diagrams: [], diagnostics: [], sources: new Map() };
   const named = new Set(paths.map((path) => resolve(path)));
   const counts = new Map<string, number>();
+  const included = new Map<string, string>();
   for (const path of paths) {
+    const include = createIncludeResolver(path, included);
     const { value: files, diagnostics } = await documentsAt(path, named, options);
     found.diagnostics.push(...diagnostics);
     for (const file of files) {
       const key = resolve(file);
-      if (!counts.has(key)) counts.set(key, await readSpecFile(file, named.has(key), found));
+      if (!counts.has(key)) counts.set(key, await readSpecFile(file, named.has(key), found, include));
     }
     const isEmptyFolder = files[0] !== path && files.every((file) => counts.get(resolve(file)) === 0);
     if (isEmptyFolder && !hasErrors(found.diagnostics))
@@ -60,7 +63,14 @@ export async function findSpecs(paths: readonly string[], options: SearchOptions
         ).problem,
       );
   }
-  return found;
+  const diagrams = found.diagrams.filter(({ isNamed, value: { file } }) => isNamed || !isIncludedPart(file, included));
+  return { ...found, diagrams, sources: new Map([...included, ...found.sources]) };
+}
+
+/** A file that exists to be included is checked as part of the diagrams that include it. */
+function isIncludedPart(file: string, included: ReadonlyMap<string, string>): boolean {
+  const text = included.get(file);
+  return text !== undefined && (/\.iuml$/i.test(file) || !text.includes('@startuml'));
 }
 
 async function documentsAt(
@@ -99,7 +109,12 @@ const strayLink = (link: string): Diagnostic =>
   );
 
 /** Adds a file's contents to `found`, and returns the number of its diagrams. */
-async function readSpecFile(file: string, isNamed: boolean, found: FoundSpecs): Promise<number> {
+async function readSpecFile(
+  file: string,
+  isNamed: boolean,
+  found: FoundSpecs,
+  include: IncludeResolver,
+): Promise<number> {
   const text = await readText(file);
   if (typeof text !== 'string') {
     // A file in another encoding is probably prose, but it may contain a diagram.
@@ -109,11 +124,13 @@ async function readSpecFile(file: string, isNamed: boolean, found: FoundSpecs): 
   }
   if (!isNamed && isOwnReport(text)) return 0;
   found.sources.set(file, text);
-  const { diagrams, diagnostics } = await loadDocument(text, file, { isDiscovered: !isNamed });
+  const { diagrams, diagnostics } = await loadDocument(text, file, { isDiscovered: !isNamed, include });
   const isAboutProse = ({ code }: Diagnostic): boolean =>
     NO_DIAGRAM.has(code) || (TOO_LARGE.has(code) && !mentionsDiagram(text));
   found.diagnostics.push(...diagnostics.filter((diagnostic) => isNamed || !isAboutProse(diagnostic)));
-  for (const diagram of diagrams)
-    found.diagrams.push({ ...diagram, isNamed, isOptional: !isNamed && !REQUIRED_FILE.test(file) });
+  for (const diagram of diagrams) {
+    const isOptional = REQUIRED_FILE.test(file) ? diagram.value.dialect === 'plantuml' : !isNamed;
+    found.diagrams.push({ ...diagram, isNamed, isOptional });
+  }
   return diagrams.length;
 }

@@ -148,6 +148,7 @@ describe('files of other kinds', () => {
   test.each([
     ['a.mmd', SEQUENCE, ['a.mmd: mermaid, 1']],
     ['dir/a.MERMAID', SEQUENCE, ['a.MERMAID: mermaid, 1']],
+    ['d.puml', '@startuml\nA -> B\n@enduml\n', ['d.puml: plantuml, 1']],
     ['a.txt', SEQUENCE, ['a.txt: mermaid, 1']],
     ['a.txt', '1. First a thing.\n2. Then another.\n3. Then the last.\n', ['a.txt: steps, 3']],
   ])('%s', (file, text, expected) => {
@@ -159,7 +160,6 @@ describe('files of other kinds', () => {
     ['DOC101', 'd.txt', 'Just prose.\n'],
     ['DOC101', 'd.txt', ''],
     ['DOC102', 'd.md', ' '.repeat(DOCUMENT_LENGTH_MAX + 1)],
-    ['DOC101', 'd.puml', '@startuml\nA -> B\n@enduml\n'],
   ])('%s: %s without a diagram that can be read is an error with a hint', (code, file, text) => {
     const { value, diagnostics } = readDocument(text, file);
     expect(value).toEqual([]);
@@ -280,7 +280,7 @@ describe('fences that are not read', () => {
     ['no header at all', fence('A->>B: x\nB-->>A: y'), '1:1 DOC108', 'error'],
     ['no kind of diagram', fence('sankey-gamma\na,b,1'), '1:1 DOC108', 'warning'],
     ['an empty Mermaid fence', fence(''), '1:1 DOC108', 'warning'],
-    ['PlantUML source', `# H\n\n${fence('@startuml\nA -> B : x\n@enduml', 'plantuml')}`, '3:1 DOC107', 'warning'],
+    ['broken PlantUML', `# H\n\n${fence('@startuml\nA -> B x\n@enduml', 'plantuml')}`, '5:8 PUM101', 'error'],
     ['another tool', fence('Alice->Bob: Hello', 'sequence'), '1:1 DOC107', 'warning'],
     ['a cat', fence(' /\\_/\\\n( o.o )', 'ascii'), '1:1 DOC109', 'info'],
     ['arrows that touch no line', fence(NAMED, ''), '5:5 ASC126', 'error'],

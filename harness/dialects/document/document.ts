@@ -2,6 +2,7 @@ import type { Diagnostic, Read } from '../../diagnostics/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import type * as ascii from '../ascii/index.ts';
 import type * as mermaid from '../mermaid/index.ts';
+import type * as plantuml from '../plantuml/index.ts';
 import { type FileType, fileTypeOf } from './file-types.ts';
 import { readAsciiDocPage } from './markup/asciidoc.ts';
 import { linesOf, type Page, type Refusal } from './markup/blocks.ts';
@@ -14,6 +15,7 @@ export const DOCUMENT_LENGTH_MAX = 16 * 1024 * 1024;
 /** The dialects that are loaded. One is undefined only if the document has nothing for it to read. */
 export interface Dialects {
   readonly mermaid: typeof mermaid | undefined;
+  readonly plantuml: typeof plantuml | undefined;
   readonly ascii: typeof ascii | undefined;
 }
 

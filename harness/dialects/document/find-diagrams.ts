@@ -1,5 +1,6 @@
 import type { Diagnostic, Read } from '../../diagnostics/index.ts';
 import { type Diagram, type TextSource, wholeFile } from '../../diagram/index.ts';
+import type { IncludeResolver } from '../plantuml/index.ts';
 import { looksLikeSteps, readSteps } from '../steps/index.ts';
 import { drawingsInComments } from './comment-blocks.ts';
 import { type Dialects, type Document, DOCUMENT_LENGTH_MAX, type DocumentContents } from './document.ts';
@@ -7,12 +8,14 @@ import { baseName } from './file-types.ts';
 import { type Block, type Caption, linesOf, type Page, withoutRanges } from './markup/blocks.ts';
 import { isDiagramSource, languageOf } from './markup/languages.ts';
 import { noDiagram, noSequence, tooExpensive, tooLong } from './no-diagram.ts';
-import { overlookedDiagrams, unreadBlock } from './unread-diagrams.ts';
+import { includedFile, overlookedDiagrams, unreadBlock } from './unread-diagrams.ts';
 
 /** Options for finding the diagrams of a document. */
 export interface FindOptions {
   /** The file was found by searching a folder, so only the code blocks of a page can be diagrams, and not its prose. */
   readonly isDiscovered?: boolean;
+  /** Reads the files that PlantUML's `!include` refers to. Without it, a local include is an error. */
+  readonly include?: IncludeResolver;
 }
 
 type Reader = (text: string, source: TextSource) => Read<Diagram> | readonly Read<Diagram>[];
@@ -27,8 +30,13 @@ export function findDiagrams(document: Document, dialects: Dialects, options: Fi
   const { text, file, type, page } = document;
   if (text.length > DOCUMENT_LENGTH_MAX) return only(tooLong(file, text.length));
   if (page !== null && page.kind !== 'page') return only(tooExpensive(file, page));
+  const readPlantUml: Reader = (body, source) => dialects.plantuml?.readPlantUml(body, source, options.include) ?? [];
+  if (type === 'plantuml' || (type === 'text' && looksLikePlantUml(text))) {
+    const contents = readFile(readPlantUml, document);
+    return contents.diagrams.length > 0 ? contents : only(noSequence(file, 'PlantUML'));
+  }
   if (page !== null) {
-    const contents = readPage(document, page, dialects);
+    const contents = readPage(document, page, dialects, readPlantUml);
     const isFound = contents.diagrams.some(({ value }) => value.dialect !== 'steps');
     const asText = !isFound && isReadAsText(document, options) ? readText(document, dialects) : null;
     return asText !== null && asText.diagrams.length > 0 ? asText : contents;
@@ -67,12 +75,17 @@ function readText(document: Document, { mermaid, ascii }: Dialects): DocumentCon
   return { diagrams: [], diagnostics: [noDiagram(text, file), ...diagnostics] };
 }
 
-function readPage(document: Document, { blocks, captions, lines }: Page, dialects: Dialects): DocumentContents {
+function readPage(
+  document: Document,
+  { blocks, captions, lines }: Page,
+  dialects: Dialects,
+  readPlantUml: Reader,
+): DocumentContents {
   const { text, file } = document;
   const found: (Found & Block)[] = [];
   const diagnostics: Diagnostic[] = [];
   for (const block of blocks) {
-    const read = readerFor(block, dialects);
+    const read = isPlantUml(block) ? readPlantUml : readerFor(block, dialects);
     if (read === undefined) diagnostics.push(...unreadBlock(block, file, dialects));
     else found.push({ ...block, read });
   }
@@ -84,13 +97,26 @@ function readPage(document: Document, { blocks, captions, lines }: Page, dialect
   const diagrams = readAll(found, file, captions);
   if (diagrams.length > 0) return { diagrams, diagnostics };
   if (looksLikeSteps(text)) return { ...readFile(readSteps, document), diagnostics };
-  const [kind] = blocks.flatMap((block) =>
+  const [kind = found.length > 0 ? 'PlantUML' : undefined] = blocks.flatMap((block) =>
     languageOf(block.info) === 'mermaid' ? (dialects.mermaid?.otherKindOf(block.text) ?? []) : [],
   );
   return {
     diagrams,
     diagnostics: [kind === undefined ? noDiagram(text, file) : noSequence(file, kind), ...diagnostics],
   };
+}
+
+/** Only comments may precede `@startuml`. In other text, it is an example or part of an error page. */
+function looksLikePlantUml(text: string): boolean {
+  const start = text.search(/^[ \t\ufeff]*@startuml/m);
+  return start >= 0 && (text.slice(0, start).trim() === '' || /^\s*\/?'/.test(text));
+}
+
+function isPlantUml(block: Block): boolean {
+  const language = languageOf(block.info);
+  return language === 'plantuml'
+    ? includedFile(block) === undefined
+    : language === 'plain' && looksLikePlantUml(block.text);
 }
 
 function readerFor({ info, text }: Block, { mermaid, ascii }: Dialects): Reader | undefined {

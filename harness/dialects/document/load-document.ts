@@ -31,9 +31,11 @@ async function importDialects(document: Document, options: FindOptions): Promise
   const languages = new Set<string>(page?.kind === 'page' ? page.blocks.map(({ info }) => languageOf(info)) : [type]);
   const isText = isReadAsText(document, options);
   const needsMermaid = isText || languages.has('mermaid') || /sequence-?diagram/i.test(text);
+  const needsPlantUml = languages.has('plantuml') || text.includes('@startuml');
   const needsAscii = isText || languages.has('plain') || languages.has('ascii');
   return {
     mermaid: needsMermaid ? await import('../mermaid/index.ts') : undefined,
+    plantuml: needsPlantUml ? await import('../plantuml/index.ts') : undefined,
     ascii: needsAscii ? await import('../ascii/index.ts') : undefined,
   };
 }

@@ -2,6 +2,7 @@ import type { Read } from '../../diagnostics/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import * as ascii from '../ascii/index.ts';
 import * as mermaid from '../mermaid/index.ts';
+import * as plantuml from '../plantuml/index.ts';
 import { flatten, openDocument } from './document.ts';
 import { findDiagrams, type FindOptions } from './find-diagrams.ts';
 import { readMarkdownPage } from './markup/markdown-page.ts';
@@ -11,5 +12,5 @@ import { readMarkdownPage } from './markup/markdown-page.ts';
  * Never throws: problems, including a document without a diagram, are returned as diagnostics.
  */
 export function readDocument(text: string, file: string, options: FindOptions = {}): Read<readonly Diagram[]> {
-  return flatten(findDiagrams(openDocument(text, file, readMarkdownPage), { mermaid, ascii }, options));
+  return flatten(findDiagrams(openDocument(text, file, readMarkdownPage), { mermaid, plantuml, ascii }, options));
 }

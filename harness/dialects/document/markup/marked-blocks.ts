@@ -5,6 +5,8 @@ import { isDiagramSource } from './languages.ts';
 const MARKS: readonly { readonly opens: RegExp; readonly closes: RegExp }[] = [
   // Azure DevOps, and MyST colon fences.
   { opens: /^\s*:{3,}\s*(\{?[\w-]+\}?)\s*$/, closes: /^\s*:{3,}\s*$/ },
+  // VuePress and markdown-it-plantuml.
+  { opens: /^\s*@start(uml)(?:\s.*)?$/, closes: /^\s*@enduml\s*$/ },
   // Hugo shortcodes.
   { opens: /^\s*\{\{[<%]\s*(\w+)\b[^}]*[>%]\}\}\s*$/, closes: /^\s*\{\{[<%]\s*\/\s*\w+\s*[>%]\}\}\s*$/ },
   // Jekyll, Hexo and Zola tags.

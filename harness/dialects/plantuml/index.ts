@@ -1,0 +1,2 @@
+export type { IncludeResolver } from './preprocessor.ts';
+export { readPlantUml } from './read-plantuml.ts';
