@@ -66,8 +66,15 @@ module.exports = {
     mayOnlyUse('verdict', 'diagram', 'contract', 'trace'),
     mayOnlyUse('checker', 'contract', 'trace', 'verdict'),
     // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
-    mayOnlyUse('scaffold', 'contract', 'diagram', 'trace', 'checker', 'diagnostics'),
-    mayOnlyUse('system', 'trace', 'diagnostics'),
+    mayOnlyUse('scaffold', 'contract', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics'),
+mayOnlyUse('record', 'scaffold', 'contract', 'diagram', 'dialects', 'trace'),
+mayOnlyUse('spans', 'trace', 'diagnostics'),
+mayOnlyUse('receiver', 'spans'),
+mayOnlyUse('config', 'contract', 'verdict', 'diagnostics'),
+mayOnlyUse('kubernetes', 'spans', 'trace', 'system', 'diagnostics'),
+mayOnlyUse('live', 'spans', 'checker', 'contract', 'diagram', 'trace', 'verdict', 'report'),
+mayOnlyUse('matcher'),
+    mayOnlyUse('system', 'receiver', 'spans', 'trace', 'diagnostics'),
     mayOnlyUse('fuzz', 'diagram', 'contract', 'trace', 'verdict', 'checker', 'system', 'diagnostics'),
     mayOnlyUse('report', 'verdict', 'diagram', 'contract', 'trace', 'diagnostics'),
     rule(
@@ -79,7 +86,7 @@ module.exports = {
     rule(
       'pure-modules',
       'Only the modules listed here may use Node's I/O. Pass data in instead.',
-      { path: '^harness/', pathNot: ['^harness/(cli|testing|system|receiver|trace/endpoint)/', ORACLE, '/oracle-[a-z]+[.]ts$', TEST] },
+      { path: '^harness/', pathNot: ['^harness/(cli|testing|system|receiver|spans|kubernetes|live|matcher|trace/endpoint)/', ORACLE, '/oracle-[a-z]+[.]ts$', TEST] },
       { dependencyTypes: ['core'] },
     ),
     rule(
@@ -93,7 +100,7 @@ module.exports = {
       'Everything goes through the API server, as in Kubernetes.',
       {
         path: '^reference-impl/',
-        pathNot: ['^reference-impl/(store|apiserver)/', '^reference-impl/cluster[.]ts$', TEST],
+        pathNot: ['^reference-impl/(store|apiserver)/', '^reference-impl/(cluster|backends|simulation/store)[.]ts$', TEST],
       },
       { path: '^reference-impl/store/' },
     ),

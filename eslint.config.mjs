@@ -1,7 +1,25 @@
 import tseslint from 'typescript-eslint';
 
+/** Benchmarks that are older than linting in bench/. */
+const UNLINTED = [
+  'bench/ascii.bench.ts',
+  'bench/checker-child.ts',
+  'bench/checker.bench.ts',
+  'bench/corpus-ascii.ts',
+  'bench/corpus-mermaid.ts',
+  'bench/growth.bench.ts',
+  'bench/memory-child.ts',
+  'bench/memory.bench.ts',
+  'bench/mermaid.bench.ts',
+  'bench/plant-ascii.ts',
+  'bench/pod-trace.ts',
+  'bench/run.ts',
+];
+const message =
+  'Components also run in the deterministic simulation. Use the injected clock, transport or random source.';
+
 export default tseslint.config(
-  { ignores: ['node_modules', 'dist', 'reports', 'coverage', '**/*.generated.ts', '**/*.cjs', '**/*.mjs'] },
+  { ignores: ['node_modules', 'dist', 'reports', 'coverage', '**/*.generated.ts', ...UNLINTED] },
   ...tseslint.configs.strictTypeChecked,
   {
     languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
@@ -40,4 +58,40 @@ export default tseslint.config(
       ],
     },
   },
+  {
+    files: ['reference-impl/{api,apiserver,client,controllers,scheduler,kubelet,simulation}/**/*.ts'],
+    ignores: [
+      '**/*.test.ts',
+      '**/test-*.ts',
+      'reference-impl/apiserver/host.ts',
+      'reference-impl/client/clock.ts',
+      'reference-impl/simulation/event-loop.ts',
+    ],
+    rules: {
+      'no-restricted-globals': [
+        'error',
+        ...['setTimeout', 'setInterval', 'setImmediate', 'performance', 'crypto', 'fetch'].map((name) => ({
+          name,
+          message,
+        })),
+      ],
+      'no-restricted-properties': [
+        'error',
+        ...[
+          ['Date', 'now'],
+          ['Math', 'random'],
+          ['process', 'hrtime'],
+          ['AbortSignal', 'timeout'],
+        ].map(([object, property]) => ({ object, property, message })),
+      ],
+      'no-restricted-syntax': ['error', { selector: 'NewExpression[callee.name="Date"][arguments.length=0]', message }],
+      'no-restricted-imports': ['error', { patterns: [{ regex: '^(node:)?(timers|crypto|perf_hooks)', message }] }],
+    },
+  },
+  // These files belong to no TypeScript project.
+  {
+    files: ['**/*.{js,cjs,mjs}', 'harness/matcher/setup/*.{cts,mts}', 'docs/**/*.{ts,mts}'],
+    extends: [tseslint.configs.disableTypeChecked],
+  },
+  { files: ['**/*.{cjs,cts}'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
 );

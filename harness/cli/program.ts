@@ -8,14 +8,18 @@ import { addConvertCommand } from './commands/convert.ts';
 import { addDiffCommand } from './commands/diff.ts';
 import { addExplainCommand } from './commands/explain.ts';
 import { addFuzzCommand } from './commands/fuzz.ts';
+import { addInitCommand } from './commands/init.ts';
 import { addParseCommand } from './commands/parse.ts';
+import { addRecordCommand } from './commands/record.ts';
 import { examples, type CommandContext } from './commands/definition.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 
 /** The commands, in the order of `--help`. Each imports its implementation only when it runs. */
 const COMMANDS = [
   addCheckCommand,
+  addInitCommand,
   addBindCommand,
+  addRecordCommand,
   addExplainCommand,
   addParseCommand,
   addConvertCommand,

@@ -16,3 +16,4 @@ export { arbitraryDrawnRuns, type Links } from './drawn-runs.ts';
 export { withOwnClocks } from './own-clocks.ts';
 export { interleaved } from './interleaved.ts';
 export { caseCount, isDeepRun } from './case-count.ts';
+export { simulatedSpans } from './simulated-spans.ts';
