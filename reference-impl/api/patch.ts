@@ -39,7 +39,7 @@ interface MutableObject {
 
 /** RFC 6902: all operations, or none. The target stays as it is; a draft of it is changed in place, which costs the least. */
 export function applyJsonPatch(target: Json, patch: Json): Patched {
-  if (!isJsonArray(patch)) return malformed('a JSON patch is a list of operations');
+  if (!isJsonArray(patch)) return malformed('a JSON patch must be a list of operations');
   if (patch.length > OPERATIONS_MAX) return malformed(`a JSON patch holds at most ${OPERATIONS_MAX} operations`);
   const draft: Draft = { value: copyOf(target), copiedChars: 0 };
   for (const [index, operation] of patch.entries()) {
@@ -131,7 +131,7 @@ const isMutableObject = (value: Mutable | undefined): value is MutableObject => 
 
 function remove(draft: Draft, path: Pointer): Problem | null {
   const last = path.at(-1);
-  if (last === undefined) return notApplicable('the whole document cannot be removed');
+  if (last === undefined) return notApplicable('the root of the document cannot be removed');
   const parent = get(draft.value, path.slice(0, -1));
   if (Array.isArray(parent)) {
     const index = indexIn(last, parent.length - 1);

@@ -32,7 +32,8 @@ const DELETE_FROM_SET = '$deleteFromPrimitiveList/';
  * Recursive: patches nest at most `NESTING_MAX` deep, which is checked when a body is read.
  */
 export function applyStrategicMergePatch(target: JsonObject, patch: Json): Patched {
-  if (!isJsonObject(patch)) return { ok: false, kind: 'malformed', message: 'a strategic merge patch is an object' };
+  if (!isJsonObject(patch))
+    return { ok: false, kind: 'malformed', message: 'a strategic merge patch must be an object' };
   try {
     return { ok: true, value: mergeObjects(target, patch) ?? {} };
   } catch (error) {

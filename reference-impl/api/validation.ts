@@ -49,20 +49,22 @@ function validateMetadata(kind: string, object: JsonObject): Faults {
 
 function validateName(kind: string, name: string): Faults {
   if (kind === 'Namespace') {
-    return LABEL.test(name) ? [] : invalid('metadata.name', `${JSON.stringify(name)} is no DNS label (RFC 1123)`);
+    return LABEL.test(name)
+      ? []
+      : invalid('metadata.name', `${JSON.stringify(name)} is not a valid DNS label (RFC 1123)`);
   }
   const ok = name.length <= 253 && SUBDOMAIN.test(name);
-  return ok ? [] : invalid('metadata.name', `${JSON.stringify(name)} is no DNS subdomain (RFC 1123)`);
+  return ok ? [] : invalid('metadata.name', `${JSON.stringify(name)} is not a valid DNS subdomain (RFC 1123)`);
 }
 
 function validateLabels(labels: Json | undefined, field: string): Faults {
   if (labels === undefined || labels === null) return [];
   if (!isJsonObject(labels)) return invalid(field, 'must be an object');
   return Object.entries(labels).flatMap(([key, value]) => [
-    ...(isQualifiedName(key) ? [] : invalid(field, `${JSON.stringify(key)} is no label key`)),
+    ...(isQualifiedName(key) ? [] : invalid(field, `${JSON.stringify(key)} is not a valid label key`)),
     ...(typeof value === 'string' && LABEL_VALUE.test(value)
       ? []
-      : invalid(field, `${JSON.stringify(value ?? null)} is no label value`)),
+      : invalid(field, `${JSON.stringify(value ?? null)} is not a valid label value`)),
   ]);
 }
 
@@ -114,14 +116,16 @@ function validatePodSpec(spec: Json | undefined, field: string): Faults {
       : invalid(`${field}.restartPolicy`, 'must be Always, OnFailure or Never')),
     ...(grace === undefined || isCount(grace)
       ? []
-      : invalid(`${field}.terminationGracePeriodSeconds`, 'must be a whole number, 0 or greater')),
+      : invalid(`${field}.terminationGracePeriodSeconds`, 'must be a non-negative integer')),
   ];
 }
 
 function validateContainer(container: Json, field: string): Faults {
   const name = textAt(container, 'name') ?? '';
   return [
-    ...(LABEL.test(name) ? [] : invalid(`${field}.name`, `${JSON.stringify(name)} is no DNS label (RFC 1123)`)),
+    ...(LABEL.test(name)
+      ? []
+      : invalid(`${field}.name`, `${JSON.stringify(name)} is not a valid DNS label (RFC 1123)`)),
     ...((textAt(container, 'image') ?? '') === '' ? required(`${field}.image`) : []),
   ];
 }
@@ -140,7 +144,7 @@ function validateWorkload(object: JsonObject): Faults {
 /** Faults of a number of replicas; absent is valid. */
 export function validateReplicas(replicas: Json | undefined): Faults {
   if (replicas === undefined || isCount(replicas)) return [];
-  return invalid('spec.replicas', 'must be a whole number, 0 or greater');
+  return invalid('spec.replicas', 'must be a non-negative integer');
 }
 
 function isCount(value: Json): boolean {

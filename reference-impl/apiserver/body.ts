@@ -27,7 +27,7 @@ function parse(text: string): Json {
   } catch (error) {
     // The parser's message quotes the text; the place is enough.
     const place = error instanceof Error ? (/position \d+/.exec(error.message)?.[0] ?? 'its end') : 'an unknown place';
-    throw badRequest(`the body of the request is no JSON: error at ${place}`);
+    throw badRequest(`the body of the request is not valid JSON: error at ${place}`);
   }
 }
 
@@ -62,17 +62,17 @@ export function patchOf(request: Request, body: Json | undefined): ApplyPatch {
 
 function jsonPatch(patch: Json): ApplyPatch {
   // Clients whose default is this type send objects in it by mistake; they must hear of it.
-  if (!isJsonArray(patch)) throw badRequest('a JSON patch is a list of operations');
+  if (!isJsonArray(patch)) throw badRequest('a JSON patch must be a list of operations');
   return (target) => required(applyJsonPatch(target, patch));
 }
 
 function mergePatch(patch: Json): ApplyPatch {
-  if (!isJsonObject(patch)) throw badRequest('a merge patch of an object is an object');
+  if (!isJsonObject(patch)) throw badRequest('a merge patch must be an object');
   return (target) => required({ ok: true, value: applyMergePatch(target, patch) });
 }
 
 function strategicMergePatch(patch: Json): ApplyPatch {
-  if (!isJsonObject(patch)) throw badRequest('a strategic merge patch is an object');
+  if (!isJsonObject(patch)) throw badRequest('a strategic merge patch must be an object');
   return (target) => required(applyStrategicMergePatch(target, patch));
 }
 

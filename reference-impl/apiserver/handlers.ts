@@ -66,7 +66,7 @@ async function listOrWatch(call: Call): Promise<void> {
 
 async function create(call: Call): Promise<void> {
   const { services, request, exchange, resource, namespace } = call;
-  if (resource.namespaced && namespace === undefined) throw badRequest('an object is created in a namespace');
+  if (resource.namespaced && namespace === undefined) throw badRequest('the path must include a namespace');
   requireObjectType(request);
   const early = services.mutants.has('reply-before-write')
     ? (object: JsonObject): Promise<void> => exchange.reply(201, object)

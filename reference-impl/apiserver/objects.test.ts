@@ -119,7 +119,7 @@ describe('bodies', () => {
   };
 
   test.each<[string, string, string, number, string]>([
-    ['that is no JSON', 'application/json', '{"kind": }', 400, 'BadRequest'],
+    ['that is not valid JSON', 'application/json', '{"kind": }', 400, 'BadRequest'],
     ['of another type', 'application/yaml', 'kind: Pod', 415, 'UnsupportedMediaType'],
     ['that nests too deep', 'application/json', '['.repeat(5000) + ']'.repeat(5000), 400, 'BadRequest'],
     [

@@ -29,8 +29,7 @@ export function queryOf(url: string): Query {
     count: (name) => {
       const value = text(name);
       if (value === undefined) return undefined;
-      if (!/^[0-9]{1,15}$/.test(value))
-        throw badRequest(`query parameter ${name} must be a whole number, 0 or greater`);
+      if (!/^[0-9]{1,15}$/.test(value)) throw badRequest(`query parameter ${name} must be a non-negative integer`);
       return Number(value);
     },
   };

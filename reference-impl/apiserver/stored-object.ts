@@ -16,7 +16,8 @@ export function encode(object: JsonObject): string {
 /** The object in a value, with the revision that wrote it. */
 export function decode(kv: Pick<KeyValue, 'key' | 'value' | 'modRevision'>): StoredObject {
   const object: unknown = JSON.parse(kv.value);
-  if (!isJsonObject(object)) throw new Error(`the value of ${kv.key} is no object; only the API server writes there`);
+  if (!isJsonObject(object))
+    throw new Error(`the value of ${kv.key} is not an object; only the API server writes there`);
   return { object: atRevision(object, kv.modRevision), modRevision: kv.modRevision };
 }
 

@@ -49,7 +49,9 @@ export function typedBody(body: Json | undefined, resource: Resource, namespace:
   const { apiVersion, kind } = resource;
   const [givenVersion, givenKind] = [own(body, 'apiVersion') ?? apiVersion, own(body, 'kind') ?? kind];
   if (givenVersion !== apiVersion || givenKind !== kind) {
-    throw badRequest(`the object provided is no ${apiVersion} ${kind}: ${JSON.stringify([givenVersion, givenKind])}`);
+    throw badRequest(
+      `the object provided is not a ${apiVersion} ${kind}: ${JSON.stringify([givenVersion, givenKind])}`,
+    );
   }
   const metadata = own(body, 'metadata') ?? {};
   if (!isJsonObject(metadata)) throw badRequest('metadata must be an object');

@@ -20,7 +20,7 @@ import type { Wanted } from './registry.ts';
 export function boundPod(target: Target, pod: JsonObject, binding: Json | undefined, now: Date): JsonObject {
   const node = textAt(binding, 'target', 'name') ?? '';
   const kind = textAt(binding, 'target', 'kind') ?? 'Node';
-  if (node === '' || kind !== 'Node') throw badRequest('a binding names its node: target.kind Node, target.name');
+  if (node === '' || kind !== 'Node') throw badRequest('a binding needs target.name, and target.kind must be Node');
   const name = textAt(binding, 'metadata', 'name');
   if (name !== undefined && name !== target.name) {
     throw badRequest('the name of the object does not match the name on the URL');
@@ -75,7 +75,7 @@ export function scaleOf(object: JsonObject): Scale & JsonObject {
 
 /** The object with the number of replicas that a scale wants. */
 export function scaledObject(target: Target, object: JsonObject, scale: JsonObject): JsonObject {
-  if ((textAt(scale, 'kind') ?? 'Scale') !== 'Scale') throw badRequest('the object provided is no Scale');
+  if ((textAt(scale, 'kind') ?? 'Scale') !== 'Scale') throw badRequest('the object provided is not a Scale');
   const replicas = at(scale, 'spec', 'replicas') ?? 0;
   const faults = validateReplicas(replicas);
   if (faults.length > 0) throw invalid({ ...subjectOf(target), kind: 'Scale' }, faults);
@@ -89,7 +89,7 @@ export function deleteOptions(body: Json | undefined, graceInQuery: string | und
   if (listAt(body, 'dryRun').length > 0) throw dryRunUnsupported();
   const grace = own(body, 'gracePeriodSeconds') ?? (graceInQuery === undefined ? undefined : Number(graceInQuery));
   if (grace !== undefined && !(typeof grace === 'number' && Number.isInteger(grace) && grace >= 0)) {
-    throw badRequest('gracePeriodSeconds must be a whole number, 0 or greater');
+    throw badRequest('gracePeriodSeconds must be a non-negative integer');
   }
   const policy = own(body, 'propagationPolicy');
   // Dependents are deleted by the garbage collector once their owner is gone; it has no way to spare or to await them.

@@ -55,7 +55,7 @@ async function lock(path: string): Promise<() => Promise<void>> {
       throw new StoreError('locked', `${path}: process ${owner} has the store open`);
     }
     await rm(path, { force: true });
-    if (!(await createLock(path))) throw new StoreError('locked', `${path}: another process opens the store just now`);
+    if (!(await createLock(path))) throw new StoreError('locked', `${path}: another process is opening the store`);
   }
   held.add(path);
   return async () => {

@@ -327,7 +327,7 @@ export function checkTxn({ compare = [], success, failure = [] }: TxnRequest): v
 /** Printable ASCII, so that order by code and order by byte are one. */
 export function checkKey(key: string): void {
   if (key === '\0' || /^[\x20-\x7e]+$/.test(key)) return;
-  throw new StoreError('invalid-argument', 'a key is one or more printable ASCII characters');
+  throw new StoreError('invalid-argument', 'a key must be one or more printable ASCII characters');
 }
 
 /** A key written twice at one revision would have two values there. */

@@ -1,5 +1,5 @@
-# create Pod on a real Kubernetes 1.20: every pod, whoever asked for it.
-order: causal # the API server may notify the scheduler before it answers the creator
+# create Pod on a real Kubernetes 1.20: every pod, from a user or a controller.
+order: causal # the API server may notify the scheduler before it replies to the creator
 instance: pod
 parameters:
   pod: k8s.pod.name
@@ -7,7 +7,7 @@ participants:
   Dev: [User, { is: ControllerManager, when: user_agent.original.endsWith("replicaset-controller") }]
 messages:
   create Pod: POST /api/v1/namespaces/*/pods
-  write: PUT /registry/pods/*/{pod} # drawn three times; each belongs to the request that is open
+  write: PUT /registry/pods/*/{pod} # appears three times; each belongs to the request that is open
   watch(new pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
   bind pod: POST /api/v1/namespaces/*/pods/{pod}/binding
   watch (bound pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"

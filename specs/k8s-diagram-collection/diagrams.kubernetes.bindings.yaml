@@ -6,7 +6,7 @@ instance: [replicaset, pod]
 parameters:
   replicaset: { example: my-replicaset, from: k8s.replicaset.name }
   pod: { example: my-pod-xxx, from: k8s.pod.name }
-participants: # one process holds all controllers; they call by names of their own
+participants: # one process holds all controllers; each has its own user agent
   ReplicaSetController: { is: ControllerManager, when: user_agent.original.endsWith("replicaset-controller") }
   User: [User, { is: ControllerManager, when: user_agent.original.endsWith("deployment-controller") }]
 concurrent: [Watch ReplicaSets, Watch Pods without Node assignment, Watch Pods with Node assignment]
@@ -23,13 +23,13 @@ messages:
     via: ApiServer
     when: k8s.resource == "pods" && k8s.watch.type == "ADDED"
   "Scheduler -> ApiServer: Get Pod details":
-    absent: the watch event carries the whole pod
+    absent: the watch event carries the entire pod
   Assign Node to Pod:
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
     erratum: a pod is bound through pods/binding; pods/status cannot set the node
   "ApiServer --> Scheduler: return status object":
     when: status == 201
-    erratum: pods/binding answers 201
+    erratum: pods/binding replies 201
   "Kubelet -> ApiServer: Get Pod details":
     times: 1+ # it reads the pod before each status that it reports, not to learn what to run
   create container from pod spec:
@@ -52,7 +52,7 @@ parameters:
   pod: k8s.pod.name
 messages:
   create deployment: POST /apis/apps/v1/namespaces/*/deployments
-  write: # drawn three times, of two kinds
+  write: # appears three times, of two kinds
     - PUT /registry/deployments/*/{deployment}
     - PUT /registry/pods/*/{pod}
     - PUT /registry/pods/*/{pod}

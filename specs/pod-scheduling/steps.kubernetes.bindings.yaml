@@ -1,11 +1,11 @@
-# How a pod gets scheduled on a real Kubernetes 1.20, told in twelve steps. No step tells of a reply, so nothing races, and the
+# How a pod gets scheduled on a real Kubernetes 1.20, in twelve steps. No step is a reply, so nothing races, and the
 # default order (lifeline) holds.
 only: has(k8s.deployment.name)
 instance: [deployment, pod]
 parameters:
   deployment: k8s.deployment.name
   pod: k8s.pod.name
-steps: # inside tells a write from the many others: it is made while the server serves that request
+steps: # `inside` selects the write that is nested in that request
   1: { unobservable: kubectl runs on the user's machine }
   2:
     - User -> ApiServer: POST /apis/apps/v1/namespaces/*/deployments
@@ -26,7 +26,7 @@ steps: # inside tells a write from the many others: it is made while the server 
   8: { unobservable: the kubelet's watch was open before the recording began }
   9:
     - ApiServer -x Kubelet: k8s.resource == "pods" && k8s.watch.type == "ADDED"
-  10: # it pulls the image only where it is not there yet, so the pull is not owed
+  10: # the pull is optional, because the node may have the image
     - Kubelet -> Docker: { match: POST /images/create, times: 0..1 }
     - Kubelet -> Docker: { match: POST /containers/create, when: container.name != "POD" }
   11:
