@@ -47,7 +47,7 @@ export class Findings {
 
   #inBinding(path: Path, part: 'key' | 'value', told: Told): void {
     const binding = this.#binding;
-    if (binding === null) throw new Error('a finding in the binding, and there is none: only its entries are checked');
+    if (binding === null) throw new Error('a binding diagnostic was reported, but there is no binding');
     const spot = binding.spots.get(pointerOf(path));
     const { line, column } = spot?.[part] ?? spot?.value ?? binding.at;
     this.#add({ severity: 'error', ...told, file: binding.file, line, column });

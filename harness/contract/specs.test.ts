@@ -87,24 +87,24 @@ describe('a contract is explained in words', () => {
   test.each([
     ['create-pod', createPod, '  Dev: traced as User'],
     ['create-pod', createPod, '  one instance per pod'],
-    ['create-pod', createPod, '  events are outside the contract unless !has(k8s.replicaset.name)'],
+    ['create-pod', createPod, '  events are ignored unless !has(k8s.replicaset.name)'],
     [
       'create-pod',
       createPod,
-      '  lifeline: on each participant, messages come in the order drawn, within what alternatives and repetitions allow; nothing else is ordered',
+      '  lifeline: each participant sends and receives in the order of its lifeline; nothing else is ordered',
     ],
-    ['complicate', complicate, '  again and again, beside the other loops (loop Watch ReplicaSets):'],
-    ['complicate', complicate, '  pod, drawn as my-pod-xxx, found by k8s.pod.name'],
+    ['complicate', complicate, '  repeatedly, concurrent with the other loops (loop Watch ReplicaSets):'],
+    ['complicate', complicate, '  pod, drawn as my-pod-xxx, read from k8s.pod.name'],
     [
       'complicate',
       complicate,
-      '        line 29  Persist Pod object (PUT /registry/pods/default/my-pod-xxx): ApiServer -> Etcd, call, PUT /registry/pods/default/{pod}, while serving line 28',
+      '        line 29  Persist Pod object (PUT /registry/pods/default/my-pod-xxx): ApiServer -> Etcd, call, PUT /registry/pods/default/{pod}, nested in line 28',
     ],
     ['complicate', complicate, '  line 51  erratum  return status object (200 OK): pods/binding answers 201'],
     [
       'complicate',
       complicate,
-      '  the loops in lines 21-38, lines 45-51, lines 55-64 run for ever; between them only causality orders',
+      '  the loops in lines 21-38, lines 45-51, lines 55-64 never end; only causal order is checked between them',
     ],
     [
       'complicate',
@@ -125,7 +125,7 @@ describe('a contract is explained in words', () => {
     if (diagram === undefined) throw new Error('a diagram');
     const text = explainContract(compileContract(diagram, []).value);
     expect(text).toContain('without a binding');
-    expect(text).toContain('my-pod, drawn as my-pod-xxx, found where a pattern captures it (guessed from the drawing');
+    expect(text).toContain('my-pod, drawn as my-pod-xxx, captured by a pattern (guessed from the drawing');
     expect(text).toContain('line 2 (PUT /pods/my-pod-xxx) and line 3 (other): either may come first');
   });
 

@@ -61,8 +61,8 @@ export function assemble(findings: Findings): SpecVerdict {
 
 /** What is probably the cause stands first. */
 function vacuousReason(trace: Trace, [cause]: readonly string[]): string {
-  if (trace.events.length === 0) return 'the trace holds no event';
-  const fact = 'no event of the trace matched an arrow of this drawing';
+  if (trace.events.length === 0) return 'the trace has no events';
+  const fact = 'no event of the trace matched an arrow of this diagram';
   return cause === undefined ? fact : `${cause}${cause.endsWith('?') ? '' : ';'} ${fact}`;
 }
 

@@ -35,7 +35,7 @@ export function loneDomains(events: readonly SourcedEvent[], isWell: boolean): r
       const meant = meantDomain(domains, name, own);
       if (meant === null && (isWell || !isLone || own.sent > 0)) return [];
       const field = own.sent > 0 ? 'domain' : 'receivedDomain';
-      const fact = isLone ? 'is named nowhere else in this trace' : 'is the domain of no event';
+      const fact = isLone ? 'is not used by any other event' : 'is not the domain of any event';
       const { source, line } = own.first;
       return [`${field} ${JSON.stringify(name)} (${source}:${line}) ${fact}${meant === null ? '' : `; ${meant}`}`];
     });
@@ -56,7 +56,7 @@ function meantDomain({ named, homes }: Domains, name: string, own: Named): strin
   const { participant, sent, received } = own;
   const [home, another] = (homes.get(participant) ?? []).filter((other) => other !== name);
   if (sent > 0 || received > 1 || home === undefined || another !== undefined) return null;
-  return `${participant} is in ${JSON.stringify(home)} elsewhere`;
+  return `other events of ${participant} use ${JSON.stringify(home)}`;
 }
 
 /** Names that differ in their numbers. */

@@ -55,5 +55,7 @@ export function clockRemarks({ drawn }: Contract, samples: Latencies): readonly 
   if (arrows.length === 0) return [];
   const names = arrows.slice(0, NAMED_MAX).map((arrow) => nameArrow(drawn, arrow));
   const more = arrows.length > NAMED_MAX ? ` and ${arrows.length - NAMED_MAX} more` : '';
-  return [`by its clock received before it was sent: ${names.join(', ')}${more}; no latency is told of such events`];
+  return [
+    `some events have a receive time before their send time: ${names.join(', ')}${more}; their latency is not reported, so check the clocks`,
+  ];
 }

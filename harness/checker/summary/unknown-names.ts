@@ -68,7 +68,7 @@ const didYouMean = (meant: string | undefined): string => (meant === undefined ?
 function unfulfilledOnly({ only }: Contract, events: readonly SourcedEvent[], count: number): readonly string[] {
   const test = testOf(only);
   if (test === null || events.some(({ event }) => test(event))) return [];
-  return [`\`only\` is true of 0 of ${count} events`];
+  return [`\`only\` matches none of the ${count} events`];
 }
 
 /**
@@ -88,7 +88,7 @@ function slippedLifelines(contract: Contract, events: readonly SourcedEvent[]): 
     if (near === undefined && !(isUnseen && isBound(lifeline))) return [];
     const names = unseen.join(' or ');
     const how = foldName(names) === foldName(lifeline.label) ? '' : `, traced as ${names},`;
-    return [`${lifeline.label}${how} is in no event of this trace${didYouMean(near)}`];
+    return [`${lifeline.label}${how} does not occur in this trace${didYouMean(near)}`];
   });
 }
 
@@ -104,7 +104,7 @@ function unseenLifelines({ lifelines }: Contract, events: readonly SourcedEvent[
   if (unseen.length === 0) return [];
   const labels = unseen.slice(0, TOLD_MAX).map(({ label }) => label);
   const more = unseen.length > TOLD_MAX ? `, and ${unseen.length - TOLD_MAX} more` : '';
-  return [`in no event of this trace: ${labels.join(', ')}${more}`];
+  return [`these participants do not occur in this trace: ${labels.join(', ')}${more}`];
 }
 
 const isMissing = (name: string, missing: ReadonlySet<string>): boolean => missing.has(foldName(name));
@@ -135,7 +135,7 @@ function unknownEnds(contract: Contract, events: readonly SourcedEvent[]): reado
     .filter(({ text }) => isMissing(text, missing))
     .map(
       ({ place, text }) =>
-        `the binding's ${place} names ${text}, which is neither drawn nor in this trace${didYouMean(mistypedFrom(text, known))}`,
+        `the binding's ${place} names ${text}, which is in neither the diagram nor the trace${didYouMean(mistypedFrom(text, known))}`,
     );
   return [...new Set(remarks)];
 }
@@ -154,8 +154,8 @@ function attributeRemarks(contract: Contract, events: readonly SourcedEvent[], c
     if (!missing.has(name)) return [];
     const near = meantAttribute(name, events);
     if (near === undefined && isOnlyAskedFor) return [];
-    const hint = near === undefined ? '; what an event says of itself stands in its `attributes`' : didYouMean(near);
-    return [`\`${name}\` (${placesText([...places])}) is in no event of this trace${hint}`];
+    const hint = near === undefined ? '; check the name, or record it under `attributes`' : didYouMean(near);
+    return [`\`${name}\` (${placesText([...places])}) does not occur in this trace${hint}`];
   });
   return [...told(remarks), ...told(valuelessParameters(contract, events, { missing, count }))];
 }
@@ -200,7 +200,7 @@ function valuelessParameters(
     if (from === undefined || namesRead(from).some((read) => missing.has(read.name))) return [];
     const read = valueOf(from);
     if (events.some(({ event }) => read(event) !== null)) return [];
-    return [`the parameter ${name} has a value in 0 of ${count} events`];
+    return [`the parameter ${name} has no value in any of the ${count} events; check its expression`];
   });
 }
 
@@ -209,7 +209,7 @@ function unseenEnding({ ends, only }: Contract, events: readonly SourcedEvent[])
   const inScope = testOf(only);
   const matcher = new EventMatcher(ends);
   if (events.some(({ event }) => (inScope === null || inScope(event)) && matcher.match(event) !== null)) return [];
-  return [`0 of ${events.length} events are what \`ends\` says`];
+  return [`\`ends\` matches none of the ${events.length} events`];
 }
 
 /** Events in which names are gathered for suggestions, and how many: a suggestion is a courtesy. */

@@ -47,7 +47,7 @@ export function notConnected(
   return strayTraffic(contract, unconnected, { kind: 'no-such-connection', inside });
 }
 
-const REASONS = { 'not-drawn': 'closed drawing', 'no-such-connection': 'topology' } as const;
+const REASONS = { 'not-drawn': 'closed diagram', 'no-such-connection': 'topology' } as const;
 
 /** Events that break a rule about all traffic, told as one instance of their own, amid the events of the drawing. */
 function strayTraffic(

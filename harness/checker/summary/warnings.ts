@@ -1,10 +1,10 @@
-import { placeName, type Contract, type DrawnArrow } from '../../contract/index.ts';
+import { GRPC_ERRORS, placeName, type Contract, type DrawnArrow } from '../../contract/index.ts';
 import { hasOneDomain, type SourcedEvent } from '../../trace/index.ts';
 import { neverSeen, type ArrowVerdict } from '../../verdict/index.ts';
 import { unique } from '../automaton/step.ts';
 import { grouped } from '../base/group-by.ts';
 import { callsOfReplies } from '../matching/call-pairs.ts';
-import { statuslessAnswersOf, errorOf } from '../matching/error-replies.ts';
+import { statuslessAnswersOf, errorOf, NO_CODE } from '../matching/error-replies.ts';
 import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
 import { EventMatcher } from '../matching/pattern.ts';
 import { isStatusChecked, readStatus } from '../matching/status.ts';
@@ -28,7 +28,7 @@ export function remarksOf(
   const isFromSpans = trace.events[0]?.event.span !== undefined;
   if (!isFromSpans && !hasOneDomain(trace.events) && instances.some(({ outcome }) => outcome === 'inconclusive'))
     remarks.push(
-      'between domains only replyTo, parent, causes and receipts in another domain (receivedDomain) prove an order: more of them may decide what is inconclusive here',
+      'events in different clock domains are ordered only by replyTo, parent, causes and receivedDomain; record more of these to resolve the inconclusive instances',
     );
   if (findings.isWhole === true && !isFromSpans && !hasOneDomain(trace.events))
     remarks.push(
@@ -40,9 +40,7 @@ export function remarksOf(
   remarks.push(...status);
   const isRepeated = instances.some(({ violations }) => violations.some(({ kind }) => kind === 'repeated'));
   if (contract.key.length === 0 && isRepeated && !isFromSpans)
-    remarks.push(
-      'if what happened again belongs to another run, name the parameter that tells runs apart (`instance` in the binding), or record trace ids',
-    );
+    remarks.push('if the repeated message belongs to another run, set `instance` in the binding, or record trace IDs');
   const last = contract.key.at(-1);
   if (last !== undefined) remarks.push(...keylessRemarks(findings, last), ...unsure, ...foreignRemarks(findings, last));
   // A trace that declares its beginning holds what its events name; of any other it matters where something is wrong.
@@ -80,8 +78,8 @@ function unsureRemarks(findings: Findings): readonly string[] {
 function statusRemarks({ contract, trace, inside, tally }: Findings): readonly string[] {
   const remark = (events: readonly SourcedEvent[], where: string): readonly string[] => {
     const count = countAll(events, tally);
-    const replies = count === 1 ? '1 reply shows' : `${count} replies show`;
-    return count === 0 ? [] : [`${replies} no status, where ${where}: that was not checked`];
+    const replies = count === 1 ? '1 reply has' : `${count} replies have`;
+    return count === 0 ? [] : [`${replies} no status, although ${where}, so the status was not checked`];
   };
   const named = inside.filter(({ messages }) =>
     messages.some((one) => contract.messages[one]?.match.status !== undefined),
@@ -92,7 +90,7 @@ function statusRemarks({ contract, trace, inside, tally }: Findings): readonly s
       .some((rule) => isStatusChecked(rule, sourced.event));
   const ofDrawing = remark(
     named.filter(hasUncheckedStatus).map(({ sourced }) => sourced),
-    'the drawing names one',
+    'the diagram requires one',
   );
   if (contract.errors !== 'violate') return ofDrawing;
   const drawn = new Set(inside.map(({ index }) => index));
@@ -102,7 +100,7 @@ function statusRemarks({ contract, trace, inside, tally }: Findings): readonly s
     ...ofDrawing,
     ...remark(
       others.flatMap(([reply]) => trace.events[reply] ?? []).filter(({ event }) => readStatus(event) === undefined),
-      'errors violate',
+      'the binding has `errors: violate`',
     ),
   ];
 }
@@ -111,7 +109,9 @@ function statusRemarks({ contract, trace, inside, tally }: Findings): readonly s
 function unnamedRemarks({ instances }: Findings, key: string): readonly string[] {
   const isBlind = instances.every(({ key: own, outcome }) => outcome === 'conforms' && Object.keys(own).length === 0);
   return isBlind && instances.length > 0
-    ? [`no event that is drawn shows "${key}": whose each is was not checked`]
+    ? [
+        `no matching event has a "${key}" value, so all events were checked as one instance; check the parameter in the binding`,
+      ]
     : [];
 }
 
@@ -120,14 +120,14 @@ function sharedRemarks({ contract, shared = [] }: Findings, key: string): readon
   const arrows = unique(shared.map((event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1));
   if (arrows.length === 0) return [];
   return [
-    `events that show no "${key}" count for each instance that can take them, so whether one is missing or one too many was not checked: ${arrowsText(contract, arrows)}; let them show the parameter, or name their "parent" or "replyTo"`,
+    `events without a "${key}" value count for every instance, so missing or extra ones are not detected: ${arrowsText(contract, arrows)}; record the value, "parent" or "replyTo" on them`,
   ];
 }
 
 const gapRemarks = ({ contract }: Findings): readonly string[] =>
   (contract.gaps ?? []).map(
     ({ text, ...at }) =>
-      `${placeName(contract, at)} refers to${text === '' ? ' another drawing' : ` "${text}"`}: what happens there was not checked`,
+      `${placeName(contract, at)} refers to${text === '' ? ' another diagram' : ` "${text}"`}, which could not be resolved and was not checked`,
   );
 
 /** Events that carry the parameter by which instances are told apart only through others. */
@@ -150,8 +150,8 @@ function keylessRemarks({ contract, inside, tally }: Findings, key: string): rea
     tally,
   );
   const events = count === 1 ? '1 matching event' : `${count} matching events`;
-  const self = count === 1 ? 'itself' : 'themselves';
-  return [`${events} did not show "${key}" by ${self}: ${arrowsText(contract, arrows)}`];
+  const self = count === 1 ? 'its' : 'their';
+  return [`${events} had no "${key}" value of ${self} own: ${arrowsText(contract, arrows)}`];
 }
 
 /** Events that fit an arrow, and that no instance took: each was past it. */
@@ -166,25 +166,25 @@ function ignoredRemarks({ contract, ignored = [] }: Findings, key: string): read
   const more = byArrow.size > NAMED_MAX ? ` and ${byArrow.size - NAMED_MAX} more` : '';
   const [count, them] =
     ignored.length === 1
-      ? [`1 event that shows no "${key}" was`, 'it']
-      : [`${ignored.length} events that show no "${key}" were`, 'them'];
+      ? [`1 event without a "${key}" value was`, 'it']
+      : [`${ignored.length} events without a "${key}" value were`, 'them'];
   return [
-    `${count} taken by no instance: ${named.join(', ')}${more}; let ${them} show the parameter, or leave ${them} out (\`when\`, \`only\`)`,
+    `${count} not assigned to any instance: ${named.join(', ')}${more}; record the value on ${them}, or exclude ${them} (\`when\`, \`only\`)`,
   ];
 }
 
 /** Arrows whose events show no instance, and of which there were too few for each to have its own. */
 const lentRemarks = ({ contract, lent = new Map() }: Findings, key: string): readonly string[] =>
   [...lent].slice(0, NAMED_MAX).map(([arrow, instances]) => {
-    const without = instances === 1 ? '1 instance had none of its own' : `${instances} instances had none of their own`;
-    return `${arrowText(contract, contract.drawn[arrow])} shows no "${key}", and ${without}: that of another counts, so whether one is missing was not checked; let it show the parameter, or name its "parent"`;
+    const without = instances === 1 ? '1 instance had no such event' : `${instances} instances had no such event`;
+    return `${arrowText(contract, contract.drawn[arrow])} has no "${key}" value, and ${without}, so an event was shared and a missing one would not be detected; record the value or "parent" on it`;
   });
 
 /** Something is wrong, and whose the calls are that show no instance was guessed, in none of many ways without a fault. */
 function guessedRemarks({ isGuessed, instances }: Findings, key: string): readonly string[] {
   if (isGuessed !== true || instances.every(({ outcome }) => outcome === 'conforms')) return [];
   return [
-    `whose the calls are that show no "${key}" was guessed, by the way with the fewest faults of those that were tried: let them show the parameter, or name their "parent"`,
+    `some calls have no "${key}" value, so their instance was guessed (the assignment with the fewest violations is shown); record the value or "parent" on these calls`,
   ];
 }
 
@@ -199,7 +199,7 @@ function foreignRemarks({ contract, foreign = [] }: Findings, key: string): read
     const [place, other] = [first.event, first.cause].map(({ sourced }) => `${sourced.source}:${sourced.line}`);
     const times = found.length === 1 ? 'once' : `${found.length} times`;
     const cause = arrowOf(first.cause);
-    return `${arrowText(contract, arrow)} was set off ${times} by ${arrowText(contract, cause)} of another "${key}" (${place}, by ${other}); if that is wrong, say so in the binding: \`inside: ${cause?.text ?? ''}\``;
+    return `${arrowText(contract, arrow)} was caused ${times} by ${arrowText(contract, cause)} of another "${key}" (${place}, by ${other}); to forbid this, add to the binding: \`inside: ${cause?.text ?? ''}\``;
   });
 }
 
@@ -219,8 +219,8 @@ function ruleRemarks(findings: Findings): string[] {
   const errors = [...failed].map(([drawn, statuses]) => {
     const count = statuses.length === 1 ? 'once' : `${statuses.length} times`;
     const reply = solidReplyTo(contract, drawn);
-    const why = reply === undefined ? 'its reply is not drawn' : `drawn is ${nameOf(reply)}`;
-    return `${nameOf(drawn)} got an error reply ${count} (${unique(statuses).join(', ')}); ${why}`;
+    const why = reply === undefined ? 'the diagram has no reply for it' : `the diagram expects ${nameOf(reply)}`;
+    return `${nameOf(drawn)} got an error reply ${count} (${statusesText(statuses)}); ${why}`;
   });
   const stale = staleArrows(contract, unmatched).map(({ drawn, kind, events }) => {
     const [first] = events;
@@ -228,7 +228,7 @@ function ruleRemarks(findings: Findings): string[] {
     const times = countAll(events, tally);
     const count = times === 1 ? 'once' : `${times} times`;
     const place = first === undefined ? '' : ` (first in ${first.source}:${first.line})`;
-    return `the binding is stale: ${nameOf(drawn)} is said to be ${word}, and happened as drawn ${count}${place}`;
+    return `the binding is stale: ${nameOf(drawn)} is declared ${word}, but occurred ${count}${place}; remove the entry`;
   });
   return [...errors, ...statuslessRemarks(findings), ...stale];
 }
@@ -253,7 +253,7 @@ function statuslessRemarks({ contract, inside, isWhole, tally }: Findings): stri
     const call = contract.drawn[contract.messages[replyOf]?.drawn ?? -1];
     const place = placeName(contract, contract.drawn[reply]);
     const isBlank = contract.drawn[reply]?.text.trim() === '';
-    return `${arrowText(contract, call)} got an error reply ${count === 1 ? 'once' : `${count} times`} (${statuses.join(', ')}); its reply (${place}) is drawn ${isBlank ? 'without a text' : 'without a status'}`;
+    return `${arrowText(contract, call)} got an error reply ${count === 1 ? 'once' : `${count} times`} (${statusesText(statuses)}); its reply (${place}) has ${isBlank ? 'no label' : 'no status'}`;
   });
 }
 
@@ -274,3 +274,8 @@ export function staleArrows(contract: Contract, unmatched: readonly SourcedEvent
     return events.length === 0 ? [] : [{ drawn, kind, events }];
   });
 }
+
+const statusesText = (statuses: readonly number[]): string =>
+  unique(statuses)
+    .map((status) => (status === NO_CODE ? 'no status code' : (GRPC_ERRORS.get(status)?.name ?? status)))
+    .join(', ');

@@ -32,18 +32,18 @@ export function boundArrows(
     const path: Path = ['messages', key];
     const addressed = addresses.find(key);
     if (addressed === null) {
-      const hint = suggest(key, addresses.all, 'drawn');
-      findings.atKey(path, { code: 'BND121', message: `no arrow ${quoted(key)} is drawn`, hint });
+      const hint = suggest(key, addresses.all, 'arrows');
+      findings.atKey(path, { code: 'BND121', message: `the diagram has no arrow ${quoted(key)}`, hint });
       continue;
     }
     const { arrows, rank } = addressed;
     if (isOccurrences(entry) && entry.length !== arrows.length) {
-      const message = `${quoted(key)} is drawn ${times(arrows.length)}, and bound ${times(entry.length)}`;
+      const message = `${quoted(key)} occurs ${times(arrows.length)} in the diagram, but ${times(entry.length)} in the binding`;
       const lines = arrows.map((arrow) => drawing.arrows[arrow]?.at.line ?? 0).join(', ');
       findings.atValue(path, {
         code: 'BND122',
         message,
-        hint: `one entry per occurrence, top to bottom: lines ${lines}`,
+        hint: `write one entry per occurrence, top to bottom: lines ${lines}`,
       });
       continue;
     }
@@ -52,7 +52,7 @@ export function boundArrows(
       if (message === undefined) continue;
       const known = bound.get(arrow);
       if (known !== undefined && known.rank === rank) {
-        const hint = 'take one out, or write it as From -> To: text, which is more specific';
+        const hint = 'remove one entry, or make it more specific with From -> To: text';
         const line = drawing.arrows[arrow]?.at.line ?? 0;
         const text = `${quoted(key)} and ${quoted(known.key)} both name the arrow in line ${line}`;
         findings.atKey(path, { code: 'BND109', message: text, hint });

@@ -84,7 +84,7 @@ describe('a reference', () => {
       complete: true,
     });
     expect(verdict.outcome).toBe('conforms');
-    expect(verdict.remarks).toContain('line 3 refers to "Log in": what happens there was not checked');
+    expect(verdict.remarks).toContain('line 3 refers to "Log in", which is not among the specs and was not checked');
   });
 
   test('that is put in is no gap: what is missing of it violates, at its own place', () => {
@@ -99,7 +99,7 @@ describe('a reference', () => {
 
   test('is explained, and its arrows are told with their file', () => {
     const explained = explainContract(compileContract(inline(OPEN, LOGIN), []).value);
-    expect(explained).toContain('line 3 refers to Log in: log-in.mmd (docs/log-in.mmd) stands there, 2 arrows');
+    expect(explained).toContain('line 3 refers to Log in: log-in.mmd (docs/log-in.mmd) is included, 2 arrows');
     expect(explained).toContain('line 4 of docs/log-in.mmd  who');
   });
 
@@ -140,7 +140,7 @@ describe('what cannot be put in is told where it stands:', () => {
     const [a, b] = [draw('a.mmd', 'opt ref b\nend'), draw('b.mmd', 'A->>B: x\nopt ref a\nend')];
     expect(codesOf(a, a, b)).toEqual(['CON111 error b.mmd:3']);
     expect(inlineReferences(a, [a, b]).diagnostics[0]?.message).toBe(
-      'this reference leads back to where it stands: "a.mmd" refers to "b.mmd" refers to "a.mmd"',
+      'circular reference: "a.mmd" refers to "b.mmd" refers to "a.mmd"',
     );
   });
 

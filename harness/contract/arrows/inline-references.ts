@@ -139,8 +139,8 @@ class Inliner {
       this.#findings.inDrawing(at, {
         code: 'CON110',
         severity: 'warning',
-        message: `${called.length} drawings are called ${quoted(text)}: the reference stays a gap, in which anything may happen`,
-        hint: `give them names of their own: ${places.join(', ')}`,
+        message: `${called.length} diagrams are named ${quoted(text)}, so the reference is not checked`,
+        hint: `give them distinct names: ${places.join(', ')}`,
       });
       return null;
     }
@@ -152,8 +152,8 @@ class Inliner {
       this.#findings.inDrawing(at, {
         code: 'CON113',
         severity: 'warning',
-        message: `${quoted(target.name)} is a list of steps, which draws no arrows: the reference stays a gap, in which anything may happen`,
-        hint: 'refer to a drawing, or draw what happens there',
+        message: `${quoted(target.name)} is a list of steps without arrows, so the reference is not checked`,
+        hint: 'refer to a sequence diagram, or draw the messages here',
       });
       return false;
     }
@@ -162,8 +162,8 @@ class Inliner {
       const way = [...chain.slice(first), target].map(({ name }) => quoted(name));
       this.#findings.inDrawing(at, {
         code: 'CON111',
-        message: `this reference leads back to where it stands: ${way.join(' refers to ')}`,
-        hint: 'a drawing cannot hold itself: draw a loop, or take one of the references out',
+        message: `circular reference: ${way.join(' refers to ')}`,
+        hint: 'remove one of the references, or use a loop',
       });
       return false;
     }
@@ -177,8 +177,8 @@ class Inliner {
     this.#isFull = true;
     this.#findings.inDrawing(at, {
       code: 'CON112',
-      message: `references lead more than ${DEPTH_MAX} drawings deep, or bring in more than ${INLINED_MAX} arrows and frames`,
-      hint: 'judge the drawings by themselves, one at a time',
+      message: `references are nested more than ${DEPTH_MAX} levels deep, or add more than ${INLINED_MAX} arrows and fragments`,
+      hint: 'check the diagrams separately',
     });
   }
 

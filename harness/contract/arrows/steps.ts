@@ -56,8 +56,8 @@ export function showSteps(diagram: Diagram, content: BindingContent | null, find
     if (details.standing !== undefined && arrows.length - first !== 1)
       findings.atValue([...path, 'show'], {
         code: 'BND132',
-        message: `step ${step.number} stands, so one message opens it`,
-        hint: 'show the message that opens it, and only that',
+        message: `step ${step.number} is a precondition (standing), so it needs exactly one message`,
+        hint: 'under show, list only the message that establishes it',
       });
     steps.push({
       drawn,
@@ -97,14 +97,14 @@ function entriesByNumber(
     findings.inDrawing(at, {
       code: 'CON106',
       message: `step ${number} has no binding: ${quoted(text)}`,
-      hint: `under steps: ${number}: [From -> To: pattern], or ${number}: { absent: why } or { unobservable: why }`,
+      hint: `add under steps: ${number}: [From -> To: pattern], or ${number}: { absent: reason } or { unobservable: reason }`,
     });
   for (const [position, { number, at }] of diagram.steps.entries())
     if (numbers.indexOf(number) < position)
       findings.inDrawing(at, {
         code: 'CON109',
         message: `a second step has the number ${number}`,
-        hint: 'number the steps 1, 2, 3: the binding names them so',
+        hint: 'give each step its own number, because the binding refers to steps by number',
       });
   return entries;
 }
@@ -114,7 +114,7 @@ const STEP_ARROW = /^\s*(.+?)\s+(-->>|-->|->>|->|-x|-\))\s+(.+?)\s*$/su;
 function arrowOf(text: string, place: Pick<Arrow, 'index' | 'drawn' | 'at' | 'text'>, lifelines: Lifelines): Arrow {
   const [, from, shaft, to] = STEP_ARROW.exec(text) ?? [];
   if (from === undefined || shaft === undefined || to === undefined)
-    throw new Error(`"${text}" is no arrow: the schema refuses such a key`);
+    throw new Error(`"${text}" is not an arrow, although the schema accepted it`);
   return {
     ...place,
     from: lifelines.indexOf(from),
@@ -144,7 +144,7 @@ function besideOf(
   findings.atValue(['steps', String(diagram.steps[drawn]?.number ?? 0), 'while'], {
     code: 'BND132',
     message: `there is no earlier step ${details.while}`,
-    hint: 'while: the number of a step before this one',
+    hint: 'set while to the number of an earlier step',
   });
   return drawn;
 }

@@ -119,8 +119,8 @@ function expressionDiagnostic(
   return {
     code: 'BND110',
     severity: 'error',
-    message: `this expression cannot be read: ${finding.error}`,
-    hint: 'a pattern is METHOD /path, or plain words (an exact label), or CEL; any other label is written label == "…"',
+    message: `invalid pattern or expression: ${finding.error}`,
+    hint: 'write METHOD /path, a plain label, or a CEL condition; for a label with special characters, write label == "…"',
     file: binding.file,
     ...placeInText(spot, finding.offset, binding),
   };

@@ -10,23 +10,22 @@ const cel = {
   type: 'string',
   minLength: 1,
   description:
-    'CEL over one event: seq, from, to, kind, label, status, time, and every attribute by its dotted name. A missing attribute makes the expression not true.',
+    'A CEL expression over one event: seq, from, to, kind, label, status, time, and each attribute by its dotted name. A condition on a missing attribute does not match.',
 } as const;
 
 const pattern = {
   type: 'string',
   minLength: 1,
   description:
-    'METHOD /path (* is one segment, {name} one segment captured as parameter, ?key or ?key=value must be there, other query parameters are free), or plain words: an exact label, or else CEL',
+    'A request (METHOD /path?query), a label, or a CEL condition. In a request or label, * matches any value and {name} captures a parameter.',
 } as const;
 
-const why = { type: 'string', minLength: 3, description: 'the reason; shown with every verdict' } as const;
+const why = { type: 'string', minLength: 3, description: 'The reason, which is shown with every verdict.' } as const;
 
 const address = {
   type: 'string',
   minLength: 1,
-  description:
-    'the drawn text, or the beginning of it up to the end of a word, or From -> To, From --> To, From -> To: text',
+  description: 'An arrow: its label, the first words of its label, From -> To, From --> To, or From -> To: label.',
 } as const;
 
 /** Keys that cannot stand beside another one. `dependencies` touch maps only, so a text in the same place is not asked. */
@@ -39,14 +38,15 @@ const retries = {
     type: 'integer',
     minimum: 0,
     maximum: 100,
-    description: 'how many times the same call may come again while it is unanswered or refused; the last one counts',
+    description:
+      'How many times a call may be retried after no reply or a retryable status. The last attempt is checked.',
   },
   retryOn: {
     type: 'array',
     minItems: 1,
     maxItems: 100,
     items: { type: 'integer', minimum: 0 },
-    description: 'the statuses after which a call may be tried again; default: 409, 429, 502, 503, 504',
+    description: 'The retryable statuses. Default: 409, 429, 502, 503, 504.',
   },
 } as const;
 
@@ -58,7 +58,7 @@ const ways = {
     minItems: 2,
     maxItems: 100,
     items: { $ref: '#/definitions/part' },
-    description: 'one drawn arrow is these calls, one after the other; the drawn reply is the reply of the last',
+    description: 'The calls that this one arrow stands for, in order. Its reply is the reply to the last call.',
   },
   via: {
     type: ['string', 'array'],
@@ -66,19 +66,24 @@ const ways = {
     minItems: 1,
     maxItems: 10,
     items: { type: 'string', minLength: 1 },
-    description: 'participants that relay this message, in this order; the message is its last hop',
+    description: 'The participants that relay this message, in order. The arrow matches the last hop.',
   },
-  link: { type: 'string', minLength: 1, default: 'etcd.revision', description: 'attribute that is equal on every hop' },
+  link: {
+    type: 'string',
+    minLength: 1,
+    default: 'etcd.revision',
+    description: 'The attribute that has the same value on every hop.',
+  },
   inside: {
     type: ['string', 'boolean'],
     minLength: 1,
     description:
-      'the drawn message that must have caused it; false: do not look. Otherwise: the call to its sender that is drawn open here',
+      'The arrow that must have caused this message, or false to allow any cause. Default: the open call to its sender.',
   },
-  times: { enum: [1, '0..1', '1+', '0+'], default: 1, description: 'how often in this place' },
-  lost: { type: 'boolean', default: false, description: 'it is sent, and must not be received' },
+  times: { enum: [1, '0..1', '1+', '0+'], default: 1, description: 'How many times the message occurs here.' },
+  lost: { type: 'boolean', default: false, description: 'The message must be sent but not received.' },
   ...retries,
-  erratum: { ...why, description: 'drawn wrong: match and when hold instead of the drawn text. The reason' },
+  erratum: { ...why, description: 'Why the arrow is wrong. Its label is replaced by match and when.' },
 } as const;
 
 const reply = {
@@ -88,10 +93,11 @@ const reply = {
 } as const;
 
 const omitted = {
-  absent: { ...why, description: 'this system never sends it: removed, and its order with it. The reason' },
+  absent: { ...why, description: 'Why this system never sends the message. The arrow and its ordering are removed.' },
   unobservable: {
     ...why,
-    description: 'it happens, but this trace cannot show it: the order through it stays. The reason',
+    description:
+      'Why the trace cannot record the message. The arrow is removed, but the order that it implies is still checked.',
   },
 } as const;
 
@@ -127,7 +133,7 @@ const times = {
   type: ['integer', 'string'],
   minimum: 0,
   pattern: String.raw`^[0-9]+(\.\.[0-9]*|\+)?$`,
-  description: 'how often: 3, 1..5 or 1+',
+  description: 'The number of iterations: 3, 1..5 or 1+.',
 } as const;
 
 const DURATION = String.raw`^[0-9]+(\.[0-9]+)?(ms|s|m|h)$`;
@@ -137,7 +143,7 @@ export const BINDING_SCHEMA = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   $id: 'asdrawn-binding',
   title: 'asdrawn binding',
-  description: 'How the names and texts of a sequence diagram show up in a trace.',
+  description: 'Maps the participants and arrows of a sequence diagram to the events of a trace.',
   type: 'object',
   additionalProperties: false,
   definitions: {
@@ -151,7 +157,7 @@ export const BINDING_SCHEMA = {
       minProperties: 1,
       additionalProperties: false,
       properties: { match: { $ref: '#/definitions/pattern' }, when: { $ref: '#/definitions/cel' } },
-      description: 'From -> To: pattern, or a pattern alone: any participants',
+      description: 'From -> To: pattern, or just a pattern to match any participants.',
     },
     part: {
       type: ['string', 'object'],
@@ -208,10 +214,14 @@ export const BINDING_SCHEMA = {
       minProperties: 1,
       additionalProperties: false,
       properties: {
-        example: { type: 'string', minLength: 1, description: 'the drawn text that stands for it' },
-        from: { ...cel, description: 'CEL that finds its value in an event' },
+        example: {
+          type: 'string',
+          minLength: 1,
+          description: 'The text that stands for this parameter in the diagram.',
+        },
+        from: { ...cel, description: 'A CEL expression that reads the value from an event.' },
       },
-      description: 'CEL that finds its value in an event, or how it is drawn and where it is found',
+      description: 'A CEL expression that reads the value from an event, or a map with example and from.',
     },
     shownMessages: {
       type: 'array',
@@ -240,10 +250,14 @@ export const BINDING_SCHEMA = {
       additionalProperties: false,
       properties: {
         ...omitted,
-        while: { type: 'integer', minimum: 0, description: 'this step happens beside that one' },
+        while: {
+          type: 'integer',
+          minimum: 0,
+          description: 'The number of an earlier step that runs concurrently with this one.',
+        },
         standing: {
           ...why,
-          description: 'it holds from before the run and is shown by one event anywhere earlier. The reason',
+          description: 'Why this step is a precondition. One matching event at any earlier time satisfies it.',
         },
         show: { $ref: '#/definitions/shownMessages' },
       },
@@ -254,58 +268,59 @@ export const BINDING_SCHEMA = {
     diagram: {
       type: 'string',
       minLength: 1,
-      description: 'where a document holds several: the heading or file name it stands under',
+      description: 'The heading or file name of the diagram, if the document has several.',
     },
     order: {
       enum: ['lifeline', 'causal', 'strict'],
       default: 'lifeline',
-      description: 'the order that the drawing demands',
+      description: 'Which pairs of messages must occur in the order of the diagram.',
     },
-    only: { ...cel, description: 'CEL: events for which it is not true are outside this contract' },
+    only: { ...cel, description: 'A CEL condition. Only events that satisfy it are checked.' },
     unordered: {
       type: 'array',
       items: { type: 'array', minItems: 2, items: { $ref: '#/definitions/address' } },
-      description: '[a, b, c]: the drawing puts a before b and c, the system does not promise it',
+      description: 'Lists [a, b, c]: a need not come before b or c, although the diagram orders them.',
     },
     ordered: {
       type: 'array',
       items: { type: 'array', minItems: 2, maxItems: 100, items: { $ref: '#/definitions/address' } },
-      description: '[a, b, c]: the system promises a before b and b before c, though the drawing does not',
+      description: 'Lists [a, b, c]: a must come before b, and b before c, although the diagram does not order them.',
     },
     instance: {
       type: ['string', 'array'],
       minLength: 1,
       minItems: 1,
       items: { type: 'string', minLength: 1 },
-      description: 'the parameters that name an instance, outer before inner; default: the last one declared',
+      description:
+        'The parameters that identify an instance, outermost first, or traceId. Default: the last declared parameter.',
     },
     parameters: {
       type: 'object',
       propertyNames: { pattern: PARAMETER_NAME },
       additionalProperties: { $ref: '#/definitions/parameter' },
-      description: 'names that stand for many values',
+      description: 'Named values that vary between instances, such as an order ID.',
     },
     participants: {
       type: 'object',
       additionalProperties: { $ref: '#/definitions/participant' },
-      description: 'drawn participant: how the trace calls it',
+      description: 'Maps each participant of the diagram to its name in the trace.',
     },
     messages: {
       type: 'object',
       additionalProperties: { $ref: '#/definitions/messageOrOccurrences' },
-      description: 'drawn message: how it shows up; a list has one entry per drawn occurrence, top to bottom',
+      description: 'Maps each arrow to the events that it matches. A list has one entry per occurrence, top to bottom.',
     },
     steps: {
       type: 'object',
       propertyNames: { pattern: '^[0-9]+$' },
       additionalProperties: { $ref: '#/definitions/step' },
-      description: 'number of a step: the messages that show it',
+      description: 'Maps each step number to its messages.',
     },
     concurrent: {
       type: 'array',
       minItems: 2,
       items: { $ref: '#/definitions/address' },
-      description: 'loops that run for ever side by side, by their text',
+      description: 'The labels of loops that run concurrently and never end, such as controllers.',
     },
     loops: {
       type: 'object',
@@ -318,26 +333,26 @@ export const BINDING_SCHEMA = {
           times,
           required: {
             type: 'boolean',
-            description: 'for a concurrent loop: it must handle every instance that the previous loop handled',
+            description: 'For a concurrent loop: it must handle every instance that the previous loop handled.',
           },
           each: {
             type: 'string',
             minLength: 1,
-            description: 'parameter: iterations of its different values run beside each other',
+            description: 'A parameter. Iterations for different values of it may run concurrently.',
           },
         },
       },
-      description: 'text of a loop: how often, 3, 1..5 or 1+',
+      description: 'Maps the label of a loop to its number of iterations: 3, 1..5 or 1+.',
     },
     optional: {
       type: 'array',
       items: { $ref: '#/definitions/address' },
-      description: 'alternatives, by the text of one of their branches, of which none may be taken',
+      description: 'The alt fragments that may be skipped, each named by the label of one branch.',
     },
     guards: {
       type: 'object',
       additionalProperties: { $ref: '#/definitions/cel' },
-      description: 'text of an operand: what must be true of the event that enters it',
+      description: 'Maps the label of a branch to a CEL condition on its first event.',
     },
     ends: { $ref: '#/definitions/eventPattern' },
     exceptions: EXCEPTIONS_SCHEMA,
@@ -345,17 +360,17 @@ export const BINDING_SCHEMA = {
       type: 'object',
       propertyNames: { pattern: String.raw`^\s*\S.*\s\.\.\s+\S` },
       additionalProperties: { type: 'string', pattern: DURATION },
-      description: '"a .. b": the longest time from one message to the other, 500ms, 30s, 5m or 1h',
+      description: 'Maps "a .. b" to the longest allowed time between the two messages: 500ms, 30s, 5m or 1h.',
     },
     forbid: {
       type: 'object',
       additionalProperties: { $ref: '#/definitions/eventPattern' },
-      description: 'a name of your own: the message that must never occur',
+      description: 'Maps a name of your choice to a message that must never occur.',
     },
     runs: {
       enum: ['sequential', 'once'],
       default: 'sequential',
-      description: 'whether an instance that is over may go through the drawing again',
+      description: 'Whether a finished instance may run through the diagram again.',
     },
     entryStatus: {
       type: ['integer', 'string', 'array'],
@@ -372,19 +387,18 @@ export const BINDING_SCHEMA = {
     errors: {
       enum: ['note', 'violate'],
       default: 'note',
-      description:
-        'what a call is that is answered by an error, and drawn without its reply, or with one that names no status',
+      description: 'How to report an error reply to a call whose reply arrow is missing or names no status.',
     },
     ...retries,
     exclusive: {
       type: 'boolean',
       default: false,
-      description: 'no two instances are in one critical fragment at the same time',
+      description: 'Only one instance at a time may be in a critical fragment.',
     },
     closed: {
       type: 'boolean',
       default: false,
-      description: 'events between drawn participants that match nothing are violations',
+      description: 'An unmatched event between participants of the diagram is a violation.',
     },
   },
 } as const;

@@ -35,8 +35,8 @@ export function chooseBinding(
   const findings = new Findings(second.file, second);
   findings.atValue(named.length > 0 ? ['diagram'] : [], {
     code: 'BND141',
-    message: `a second binding fits the diagram ${quoted(diagram.name)}`,
-    hint: 'in each YAML document say which diagram it is for: diagram: its heading or file name',
+    message: `a second binding applies to the diagram ${quoted(diagram.name)}`,
+    hint: 'in each YAML document, set diagram to the heading or file name of its diagram',
   });
   return { binding, diagnostics: findings.diagnostics };
 }

@@ -54,7 +54,7 @@ function schemaMessage(error: DefinedError): Told {
         stepHint(error.instancePath) ?? typeHint(error.data),
       );
     case 'enum':
-      return form(`${where} is ${shown(error.data)}`, `one of ${error.params.allowedValues.join(', ')}`);
+      return form(`${where} is ${shown(error.data)}`, `use one of ${error.params.allowedValues.join(', ')}`);
     case 'pattern':
       return form(`${where} is ${shown(error.data)}`, patternHint(error.instancePath));
     case 'propertyNames':
@@ -66,8 +66,8 @@ function schemaMessage(error: DefinedError): Told {
     case 'anyOf':
       return {
         ...WITHOUT_SHOW,
-        message: '"show" stands alone',
-        hint: 'a step without while or standing is just the list',
+        message: '"show" needs "while" or "standing"',
+        hint: 'otherwise, write the list of messages directly under the step number',
       };
     case 'not':
       return conflict(error);
@@ -76,7 +76,7 @@ function schemaMessage(error: DefinedError): Told {
     case 'minLength':
       return form(
         `${where} is ${error.params.limit > 1 ? 'too short' : 'empty'}`,
-        'a reason is a few words that a reader understands',
+        'write a value; a reason needs at least three characters',
       );
     case 'minProperties':
       return form(`${where} is an empty map`, stepHint(error.instancePath) ?? 'see docs/bindings.md for its keys');
@@ -84,7 +84,7 @@ function schemaMessage(error: DefinedError): Told {
     case 'maxProperties':
       return form(
         `${where} has more than ${error.params.limit} ${error.keyword === 'maxItems' ? 'entries' : 'keys'}`,
-        'one message per entry: begin each line with "- "',
+        'write one message per entry, and begin each line with "- "',
       );
     default:
       return form(`${where} ${error.message ?? 'has the wrong form'}`, 'see docs/bindings.md');
@@ -94,12 +94,12 @@ function schemaMessage(error: DefinedError): Told {
 const WITHOUT_SHOW: Told = {
   code: 'BND105',
   message: 'the step needs "show"',
-  hint: 'show: a list of From -> To: pattern, which says what the step looks like',
+  hint: 'add show, with a list of From -> To: pattern entries',
 };
 
 const withoutSelector = (where: string, key: string): [string, string] => [
   `${where} has no ${quoted(key)}`,
-  'participants that share one traced name are told apart by `is` and `when`',
+  'give both `is` (the traced name) and `when` (the condition that selects this participant)',
 ];
 
 /** Maps whose keys an author chooses, and which may be numbers. */
@@ -120,11 +120,11 @@ function nameOf(pointer: string): string {
 function unknownKey(key: string, error: ErrorObject): Told {
   const hint =
     key === 'hidden'
-      ? 'participants that are not drawn are outside the contract anyway: take it out'
+      ? 'remove it: participants that are not in the diagram are always ignored'
       : valuesOf(error.data).get(key) === null
         ? typeHint({})
-        : suggest(key, keysOf(error.parentSchema), 'keys here');
-  return { code: 'BND103', message: `there is no key ${quoted(key)} here`, hint, key };
+        : suggest(key, keysOf(error.parentSchema), 'valid keys');
+  return { code: 'BND103', message: `unknown key ${quoted(key)}`, hint, key };
 }
 
 const valuesOf = (data: unknown): ReadonlyMap<string, unknown> =>
@@ -133,10 +133,10 @@ const valuesOf = (data: unknown): ReadonlyMap<string, unknown> =>
 const keysOf = (schema: unknown): string[] => [...valuesOf(valuesOf(schema).get('properties')).keys()];
 
 const KINDS: ReadonlyMap<string, string> = new Map([
-  ['string', 'a text'],
+  ['string', 'a string'],
   ['object', 'a map'],
   ['array', 'a list'],
-  ['integer', 'a whole number'],
+  ['integer', 'an integer'],
   ['boolean', 'true or false'],
 ]);
 
@@ -159,29 +159,32 @@ const shown = (value: unknown): string =>
 /** Two ends alone do not say what a message of a step looks like. */
 const stepHint = (pointer: string): string | undefined =>
   /^\/steps\/[^/]+\/\d+/u.test(pointer)
-    ? 'say behind a colon what shows it, also of a reply: a text in quotes, a request, or a condition such as kind == "reply"'
+    ? 'add a colon and a pattern, for replies too: a quoted label, a request, or a condition such as kind == "reply"'
     : undefined;
 
 function typeHint(value: unknown): string {
-  if (value === null || value === undefined) return 'write a value, or take the key out';
-  if (typeof value === 'object') return 'a text that begins with { or [ must be put in quotes';
-  return 'put it in quotes if it is a text';
+  if (value === null || value === undefined) return 'write a value, or remove the key';
+  if (typeof value === 'object') return 'quote a string that begins with { or [';
+  return 'quote the value if it is a string';
 }
 
 const patternHint = (pointer: string): string =>
-  pointer.startsWith('/within/') ? 'a number and a unit: 500ms, 30s, 5m or 1h' : 'write 3, 1..5 or 1+';
+  pointer.startsWith('/within/') ? 'write a number and a unit: 500ms, 30s, 5m or 1h' : 'write 3, 1..5 or 1+';
 
 function wrongName(name: string, pointer: string): Told {
   const told = (message: string, hint: string): Told => ({ code: 'BND105', message, hint, key: name });
   if (pointer === '/parameters')
-    return told(`${quoted(name)} is no name of a parameter`, 'letters, digits, and _ . - after a first letter');
+    return told(
+      `${quoted(name)} is not a valid parameter name`,
+      'start with a letter, and use only letters, digits and _ . -',
+    );
   if (pointer === '/within')
-    return told(`${quoted(name)} names no two messages`, 'write "a .. b", with blanks around the two dots');
+    return told(`${quoted(name)} does not name two messages`, 'write "a .. b", with spaces around the two dots');
   if (pointer === '/steps')
-    return told(`${quoted(name)} is no number of a step`, 'the keys of steps are numbers: 1, 2, 3');
+    return told(`${quoted(name)} is not a step number`, 'the keys of steps are numbers: 1, 2, 3');
   return told(
-    `${quoted(name)} is no arrow`,
-    'write From -> To, From --> To or From -x To, with blanks around the arrow',
+    `${quoted(name)} is not an arrow`,
+    'write From -> To, From --> To or From -x To, with spaces around the arrow',
   );
 }
 
@@ -193,8 +196,8 @@ function conflict(error: DefinedError): Told {
     [...valuesOf(error.data).keys()].find((key) => key !== one && forbidden.includes(JSON.stringify(key))) ?? '';
   return {
     code: 'BND106',
-    message: `${quoted(one)} and ${quoted(other)} exclude each other`,
-    hint: 'keep the one that is true',
+    message: `${quoted(one)} and ${quoted(other)} cannot be used together`,
+    hint: 'remove one of them',
     key: other,
   };
 }

@@ -29,13 +29,15 @@ export function readYaml(
   if (text.length > LENGTH_MAX)
     return {
       documents: [],
-      diagnostics: [tell(`the file is longer than ${LENGTH_MAX} characters`, 'a binding has some dozen lines')],
+      diagnostics: [
+        tell(`the file is longer than ${LENGTH_MAX} characters`, 'check that this is the binding file, or split it'),
+      ],
     };
   const lines = new LineCounter();
   const parsed = parseDocuments(text, lines);
   if (parsed === null) return { documents: [], diagnostics: [{ ...TOO_DEEP, file }] };
   if (parsed.length > DOCUMENTS_MAX)
-    return { documents: [], diagnostics: [tell(`the file holds more than ${DOCUMENTS_MAX} documents`, 'split it')] };
+    return { documents: [], diagnostics: [tell(`the file has more than ${DOCUMENTS_MAX} documents`, 'split it')] };
   const documents: YamlDocument[] = [];
   const diagnostics: Diagnostic[] = [];
   for (const document of parsed) {
@@ -51,7 +53,7 @@ const TOO_LARGE = { code: 'BND102', severity: 'error', line: 1, column: 1 } as c
 const TOO_DEEP = {
   ...TOO_LARGE,
   message: 'the file is nested too deeply to be read',
-  hint: 'a binding needs five levels',
+  hint: 'remove the extra nesting; a binding needs about five levels',
 } as const;
 
 /** The parser keeps its own stack; the composer recurses over nesting, so what is too deep must not reach it. */
@@ -85,14 +87,14 @@ function placeAt(lines: LineCounter, offset: number): Place {
 const HINTS: ReadonlyMap<string, string> = new Map([
   ['BAD_ALIAS', 'a value that begins with * is an alias in YAML: put it in quotes'],
   ['TAG_RESOLVE_FAILED', 'a value that begins with ! is a tag in YAML: put it in quotes, "!has(…)"'],
-  ['BLOCK_AS_IMPLICIT_KEY', 'a text that holds ": " must be put in quotes'],
-  ['BLOCK_IN_FLOW', 'a text that holds ": " must be put in quotes'],
-  ['MULTILINE_IMPLICIT_KEY', 'a text that holds ": " must be put in quotes'],
-  ['MISSING_CHAR', 'in { } and [ ] a text with braces, brackets, commas or ": " must be put in quotes'],
-  ['UNEXPECTED_TOKEN', 'in { } and [ ] a text with braces, brackets, commas or ": " must be put in quotes'],
-  ['BAD_SCALAR_START', 'a text that begins with a special character must be put in quotes'],
-  ['TAB_AS_INDENT', 'indent with blanks'],
-  ['DUPLICATE_KEY', 'for several occurrences of one text write a list, one entry per occurrence'],
+  ['BLOCK_AS_IMPLICIT_KEY', 'quote a string that contains ": "'],
+  ['BLOCK_IN_FLOW', 'quote a string that contains ": "'],
+  ['MULTILINE_IMPLICIT_KEY', 'quote a string that contains ": "'],
+  ['MISSING_CHAR', 'inside { } and [ ], quote a string that contains braces, brackets, commas or ": "'],
+  ['UNEXPECTED_TOKEN', 'inside { } and [ ], quote a string that contains braces, brackets, commas or ": "'],
+  ['BAD_SCALAR_START', 'quote a string that begins with a special character'],
+  ['TAB_AS_INDENT', 'indent with spaces'],
+  ['DUPLICATE_KEY', 'if a label occurs several times, write a list with one entry per occurrence'],
 ]);
 
 /** The first of a line: the others are usually its consequences. */
@@ -107,7 +109,7 @@ function syntaxDiagnostics(errors: readonly YAMLError[], file: string, lines: Li
 
 function syntaxDiagnostic(error: YAMLError, file: string, lines: LineCounter): Diagnostic {
   const code = error.code === 'DUPLICATE_KEY' ? 'BND108' : HINTS.has(error.code) ? 'BND107' : 'BND101';
-  const hint = HINTS.get(error.code) ?? 'this is not YAML; compare with the examples in docs/bindings.md';
+  const hint = HINTS.get(error.code) ?? 'fix the YAML syntax; docs/bindings.md has examples';
   const place = placeAt(lines, error.pos[0]);
   return { code, severity: 'error', message: error.message, hint, file, ...place };
 }
@@ -135,11 +137,15 @@ function toPlain(document: Document.Parsed, file: string, lines: LineCounter): P
   let [nodes, aliases] = [0, 0];
   const refuse = (message: string, node: unknown): Plain => {
     const place = isNode(node) && node.range ? placeAt(lines, node.range[0]) : start;
-    return { diagnostics: [{ ...TOO_LARGE, ...place, message, hint: 'write it out, or split the file', file }] };
+    return {
+      diagnostics: [
+        { ...TOO_LARGE, ...place, message, hint: 'replace the aliases with their values, or split the file', file },
+      ],
+    };
   };
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     const { path, key, parent } = next;
-    if ((nodes += 1) > NODES_MAX) return refuse(`more than ${NODES_MAX} values, aliases expanded`, next.node);
+    if ((nodes += 1) > NODES_MAX) return refuse(`more than ${NODES_MAX} values after expanding aliases`, next.node);
     if (path.length > DEPTH_MAX) return refuse(`nested more than ${DEPTH_MAX} levels deep`, next.node);
     if (isAlias(next.node) && (aliases += 1) > ALIASES_MAX)
       return refuse(`more than ${ALIASES_MAX} aliases`, next.node);

@@ -54,14 +54,14 @@ export function planArrows(
     if (kind === 'call' && entry?.details.lost === true)
       findings.atValue([...entry.path, 'lost'], {
         code: 'BND136',
-        message: 'a reply to this call is drawn, so the call was received',
-        hint: 'say absent: why of the reply, or take lost out',
+        message: 'this call cannot be lost, because the diagram has a reply to it',
+        hint: 'mark the reply as absent, or remove lost',
       });
     if (kind === 'reply' && entry?.details.fold !== undefined)
       findings.atKey([...entry.path, 'fold'], {
         code: 'BND128',
-        message: 'a reply is one message',
-        hint: 'fold the call: its drawn reply is the reply of the last part',
+        message: 'fold cannot be used on a reply',
+        hint: 'put fold on the call; its reply arrow then matches the reply to the last part',
       });
     first += count;
   }
@@ -77,10 +77,10 @@ function omissionOf(entry: Bound | null, call: ArrowPlan | null, findings: Findi
   if (entry !== null)
     findings.atKey(entry.path, {
       code: 'BND129',
-      message: `this reply answers ${quoted(call.arrow.text)}, which is ${kind}`,
-      hint: `a reply without its call cannot be recognised: say ${kind} here too, or bind the call`,
+      message: `this is the reply to ${quoted(call.arrow.text)}, which is ${kind}`,
+      hint: `a reply cannot be matched without its call: mark it ${kind} too, or bind the call`,
     });
-  return { kind, reason: `it answers a call that is ${kind}: ${reason}` };
+  return { kind, reason: `its call is ${kind}: ${reason}` };
 }
 
 /** Only what asks for an answer is tried again; what the binding says of one arrow goes before what it says of all. */
@@ -96,8 +96,8 @@ function retryOf(
   if (entry !== null && own !== undefined && !isCall)
     findings.atValue([...entry.path, 'retry'], {
       code: 'BND137',
-      message: 'only a call is tried again',
-      hint: 'say it of the call that this belongs to',
+      message: 'retry can be used only on a call',
+      hint: 'move retry to the entry of the call',
     });
   const max = own ?? retry ?? 0;
   if (max === 0 || !isCall || entry?.details.lost === true) return null;
@@ -110,8 +110,8 @@ function timesOf(entry: Bound | null, kind: ArrowPlan['kind'], findings: Finding
   if (kind !== 'send')
     findings.atValue([...entry.path, 'times'], {
       code: 'BND127',
-      message: 'a call and its drawn reply come once',
-      hint: 'draw a loop around the two, or say in `when` which of the calls it is',
+      message: 'times cannot be used on a call with a reply arrow, or on its reply',
+      hint: 'draw a loop around both, or select one call with `when`',
     });
   return TIMES[times];
 }

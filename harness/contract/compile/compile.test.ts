@@ -191,7 +191,7 @@ describe('a message belongs to the answered call that is drawn open to its sende
   });
 
   test.each([
-    ['messages:\n  z: { inside: nothing }', '2:16 BND121 no arrow "nothing" is drawn'],
+    ['messages:\n  z: { inside: nothing }', '2:16 BND121 the diagram has no arrow "nothing"'],
     ['messages:\n  z: { inside: z }', '2:16 BND125 "z" is this arrow itself'],
     ['messages:\n  z: { inside: y }\n  y: { absent: never sent }', '2:16 BND125 "y" is absent'],
   ])('a cause that cannot be is told: %j', (binding, diagnostic) => {
@@ -337,36 +337,45 @@ describe('an address finds what is drawn', () => {
   });
 
   test.each([
-    ['messages:\n  getpod: x', '2:3 BND121 no arrow "getpod" is drawn'],
-    ['messages:\n  A -> C: x', '2:3 BND121 no arrow "A -> C" is drawn'],
-    ['messages:\n  "A -> B: put": x', '2:3 BND121 no arrow "A -> B: put" is drawn'],
-    ['messages:\n  Get Pod: [a, b, c]', '2:12 BND122 "Get Pod" is drawn twice, and bound 3 times'],
+    ['messages:\n  getpod: x', '2:3 BND121 the diagram has no arrow "getpod"'],
+    ['messages:\n  A -> C: x', '2:3 BND121 the diagram has no arrow "A -> C"'],
+    ['messages:\n  "A -> B: put": x', '2:3 BND121 the diagram has no arrow "A -> B: put"'],
+    ['messages:\n  Get Pod: [a, b, c]', '2:12 BND122 "Get Pod" occurs twice, and bound 3 times in the diagram'],
     ['messages:\n  Get Pod: x\n  get: y', '3:3 BND109 "get" and "Get Pod" both name the arrow in line 2'],
-    ['participants:\n  Sheduler: x', '2:3 BND120 no participant "Sheduler" is drawn'],
-    ['messages:\n  getter: PUT /{pdo}\nparameters:\n  pod: x', '2:11 BND123 "pdo" is no declared parameter'],
-    ['messages:\n  getter: put {pdo}\nparameters:\n  pod: x', '2:11 BND123 "pdo" is no declared parameter'],
-    ['messages:\n  getter: { match: PUT /a, fold: [x, y] }', '2:13 BND106 "fold" and "match" exclude each other'],
-    ['messages:\n  getter: { fold: [x, "GET /{y}"] }', '2:23 BND123 "y" is no declared parameter'],
-    ['instance: pdo\nparameters:\n  pod: x', '1:11 BND124 "pdo" is no declared parameter'],
-    ['instance: [pod, x]\nparameters:\n  pod: x', '1:17 BND124 "x" is no declared parameter'],
-    ['messages:\n  A -> B: { times: 1+ }', '2:20 BND127 a call and its drawn reply come once'],
-    ['messages:\n  B --> A: { fold: [a, b] }', '2:14 BND128 a reply is one message'],
+    ['participants:\n  Sheduler: x', '2:3 BND120 the diagram has no participant "Sheduler"'],
+    ['messages:\n  getter: PUT /{pdo}\nparameters:\n  pod: x', '2:11 BND123 "pdo" is not a declared parameter'],
+    ['messages:\n  getter: put {pdo}\nparameters:\n  pod: x', '2:11 BND123 "pdo" is not a declared parameter'],
+    ['messages:\n  getter: { match: PUT /a, fold: [x, y] }', '2:13 BND106 "fold" and "match" cannot be used together'],
+    ['messages:\n  getter: { fold: [x, "GET /{y}"] }', '2:23 BND123 "y" is not a declared parameter'],
+    ['instance: pdo\nparameters:\n  pod: x', '1:11 BND124 "pdo" is not a declared parameter'],
+    ['instance: [pod, x]\nparameters:\n  pod: x', '1:17 BND124 "x" is not a declared parameter'],
+    [
+      'messages:\n  A -> B: { times: 1+ }',
+      '2:20 BND127 times cannot be used on a call with a reply arrow, or on its reply',
+    ],
+    ['messages:\n  B --> A: { fold: [a, b] }', '2:14 BND128 fold cannot be used on a reply'],
     [
       'messages:\n  A -> B: { absent: never sent }\n  B --> A: Reply',
-      '3:3 BND129 this reply answers "Get Pod (GET /pods/x)", which is absent',
+      '3:3 BND129 this is the reply to "Get Pod (GET /pods/x)", which is absent',
     ],
-    ['loops:\n  Watch: 1+', '2:3 BND126 no loop "Watch" is drawn'],
-    ['optional: [x]', '1:12 BND126 no alt "x" is drawn'],
-    ['steps:\n  1: { absent: why }', '1:1 BND133 a drawn diagram has no numbered steps'],
-    ['unordered: [[getter, Get Pod]]', '1:22 BND135 "Get Pod" is not drawn after "getter", nor in one loop with it'],
-    ['unordered: [[Get Pod, gotter]]', '1:23 BND121 no arrow "gotter" is drawn'],
-    ['ordered: [[Get Pod, gotter]]', '1:21 BND121 no arrow "gotter" is drawn'],
+    ['loops:\n  Watch: 1+', '2:3 BND126 the diagram has no loop "Watch"'],
+    ['optional: [x]', '1:12 BND126 the diagram has no alt "x"'],
+    ['steps:\n  1: { absent: why }', '1:1 BND133 a sequence diagram has no numbered steps'],
+    [
+      'unordered: [[getter, Get Pod]]',
+      '1:22 BND135 "Get Pod" is neither after "getter" in the diagram nor in a loop with it',
+    ],
+    ['unordered: [[Get Pod, gotter]]', '1:23 BND121 the diagram has no arrow "gotter"'],
+    ['ordered: [[Get Pod, gotter]]', '1:21 BND121 the diagram has no arrow "gotter"'],
     ['ordered: [[getter, getter]]', '1:11 BND125 an arrow cannot come before itself'],
-    ['within: { "gotter .. getter": 1s }', '1:11 BND121 no arrow "gotter" is drawn'],
-    ['guards: { x: true || has(a) }', '1:11 BND126 no operand "x" is drawn'],
-    ['messages:\n  A -> B: { lost: true }', '2:19 BND136 a reply to this call is drawn, so the call was received'],
-    ['messages:\n  B --> A: { retry: 2 }', '2:21 BND137 only a call is tried again'],
-    ['forbid: { x: "A -> B: GET /{y}" }', '1:14 BND123 "y" is no declared parameter'],
+    ['within: { "gotter .. getter": 1s }', '1:11 BND121 the diagram has no arrow "gotter"'],
+    ['guards: { x: true || has(a) }', '1:11 BND126 the diagram has no branch "x"'],
+    [
+      'messages:\n  A -> B: { lost: true }',
+      '2:19 BND136 this call cannot be lost, because the diagram has a reply to it',
+    ],
+    ['messages:\n  B --> A: { retry: 2 }', '2:21 BND137 retry can be used only on a call'],
+    ['forbid: { x: "A -> B: GET /{y}" }', '1:14 BND123 "y" is not a declared parameter'],
   ])('what it cannot mean is told at its place: %j', (binding, diagnostic) => {
     const { told } = compile(LINES.replace('x)', 'z)').replace('/z)', '/x)'), binding);
     expect(told).toContain(diagnostic);
@@ -431,7 +440,7 @@ describe('the term follows the fragments', () => {
   });
 
   test.each([
-    ['break b\nA->>B: x\nend', ['d 3:1 CON101 this break would end a loop that runs for ever beside others']],
+    ['break b\nA->>B: x\nend', ['d 3:1 CON101 this break is in a concurrent loop, which never ends']],
     ['loop inner\nbreak b\nA->>B: x\nend\nend', []],
   ])('a loop that runs for ever is not ended by a break: %j', (inside, told) => {
     const lines = `loop one\n${inside}\nend\nloop two\nA->>B: y\nend`;
@@ -448,7 +457,7 @@ describe('the term follows the fragments', () => {
     const long = (arrows: number) => 'A->>B: x\n'.repeat(arrows);
     expect(compile(long(10_000)).told).toEqual([]);
     expect(compile(long(10_002)).told).toEqual([
-      'd 10002:1 CON115 the diagram has 10002 arrows, and 10000 are the most that can be judged',
+      'd 10002:1 CON115 the diagram has 10002 arrows, and the limit is 10000',
     ]);
   });
 
@@ -459,9 +468,9 @@ describe('the term follows the fragments', () => {
 
   test('a drawing without a message says so', () => {
     expect(compile('participant A\nparticipant B\nA->>B: x', 'messages:\n  x: { absent: never sent }').told).toEqual([
-      'd 2:13 CON107 "d.mmd" holds nothing that a trace could show',
+      'd 2:13 CON107 "d.mmd" has no messages to check',
     ]);
-    expect(compile('Note over A: hi').told).toEqual(['d 2:1 CON107 "d.mmd" holds nothing that a trace could show']);
+    expect(compile('Note over A: hi').told).toEqual(['d 2:1 CON107 "d.mmd" has no messages to check']);
   });
 });
 
@@ -471,10 +480,10 @@ describe('concurrent loops of which none shows whose an iteration is', () => {
 
   test('are warned of', () => {
     expect(compile(lines, key).told).toEqual([
-      '3:13 BND143 no loop of these has a message that is known to show "order": nothing holds between them',
+      '3:13 BND143 no loop here has a message that is known to carry "order", so no order between the loops is checked',
     ]);
     expect(compile(lines, `${key}messages: {make: {when: has(order.id)}}`).told).toEqual([
-      '3:13 BND143 only one loop of these has a message that is known to show "order": nothing holds between them',
+      '3:13 BND143 only one loop here has a message that is known to carry "order", so no order between the loops is checked',
     ]);
   });
 
@@ -500,7 +509,7 @@ test('a bound on a concurrent loop is warned of', () => {
   const key = 'instance: k\nparameters: {k: k}\nmessages: {make: "make {k}", place: "place {k}"}\nconcurrent: [a, b]\n';
   const warned = (loops: string): readonly string[] => compile(lines, `${key}loops: ${loops}`).told;
   expect(warned('{b: 1+}')).toEqual([
-    '5:9 BND144 the loop "b" is concurrent, and so runs for ever: this says nothing of it',
+    '5:9 BND144 the loop "b" is concurrent and never ends, so this setting has no effect',
   ]);
   expect(warned('{b: {times: 2, each: k}}')).toHaveLength(1);
   expect(warned('{b: 0+}')).toEqual([]);
@@ -520,17 +529,22 @@ describe('concurrent loops become one node where the first stands', () => {
       'something between',
       `${loop('a', '1')}A->>B: x\n${loop('b', '2')}`,
       'concurrent: [a, b]',
-      '1:13 BND134 the loop "b" does not stand right after the others',
+      '1:13 BND134 the loop "b" does not directly follow the other concurrent loops',
     ],
     [
       'not siblings',
       `loop a\n${loop('b', '2')}A->>B: 1\nend`,
       'concurrent: [a, b]',
-      '1:13 BND134 the loop "a" does not stand right after the others',
+      '1:13 BND134 the loop "a" does not directly follow the other concurrent loops',
     ],
-    ['unknown', loop('a', '1'), 'concurrent: [a, c]', '1:17 BND126 no loop "c" is drawn'],
+    ['unknown', loop('a', '1'), 'concurrent: [a, c]', '1:17 BND126 the diagram has no loop "c"'],
     ['twice', `${loop('a', '1')}${loop('b', '2')}`, 'concurrent: [a, a]', '1:17 BND125 "a" is listed twice'],
-    ['not one', `${loop('a', '1')}${loop('a', '2')}`, 'concurrent: [a, a]', '1:14 BND125 "a" is drawn 2 times'],
+    [
+      'not one',
+      `${loop('a', '1')}${loop('a', '2')}`,
+      'concurrent: [a, a]',
+      '1:14 BND125 "a" occurs 2 times in the diagram',
+    ],
   ])('%s', (_, lines, binding, diagnostic) => {
     expect(compile(lines, binding).told).toContain(diagnostic);
   });
@@ -565,7 +579,7 @@ describe('what a system never sends, or a trace cannot show', () => {
     expect(kinds(contract)).toEqual(['A->B send']);
     expect(contract.notes).toEqual([
       { kind: 'absent', drawn: 0, reason: 'reads its cache' },
-      { kind: 'absent', drawn: 1, reason: 'it answers a call that is absent: reads its cache' },
+      { kind: 'absent', drawn: 1, reason: 'its call is absent: reads its cache' },
     ]);
   });
 
@@ -618,7 +632,7 @@ describe('what a system never sends, or a trace cannot show', () => {
       [0, 2],
     ]);
     expect(contract.notes).toEqual([
-      { kind: 'unordered', drawn: 0, others: [1, 3, 2], reason: 'drawn before, not promised' },
+      { kind: 'unordered', drawn: 0, others: [1, 3, 2], reason: 'this order is not required' },
       { kind: 'erratum', drawn: 2, reason: 'drawn wrong' },
     ]);
   });
@@ -628,7 +642,7 @@ const CHAIN = 'A->>B: a\nB->>C: b\nC->>D: c\nE->>F: e';
 
 describe('what contradicts the drawing is told', () => {
   const reversed = (what: string): string =>
-    `1:11 BND142 "${what}": the second of the two comes before the first, so this says nothing`;
+    `1:11 BND142 "${what}": the second message always comes before the first, so this limit has no effect`;
   const never = (column: number, [one, other]: readonly [string, string]): string =>
     `1:${column} BND139 "${one}" is drawn before "${other}" and must come before it: it cannot come after it as well`;
 
@@ -667,7 +681,7 @@ test('what is not promised may reach into the next iteration of a loop', () => {
   const lines = 'A->>B: a\nloop l\nB->>C: b\nC->>D: c\nend';
   expect(contractOf(lines, 'unordered: [[c, b]]').unordered).toEqual([[2, 1]]);
   expect(compile(lines, 'unordered: [[c, a]]').told).toEqual([
-    '1:17 BND135 "a" is not drawn after "c", nor in one loop with it',
+    '1:17 BND135 "a" is neither after "c" in the diagram nor in a loop with it',
   ]);
 });
 
@@ -719,9 +733,12 @@ steps:
       ['6:3 BND130 there is no step 12', 'd 2:1 CON106 step 2 has no binding: "It stores."'],
     ],
     [BOUND.replace('while: 1', 'while: 4'), ['7:15 BND132 there is no earlier step 4']],
-    [BOUND.replace('[Worker ->', '[A -> B: x, Worker ->'), ['8:38 BND132 step 4 stands, so one message opens it']],
+    [
+      BOUND.replace('[Worker ->', '[A -> B: x, Worker ->'),
+      ['8:38 BND132 step 4 is a precondition (standing), so it needs exactly one message'],
+    ],
     [`${BOUND}messages:\n  x: y`, ['9:1 BND133 a list of steps has no messages']],
-    [`${BOUND}participants:\n  Kube: y`, ['10:3 BND120 no participant "Kube" is drawn']],
+    [`${BOUND}participants:\n  Kube: y`, ['10:3 BND120 the diagram has no participant "Kube"']],
   ])('a step that cannot be judged is told: %#', (binding, expected) => {
     expect(compile(STEPS, binding).told).toEqual(expected);
   });

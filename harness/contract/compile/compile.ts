@@ -132,8 +132,8 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     findings.inDrawing(beginningOf(diagram), {
       code: 'CON107',
       severity: 'warning',
-      message: `${quoted(diagram.name)} holds nothing that a trace could show`,
-      hint: 'a verdict on it can only be vacuous',
+      message: `${quoted(diagram.name)} has no messages to check`,
+      hint: 'add an observable arrow, or the verdict will always be vacuous',
     });
   return {
     v: 1,
@@ -274,11 +274,11 @@ function traceParticipants(
       const hint = suggest(
         name,
         lifelines.map(({ label }) => label),
-        'drawn participants',
+        'participants',
       );
       findings.atKey(['participants', name], {
         code: 'BND120',
-        message: `no participant ${quoted(name)} is drawn`,
+        message: `the diagram has no participant ${quoted(name)}`,
         hint,
       });
     } else traced.set(index, [selectors].flat().map(selectorOf));
@@ -306,13 +306,13 @@ function pair(diagram: Diagram, drawing: Drawing, choices: FragmentChoices, find
   for (const reply of pairing.ambiguous)
     findings.inDrawing(drawing.arrows[reply]?.at ?? { line: 1, column: 1 }, {
       code: 'CON105',
-      message: 'this reply answers one call on one path and another on another, which is not supported yet',
-      hint: 'draw the reply in each branch, beside its call',
+      message: 'this reply belongs to different calls on different paths, which is not supported',
+      hint: 'draw the reply in each branch, after its call',
     });
   if (pairing.isTooBranched)
     findings.inDrawing(diagram.fragments[0]?.at ?? { line: 1, column: 1 }, {
       code: 'CON104',
-      message: 'there are too many paths on which calls may be open to tell which call each reply answers',
+      message: 'too many paths have open calls, so replies cannot be paired with their calls',
       hint: 'draw each reply in the branch of its call',
     });
   return pairing;
@@ -344,8 +344,8 @@ function termOf(diagram: Diagram, { drawing, choices, steps, plans, messages, ke
   for (const fragment of strays)
     findings.atValue(['concurrent'], {
       code: 'BND134',
-      message: `the loop ${quoted(diagram.fragments[fragment]?.operands[0]?.guard ?? '')} does not stand right after the others`,
-      hint: 'concurrent loops stand side by side in one place, with nothing drawn between them',
+      message: `the loop ${quoted(diagram.fragments[fragment]?.operands[0]?.guard ?? '')} does not directly follow the other concurrent loops`,
+      hint: 'draw concurrent loops one after another, with nothing between them',
     });
   warnOfKeyless(term, messages, key.at(-1), findings);
   return term;
@@ -366,8 +366,8 @@ function warnOfKeyless(
     findings.atValue(['concurrent'], {
       code: 'BND143',
       severity: 'warning',
-      message: `${known.length === 0 ? 'no loop' : 'only one loop'} of these has a message that is known to show ${quoted(key)}: nothing holds between them`,
-      hint: `let a pattern capture it ("... {${key}}"), ask for it with \`when: has(...)\`, or give an \`example\` that the drawing shows`,
+      message: `${known.length === 0 ? 'no loop' : 'only one loop'} here has a message that is known to carry ${quoted(key)}, so no order between the loops is checked`,
+      hint: `capture it in a pattern ("... {${key}}"), require it with \`when: has(...)\`, or give an \`example\` that occurs in the diagram`,
     });
   }
 }
@@ -417,8 +417,8 @@ function bridge(
   if (pairs === null)
     findings.inDrawing(plans[0]?.arrow.at ?? { line: 1, column: 1 }, {
       code: 'CON102',
-      message: 'there are too many unobservable messages to work out which order they keep',
-      hint: 'split the diagram, or say absent where the order does not matter',
+      message: 'there are too many unobservable messages to compute the order that they imply',
+      hint: 'split the diagram, or use absent where the order does not matter',
     });
   return (pairs ?? []).flatMap(([earlier, later]) => messagePairs(plans, [earlier], [later]));
 }
@@ -437,7 +437,7 @@ function standingMessages(steps: readonly ShownStep[], plans: readonly ArrowPlan
   });
 }
 
-const UNORDERED_REASON = 'drawn before, not promised';
+const UNORDERED_REASON = 'this order is not required';
 
 function notesOf(
   plans: readonly ArrowPlan[],

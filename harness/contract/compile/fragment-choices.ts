@@ -20,8 +20,8 @@ export function chooseFragments(diagram: Diagram, content: BindingContent, findi
     const guards = diagram.fragments
       .filter((one) => one.kind === kind)
       .flatMap((one) => one.operands.map(({ guard }) => guard));
-    const hint = suggest(address, guards, `drawn ${kind}`);
-    findings[tell](path, { code: 'BND126', message: `no ${kind} ${quoted(address)} is drawn`, hint });
+    const hint = suggest(address, guards, `${kind} labels`);
+    findings[tell](path, { code: 'BND126', message: `the diagram has no ${kind} ${quoted(address)}`, hint });
     return [];
   };
   for (const [address, binding] of Object.entries(content.loops ?? {})) {
@@ -31,15 +31,15 @@ export function chooseFragments(diagram: Diagram, content: BindingContent, findi
     if (bounds === null)
       findings.atValue(typeof binding === 'object' ? ['loops', address, 'times'] : ['loops', address], {
         code: 'BND105',
-        message: `${quoted(text)} is no range`,
-        hint: 'the first number is the smaller one: 1..5',
+        message: `${quoted(text)} is not a valid range`,
+        hint: 'put the smaller number first: 1..5',
       });
     for (const fragment of find(address, 'loop', 'atKey', ['loops', address]))
       choices.bounds.set(fragment, bounds ?? { min: 0, max: null });
     if (each === undefined) continue;
     if (content.parameters === undefined || !Object.hasOwn(content.parameters, each)) {
       const hint = suggest(each, Object.keys(content.parameters ?? {}), 'parameters');
-      const message = `${quoted(each)} is no declared parameter`;
+      const message = `${quoted(each)} is not a declared parameter`;
       findings.atValue(['loops', address, 'each'], { code: 'BND124', message, hint });
     } else for (const fragment of fragmentsNamed(diagram, 'loop', address)) choices.each.set(fragment, each);
   }
@@ -52,8 +52,10 @@ export function chooseFragments(diagram: Diagram, content: BindingContent, findi
       findings.atValue(path, {
         code: 'BND125',
         message:
-          found.length > 1 ? `${quoted(address)} is drawn ${found.length} times` : `${quoted(address)} is listed twice`,
-        hint: 'name every loop once, by enough of its text',
+          found.length > 1
+            ? `${quoted(address)} occurs ${found.length} times in the diagram`
+            : `${quoted(address)} is listed twice`,
+        hint: 'list each loop once, with enough of its label to identify it',
       });
     for (const fragment of found) choices.concurrent.add(fragment);
   }
@@ -75,8 +77,8 @@ export function chooseFragments(diagram: Diagram, content: BindingContent, findi
     findings.atKey(['loops', address], {
       code: 'BND144',
       severity: 'warning',
-      message: `the loop ${quoted(address)} is concurrent, and so runs for ever: this says nothing of it`,
-      hint: 'leave this out, or the loop out of `concurrent`',
+      message: `the loop ${quoted(address)} is concurrent and never ends, so this setting has no effect`,
+      hint: 'remove this setting, or remove the loop from `concurrent`',
     });
   }
   return choices;
@@ -96,10 +98,14 @@ function guardsOf(diagram: Diagram, content: BindingContent, findings: Findings)
     const hint = suggest(
       address,
       operands.map(({ guard }) => guard).filter((guard) => guard !== ''),
-      'drawn guards',
+      'branch labels',
     );
     if (found.length === 0)
-      findings.atKey(['guards', address], { code: 'BND126', message: `no operand ${quoted(address)} is drawn`, hint });
+      findings.atKey(['guards', address], {
+        code: 'BND126',
+        message: `the diagram has no branch ${quoted(address)}`,
+        hint,
+      });
     return found.map(({ guard, fragment, operand }) => ({ text: guard, when, fragment, operand }));
   });
 }

@@ -23,7 +23,7 @@ export function instanceKey(
     if (parameters.get(name) === undefined)
       findings.atValue(typeof instance === 'string' ? ['instance'] : ['instance', position], {
         code: 'BND124',
-        message: `${quoted(name)} is no declared parameter`,
+        message: `${quoted(name)} is not a declared parameter`,
         hint: /^trace[_.-]?id$/iu.test(name)
           ? 'to check each trace separately, write instance: traceId'
           : suggest(

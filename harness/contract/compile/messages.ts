@@ -145,7 +145,7 @@ export function patternMatch(
         parameters.list.map((parameter) => parameter.name),
         'parameters',
       )}${pattern.kind === 'template' ? '; * is any one segment' : ''}`;
-      findings.atValue(path, { code: 'BND123', message: `${quoted(name)} is no declared parameter`, hint });
+      findings.atValue(path, { code: 'BND123', message: `${quoted(name)} is not a declared parameter`, hint });
     }
   return {
     ...(pattern?.kind === 'template' ? { template: pattern.template } : {}),
@@ -184,11 +184,15 @@ function insideMessage(plan: ArrowPlan, address: string, sources: MessageSources
   const [arrow] = arrows;
   const message = arrow === undefined ? undefined : lastMessage(plans[arrow]);
   if (arrow === undefined) {
-    const hint = suggest(address, addresses.all, 'drawn');
-    findings.atValue(path, { code: 'BND121', message: `no arrow ${quoted(address)} is drawn`, hint });
+    const hint = suggest(address, addresses.all, 'arrows');
+    findings.atValue(path, { code: 'BND121', message: `the diagram has no arrow ${quoted(address)}`, hint });
   } else if (arrows.length > 1) {
-    const hint = 'write From -> To: text, so that one arrow is left';
-    findings.atValue(path, { code: 'BND125', message: `${quoted(address)} is drawn ${arrows.length} times`, hint });
+    const hint = 'select one arrow with From -> To: text';
+    findings.atValue(path, {
+      code: 'BND125',
+      message: `${quoted(address)} occurs ${arrows.length} times in the diagram`,
+      hint,
+    });
   } else if (message === undefined || arrow === plan.arrow.index) {
     const why = message === undefined ? `is ${plans[arrow]?.omitted?.kind ?? 'absent'}` : 'is this arrow itself';
     const hint = 'name the message that really causes it, or write inside: false';

@@ -18,8 +18,10 @@ export function refuseForeignKeys(diagram: Diagram, content: BindingContent, fin
     if (content[key] !== undefined)
       findings.atKey([key], {
         code: 'BND133',
-        message: isSteps ? `a list of steps has no ${key}` : 'a drawn diagram has no numbered steps',
-        hint: isSteps ? 'under steps: number: [From -> To: pattern]' : 'under messages: drawn text: pattern',
+        message: isSteps ? `a list of steps has no ${key}` : 'a sequence diagram has no numbered steps',
+        hint: isSteps
+          ? 'use steps, with entries such as 1: [From -> To: pattern]'
+          : 'use messages, with entries such as label: pattern',
       });
 }
 
@@ -35,8 +37,8 @@ export function refuseBreaks(diagram: Diagram, concurrent: ReadonlySet<number>, 
       if (fragment.kind === 'break' && next.isEndless)
         findings.inDrawing(fragment.at, {
           code: 'CON101',
-          message: 'this break would end a loop that runs for ever beside others',
-          hint: 'draw it as opt if only the iteration ends, or take the loop out of concurrent',
+          message: 'this break is in a concurrent loop, which never ends',
+          hint: 'use opt if only the iteration ends, or remove the loop from concurrent',
         });
       const ends = fragment.kind === 'loop' || fragment.kind === 'par' || fragment.kind === 'par_over';
       const isEndless = concurrent.has(item.fragment) || (next.isEndless && !ends);
@@ -61,7 +63,7 @@ export function refuseLength({ arrows }: Drawing, findings: Findings): void {
   if (beyond !== undefined)
     findings.inDrawing(beyond.at, {
       code: 'CON115',
-      message: `the diagram has ${arrows.length} arrows, and ${ARROWS_MAX} are the most that can be judged`,
+      message: `the diagram has ${arrows.length} arrows, and the limit is ${ARROWS_MAX}`,
       hint: 'split the diagram',
     });
 }

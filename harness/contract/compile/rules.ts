@@ -36,9 +36,13 @@ export function timedArrows(
   return Object.entries(content.within ?? {}).map(([key, duration]) => {
     const [from, to] = key.split(' .. ').map((address) => {
       const found = addresses.find(address);
-      const hint = suggest(address, addresses.all, 'drawn');
+      const hint = suggest(address, addresses.all, 'arrows');
       if (found === null)
-        findings.atKey(['within', key], { code: 'BND121', message: `no arrow ${quoted(address)} is drawn`, hint });
+        findings.atKey(['within', key], {
+          code: 'BND121',
+          message: `the diagram has no arrow ${quoted(address)}`,
+          hint,
+        });
       return found?.arrows ?? [];
     });
     const arrows = { from: from ?? [], to: to ?? [] };
@@ -51,8 +55,8 @@ export function timedArrows(
       findings.atKey(['within', key], {
         code: 'BND142',
         severity: 'warning',
-        message: `${quoted(key)}: the second of the two comes before the first, so this says nothing`,
-        hint: `the earlier one stands first: ${quoted(key.split(' .. ').toReversed().join(' .. '))}`,
+        message: `${quoted(key)}: the second message always comes before the first, so this limit has no effect`,
+        hint: `put the earlier message first: ${quoted(key.split(' .. ').toReversed().join(' .. '))}`,
       });
     return { ...arrows, text: key, maxMs: millisecondsOf(duration), perIteration: shareLoop(arrows, drawing, diagram) };
   });

@@ -126,9 +126,9 @@ const NEXT_WORDS: Readonly<Record<DrawnFragment['kind'], string>> = {
   alt: 'or',
   opt: 'or',
   loop: 'then',
-  par: 'and beside that, in any order',
-  par_over: 'and beside that, in any order',
-  critical: 'or only a part of it, and then',
+  par: 'and concurrently',
+  par_over: 'and concurrently',
+  critical: 'or, after a part of it',
   break: 'then',
   rect: 'then',
   group: 'then',
@@ -146,18 +146,18 @@ function firstWords(
     case 'opt':
       return 'may be left out';
     case 'loop': {
-      if (isConcurrent) return 'again and again, beside the other loops';
+      if (isConcurrent) return 'repeatedly, concurrent with the other loops';
       const { min, max, each } = node?.kind === 'loop' ? node : { min: 0, max: null, each: undefined };
       const times = timesText(min, max);
-      return each === undefined ? times : `for each ${clean(each)} by itself, ${times}`;
+      return each === undefined ? times : `for each ${clean(each)} separately, ${times}`;
     }
     case 'par':
     case 'par_over':
-      return operands < 2 ? 'in the order drawn' : 'in any order beside each other';
+      return operands < 2 ? 'in the order drawn' : 'concurrently';
     case 'critical':
-      return 'without anything between that is not part of it';
+      return 'without interruption';
     case 'break':
-      return 'may happen, and then what is around it is over';
+      return 'optionally, ending the enclosing fragment';
     case 'rect':
     case 'group':
     case 'ref':

@@ -1,6 +1,7 @@
 import { overtakenPairs } from '../ordering/overtaking.ts';
 import { printWords } from '../patterns/label-words.ts';
 import { foldName } from '../patterns/names.ts';
+import { printStatusRule } from '../patterns/status-rule.ts';
 import { printTemplate } from '../patterns/template.ts';
 import type {
   Contract,
@@ -31,16 +32,15 @@ export function explainContract(contract: Contract): string {
     ['instance', instanceLines(contract)],
     ['messages', drawnLines(contract)],
     ['order', orderLines(contract)],
-    ['where drawing and system differ', contract.notes.map((note) => noteLine(contract, note))],
-    ['side by side', concurrentLines(contract)],
-    ['beside the order', ruleLines(contract)],
-    ['drawn one after the other, but not enforced', unorderedNeighbours(contract)],
-    ['branches that begin alike', indistinctBranches(contract)],
-    ['loops without a brake', runawayLoops(contract)],
+    ['declared differences', contract.notes.map((note) => noteLine(contract, note))],
+    ['concurrent loops', concurrentLines(contract)],
+    ['other rules', ruleLines(contract)],
+    ['adjacent arrows whose order is not checked', unorderedNeighbours(contract)],
+    ['branches with the same first message', indistinctBranches(contract)],
+    ['loops without back pressure', runawayLoops(contract)],
     ['guessed', [...guessedPlaceholders(contract), ...loopsForEach(contract)]],
   ];
-  const source =
-    binding === null ? 'without a binding: only what the drawing itself says' : `bound by ${clean(binding)}`;
+  const source = binding === null ? 'without a binding' : `bound by ${clean(binding)}`;
   return [
     `${clean(spec.name)} (${clean(spec.file)}), ${source}`,
     ...sections
@@ -58,21 +58,25 @@ const participantLine = ({ id, label, traced }: Lifeline): string => {
 const selectorText = ({ name, when }: Selector): string =>
   when === undefined ? clean(name) : `${clean(name)} when ${clean(when)}`;
 
-function instanceLines({ key, parameters, only, closed }: Contract): string[] {
+function instanceLines({ key, parameters, only, closed, binding, entryStatus }: Contract): string[] {
   const lines = parameters.map(({ name, example, from, guessed }) => {
     const drawn = example === undefined ? '' : `, drawn as ${clean(example)}`;
-    const found = from === undefined ? ', found where a pattern captures it' : `, found by ${clean(from)}`;
-    return `${clean(name)}${drawn}${found}${guessed ? ' (guessed from the drawing; no binding declares it)' : ''}`;
+    const found = from === undefined ? ', captured by a pattern' : `, read from ${clean(from)}`;
+    return `${clean(name)}${drawn}${found}${guessed ? ' (guessed from the diagram)' : ''}`;
   });
   const named =
     key.length === 0
-      ? 'no parameter: one instance, or one per trace id'
+      ? 'no key: one instance per trace ID, or a single instance without trace IDs'
       : `one instance per ${key.map(clean).join(', ')}`;
   return [
     ...lines,
     named,
-    ...(only === undefined ? [] : [`events are outside the contract unless ${clean(only)}`]),
-    ...(closed ? ['closed: an event between drawn participants that matches nothing is a violation'] : []),
+    ...(binding === null && key.length > 0
+      ? ['if the diagram is one request and events have trace IDs, the trace ID is used instead']
+      : []),
+    ...(entryStatus === undefined ? [] : [`requests are ignored unless they return ${statusText(entryStatus)}`]),
+    ...(only === undefined ? [] : [`events are ignored unless ${clean(only)}`]),
+    ...(closed ? ['closed: an unmatched event between participants of the diagram is a violation'] : []),
   ];
 }
 
@@ -100,24 +104,29 @@ function ruleLines(contract: Contract): string[] {
     [...new Set(messages.map((message) => lineName(contract, message)))].join(', ');
   const retried = contract.messages.filter(({ retry, entry }) => retry !== undefined && entry === undefined);
   return [
-    ...guards.map(({ text, when }) => `"${clean(text)}" is entered only by an event of which ${clean(when)}`),
+    ...guards.map(({ text, when }) => `"${clean(text)}" requires that its first event satisfies ${clean(when)}`),
     ...nodesOf(contract.term).flatMap((node) =>
       node.kind === 'loop' && node.each !== undefined
-        ? [`the loop of ${linesOf(messagesIn(node).slice(0, 1))} goes round for each ${clean(node.each)} by itself`]
+        ? [`the loop of ${linesOf(messagesIn(node).slice(0, 1))} iterates separately for each ${clean(node.each)}`]
         : [],
     ),
     ...timings.map(({ from, to, maxMs }) => `${linesOf(to)} comes within ${maxMs} ms after ${linesOf(from)}`),
     ...forbidden.map(({ name, ...pattern }) => `"${clean(name)}" must never occur: ${patternText(contract, pattern)}`),
-    ...(contract.ends === undefined ? [] : [`an instance is over at ${patternText(contract, contract.ends)}`]),
+    ...(contract.ends === undefined ? [] : [`an instance ends at ${patternText(contract, contract.ends)}`]),
     ...exceptionLines(contract, (pattern) => patternText(contract, pattern)),
-    ...(contract.runs === 'once' ? ['an instance goes through the drawing only once'] : []),
+    ...(contract.runs === 'once' ? ['an instance runs through the diagram only once'] : []),
     ...(contract.errors === 'violate'
-      ? ['a call that is answered by an error violates, where no reply is drawn, or one that names no status']
+      ? ['an error reply is a violation if its reply arrow is missing or names no status']
       : []),
+    ...(contract.unawaited === undefined
+      ? []
+      : [
+          `replying while a call without a reply arrow is open is ${contract.unawaited === 'allow' ? 'allowed' : 'a violation'}`,
+        ]),
     ...(contract.exclusive === true ? ['no two instances are in one critical fragment at the same time'] : []),
     ...retried.map(({ index, retry }) => {
       const statuses = retry?.on.join(', ') ?? '';
-      return `${linesOf([index])} may be tried again ${retry?.max ?? 0} times, unanswered or answered by ${statuses}`;
+      return `${linesOf([index])} may be retried ${retry?.max ?? 0} times, after no reply or status ${statuses}`;
     }),
     ...lifetimes.map(({ lifeline, created, destroyed }) => {
       const name = clean(lifelines[lifeline]?.label ?? '');
@@ -126,9 +135,11 @@ function ruleLines(contract: Contract): string[] {
     }),
     ...inlined.map(
       ({ text, name, from, arrows, ...at }) =>
-        `${placeName(contract, at)} refers to ${clean(text)}: ${clean(name)} (${clean(from)}) stands there, ${arrows} arrows; what binds them is this binding`,
+        `${placeName(contract, at)} refers to ${clean(text)}: ${clean(name)} (${clean(from)}) is included, ${arrows} arrows; this binding applies to them`,
     ),
-    ...gaps.map(({ text, ...at }) => `${placeName(contract, at)} refers to ${clean(text)}: anything may happen there`),
+    ...gaps.map(
+      ({ text, ...at }) => `${placeName(contract, at)} refers to ${clean(text)}: not among the specs, so not checked`,
+    ),
   ];
 }
 
@@ -177,14 +188,14 @@ function matcherTexts(contract: Contract, match: Matcher): string[] {
   }
   if (match.inside.kind === 'message') texts.push(`caused by ${lineName(contract, match.inside.message)}`);
   if (match.inside.kind === 'caller' && match.inside.call !== null)
-    texts.push(`while serving ${lineName(contract, match.inside.call)}`);
+    texts.push(`nested in ${lineName(contract, match.inside.call)}`);
   return texts;
 }
 
 function statusText(rule: StatusRule): string {
   switch (rule.kind) {
     case 'exact':
-      return `status ${rule.status}`;
+      return `status ${printStatusRule(rule)}`;
     case 'class':
       return `status ${rule.hundreds}xx`;
     case 'success':
@@ -196,10 +207,9 @@ function statusText(rule: StatusRule): string {
 }
 
 const ORDERS = {
-  strict: 'strict: every message waits for all that is drawn before it',
-  lifeline:
-    'lifeline: on each participant, messages come in the order drawn, within what alternatives and repetitions allow; nothing else is ordered',
-  causal: 'causal: a participant waits only for what it must have learnt before it acts',
+  strict: 'strict: every message must follow all messages above it',
+  lifeline: 'lifeline: each participant sends and receives in the order of its lifeline; nothing else is ordered',
+  causal: 'causal: a participant must receive the messages above a send before making it',
 } as const;
 
 function orderLines(contract: Contract): string[] {
@@ -209,8 +219,8 @@ function orderLines(contract: Contract): string[] {
   const ordered = [...new Set((contract.ordered ?? []).map(pairText))];
   return [
     ORDERS[contract.order],
-    ...bridged.map((pair) => `${pair}, through a message that this trace cannot show`),
-    ...ordered.map((pair) => `${pair}, promised by the binding`),
+    ...bridged.map((pair) => `${pair}, implied by an unobservable message`),
+    ...ordered.map((pair) => `${pair}, required by the binding`),
     ...overtakingLines(contract),
   ];
 }
@@ -221,11 +231,11 @@ function overtakingLines(contract: Contract): string[] {
     const [first, second] = [lineName(contract, one), lineName(contract, other)];
     return isOvertaken
       ? `${second} overtakes ${first}: it is sent later and received earlier`
-      : `${first} is still on its way when ${second} is sent`;
+      : `${first} is still in flight when ${second} is sent`;
   });
   return lines.length === 0
     ? []
-    : [...new Set(lines), 'a trace that shows a message at one instant cannot show that it is overtaken'];
+    : [...new Set(lines), 'an overtaken message needs both seq and receivedSeq in the trace'];
 }
 
 function noteLine(contract: Contract, note: ContractNote): string {
@@ -244,6 +254,6 @@ function concurrentLines(contract: Contract): string[] {
       const lines = messagesIn(loop).map((message) => lineOf(contract, message));
       return `lines ${lines.at(0) ?? 0}-${lines.at(-1) ?? 0}`;
     });
-    return [`the loops in ${spans.join(', ')} run for ever; between them only causality orders`];
+    return [`the loops in ${spans.join(', ')} never end; only causal order is checked between them`];
   });
 }

@@ -25,7 +25,7 @@ function section(title: string, { lines, binding = '', order }: Drawn): readonly
 }
 
 describe('neighbours that nothing orders', () => {
-  const title = 'drawn one after the other, but not enforced';
+  const title = 'adjacent arrows whose order is not checked';
 
   test('are named with their lines, once', () => {
     expect(section(title, { lines: ['A->>B: p', 'C->>D: q', 'A->>C: r'] })).toEqual([
@@ -54,19 +54,19 @@ describe('neighbours that nothing orders', () => {
 });
 
 describe('branches that begin alike', () => {
-  const title = 'branches that begin alike';
+  const title = 'branches with the same first message';
 
   test('for a receiver that does not choose are told', () => {
     const lines = ['alt x', 'A->>B: go', 'B->>C: work', 'else y', 'A->>B: stop', 'B->>C: work', 'C->>A: undo', 'end'];
     expect(section(title, { lines })).toEqual([
-      'line 4 and line 7: C receives the same first message in these branches, so it cannot tell from it which one was taken',
+      'line 4 and line 7: C receives the same first message in these branches, so that message does not identify the branch',
     ]);
   });
 
   test('for a sender that was told nothing before are told', () => {
     const lines = ['alt x', 'A->>B: p', 'C->>D: q', 'D->>A: r', 'else y', 'A->>B: s', 'C->>D: q', 'end'];
     expect(section(title, { lines })).toContain(
-      'line 4 and line 8: C sends the same first message in these branches, so it cannot tell from it which one was taken',
+      'line 4 and line 8: C sends the same first message in these branches, so that message does not identify the branch',
     );
   });
 
@@ -80,20 +80,20 @@ describe('branches that begin alike', () => {
 });
 
 describe('loops in which somebody may run ahead', () => {
-  const title = 'loops without a brake';
+  const title = 'loops without back pressure';
 
   test.each([
     [
       'a sender of whom nobody asks anything',
       ['loop x', 'A->>B: p', 'end'],
-      ['loop in line 3: A may run ahead of B without bound, since nothing in it makes the one wait for the other'],
+      ['loop in line 3: A may run ahead of B without limit, because no message in the loop makes it wait'],
     ],
     [
       'two pairs that do not know each other',
       ['loop x', 'A->>B: p', 'B-->>A: ok', 'C->>D: q', 'D-->>C: ok', 'end'],
       ['A', 'B', 'C', 'D'].map(
         (ahead) =>
-          `loop in lines 3-6: ${ahead} may run ahead of ${'AB'.includes(ahead) ? 'C and D' : 'A and B'} without bound, since nothing in it makes the one wait for the other`,
+          `loop in lines 3-6: ${ahead} may run ahead of ${'AB'.includes(ahead) ? 'C and D' : 'A and B'} without limit, because no message in the loop makes it wait`,
       ),
     ],
     ['nobody where each waits for an answer', ['loop x', 'A->>B: p', 'B-->>A: ok', 'end'], []],
@@ -112,7 +112,7 @@ describe('loops in which somebody may run ahead', () => {
 describe('what is guessed', () => {
   test('a placeholder is named with its lines, and the line that declares it', () => {
     expect(section('guessed', { lines: ['A->>B: GET /pods/my-pod-xxx', 'A->>B: DELETE /pods/my-pod-xxx'] })).toEqual([
-      'line 2 and line 3: "my-pod-xxx" is read as any value, by its looks; to say what it is, declare it: parameters: { my-pod: { example: "my-pod-xxx", from: attribute } }',
+      'line 2 and line 3: "my-pod-xxx" looks like a placeholder and matches any value; to read it from an attribute, declare it: parameters: { my-pod: { example: "my-pod-xxx", from: attribute } }',
     ]);
   });
 
@@ -121,7 +121,7 @@ describe('what is guessed', () => {
 
   test('a loop that makes something with a name of its own is proposed for each', () => {
     expect(section('guessed', { lines, binding: `${declared}instance: set\n` })).toEqual([
-      'line 4: each iteration of this loop seems to make another pod; if they need not wait for each other, say so under loops, each: pod',
+      'line 4: each iteration of this loop seems to create another pod; if iterations may overlap, add under loops, each: pod',
     ]);
   });
 

@@ -68,7 +68,7 @@ export function indistinctBranches(contract: Contract): readonly string[] {
       return groupBy(alike, lifeline).map((group) => {
         const lines = group.map((branch) => lineName(contract, branch.firsts.get(lifeline)?.message ?? -1));
         const verb = group[0]?.firsts.get(lifeline)?.isSent === true ? 'sends' : 'receives';
-        return `${listed(lines)}: ${clean(label)} ${verb} the same first message in these branches, so it cannot tell from it which one was taken`;
+        return `${listed(lines)}: ${clean(label)} ${verb} the same first message in these branches, so that message does not identify the branch`;
       });
     });
   });
@@ -129,7 +129,7 @@ export function runawayLoops(contract: Contract): readonly string[] {
     const where = first === last ? `line ${first}` : `lines ${first}-${last}`;
     return aheadOf(messages).map(([ahead, behind]) => {
       const names = behind.map((lifeline) => clean(contract.lifelines[lifeline]?.label ?? ''));
-      return `loop in ${where}: ${clean(contract.lifelines[ahead]?.label ?? '')} may run ahead of ${listed(names)} without bound, since nothing in it makes the one wait for the other`;
+      return `loop in ${where}: ${clean(contract.lifelines[ahead]?.label ?? '')} may run ahead of ${listed(names)} without limit, because no message in the loop makes it wait`;
     });
   });
   return told(sentences);
@@ -172,7 +172,7 @@ export function guessedPlaceholders(contract: Contract): readonly string[] {
       if (!guessed || example === undefined) return [];
       const lines = drawn.filter(({ text }) => text.includes(example)).map((arrow) => placeName(contract, arrow));
       return [
-        `${listed(lines)}: "${clean(example)}" is read as any value, by its looks; to say what it is, declare it: parameters: { ${clean(name)}: { example: ${JSON.stringify(clean(example))}, from: attribute } }`,
+        `${listed(lines)}: "${clean(example)}" looks like a placeholder and matches any value; to read it from an attribute, declare it: parameters: { ${clean(name)}: { example: ${JSON.stringify(clean(example))}, from: attribute } }`,
       ];
     }),
   );
@@ -197,7 +197,7 @@ export function loopsForEach(contract: Contract): readonly string[] {
       // Of loops within loops the innermost is the one that makes it; it comes last.
       sentences.set(
         created.index,
-        `${lineName(contract, created.index)}: each iteration of this loop seems to make another ${name}; if they need not wait for each other, say so under loops, each: ${name}`,
+        `${lineName(contract, created.index)}: each iteration of this loop seems to create another ${name}; if iterations may overlap, add under loops, each: ${name}`,
       );
     }
   }

@@ -26,8 +26,8 @@ export function orderedArrows(
       if (found === null)
         findings.atValue(['ordered', position, place], {
           code: 'BND121',
-          message: `no arrow ${quoted(address)} is drawn`,
-          hint: suggest(address, addresses.all, 'drawn'),
+          message: `the diagram has no arrow ${quoted(address)}`,
+          hint: suggest(address, addresses.all, 'arrows'),
         });
       return found?.arrows ?? [];
     });
@@ -36,13 +36,13 @@ export function orderedArrows(
       findings.atValue(['ordered', position], {
         code: 'BND125',
         message: 'an arrow cannot come before itself',
-        hint: 'two addresses of the list find the same arrow: write From -> To: text',
+        hint: 'two entries of the list select the same arrow: write From -> To: text',
       });
     if (pairs.some(([earlier, later]) => overtaken.get(earlier)?.has(later) === true))
       findings.atValue(['ordered', position], {
         code: 'BND139',
-        message: 'an arrow of this list is drawn as still on its way when one after it is sent',
-        hint: 'nothing can be received before that and after it: take the entry out, or let the two go (unordered)',
+        message: 'in the diagram, an arrow of this list is still in flight when a later one is sent',
+        hint: 'remove the entry, or list the two arrows under unordered',
       });
     for (const [index, laters] of places.slice(1).entries()) {
       const asked = pairsOf(places[index] ?? [], laters).filter(([earlier, later]) => earlier !== later);
@@ -54,8 +54,8 @@ export function orderedArrows(
         continue;
       findings.atValue(['ordered', position, index + 1], {
         code: 'BND139',
-        message: `${quoted(entry[index + 1] ?? '')} is drawn before ${quoted(entry[index] ?? '')} and must come before it: it cannot come after it as well`,
-        hint: 'the first of the list is the one that comes first; if the drawing is wrong here, redraw it, or let the two go (unordered)',
+        message: `the diagram requires ${quoted(entry[index + 1] ?? '')} before ${quoted(entry[index] ?? '')}, which contradicts this entry`,
+        hint: 'list the earlier message first; if the diagram is wrong, correct it or list the two arrows under unordered',
       });
     }
     return pairs.filter(([earlier, later]) => earlier !== later);

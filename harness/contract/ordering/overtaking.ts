@@ -12,14 +12,14 @@ export function refuseOvertaking(diagram: Diagram, plans: readonly ArrowPlan[], 
     findings.inDrawing(diagram.messages[message]?.at ?? { line: 1, column: 1 }, {
       code: 'CON114',
       message: `${quoted(diagram.messages[message]?.text ?? '')}: ${text}`,
-      hint: 'a message can be overtaken by others that are drawn between its sending and its receipt, in one compartment',
+      hint: 'draw the receipt below the send, in the same branch of the same fragment',
     });
   for (const arrow of lateArrows(diagram)) {
     const plan = plans[arrow];
     if (plan?.bound == null || (plan.count <= 1 && plan.times === null)) continue;
     findings.atKey([...plan.bound.path, plan.times === null ? 'fold' : 'times'], {
       code: 'BND138',
-      message: `${quoted(plan.arrow.text)} is drawn as overtaken by others, so it is one message, and comes once`,
+      message: `${quoted(plan.arrow.text)} is overtaken by other messages, so it cannot use fold or times`,
       hint: 'bind it to the one message that the others overtake',
     });
   }

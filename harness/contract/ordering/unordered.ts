@@ -49,11 +49,11 @@ export function unorderedArrows(
   return (content.unordered ?? []).flatMap((entry, position) => {
     const [first = [], ...rest] = entry.map((address, place) => {
       const found = addresses.find(address);
-      const hint = suggest(address, addresses.all, 'drawn');
+      const hint = suggest(address, addresses.all, 'arrows');
       if (found === null)
         findings.atValue(['unordered', position, place], {
           code: 'BND121',
-          message: `no arrow ${quoted(address)} is drawn`,
+          message: `the diagram has no arrow ${quoted(address)}`,
           hint,
         });
       return found?.arrows ?? [];
@@ -66,8 +66,8 @@ export function unorderedArrows(
       )
         findings.atValue(['unordered', position, place + 1], {
           code: 'BND135',
-          message: `${quoted(entry[place + 1] ?? '')} is not drawn after ${quoted(entry[0] ?? '')}, nor in one loop with it`,
-          hint: 'the first of the list is the one that is drawn earlier',
+          message: `${quoted(entry[place + 1] ?? '')} is neither after ${quoted(entry[0] ?? '')} in the diagram nor in a loop with it`,
+          hint: 'list the earlier arrow first',
         });
     const all = rest.flat().filter((other) => plans[other] !== undefined);
     return first

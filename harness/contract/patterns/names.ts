@@ -53,7 +53,7 @@ export function mistypedFrom(name: string, candidates: readonly string[]): strin
 export function suggest(name: string, candidates: readonly string[], what: string): string {
   const near = closest(name, candidates);
   if (near !== undefined) return `did you mean ${quoted(near)}?`;
-  if (candidates.length === 0) return `there is no ${what}`;
+  if (candidates.length === 0) return `there are no ${what}`;
   const listed = candidates.slice(0, 8).map(quoted).join(', ');
   return `${what}: ${listed}${candidates.length > 8 ? ', …' : ''}`;
 }

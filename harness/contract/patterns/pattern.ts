@@ -34,6 +34,6 @@ export function readPattern(text: string): Pattern {
 export function conditionError(cel: string): { readonly error: string; readonly offset: number } | null {
   const compiled = compileExpression(cel);
   if ('error' in compiled) return compiled;
-  if (!compiled.isCondition) return { error: 'this is a value, not a condition that can be true', offset: 0 };
+  if (!compiled.isCondition) return { error: 'this is a value, not a condition', offset: 0 };
   return null;
 }
