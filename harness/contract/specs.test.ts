@@ -98,9 +98,13 @@ describe('a contract is explained in words', () => {
     [
       'complicate',
       complicate,
-      '        line 29  Persist Pod object (PUT /registry/pods/default/my-pod-xxx): ApiServer -> Etcd, call, PUT /registry/pods/default/{pod}, nested in line 28',
+      '        line 29  Persist Pod object (PUT /registry/pods/default/my-pod-xxx): ApiServer -> Etcd, call, PUT /registry/pods/{namespace}/{pod}, when !has(k8s.deletion.started), nested in line 28',
     ],
-    ['complicate', complicate, '  line 51  erratum  return status object (200 OK): pods/binding answers 201'],
+    [
+      'complicate',
+      complicate,
+      '  line 51  erratum  return status object (200 OK): pods/binding replies 201, or 404 if the pod was deleted',
+    ],
     [
       'complicate',
       complicate,
@@ -125,7 +129,7 @@ describe('a contract is explained in words', () => {
     if (diagram === undefined) throw new Error('a diagram');
     const text = explainContract(compileContract(diagram, []).value);
     expect(text).toContain('without a binding');
-    expect(text).toContain('my-pod, drawn as my-pod-xxx, captured by a pattern (guessed from the drawing');
+    expect(text).toContain('my-pod, drawn as my-pod-xxx, captured by a pattern (guessed from the diagram');
     expect(text).toContain('line 2 (PUT /pods/my-pod-xxx) and line 3 (other): either may come first');
   });
 

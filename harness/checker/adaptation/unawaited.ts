@@ -41,9 +41,14 @@ export function findUnawaited(
   if (calls.length === 0) return [];
   const replyOf = new Map([...callsOfReplies(events)].map(([reply, call]) => [call, reply]));
   const byIndex = new Map(matched.map((event) => [event.index, event]));
+  const enclosing = enclosingCalls(
+    matched,
+    new Set(calls.filter(({ call, index }) => call === undefined && replyOf.has(index))),
+    replyOf,
+  );
   return calls.flatMap((call): Unawaited[] => {
     const result = events[replyOf.get(call.index) ?? -1]?.event;
-    const reply = byIndex.get(replyOf.get(call.call ?? enclosingCall(call, byIndex, replyOf)) ?? -1);
+    const reply = byIndex.get(replyOf.get(call.call ?? enclosing.get(call.index) ?? -1) ?? -1);
     if (
       result === undefined ||
       reply === undefined ||
@@ -57,22 +62,31 @@ export function findUnawaited(
   });
 }
 
-/** How many events back the enclosing call of an event without a parent is looked for. */
-const LOOKBACK_MAX = 200;
-
-/** Without `parent`: the one open call to the sender that agrees in trace ID and values, or -1. */
-function enclosingCall(
-  { index, sourced: { event }, values }: LabelledEvent,
-  matched: ReadonlyMap<number, LabelledEvent>,
+/** For events without `parent`: the one open call to the sender that agrees in trace ID and values, by event index. */
+function enclosingCalls(
+  matched: readonly LabelledEvent[],
+  wanted: ReadonlySet<LabelledEvent>,
   replyOf: ReadonlyMap<number, number>,
-): number {
-  const open: number[] = [];
-  for (let at = Math.max(0, index - LOOKBACK_MAX); at < index; at++) {
-    const other = (replyOf.get(at) ?? -1) > index ? matched.get(at) : undefined;
-    if (other?.sourced.event.to !== event.from || other.sourced.event.traceId !== event.traceId) continue;
-    if ([...values].every(([name, value]) => (other.values.get(name) ?? value) === value)) open.push(at);
+): ReadonlyMap<number, number> {
+  const found = new Map<number, number>();
+  const open = new Map<string, LabelledEvent[]>();
+  for (const current of wanted.size === 0 ? [] : matched) {
+    const { index, values, sourced } = current;
+    const { from, to, traceId = '' } = sourced.event;
+    if (wanted.has(current)) {
+      const calls = (open.get(`${traceId} ${from}`) ?? []).filter((call) => (replyOf.get(call.index) ?? -1) > index);
+      open.set(`${traceId} ${from}`, calls);
+      const [only, another] = calls.filter((call) =>
+        [...values].every(([name, value]) => (call.values.get(name) ?? value) === value),
+      );
+      if (only !== undefined && another === undefined) found.set(index, only.index);
+    }
+    if (!replyOf.has(index)) continue;
+    const received = open.get(`${traceId} ${to}`) ?? [];
+    received.push(current);
+    open.set(`${traceId} ${to}`, received);
   }
-  return open.length === 1 ? (open[0] ?? -1) : -1;
+  return found;
 }
 
 function isSentBeforeReceipt(reply: TraceEvent, result: TraceEvent): boolean {

@@ -15,6 +15,8 @@ export interface Status {
   readonly http?: number | undefined;
   readonly grpc?: number | undefined;
   readonly failed: boolean;
+  /** The trace states a success in words, such as `OK`, which rules out every gRPC error. */
+  readonly isStatedOk?: true;
 }
 
 /** Every attribute that can affect the status of an event. */
@@ -64,7 +66,7 @@ function statusOfText(text: string): Status | undefined {
   const grpc = grpcStatusOf({ 'rpc.status_code': text });
   if (grpc !== undefined && grpc > 0) return withCodes(GRPC_ERRORS.get(grpc)?.http?.[0], grpc);
   const kind = readStatusRule(text.replaceAll('_', ' '))?.kind;
-  if (kind === 'success') return { failed: false };
+  if (kind === 'success') return { failed: false, isStatedOk: true };
   const http = statusOfPhrase(text);
   if (http !== undefined) return withCodes(http, undefined);
   return kind === 'error' || /^(?:err|fail|timeout|timed out|refused)$/iu.test(text) ? { failed: true } : undefined;
@@ -144,7 +146,8 @@ function compareHttp(lowest: number, highest: number, { http, grpc, failed }: St
   return fitsIf(http >= lowest && http <= highest);
 }
 
-function compareGrpc(code: number, { http, grpc }: Status): Comparison {
+function compareGrpc(code: number, { http, grpc, isStatedOk }: Status): Comparison {
+  if (isStatedOk === true) return fitsIf(code === 0);
   if (grpc !== undefined) return fitsIf(grpc === code);
   const equivalents = GRPC_ERRORS.get(code)?.http;
   return http === undefined || equivalents === undefined ? 'unknown' : fitsIf(equivalents.includes(http));

@@ -42,7 +42,9 @@ export interface Tally {
   readonly events: number;
   readonly inside: number;
   /** The trace's events are examples of all that the binding asks for: what is in none of them is nowhere. */
-  readonly hasAllNames: boolean;
+  readonly hasAllNames?: boolean;
+  /** The sum of `statuslessReplyCount` over all partitions. */
+  readonly statusless?: number;
   /** How many events an example stands for. */
   readonly countOf: (example: SourcedEvent) => number;
   /** By contract message: events that showed it standing. */

@@ -29,12 +29,14 @@ test('what is received before it is sent, by its clock, has no latency, and that
   expect(told(5, 7)).toEqual([[5, 7], []]);
   expect(told(5, -7)).toEqual([
     [5, undefined],
-    ['by its clock received before it was sent: "tell" (drawing.mmd:4); no latency is told of such events'],
+    [
+      'some events have a receive time before their send time: "tell" (drawing.mmd:4); their latency is not reported, so check the clocks',
+    ],
   ]);
   expect(told(-5, -7, 4, 2)).toEqual([
     [4, 2],
     [
-      'by its clock received before it was sent: "ask" (drawing.mmd:3), "tell" (drawing.mmd:4); no latency is told of such events',
+      'some events have a receive time before their send time: "ask" (drawing.mmd:3), "tell" (drawing.mmd:4); their latency is not reported, so check the clocks',
     ],
   ]);
 });

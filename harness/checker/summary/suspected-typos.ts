@@ -22,7 +22,7 @@ export function suspectedTypos({ contract, unmatched, inside }: Findings, arrows
   const unseen = contract.messages.filter(
     ({ kind, entry, drawn }) => kind !== 'reply' && entry === undefined && arrows[drawn]?.status === 'unseen',
   );
-  if (unseen.length === 0 || inside.length === 0) return [];
+  if (unseen.length === 0 || !arrows.some(({ status }) => status === 'conforms' || status === 'violates')) return [];
   const examples = distinctRequests(unmatched);
   const isAt = (lifeline: number | null, name: string): boolean =>
     contract.lifelines[lifeline ?? -1]?.traced.some((one) => foldName(one.name) === foldName(name)) === true;
@@ -64,13 +64,15 @@ function patternOf({ match: { template, words, label } }: ContractMessage): stri
   return words === undefined ? label : printWords(words);
 }
 
+const WRITE_VERB = /^(?:post|put|patch|insert|update|upsert|set|setex)$/u;
+
 const tokensOf = (text: string): string[] =>
   foldLabel(plainLabel(text))
     .replace(/[?(].*|^(?:publish|consume|deliver) |\b(?:into|from) /gu, '')
     .split(/[\s/:]+/u)
     .filter((token) => token !== '');
 
-/** Labels are similar if their words differ only by typos, by the first word (the verb), or by one extra word. */
+/** Labels are similar if their words differ only by typos, by one write verb for another, or by one extra word before the last. */
 function isSimilar(pattern: string, label: string): boolean {
   const [wanted, given] = [tokensOf(pattern), tokensOf(label)];
   const isWildcard = (token: string): boolean => /[{*]/u.test(token);
@@ -81,10 +83,14 @@ function isSimilar(pattern: string, label: string): boolean {
     one.length === other.length &&
     !one.every(isWildcard) &&
     one.every((token, index) => isNear(token, other[index] ?? ''));
-  if (wanted.length === given.length) return agree(wanted, given) || agree(wanted.slice(1), given.slice(1));
+  if (wanted.length === given.length)
+    return (
+      agree(wanted, given) ||
+      ([wanted, given].every(([verb = '']) => WRITE_VERB.test(verb)) && agree(wanted.slice(1), given.slice(1)))
+    );
   if (Math.abs(wanted.length - given.length) > 1 || Math.min(wanted.length, given.length) < 2) return false;
   return (
-    given.some((_, index) => agree(wanted, given.toSpliced(index, 1))) ||
-    wanted.some((_, index) => agree(wanted.toSpliced(index, 1), given))
+    given.slice(0, -1).some((_, index) => agree(wanted, given.toSpliced(index, 1))) ||
+    wanted.slice(0, -1).some((_, index) => agree(wanted.toSpliced(index, 1), given))
   );
 }

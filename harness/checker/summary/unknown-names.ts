@@ -53,7 +53,7 @@ export function unseenNames(
     ],
     others: [
       ...told(unknownEnds(contract, events)),
-      ...(only.length > 0 || !isWhole ? [] : unseenEnding(contract, events)),
+      ...(only.length > 0 || !isWhole ? [] : unseenEnding(contract, events, count)),
     ],
   };
 }
@@ -204,12 +204,12 @@ function valuelessParameters(
   });
 }
 
-function unseenEnding({ ends, only }: Contract, events: readonly SourcedEvent[]): readonly string[] {
+function unseenEnding({ ends, only }: Contract, events: readonly SourcedEvent[], count: number): readonly string[] {
   if (ends === undefined) return [];
   const inScope = testOf(only);
   const matcher = new EventMatcher(ends);
   if (events.some(({ event }) => (inScope === null || inScope(event)) && matcher.match(event) !== null)) return [];
-  return [`\`ends\` matches none of the ${events.length} events`];
+  return [`\`ends\` matches none of the ${count} events`];
 }
 
 /** Events in which names are gathered for suggestions, and how many: a suggestion is a courtesy. */

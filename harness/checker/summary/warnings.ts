@@ -50,7 +50,12 @@ export function remarksOf(
       ...(tally?.dangling ??
         danglingNames([...inside.map(({ sourced }) => sourced), ...findings.unmatched], trace.events)),
     );
-  return [...remarks, ...ruleRemarks(findings), ...exceptionNotes(contract, instances), ...gaps];
+  return [
+    ...remarks,
+    ...ruleRemarks(findings),
+    ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
+    ...gaps,
+  ];
 }
 
 /** Remarks that say that something was not checked, or guessed. */
@@ -75,9 +80,9 @@ function unsureRemarks(findings: Findings): readonly string[] {
   );
 }
 
-function statusRemarks({ contract, trace, inside, tally }: Findings): readonly string[] {
-  const remark = (events: readonly SourcedEvent[], where: string): readonly string[] => {
-    const count = countAll(events, tally);
+function statusRemarks(findings: Findings): readonly string[] {
+  const { contract, inside, tally } = findings;
+  const remark = (count: number, where: string): readonly string[] => {
     const replies = count === 1 ? '1 reply has' : `${count} replies have`;
     return count === 0 ? [] : [`${replies} no status, although ${where}, so the status was not checked`];
   };
@@ -89,20 +94,27 @@ function statusRemarks({ contract, trace, inside, tally }: Findings): readonly s
       .flatMap((one) => contract.messages[one]?.match.status ?? [])
       .some((rule) => isStatusChecked(rule, sourced.event));
   const ofDrawing = remark(
-    named.filter(hasUncheckedStatus).map(({ sourced }) => sourced),
+    countAll(
+      named.filter(hasUncheckedStatus).map(({ sourced }) => sourced),
+      tally,
+    ),
     'the diagram requires one',
   );
-  if (contract.errors !== 'violate') return ofDrawing;
-  const drawn = new Set(inside.map(({ index }) => index));
-  const told = new Set(named.map(({ index }) => index));
-  const others = [...callsOfReplies(trace.events)].filter(([reply, call]) => drawn.has(call) && !told.has(reply));
   return [
     ...ofDrawing,
-    ...remark(
-      others.flatMap(([reply]) => trace.events[reply] ?? []).filter(({ event }) => readStatus(event) === undefined),
-      'the binding has `errors: violate`',
-    ),
+    ...remark(tally?.statusless ?? statuslessReplyCount(findings), 'the binding has `errors: violate`'),
   ];
+}
+
+/** The number of replies to matched calls that `errors: violate` could not check, because they have no status. */
+export function statuslessReplyCount({ contract, trace, inside }: Findings): number {
+  if (contract.errors !== 'violate') return 0;
+  const matched = new Map(inside.map(({ index, messages }) => [index, messages]));
+  const namesStatus = (message: number): boolean => contract.messages[message]?.match.status !== undefined;
+  return [...callsOfReplies(trace.events)]
+    .filter(([reply, call]) => matched.has(call) && matched.get(reply)?.some(namesStatus) !== true)
+    .flatMap(([reply]) => trace.events[reply] ?? [])
+    .filter(({ event }) => readStatus(event) === undefined).length;
 }
 
 /** A slip in the binding makes one instance of all. */

@@ -4,10 +4,11 @@ import { findRequest } from '../patterns/request-line.ts';
 import type { Bound } from './bound-arrows.ts';
 import type { Arrow, Drawing } from './drawing.ts';
 
-/** Overrides the line style where the binding's `reply` key or the label says that an arrow is, or is not, a reply. */
+/** Overrides the line style where the binding or the label says that an arrow is, or is not, a reply. */
 export function withArrowRoles(drawing: Drawing, bound: ReadonlyMap<number, Bound>): Drawing {
   const arrows = drawing.arrows.map((arrow): Arrow => {
-    const { reply, match, erratum } = bound.get(arrow.index)?.details ?? {};
+    const { call, reply, match, erratum } = bound.get(arrow.index)?.details ?? {};
+    if (call === true) return { ...arrow, line: 'solid', isOneWay: false };
     if (reply !== undefined) return { ...arrow, line: reply ? 'dashed' : 'solid', isOneWay: !reply };
     return arrow.line === 'dashed' && (match ?? erratum) === undefined && isRequest(arrow.text)
       ? { ...arrow, line: 'solid' }

@@ -84,7 +84,7 @@ describe('a reference', () => {
       complete: true,
     });
     expect(verdict.outcome).toBe('conforms');
-    expect(verdict.remarks).toContain('line 3 refers to "Log in", which is not among the specs and was not checked');
+    expect(verdict.remarks).toContain('line 3 refers to "Log in", which could not be resolved and was not checked');
   });
 
   test('that is put in is no gap: what is missing of it violates, at its own place', () => {

@@ -18,7 +18,7 @@ test('the published schema is the schema in code', () => {
 
 test('what a step lacks is told as that', () => {
   const [told] = readBinding('steps:\n  1:\n    - A --> B\n', 'b.yaml').diagnostics;
-  expect(told?.hint).toContain('say behind a colon what shows it, also of a reply');
+  expect(told?.hint).toContain('add a colon and a pattern, for replies too');
 });
 
 describe('a mistake is told at its place', () => {
@@ -47,7 +47,7 @@ describe('a mistake is told at its place', () => {
     ['steps:\n  x: {absent: why}', '2:3 BND105 "x" is not a step number'],
     ['steps:\n  1: {while: 1}', '2:6 BND105 the step needs "show"'],
     ['steps:\n  1: {show: [A -> B: x]}', '2:6 BND105 "show" needs "while" or "standing"'],
-    ['steps:\n  1:\n    - A to B: x', '3:7 BND105 "A to B" is no arrow'],
+    ['steps:\n  1:\n    - A to B: x', '3:7 BND105 "A to B" is not an arrow'],
     ['steps:\n  1:\n    - A -> B: x\n      B -> C: y', '3:7 BND105 "1", entry 1 has more than 1 keys'],
     [
       'steps:\n  1: {while: 2, standing: why, show: [A -> B: x]}',
@@ -92,10 +92,10 @@ describe('the traps of YAML have a hint', () => {
     ['only: !has(x.y)', '1:7 BND107 Unresolved tag: !has(x.y)', /begins with !/],
     ['messages:\n  a: *x', '2:6 BND107 there is no anchor &x', /begins with \*/],
     ['messages:\n  a: {pod}', '2:7 BND103 unknown key "pod"', /begins with \{/],
-    ['messages:\n  a: { match: PATCH /a/{pod} }', '2:24 BND107 Unexpected flow-map-start at node end', /in \{ \}/],
+    ['messages:\n  a: { match: PATCH /a/{pod} }', '2:24 BND107 Unexpected flow-map-start at node end', /inside \{ \}/],
     ['messages:\n  a: b ? c : d', '2:6 BND107 Nested mappings are not allowed in compact mappings', /": "/],
     ['messages:\n  a: b: c', '2:6 BND107 Nested mappings are not allowed in compact mappings', /": "/],
-    ['\tx: 1', '1:1 BND107 Tabs are not allowed as indentation', /blanks/],
+    ['\tx: 1', '1:1 BND107 Tabs are not allowed as indentation', /spaces/],
     ['messages:\n  a: x\n  a: y', '3:3 BND108 Map keys must be unique', /list/],
   ])('%j', (text, diagnostic, hint) => {
     expect(told(text)).toEqual([diagnostic]);
@@ -104,9 +104,9 @@ describe('the traps of YAML have a hint', () => {
 });
 
 test.each([
-  ['guards: { a: "1 +" }', '1:18 BND110 this expression cannot be read'],
-  ['ends: "A -> B: x ==="', '1:20 BND110 this expression cannot be read'],
-  ['forbid:\n  never: { match: x, when: "1" }', '2:29 BND110 this expression cannot be read'],
+  ['guards: { a: "1 +" }', '1:18 BND110 invalid pattern or expression'],
+  ['ends: "A -> B: x ==="', '1:20 BND110 invalid pattern or expression'],
+  ['forbid:\n  never: { match: x, when: "1" }', '2:29 BND110 invalid pattern or expression'],
   ['within: { "a .. b": soon }', '1:21 BND105 "a .. b" is "soon"'],
   ['within: { a: 30s }', '1:11 BND105 "a" does not name two messages'],
   ['runs: twice', '1:7 BND105 "runs" is "twice"'],

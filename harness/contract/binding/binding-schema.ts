@@ -92,6 +92,11 @@ const reply = {
     'true: a solid arrow is the reply to the latest open call. false: a dashed arrow is a message, not a reply.',
 } as const;
 
+const call = {
+  enum: [true],
+  description: 'A dashed or async arrow is a call, so a later arrow may be its reply.',
+} as const;
+
 const omitted = {
   absent: { ...why, description: 'Why this system never sends the message. The arrow and its ordering are removed.' },
   unobservable: {
@@ -104,6 +109,7 @@ const omitted = {
 const WAY_CONFLICTS = { fold: excludes(['match', 'via']) };
 const MESSAGE_CONFLICTS = {
   ...WAY_CONFLICTS,
+  call: excludes(['reply']),
   lost: excludes(['via', 'retry']),
   absent: excludes(['unobservable', ...WAYS_TO_SHOW]),
   unobservable: excludes(WAYS_TO_SHOW),
@@ -179,7 +185,7 @@ export const BINDING_SCHEMA = {
       minLength: 1,
       minProperties: 1,
       additionalProperties: false,
-      properties: { ...ways, ...omitted, reply },
+      properties: { ...ways, ...omitted, reply, call },
       dependencies: MESSAGE_CONFLICTS,
     },
     messageOrOccurrences: {
@@ -187,7 +193,7 @@ export const BINDING_SCHEMA = {
       minLength: 1,
       minProperties: 1,
       additionalProperties: false,
-      properties: { ...ways, ...omitted, reply },
+      properties: { ...ways, ...omitted, reply, call },
       dependencies: MESSAGE_CONFLICTS,
       minItems: 1,
       items: { $ref: '#/definitions/message' },

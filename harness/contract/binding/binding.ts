@@ -70,6 +70,7 @@ export interface MessageDetails {
   readonly erratum?: string;
   readonly absent?: string;
   readonly unobservable?: string;
+  readonly call?: true;
   readonly reply?: boolean;
   readonly lost?: boolean;
   readonly retry?: number;

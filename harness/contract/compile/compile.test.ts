@@ -139,7 +139,7 @@ describe('a dashed arrow answers the latest call in the opposite direction that 
 
   test('a reply that answers different calls on different paths is refused', () => {
     expect(compile('alt a\nA->>B: x\nelse b\nA->>B: y\nend\nB-->>A: z').told).toEqual([
-      expect.stringMatching(/^d 7:1 CON105 this reply answers one call on one path and another on another/),
+      expect.stringMatching(/^d 7:1 CON105 this reply belongs to different calls on different paths/),
     ]);
   });
 
@@ -150,7 +150,7 @@ describe('a dashed arrow answers the latest call in the opposite direction that 
     expect(compile(options(times(20, (index) => `A->>B${index}`))).told).toEqual([]);
     expect(compile(`${options(times(20, () => 'A->>B'))}\nA->>B: y\nB-->>A: z`).told).toEqual([]);
     expect(compile(`${options(times(9, () => 'A->>B'))}\n${'B-->>A: y\n'.repeat(9)}`).told).toContainEqual(
-      expect.stringContaining('d 2:1 CON104 there are too many paths'),
+      expect.stringContaining('d 2:1 CON104 too many paths'),
     );
   });
 });
@@ -340,7 +340,10 @@ describe('an address finds what is drawn', () => {
     ['messages:\n  getpod: x', '2:3 BND121 the diagram has no arrow "getpod"'],
     ['messages:\n  A -> C: x', '2:3 BND121 the diagram has no arrow "A -> C"'],
     ['messages:\n  "A -> B: put": x', '2:3 BND121 the diagram has no arrow "A -> B: put"'],
-    ['messages:\n  Get Pod: [a, b, c]', '2:12 BND122 "Get Pod" occurs twice, and bound 3 times in the diagram'],
+    [
+      'messages:\n  Get Pod: [a, b, c]',
+      '2:12 BND122 "Get Pod" occurs twice in the diagram, but 3 times in the binding',
+    ],
     ['messages:\n  Get Pod: x\n  get: y', '3:3 BND109 "get" and "Get Pod" both name the arrow in line 2'],
     ['participants:\n  Sheduler: x', '2:3 BND120 the diagram has no participant "Sheduler"'],
     ['messages:\n  getter: PUT /{pdo}\nparameters:\n  pod: x', '2:11 BND123 "pdo" is not a declared parameter'],

@@ -40,7 +40,7 @@ test.each([
     'loops that have iterations of their own for each value',
     ['loop x', 'A->>B: a', 'end'],
     'parameters: { pod: pod.name }\nloops: { x: { each: pod, times: 1+ } }',
-    ['for each pod by itself, one or more times (loop x):', '  a'],
+    ['for each pod separately, one or more times (loop x):', '  a'],
   ],
   [
     'loops beside each other',

@@ -94,8 +94,8 @@ function templateOf({ method, path, query }: RequestLine, parameters: Parameters
     value === '*' || /\.{3}|…/u.test(value) || wordOf(value, parameters).kind !== 'text';
   return {
     method,
-    // `GET /orders...` trails off, and `POST /login(user,password)` has an argument list.
-    segments: segmentsOf(path.replace(/(?<=[\p{L}\p{N}}])(?:\.{3}|…|\([\p{L}_,]*\))$/u, '')).map((segment) =>
+    // `POST /login(user,password)` has an argument list.
+    segments: segmentsOf(path.replace(/(?<=[\p{L}\p{N}}])\((?:[\p{L}_]+(?:,[\p{L}_]+)+)?\)$/u, '')).map((segment) =>
       segmentOf(segment, parameters),
     ),
     query: queryOf(query)
@@ -126,8 +126,19 @@ function wordOf(word: string, parameters: Parameters): TemplateSegment {
 function segmentOf(segment: string, parameters: Parameters): TemplateSegment {
   if (segment === '*') return { kind: 'any' };
   if (ELLIPSIS.test(segment)) return { kind: 'any', many: true };
+  const prefix = /^([^{}]+?)(?:\.{3}|…)$/u.exec(segment)?.[1];
+  if (prefix !== undefined && parameters.of(segment) === undefined)
+    return {
+      kind: 'any',
+      parts: [
+        { kind: 'text', text: prefix },
+        { kind: 'any', many: true },
+      ],
+    };
   // Two spellings that only paths use: `[id]`, and `:id` before an extension.
-  const spelled = segment.replace(/^\[([A-Za-z_]\w*)\]$|^:([A-Za-z_]\w*)(?=[.:])/u, '{$1$2}');
+  const spelled = segment
+    .replace(/(?<=\})(?:\.{3}|…)$/u, '')
+    .replace(/^\[([A-Za-z_]\w*)\]$|^:([A-Za-z_]\w*)(?=[.:])/u, '{$1$2}');
   const read = wordOf(spelled, parameters);
   return read.kind === 'text' ? { kind: 'text', text: decoded(segment).normalize() } : read;
 }

@@ -68,6 +68,8 @@ function matchParts(parts: readonly TemplateSegment[], value: string, captures: 
       from += text.length;
       continue;
     }
+    // `orders...` matches any ending, or none.
+    if (part.kind === 'any' && part.many === true) return true;
     const next = parts[index + 1];
     const following = next?.kind === 'text' ? foldCase(next.text) : '';
     const isLast = next === undefined || (following !== '' && index === parts.length - 2);

@@ -15,7 +15,7 @@ const NAMED = String.raw`(?:[Hh][Tt][Tt][Pp](?:\/[\d.]+)?|[Ss]tatus(?:\s+[Cc]ode
 const WITH_PHRASE = [...REASON_PHRASES].map(([phrase, status]) => String.raw`${status}\s+\(?${phrase}`).join('|');
 /** A number that is the value of a field, as in `balance: 500`, or an amount of money. */
 const FIELD_VALUE = new RegExp(
-  String.raw`(?<=\p{L}"?)(?<!(?:status|code|https?|error|fail(?:ed|ure|s)?|success|response|reply|result|returns?|denied|declined|rejected|invalid|redirect|${[...REASON_PHRASES.keys()].join('|')})"?)\s?[:=]\s*(?!${WITH_PHRASE})\d{3}\b|[$€£]\d+|\b\d{3}\s(?:USD|EUR|GBP)\b`,
+  String.raw`(?<=\p{L}"?)(?<!(?:status|code|https?|error|fail(?:ed|ure|s)?|success|response|reply|result|returns?|denied|declined|rejected|invalid|redirect|${[...REASON_PHRASES.keys()].join('|')})"?)\s?[:=]\s*(?!${WITH_PHRASE})\d{3}\b|(?<!(?:status|code|response|result)\s)\b(?:of|is)\s(?!${WITH_PHRASE})\d{3}\b|[$€£]\d+|\b\d{3}\s(?:USD|EUR|GBP)\b`,
   'giu',
 );
 const GRPC_CODES = new Map([...GRPC_ERRORS].map(([code, { name }]) => [name.replaceAll('_', ''), code]));
@@ -28,6 +28,7 @@ const STATUS_PLACES: readonly RegExp[] = [
   new RegExp(String.raw`${BEFORE}${NAMED}${STATUS}`, 'u'),
   new RegExp(String.raw`${BEFORE}${STATUS}(?:\s+\p{Lu}\p{L}*){1,4}\s*$`, 'u'),
   new RegExp(String.raw`${BEFORE}${STATUS}\s*$`, 'u'),
+  new RegExp(String.raw`${BEFORE}${STATUS}\s+(?:error|response|status|redirect)\b`, 'iu'),
   new RegExp(String.raw`${BEFORE}(?=${WITH_PHRASE})${STATUS}`, 'iu'),
   new RegExp(
     String.raw`\b(?:returns?|responds?|repl(?:y|ies)|answers?|fails?|rejects?|redirects?|error)\s+(?:with\s+)?(?:an?\s+)?${STATUS}(?=\s*[,;:+(-]|\s+(?:with|and|if|when|to|for|because|error|response|status)\b)`,
