@@ -647,7 +647,7 @@ describe('what contradicts the drawing is told', () => {
   const reversed = (what: string): string =>
     `1:11 BND142 "${what}": the second message always comes before the first, so this limit has no effect`;
   const never = (column: number, [one, other]: readonly [string, string]): string =>
-    `1:${column} BND139 "${one}" is drawn before "${other}" and must come before it: it cannot come after it as well`;
+    `1:${column} BND139 the diagram requires "${one}" before "${other}", which contradicts this entry`;
 
   test.each<readonly [string, string, readonly string[]]>([
     [CHAIN, 'within: { "a .. b": 1s }', []],
