@@ -75,6 +75,9 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
         when: k8s.resource == "replicasets"
       - "ReplicaSetController -> ReplicaSetController: SyncFailed"
     omit: [Notify ReplicaSet change]
+  the ReplicaSet was deleted before it had a pod:
+    after: ["ApiServer -> Etcd: DELETE /registry/replicasets/*/{replicaset}"]
+    stop: true
   another client had already deleted the pod:
     after:
       - "User -> ApiServer: DELETE /api/v1/namespaces/*/pods/{pod}"
