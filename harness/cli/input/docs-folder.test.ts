@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -66,6 +66,29 @@ test.each<[string, Record<string, string>, RegExp]>([
     { 'a.org': page('X->>Y: z'), 'b.ts': '// sequenceDiagram\n// X->>Y: z', 'c.md': page('X->>Y: z', 'js') },
     /^exit 0\ndocs\/a\.org:2:1 DOC301.*\nhint.*\n\(3 times; also at docs\/b\.ts:1, docs\/c\.md:2\)/,
   ],
+  ['an unused PlantUML fence is listed', { 'p.md': '```puml\nX -> Y: z\n```' }, /^exit 0.*p\.md/s],
+  ['other PlantUML types are no error', { 'c.pu': '@startuml\nclass A\n@enduml' }, /^exit 0(?!.*c\.pu)/s],
+  ['broken PlantUML is an error', { 'p.wsd': 'A -> B ping' }, /^exit 2.*p\.wsd:1:8 PUM101/s],
+  [
+    'unsupported PlantUML is named',
+    { 'p.puml': 'A -> B: %date()' },
+    /^exit 0.*p\.puml:1:1 PUM103 warning: this diagram was not checked/s,
+  ],
+  [
+    'unsupported PlantUML with a binding is an error',
+    { 'p.puml': 'A -> B: %date()', 'p.bindings.yml': 'closed: true' },
+    /^exit 2/,
+  ],
+  [
+    'a violation in an included file has its own location, and the file is not a spec itself',
+    { 'a/p.puml': '@startuml\nA ->> B: ping\n!include ../part.iuml\n@enduml', 'part.iuml': '\nB -> C: pong' },
+    /^exit 1.*docs\/part\.iuml:2.*2 specs/s,
+  ],
+  [
+    'a reference to a broken diagram is not checked',
+    { 'p.puml': 'ref over A: q\nA -> B: ping', 'q.puml': 'A -> B: x\nend' },
+    /^exit 2.*CLI303/s,
+  ],
   ['a type error in an expression does not pass', { 'ok.bindings.yaml': forbid('size > 5') }, /^exit 3.*string > int/s],
   ['the corrected expression is checked', { 'ok.bindings.yaml': forbid('int(size) > 5') }, /^exit 1/],
 ])('%s', async (_, files, expected) => {
@@ -91,6 +114,14 @@ test('--bindings selects a variant, which is otherwise ignored without a warning
   expect(await run('check ./docs --bindings strict')).toMatch(/^exit 1/);
   expect(await run('check ./docs --bindings strct')).toMatch(/^exit 2.*CLI302/s);
   expect(await run('check ./docs --max-files 1')).toMatch(/^exit 2.*CLI104/s);
+});
+
+test.each(['../outside.txt', 'link.inc'])('!include %s is read only if it is inside the project', async (target) => {
+  write({ 'outside.txt': 'A ->> B: ping', 'docs/p.puml': `!include ${target}` });
+  symlinkSync(join(folder, 'outside.txt'), join(folder, 'docs/link.inc'));
+  expect(await run('check ./docs/p.puml')).toMatch(/^exit 2.*PUM104.*outside the project/s);
+  mkdirSync(join(folder, '.git'));
+  expect(await run('check ./docs/p.puml')).toMatch(/^exit 0/);
 });
 
 test('paths from a shell glob may overlap and include a how-to list', async () => {

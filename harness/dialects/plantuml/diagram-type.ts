@@ -11,7 +11,7 @@ const OTHER_SYNTAX: readonly RegExp[] = [
   /^(?:abstract|class|interface|enum|annotation|struct|object|map|json|package|namespace|together|state|usecase|component)\s+[^\s<-]/i,
   /^(?:node|cloud|rectangle|frame|folder|file|artifact|storage|agent|card|stack|person|hexagon|circle|archimate)\s+[^\s<-]/i,
   /^(?:robust|concise|binary|clock|analog)\s+[^\s<-]|^(?:start|stop|salt|fork|repeat|allow_?mixing)$|^(?:ditaa|nwdiag|digraph)\b/i,
-  /^(?:left to right|top to bottom) direction|^(?:if|while)\s*[("]|^[:(]|^\[[^\]<>]+\]|^[^:]*\{$/i,
+  /^(?:left to right|top to bottom) direction|^(?:if|while)\s*[("]|^[:(]|^\w+\s*:|^\[[^\]<>]+\]|^[^:]*\{$/i,
   /^[^:]*(?:\[\*\]|<\||\|>|\.>|<\.|\*-|-\*|[|}o]--|-[o|]\{|\s(?:-+|\.\.)\s|-(?:u|up|d|down|l|left|r|right)-|>\s*(?:\([^\d]|\[\w)|\w\s+"[^"]*"\s*-)/i,
 ];
 

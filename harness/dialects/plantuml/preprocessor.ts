@@ -187,12 +187,14 @@ export class Preprocessor {
   #substitute({ text, at }: SourceLine): SourceLine {
     let dependsOn = this.#dependsOn;
     let added = 0;
-    const substituted = text.replace(NAME, (name) => {
+    const substituted = text.replace(NAME, (name, offset: number) => {
       if (name.endsWith('()')) return '\\n';
       const value = name.startsWith('%') ? null : this.#variables.get(name);
       if (value === undefined) return name;
       added += String(value).length;
       if (value !== null && added <= TEXT_LENGTH_MAX) return String(value);
+      // A computed color, outside the text of a message, changes nothing.
+      if (name.startsWith('$') && text[offset - 1] === '#' && text.lastIndexOf(':', offset) < 0) return 'black';
       dependsOn ??= { feature: name.replace('(', '()'), at };
       return name;
     });

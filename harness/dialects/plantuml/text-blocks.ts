@@ -34,6 +34,8 @@ export function foldTextBlocks(lines: readonly SourceLine[], findings: Findings)
   const folded: SourceLine[] = [];
   const pending = lines.toReversed();
   for (let line = pending.pop(); line !== undefined; line = pending.pop()) {
+    if (/^skinparam\b/i.test(line.text) && pending.at(-1)?.text === '{')
+      line = { ...line, text: `skinparam ${pending.pop()?.text ?? ''}` };
     const shape = line.text.replace(NOT_A_TEXT, '_');
     const block = BLOCKS.find(({ opens }) => opens.test(shape));
     if (block === undefined || STARTS_WITH_ARROW.test(shape) || /^note _ as /i.test(shape)) {

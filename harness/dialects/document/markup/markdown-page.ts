@@ -23,7 +23,7 @@ export function readMarkdownPage(source: readonly string[]): Page | Refusal {
   const parts = partsOfMarkdown(lines.map((line, index) => (hidesFence(line, lines[index + 1]) ? '' : line)));
   if (parts.kind !== 'parts') return parts;
   let blocks = parts.fences.flatMap(unwrapRst);
-  for (const find of [markedBlocksIn, elementsIn]) blocks = inOrder([...blocks, ...find(withoutRanges(lines, blocks))]);
+  for (const find of [elementsIn, markedBlocksIn]) blocks = inOrder([...blocks, ...find(withoutRanges(lines, blocks))]);
   blocks = blocks.map((block) => (block.info.startsWith('{') ? withoutOptions(block) : block));
   blocks = inOrder([...blocks, ...unfencedIn(lines, blocks)]);
   return { kind: 'page', blocks, captions: captionsOf(lines, parts.headings, blocks), lines };
