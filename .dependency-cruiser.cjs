@@ -13,7 +13,24 @@ const mayOnlyUse = (r, ...allowed) =>
   );
 
 /** The checker's folders, lowest first. */
-const CHECKER_LAYERS = ['base', 'algebra', 'matching', 'slicing', 'automaton', 'violations', 'partial-order', 'alignment', 'monitor', 'correlation', 'summary', 'fast-path', 'multi-trace', 'equivalence', 'driver'];
+const CHECKER_LAYERS = [
+  'base',
+  'algebra',
+  'matching',
+  'slicing',
+  'automaton',
+  'violations',
+  'partial-order',
+  'alignment',
+  'monitor',
+  'correlation',
+  'summary',
+  'adaptation',
+  'fast-path',
+  'multi-trace',
+  'equivalence',
+  'driver',
+];
 const layerRules = CHECKER_LAYERS.map((layer, index) =>
   rule(
     `checker-layer-${layer}`,
@@ -48,7 +65,10 @@ module.exports = {
       'use-the-entry-point',
       'Import another module through its index.ts.',
       { path: '^harness/([^/]+)/', pathNot: '^harness/testing/hibou/' },
-      { path: '^harness/[^/]+/', pathNot: ['^harness/$1/', '^harness/[^/]+/index[.]ts$', '^harness/testing/', '^harness/dialects/lazy[.]ts$'] },
+      {
+        path: '^harness/[^/]+/',
+        pathNot: ['^harness/$1/', '^harness/[^/]+/index[.]ts$', '^harness/testing/', '^harness/dialects/lazy[.]ts$'],
+      },
     ),
     rule(
       'dialects-are-independent',
@@ -67,13 +87,13 @@ module.exports = {
     mayOnlyUse('checker', 'contract', 'trace', 'verdict'),
     // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
     mayOnlyUse('scaffold', 'contract', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics'),
-mayOnlyUse('record', 'scaffold', 'contract', 'diagram', 'dialects', 'trace'),
-mayOnlyUse('spans', 'trace', 'diagnostics'),
-mayOnlyUse('receiver', 'spans'),
-mayOnlyUse('config', 'contract', 'verdict', 'diagnostics'),
-mayOnlyUse('kubernetes', 'spans', 'trace', 'system', 'diagnostics'),
-mayOnlyUse('live', 'spans', 'checker', 'contract', 'diagram', 'trace', 'verdict', 'report'),
-mayOnlyUse('matcher'),
+    mayOnlyUse('record', 'scaffold', 'contract', 'diagram', 'dialects', 'trace'),
+    mayOnlyUse('spans', 'trace', 'diagnostics'),
+    mayOnlyUse('receiver', 'spans'),
+    mayOnlyUse('config', 'contract', 'verdict', 'diagnostics'),
+    mayOnlyUse('kubernetes', 'spans', 'trace', 'system', 'diagnostics'),
+    mayOnlyUse('live', 'spans', 'checker', 'contract', 'diagram', 'trace', 'verdict', 'report'),
+    mayOnlyUse('matcher'),
     mayOnlyUse('system', 'receiver', 'spans', 'trace', 'diagnostics'),
     mayOnlyUse('fuzz', 'diagram', 'contract', 'trace', 'verdict', 'checker', 'system', 'diagnostics'),
     mayOnlyUse('report', 'verdict', 'diagram', 'contract', 'trace', 'diagnostics'),
@@ -85,8 +105,16 @@ mayOnlyUse('matcher'),
     ),
     rule(
       'pure-modules',
-      'Only the modules listed here may use Node's I/O. Pass data in instead.',
-      { path: '^harness/', pathNot: ['^harness/(cli|testing|system|receiver|spans|kubernetes|live|matcher|trace/endpoint)/', ORACLE, '/oracle-[a-z]+[.]ts$', TEST] },
+      'Only the modules listed here may use Node built-ins. Pass data in instead.',
+      {
+        path: '^harness/',
+        pathNot: [
+          '^harness/(cli|testing|system|receiver|spans|kubernetes|live|matcher|trace/endpoint)/',
+          ORACLE,
+          '/oracle-[a-z]+[.]ts$',
+          TEST,
+        ],
+      },
       { dependencyTypes: ['core'] },
     ),
     rule(
@@ -100,7 +128,11 @@ mayOnlyUse('matcher'),
       'Everything goes through the API server, as in Kubernetes.',
       {
         path: '^reference-impl/',
-        pathNot: ['^reference-impl/(store|apiserver)/', '^reference-impl/(cluster|backends|simulation/store)[.]ts$', TEST],
+        pathNot: [
+          '^reference-impl/(store|apiserver)/',
+          '^reference-impl/(cluster|backends|simulation/store)[.]ts$',
+          TEST,
+        ],
       },
       { path: '^reference-impl/store/' },
     ),

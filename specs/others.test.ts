@@ -165,7 +165,7 @@ function newLines(log: readonly string[], other: readonly string[]): readonly nu
 /** The first violation of each instance; of a closed drawing all, since each is an event of its own. In the log's order. */
 const normativeViolations = (verdict: SpecVerdict | undefined): SpecVerdict['instances'][number]['violations'] =>
   (verdict?.instances ?? [])
-    .flatMap(({ reason, violations }) => (reason === 'closed drawing' ? violations : violations.slice(0, 1)))
+    .flatMap(({ reason, violations }) => (reason === 'closed diagram' ? violations : violations.slice(0, 1)))
     .sort((a, b) => (a.event?.line ?? 0) - (b.event?.line ?? 0));
 
 const LOCK_KEYS = ['LockID', 'ClientID', 'TransactionID'] as const;

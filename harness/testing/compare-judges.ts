@@ -71,7 +71,7 @@ function withoutSome(contract: Contract, events: readonly TraceEvent[]): readonl
   );
 }
 
-const isOfNobody = (remark: string): boolean => remark.includes(' taken by no instance');
+const isOfNobody = (remark: string): boolean => remark.includes(' not assigned to any instance');
 
 /** Null where there are too many executions. */
 function judgeIfFew(contract: Contract, events: readonly TraceEvent[]): NaiveVerdict | null {

@@ -1,10 +1,10 @@
 import type { SpecVerdict } from '../verdict/index.ts';
 
-const IGNORED = /^(\d+) events? that shows? no .* taken by no instance: /u;
+const IGNORED = /^(\d+) events? without a .* not assigned to any instance: /u;
 
-const FOREIGN = / was set off .* of another /u;
+const FOREIGN = / was caused .* of another /u;
 
-const LENT = /: that of another counts, /u;
+const LENT = /, so an event was shared /u;
 
 /** What a stream does not follow: events without the key that no instance took, which it counts as taken; and what set events off. */
 export function withoutIgnored(whole: SpecVerdict): SpecVerdict {

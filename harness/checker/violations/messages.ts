@@ -1,4 +1,11 @@
-import { childrenOf, overtakenPairs, type Contract, type DrawnArrow, type Node } from '../../contract/index.ts';
+import {
+  childrenOf,
+  GRPC_ERRORS,
+  overtakenPairs,
+  type Contract,
+  type DrawnArrow,
+  type Node,
+} from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { statusOf } from '../matching/matcher.ts';
@@ -29,7 +36,7 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'unexpected':
       return `${arrow} is not possible here: ${possibleInstead(violation, arrows)}`;
     case 'wrong-status':
-      return `${arrow} came with status ${violation.event?.status ?? 'unknown'}, which the diagram does not allow`;
+      return `${arrow} came with status ${statusText(violation.event?.status, violation.event?.label)}, which the diagram does not allow`;
     case 'not-drawn':
       return `${ends(violation)} is not in the diagram, and the binding sets closed: true`;
     case 'no-such-connection':
@@ -69,7 +76,7 @@ export const forbiddenText = ({ forbidden }: Contract, index: number): string =>
 export const failedText = (contract: Contract, message: number, status: number | undefined): string => {
   const { kind, replyOf = message } = contract.messages[message] ?? {};
   const why = kind === 'reply' ? `its reply ${drawnText(contract, message)} names no status` : 'no reply is drawn';
-  return `${drawnText(contract, replyOf)} got an error reply (${status ?? 'unknown'}); ${why}, and the binding sets errors: violate`;
+  return `${drawnText(contract, replyOf)} got an error reply (${statusText(status)}); ${why}, and the binding sets errors: violate`;
 };
 
 export const excessText = (contract: Contract, message: number): string => {
@@ -170,7 +177,7 @@ export function unmetText(name: string, unmet: string, { event, line }: SourcedE
 
 /** For a reply drawn by a solid arrow, whose call was answered with another status. */
 export const answeredText = (call: string, reply: string, { event, line }: SourcedEvent): string =>
-  `${call} got a reply with status ${statusOf(event) ?? 'unknown'} (event in line ${line}), where ${reply} is drawn`;
+  `${call} got a reply with status ${statusText(statusOf(event), event.label)} (event in line ${line}), where ${reply} is drawn`;
 
 /** At most three arrows are named: more would hide the point. */
 function possibleInstead({ expected }: Violation, arrows: readonly DrawnArrow[]): string {
@@ -179,4 +186,11 @@ function possibleInstead({ expected }: Violation, arrows: readonly DrawnArrow[])
   const named = expected.slice(0, 3).map((index) => nameArrow(arrows, index));
   const more = expected.length > 3 ? `, or ${expected.length - 3} others` : '';
   return `${why}; expected ${named.join(', ')}${more}`;
+}
+
+/** A status code, with its gRPC name if it has one. A failed query or a timeout has only a label. */
+function statusText(status: number | null | undefined, label?: string): string {
+  if (status === undefined || status === null) return label === undefined ? 'unknown' : `"${label}"`;
+  const name = GRPC_ERRORS.get(status)?.name;
+  return name === undefined ? String(status) : `${status} (${name})`;
 }
