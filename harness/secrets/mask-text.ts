@@ -58,7 +58,9 @@ function patternRanges(text: string): Range[] {
     for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
       const { name = '', value = '' } = match.groups ?? {};
       const range = match.indices?.groups?.['value'];
-      if (range !== undefined && accepts?.(name, value) !== false && !isPlaceholder(value)) ranges.push(range);
+      if (range === undefined || accepts?.(name, value) === false || isPlaceholder(value)) continue;
+      ranges.push(range);
+      pattern.lastIndex = Math.max(pattern.lastIndex, range[1]);
     }
   }
   return ranges;

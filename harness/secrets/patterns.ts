@@ -14,6 +14,7 @@ export const looksGenerated = (value: string): boolean =>
 
 /** `{token}`, `<token>`, `${TOKEN}`, `$1`, `:token`, `*`, `?` and `...` stand for a value and reveal nothing. */
 export const isPlaceholder = (value: string): boolean =>
+  value.length <= 100 &&
   /^(?:\$?\{{1,2}[\w.:-]*\}{1,2}|<[\w .-]*>|\$(?:\d{1,2}|[A-Z_]+)|:[a-zA-Z_]+|[*?.…•]+)[,.:;)\]}]*$/.test(value);
 
 /**
@@ -25,14 +26,16 @@ export interface SecretPattern {
   readonly accepts?: (name: string, value: string) => boolean;
 }
 
-const NAME = String.raw`(?<![\w.-])(?<name>[\w.-]{1,80})\]?`;
+/** Part of every `SECRET_NAME`. Requiring it avoids scanning the values of ordinary names. */
+const STEM = '(?:auth|cookie|token|pass|secret|credential|key|pwd|jwt|sig|otp|sess)';
+const NAME = String.raw`(?<![\w.-])(?=[\w.-]{0,80}?${STEM})(?<name>[\w.-]{1,80})\]?`;
 /** Excludes the receiver of an arrow: `Client->>TokenService: v2login` has no secret. */
 const NOT_RECEIVER = String.raw`(?<![>→⇢)][ +-]?)`;
 const JSON_STRING = String.raw`(?<value>(?:[^"\\\n]|\\.){1,8192})`;
 /** A string inside another string, whose quotes may be escaped. */
 const INNER_STRING = String.raw`(?<value>(?:[^"\\\n]|\\[^"\n]){1,8192})`;
 
-const pattern = (source: string, flags = ''): RegExp => new RegExp(source, `dg${flags}`);
+const pattern = (source: string): RegExp => new RegExp(source, 'dgi');
 
 /** Matches the name only and looks ahead for the value, so a rejected name cannot hide a secret inside its value. */
 const named = (separator: string, value: string): SecretPattern => ({

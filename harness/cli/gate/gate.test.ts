@@ -25,7 +25,7 @@ const DECLINED = diagram('Web->>Api: POST /orders', 'Api-)Db: release', 'Api-->>
 const UNUSED = diagram('Cron->>Backup: start');
 
 /** Each request is the list of what Api sends: a status is its reply, and a text goes to Db. */
-function trace(requests: (string | number)[][], attributes = (_request: number): object => ({})): void {
+function trace(requests: (string | number)[][], attributes: (request: number) => object = () => ({})): void {
   const events = requests.flatMap((steps, index) =>
     [
       { from: 'Web', to: 'Api', kind: 'call', label: 'POST /orders', id: `c${index}` },
