@@ -1,6 +1,6 @@
 /**
- * Diagram + binding, compiled: an alphabet of matchers and an interaction term over it. Plain JSON data: it can be
- * printed, stored and sent; expressions stay text and are compiled by whoever evaluates them (`compileExpression`).
+ * A compiled diagram and binding: message matchers, and an interaction term over them. A contract is plain JSON, so
+ * expressions are stored as text and compiled when they are evaluated.
  */
 
 import type { Diagram, FragmentKind } from '../diagram/index.ts';
@@ -8,7 +8,7 @@ import type { Diagram, FragmentKind } from '../diagram/index.ts';
 /** See `strict`, `lifeline`, `causal` in docs/semantics.md. */
 export type Order = 'strict' | 'lifeline' | 'causal';
 
-/** A drawn arrow, or a numbered step: what a verdict speaks of. `index` is its position in `Contract.drawn`. */
+/** An arrow or numbered step of the diagram. `index` is its position in `Contract.drawn`. */
 export interface DrawnArrow {
   readonly index: number;
   readonly file: string;
@@ -26,12 +26,12 @@ export interface DrawnFragment {
   readonly file: string;
   readonly line: number;
   readonly column: number;
-  /** The operand that it stands in; null at the top level. */
+  /** The enclosing operand, or null at the top level. */
   readonly outer: { readonly fragment: number; readonly operand: number } | null;
   readonly operands: readonly DrawnOperand[];
 }
 
-/** One compartment: its text, and the drawn arrows that stand in it, but in no fragment of it. */
+/** One branch of a fragment, with its label and the arrows directly inside it. */
 export interface DrawnOperand {
   readonly text: string;
   readonly line: number;
@@ -39,23 +39,24 @@ export interface DrawnOperand {
   readonly arrows: readonly number[];
 }
 
-/** A reference to what is drawn elsewhere. `file`: where it stands, if that is not the drawing's own file. */
+/** A reference to another diagram. `file` is set if the reference is not in the spec's own file. */
 export interface DrawnReference {
   readonly line: number;
   readonly text: string;
   readonly file?: string;
 }
 
-/** How a drawn participant is called in the trace; `when` (CEL) tells apart participants that share one traced name. */
+/** A participant's name in the trace. `when` (CEL) distinguishes participants that share one name. */
 export interface Selector {
   readonly name: string;
   readonly when?: string;
 }
 
+/** A participant of the diagram, with its names in the trace. */
 export interface Lifeline {
   readonly id: string;
   readonly label: string;
-  /** Names are compared after folding (`foldName`): case, blanks, `-` and `_` do not count. */
+  /** Names are compared ignoring case, spaces, `-` and `_`. */
   readonly traced: readonly Selector[];
   /** Declared as an `actor`. */
   readonly isActor?: true;
@@ -65,7 +66,7 @@ export interface Lifeline {
 export interface UrlTemplate {
   readonly method: string;
   readonly segments: readonly TemplateSegment[];
-  /** Query parameters that must be there; null: with any value. Others are free. */
+  /** Required query parameters. A null value matches any value. Other parameters are ignored. */
   readonly query: readonly { readonly key: string; readonly value: string | null }[];
   /** More specific templates of other arrows: `/members/self` is not a value of `/members/{id}`. */
   readonly except?: readonly UrlTemplate[];
@@ -78,7 +79,10 @@ export type TemplateSegment =
   | { readonly kind: 'any'; readonly parts?: readonly TemplateSegment[]; readonly many?: true }
   | { readonly kind: 'capture'; readonly parameter: string };
 
-/** What a reply's text says of its status: one number, `4xx`, any 2xx or gRPC 0, any 4xx or 5xx; or any of several of these. */
+/**
+ * The status that a reply's label requires: a code (0 to 16 for gRPC), a class, any success, any error, or one of
+ * several.
+ */
 export type StatusRule = SingleStatusRule | { readonly kind: 'anyOf'; readonly rules: readonly SingleStatusRule[] };
 export type SingleStatusRule =
   | { readonly kind: 'exact'; readonly status: number }
@@ -88,26 +92,26 @@ export type SingleStatusRule =
   | { readonly kind: 'error' };
 
 /**
- * Which events can be this message, apart from its participants. Everything that is present must hold.
- * `inside`: `caller` (the default): while a call to the sender is drawn open, only events that serve that call;
- * `message`: only events caused by that contract message; `free`: no restriction.
+ * The conditions, other than participants, under which an event matches a message. All given conditions must hold.
+ * `inside` restricts the event's cause: `caller` requires nesting in the open call to the sender, `message` requires
+ * that message as the cause, and `free` allows any.
  */
 export interface Matcher {
   readonly template?: UrlTemplate;
   /** The words of the event's label, case folded: `{name}` is one word captured as a parameter. */
   readonly words?: readonly TemplateSegment[];
-  /** Equal to the event's label after folding blanks and case. */
+  /** The event's label, ignoring case and spacing. */
   readonly label?: string;
   /** Other spellings that match instead of `template`, `words` or `label`, such as the label without its markup. */
   readonly also?: readonly Pick<Matcher, 'words' | 'label'>[];
   readonly when?: string;
   readonly status?: StatusRule;
   /**
-   * Of a solid arrow: it may be drawn for a reply, which then fits by the label, or by a number that its text names as the status;
-   * `status` is what such a reply must have. `calls`: it answers one of these messages; null: whatever `when` says.
+   * A solid arrow may also match a reply, by its label or by a status code in the arrow's text. The reply must have
+   * `status` and belong to one of `calls`. If `calls` is null, only `when` decides.
    */
   readonly orReply?: { readonly calls: readonly number[] | null; readonly status?: StatusRule };
-  /** Of a dashed arrow that answers a call: the label of an event that is no reply, but may be what is drawn. */
+  /** A reply arrow also matches a non-reply event with this label. */
   readonly orMessage?: string;
   /** Relayed: the event is the last hop; every earlier hop must exist before it with an equal `link` attribute. */
   readonly via?: { readonly relays: readonly (readonly Selector[])[]; readonly link: string };
@@ -118,8 +122,8 @@ export interface Matcher {
 }
 
 /**
- * One message of the alphabet. A drawn arrow is one of these, or several: a fold (`docker run` = create, start), a step
- * with several messages. `from`, `to` index `lifelines`; null is a found or lost end.
+ * One message. An arrow compiles to several if it uses `fold`, and so may a step. `from` and `to` index `lifelines`,
+ * and are null for a found or lost message.
  */
 export interface ContractMessage {
   readonly index: number;
@@ -127,23 +131,20 @@ export interface ContractMessage {
   readonly drawn: number;
   readonly from: number | null;
   readonly to: number | null;
-  /** `send`: drawn solid, may show as a call, an async or a lost event. */
+  /** `send` has no reply arrow, and matches a call, an async event or a lost event. */
   readonly kind: 'call' | 'reply' | 'send';
-  /** For a reply: the contract message that it answers. */
+  /** For a reply, the message of its call. */
   readonly replyOf?: number;
   /** The arrowhead expects no reply: `-)` or `-x`. */
   readonly oneWay?: true;
   readonly match: Matcher;
-  /**
-   * Whether its receipt is owed: `free` (a crossed arrow): the message may be lost; `never`: it must not be received.
-   * Missing: it must be received, where the trace can show that.
-   */
+  /** `free` (a crossed arrow): the message may be lost. `never`: it must be lost. By default it must be received. */
   readonly receipt?: 'free' | 'never';
-  /** The same call may come again, this many times, while it is unanswered or answered by one of these statuses. */
+  /** The call may be retried `max` times, after no reply or one of the statuses in `on`. */
   readonly retry?: { readonly max: number; readonly on: readonly number[] };
   /**
-   * A copy of message `of` for the place where it is the first event of what it stands in: of the guarded operands, whose
-   * guards must then be true, and of the critical fragments (by fragment, outer before inner), which it opens.
+   * Marks a copy of message `of`, used when it is the first event in its fragments. The event must then satisfy
+   * `guards`, and it opens `criticals` (outermost first).
    */
   readonly entry?: {
     readonly of: number;
@@ -156,8 +157,8 @@ export interface ContractMessage {
 }
 
 /**
- * A message that may be overtaken: it is an item of the sequence, where it is sent; it is received below the item of index `after`,
- * its own or a later one, and below the late receipts that stand before it in the list.
+ * The receipt of a message that may be overtaken. It follows the sequence item at index `after`, and any late receipts
+ * listed earlier.
  */
 export interface LateReceipt {
   readonly message: number;
@@ -165,23 +166,23 @@ export interface LateReceipt {
 }
 
 /**
- * The interaction term. `fragment` indexes `Diagram.fragments`; `keyed`: some message in it carries the last key parameter.
- * `seq` composes by the contract's order. `concurrent`: loops that run for ever side by side, as a pipeline.
+ * The interaction term. `fragment` indexes `Diagram.fragments`. `keyed` means that a message in the node carries the
+ * last key parameter. `seq` composes by the contract's order, and `concurrent` runs endless loops as a pipeline.
  */
 export type Node =
   | { readonly kind: 'message'; readonly message: number }
   | {
       readonly kind: 'seq';
       readonly items: readonly Node[];
-      /** Each item is one iteration, or several, of one loop: composed as its iterations are. Drawn is no such thing. */
+      /** The items are iterations of one loop. Only the checker generates this. */
       readonly iterations?: true;
-      /** Receipts that do not stand right below their sending, from top to bottom; absent: none. */
+      /** Receipts that do not directly follow their send, from top to bottom. */
       readonly late?: readonly LateReceipt[];
     }
   | {
       readonly kind: 'alt';
       readonly operands: readonly Node[];
-      /** No operand may be taken: a single drawn operand, or `optional` in the binding. */
+      /** The fragment may be skipped, because it has one operand or is `optional` in the binding. */
       readonly optional: boolean;
       readonly fragment: number;
       readonly keyed: boolean;
@@ -193,17 +194,17 @@ export type Node =
       readonly min: number;
       /** null: no upper bound. */
       readonly max: number | null;
-      /** null: not drawn, made by `times`. */
+      /** Null for a loop generated by `times`. */
       readonly fragment: number | null;
       readonly keyed: boolean;
-      /** The parameter whose values have iterations of their own, which run beside each other. */
+      /** Iterations for different values of this parameter run concurrently. */
       readonly each?: string;
       /** For a concurrent loop: it must handle every instance that the previous loop handled. */
       readonly required?: true;
     }
-  /** An operand with a bound guard, which must be true of the event that enters it. */
+  /** An operand whose first event must satisfy a guard. */
   | { readonly kind: 'guarded'; readonly guard: number; readonly body: Node }
-  /** The body; or its beginning, from its first message up to all of it, and then one of the options. One thing, seen from outside. */
+  /** The body, or a non-empty prefix of it followed by one option. Other messages cannot interleave with it. */
   | {
       readonly kind: 'critical';
       readonly body: Node;
@@ -211,28 +212,28 @@ export type Node =
       readonly fragment: number;
       readonly keyed: boolean;
     }
-  /** Its content, and then the loop, the parallel operand or the diagram around it is over; or nothing. */
+  /** An optional body that ends the enclosing loop, parallel operand or diagram. */
   | { readonly kind: 'break'; readonly body: Node; readonly fragment: number; readonly keyed: boolean }
-  /** `fragment` is -1 where nothing is drawn: steps that happen beside each other. */
+  /** `fragment` is -1 for concurrent steps. */
   | {
       readonly kind: 'par';
       readonly operands: readonly Node[];
       readonly fragment: number;
-      /** Something happens in one operand at least. Drawn is no such thing. */
+      /** At least one operand must have an event. Only the checker generates this. */
       readonly some?: true;
     }
   | { readonly kind: 'concurrent'; readonly loops: readonly Node[] };
 
-/** A name that stands for many values. `example` is its drawn text; `from` (CEL) finds its value in an event. */
+/** A value that varies between instances. `example` is its text in the diagram, and `from` (CEL) reads it from an event. */
 export interface Parameter {
   readonly name: string;
   readonly example?: string;
   readonly from?: string;
-  /** Guessed from the drawing (`my-pod-xxx`), not declared: told by `explain`. */
+  /** Inferred from a placeholder such as `my-pod-xxx`, instead of declared in the binding. */
   readonly guessed: boolean;
 }
 
-/** A bound guard: `fragment` and `operand` say where it is drawn. */
+/** A guard from the binding, with the fragment and operand that it applies to. */
 export interface Guard {
   readonly text: string;
   readonly when: string;
@@ -240,7 +241,7 @@ export interface Guard {
   readonly operand: number;
 }
 
-/** From any of the contract messages `from` to any of `to` no more than this; per iteration where both stand in one loop. */
+/** A time limit from any message in `from` to any in `to`. It applies per iteration if one loop contains both. */
 export interface Timing {
   /** As the binding writes it: `create Pod .. update pod status`. */
   readonly text: string;
@@ -250,7 +251,7 @@ export interface Timing {
   readonly perIteration: boolean;
 }
 
-/** Events that are no drawn message; null: any participant, any kind. */
+/** A pattern for events that need no arrow. Null matches any participant or kind. */
 export interface EventPattern {
   readonly from: readonly Selector[] | null;
   readonly to: readonly Selector[] | null;
@@ -279,11 +280,11 @@ export interface Lifetime {
   readonly lifeline: number;
   readonly created: number | null;
   readonly destroyed: number | null;
-  /** Some loop holds its destruction, and not its creation: then each iteration has a lifeline of its own. */
+  /** A loop contains its destruction but not its creation, so each iteration has its own lifeline. */
   readonly renewed: boolean;
 }
 
-/** How an arrow is drawn that the binding takes out or replaces: if it occurs after all, the binding is stale. */
+/** The original form of an arrow that the binding removes or replaces. If it occurs, the binding is stale. */
 export interface Replaced {
   readonly drawn: number;
   readonly kind: 'absent' | 'erratum';
@@ -292,29 +293,33 @@ export interface Replaced {
   readonly match: Matcher;
 }
 
-/** Where drawing and system honestly differ, with the reason the binding gives; shown with every verdict, in drawn order. */
+/** A declared difference between diagram and system, with its reason. Every verdict lists these. */
 export type ContractNote =
   | { readonly kind: 'absent' | 'unobservable' | 'erratum'; readonly drawn: number; readonly reason: string }
   | { readonly kind: 'unordered'; readonly drawn: number; readonly others: readonly number[]; readonly reason: string }
   | { readonly kind: 'standing'; readonly drawn: number; readonly reason: string };
 
+/** A diagram compiled with its binding, ready to check. */
 export interface Contract {
   readonly v: 1;
   readonly spec: { readonly name: string; readonly file: string; readonly dialect: Diagram['dialect'] };
-  /** Path of the binding, or null: zero configuration. */
+  /** The path of the binding, or null if there is none. */
   readonly binding: string | null;
   readonly order: Order;
   readonly lifelines: readonly Lifeline[];
   /** Every drawn arrow or step, in drawn order, the absent ones included. */
   readonly drawn: readonly DrawnArrow[];
-  /** The drawn arrows of which an entry of the binding speaks; absent: none. */
+  /** The arrows that have a binding entry. */
   readonly bound?: readonly number[];
-  /** Every drawn fragment; absent: none is drawn. */
+  /** The diagram's fragments, if it has any. */
   readonly fragments?: readonly DrawnFragment[];
   readonly messages: readonly ContractMessage[];
   readonly term: Node;
   readonly parameters: readonly Parameter[];
-  /** The parameters that name an instance, outer before inner (`[deployment, pod]`); empty: one instance, or one per trace id. */
+  /**
+   * The parameters that identify an instance, outermost first. If empty, each trace ID is an instance, or else the
+   * entire trace.
+   */
   readonly key: readonly string[];
   /** Set if the binding has `instance`: whether it chose the trace ID or the parameters in `key`. */
   readonly instance?: 'traceId' | 'key';
@@ -322,24 +327,21 @@ export interface Contract {
   readonly entryStatus?: StatusRule;
   /** How to report a reply that is sent while a call without a reply arrow is still open. The default is a warning. */
   readonly unawaited?: 'violate' | 'allow';
-  /** CEL: events for which it is not true are outside the contract. */
+  /** A CEL condition. Other events are ignored. */
   readonly only?: string;
-  /** Pairs of contract messages (earlier, later) whose drawn order is not promised. */
+  /** Pairs of messages (earlier, later) whose order in the diagram is not required. */
   readonly unordered: readonly (readonly [number, number])[];
-  /** Pairs of contract messages (earlier, later) that are promised though not drawn, wherever the two stand. */
+  /** Pairs of messages (earlier, later) that the binding orders explicitly. */
   readonly ordered?: readonly (readonly [number, number])[];
-  /**
-   * Pairs (earlier, later) that stay ordered through a message which this source cannot show: the closure of the order
-   * through the removed message, where it is sure to lie between the two.
-   */
+  /** Pairs (earlier, later) that stay ordered because an unobservable message certainly lies between them. */
   readonly bridged: readonly (readonly [number, number])[];
-  /** Standing messages: they hold from before the run; each must be shown by some event before the event of `before`. */
+  /** Preconditions. Each message must occur at some time before the message `before`. */
   readonly standing: readonly { readonly message: number; readonly before: number | null }[];
   /** Events between drawn participants that match nothing are violations. */
   readonly closed: boolean;
   /**
-   * Pairs of lifelines, smaller index first, between which the document's topology lets events pass, in both directions; absent:
-   * it draws none. A lifeline that is no service of the topology stands in a pair with every other one.
+   * The pairs of lifelines, smaller index first, that the document's topology connects, if it has one. A lifeline
+   * outside the topology is connected to all others.
    */
   readonly connections?: readonly (readonly [number, number])[];
   readonly guards?: readonly Guard[];
@@ -348,17 +350,17 @@ export interface Contract {
   readonly forbidden?: readonly Forbidden[];
   /** The event that ends an instance. */
   readonly ends?: EventPattern;
-  /** An instance goes through the drawing only once. */
+  /** An instance runs through the diagram only once. */
   readonly runs?: 'once';
-  /** An error that answers a call whose reply is not drawn, or names no status, violates; else that is a remark. */
+  /** An error reply whose arrow is missing or names no status is a violation instead of a note. */
   readonly errors?: 'violate';
-  /** Critical fragments exclude each other over all instances. */
+  /** Only one instance at a time may be in a critical fragment. */
   readonly exclusive?: true;
   readonly lifetimes?: readonly Lifetime[];
   readonly replaced?: readonly Replaced[];
-  /** References to what is drawn elsewhere: anything may happen there. */
+  /** Unresolved references, which are not checked. */
   readonly gaps?: readonly DrawnReference[];
-  /** References for which the drawing of that name was put in. */
+  /** References that were replaced by the diagram they name. */
   readonly inlined?: readonly (DrawnReference & {
     readonly name: string;
     readonly from: string;

@@ -3,23 +3,23 @@ import type { SourcedEvent, Trace, TraceEvent } from '../../trace/index.ts';
 import { compileSelector, contentOf, matchesAny, testOf } from '../matching/matcher.ts';
 import { arrowsOfEvents } from './event-arrows.ts';
 
-/** The one thing that tells an event from a drawn message. */
+/** The single way in which an event differs from a message. */
 export type Difference = 'label' | 'kind' | 'sender' | 'receiver' | 'serves';
 
-/** An event that no arrow takes, and that would be a drawn message but for one thing; the first of its like. */
+/** The first unmatched event that differs from an arrow in just one way. */
 export interface NearMiss {
   /** Index of the drawn arrow. */
   readonly arrow: number;
   readonly sourced: SourcedEvent;
   readonly differs: Difference;
-  /** Where it does not serve what it is drawn to serve, or to be caused by: the arrow of that. */
+  /** The arrow that the event should have been nested in or caused by. */
   readonly serves?: number;
 }
 
-/** Texts that are compared letter by letter, for each message: a trace may hold any number of them. */
+/** The most labels that are compared with one message by edit distance. */
 const LABELS_MAX = 10_000;
 
-/** For each of these arrows the events that are nearly it: for each difference the first one. */
+/** For each of these arrows, the first near miss of each kind. */
 export function nearMisses(contract: Contract, trace: Trace, arrows: ReadonlySet<number>): readonly NearMiss[] {
   const only = testOf(contract.only);
   const judges = contract.messages
@@ -47,13 +47,13 @@ export function nearMisses(contract: Contract, trace: Trace, arrows: ReadonlySet
   return [...found.values()];
 }
 
-/** The message that it must serve, or be caused by. */
+/** The message that must enclose or cause this one. */
 function servedBy({ match: { inside } }: ContractMessage): number | null {
   if (inside.kind === 'caller') return inside.call;
   return inside.kind === 'message' ? inside.message : null;
 }
 
-/** What alone tells an event from this message; null: more than one thing does, or nothing. */
+/** Returns a test for the single difference from this message. It gives null for none or several. */
 function differenceFrom({ lifelines }: Contract, message: ContractMessage): (event: TraceEvent) => Difference | null {
   const { from, to, kind, match } = message;
   const [senders, receivers] = [from, to].map((end) =>
@@ -62,7 +62,7 @@ function differenceFrom({ lifelines }: Contract, message: ContractMessage): (eve
   const isAt = (selectors: typeof senders, name: string, event: TraceEvent): boolean =>
     selectors === null || selectors === undefined || matchesAny(selectors, foldName(name), event);
   const content = contentOf(match);
-  // A message that says nothing of its own is like everything.
+  // A message without a label or condition resembles every event.
   const isTelling = (match.template ?? match.label ?? match.when) !== undefined;
   const isNear = nearLabels(match.label);
   return (event) => {
@@ -73,14 +73,14 @@ function differenceFrom({ lifelines }: Contract, message: ContractMessage): (eve
     if (isSent && isReceived && isKind && !isAsDrawn && isNear(event.label)) return 'label';
     if (!isTelling || !isAsDrawn) return null;
     if (isSent && isReceived && !isKind) return 'kind';
-    // All else is as drawn, and it was not taken.
+    // Everything else matches, so the cause must be wrong.
     if (isSent && isReceived) return servedBy(message) === null ? null : 'serves';
     if (!isKind) return null;
     return isSent ? 'receiver' : 'sender';
   };
 }
 
-/** Is a label a slip of the pen away from what is drawn? */
+/** Returns a test of whether a label is a typo of the arrow's label. */
 function nearLabels(drawn: string | undefined): (label: string) => boolean {
   const known = new Map<string, boolean>();
   return (label) => {

@@ -3,9 +3,9 @@ import type { SourcedEvent } from '../../trace/index.ts';
 import { answeredCalls } from './reply-limits.ts';
 
 /**
- * Messages that are drawn without a reply. A call that can be only these, and that the trace does not answer either, is over at once: were
- * it open for ever, all that its receiver sends from then on would seem to serve it (testdata/serving.txt). Left out are those to a
- * participant of which the binding says (`inside`) that it serves such calls all the same.
+ * Messages without a reply arrow. Such a call closes immediately if the trace has no reply either. Otherwise
+ * everything that its receiver sends later would seem nested in it (testdata/serving.txt). Calls to a participant
+ * whose messages are tied to them with `inside` are excluded.
  */
 export function oneWayMessages(contract: Contract): ReadonlySet<number> {
   const { messages } = contract;
@@ -18,7 +18,10 @@ export function oneWayMessages(contract: Contract): ReadonlySet<number> {
   return new Set(messages.flatMap(({ index, to }) => (answered.has(index) || serving.has(to) ? [] : [index])));
 }
 
-/** The calls of a trace that no reply can answer, by index: none names them, and none that names no call comes later the other way. */
+/**
+ * The indexes of calls that have no reply: none refers to them, and no reply without `replyTo` follows in the opposite
+ * direction.
+ */
 export function unansweredCalls(events: readonly SourcedEvent[]): ReadonlySet<number> {
   const named = new Set(events.map(({ event }) => event.replyTo).filter((id) => id !== undefined));
   const lastReplies = new Map<string, number>();
@@ -34,7 +37,10 @@ export function unansweredCalls(events: readonly SourcedEvent[]): ReadonlySet<nu
   return found;
 }
 
-/** Of each reply of a trace the call that it answers, by index: `replyTo` says so, else the latest open call the other way that it `mayAnswer`. */
+/**
+ * Maps the index of each reply to that of its call: by `replyTo`, else the latest compatible open call in the opposite
+ * direction.
+ */
 export function callsOfReplies(
   events: readonly SourcedEvent[],
   mayAnswer: (reply: number, call: number) => boolean = () => true,

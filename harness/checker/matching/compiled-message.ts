@@ -14,34 +14,34 @@ export interface CompiledVia {
 export interface CompiledMessage {
   readonly message: ContractMessage;
   readonly via: CompiledVia | null;
-  /** What the event must say, apart from its ends: the captured parameters, or null. */
+  /** Tests an event's content. Returns the captured parameters, or null. */
   readonly content: (event: TraceEvent) => Values | null;
-  /** The same of a reply that a solid arrow is drawn for. */
+  /** The test for a reply that is drawn as a solid arrow. */
   readonly replyContent: (event: TraceEvent) => Values | null;
-  /** The same of a message by itself that a dashed arrow is drawn for. */
+  /** The test for a non-reply event that is drawn as a reply arrow. */
   readonly messageContent: (event: TraceEvent) => Values | null;
 }
 
-/** Is the event a reply, and the message a solid arrow that may be drawn for one? */
+/** Whether a reply is being matched against a solid arrow. */
 export const isAsReply = ({ match }: ContractMessage, { kind }: TraceEvent): boolean =>
   kind === 'reply' && match.orReply !== undefined;
 
-/** Is the event no reply, and the message a dashed arrow that may be drawn for such a one? */
+/** Whether a non-reply event is being matched against a reply arrow. */
 export const isAsMessage = ({ kind, match }: ContractMessage, event: TraceEvent): boolean =>
   kind === 'reply' && event.kind !== 'reply' && match.orMessage !== undefined;
 
-/** What is lost is only what is drawn so. */
+/** A lost event matches only an arrow that may be lost. */
 export const isReceivedAsDrawn = ({ receipt }: ContractMessage, { kind }: TraceEvent): boolean =>
   kind !== 'lost' || receipt !== undefined;
 
-/** The messages of which a reply must answer one, to be this message; null: any. */
+/** The calls that a reply must belong to in order to match this message. Null allows any call. */
 export function callsAnswered(message: ContractMessage, event: TraceEvent): readonly number[] | null {
   if (isAsReply(message, event)) return message.match.orReply?.calls ?? null;
   if (isAsMessage(message, event)) return null;
   return message.kind === 'reply' && message.replyOf !== undefined ? [message.replyOf] : null;
 }
 
-/** What tells that an event is this message, which it can be, if it is a reply without a status. */
+/** The evidence on which a reply without a status matches this message. */
 export function signOf(compiled: CompiledMessage, event: TraceEvent): Reading['sign'] {
   if (event.kind !== 'reply' || readStatus(event) !== undefined) return null;
   if (hasText(compiled, event)) return 'text';
@@ -49,7 +49,7 @@ export function signOf(compiled: CompiledMessage, event: TraceEvent): Reading['s
   return asksStatusAlone(message) && isOtherStatus(event.label, message) ? 'silence' : null;
 }
 
-/** Is the label of a reply what is drawn at a dashed arrow? */
+/** Whether a reply's label is the text of the dashed arrow. */
 export function hasText({ message, content, messageContent }: CompiledMessage, event: TraceEvent): boolean {
   if (message.kind === 'reply') return messageContent(event) !== null;
   const { label, words } = message.match;
@@ -73,7 +73,7 @@ export function compileMessage(message: ContractMessage): CompiledMessage {
   };
 }
 
-/** A reply fits by its label, with or without the status that begins it, or by a number that the drawn text names. */
+/** A reply matches by its label, with or without a leading status, or by a status code in the arrow's text. */
 function replyContentOf(match: Matcher): CompiledMessage['replyContent'] {
   const byLabel = contentOf(match);
   const { orReply } = match;
@@ -87,7 +87,7 @@ function replyContentOf(match: Matcher): CompiledMessage['replyContent'] {
   };
 }
 
-/** A message that must not be received fits only an event that shows no receipt. */
+/** A message that must be lost matches only an event without a receipt. */
 export function receiptFits({ receipt }: ContractMessage, { kind, point }: TraceEvent): boolean {
   return receipt !== 'never' || kind === 'lost' || point === 'send';
 }

@@ -15,7 +15,7 @@ import {
   type CompiledVia,
 } from './compiled-message.ts';
 import { attributeOf } from './content.ts';
-import { OpenCalls, type CallLabel, type ClosedCall, type OpenCall } from './open-calls.ts';
+import { OpenCalls, type CallMatch, type ClosedCall, type OpenCall } from './open-calls.ts';
 import { perContract } from './per-contract.ts';
 import { answerAmong, answeredCalls, boundAnswers, isOverAtOnce } from './reply-limits.ts';
 import type { RuleLabel } from './rule-match.ts';
@@ -29,20 +29,20 @@ export { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, ty
 export { statusFits, statusOf } from './status.ts';
 export type { Values } from './value-sets.ts';
 
-/** What an event can be, before anybody asks for order. */
+/** The result of matching one event, before order is considered. */
 export interface Label {
-  /** Contract messages that it can be taken for; the choice among them is made by the order. Equal lists are one object. */
+  /** The messages that the event matches. The monitor chooses among them. Equal lists are the same object. */
   readonly messages: readonly number[];
-  /** Replies that it would be, if its status were what is drawn; and messages that must be lost, and were received. */
+  /** Messages that match except for the status, or that were received although they must be lost. */
   readonly wrongStatus: readonly number[];
   readonly values: Values;
-  /** What the rules of the binding say of it, apart from the drawing (see `Rules`). */
+  /** The binding rules that apply to the event (see `Rules`). */
   readonly rules?: RuleLabel;
-  /** Of a reply that names no call: the calls of which it answers one, by how many events were labelled before each. */
+  /** For a reply without `replyTo`, the event indexes of its possible calls. */
   readonly answers?: readonly number[];
-  /** The call that it serves, or answers by name, by how many events were labelled before that; missing: not known to be one. */
+  /** The event index of the enclosing call, or of the call named by `replyTo`, if known. */
   readonly call?: number;
-  /** That call was answered already, and it is no answer. */
+  /** The enclosing call had already been replied to. */
   readonly isLate?: true;
 }
 
@@ -57,27 +57,27 @@ export interface LabelledEvent extends Label {
 }
 
 export interface LabellerOptions {
-  /** The trace says which event caused which; else the cause is inferred from open calls with equal values. */
+  /** The trace records parents. Otherwise causes are inferred from open calls with equal values. */
   readonly hasParents: boolean;
-  /** Ids of all calls that were made, where that is known: a reply to any other answers nothing. */
+  /** The IDs of all calls, if known. A reply to any other ID matches no reply arrow. */
   readonly calls?: ReadonlySet<string>;
-  /** Calls that nothing answers, by their place in the trace. Missing: each is expected to be answered (see `hasWaitedInVain`). */
+  /** The indexes of calls without a reply. If absent, every call is expected to get one. */
   readonly unanswered?: ReadonlySet<number>;
-  /** Every reply says which call it answers: open calls need not be followed. Default: false. */
+  /** Every reply has `replyTo`, so open calls need not be tracked. Default: false. */
   readonly hasReplyTo?: boolean;
   /**
-   * How many events are remembered as possible parents and calls; the oldest half is forgotten at a time. An event whose parent
-   * is forgotten is treated like one whose parent is not in the trace. Default: all that a trace may hold.
+   * How many events are kept as possible parents and calls. The older half is evicted at the limit, and an evicted
+   * parent counts as missing. Default: the size limit of a trace.
    */
   readonly rememberedMax?: number;
 }
 
 export const REMEMBERED_MAX = 1_000_000;
 
-/** How far a chain of parents is followed: a real one is a few calls deep, a longer one is a loop. */
+/** The longest chain of parents that is followed. A longer one is assumed to be a cycle. */
 const PARENTS_MAX = 1_000;
 
-/** A message that an event can be, judged by the event alone. `isAsDrawn`: its status and its receipt are what is drawn. */
+/** A message that matches the event in isolation. `isAsDrawn`: the status and receipt match too. */
 export interface Candidate {
   readonly message: ContractMessage;
   readonly captures: Values;
@@ -85,38 +85,38 @@ export interface Candidate {
   readonly sign: Reading['sign'];
 }
 
-/** What is remembered of an event: enough to follow causes, not the event itself. */
+/** The part of an event that is needed to follow causes. */
 interface Remembered {
   readonly isCall: boolean;
   /** Folded name of the receiver. */
   readonly to: string;
   readonly parent: string | undefined;
   readonly label: Label;
-  /** How many events were labelled before it. */
+  /** The event's index. */
   readonly number: number;
-  /** It is a call that has an answer of those of which it has no more than are drawn. */
+  /** The call has received a reply that cannot repeat without limit. */
   isAnswered: boolean;
 }
 
-interface ServedCall {
-  readonly label: CallLabel;
-  /** null: it is inferred from open calls. */
+interface EnclosingCall {
+  readonly label: CallMatch;
+  /** Null if the call was inferred from open calls. */
   readonly number: number | null;
   readonly isAnswered: boolean;
 }
 
-type Within = Pick<ServedCall, 'number' | 'isAnswered'>;
+type Within = Pick<EnclosingCall, 'number' | 'isAnswered'>;
 
 const NO_MESSAGES: readonly number[] = [];
-const NO_LABEL: Label = { messages: NO_MESSAGES, wrongStatus: NO_MESSAGES, values: NO_VALUES };
+const NO_MATCH: Label = { messages: NO_MESSAGES, wrongStatus: NO_MESSAGES, values: NO_VALUES };
 
-/** What a whole trace says of how its events are to be labelled: only one that declares its beginning holds all calls. */
+/** Derives the matcher's options from a trace. Only a trace with a begin marker is known to contain every call. */
 export function labellerOptions({ begun, events }: Pick<Trace, 'begun' | 'events'>): LabellerOptions {
   const all = hasParents(events) ? { hasParents: true } : { hasParents: false, unanswered: unansweredCalls(events) };
   return begun ? { ...all, calls: new Set(events.flatMap(({ event }) => event.id ?? [])) } : all;
 }
 
-/** Does the trace say which event caused which? */
+/** Whether any event records its parent. */
 export const hasParents = (events: readonly SourcedEvent[]): boolean =>
   events.some(({ event }) => event.parent !== undefined);
 
@@ -134,7 +134,7 @@ const compiledParts = perContract((contract) => ({
 /** The name caches outlive a trace, so they are emptied when they reach this size. */
 const NAMES_CACHED_MAX = 10_000;
 
-/** Labels the events of one trace, in order. What an event can be depends on what its call and its parents can be. */
+/** Matches the events of one trace, in order. An event's result depends on the results of its call and its ancestors. */
 export class Labeller {
   readonly #contract: Contract;
   readonly #options: LabellerOptions;
@@ -146,7 +146,7 @@ export class Labeller {
     readonly name: string;
     readonly valueOf: (scope: ExpressionScope) => string | null;
   }[];
-  /** Messages by the names of both ends, as the trace writes them: few names, many events. */
+  /** Caches the messages for each pair of traced names. */
   readonly #byEnds: Map<string, Map<string, readonly CompiledMessage[]>>;
   readonly #lists = new Map<string, readonly number[]>();
   readonly #folded: Map<string, string>;
@@ -154,19 +154,19 @@ export class Labeller {
   readonly #openCalls: OpenCalls;
   readonly #links: readonly string[];
   readonly #connected: ReadonlySet<string>;
-  /** Some participant is told apart by an expression, not by name alone. */
+  /** Some participant is selected by a condition as well as by name. */
   readonly #hasWhens: boolean;
   readonly #hops: Recent<true>;
   readonly #knownValues = new ValueSets();
-  /** Calls of which a reply is drawn. */
+  /** Calls that have a reply arrow. */
   readonly #answerable: ReadonlySet<number>;
   readonly #boundAnswers: ReadonlyMap<number, number>;
   readonly #oneWay: ReadonlySet<number>;
-  /** Open calls that are drawn without a reply, and for which an event was left outside the contract. */
+  /** Open calls without a reply arrow that caused an event to be left unmatched. */
   readonly #awaited = new Set<OpenCall>();
   #labelled = 0;
   #closed: ClosedCall | null = null;
-  /** The call that the event serves or answers which is being labelled, as what was asked last. */
+  /** The current event's enclosing or replied-to call, as set by the latest test. */
   #within: Within | null = null;
 
   constructor(contract: Contract, options: LabellerOptions) {
@@ -199,7 +199,7 @@ export class Labeller {
 
   label(event: TraceEvent): Label {
     const possible = this.#withEnds(event.from, event.to);
-    const label = possible.length === 0 ? this.#outside(event) : this.#labelAmong(possible, event);
+    const label = possible.length === 0 ? this.#outside(event) : this.#matchAmong(possible, event);
     this.#remember(event, label);
     this.#labelled++;
     const answers = this.#answeredBy(event, label);
@@ -211,19 +211,22 @@ export class Labeller {
     return this.#closed;
   }
 
-  /** An event was taken to serve a call that is drawn without a reply and had none so far: if the trace ends here, that was wrong. */
+  /**
+   * Whether an event was assumed to be nested in a call that has no reply arrow and no reply yet. If the trace ends
+   * here, the assumption was wrong.
+   */
   get hasWaitedInVain(): boolean {
     return this.#awaited.size > 0;
   }
 
-  /** What a reply answers that names no call: the latest that is open, but where calls of several instances may cross. */
+  /** The possible calls of a reply without `replyTo`: the latest open one, or several if instances overlap. */
   #answeredBy({ kind, replyTo }: TraceEvent, { messages, wrongStatus }: Label): readonly number[] | null {
     if (kind !== 'reply' || replyTo !== undefined || this.#closed === null) return null;
     const isReply = (message: number): boolean => this.#contract.messages[message]?.replyOf !== undefined;
     return messages.some(isReply) || wrongStatus.some(isReply) ? this.#closed.oneOf : null;
   }
 
-  /** The messages that an event can be as far as it says so by itself: its call, its causes and earlier hops are not asked. */
+  /** The messages that match the event in isolation, ignoring its call, its causes and earlier hops. */
   candidates(event: TraceEvent): readonly Candidate[] {
     const inScope = this.#isInScope(event);
     return this.#withEnds(event.from, event.to).flatMap((compiled): Candidate[] => {
@@ -236,20 +239,20 @@ export class Labeller {
     });
   }
 
-  /** Does it answer a call that nobody has seen, or that is forgotten? */
+  /** Whether the event replies to a missing or evicted call. */
   isOfUnknownCall({ kind, replyTo }: TraceEvent): boolean {
     return kind === 'reply' && replyTo !== undefined && this.#remembered.get(replyTo) === undefined;
   }
 
   /**
-   * Are both ends drawn participants? For `closed` and for the list of traffic that no arrow explains; what `only` leaves
-   * out is none of that drawing's traffic.
+   * Whether the event is in scope and between two participants of the diagram. Used for `closed` and the list of
+   * unmatched events.
    */
   isBetweenDrawn(event: TraceEvent): boolean {
     return this.#isInScope(event) && this.#isDrawn(event.from, event) && this.#isDrawn(event.to, event);
   }
 
-  /** Is it a message between two drawn participants that the document's topology does not connect? */
+  /** Whether the event passes between two participants that the document's topology does not connect. */
   isUnconnected(event: TraceEvent): boolean {
     const { connections } = this.#contract;
     if (connections === undefined || !this.#isInScope(event)) return false;
@@ -269,7 +272,7 @@ export class Labeller {
     return this.#lifelinesOf(name, event).length > 0;
   }
 
-  /** Does `only` let it into the contract? */
+  /** Whether the event belongs to a request in scope and satisfies `only`. */
   #isInScope(event: ScopedEvent): boolean {
     return event.isOutOfScope !== true && (this.#only === null || this.#only(event));
   }
@@ -295,7 +298,7 @@ export class Labeller {
     return found;
   }
 
-  /** null: a found or lost end, which may be anybody. */
+  /** Null for a found or lost end, which matches any participant. */
   #selectorsOf(lifeline: number | null): readonly CompiledSelector[] | null {
     return lifeline === null ? null : (this.#selectors[lifeline] ?? []);
   }
@@ -304,18 +307,18 @@ export class Labeller {
     return selectors === null || selectors.some(({ name }) => name === folded);
   }
 
-  /** No arrow has these ends; its values still count where causes are inferred from them. */
+  /** The result for an event between participants that no arrow connects. Its values are still needed to infer causes. */
   #outside(event: TraceEvent): Label {
-    if (this.#options.hasParents || event.kind !== 'call') return NO_LABEL;
-    return { ...NO_LABEL, values: this.#ownValues(event) };
+    if (this.#options.hasParents || event.kind !== 'call') return NO_MATCH;
+    return { ...NO_MATCH, values: this.#ownValues(event) };
   }
 
-  #labelAmong(possible: readonly CompiledMessage[], event: TraceEvent): Label {
+  #matchAmong(possible: readonly CompiledMessage[], event: TraceEvent): Label {
     const own = this.#ownValues(event);
     let found: number[] | null = null;
     let wrongStatus: number[] | null = null;
     let values = own;
-    /** Of all that it can be, the call that it then serves or answers; null: not all do. */
+    /** The enclosing or replied-to call. Null unless every matching message has one. */
     let within: Within | null | undefined;
     const asked = this.#isInScope(event)
       ? possible
@@ -330,7 +333,7 @@ export class Labeller {
       else (wrongStatus ??= []).push(index);
       for (const [name, value] of captures) if (!values.has(name)) values = this.#knownValues.plus(values, name, value);
     }
-    if (found === null && wrongStatus === null && (this.#options.hasParents || event.kind !== 'call')) return NO_LABEL;
+    if (found === null && wrongStatus === null && (this.#options.hasParents || event.kind !== 'call')) return NO_MATCH;
     const label = { messages: this.#list(found), wrongStatus: this.#list(wrongStatus), values };
     if (within == null || within.number === null) return label;
     return within.isAnswered ? { ...label, call: within.number, isLate: true } : { ...label, call: within.number };
@@ -357,7 +360,7 @@ export class Labeller {
     return list;
   }
 
-  /** The captured values if the event can be this message, apart from its status; else null. */
+  /** The captured values if the event matches the message, ignoring its status. Otherwise null. */
   #match(compiled: CompiledMessage, event: TraceEvent, own: Values): Values | null {
     const captures = this.#matchByItself(compiled, event);
     return captures !== null && this.#matchAmongOthers(compiled, event, own, captures) ? captures : null;
@@ -371,7 +374,7 @@ export class Labeller {
   }
 
   #matchAmongOthers({ message, via }: CompiledMessage, event: TraceEvent, own: Values, captures: Values): boolean {
-    // What an event says of a value by itself goes before a word of its label, which may be another name of the same thing.
+    // An attribute's value overrides a word of the label, which may be another name for the same thing.
     if (message.match.words === undefined)
       for (const [name, value] of captures) if (own.has(name) && own.get(name) !== value) return false;
     if (via !== null && !this.#relayed(message, via, event)) return false;
@@ -388,7 +391,7 @@ export class Labeller {
         return event.kind === 'reply' || (isAsMessage(message, event) && isReceivedAsDrawn(message, event));
       case 'send':
         if (!isReceivedAsDrawn(message, event)) return false;
-        // A dashed arrow whose call is not drawn is an ordinary message; it may well show as a reply.
+        // A dashed arrow without a call is an ordinary message, but may be recorded as a reply.
         return (
           event.kind !== 'reply' || isAsReply(message, event) || this.#contract.drawn[message.drawn]?.style === 'dashed'
         );
@@ -419,8 +422,8 @@ export class Labeller {
   }
 
   /**
-   * A reply belongs to its call: by `replyTo`; without it to the latest open call the other way; to any if that call is not in
-   * the trace, but for one that was never made.
+   * Whether the reply belongs to one of these calls, by `replyTo` or else as the latest open call. A call that may
+   * precede the trace is accepted.
    */
   #answers(calls: readonly number[], event: TraceEvent, own: Values): boolean {
     if (event.replyTo === undefined) {
@@ -441,7 +444,7 @@ export class Labeller {
         return true;
       case 'caller': {
         if (inside.call === null) return true;
-        const served = this.#servedCall(event, own, inside.call);
+        const served = this.#enclosingCall(event, own, inside.call);
         if (served === null) return true;
         this.#within = served;
         return served.label.messages.includes(inside.call);
@@ -452,12 +455,12 @@ export class Labeller {
   }
 
   /**
-   * The call that the sender is serving: the nearest ancestor that is a call to the sender; null: none, or not in this trace.
-   * Without parents it is the one that can be `message`, where several are equally likely.
+   * The nearest ancestor that is a call to the sender, or null. Without parents it is inferred, preferring a call that
+   * matches `message`.
    */
-  #servedCall(event: TraceEvent, own: Values, message: number): ServedCall | null {
+  #enclosingCall(event: TraceEvent, own: Values, message: number): EnclosingCall | null {
     if (!this.#options.hasParents) {
-      const call = this.#openCalls.latestServed(this.#fold(event.from), own, message);
+      const call = this.#openCalls.inferEnclosingCall(this.#fold(event.from), own, message);
       if (call === null) return null;
       if (this.#isOneWay(call.label)) this.#awaited.add(call);
       return { label: call.label, number: null, isAnswered: false };
@@ -478,7 +481,7 @@ export class Labeller {
     return nearest;
   }
 
-  /** What made the sender act is the nearest ancestor that it received; further ones made others act. */
+  /** An event's cause is the nearest ancestor that its sender received. */
   #isCausedBy(message: number, event: TraceEvent): boolean {
     const sender = this.#fold(event.from);
     let parent = event.parent;
@@ -507,14 +510,14 @@ export class Labeller {
   #remember(event: TraceEvent, label: Label): void {
     if (event.id !== undefined) this.#rememberById(event.id, event, label);
     if (event.kind === 'reply' && event.replyTo !== undefined && this.#options.hasParents)
-      this.#noteAnswer(event.replyTo, label);
+      this.#noteReply(event.replyTo, label);
     for (const link of this.#links) {
       const value = attributeOf(event, link);
       if (value !== undefined)
         this.#hops.set(hopKey(this.#fold(event.from), this.#fold(event.to), `${link}=${String(value)}`), true);
     }
     this.#closed = null;
-    // Open calls are asked for by replies that name no call, and where causes are inferred.
+    // Open calls are needed only to pair replies without `replyTo` and to infer causes.
     if (this.#options.hasReplyTo === true && this.#options.hasParents) return;
     if (event.kind === 'call') {
       if (this.#options.unanswered?.has(this.#labelled) === true && this.#isOneWay(label)) return;
@@ -525,17 +528,17 @@ export class Labeller {
     } else if (event.kind === 'reply')
       this.#closed = this.#openCalls.close(this.#fold(event.to), this.#fold(event.from), event.replyTo, {
         traceId: event.traceId,
-        // What it says of its instance tells which call it answers, also where that is not drawn.
-        values: label === NO_LABEL && event.replyTo === undefined ? this.#ownValues(event) : label.values,
+        // Key values identify the call even if the reply has no arrow.
+        values: label === NO_MATCH && event.replyTo === undefined ? this.#ownValues(event) : label.values,
       });
     if (this.#closed !== null) this.#awaited.delete(this.#closed.call);
   }
 
-  #isOneWay({ messages }: CallLabel): boolean {
+  #isOneWay({ messages }: CallMatch): boolean {
     return messages.length > 0 && messages.every((message) => this.#oneWay.has(message));
   }
 
-  #noteAnswer(call: string, { messages, wrongStatus }: Label): void {
+  #noteReply(call: string, { messages, wrongStatus }: Label): void {
     const known = this.#remembered.get(call);
     if (known !== undefined && answerAmong([...messages, ...wrongStatus], this.#boundAnswers) === 'bound')
       known.isAnswered = true;
@@ -554,16 +557,16 @@ export class Labeller {
   }
 }
 
-const isOneOf = (calls: readonly number[], { messages }: CallLabel): boolean =>
+const isOneOf = (calls: readonly number[], { messages }: CallMatch): boolean =>
   calls.some((message) => messages.includes(message));
 
 const hopKey = (from: string, to: string, link: string): string => `${from}>${to}#${link}`;
 
-/** What an event can be taken for; a reply with a status that is not drawn is taken for the reply it would be. */
+/** The messages that may consume an event. Those with a wrong status count only if nothing else matches. */
 export const candidatesOfEvent = ({ messages, wrongStatus }: Label): readonly number[] =>
   messages.length > 0 ? messages : wrongStatus;
 
-/** All that an event can be taken for, at the price of an edit too: whatever its status is, and against a guard. */
+/** Every message that an alignment may use for an event, including those with a wrong status or a false guard. */
 export const readingsOfEvent = ({ messages, wrongStatus, rules }: Label): readonly number[] => [
   ...messages,
   ...wrongStatus,

@@ -5,7 +5,7 @@ import type { Relations } from '../algebra/ordering.ts';
 import { Recent } from '../base/bounded-map.ts';
 import { mostInOne } from './reply-limits.ts';
 
-/** What a drawing says of the messages that are sent while a call is served. */
+/** The diagram's constraints on messages that are nested in a call. */
 export class Services {
   readonly #contract: Contract;
   readonly #relations: Relations;
@@ -19,14 +19,14 @@ export class Services {
     this.#loops = loopsAround(contract.term);
   }
 
-  /** Is the call that it serves or answers one that stands from before the run? Then no run holds it. */
+  /** Whether the message's call is a precondition, and so belongs to no run. */
   isOfStanding(message: number): boolean {
     const { standing } = this.#contract;
-    const call = this.#servedOrAnswered(message);
+    const call = this.#relatedCall(message);
     return standing.some((one) => one.message === call);
   }
 
-  /** Does the drawing say that the message comes after the call that it serves or answers? Else it may be of an earlier run than that. */
+  /** Whether the diagram orders the message after its call. If not, it may belong to an earlier run. */
   isAfterCall(message: number): boolean {
     let isAfter = this.#afterCall.get(message);
     if (isAfter === undefined) this.#afterCall.set(message, (isAfter = this.#findAfterCall(message)));
@@ -34,11 +34,12 @@ export class Services {
   }
 
   #findAfterCall(message: number): boolean {
-    const call = this.#servedOrAnswered(message);
+    const call = this.#relatedCall(message);
     if (call === null) return false;
-    // No binding makes the answer to one run that of another.
+    // A reply always belongs to the run of its call.
     if (this.#contract.messages[message]?.replyOf !== undefined) return true;
-    // A copy that enters a critical fragment waits for all of an earlier one: that says nothing of a call in the same one.
+    // A copy that enters a critical fragment waits for the previous execution of it, which implies nothing about a
+    // call in the current one.
     const { messages, order } = this.#contract;
     const base = messages[message]?.entry?.of ?? message;
     const holding = new Set(messages.flatMap(({ entry }) => (entry?.of === call ? entry.criticals : [])));
@@ -49,7 +50,7 @@ export class Services {
     );
   }
 
-  /** How often one call is served by what these messages look like; Infinity: a loop that the call does not stand in goes round for them. */
+  /** How often these messages may occur in one call. Infinity if they are in a loop that does not contain the call. */
   most(messages: readonly number[]): number {
     const name = messages.join();
     let most = this.#most.get(name);
@@ -67,7 +68,7 @@ export class Services {
     return Math.max(...[...byCall.values()].map((own) => (own.size === 1 ? 1 : mostInOne(this.#contract.term, own))));
   }
 
-  /** Does the drawing say that the message comes before its call is answered? */
+  /** Whether the diagram orders the message before the reply to its enclosing call. */
   isBeforeAnswer(message: number): boolean {
     const call = this.#callOf(message);
     const { messages, order } = this.#contract;
@@ -77,7 +78,7 @@ export class Services {
     );
   }
 
-  #servedOrAnswered(message: number): number | null {
+  #relatedCall(message: number): number | null {
     const found = this.#contract.messages[message];
     const inside = found?.match.inside;
     return found?.replyOf ?? (inside?.kind === 'message' ? inside.message : this.#callOf(message));
@@ -93,18 +94,18 @@ export class Services {
   }
 }
 
-/** Counts how often each call was served by what looks the same. */
+/** Counts the indistinguishable child events of each call. */
 export class TimesServed {
   readonly #services: Services;
   readonly #times: Recent<number>;
 
-  /** Of more calls than `max` the oldest are forgotten. */
+  /** Beyond `max` calls, the oldest are evicted. */
   constructor(services: Services, max = Infinity) {
     this.#services = services;
     this.#times = new Recent(max);
   }
 
-  /** One more event that can be these messages serves the call: is it more than are drawn? */
+  /** Counts one more child event, and returns whether that exceeds the diagram's number. */
   isOneTooMany(call: number, messages: readonly number[]): boolean {
     const most = this.#services.most(messages);
     if (most === Infinity) return false;
@@ -115,6 +116,6 @@ export class TimesServed {
   }
 }
 
-/** Does some message ask which call its sender serves? Without parents that is inferred from all open calls. */
+/** Whether any message must be nested in a call. */
 export const asksServedCall = ({ messages }: Contract): boolean =>
   messages.some(({ match: { inside } }) => inside.kind === 'caller' && inside.call !== null);

@@ -1,7 +1,7 @@
 import type { Values } from './value-sets.ts';
 
-/** What a call can be, and what it says of its instance. */
-export interface CallLabel {
+/** The messages that a call matches, and its key values. */
+export interface CallMatch {
   readonly messages: readonly number[];
   readonly values: Values;
 }
@@ -12,48 +12,48 @@ export interface OpenCall {
   readonly from: string;
   readonly to: string;
   readonly traceId: string | undefined;
-  readonly label: CallLabel;
+  readonly label: CallMatch;
   /** Later calls have greater numbers. */
   readonly number: number;
-  /** The drawing shows a reply to it. */
+  /** The call has a reply arrow. */
   readonly isAnswerable: boolean;
 }
 
-/** A call that was closed, and the calls, by number, of which one was: itself alone, if all beside it are of one instance. */
+/** A closed call, and the indexes of all calls that the reply could belong to. */
 export interface ClosedCall {
   readonly call: OpenCall;
-  /** null: too many. */
+  /** Null if there are too many. */
   readonly oneOf: readonly number[] | null;
 }
 
-/** Calls between two, of one trace id, that were opened since none was open. */
-interface Beside {
+/** A group of overlapping calls with the same participants and trace ID. */
+interface OverlappingCalls {
   open: number;
-  /** More than `BESIDE_MAX` are not told apart. */
+  /** At most `OVERLAPPING_CALLS_MAX` calls are tracked individually. */
   readonly calls: OpenCall[];
-  /** What all of them say of their instance; null: they may be of several. */
+  /** Their common key values, or null if they may belong to several instances. */
   instance: Values | null;
-  /** One was closed by a reply that does not show its instance: it may have been another one. */
+  /** A reply without a key closed one of them, which may have been the wrong one. */
   isGuessed: boolean;
 }
 
-/** Calls that may be the one that a reply answers. */
-export const BESIDE_MAX = 100;
+/** The most calls that are considered for one reply. */
+export const OVERLAPPING_CALLS_MAX = 100;
 
-/** What a reply shows that names no call. */
+/** The fields that pair a reply without `replyTo`. */
 export interface ReplyTraits {
   readonly traceId: string | undefined;
   readonly values: Values;
 }
 
-/** Calls without a reply yet, by their ends. */
+/** Tracks open calls by their participants. */
 export class OpenCalls {
   readonly #max: number;
-  /** The parameters that make an instance. */
+  /** The parameters of the instance key. */
   readonly #key: readonly string[];
   readonly #byEnds = new Map<string, OpenCall[]>();
   readonly #byReceiver = new Map<string, Set<OpenCall[]>>();
-  readonly #beside = new Map<string, Beside>();
+  readonly #overlapping = new Map<string, OverlappingCalls>();
 
   constructor(max: number, key: readonly string[]) {
     this.#max = max;
@@ -74,25 +74,27 @@ export class OpenCalls {
     if (forgotten !== undefined) this.#noteClosed(forgotten);
   }
 
-  /** Closes the call of that id, or else the one that a reply with these values most likely answers. */
+  /** Closes the call with this ID, or else the most likely call for the reply. */
   close(from: string, to: string, id: string | undefined, reply: ReplyTraits): ClosedCall | null {
     const calls = this.#byEnds.get(`${from}>${to}`) ?? [];
     const index = id === undefined ? this.#latestAnswered(calls, reply) : calls.findLastIndex((call) => call.id === id);
     const [call] = index < 0 ? [] : calls.splice(index, 1);
     if (call === undefined) return null;
-    const beside = this.#beside.get(exchangeOf(call));
-    const isOfOne = beside?.instance !== null;
-    if (beside !== undefined && id === undefined && !isOfOne && !this.#isWhole(reply.values)) beside.isGuessed = true;
+    const overlapping = this.#overlapping.get(exchangeOf(call));
+    const isOfOne = overlapping?.instance !== null;
+    if (overlapping !== undefined && id === undefined && !isOfOne && !this.#hasFullKey(reply.values))
+      overlapping.isGuessed = true;
     return { call, oneOf: this.#noteClosed(call) };
   }
 
-  /** The calls of which a reply answers one: the latest; where those of several instances may cross, any that contradicts no value. */
+  /** The possible calls of a reply: the latest one or, if instances overlap, all without a conflicting value. */
   answeredBy(from: string, to: string, reply: ReplyTraits): readonly OpenCall[] {
-    const beside = this.#beside.get(exchangeOf({ from, to, traceId: reply.traceId }));
-    if (beside?.instance === null && beside.calls.length <= BESIDE_MAX) {
-      const possible = beside.calls.filter(({ label }) => !this.#isOther(label.values, reply.values));
+    const overlapping = this.#overlapping.get(exchangeOf({ from, to, traceId: reply.traceId }));
+    if (overlapping?.instance === null && overlapping.calls.length <= OVERLAPPING_CALLS_MAX) {
+      const possible = overlapping.calls.filter(({ label }) => !this.#hasKeyConflict(label.values, reply.values));
       const shown = [reply.values, ...possible.map(({ label }) => label.values)];
-      if (possible.length > 0 && (beside.isGuessed || !shown.every((values) => this.#isWhole(values)))) return possible;
+      if (possible.length > 0 && (overlapping.isGuessed || !shown.every((values) => this.#hasFullKey(values))))
+        return possible;
     }
     const calls = this.#byEnds.get(`${from}>${to}`) ?? [];
     const latest = calls[this.#latestAnswered(calls, reply)];
@@ -100,20 +102,20 @@ export class OpenCalls {
   }
 
   /**
-   * Of the calls to a participant that contradict no value, the latest of those that share the most. A write of one pod
-   * serves the request that names this pod, not a later one that names the pod's owner only. Where that is drawn, it may be an earlier
-   * one all the same that shares as many, and can be `message`. null: none, or nobody knows.
+   * Infers the enclosing call: the latest open call that shares the most values and conflicts in none. A pod's write
+   * is nested in the request for that pod, not in a later one that only names its owner. An equally good earlier call
+   * wins if it matches `message`. Null if there is none or it is ambiguous.
    */
-  latestServed(receiver: string, values: Values, message: number): OpenCall | null {
+  inferEnclosingCall(receiver: string, values: Values, message: number): OpenCall | null {
     const { best, most } = this.#latestOf(receiver, values, null);
     if (best === null || best.label.messages.length === 0 || best.label.messages.includes(message)) return best;
-    if (this.#mayBeAnswered(best) || this.#hasUnnamed(receiver, message)) return null;
+    if (this.#mayBeAnswered(best) || this.#hasUncorrelatedCall(receiver, message)) return null;
     const other = this.#latestOf(receiver, values, message);
     return other.most === most ? other.best : best;
   }
 
-  /** Is a call open that can be `message`, and that shows nothing of its instance? It may be of any. */
-  #hasUnnamed(receiver: string, message: number): boolean {
+  /** Whether an open call matches `message` and has no key, so that it could belong to any instance. */
+  #hasUncorrelatedCall(receiver: string, message: number): boolean {
     for (const calls of this.#byReceiver.get(receiver) ?? [])
       if (
         calls.some(({ label }) => label.messages.includes(message) && !this.#key.some((name) => label.values.has(name)))
@@ -122,13 +124,13 @@ export class OpenCalls {
     return false;
   }
 
-  /** Some replies were to one of several calls, of which this is one. */
+  /** Whether an ambiguous reply may have closed this call. */
   #mayBeAnswered(call: OpenCall): boolean {
-    const beside = this.#beside.get(exchangeOf(call));
-    return beside?.instance === null && beside.open < beside.calls.length;
+    const overlapping = this.#overlapping.get(exchangeOf(call));
+    return overlapping?.instance === null && overlapping.open < overlapping.calls.length;
   }
 
-  /** `message`: only of calls that can be it; null: of all. */
+  /** Considers only calls that match `message`, unless it is null. */
   #latestOf(
     receiver: string,
     values: Values,
@@ -150,7 +152,10 @@ export class OpenCalls {
     return { best, most };
   }
 
-  /** The place of the latest call of that trace id that shares a value of the key with the reply, else of the latest that contradicts none; -1: none. */
+  /**
+   * The index of the latest call in the trace that shares a key value with the reply, else the latest without a
+   * conflict, else -1.
+   */
   #latestAnswered(calls: readonly OpenCall[], { traceId, values }: ReplyTraits): number {
     const shown = this.#key.filter((name) => values.has(name));
     let latest = -1;
@@ -158,57 +163,57 @@ export class OpenCalls {
       const call = calls[at];
       if (call === undefined || call.traceId !== traceId) continue;
       const own = call.label.values;
-      const isOther = this.#isOther(own, values);
-      if (shown.length === 0 || (!isOther && shown.some((name) => own.has(name)))) return at;
-      if (latest < 0 && !isOther) latest = at;
+      const hasKeyConflict = this.#hasKeyConflict(own, values);
+      if (shown.length === 0 || (!hasKeyConflict && shown.some((name) => own.has(name)))) return at;
+      if (latest < 0 && !hasKeyConflict) latest = at;
     }
     return latest;
   }
 
-  /** Does it show its instance? */
-  #isWhole(values: Values): boolean {
+  /** Whether the values include the full key. */
+  #hasFullKey(values: Values): boolean {
     return this.#key.every((name) => values.has(name));
   }
 
-  /** Does it show another instance? */
-  #isOther(call: Values, reply: Values): boolean {
+  /** Whether the key values conflict. */
+  #hasKeyConflict(call: Values, reply: Values): boolean {
     return this.#key.some((name) => call.has(name) && reply.has(name) && call.get(name) !== reply.get(name));
   }
 
   #noteOpened(call: OpenCall): void {
     if (!call.isAnswerable || this.#key.length === 0) return;
     const name = exchangeOf(call);
-    const beside = this.#beside.get(name);
+    const overlapping = this.#overlapping.get(name);
     const own = call.label.values;
-    if (beside === undefined) {
-      this.#beside.set(name, { open: 1, calls: [call], instance: own, isGuessed: false });
+    if (overlapping === undefined) {
+      this.#overlapping.set(name, { open: 1, calls: [call], instance: own, isGuessed: false });
       return;
     }
-    beside.open++;
-    if (beside.calls.length >= BESIDE_MAX) this.#forgetClosed(beside, call);
-    if (beside.calls.length <= BESIDE_MAX) beside.calls.push(call);
-    if (beside.instance !== null && !this.#areOne(beside.instance, own)) beside.instance = null;
+    overlapping.open++;
+    if (overlapping.calls.length >= OVERLAPPING_CALLS_MAX) this.#forgetClosed(overlapping, call);
+    if (overlapping.calls.length <= OVERLAPPING_CALLS_MAX) overlapping.calls.push(call);
+    if (overlapping.instance !== null && !this.#haveSameKey(overlapping.instance, own)) overlapping.instance = null;
   }
 
-  /** The oldest of those that are most likely answered makes room. */
-  #forgetClosed({ calls }: Beside, { from, to }: OpenCall): void {
-    const open = new Set(this.#byEnds.get(`${from}>${to}`)?.slice(-2 * BESIDE_MAX));
+  /** Evicts the oldest call that is probably closed. */
+  #forgetClosed({ calls }: OverlappingCalls, { from, to }: OpenCall): void {
+    const open = new Set(this.#byEnds.get(`${from}>${to}`)?.slice(-2 * OVERLAPPING_CALLS_MAX));
     const closed = calls.findIndex((one) => !open.has(one));
     if (closed >= 0) calls.splice(closed, 1);
   }
 
   #noteClosed(call: OpenCall): readonly number[] | null {
     const name = exchangeOf(call);
-    const beside = call.isAnswerable ? this.#beside.get(name) : undefined;
-    if (beside === undefined) return null;
-    if (--beside.open === 0) this.#beside.delete(name);
-    if (beside.instance !== null) return [call.number];
-    // Later calls are none that it answers.
-    return beside.calls.length <= BESIDE_MAX ? beside.calls.map(({ number }) => number) : null;
+    const overlapping = call.isAnswerable ? this.#overlapping.get(name) : undefined;
+    if (overlapping === undefined) return null;
+    if (--overlapping.open === 0) this.#overlapping.delete(name);
+    if (overlapping.instance !== null) return [call.number];
+    // The list is copied, because the reply cannot belong to later calls.
+    return overlapping.calls.length <= OVERLAPPING_CALLS_MAX ? overlapping.calls.map(({ number }) => number) : null;
   }
 
-  /** Do both name the same whole instance? What names none may be of any. */
-  #areOne(a: Values, b: Values): boolean {
+  /** Whether both have the same full key. */
+  #haveSameKey(a: Values, b: Values): boolean {
     return this.#key.every((name) => a.has(name) && a.get(name) === b.get(name));
   }
 }
@@ -216,7 +221,7 @@ export class OpenCalls {
 const exchangeOf = ({ from, to, traceId }: Pick<OpenCall, 'from' | 'to' | 'traceId'>): string =>
   `${from}>${to}#${traceId ?? ''}`;
 
-/** How many values two events have in common; 0 also where one contradicts the other. */
+/** The number of values that two events share, or 0 if any conflict. */
 function sharedValues(a: Values, b: Values): number {
   let shared = 0;
   for (const [name, value] of a) {

@@ -2,7 +2,7 @@ import { foldName, type EventPattern, type Selector } from '../../contract/index
 import type { SpanEnd, TraceEvent } from '../../trace/index.ts';
 import { compileSelector, contentOf, matchesAny, type CompiledSelector, type Values } from './matcher.ts';
 
-/** Recognises events that are no drawn message. */
+/** Matches the event pattern of a rule such as `forbid`. */
 export class EventMatcher {
   readonly #from: readonly CompiledSelector[] | null;
   readonly #to: readonly CompiledSelector[] | null;
@@ -18,7 +18,7 @@ export class EventMatcher {
     this.#content = contentOf(match);
   }
 
-  /** What the pattern captures from the event; null: it is another one. */
+  /** The captured values, or null if the event does not match. */
   match(event: TraceEvent): Values | null {
     if (this.#isReply !== null && this.#isReply !== (event.kind === 'reply')) return null;
     if (!isAt(this.#from, event.from, event.span?.sender, event)) return null;

@@ -3,8 +3,8 @@ import type { TraceEvent } from '../../trace/index.ts';
 import { loopsAround } from '../algebra/lifetimes.ts';
 
 /**
- * The drawn messages that answer a call as often as they are drawn: each stands in no loop in which its call does not stand.
- * By message: how many of them a call has at most.
+ * For each reply message, the most replies that its call may get. A reply in a loop that does not contain its call has
+ * no limit and is left out.
  */
 export function boundAnswers(contract: Contract): ReadonlyMap<number, number> {
   const loops = loopsAround(contract.term);
@@ -31,21 +31,21 @@ export function boundAnswers(contract: Contract): ReadonlyMap<number, number> {
   return bound;
 }
 
-/** The calls of which a reply is drawn. */
+/** The calls that have a reply arrow. */
 export const answeredCalls = ({ messages }: Contract): ReadonlySet<number> =>
   new Set(messages.flatMap(({ replyOf }) => replyOf ?? []));
 
 /**
- * Can it be nothing but drawn calls without a drawn reply? These are over at once: what follows from one is drawn inside the call
- * around it.
+ * Whether the call matches only arrows without a reply. Such a call closes immediately, so its effects belong to the
+ * enclosing call.
  */
 export const isOverAtOnce = (call: readonly number[], answered: ReadonlySet<number>): boolean =>
   call.length > 0 && !call.some((message) => answered.has(message));
 
-/** How many of these messages happen at most where everything is gone through once. */
+/** The most of these messages that can occur if every loop runs once. */
 export function mostInOne(root: Node, messages: ReadonlySet<number>): number {
   const most = new Map<Node, number>();
-  // What a node holds comes behind it.
+  // In reverse, children come before their parents.
   for (const node of nodesOf(root).toReversed()) {
     const parts = childrenOf(node).map((part) => most.get(part) ?? 0);
     const all = parts.reduce((sum, part) => sum + part, 0);
@@ -55,7 +55,7 @@ export function mostInOne(root: Node, messages: ReadonlySet<number>): number {
   return most.get(root) ?? 0;
 }
 
-/** What an event can be: answers of which a call has no more than are drawn, others too, or only others. */
+/** Whether an event matches only limited replies, also other messages, or only other messages. */
 export type Answer = 'bound' | 'either' | 'any';
 
 export function answerAmong(messages: readonly number[], bound: ReadonlyMap<number, number>): Answer {
@@ -68,7 +68,7 @@ export const SEND = 1;
 export const RECEIPT = 2;
 export const BOTH_ENDS = SEND | RECEIPT;
 
-/** The ends of a message that an event shows, as bits. */
+/** The ends that an event records, as bits. */
 export function endsShown({ point }: { readonly point?: TraceEvent['point'] | undefined }): number {
   if (point === 'send') return SEND;
   return point === 'receive' ? RECEIPT : BOTH_ENDS;

@@ -3,16 +3,15 @@ import type { SourcedEvent } from '../../trace/index.ts';
 import { statusOf, type LabelledEvent } from './matcher.ts';
 import { NO_RULES } from './rule-match.ts';
 
-/** The same call, tried again and again: indexes of the calls, in order. */
+/** The event indexes of the attempts of one call, in order. */
 interface Chain {
   readonly message: number;
   readonly attempts: number[];
 }
 
 /**
- * Of a call that is tried again only the last attempt is the message: the earlier ones, their replies, and what was done
- * for them as far as the trace has parents, are taken out. An attempt may be followed by another while it is unanswered or
- * answered by a status that the binding names.
+ * Keeps only the last attempt of each retried call, removing earlier attempts with their replies and descendants. An
+ * attempt may be retried after no reply or a retryable status.
  */
 export function withoutRetried(
   contract: Contract,
@@ -32,7 +31,7 @@ export function withoutRetried(
     if (last !== undefined && attempts.length - 1 > max) excess.set(last, message);
   }
   if (dropped.size === 0) return labelled;
-  const gone = withAllServed(dropped, trace, callOf);
+  const gone = withDescendants(dropped, trace, callOf);
   return labelled
     .filter(({ index }) => !gone.has(index))
     .map((event) => {
@@ -55,9 +54,9 @@ function chainsOf(
     const key = signatureOf(event);
     const on = contract.messages[message]?.retry?.on ?? [];
     const known = alike.get(key) ?? [];
-    const stateOf = ({ attempts }: Chain): Standing =>
-      standingOf(attempts.at(-1) ?? -1, event.index, { trace, replyOf, on });
-    // One that failed waits for this more than one of which nobody knows.
+    const stateOf = ({ attempts }: Chain): AttemptState =>
+      attemptState(attempts.at(-1) ?? -1, event.index, { trace, replyOf, on });
+    // Prefer an attempt that is known to have failed.
     const chain =
       known.find((one) => stateOf(one) === 'failed') ?? known.findLast((one) => stateOf(one) === 'unanswered');
     if (chain !== undefined) {
@@ -66,18 +65,18 @@ function chainsOf(
     }
     const begun = { message, attempts: [event.index] };
     chains.push(begun);
-    alike.set(key, [...known.filter((one) => stateOf(one) !== 'over').slice(1 - ALIKE_MAX), begun]);
+    alike.set(key, [...known.filter((one) => stateOf(one) !== 'over').slice(1 - RETRY_CANDIDATES_MAX), begun]);
   }
   return chains;
 }
 
-/** Calls that look alike, of which some instance may try each again. */
-const ALIKE_MAX = 100;
+/** The most indistinguishable calls that are tracked as candidates for a retry. */
+const RETRY_CANDIDATES_MAX = 100;
 
-/** How a call stands when a later one is made: it has no reply in this trace, it had one that lets it be tried again, or another one. */
-type Standing = 'unanswered' | 'failed' | 'open' | 'over';
+/** The state of an attempt at the time of a later one. */
+type AttemptState = 'unanswered' | 'failed' | 'open' | 'over';
 
-function standingOf(
+function attemptState(
   earlier: number,
   later: number,
   facts: {
@@ -85,7 +84,7 @@ function standingOf(
     readonly replyOf: ReadonlyMap<number, number>;
     readonly on: readonly number[];
   },
-): Standing {
+): AttemptState {
   const reply = facts.replyOf.get(earlier);
   if (reply === undefined) return 'unanswered';
   const event = facts.trace[reply]?.event;
@@ -95,7 +94,7 @@ function standingOf(
   return reply < later ? 'failed' : 'open';
 }
 
-/** What makes two calls the same: ends, text, request, values, and the call that they serve. */
+/** Two attempts of one call have the same participants, label, request, values and enclosing call. */
 function signatureOf({ messages, values, call, sourced: { event } }: LabelledEvent): string {
   const { from, to, label, attributes } = event;
   const request = ['http.request.method', 'url.path', 'url.query'].map((name) =>
@@ -105,8 +104,8 @@ function signatureOf({ messages, values, call, sourced: { event } }: LabelledEve
   return JSON.stringify([from, to, label, request, known, messages, call ?? null]);
 }
 
-/** The calls, all that was sent while serving them, and the replies to any of these. */
-function withAllServed(
+/** The calls, their descendants, and the replies to any of them. */
+function withDescendants(
   calls: ReadonlySet<number>,
   trace: readonly SourcedEvent[],
   callOf: ReadonlyMap<number, number>,

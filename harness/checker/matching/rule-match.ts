@@ -1,6 +1,6 @@
-/** What a binding says of an event, apart from the drawn message that it is. */
+/** The binding rules that apply to an event. */
 export interface RuleLabel {
-  /** Copies of its messages that would enter an operand whose guard is not true of it. */
+  /** Copies of its messages that would enter an operand whose guard is false. */
   readonly denied: readonly number[];
   /** Entries of `Contract.forbidden`. */
   readonly forbidden: readonly number[];
@@ -8,11 +8,11 @@ export interface RuleLabel {
   readonly ends: boolean;
   /** The entries of `Contract.exceptions` that it triggers. */
   readonly exceptions?: readonly number[];
-  /** It is an error, and answers one of these messages, whose reply is not drawn, or is one of them, drawn without a status. */
+  /** The calls without a reply arrow, or the replies without a status, for which this event is an error. */
   readonly failed: readonly number[];
-  /** One try too many of this message: more than the binding allows. */
+  /** The message whose retry limit this event exceeds. */
   readonly excess: number | null;
-  /** It names a call that has this answer already. */
+  /** The reply message that this event duplicates. */
   readonly second: number | null;
 }
 

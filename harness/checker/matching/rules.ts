@@ -5,7 +5,7 @@ import { EventMatcher } from './pattern.ts';
 import { perContract } from './per-contract.ts';
 import { NO_RULES } from './rule-match.ts';
 
-/** Adds to a label what the rules of one contract say; null where the contract has no such rule. */
+/** The matcher for a contract's rules, or null if it has none. */
 export function rulesOf(contract: Contract): Rules | null {
   const hasRules =
     contract.forbidden !== undefined ||
@@ -70,7 +70,7 @@ class Rules {
     return { ...extended, rules, values: this.#values(label, [...captured, ending], event) };
   }
 
-  /** Each message with its copies that enter something; those against a guard apart. */
+  /** Adds the copies of each message that enter a fragment, and separates those whose guard is false. */
   #withEntries(
     messages: readonly number[],
     event: TraceEvent,
@@ -92,7 +92,7 @@ class Rules {
     return list;
   }
 
-  /** An event that is no drawn message belongs to an instance by what it carries and by what the patterns capture. */
+  /** An event without an arrow gets its key values from its attributes and from the patterns' captures. */
   #values(label: Label, captured: readonly (Values | null)[], event: TraceEvent): Values {
     const own = this.#parameters.flatMap(({ name, valueOf: read }) => {
       const value = read(event);

@@ -153,37 +153,40 @@ function compareGrpc(code: number, { http, grpc, isStatedOk }: Status): Comparis
   return http === undefined || equivalents === undefined ? 'unknown' : fitsIf(equivalents.includes(http));
 }
 
-/** What tells that a reply without a status is a message. */
+/** One interpretation of a reply that has no status. */
 export interface Reading {
-  /** `text`: its label is what is drawn; `silence`: nothing but that it shows no status, and its label speaks against the drawn one. */
+  /**
+   * `text`: the label is the arrow's text. `silence`: it matches only because the status is missing, and the label
+   * suggests another.
+   */
   readonly sign: 'text' | 'silence' | null;
-  /** The calls of which it then answers one; null: any, or none. */
+  /** The calls that it would reply to. Null for any call, or none. */
   readonly calls: readonly number[] | null;
 }
 
 /**
- * Of what a reply can be, all but what its silence alone allows where its label tells what it is: a push `update` was taken for
- * the answer `200 OK` that was lost. Among answers only those to the same call are compared, for many logs have one word for
- * every answer; and who names a call answers it, whatever is drawn with that label besides.
+ * Drops matches that rest only on a missing status if the label matches another arrow. Otherwise a pushed `update`
+ * would count as a lost `200 OK`. Only replies to the same call are compared, because many logs use one label for all
+ * replies. A reply with `replyTo` always stays a reply to that call.
  */
 export function withoutSilent<R extends Reading>(
   readings: readonly R[],
   { namesCall }: { readonly namesCall: boolean },
 ): readonly R[] {
-  const told = readings.filter(({ sign }) => sign === 'text');
-  if (told.length === 0) return readings;
-  const isToldBeside = ({ calls: own }: Reading): boolean =>
-    told.some(({ calls }) => (calls === null ? !namesCall : calls[0] === own?.[0]));
-  return readings.filter((reading) => reading.sign !== 'silence' || !isToldBeside(reading));
+  const byLabel = readings.filter(({ sign }) => sign === 'text');
+  if (byLabel.length === 0) return readings;
+  const hasLabelledRival = ({ calls: own }: Reading): boolean =>
+    byLabel.some(({ calls }) => (calls === null ? !namesCall : calls[0] === own?.[0]));
+  return readings.filter((reading) => reading.sign !== 'silence' || !hasLabelledRival(reading));
 }
 
-/** Is a status all that the arrow asks of a reply? */
+/** Whether the arrow requires nothing but a status. */
 export const asksStatusAlone = ({ kind, match }: ContractMessage): boolean =>
   kind === 'reply' &&
   match.status !== undefined &&
   (match.label ?? match.words ?? match.template ?? match.when) === undefined;
 
-/** Does the label name no status that is drawn? `ok` may be `201`. */
+/** Whether the label fails to name the arrow's status. `ok` may stand for `201`. */
 export function isOtherStatus(label: string, { match: { status } }: ContractMessage): boolean {
   const named = readStatusRule(label);
   return status !== undefined && (named === undefined || !canAgree(named, status));

@@ -1,9 +1,9 @@
-/** Parameter name to value, only those that are known. */
+/** The known parameter values, by name. */
 export type Values = ReadonlyMap<string, string>;
 
 export const NO_VALUES: Values = new Map();
 
-/** Sets kept before all are forgotten and made anew: then equal values may be two objects for a while, which costs time only. */
+/** The cache is emptied at this size. Equal sets may then be separate objects, which only costs time. */
 export const VALUE_SETS_MAX = 200_000;
 
 interface Node {
@@ -13,8 +13,8 @@ interface Node {
 }
 
 /**
- * Values that were seen before are one object: those of an instance come again with every event of it. A tree, so that a
- * known set is found by its values without writing them together into one key.
+ * Interns sets of values, which repeat with every event of an instance. A trie avoids building a string key for each
+ * lookup.
  */
 export class ValueSets {
   #root: Node = { values: NO_VALUES, more: null };

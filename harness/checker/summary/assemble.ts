@@ -3,13 +3,13 @@ import { worstOf, type ArrowVerdict, type SpecVerdict, type UnmatchedTraffic } f
 import { countedText } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import type { Findings } from './findings.ts';
-import { clockRemarks, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
+import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
 import { suspectedTypos } from './suspected-typos.ts';
-import { unseenNames } from './unknown-names.ts';
+import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
-import { remarksOf, uncheckedIn } from './warnings.ts';
+import { warningsOf, uncheckedIn } from './warnings.ts';
 
-/** The verdict over all instances, with what it says of every arrow. */
+/** Builds a spec's verdict from the findings. */
 export function assemble(findings: Findings): SpecVerdict {
   const { contract, trace, instances, reason, tally } = findings;
   const unlisted = tally?.unlisted ?? [];
@@ -25,7 +25,7 @@ export function assemble(findings: Findings): SpecVerdict {
   const outcome = bounded ? 'inconclusive' : isVacuous ? 'vacuous' : worst;
   const isWhole = findings.isWhole === true;
   const named = tally?.hasAllNames === false ? [] : trace.events;
-  const unseen = unseenNames(contract, named, { isVacuous, isWhole, count: events });
+  const unseen = unknownNameWarnings(contract, named, { isVacuous, isWhole, count: events });
   const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
   const notes = uncheckedIn(findings);
   const { counted = [] } = findings;
@@ -50,16 +50,16 @@ export function assemble(findings: Findings): SpecVerdict {
     remarks: [
       ...unseen.causes,
       ...unseen.others,
-      ...remarksOf(findings, arrows, notes),
+      ...warningsOf(findings, arrows, notes),
       ...typos,
       ...counted.map(countedText),
-      ...clockRemarks(contract, latencies),
+      ...clockWarnings(contract, latencies),
     ],
     ...(unchecked === 0 ? {} : { unchecked }),
   };
 }
 
-/** What is probably the cause stands first. */
+/** Starts with the most likely cause. */
 function vacuousReason(trace: Trace, [cause]: readonly string[]): string {
   if (trace.events.length === 0) return 'the trace has no events';
   const fact = 'no event of the trace matched an arrow of this diagram';
@@ -93,7 +93,7 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
         note.drawn === index && (note.kind === 'absent' || note.kind === 'unobservable' || note.kind === 'standing'),
     );
     const reason = noteOf(index, 'absent', 'unobservable', 'erratum', 'standing');
-    // What looks like an arrow that was never taken was another one.
+    // If the arrow consumed no event, its samples belong to an indistinguishable arrow.
     const latency = events > 0 ? latencies.get(index) : undefined;
     const status =
       violations > 0

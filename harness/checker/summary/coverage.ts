@@ -9,12 +9,11 @@ import {
 } from '../../verdict/index.ts';
 
 /**
- * What the instances show of the drawing, by how often they took each arrow: nothing else is kept of a long trace.
- *
- * An operand was gone through as often as the arrow of it that was taken most often. That is exact where a message stands in
- * it that each way through has, else the least that it can have been. Within something that is gone through several times
- * (an outer loop) only the sums are known: fewer iterations than times prove one time with none, more prove one with
- * several; as many, or some but fewer, are counted as once each. What did *not* happen is told of conforming instances only.
+ * Computes coverage from the number of events that each arrow consumed, which is all that is kept of a long trace. An
+ * operand's count is the highest count of its arrows. That is exact if one arrow lies on every path through it, and a
+ * lower bound otherwise. For a nested loop only totals are known: fewer iterations than visits prove a visit with
+ * none, more prove a visit with several, and the rest count as one each. Skipped fragments are counted only for
+ * conforming instances.
  */
 export function coverageOf(
   contract: Contract,
@@ -24,7 +23,7 @@ export function coverageOf(
 ): Coverage {
   const plan = planOf(contract);
   const tally = new Map<string, number>();
-  for (const { instance, count } of contract.fragments === undefined ? [] : [...alike(instances), ...unlisted])
+  for (const { instance, count } of contract.fragments === undefined ? [] : [...groupByCounts(instances), ...unlisted])
     for (const name of new Set(seenBy(plan, instance))) tally.set(name, (tally.get(name) ?? 0) + count);
   const fragments = coveredFragments(contract, plan, tally);
   const choices = fragments.flatMap((fragment) => fragment.choices).filter(({ status }) => status !== 'left-out');
@@ -35,8 +34,10 @@ export function coverageOf(
   return { seen, possible: all, percent: percentOf(seen, all), arrows: shown, fragments };
 }
 
-/** Instances that took the same arrows as often, each kind once: of a hundred thousand most are. */
-function alike(instances: readonly InstanceVerdict[]): Iterable<{ readonly instance: InstanceVerdict; count: number }> {
+/** Groups instances with equal arrow counts. Most instances fall into a few groups. */
+function groupByCounts(
+  instances: readonly InstanceVerdict[],
+): Iterable<{ readonly instance: InstanceVerdict; count: number }> {
   const kinds = new Map<string, { readonly instance: InstanceVerdict; count: number }>();
   for (const instance of instances) {
     const name = `${instance.outcome}${JSON.stringify(instance.taken)}`;
@@ -47,27 +48,27 @@ function alike(instances: readonly InstanceVerdict[]): Iterable<{ readonly insta
   return kinds.values();
 }
 
-/** A node of the term, and the node that it stands in. Parents come before their children. */
-interface Place {
+/** A node of the term with its parent. Parents are listed before their children. */
+interface IndexedNode {
   readonly node: Node;
   readonly parent: number;
   /** Its position among the children of its parent. */
   readonly position: number;
-  /** Inside a loop that runs for ever beside others, and serves other instances as well. */
+  /** Inside a concurrent loop, which other instances share. */
   readonly isShared: boolean;
-  /** For a message: the drawn arrow, and whether it names the instance. */
+  /** For a message, its arrow and whether it carries the key. */
   readonly arrow: number;
   readonly isKeyed: boolean;
 }
 
 interface Plan {
-  readonly places: readonly Place[];
-  /** By place: the places of its children, in drawn order. */
+  readonly places: readonly IndexedNode[];
+  /** The indexes of each node's children, in diagram order. */
   readonly children: readonly (readonly number[])[];
 }
 
 function planOf({ term, messages }: Contract): Plan {
-  const places: Place[] = [];
+  const places: IndexedNode[] = [];
   const children: number[][] = [];
   const pending = [{ node: term, parent: -1, position: 0, isShared: false }];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
@@ -83,11 +84,11 @@ function planOf({ term, messages }: Contract): Plan {
   return { places, children };
 }
 
-/** How often one instance went through each place: by all its messages, and by those that name the instance. */
+/** How often one instance executed each node, counting all messages and counting only keyed ones. */
 interface Passes {
   readonly all: Float64Array;
   readonly keyed: Float64Array;
-  /** How often what stands around it was left by a break in it. */
+  /** How often a `break` inside the node ended its enclosing fragment. */
   readonly broken: Float64Array;
 }
 
@@ -109,7 +110,7 @@ function passesOf({ places, children }: Plan, taken: InstanceVerdict['taken']): 
   return passes;
 }
 
-/** How often a node was gone through, by how often that happened to its children. */
+/** Derives a node's execution count from those of its children. */
 function timesOf(node: Node, inside: readonly number[], times: Float64Array, count: number): number {
   const of = (index: number): number => times[index] ?? 0;
   const most = (indexes: readonly number[]): number => indexes.reduce((max, index) => Math.max(max, of(index)), 0);
@@ -154,7 +155,7 @@ function brokenIn(node: Node, index: number, inside: readonly number[], { all, b
   }
 }
 
-/** How often each place was come to, whether it was gone through or passed by. */
+/** How often each node was reached, whether it was executed or skipped. */
 function visitsOf({ places, children }: Plan, passes: Passes): Float64Array {
   const visits = new Float64Array(places.length).fill(1);
   places.forEach(({ node }, index) => {
@@ -185,7 +186,7 @@ function visitsInside(
     case 'guarded':
       return at.left;
     case 'critical':
-      // Where an option was taken the body was left before its end, nobody knows where.
+      // If an option ran, the body was interrupted at an unknown point.
       return at.position > 0
         ? entered
         : Math.max(0, at.left - at.options.slice(1).reduce((total, option) => total + (all[option] ?? 0), 0));
@@ -202,7 +203,7 @@ function visitsInside(
 const nameOf = (fragment: number, kind: ChoiceCoverage['kind'], operand = 0): string =>
   `${fragment} ${kind} ${operand}`;
 
-/** The names of all that one instance showed. */
+/** The names of the choices that one instance covered. */
 function seenBy(plan: Plan, { taken, outcome }: InstanceVerdict): string[] {
   const passes = passesOf(plan, taken);
   const visits = visitsOf(plan, passes);
@@ -211,24 +212,24 @@ function seenBy(plan: Plan, { taken, outcome }: InstanceVerdict): string[] {
     if (!('fragment' in node) || node.fragment === null || node.fragment < 0) return [];
     const { fragment } = node;
     const inside = plan.children[index] ?? [];
-    // Others share such a loop: an iteration passed by what serves this instance only if it served this instance.
+    // In a shared loop, only the iterations for this instance can have skipped its messages.
     const shared = isShared && 'keyed' in node && node.keyed ? ownVisits(plan, passes, index) : Infinity;
-    const come = isOver ? Math.min(visits[index] ?? 0, shared) : 0;
+    const reached = isOver ? Math.min(visits[index] ?? 0, shared) : 0;
     if (node.kind === 'loop') {
       const [body = -1] = inside;
       const own = isShared && node.keyed ? passes.keyed : passes.all;
       const iterations = { all: passes.all[body] ?? 0, own: own[body] ?? 0 };
-      return loopNames(fragment, iterations, { come, visits: visits[index] ?? 0 });
+      return loopNames(fragment, iterations, { reached, visits: visits[index] ?? 0 });
     }
     const operands = inside.flatMap((child, operand) =>
       (passes.all[child] ?? 0) > 0 ? [nameOf(fragment, 'operand', operand)] : [],
     );
-    const isPassedBy = mayBePassedBy(node) && (passes.all[index] ?? 0) < come;
+    const isPassedBy = isSkippable(node) && (passes.all[index] ?? 0) < reached;
     return isPassedBy ? [...operands, nameOf(fragment, 'none')] : operands;
   });
 }
 
-/** How often the nearest thing around it was gone through that counts its own times, for this instance. */
+/** This instance's execution count of the nearest enclosing node that has its own count. */
 function ownVisits({ places }: Plan, { keyed }: Passes, index: number): number {
   for (let at = index; at >= 0; at = places[at]?.parent ?? -1) {
     const parent = places[places[at]?.parent ?? -1]?.node.kind;
@@ -237,22 +238,22 @@ function ownVisits({ places }: Plan, { keyed }: Passes, index: number): number {
   return 1;
 }
 
-/** `own`: iterations that serve this instance. `come`: how often it was come to for certain, once the instance is over. */
+/** `own`: the iterations for this instance. `reached`: how often the finished instance certainly reached the loop. */
 function loopNames(
   fragment: number,
   { all, own }: { readonly all: number; readonly own: number },
-  { come, visits }: { readonly come: number; readonly visits: number },
+  { reached, visits }: { readonly reached: number; readonly visits: number },
 ): string[] {
   return [
-    ...(all < come ? [nameOf(fragment, 'zero')] : []),
-    ...(all > 0 && all <= come ? [nameOf(fragment, 'one')] : []),
+    ...(all < reached ? [nameOf(fragment, 'zero')] : []),
+    ...(all > 0 && all <= reached ? [nameOf(fragment, 'one')] : []),
     ...(own > Math.max(1, visits) ? [nameOf(fragment, 'many')] : []),
     ...(all > 0 ? [nameOf(fragment, 'operand')] : []),
   ];
 }
 
-/** It may be gone through without any of its operands, or by one in which nothing is drawn. */
-const mayBePassedBy = (node: Node): boolean =>
+/** Whether the fragment can be skipped or has an empty operand. */
+const isSkippable = (node: Node): boolean =>
   node.kind === 'opt' ||
   node.kind === 'break' ||
   (node.kind === 'alt' && (node.optional || node.operands.some(isEmpty)));
@@ -261,8 +262,8 @@ const isEmpty = (node: Node): boolean => node.kind === 'seq' && node.items.lengt
 
 function coveredFragments(contract: Contract, plan: Plan, tally: ReadonlyMap<string, number>): FragmentCoverage[] {
   const { fragments = [] } = contract;
-  const shown = shownOperands(contract, fragments);
-  const nodes = new Map<number, Place>();
+  const shown = operandVisibility(contract, fragments);
+  const nodes = new Map<number, IndexedNode>();
   for (const place of plan.places)
     if ('fragment' in place.node && place.node.fragment !== null) nodes.set(place.node.fragment, place);
   return fragments.flatMap((drawn, fragment): FragmentCoverage[] => {
@@ -276,19 +277,19 @@ function coveredFragments(contract: Contract, plan: Plan, tally: ReadonlyMap<str
   });
 }
 
-/** `empty`: nothing is drawn in it. `hidden`: all that is drawn in it was taken out by the binding. */
-type Shown = 'shown' | 'empty' | 'hidden';
+/** `empty`: the operand has no arrows. `hidden`: the binding removed all of them. */
+type Visibility = 'shown' | 'empty' | 'hidden';
 
 /** By fragment and operand. */
-function shownOperands({ messages }: Contract, fragments: readonly DrawnFragment[]): readonly Shown[][] {
+function operandVisibility({ messages }: Contract, fragments: readonly DrawnFragment[]): readonly Visibility[][] {
   const bound = new Set(messages.map(({ drawn }) => drawn));
   const shown = fragments.map(({ operands }) =>
-    operands.map(({ arrows }): Shown => {
+    operands.map(({ arrows }): Visibility => {
       if (arrows.some((arrow) => bound.has(arrow))) return 'shown';
       return arrows.length === 0 ? 'empty' : 'hidden';
     }),
   );
-  // What stands in a fragment stands in all that it stands in; where that is known already, so it is further out.
+  // Propagate outwards, and stop at an operand that is already marked.
   for (const [index, own] of shown.entries())
     for (const kind of new Set(own))
       for (let at = fragments[index]?.outer ?? null; at !== null && kind !== 'empty';) {
@@ -304,11 +305,11 @@ function shownOperands({ messages }: Contract, fragments: readonly DrawnFragment
 interface Choosing {
   readonly drawn: DrawnFragment;
   readonly fragment: number;
-  /** Where it stands in the term; undefined: all of it was taken out by the binding. */
-  readonly place: Place | undefined;
-  /** A loop that runs for ever beside others: no instance can say how often. */
+  /** Its index in the term, or undefined if the binding removed all of it. */
+  readonly place: IndexedNode | undefined;
+  /** A concurrent loop, whose iterations cannot be counted per instance. */
   readonly isEndless: boolean;
-  readonly shown: readonly Shown[];
+  readonly shown: readonly Visibility[];
   readonly tally: ReadonlyMap<string, number>;
 }
 
@@ -328,16 +329,16 @@ function choicesOf({ drawn, fragment, place, isEndless, shown, tally }: Choosing
   }
   const none = nameOf(fragment, 'none');
   const isNoneDrawn = shown.includes('empty');
-  // Where one operand cannot be seen, to see none of the others says nothing.
-  const isBlind = shown.includes('hidden');
+  // If one operand is unobservable, the absence of the others does not prove a skip.
+  const hasNoKeys = shown.includes('hidden');
   const operands = drawn.operands.map(({ text, line }, operand): ChoiceCoverage => {
     const kind = shown[operand] ?? 'empty';
     const isLeftOut =
-      node === undefined || kind === 'hidden' || (kind === 'empty' && (isBlind || !mayBePassedBy(node)));
+      node === undefined || kind === 'hidden' || (kind === 'empty' && (hasNoKeys || !isSkippable(node)));
     const name = kind === 'empty' ? none : nameOf(fragment, 'operand', operand);
     return { ...choice('operand', isLeftOut, name), operand, text, line };
   });
-  return node !== undefined && mayBePassedBy(node) && !isNoneDrawn && !isBlind
+  return node !== undefined && isSkippable(node) && !isNoneDrawn && !hasNoKeys
     ? [...operands, choice('none', false)]
     : operands;
 }

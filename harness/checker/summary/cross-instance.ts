@@ -1,14 +1,14 @@
 import { candidatesOfEvent, type LabelledEvent, type Values } from '../matching/matcher.ts';
 
-/** An event, and what set it off, which is about another instance. */
+/** An event whose cause belongs to another instance. */
 export interface ForeignCause {
   readonly event: LabelledEvent;
   readonly cause: LabelledEvent;
 }
 
 /**
- * Events that were set off by what is about another instance, although their own instance has the same. A controller may well act on one
- * pod as another one changes; a worker that finishes another one's job does wrong. Which it is, only the binding can say (`inside`).
+ * Finds events caused by another instance's message, although their own instance has that message too. This is normal
+ * for a controller, but a fault for a worker that finishes the wrong job. Only the binding (`inside`) can decide.
  */
 export function foreignCauses(key: readonly string[], inside: readonly LabelledEvent[]): readonly ForeignCause[] {
   const wholeName = (values: Values): string | null =>
@@ -25,7 +25,7 @@ export function foreignCauses(key: readonly string[], inside: readonly LabelledE
   return inside.flatMap((event) => {
     const { parent, kind, from } = event.sourced.event;
     const cause = parent === undefined ? undefined : byId.get(parent);
-    // Of what serves a drawn call it is asked whose that is.
+    // The monitor already checks the instance of an enclosing call.
     if (cause === undefined || kind === 'reply' || event.call !== undefined || cause.sourced.event.to !== from)
       return [];
     const [own, other] = [wholeName(event.values), wholeName(cause.values)];

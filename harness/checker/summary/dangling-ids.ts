@@ -1,9 +1,9 @@
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 
-/** Ids that are told; of the rest, the number. */
-const TOLD_MAX = 3;
+/** The most IDs that one warning lists. */
+const REPORTED_MAX = 3;
 
-/** Events among `suspects` that answer or serve what is no event of the trace: its id is mistyped, or it was not recorded. */
+/** Warns about `replyTo` and `parent` values that refer to no event, because of a typo or an unrecorded event. */
 export function danglingNames(suspects: readonly SourcedEvent[], events: readonly SourcedEvent[]): readonly string[] {
   const inOrder = [...suspects].sort((one, other) => one.line - other.line);
   return [
@@ -27,10 +27,10 @@ function danglingIn(
     if (first.size === 0) return [];
     if (event.id !== undefined) first.delete(event.id);
   }
-  const told = [...first]
-    .slice(0, TOLD_MAX)
+  const listed = [...first]
+    .slice(0, REPORTED_MAX)
     .map(([id, { line }]) => `${JSON.stringify(id.slice(0, 60))} (line ${line})`);
-  if (told.length === 0) return [];
-  const more = first.size > TOLD_MAX ? ` and ${first.size - TOLD_MAX} more` : '';
-  return [`${field} ${told.join(', ')}${more} ${first.size === 1 ? 'names' : 'name'} no event of this trace`];
+  if (listed.length === 0) return [];
+  const more = first.size > REPORTED_MAX ? ` and ${first.size - REPORTED_MAX} more` : '';
+  return [`${field} ${listed.join(', ')}${more} ${first.size === 1 ? 'names' : 'name'} no event of this trace`];
 }

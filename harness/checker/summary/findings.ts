@@ -6,7 +6,7 @@ import type { LabelledEvent } from '../matching/matcher.ts';
 import type { Counted } from './counted.ts';
 import type { ForeignCause } from './cross-instance.ts';
 
-/** What was found out about a trace, or about several logs. */
+/** The results of checking a trace, or several logs, before they become a verdict. */
 export interface Findings {
   readonly contract: Contract;
   readonly trace: Trace;
@@ -18,45 +18,45 @@ export interface Findings {
   readonly failed: FailedCalls;
   /** Warnings that relate several events, and so cannot be derived from examples. */
   readonly counted?: readonly Counted[];
-  /** Of those inside, the events without the whole key that no instance took; a stream does not follow them. */
+  /** Matched events without a full key that no instance consumed. */
   readonly ignored?: readonly LabelledEvent[];
-  /** By drawn arrow: instances that were given an event of another one; a stream does not count them. */
+  /** By arrow: the number of instances that shared another instance's event. */
   readonly lent?: ReadonlyMap<number, number>;
-  /** Of logs: events that several instances may each take or leave. */
+  /** In a multi-trace check, the events that any of several instances may consume. */
   readonly shared?: readonly LabelledEvent[];
-  /** Events that were set off by what is about another instance; a stream does not ask. */
+  /** Events caused by another instance. */
   readonly foreign?: readonly ForeignCause[];
-  /** How many events are one too many of an instance, which no arrow took. */
+  /** The number of surplus events that no arrow consumed. */
   readonly leftOut?: number;
-  /** Whose some calls are was guessed, and something is wrong in each way that was tried. */
+  /** The instances of some calls were guessed, and every assignment that was tried has a violation. */
   readonly isGuessed?: boolean;
-  /** The events are those of one trace, not of the logs of some participants. */
+  /** The events come from one trace, not from separate logs. */
   readonly isWhole?: true;
-  /** What a stream counted; its events are examples then. */
+  /** Present if the events above are only examples. */
   readonly tally?: Tally;
 }
 
-/** What a stream counted instead of keeping the events: those of `Findings` are then examples, each of many. */
+/** The totals of a streamed check, in which each event of `Findings` is an example for many. */
 export interface Tally {
-  /** All events, and those that belong to the contract. */
+  /** The numbers of all events and of matched events. */
   readonly events: number;
   readonly inside: number;
-  /** The trace's events are examples of all that the binding asks for: what is in none of them is nowhere. */
+  /** The examples include every name that the binding refers to and the trace contains. */
   readonly hasAllNames?: boolean;
   /** The sum of `statuslessReplyCount` over all partitions. */
   readonly statusless?: number;
   /** How many events an example stands for. */
   readonly countOf: (example: SourcedEvent) => number;
-  /** By contract message: events that showed it standing. */
+  /** By message: the number of events that satisfied the precondition. */
   readonly standing: ReadonlyMap<number, number>;
   /** By arrow: milliseconds from send to receipt. */
   readonly latencies: ReadonlyMap<number, readonly number[]>;
-  /** What is to be said of replies that name no event. */
+  /** The warnings about IDs that refer to no event. */
   readonly dangling: readonly string[];
-  /** Runs that went as drawn and are not listed: one of each kind, and how many there are. */
+  /** Conforming runs that are not listed: one example of each kind, with its count. */
   readonly unlisted: readonly { readonly instance: InstanceVerdict; readonly count: number }[];
 }
 
-/** How many events these are. */
+/** The number of events that these examples stand for. */
 export const countAll = (events: readonly SourcedEvent[], tally: Tally | undefined): number =>
   tally === undefined ? events.length : events.reduce((sum, event) => sum + tally.countOf(event), 0);

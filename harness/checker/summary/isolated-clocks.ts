@@ -1,50 +1,50 @@
 import { mistypedFrom } from '../../contract/index.ts';
 import { receivedDomainOf, type SourcedEvent } from '../../trace/index.ts';
 
-/** Remarks that are told; values that are compared with others, letter by letter. */
-const TOLD_MAX = 10;
+/** Limits on the warnings reported, and on the names compared by edit distance. */
+const REPORTED_MAX = 10;
 const COMPARED_MAX = 100;
 
-/** How often a trace names a domain, and where it does first. */
+/** How often a domain is used, and its first use. */
 interface Named {
   sent: number;
   received: number;
   readonly first: SourcedEvent;
-  /** Who was there first. */
+  /** The first participant in it. */
   readonly participant: string;
 }
 
-/** What a trace says of its domains. */
+/** The clock domains of a trace. */
 interface Domains {
   readonly named: ReadonlyMap<string, Named>;
-  /** By participant, the first two in which it is. */
-  readonly homes: ReadonlyMap<string, readonly string[]>;
+  /** The first few domains of each participant. */
+  readonly byParticipant: ReadonlyMap<string, readonly string[]>;
 }
 
 /**
- * Domains that are likely slips of the pen: what one event alone names is ordered with nothing, and so is a receipt in a domain
- * of which nothing is sent. A process may be like that, so where all is well only those are told that seem to mean another.
+ * Warns about domain names that are probably typos: those used once, or only for receipts. A real process may look
+ * like that, so a conforming trace gets a warning only if there is a likely correction.
  */
-export function loneDomains(events: readonly SourcedEvent[], isWell: boolean): readonly string[] {
+export function isolatedClockWarnings(events: readonly SourcedEvent[], conforms: boolean): readonly string[] {
   const domains = domainsOf(events);
   const remarks = [...domains.named]
     .filter(([, { sent, received }]) => sent + received === 1 || sent === 0)
     .slice(0, COMPARED_MAX)
     .flatMap(([name, own]) => {
       const isLone = own.sent + own.received === 1;
-      const meant = meantDomain(domains, name, own);
-      if (meant === null && (isWell || !isLone || own.sent > 0)) return [];
+      const meant = suggestDomain(domains, name, own);
+      if (meant === null && (conforms || !isLone || own.sent > 0)) return [];
       const field = own.sent > 0 ? 'domain' : 'receivedDomain';
       const fact = isLone ? 'is not used by any other event' : 'is not the domain of any event';
       const { source, line } = own.first;
       return [`${field} ${JSON.stringify(name)} (${source}:${line}) ${fact}${meant === null ? '' : `; ${meant}`}`];
     });
-  const more = remarks.length - TOLD_MAX;
-  return more <= 0 ? remarks : [...remarks.slice(0, TOLD_MAX), `and ${more} more like these`];
+  const more = remarks.length - REPORTED_MAX;
+  return more <= 0 ? remarks : [...remarks.slice(0, REPORTED_MAX), `and ${more} more like these`];
 }
 
-/** The one that is written much like it; else, of a receipt, the only other one of the participant. */
-function meantDomain({ named, homes }: Domains, name: string, own: Named): string | null {
+/** Suggests a similar name or, for a receipt, the participant's only other domain. */
+function suggestDomain({ named, byParticipant }: Domains, name: string, own: Named): string | null {
   const count = ({ sent, received }: Named): number => (own.sent > 0 ? sent + received : sent);
   const near = mistypedFrom(
     name,
@@ -54,7 +54,7 @@ function meantDomain({ named, homes }: Domains, name: string, own: Named): strin
   );
   if (near !== undefined) return `did you mean ${JSON.stringify(near)}?`;
   const { participant, sent, received } = own;
-  const [home, another] = (homes.get(participant) ?? []).filter((other) => other !== name);
+  const [home, another] = (byParticipant.get(participant) ?? []).filter((other) => other !== name);
   if (sent > 0 || received > 1 || home === undefined || another !== undefined) return null;
   return `other events of ${participant} use ${JSON.stringify(home)}`;
 }
@@ -65,18 +65,18 @@ function areReplicas(one: string, other: string): boolean {
   return withoutNumbers(one) === withoutNumbers(other);
 }
 
-/** Domains of one participant that are looked at: its own, and two others. */
-const HOMES_MAX = 3;
+/** Domains tracked per participant: the suspect one and two others. */
+const DOMAINS_PER_PARTICIPANT_MAX = 3;
 
 function domainsOf(events: readonly SourcedEvent[]): Domains {
   const named = new Map<string, Named>();
-  const homes = new Map<string, string[]>();
+  const byParticipant = new Map<string, string[]>();
   const note = (domain: string, participant: string, first: SourcedEvent): Named => {
     let known = named.get(domain);
     if (known === undefined) named.set(domain, (known = { sent: 0, received: 0, first, participant }));
-    const own = homes.get(participant);
-    if (own === undefined) homes.set(participant, [domain]);
-    else if (own.length < HOMES_MAX && !own.includes(domain)) own.push(domain);
+    const own = byParticipant.get(participant);
+    if (own === undefined) byParticipant.set(participant, [domain]);
+    else if (own.length < DOMAINS_PER_PARTICIPANT_MAX && !own.includes(domain)) own.push(domain);
     return known;
   };
   for (const sourced of events) {
@@ -85,5 +85,5 @@ function domainsOf(events: readonly SourcedEvent[]): Domains {
     const received = receivedSeq === undefined ? undefined : receivedDomainOf(sourced.event);
     if (received !== undefined) note(received, to, sourced).received++;
   }
-  return { named, homes };
+  return { named, byParticipant };
 }

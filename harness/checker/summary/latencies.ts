@@ -5,20 +5,20 @@ import { unique } from '../automaton/step.ts';
 import type { LabelledEvent } from '../matching/matcher.ts';
 import { nameArrow } from '../violations/messages.ts';
 
-/** By drawn arrow, the milliseconds from send to receipt of each event that shows both. */
+/** By arrow: the milliseconds from send to receipt of each event that has both times. */
 export type Latencies = ReadonlyMap<number, readonly number[]>;
 
 /** The drawn arrows of these messages, each once. */
 export const arrowsOf = ({ messages }: Contract, wanted: readonly number[]): readonly number[] =>
   unique(wanted.flatMap((message) => messages[message]?.drawn ?? []));
 
-/** Send to receipt, where the trace shows both times. What could be several arrows is a sample of each of them. */
+/** Collects latencies. An event that matches several arrows is a sample for each. */
 export function latenciesOf(contract: Contract, inside: readonly LabelledEvent[]): Latencies {
   const samples = new Map<number, number[]>();
   for (const { messages, sourced } of inside) {
     const { time, receivedTime } = sourced.event;
     if (time === undefined || receivedTime === undefined) continue;
-    // Two clocks: their difference is no latency.
+    // Times from different clocks cannot be subtracted.
     if (receivedDomainOf(sourced.event) !== sourced.event.domain) continue;
     for (const arrow of arrowsOf(contract, messages)) {
       const known = samples.get(arrow);
@@ -31,7 +31,7 @@ export function latenciesOf(contract: Contract, inside: readonly LabelledEvent[]
 
 const isBackwards = (latency: number): boolean => latency < 0;
 
-/** Of a clock that goes backwards nothing is told. */
+/** Negative latencies are left out. */
 export function percentilesOf(samples: Latencies): ReadonlyMap<number, NonNullable<ArrowVerdict['latencyMs']>> {
   const found = new Map<number, NonNullable<ArrowVerdict['latencyMs']>>();
   for (const [arrow, values] of samples) {
@@ -44,11 +44,11 @@ export function percentilesOf(samples: Latencies): ReadonlyMap<number, NonNullab
   return found;
 }
 
-/** Arrows that are named. */
+/** The most arrows that the warning names. */
 const NAMED_MAX = 3;
 
-/** What the clocks of a trace say that cannot be. */
-export function clockRemarks({ drawn }: Contract, samples: Latencies): readonly string[] {
+/** Warns about events that were received before they were sent. */
+export function clockWarnings({ drawn }: Contract, samples: Latencies): readonly string[] {
   const arrows = [...samples]
     .flatMap(([arrow, values]) => (values.some(isBackwards) ? [arrow] : []))
     .sort((a, b) => a - b);

@@ -7,33 +7,32 @@ import {
   type Lifeline,
   type Selector,
 } from '../../contract/index.ts';
-import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
 import { testOf, valueOf } from '../matching/matcher.ts';
 import { EventMatcher } from '../matching/pattern.ts';
+import { suggestAttribute, missingAttributes, missingParticipants, participantNames } from './trace-names.ts';
 
-/** Remarks of one kind that are told; of the rest, the number. Places of one name that are told. */
-const TOLD_MAX = 10;
+/** Limits on the warnings of one kind, and on the locations listed for one name. */
+const REPORTED_MAX = 10;
 const PLACES_MAX = 3;
 
-/** An expression of the binding, and where it says it. */
-interface Said {
+/** An expression of the binding, with its location. */
+interface ExpressionUse {
   readonly place: string;
   readonly text: string;
 }
 
-/** Remarks: those that may be why the drawing matched nothing, the likeliest first, and the rest. */
-export interface UnseenNames {
+/** `causes` may explain why nothing matched, most likely first. */
+export interface UnknownNameWarnings {
   readonly causes: readonly string[];
   readonly others: readonly string[];
 }
 
 /**
- * What the binding names and the trace does not have: participants, attributes, events. None of it need be wrong (an error that
- * did not occur has no attributes), and any of it may be a slip of the pen that would be green for ever; so it is
- * remarked. `isWhole`: the events are all that happened, not the logs of some participants. `count`: how many there are,
- * where the events are examples.
+ * Warns about participants, attributes and events that the binding names but the trace lacks. That may be harmless,
+ * but a typo would otherwise pass forever. `count` is the real number of events if `events` holds only examples.
  */
-export function unseenNames(
+export function unknownNameWarnings(
   contract: Contract,
   events: readonly SourcedEvent[],
   {
@@ -41,41 +40,38 @@ export function unseenNames(
     isWhole,
     count = events.length,
   }: { readonly isVacuous: boolean; readonly isWhole: boolean; readonly count?: number },
-): UnseenNames {
+): UnknownNameWarnings {
   if (events.length === 0) return { causes: [], others: [] };
-  const only = unfulfilledOnly(contract, events, count);
+  const only = unmatchedOnlyWarnings(contract, events, count);
   return {
     causes: [
       ...only,
-      ...told(slippedLifelines(contract, events)),
+      ...truncated(mistypedLifelines(contract, events)),
       ...(isVacuous && isWhole ? unseenLifelines(contract, events) : []),
-      ...attributeRemarks(contract, events, count),
+      ...attributeWarnings(contract, events, count),
     ],
     others: [
-      ...told(unknownEnds(contract, events)),
+      ...truncated(unknownEnds(contract, events)),
       ...(only.length > 0 || !isWhole ? [] : unseenEnding(contract, events, count)),
     ],
   };
 }
 
-const told = (remarks: readonly string[]): readonly string[] =>
-  remarks.length <= TOLD_MAX
+const truncated = (remarks: readonly string[]): readonly string[] =>
+  remarks.length <= REPORTED_MAX
     ? remarks
-    : [...remarks.slice(0, TOLD_MAX), `and ${remarks.length - TOLD_MAX} more like these`];
+    : [...remarks.slice(0, REPORTED_MAX), `and ${remarks.length - REPORTED_MAX} more like these`];
 
 const didYouMean = (meant: string | undefined): string => (meant === undefined ? '' : `; did you mean ${meant}?`);
 
-function unfulfilledOnly({ only }: Contract, events: readonly SourcedEvent[], count: number): readonly string[] {
+function unmatchedOnlyWarnings({ only }: Contract, events: readonly SourcedEvent[], count: number): readonly string[] {
   const test = testOf(only);
   if (test === null || events.some(({ event }) => test(event))) return [];
   return [`\`only\` matches none of the ${count} events`];
 }
 
-/**
- * Drawn participants that no event names, where the binding says how they are traced, or where the trace has a name so like theirs
- * that one of them is mistyped. One whose arrows merely did not happen is told as these arrows are.
- */
-function slippedLifelines(contract: Contract, events: readonly SourcedEvent[]): readonly string[] {
+/** Participants that occur in no event, and that are either mapped by the binding or similar to a traced name. */
+function mistypedLifelines(contract: Contract, events: readonly SourcedEvent[]): readonly string[] {
   const named = contract.lifelines.flatMap(({ traced }) => traced.map(({ name }) => name));
   const missing = missingParticipants(events, named);
   if (missing.size === 0) return [];
@@ -92,7 +88,7 @@ function slippedLifelines(contract: Contract, events: readonly SourcedEvent[]): 
   });
 }
 
-/** All of them, where nothing was matched. */
+/** All participants that occur in no event. Used when nothing matched. */
 function unseenLifelines({ lifelines }: Contract, events: readonly SourcedEvent[]): readonly string[] {
   const missing = missingParticipants(
     events,
@@ -102,21 +98,21 @@ function unseenLifelines({ lifelines }: Contract, events: readonly SourcedEvent[
     (lifeline) => !isBound(lifeline) && lifeline.traced.every(({ name }) => isMissing(name, missing)),
   );
   if (unseen.length === 0) return [];
-  const labels = unseen.slice(0, TOLD_MAX).map(({ label }) => label);
-  const more = unseen.length > TOLD_MAX ? `, and ${unseen.length - TOLD_MAX} more` : '';
+  const labels = unseen.slice(0, REPORTED_MAX).map(({ label }) => label);
+  const more = unseen.length > REPORTED_MAX ? `, and ${unseen.length - REPORTED_MAX} more` : '';
   return [`these participants do not occur in this trace: ${labels.join(', ')}${more}`];
 }
 
 const isMissing = (name: string, missing: ReadonlySet<string>): boolean => missing.has(foldName(name));
 
-/** The binding says how it is traced: not by what is drawn. */
+/** Whether the binding maps the participant to another name. */
 const isBound = ({ id, label, traced }: Lifeline): boolean =>
   traced.some(({ name }) => foldName(name) !== foldName(id) && foldName(name) !== foldName(label));
 
-/** Participants that only `forbid` and `ends` name, and `via`: nothing tells beforehand whether there are such. */
+/** Unknown participants in `forbid`, `ends` and `via`, which cannot be validated without a trace. */
 function unknownEnds(contract: Contract, events: readonly SourcedEvent[]): readonly string[] {
   const drawn = new Set(contract.lifelines.flatMap(({ traced }) => traced.map(({ name }) => foldName(name))));
-  const named: Said[] = [];
+  const named: ExpressionUse[] = [];
   const add = (place: string, selectors: readonly Selector[] | null): void => {
     for (const { name } of selectors ?? []) if (!drawn.has(foldName(name))) named.push({ place, text: name });
   };
@@ -140,7 +136,7 @@ function unknownEnds(contract: Contract, events: readonly SourcedEvent[]): reado
   return [...new Set(remarks)];
 }
 
-function attributeRemarks(contract: Contract, events: readonly SourcedEvent[], count: number): readonly string[] {
+function attributeWarnings(contract: Contract, events: readonly SourcedEvent[], count: number): readonly string[] {
   const uses = new Map<string, { readonly places: Set<string>; isOnlyAskedFor: boolean }>();
   for (const { place, text } of expressionsOf(contract))
     for (const { name, isOnlyAskedFor } of namesRead(text)) {
@@ -152,12 +148,12 @@ function attributeRemarks(contract: Contract, events: readonly SourcedEvent[], c
   const missing = missingAttributes(events, uses.keys());
   const remarks = [...uses].flatMap(([name, { places, isOnlyAskedFor }]) => {
     if (!missing.has(name)) return [];
-    const near = meantAttribute(name, events);
+    const near = suggestAttribute(name, events);
     if (near === undefined && isOnlyAskedFor) return [];
     const hint = near === undefined ? '; check the name, or record it under `attributes`' : didYouMean(near);
     return [`\`${name}\` (${placesText([...places])}) does not occur in this trace${hint}`];
   });
-  return [...told(remarks), ...told(valuelessParameters(contract, events, { missing, count }))];
+  return [...truncated(remarks), ...truncated(valuelessParameters(contract, events, { missing, count }))];
 }
 
 const placesText = (places: readonly string[]): string => {
@@ -165,11 +161,11 @@ const placesText = (places: readonly string[]): string => {
   return `${places.slice(0, PLACES_MAX).join(', ')}${more}`;
 };
 
-/** Every expression that the binding says; what is drawn has expressions too, which read labels. */
-function expressionsOf(contract: Contract): readonly Said[] {
-  const said: Said[] = [];
+/** Every expression of the contract. */
+function expressionsOf(contract: Contract): readonly ExpressionUse[] {
+  const uses: ExpressionUse[] = [];
   const add = (place: string, text: string | undefined): void => {
-    if (text !== undefined) said.push({ place, text });
+    if (text !== undefined) uses.push({ place, text });
   };
   add('only', contract.only);
   for (const { name, from } of contract.parameters) add(`parameter ${name}`, from);
@@ -183,14 +179,14 @@ function expressionsOf(contract: Contract): readonly Said[] {
   }
   for (const { name, match } of contract.forbidden ?? []) add(`forbid: ${name}`, match.when);
   add('ends', contract.ends?.match.when);
-  return said;
+  return uses;
 }
 
-/** An attribute's name as an expression, whatever it is made of. */
+/** The attribute's name, if it is a valid expression. */
 const linkName = (link: string): string | undefined =>
   /^[A-Za-z_]\w*(?:\.[A-Za-z_]\w*)*$/u.test(link) ? link : undefined;
 
-/** Parameters whose expression has a value of no event, though the events have all that it reads. */
+/** Parameters that never have a value, although the attributes that they read occur. */
 function valuelessParameters(
   { parameters }: Contract,
   events: readonly SourcedEvent[],
@@ -210,78 +206,4 @@ function unseenEnding({ ends, only }: Contract, events: readonly SourcedEvent[],
   const matcher = new EventMatcher(ends);
   if (events.some(({ event }) => (inScope === null || inScope(event)) && matcher.match(event) !== null)) return [];
   return [`\`ends\` matches none of the ${count} events`];
-}
-
-/** Events in which names are gathered for suggestions, and how many: a suggestion is a courtesy. */
-const GATHERED_EVENTS_MAX = 10_000;
-const GATHERED_NAMES_MAX = 1_000;
-/** Spellings of participants that are folded once; of a trace with more, each is folded whenever it comes. */
-const SPELLINGS_MAX = 10_000;
-
-const FIELDS: ReadonlyMap<string, (event: TraceEvent) => unknown> = new Map<string, (event: TraceEvent) => unknown>([
-  ['seq', ({ seq }) => seq],
-  ['from', ({ from }) => from],
-  ['to', ({ to }) => to],
-  ['kind', ({ kind }) => kind],
-  ['label', ({ label }) => label],
-  ['status', ({ status }) => status],
-  ['time', ({ time }) => time],
-]);
-
-/** Of these names, the ones that no event has as a field, as an attribute, or as the beginning of one (`order` of `order.id`). */
-export function missingAttributes(events: readonly SourcedEvent[], names: Iterable<string>): ReadonlySet<string> {
-  const missing = new Set(names);
-  for (const { event } of events) {
-    if (missing.size === 0) return missing;
-    for (const name of missing) if (hasName(event, name)) missing.delete(name);
-  }
-  if (missing.size === 0) return missing;
-  for (const known of attributeNames(events))
-    for (const name of missing) if (known.startsWith(`${name}.`)) missing.delete(name);
-  return missing;
-}
-
-function hasName(event: TraceEvent, name: string): boolean {
-  const field = FIELDS.get(name);
-  if (field !== undefined) return field(event) !== undefined;
-  return event.attributes !== undefined && Object.hasOwn(event.attributes, name);
-}
-
-/** The attributes of the first events of a trace. */
-function attributeNames(events: readonly SourcedEvent[]): ReadonlySet<string> {
-  const names = new Set<string>();
-  for (const { event } of events.slice(0, GATHERED_EVENTS_MAX)) {
-    if (names.size >= GATHERED_NAMES_MAX) break;
-    for (const name of Object.keys(event.attributes ?? {})) names.add(name);
-  }
-  return names;
-}
-
-/** The field or attribute that was probably meant. */
-export const meantAttribute = (name: string, events: readonly SourcedEvent[]): string | undefined =>
-  mistypedFrom(name, [...FIELDS.keys(), ...attributeNames(events)]);
-
-/** Of these names of participants, folded, the ones that no event comes from or goes to. */
-export function missingParticipants(events: readonly SourcedEvent[], names: Iterable<string>): ReadonlySet<string> {
-  const missing = new Set([...names].map(foldName));
-  const spellings = new Set<string>();
-  for (const { event } of events) {
-    if (missing.size === 0) return missing;
-    for (const name of [event.from, event.to, ...(event.span?.receiver.aliases ?? [])]) {
-      if (spellings.has(name)) continue;
-      if (spellings.size < SPELLINGS_MAX) spellings.add(name);
-      missing.delete(foldName(name));
-    }
-  }
-  return missing;
-}
-
-/** The participants of the first events of a trace, as it spells them. */
-export function participantNames(events: readonly SourcedEvent[]): readonly string[] {
-  const names = new Set<string>();
-  for (const { event } of events.slice(0, GATHERED_EVENTS_MAX)) {
-    if (names.size >= GATHERED_NAMES_MAX) break;
-    names.add(event.from).add(event.to);
-  }
-  return [...names];
 }

@@ -7,22 +7,19 @@ import type { LabelledEvent } from '../matching/matcher.ts';
 import { excerptAround, quote } from '../violations/excerpt.ts';
 import { describeViolation } from '../violations/messages.ts';
 
-/** How many rows of traffic that no arrow explains are told. */
+/** The most rows of unmatched events that are reported. */
 export const UNMATCHED_ROWS = 20;
 
-/** `closed: true`: traffic between drawn participants that no arrow explains violates. */
+/** With `closed: true`, reports unmatched events between the diagram's participants as violations. */
 export function notDrawn(
   contract: Contract,
   unmatched: readonly SourcedEvent[],
   inside: readonly LabelledEvent[] = [],
 ): InstanceVerdict[] {
-  return contract.closed ? strayTraffic(contract, unmatched, { kind: 'not-drawn', inside }) : [];
+  return contract.closed ? traceWideViolations(contract, unmatched, { kind: 'not-drawn', inside }) : [];
 }
 
-/**
- * A call that is drawn without its reply is answered all the same: that answer is no traffic of its own, and what is to be said
- * of its status `errors` says.
- */
+/** Removes the replies to calls that have no reply arrow. `closed` allows them, and `errors` covers their status. */
 export function withoutPlainAnswers(
   contract: Contract,
   unmatched: readonly SourcedEvent[],
@@ -38,19 +35,19 @@ export function withoutPlainAnswers(
   return unmatched.filter((sourced) => !answers.has(sourced));
 }
 
-/** Traffic between participants that the document's topology does not connect violates, drawn or not. */
+/** Reports events between participants that the document's topology does not connect. */
 export function notConnected(
   contract: Contract,
   unconnected: readonly SourcedEvent[],
   inside: readonly LabelledEvent[] = [],
 ): InstanceVerdict[] {
-  return strayTraffic(contract, unconnected, { kind: 'no-such-connection', inside });
+  return traceWideViolations(contract, unconnected, { kind: 'no-such-connection', inside });
 }
 
 const REASONS = { 'not-drawn': 'closed diagram', 'no-such-connection': 'topology' } as const;
 
-/** Events that break a rule about all traffic, told as one instance of their own, amid the events of the drawing. */
-function strayTraffic(
+/** Reports events that break a trace-wide rule as one extra instance. */
+function traceWideViolations(
   contract: Contract,
   events: readonly SourcedEvent[],
   { kind, inside }: { readonly kind: keyof typeof REASONS; readonly inside: readonly LabelledEvent[] },

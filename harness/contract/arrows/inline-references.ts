@@ -8,9 +8,8 @@ const INLINED_MAX = 10_000;
 const DEPTH_MAX = 50;
 
 /**
- * The drawing with what its references stand for, put in where they stand: of the `library`, the drawing whose name, title or
- * file name is the reference's text, once both are folded. Its participants are those of the same name, or new ones; its
- * messages keep their own places. A reference of another name stays as it is: anything may happen there.
+ * Replaces each reference with the diagram in `library` whose name, title or file name matches its text. Participants are
+ * merged by name, and messages keep their source locations. An unresolved reference stays in place and is not checked.
  */
 export function inlineReferences(diagram: Diagram, library: readonly Diagram[]): Read<Diagram> {
   const findings = new Findings(diagram.file, null);

@@ -16,7 +16,7 @@ import { readYaml } from './yaml-document.ts';
 
 const DIAGNOSTICS_MAX = 50;
 
-/** Reads a binding file: one binding per YAML document. A document of the wrong form is told and left out. */
+/** Reads a binding file, which has one binding per YAML document. Invalid documents are reported and left out. */
 export function readBinding(text: string, file: string): Read<readonly Binding[]> {
   const { documents, diagnostics } = readYaml(text, file);
   const bindings: Binding[] = [];
@@ -34,7 +34,7 @@ export function readBinding(text: string, file: string): Read<readonly Binding[]
 
 type Finding = { readonly error: string; readonly offset: number } | null;
 
-/** Every expression and pattern of a binding is compiled once here, so a mistake is told at its own place. */
+/** Compiles every expression and pattern, so that each mistake is reported at its own location. */
 function expressionDiagnostics(content: BindingContent, binding: Binding): Diagnostic[] {
   const diagnostics: Diagnostic[] = [];
   const tell = (path: Path, finding: Finding): void => {
@@ -69,7 +69,7 @@ function expressionDiagnostics(content: BindingContent, binding: Binding): Diagn
   return diagnostics;
 }
 
-/** Events that are no drawn message. */
+/** Event patterns outside the diagram's arrows. */
 const eventsIn = ({ forbid, ends, exceptions = {} }: BindingContent): (readonly [Path, EventBinding])[] => [
   ...(ends === undefined ? [] : [[['ends'], ends] as const]),
   ...Object.entries(exceptions).flatMap(([reason, { after }]) =>
@@ -84,7 +84,7 @@ interface FoundText {
   readonly text: string;
 }
 
-/** The patterns and conditions of participants, messages and steps; the schema bounds how deep they stand. */
+/** The patterns and conditions of participants, messages and steps. The schema limits their depth. */
 function* textsIn(content: BindingContent): Generator<FoundText> {
   for (const [name, participant] of Object.entries(content.participants ?? {}))
     yield* textsOf(['participants', name], participant, false);

@@ -1,7 +1,7 @@
 import type { Place } from '../../diagram/index.ts';
 import type { Order } from '../types.ts';
 
-/** The content of one YAML document, in the form that the schema demands. Keys from the author: read with `Object.entries` only. */
+/** One YAML document that passed the schema. Read maps with user-chosen keys only through `Object.entries`. */
 export interface BindingContent {
   readonly diagram?: string;
   readonly order?: Order;
@@ -90,15 +90,15 @@ export interface StepDetails {
   readonly show?: readonly ShownMessage[];
 }
 
-/** Where a value of the YAML stands, and its key. */
+/** The source locations of a YAML value and its key. */
 export interface Spot {
   readonly key: Place | null;
   readonly value: Place;
-  /** The text stands in one line as it is, `lead` characters after `value`: an offset in it is an offset in the file. */
+  /** If the string is written verbatim on one line, its offset from `value`. */
   readonly lead: number | null;
 }
 
-/** One binding: what it says, and where it says it. */
+/** A parsed binding with its source locations. */
 export interface Binding {
   readonly file: string;
   readonly at: Place;
@@ -112,5 +112,5 @@ export type Path = readonly (string | number)[];
 export const pointerOf = (path: Path): string =>
   path.map((part) => `/${String(part).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 
-/** Whether a value that may be one or several is several; unlike `Array.isArray` this also knows readonly lists. */
+/** Like `Array.isArray`, but also narrows readonly arrays. */
 export const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);

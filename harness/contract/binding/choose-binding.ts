@@ -4,7 +4,7 @@ import { Findings } from '../findings.ts';
 import { foldLabel, quoted, suggest } from '../patterns/names.ts';
 import type { Binding } from './binding.ts';
 
-/** Entries of a binding file that name none of the document's diagrams; call it once per document. */
+/** Reports bindings that name none of the document's diagrams. Call it once per document. */
 export function checkBindings(diagrams: readonly Diagram[], bindings: readonly Binding[]): readonly Diagnostic[] {
   return bindings.flatMap((binding) => {
     const { diagram } = binding.content;
@@ -23,7 +23,7 @@ function isCalled({ name, title }: Diagram, wanted: string): boolean {
   return [name, name.replace(/\.\w+$/u, ''), title].some((one) => one !== undefined && foldLabel(one) === folded);
 }
 
-/** The binding that names the diagram, else the one that names none; null: zero configuration. */
+/** The binding that names the diagram, else the one that names no diagram, else null. */
 export function chooseBinding(
   diagram: Diagram,
   bindings: readonly Binding[],

@@ -47,17 +47,17 @@ import { endingEvent, forbiddenEvents, switches, timedArrows, type ArrowTiming }
 import { arrowTerm, diagramTerm, EMPTY, type Built, type FragmentChoices } from './term.ts';
 
 export interface CompileOptions {
-  /** Instead of the order that the binding says. */
+  /** Overrides the binding's order. */
   readonly order?: Order;
-  /** `false`: judge the bare drawing, as if the binding said nothing of what differs (absent, erratum, unordered, ordered). */
+  /** `false` ignores the binding's `absent`, `erratum`, `unordered` and `ordered` entries. */
   readonly errata?: boolean;
   /** Traced names for participants that the binding does not name. Entries for other participants are ignored. */
   readonly participants?: BindingContent['participants'];
 }
 
 /**
- * Compiles a diagram with the binding that is meant for it; without one, with what the drawing alone says. With an error
- * among the diagnostics the contract is the best that could be made, and not to be judged by.
+ * Compiles a diagram with the binding that applies to it, if any. Do not check the contract if the diagnostics include
+ * an error.
  */
 export function compileContract(
   diagram: Diagram,
@@ -70,7 +70,7 @@ export function compileContract(
   return { value: contract, diagnostics: [...diagnostics, ...findings.diagnostics] };
 }
 
-/** A diagram or a list of steps, brought to one form. */
+/** The common form of a diagram and a list of steps. */
 interface Shown {
   readonly drawing: Drawing;
   readonly bound: ReadonlyMap<number, Bound>;
@@ -181,7 +181,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
   };
 }
 
-/** The first place that is known of a diagram. */
+/** The earliest known source location in a diagram. */
 const beginningOf = ({ steps, messages, fragments, notes, participants }: Diagram): Place =>
   [...steps.slice(0, 1), ...messages.slice(0, 1), ...fragments.slice(0, 1), ...notes.slice(0, 1), ...participants]
     .map(({ at }) => at)
@@ -203,7 +203,7 @@ function connectionsOf(diagram: Diagram, lifelines: readonly Lifeline[]): Pick<C
   return { connections };
 }
 
-/** The binding without what it says of differences between drawing and system. */
+/** The binding without its declared differences. */
 function withoutErrata(content: BindingContent): BindingContent {
   const asDrawn = (message: MessageBinding): MessageBinding =>
     typeof message === 'object' && (message.absent !== undefined || message.erratum !== undefined) ? {} : message;
@@ -222,7 +222,7 @@ const inMessages =
     return { ...rest, from: first.map((plan) => plan.first), to: last.map((plan) => plan.first + plan.count - 1) };
   };
 
-/** What is drawn elsewhere: put in here (`inlineReferences`), or a gap. */
+/** The inlined and the unresolved references. */
 function referencesOf(diagram: Diagram): Pick<Contract, 'gaps' | 'inlined'> {
   const gaps: DrawnReference[] = [];
   const inlined: NonNullable<Contract['inlined']>[number][] = [];
@@ -243,7 +243,7 @@ function referencesOf(diagram: Diagram): Pick<Contract, 'gaps' | 'inlined'> {
   return { ...listed('gaps', gaps), ...listed('inlined', inlined) };
 }
 
-/** Arrows that stand in a fragment, however deep. */
+/** Counts the arrows in a fragment, at any depth. */
 function arrowsIn(diagram: Diagram, fragment: Fragment): number {
   let arrows = 0;
   const pending = fragment.operands.flatMap(({ items }) => items);
@@ -255,7 +255,7 @@ function arrowsIn(diagram: Diagram, fragment: Fragment): number {
   return arrows;
 }
 
-/** A list as a field that stands only where it holds something. */
+/** A field that is present only if the list is not empty. */
 const listed = <Key extends string, Entry>(key: Key, entries: readonly Entry[]): { [_ in Key]?: readonly Entry[] } =>
   entries.length === 0 ? {} : ({ [key]: entries } as { [_ in Key]?: readonly Entry[] });
 
@@ -351,7 +351,7 @@ function termOf(diagram: Diagram, { drawing, choices, steps, plans, messages, ke
   return term;
 }
 
-/** Loops that are not known to show whose an iteration is hold nothing up. */
+/** Concurrent loops are ordered only through messages that carry the instance key. */
 function warnOfKeyless(
   term: Node,
   messages: readonly ContractMessage[],
@@ -382,7 +382,7 @@ function messagePairs(
   return earlier.flatMap(messagesOf).flatMap((one) => later.flatMap(messagesOf).map((other) => [one, other] as const));
 }
 
-/** Of two arrows that overtake each other, one is drawn first at one end and the other at the other: both ways are let go. */
+/** If one arrow overtakes another, each comes first at one end, so both orders are relaxed. */
 function unorderedPairs(
   plans: readonly ArrowPlan[],
   unordered: readonly Unordered[],
@@ -423,7 +423,7 @@ function bridge(
   return (pairs ?? []).flatMap(([earlier, later]) => messagePairs(plans, [earlier], [later]));
 }
 
-/** Each must be shown before the first message of the next step that has one. */
+/** Each precondition must occur before the first message of the next step that has one. */
 function standingMessages(steps: readonly ShownStep[], plans: readonly ArrowPlan[]): Contract['standing'] {
   const firstOf = ({ arrows }: ShownStep): number | null => {
     const plan = arrows.map((arrow) => plans[arrow]).find((one) => one !== undefined && one.count > 0);

@@ -24,7 +24,7 @@ import {
   unorderedNeighbours,
 } from './unenforced.ts';
 
-/** The contract in words: what is matched by what, in which order, what the binding takes out, and what nothing orders. */
+/** Describes a contract as text: its matchers, its order, its declared differences, and the orders that it does not check. */
 export function explainContract(contract: Contract): string {
   const { spec, binding } = contract;
   const sections: readonly (readonly [string, readonly string[]])[] = [

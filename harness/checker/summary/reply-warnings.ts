@@ -1,0 +1,99 @@
+/** Warnings about replies with a missing or an error status. */
+import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
+import { unique } from '../automaton/step.ts';
+import { grouped } from '../base/group-by.ts';
+import { callsOfReplies } from '../matching/call-pairs.ts';
+import { statuslessAnswersOf, errorOf, NO_CODE } from '../matching/error-replies.ts';
+import type { LabelledEvent } from '../matching/matcher.ts';
+import { isStatusChecked, readStatus } from '../matching/status.ts';
+import { arrowText } from './arrow-names.ts';
+import { countAll, type Findings } from './findings.ts';
+
+/** Warns about statuses that could not be checked. */
+export function uncheckedStatusWarnings(findings: Findings): readonly string[] {
+  const { contract, inside, tally } = findings;
+  const remark = (count: number, where: string): readonly string[] => {
+    const replies = count === 1 ? '1 reply has' : `${count} replies have`;
+    return count === 0 ? [] : [`${replies} no status, although ${where}, so the status was not checked`];
+  };
+  const named = inside.filter(({ messages }) =>
+    messages.some((one) => contract.messages[one]?.match.status !== undefined),
+  );
+  const hasUncheckedStatus = ({ messages, sourced }: LabelledEvent): boolean =>
+    !messages
+      .flatMap((one) => contract.messages[one]?.match.status ?? [])
+      .some((rule) => isStatusChecked(rule, sourced.event));
+  const ofDiagram = remark(
+    countAll(
+      named.filter(hasUncheckedStatus).map(({ sourced }) => sourced),
+      tally,
+    ),
+    'the diagram requires one',
+  );
+  return [
+    ...ofDiagram,
+    ...remark(tally?.statusless ?? statuslessReplyCount(findings), 'the binding has `errors: violate`'),
+  ];
+}
+
+/** The number of replies to matched calls that `errors: violate` could not check, because they have no status. */
+export function statuslessReplyCount({ contract, trace, inside }: Findings): number {
+  if (contract.errors !== 'violate') return 0;
+  const matched = new Map(inside.map(({ index, messages }) => [index, messages]));
+  const namesStatus = (message: number): boolean => contract.messages[message]?.match.status !== undefined;
+  return [...callsOfReplies(trace.events)]
+    .filter(([reply, call]) => matched.has(call) && matched.get(reply)?.some(namesStatus) !== true)
+    .flatMap(([reply]) => trace.events[reply] ?? [])
+    .filter(({ event }) => readStatus(event) === undefined).length;
+}
+
+/** Notes error replies that the diagram does not mention. */
+export function errorReplyNotes(findings: Findings): string[] {
+  const { contract, failed } = findings;
+  const nameOf = (drawn: number): string => arrowText(contract, contract.drawn[drawn]);
+  const errors = [...failed].map(([drawn, statuses]) => {
+    const count = statuses.length === 1 ? 'once' : `${statuses.length} times`;
+    const reply = solidReplyTo(contract, drawn);
+    const why = reply === undefined ? 'the diagram has no reply for it' : `the diagram expects ${nameOf(reply)}`;
+    return `${nameOf(drawn)} got an error reply ${count} (${statusesText(statuses)}); ${why}`;
+  });
+  return [...errors, ...acceptedErrorNotes(findings)];
+}
+
+/** The solid arrow with a status that stands for the reply to this arrow. */
+function solidReplyTo({ messages }: Contract, arrow: number): number | undefined {
+  const reply = messages.find(({ match: { orReply } }) => {
+    const calls = orReply?.status === undefined ? null : orReply.calls;
+    return calls?.some((call) => messages[call]?.drawn === arrow) === true;
+  });
+  return reply?.drawn;
+}
+
+/** Error replies that conform only because their arrow names no status. */
+function acceptedErrorNotes({ contract, inside, isWhole, tally }: Findings): string[] {
+  // With `errors: violate`, these are already violations.
+  const open = contract.errors === 'violate' ? new Set<number>() : statuslessAnswersOf(contract);
+  if (open.size === 0) return [];
+  const failed = inside.filter(
+    ({ messages, sourced }) =>
+      messages.length > 0 && messages.every((message) => open.has(message)) && errorOf(sourced.event) !== null,
+  );
+  const byReply = grouped(failed, ({ messages: [message] }) => contract.messages[message ?? -1]?.drawn ?? -1);
+  return [...byReply].map(([reply, events]) => {
+    // Caller and callee may both have logged the reply, so use the log with the most.
+    const logs = isWhole === true ? [events] : [...grouped(events, ({ sourced }) => sourced.source).values()];
+    const shown = logs.reduce((most, log) => (log.length > most.length ? log : most)).map(({ sourced }) => sourced);
+    const count = countAll(shown, tally);
+    const statuses = unique(shown.flatMap(({ event }) => errorOf(event) ?? []));
+    const replyOf = contract.messages.find(({ drawn }) => drawn === reply)?.replyOf ?? -1;
+    const call = contract.drawn[contract.messages[replyOf]?.drawn ?? -1];
+    const place = placeName(contract, contract.drawn[reply]);
+    const isBlank = contract.drawn[reply]?.text.trim() === '';
+    return `${arrowText(contract, call)} got an error reply ${count === 1 ? 'once' : `${count} times`} (${statusesText(statuses)}); its reply (${place}) has ${isBlank ? 'no label' : 'no status'}`;
+  });
+}
+
+const statusesText = (statuses: readonly number[]): string =>
+  unique(statuses)
+    .map((status) => (status === NO_CODE ? 'no status code' : (GRPC_ERRORS.get(status)?.name ?? status)))
+    .join(', ');
