@@ -210,7 +210,13 @@ function withoutErrata(content: BindingContent): BindingContent {
   const messages = Object.entries(content.messages ?? {}).map(
     ([key, entry]) => [key, isList(entry) ? entry.map(asDrawn) : asDrawn(entry)] as const,
   );
-  return { ...content, messages: Object.fromEntries(messages), unordered: [], ordered: [], exceptions: {} };
+  return {
+    ...content,
+    ...(content.messages === undefined ? {} : { messages: Object.fromEntries(messages) }),
+    unordered: [],
+    ordered: [],
+    exceptions: {},
+  };
 }
 
 const inMessages =
