@@ -1,11 +1,11 @@
-export { check, type CheckOptions } from './driver/check.ts';
-export {
-  checkStream,
-  STREAM_BOUNDS,
-  type ByteSource,
-  type StreamBounds,
-  type StreamedCheck,
-} from './driver/check-stream.ts';
+export { check } from './driver/check.ts';
+export { checkStream, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
+export { createBatchChecker, type BatchChecker } from './driver/contract-checker.ts';
+export type { CheckOptions, PartitionOptions, Progress } from './driver/options.ts';
+export { emptyResult, type PartitionResult } from './results/partition-result.ts';
+export { mergeResults, ResultBuilder } from './results/result-builder.ts';
+export { verdictOfResult } from './results/result-verdict.ts';
+export { planCheck, type CheckPlan } from './adaptation/plan.ts';
 export { nearMisses, type NearMiss } from './adaptation/near-misses.ts';
 export { describeViolation, nameArrow } from './violations/messages.ts';
 export { compareContracts, type CompareOptions, type ComparedStep, type Comparison } from './equivalence/compare.ts';

@@ -1,17 +1,19 @@
-import { check, checkStream } from '../checker/index.ts';
-import { hasErrors, type Read } from '../diagnostics/index.ts';
+import { check, checkStream, type StreamedCheck } from '../checker/index.ts';
 import type { Trace } from '../trace/index.ts';
-import { judgeRun, type RunVerdict, type SpecVerdict } from '../verdict/index.ts';
+import { judgeRun, type RunVerdict } from '../verdict/index.ts';
+import { limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
 import { outputProblem } from './files.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { traceReadOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
+import { frameSources } from './streaming/code-frames.ts';
+import { withProgress } from './streaming/progress-line.ts';
 import { tell } from './tell.ts';
 import { withTrace, type OpenedTrace, type TraceOptions } from './trace-input.ts';
-import { conclude, type Gate, type ReportFiles } from './write-reports.ts';
+import { conclude, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 
-export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Gate {
+export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Gate, LimitFlags {
   /** For incomplete instances, show the shortest sequence of messages that would complete them. */
   readonly finish?: boolean;
   /** Report inconclusive if something was not checked. */
@@ -23,51 +25,61 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
   const loaded = await loadSpecs(paths, options);
   const hasSpecErrors = tell(io, loaded.diagnostics, loaded.sources);
   if (hasSpecErrors && loaded.specs.length === 0) return EXIT_AUTHOR_ERROR;
-  const isBlocked = async (outputs: readonly (string | undefined)[], inputs: Iterable<string>): Promise<boolean> => {
-    const blocked = await outputProblem(outputs, inputs);
+  const isBlocked = async (...request: Parameters<typeof outputProblem>): Promise<boolean> => {
+    const blocked = await outputProblem(...request);
     return blocked !== null && tell(io, [blocked.problem], loaded.sources);
   };
-  const reports = [options.html, options.junit];
+  const reports = reportFiles(options);
   // Checked before the user's command runs, which may take long.
-  if (await isBlocked([...reports, options.saveTrace], loaded.sources.keys())) return EXIT_AUTHOR_ERROR;
+  if (await isBlocked(reports, loaded.sources.keys())) return EXIT_AUTHOR_ERROR;
+  const taken = [...loaded.sources.keys(), ...reports.flatMap((file) => file ?? [])];
+  if (await isBlocked([options.saveTrace], taken, { replaces: 'trace' })) return EXIT_AUTHOR_ERROR;
   const readOptions = traceReadOptions(
     options,
     loaded.specs.map(({ contract }) => contract),
   );
-  return withTrace(io, { ...options, readOptions }, async (opened) => {
+  return withTrace(io, { ...options, readOptions: { ...readOptions, ...limitOptions(options) } }, async (opened) => {
     if (await isBlocked(reports, opened.files)) return EXIT_AUTHOR_ERROR;
-    const checked = await checkOpened(loaded, opened, options);
+    const checked = await checkOpened(io, loaded, opened, options);
+    const { diagnostics } = checked.summary;
     const sources = new Map([...loaded.sources, ...opened.sources]);
-    if (tell(io, checked.diagnostics, sources)) return EXIT_AUTHOR_ERROR;
-    const { verdicts } = settleVerdicts(io, loaded, checked.value, checked.diagnostics);
+    if (tell(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
+      return EXIT_AUTHOR_ERROR;
+    const { verdicts } = settleVerdicts(io, loaded, checked.verdicts, diagnostics);
     const example = async (): Promise<Trace> => (await opened.sample()).value;
     const [trace = 'FILE'] = [options.saveTrace ?? options.trace ?? []].flat();
-    const code = await conclude(io, loaded, { verdicts, sources, example }, { ...options, trace });
+    const code = await conclude(
+      io,
+      loaded,
+      { verdicts, sources, example, errors: opened.errors },
+      { ...options, trace },
+    );
+    for (const hint of limitHints(verdicts)) io.err(hint);
     return hasSpecErrors ? EXIT_AUTHOR_ERROR : code;
   });
 }
 
-async function checkOpened(
-  loaded: LoadedSpecs,
-  { source, isOver, load }: OpenedTrace,
+function checkOpened(
+  io: Io,
+  { specs }: LoadedSpecs,
+  { source, isOver }: OpenedTrace,
   options: CheckOptions,
-): Promise<Read<readonly SpecVerdict[]>> {
-  const contracts = loaded.specs.map(({ contract }) => contract);
-  const known = source.summary().diagnostics;
-  const complete = options.partial !== true && isOver && !hasLostEvents(known);
-  const finish = options.finish === true;
-  if (source.bytes !== undefined && options.sure !== true) {
-    const streamed = await checkStream(contracts, { name: source.name, read: source.bytes }, { complete, finish });
-    const verdicts = streamed.verdicts.flatMap((verdict) => verdict ?? []);
-    if (verdicts.length === contracts.length && streamed.diagnostics.length === 0)
-      return { value: verdicts, diagnostics: known };
-  }
-  const { value: trace, diagnostics } = await load();
-  if (hasErrors(diagnostics)) return { value: [], diagnostics };
-  const checkOptions = { complete: complete && !hasLostEvents(diagnostics), finish };
-  return { value: contracts.map((contract) => check(contract, trace, checkOptions)), diagnostics };
+): Promise<StreamedCheck> {
+  const contracts = specs.map(({ contract }) => contract);
+  return withProgress(io, (onProgress) =>
+    checkStream(contracts, source, {
+      ...traceReadOptions(options, contracts),
+      ...limitOptions(options),
+      complete: ({ diagnostics }) => options.partial !== true && isOver && !hasLostEvents(diagnostics),
+      finish: options.finish === true,
+      timelines: options.html !== undefined,
+      listAll: options.listAll === true,
+      onProgress,
+    }),
+  );
 }
 
+/** Checks a trace that is in memory against all loaded specs. */
 export function judgeAll(
   loaded: LoadedSpecs,
   trace: Trace,

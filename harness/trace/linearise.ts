@@ -9,7 +9,7 @@ import type { SourcedEvent } from './types.ts';
  * in which they were read; a trace that is in order already comes back as it is. What was proven and what only was read so,
  * `proveOrder` finds again from the events: this order hides nothing.
  */
-export function linearise(events: readonly SourcedEvent[], findings: Findings): readonly SourcedEvent[] {
+export function linearise<Event extends SourcedEvent>(events: readonly Event[], findings: Findings): readonly Event[] {
   const sorted = sortWithinDomains(events, findings);
   return isLinear(sorted, findings) ? sorted : sortAlongEdges(sorted, findings);
 }
@@ -17,7 +17,7 @@ export function linearise(events: readonly SourcedEvent[], findings: Findings): 
 const domainOf = ({ event }: SourcedEvent): string => event.domain ?? '';
 
 /** The events of a domain share out the places that this domain has in the trace; other domains keep theirs. */
-function sortWithinDomains(events: readonly SourcedEvent[], findings: Findings): readonly SourcedEvent[] {
+function sortWithinDomains<Event extends SourcedEvent>(events: readonly Event[], findings: Findings): readonly Event[] {
   const places = unsortedDomains(events);
   if (places.size === 0) return events;
   const sorted = [...events];
@@ -121,7 +121,7 @@ function edgesOf({ event: { replyTo, parent, causes } }: SourcedEvent): readonly
 
 const NO_EDGES: readonly string[] = [];
 
-function sortAlongEdges(events: readonly SourcedEvent[], findings: Findings): readonly SourcedEvent[] {
+function sortAlongEdges<Event extends SourcedEvent>(events: readonly Event[], findings: Findings): readonly Event[] {
   const result = sortByProof(events);
   if ('sorted' in result) return result.sorted;
   findings.add(contradictionFinding(events, result.circle));

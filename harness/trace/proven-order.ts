@@ -91,13 +91,13 @@ const isInstant = ({ receivedSeq, point = 'both' }: TraceEvent): boolean =>
  * Events in one linear extension of the order of their first shown ends; if there is none, the ends of a circle: each would
  * come before the next, and the last before the first.
  */
-export function sortByProof(
-  events: readonly SourcedEvent[],
-): { readonly sorted: readonly SourcedEvent[] } | { readonly circle: readonly number[] } {
+export function sortByProof<Event extends SourcedEvent>(
+  events: readonly Event[],
+): { readonly sorted: readonly Event[] } | { readonly circle: readonly number[] } {
   const graph = graphOf(events);
   const { ends, stuck } = sortEnds(graph, events.length);
   if (stuck !== null) return { circle: circleBefore(graph, ends, stuck) };
-  const sorted: SourcedEvent[] = [];
+  const sorted: Event[] = [];
   for (const end of ends) {
     const sourced = events[end >> 1];
     if (sourced !== undefined && end === firstShownEnd(end >> 1, sourced.event)) sorted.push(sourced);

@@ -72,7 +72,7 @@ function faultsOf(edits: readonly AlignmentEdit[]): readonly Fault[] {
 }
 
 function isSameEvent(one: QuotedEvent | null, other: QuotedEvent | null): boolean {
-  return one?.source === other?.source && one?.line === other?.line;
+  return one?.source === other?.source && one?.line === other?.line && one?.seq === other?.seq;
 }
 
 function violationOf(

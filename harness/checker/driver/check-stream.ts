@@ -1,339 +1,167 @@
 import type { Contract } from '../../contract/index.ts';
 import {
-  EVENT_KINDS,
-  NO_ID,
-  NumberedReader,
-  readTraceText,
-  type NumberedEvent,
-  type NumberedTrace,
+  indexBatches,
+  indexBytes,
+  type ByteSource,
+  type EventSource,
+  type IndexedTrace,
+  type IndexOptions,
   type SourcedEvent,
+  type SourceSummary,
+  type TraceReadOptions,
 } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
-import { BoundMet, TERMS_MAX } from '../algebra/terms.ts';
-import { machineOf } from '../automaton/compile.ts';
-import type { Machine } from '../automaton/step.ts';
-import { AttributeUses, isDecidedByShape } from '../fast-path/attribute-uses.ts';
-import { fitsBits } from '../fast-path/interned-matcher.ts';
-import type { StreamFindings } from '../fast-path/monitor.ts';
-import { isStreamable } from '../fast-path/supports.ts';
-import { asksServedCall } from '../matching/nested-calls.ts';
-import type { CheckOptions } from './check.ts';
-import { ContractStream, type Links } from './pass.ts';
-import { verdictOf, type KeptLines } from './replay.ts';
+import { projectionOf } from '../partition/projection.ts';
+import type { PartitionResult } from '../results/partition-result.ts';
+import { restoreQuotes } from '../results/restore-quotes.ts';
+import { verdictOfResult } from '../results/result-verdict.ts';
+import { checkSpans } from './check-spans.ts';
+import { check } from './check.ts';
+import { ContractChecker, createBatchChecker } from './contract-checker.ts';
+import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from './options.ts';
 
-/** A trace that can be read several times, as bytes. */
-export interface ByteSource {
-  /** The file name or URL that verdicts and diagnostics name. */
-  readonly name: string;
-  /** Its bytes from the beginning, in parts that may be reused once the next one is asked for. */
-  readonly read: () => AsyncIterable<Uint8Array>;
+/** Options of `checkStream`. */
+export interface StreamOptions extends Omit<PartitionOptions, 'complete'>, TraceReadOptions {
+  /** As for `check`. A function decides it from what reading the trace found. */
+  readonly complete?: boolean | ((summary: SourceSummary) => boolean);
+  /** Maximum number of events in a native trace. Default: 50,000,000. */
+  readonly eventsMax?: number;
 }
 
+/** The result of `checkStream`. If `summary.diagnostics` includes an error, there are no verdicts or results. */
 export interface StreamedCheck {
-  /** By contract; null: only the whole checker can tell (see `check`). */
-  readonly verdicts: readonly (SpecVerdict | null)[];
-  /** What is wrong with the trace. With errors among it no verdict counts. */
-  readonly diagnostics: NumberedTrace['diagnostics'];
-  /** Why there is no verdict, where there is none. */
-  readonly reasons: readonly string[];
-  readonly ended: boolean;
+  /** One verdict per contract. */
+  readonly verdicts: readonly SpecVerdict[];
+  /** The same in a form that `mergeResults` can combine with the results of other traces. */
+  readonly results: readonly PartitionResult[];
+  readonly summary: SourceSummary;
 }
 
-/** Bounds of a streamed check; memory is some hundred bytes for each live instance and remembered id. */
-export interface StreamBounds {
-  readonly instancesMax: number;
-  /** Ids remembered as causes and calls. */
-  readonly idsMax: number;
-  /** Instances that are over and kept all the same, in case their names come again. */
-  readonly finishedMax: number;
-  /**
-   * Failing instances that are told; with more of them, and where events of several instances may have begun a run of one that
-   * was over, a trace of at most `wholeMax` events is left to the whole checker.
-   */
-  readonly failingMax: number;
-  readonly wholeMax: number;
-  /** Events of failing instances that are read once more. */
-  readonly keptMax: number;
-}
-
-export const STREAM_BOUNDS: StreamBounds = {
-  instancesMax: 2_000_000,
-  idsMax: 1_048_576,
-  finishedMax: 100_000,
-  failingMax: 1_000,
-  wholeMax: 1_000_000,
-  keptMax: 1_000_000,
-};
-
-/** Read first, to learn how the events of this trace are linked. */
-const PROBE_BYTES = 4 * 1024 * 1024;
-/** Events kept as examples of what the trace holds. */
-const EXAMPLES_MAX = 5_000;
-const REPLY = EVENT_KINDS.indexOf('reply');
-
-/** What one reading came to. */
-interface Reading {
-  readonly streams: readonly ContractStream[];
-  readonly examples: readonly SourcedEvent[];
-  readonly begun: boolean;
-  readonly ended: boolean;
-  readonly diagnostics: NumberedTrace['diagnostics'];
-  readonly unfit: string | null;
-  /** What the trace turned out to be, where it was taken for something else. */
-  readonly links: Links;
-}
-
-interface Judged {
-  readonly contract: Contract;
-  readonly machine: Machine;
-}
+const EVENTS_MAX = 50_000_000;
+/** Sorting needs about a quarter of the memory per event that the full checker does. */
+const SORT_FACTOR = 4;
 
 /**
- * Judges a trace of any length against contracts, in memory that grows with its live instances: the trace is read once to
- * decide all instances, and again for those that fail, to tell what is wrong with them. Pure, but for the source. The
- * verdicts are those of `check` (a property compares them), but for what `docs/verdicts.md` names.
+ * Checks a trace of any size against several contracts, with the same outcomes as `check`. The source may be read more
+ * than once. For a native trace file, pass `{ name: file, bytes: () => createReadStream(file) }`.
  */
 export async function checkStream(
   contracts: readonly Contract[],
-  source: ByteSource,
-  options: CheckOptions & { readonly bounds?: Partial<StreamBounds> } = {},
+  source: EventSource | ByteSource,
+  options: StreamOptions = {},
 ): Promise<StreamedCheck> {
-  const bounds = { ...STREAM_BOUNDS, ...options.bounds };
-  const verdicts: (SpecVerdict | null)[] = contracts.map(() => null);
-  const reasons = new Set<string>();
-  const judged: (Judged & { readonly place: number })[] = [];
-  contracts.forEach((contract, place) => {
-    const machine = machineFor(contract);
-    if (machine === null) reasons.add('it holds what only the whole checker knows');
-    else judged.push({ contract, machine, place });
-  });
-  if (judged.length === 0) return { verdicts, diagnostics: [], reasons: [...reasons], ended: false };
-  const links = await probe(source);
-  const byNumbers = judged.filter(({ contract }) => isForNumbers(contract, links));
-  const byEvents = judged.filter((one) => !byNumbers.includes(one));
-  let last: Reading | null = null;
-  for (const [group, isWhole] of [
-    [byNumbers, false],
-    [byEvents, true],
-  ] as const) {
-    if (group.length === 0) continue;
-    const found = await judgeGroup({ group, isWhole, links, source, bounds, options });
-    last = found.reading;
-    if (last.unfit !== null) reasons.add(last.unfit);
-    found.verdicts.forEach((verdict, index) => {
-      const place = group[index]?.place;
-      if (place === undefined) return;
-      if (typeof verdict === 'string') reasons.add(verdict);
-      else verdicts[place] = verdict;
-    });
-    if (last.diagnostics.length > 0 || last.unfit !== null) break;
+  if (!('read' in source))
+    return checkIndexed(contracts, await indexBytes(source, indexOptions(contracts, options)), options);
+  if (source.bytes !== undefined) {
+    const indexed = await indexBytes({ name: source.name, bytes: source.bytes }, indexOptions(contracts, options));
+    const diagnostics = [...source.summary().diagnostics, ...indexed.summary.diagnostics];
+    return checkIndexed(
+      contracts,
+      { ...indexed, summary: { ...source.summary(), ...indexed.summary, diagnostics } },
+      options,
+    );
   }
-  return { verdicts, diagnostics: last?.diagnostics ?? [], reasons: [...reasons], ended: last?.ended ?? false };
+  const { head, batches } = await peek(source, options.batchEvents ?? BATCH_EVENTS);
+  if (batches === null) return checkSmall(contracts, head, source.summary(), options);
+  if (head[0]?.event.span === undefined)
+    return checkIndexed(contracts, await indexBatches(source, batches, indexOptions(contracts, options)), options);
+  const byTrace = source.isBatchedByTrace === true ? source : { ...source, read: () => asOneBatch(source.read()) };
+  const results = await checkSpans(
+    contracts,
+    byTrace,
+    byTrace === source ? batches : asOneBatch(batches),
+    resolve(options, source.summary()),
+  );
+  return conclude(contracts, results, source.summary());
 }
 
-/** null: the contract holds what only the whole checker knows, or is too large. */
-function machineFor(contract: Contract): Machine | null {
-  try {
-    const machine = machineOf(contract, TERMS_MAX);
-    return isStreamable(machine) ? machine : null;
-  } catch (error) {
-    if (!(error instanceof BoundMet)) throw error;
-    return null;
-  }
+const indexOptions = (contracts: readonly Contract[], options: StreamOptions): IndexOptions => ({
+  eventsMax: EVENTS_MAX,
+  ...options,
+  projection: projectionOf(contracts),
+  sortMax: SORT_FACTOR * Math.max(PARTITION_EVENTS_MAX, options.partitionEventsMax ?? 0),
+  onProgress: (events) => options.onProgress?.({ phase: 'reading', events }),
+});
+
+const hasErrors = ({ diagnostics }: SourceSummary): boolean => diagnostics.some(({ severity }) => severity === 'error');
+
+const resolve = ({ complete, ...options }: StreamOptions, summary: SourceSummary): PartitionOptions =>
+  complete === undefined
+    ? options
+    : { ...options, complete: typeof complete === 'boolean' ? complete : complete(summary) };
+
+/** A small trace is one partition. */
+function checkSmall(
+  contracts: readonly Contract[],
+  events: readonly SourcedEvent[],
+  summary: SourceSummary,
+  given: StreamOptions,
+): StreamedCheck {
+  if (hasErrors(summary)) return conclude(contracts, [], summary);
+  const [trace, options] = [{ ...summary, events }, resolve(given, summary)];
+  let results: PartitionResult[] | undefined;
+  return {
+    verdicts: contracts.map((contract) => check(contract, trace, options)),
+    get results() {
+      return (results ??= createBatchChecker(contracts, options).check(trace));
+    },
+    summary,
+  };
 }
 
-function isForNumbers(contract: Contract, { hasParents, hasReplyTo }: Links): boolean {
-  return isDecidedByShape(contract) && fitsBits(contract) && hasReplyTo && (hasParents || !asksServedCall(contract));
+async function checkIndexed(
+  contracts: readonly Contract[],
+  indexed: IndexedTrace,
+  options: StreamOptions,
+): Promise<StreamedCheck> {
+  const { index, summary } = indexed;
+  const results = hasErrors(summary)
+    ? []
+    : contracts.map((contract) =>
+        new ContractChecker(contract, resolve(options, summary)).checkIndexed(index, summary),
+      );
+  await restoreQuotes(
+    results.flatMap(({ instances }) => instances),
+    indexed,
+  );
+  return conclude(contracts, results, summary);
 }
-
-/** How the first events of the trace are linked. */
-async function probe(source: ByteSource): Promise<Links> {
-  let links: Links = { hasParents: false, hasReplyTo: true };
-  const useOf = () => ({ shape: 'none', place: -1, link: -1 }) as const;
-  const options = { source: source.name, useOf, values: 0, links: 0, segments: null, idsMax: 1_024 };
-  const reader = new NumberedReader(options, { take: (event) => (links = linksWith(links, event)) });
-  let bytes = 0;
-  for await (const chunk of source.read()) {
-    reader.push(chunk);
-    bytes += chunk.length;
-    if (bytes >= PROBE_BYTES) break;
-  }
-  return links;
-}
-
-const linksWith = (links: Links, { parent, kind, replyTo }: NumberedEvent): Links => {
-  const hasParents = links.hasParents || parent !== NO_ID;
-  const hasReplyTo = links.hasReplyTo && (kind !== REPLY || replyTo !== NO_ID);
-  return hasParents === links.hasParents && hasReplyTo === links.hasReplyTo ? links : { hasParents, hasReplyTo };
-};
-
-interface Group {
-  readonly group: readonly Judged[];
-  /** Every event is made, since a contract asks for more than numbers. */
-  readonly isWhole: boolean;
-  readonly links: Links;
-  readonly source: ByteSource;
-  readonly bounds: StreamBounds;
-  readonly options: CheckOptions;
-}
-
-/** A verdict for each contract, or why there is none. */
-async function judgeGroup(
-  given: Group,
-): Promise<{ readonly reading: Reading; readonly verdicts: readonly (SpecVerdict | string)[] }> {
-  let { links, isWhole } = given;
-  let reading = await readOnce({ ...given, links, isWhole }, null);
-  // What the first events did not show may make another reading necessary, at most twice.
-  for (let again = 0; again < 2 && reading.links !== links && reading.unfit === null; again++) {
-    links = reading.links;
-    isWhole = !given.group.every(({ contract }) => isForNumbers(contract, links));
-    reading = await readOnce({ ...given, links, isWhole }, null);
-  }
-  const { streams, unfit, diagnostics } = reading;
-  if (unfit !== null || diagnostics.some(({ severity }) => severity === 'error'))
-    return { reading, verdicts: streams.map(() => unfit ?? 'the trace has errors') };
-  const { failingMax, wholeMax } = given.bounds;
-  const failing = streams.map((stream) => {
-    const { failing: all, wholeKnows, events } = stream.findings;
-    const isBetterKnown =
-      all.length > failingMax || wholeKnows === 'of-all' || (wholeKnows === 'of-failing' && all.length > 0);
-    return isBetterKnown && events <= wholeMax ? null : stream.failing(failingMax);
-  });
-  const isAsked = failing.some((one) => one !== null && one.size > 0);
-  const second = isAsked ? await readOnce({ ...given, links, isWhole }, failing) : null;
-  const kept = (second?.streams ?? []).flatMap(({ slices }) => (slices === null ? [] : [slices.kept]));
-  const lines = await linesOf(given.source, kept);
-  const verdicts = streams.map((stream, index) => {
-    const again = second?.streams[index];
-    if (failing[index] === null) return stream.findings.unable ?? whyLeft(stream.findings);
-    return conclude(stream, again === undefined ? null : { again, lines }, reading, given);
-  });
-  return { reading, verdicts };
-}
-
-const whyLeft = ({ wholeKnows }: StreamFindings): string =>
-  wholeKnows === 'no-more' ? 'many of its instances fail' : 'whose its events are, only all of them together tell';
 
 function conclude(
-  stream: ContractStream,
-  second: { readonly again: ContractStream; readonly lines: KeptLines } | null,
-  { examples, begun, ended }: Reading,
-  { options, bounds }: Group,
-): SpecVerdict | string {
-  const unable = stream.findings.unable ?? second?.again.findings.unable ?? null;
-  if (unable !== null) return unable;
-  const slices = second?.again.slices ?? null;
-  return verdictOf({
-    contract: stream.contract,
-    findings: stream.findings,
-    noted: stream.noted,
-    examples,
-    hasAllNames: examples.length < EXAMPLES_MAX,
-    begun,
-    complete: options.complete ?? ended,
-    again:
-      second === null || slices === null
-        ? null
-        : { slices, finished: second.again.findings.finished, lines: second.lines },
-    options,
-    wholeMax: bounds.wholeMax,
-  });
-}
-
-/** One reading by all contracts of a group; `failing`: only for these instances, whose events are kept. */
-async function readOnce(
-  { group, isWhole, links, source, bounds }: Group,
-  failing: readonly (ReadonlySet<string> | null)[] | null,
-): Promise<Reading> {
-  const uses = new AttributeUses(
-    group.map(({ contract }) => contract),
-    isWhole,
+  contracts: readonly Contract[],
+  results: readonly PartitionResult[],
+  summary: SourceSummary,
+): StreamedCheck {
+  if (hasErrors(summary)) return { verdicts: [], results: [], summary };
+  const verdicts = contracts.flatMap((contract, at) =>
+    results[at] === undefined ? [] : [verdictOfResult(contract, results[at])],
   );
-  let found = links;
-  const examples: SourcedEvent[] = [];
-  let exampleAge = 0;
-  let shapesSeen = 0;
-  const readerOptions = {
-    source: source.name,
-    useOf: uses.useOf,
-    values: uses.values,
-    links: uses.links,
-    segments: uses.segments,
-    idsMax: bounds.idsMax,
-    isWhole,
-  };
-  const reader: NumberedReader = new NumberedReader(readerOptions, {
-    take: (event) => {
-      found = linksWith(found, event);
-      // The trace is not what it was taken for: it is read again.
-      if (found !== links) return;
-      if (numbering.age !== exampleAge) [exampleAge, shapesSeen] = [numbering.age, 0];
-      if (event.shape >= shapesSeen) {
-        shapesSeen = event.shape + 1;
-        if (examples.length < EXAMPLES_MAX && failing === null)
-          examples.push({ event: reader.wholeEvent(), source: source.name, line: event.line });
-      }
-      for (let index = 0; index < streams.length; index++) streams[index]?.take(event);
-    },
-  });
-  const { numbering } = reader;
-  const streams = group.map(
-    ({ machine }, index) =>
-      new ContractStream(machine, {
-        reader,
-        places: uses.placesOf(machine.contract),
-        links,
-        isWhole,
-        bounds,
-        source: source.name,
-        failing: failing?.[index] ?? null,
-      }),
-  );
-  for await (const chunk of source.read()) {
-    reader.push(chunk);
-    if (reader.isOver || found !== links) break;
-  }
-  if (found !== links && !reader.isOver)
-    return { streams, examples, begun: false, ended: false, diagnostics: [], unfit: null, links: found };
-  const { begun, ended, diagnostics, unfit } = reader.end();
-  for (const stream of streams) stream.finish();
-  return { streams, examples, begun, ended, diagnostics, unfit, links };
+  return { verdicts, results, summary };
 }
 
-/** The events of these lines. */
-async function linesOf(
-  source: ByteSource,
-  kept: readonly { readonly lines: ReadonlySet<number> }[],
-): Promise<KeptLines> {
-  const wanted = [...new Set(kept.flatMap(({ lines }) => [...lines]))].sort((a, b) => a - b);
-  const found = new Map<number, SourcedEvent>();
-  const decoder = new TextDecoder();
-  let line = 1;
-  let next = 0;
-  let text = '';
-  const take = (): void => {
-    const sourced = readTraceText(text, source.name).value.events[0];
-    if (sourced !== undefined) found.set(line, { ...sourced, line });
-    text = '';
-    next++;
-  };
-  for await (const chunk of wanted.length === 0 ? [] : source.read()) {
-    for (let from = 0; from < chunk.length && next < wanted.length;) {
-      const end = chunk.indexOf(NEWLINE, from);
-      const to = end < 0 ? chunk.length : end;
-      if (line === wanted[next]) text += decoder.decode(chunk.subarray(from, to), { stream: end < 0 });
-      if (end >= 0) {
-        if (line === wanted[next]) take();
-        line++;
-      }
-      from = to + 1;
-    }
-    if (next === wanted.length) break;
+type Batches = AsyncIterable<readonly SourcedEvent[]>;
+
+/** Reads just over `count` events. `batches` yields all events without reading these again; it is null if there are no more than `count`. */
+async function peek(
+  source: EventSource,
+  count: number,
+): Promise<{ head: readonly SourcedEvent[]; batches: Batches | null }> {
+  const iterator = source.read()[Symbol.asyncIterator]();
+  const head: SourcedEvent[] = [];
+  while (head.length <= count) {
+    const next = await iterator.next();
+    if (next.done === true) return { head, batches: null };
+    for (const event of next.value) head.push(event);
   }
-  // The last line may have no newline.
-  if (next < wanted.length && line === wanted[next]) take();
-  if (found.size < wanted.length) throw new Error('a trace that was read twice has changed in between');
-  return found;
+  async function* batches(): Batches {
+    yield head;
+    yield* { [Symbol.asyncIterator]: () => iterator };
+  }
+  return { head, batches: batches() };
 }
 
-const NEWLINE = 0x0a;
+async function* asOneBatch(batches: Batches): Batches {
+  const all: (readonly SourcedEvent[])[] = [];
+  for await (const batch of batches) all.push(batch);
+  yield all.flat();
+}

@@ -11,7 +11,7 @@ import { withUnsent, withUnsentInAnyOrder } from '../automaton/unobserved-sends.
 import type { LabelledEvent } from '../matching/matcher.ts';
 import { openOrder, undecided, type TraceOrder } from '../partial-order/decide.ts';
 import { hasWholeKey, type Slice } from '../slicing/slices.ts';
-import { excerptAround, quote } from '../violations/excerpt.ts';
+import { excerptAround, quote, isQuoted, timelineOf } from '../violations/excerpt.ts';
 import { iterationText } from '../violations/loop-hints.ts';
 import {
   answeredText,
@@ -59,6 +59,8 @@ export interface TraceFacts extends RunFacts {
   readonly onShared?: (taken: TakenEvent) => void;
   /** It is an instance of nobody: whose its events are, nothing shows. */
   readonly isOfNobody?: boolean;
+  /** Fill `InstanceVerdict.timeline`. */
+  readonly timelines?: boolean;
 }
 
 const NO_TIMES: ReadonlyMap<string, number> = new Map();
@@ -430,8 +432,7 @@ class InstanceJudge {
     if (kind !== 'repeated' && kind !== 'out-of-order') return null;
     const isOfArrow = (message: number | undefined): boolean => contract.messages[message ?? -1]?.drawn === arrow;
     const first = this.#slice.events.find(({ index }) => isOfArrow(run.assigned.get(index)));
-    if (first === undefined || (first.sourced.line === event?.line && first.sourced.source === event.source))
-      return null;
+    if (first === undefined || isQuoted(first.sourced, event)) return null;
     const count = [...run.taken].reduce((sum, [message, times]) => sum + (isOfArrow(message) ? times : 0), 0);
     return iterationText(contract, violation, {
       count,
@@ -563,7 +564,20 @@ class InstanceJudge {
       excerpt: [],
       taken,
       ...more,
+      ...(this.#facts.timelines === true &&
+        this.#facts.isTried !== true && { timeline: this.#timeline(more.violations?.[0]) }),
     };
+  }
+
+  #timeline(violation: Violation | undefined): Excerpt[] {
+    const { assigned } = this.#run;
+    const events = unique(this.#letters.slice(this.#from, this.#to).map(({ labelled }) => labelled));
+    const own = events.filter((event) => assigned.has(event.index) || this.#hasWholeKey(event));
+    return timelineOf(
+      own,
+      violation?.event ?? null,
+      ({ index }) => this.#machine.contract.messages[assigned.get(index) ?? -1]?.drawn ?? null,
+    );
   }
 
   #excerpt(violation: Violation | null): Excerpt[] {

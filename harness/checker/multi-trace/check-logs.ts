@@ -1,4 +1,4 @@
-import type { Contract } from '../../contract/index.ts';
+import { ExpressionErrors, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../verdict/index.ts';
 import { withinBounds } from '../automaton/compile.ts';
@@ -9,6 +9,7 @@ import { expandEach, hasEach } from '../slicing/expand-each.ts';
 import { familyOf } from '../slicing/key-propagation.ts';
 import { keyedByTrace, showsAny, slice, type Slice } from '../slicing/slices.ts';
 import { assemble } from '../summary/assemble.ts';
+import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notConnected, notDrawn } from '../summary/unmatched.ts';
 import { BY_EVENTS } from '../violations/downgrade.ts';
@@ -37,36 +38,50 @@ export function checkLogs(
   logs: ReadonlyMap<string, Trace>,
   options: CheckLogsOptions = {},
 ): SpecVerdict {
-  const placed = readLogs(
-    contract,
-    [...logs].flatMap(([name, trace]) => {
-      const lifelines = lifelinesOfLog(contract, name);
-      return lifelines === null ? [] : [{ name, lifelines, trace }];
-    }),
-    options,
-  ).map((log) => place(contract, log));
+  const errors = new ExpressionErrors();
+  const placed = errors
+    .collect(() =>
+      readLogs(
+        contract,
+        [...logs].flatMap(([name, trace]) => {
+          const lifelines = lifelinesOfLog(contract, name);
+          return lifelines === null ? [] : [{ name, lifelines, trace }];
+        }),
+        options,
+      ),
+    )
+    .map((log) => place(contract, log));
   const read = placed.map(({ log }) => log);
   const misplaced = placed.flatMap((log) => misplacedText(contract, log) ?? []);
   const inside = read.flatMap((log) => log.inside);
   const unmatched = read.flatMap((log) => log.unmatched);
   const unconnected = read.flatMap((log) => log.unconnected);
   const { instances, reason, shared = [] } = judgeInstances(contract, read, inside, options);
-  const verdict = assemble({
-    contract,
-    trace: { events: [...logs.values()].flatMap(({ events }) => events.map(withoutDomain)), begun: true, ended: true },
-    inside,
-    unmatched,
-    standing: standingPositions(read),
-    instances: [
-      ...instances,
-      ...wrongOfNobody(contract, shared),
-      ...notDrawn(contract, unmatched),
-      ...notConnected(contract, unconnected),
-    ],
-    reason,
-    shared,
-    failed: failedCalls(read),
-  });
+  const verdict = assemble(
+    withExpressionErrors(
+      {
+        contract,
+        trace: {
+          events: [...logs.values()].flatMap(({ events }) => events.map(withoutDomain)),
+          begun: true,
+          ended: true,
+        },
+        inside,
+        unmatched,
+        standing: standingPositions(read),
+        instances: [
+          ...instances,
+          ...wrongOfNobody(contract, shared),
+          ...notDrawn(contract, unmatched),
+          ...notConnected(contract, unconnected),
+        ],
+        reason,
+        shared,
+        failed: failedCalls(read),
+      },
+      errors.remarks(),
+    ),
+  );
   const isVacuous = verdict.outcome === 'vacuous' && misplaced.length > 0;
   const remarks = [
     ...verdict.remarks,

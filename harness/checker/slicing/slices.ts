@@ -1,5 +1,5 @@
 import type { Contract } from '../../contract/index.ts';
-import type { LabelledEvent, Values } from '../matching/matcher.ts';
+import { candidatesOfEvent, type LabelledEvent, type Values } from '../matching/matcher.ts';
 import { join, NO_FAMILY, relate, restrict, type About, type Family } from './key-propagation.ts';
 import { adoptOrphans } from './orphans.ts';
 import { LentEvents } from './shared-candidates.ts';
@@ -42,6 +42,10 @@ export interface Slicing {
   readonly nameless: readonly Slice[];
   /** Some events may follow from a lost one. */
   readonly hasOrphans: boolean;
+  /** Some event has no key value, not even through its links, so it may belong to any instance. */
+  readonly isUncorrelated: boolean;
+  /** The messages of calls that got their key only from their children. Any instance that lacks such a call may share it. */
+  readonly shareable: readonly number[];
   /** A bound that was met: what was not looked at. */
   readonly bound: string | null;
 }
@@ -83,7 +87,15 @@ export function slice(
   }: SlicingOptions = {},
 ): Slicing {
   if (key.length === 0)
-    return { slices: [{ key: new Map(), events }], common: [], nameless: [], hasOrphans: false, bound: null };
+    return {
+      slices: [{ key: new Map(), events }],
+      common: [],
+      nameless: [],
+      hasOrphans: false,
+      isUncorrelated: false,
+      shareable: [],
+      bound: null,
+    };
   const shown = shareInExchanges(events, isOrdered);
   const related = relate(key, shown, family);
   const adopted = isBegun ? adoptOrphans(key, shown, { about: related.about, family }) : null;
@@ -109,6 +121,10 @@ export function slice(
     common,
     nameless,
     hasOrphans: adopted !== null && adopted.about !== related.about,
+    isUncorrelated: ofAll.length > 0,
+    shareable: shown
+      .filter(({ values }, at) => related.adopted.has(at) && !key.some((name) => values.has(name)))
+      .flatMap(candidatesOfEvent),
     bound,
   };
 }

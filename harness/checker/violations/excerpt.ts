@@ -37,15 +37,32 @@ const excerptOf =
   ({ blamed, arrowOf }: Rows) =>
   (labelled: LabelledEvent): Excerpt => {
     const event = quote(labelled.sourced);
-    return { event, arrow: arrowOf(labelled), violating: blamed !== null && isQuoted(event, blamed) };
+    return { event, arrow: arrowOf(labelled), violating: isQuoted(labelled.sourced, blamed) };
   };
 
-const isQuoted = (event: Pick<QuotedEvent, 'source' | 'line'>, { source, line }: QuotedEvent): boolean =>
-  event.line === line && event.source === source;
+/** Events made from spans share their line, so `seq` is compared too. */
+export const isQuoted = ({ source, line, event }: SourcedEvent, quoted: QuotedEvent | null): boolean =>
+  line === quoted?.line && source === quoted.source && event.seq === quoted.seq;
+
+const TIMELINE_EVENTS_MAX = 200;
+
+/** The events of a run. Of a long run: those around the violating event, or else the first ones. */
+export function timelineOf(
+  events: readonly LabelledEvent[],
+  blamed: QuotedEvent | null,
+  arrowOf: Rows['arrowOf'],
+): Excerpt[] {
+  const at = events.findIndex(({ sourced }) => isQuoted(sourced, blamed));
+  const start = Math.max(0, Math.min(at - TIMELINE_EVENTS_MAX / 2, events.length - TIMELINE_EVENTS_MAX));
+  const rows = events.slice(start, start + TIMELINE_EVENTS_MAX).map(excerptOf({ blamed, arrowOf }));
+  if (blamed === null || at >= 0) return rows;
+  const later = rows.findIndex(({ event }) => event.seq > blamed.seq);
+  return rows.toSpliced(later < 0 ? rows.length : later, 0, { event: blamed, arrow: null, violating: true });
+}
 
 /** An event as a verdict quotes it. */
 export function quote({ event, source, line }: SourcedEvent): QuotedEvent {
-  const { seq, from, to, kind, label, time, attributes } = event;
+  const { seq, from, to, kind, label, time, receivedTime, id, replyTo, traceId, attributes } = event;
   const status = kind === 'reply' ? statusOf(event) : event.status;
   return {
     seq,
@@ -57,6 +74,10 @@ export function quote({ event, source, line }: SourcedEvent): QuotedEvent {
     label,
     ...(status === undefined ? {} : { status }),
     ...(time === undefined ? {} : { time }),
+    ...(receivedTime === undefined ? {} : { receivedTime }),
+    ...(id === undefined ? {} : { id }),
+    ...(replyTo === undefined ? {} : { replyTo }),
+    ...(traceId === undefined ? {} : { traceId }),
     ...(attributes === undefined ? {} : { attributes }),
   };
 }

@@ -11,6 +11,7 @@ import {
   type CompiledSelector,
   type Values,
 } from '../matching/matcher.ts';
+import { perContract } from '../matching/per-contract.ts';
 
 /**
  * An event that would be this message, had it come from or gone to the drawn participant, had it been received, were the
@@ -33,8 +34,7 @@ interface Candidate {
   readonly contentWithoutWhen: ((event: TraceEvent) => Values | null) | null;
 }
 
-/** Of the events that no arrow explains, those that differ from a drawn message in one participant or in status, or that were lost. */
-export function misdirectedEvents(contract: Contract, unmatched: readonly SourcedEvent[]): readonly Misdirected[] {
+const compiledParts = perContract((contract) => {
   const selectors = contract.lifelines.map(({ traced }) => traced.map(compileSelector));
   const only = testOf(contract.only);
   const parameters = contract.parameters.flatMap(({ name, from }) =>
@@ -51,6 +51,12 @@ export function misdirectedEvents(contract: Contract, unmatched: readonly Source
       content: contentOf(message.match),
       contentWithoutWhen: contentWithoutWhen(message),
     }));
+  return { selectors, only, parameters, candidates };
+});
+
+/** Of the events that no arrow explains, those that differ from a drawn message in one participant or in status, or that were lost. */
+export function misdirectedEvents(contract: Contract, unmatched: readonly SourcedEvent[]): readonly Misdirected[] {
+  const { selectors, only, parameters, candidates } = compiledParts(contract);
   return unmatched.flatMap((sourced): Misdirected[] => {
     const { event } = sourced;
     if (only !== null && !only(event)) return [];

@@ -1,0 +1,52 @@
+import { Signatures } from '../fast-path/signature.ts';
+import type { PartitionResult } from '../results/partition-result.ts';
+import { combineDependent, dependencyDetector, type Combined, type Dependencies } from './dependencies.ts';
+import { BATCH_EVENTS, PARTITION_EVENTS_MAX } from './options.ts';
+import type { PartitionChecker } from './partition-checker.ts';
+import { Sweep } from './sweep.ts';
+import type { VariantCache } from './variants.ts';
+import { NumberLists } from '../../trace/index.ts';
+
+/** Checks every partition of an index and merges the results. Partitions that turn out to depend on others are combined. */
+export function checkIndex(checker: PartitionChecker, cache: VariantCache): PartitionResult {
+  const { partitions, context, input, options } = checker;
+  const { firsts } = partitions;
+  const signatures = new Signatures(input.plan.contract, partitions, context);
+  const newSweep = (): Sweep => new Sweep(checker, signatures, cache);
+  const eventsOf = (first: number, done: number): readonly number[] => {
+    if (done % 256 === 0)
+      options.onProgress?.({ phase: 'checking', spec: input.plan.contract.spec.name, done, total: firsts.length });
+    return partitions.withAncestors(partitions.membersOf(first));
+  };
+
+  const separate = newSweep();
+  const isDependent = dependencyDetector();
+  if (
+    !firsts.some((first, done) => isDependent(separate.add(eventsOf(first, done)))) ||
+    (firsts.length === 1 && !partitions.hasSeveralClocks)
+  )
+    return separate.result();
+
+  const combine = (): Combined | null => {
+    const everything = combineDependent(partitions);
+    if (everything.events.length <= (options.batchEvents ?? BATCH_EVENTS)) return everything;
+    // Partitions of one variant have the same dependencies, whether they conform or not.
+    const [variants, known] = [new NumberLists(), new Array<Dependencies>()];
+    const all = firsts
+      .map(eventsOf)
+      .map((events) => (known[signatures.variantOf(events, variants)] ??= separate.add(events)));
+    const dependent = combineDependent(partitions, all);
+    const isTooLarge = dependent.events.length > (options.partitionEventsMax ?? PARTITION_EVENTS_MAX);
+    // An open order is already reported as inconclusive.
+    return isTooLarge && all.some(({ needsOrder }) => needsOrder) && !all.some(({ isUncorrelated }) => isUncorrelated)
+      ? null
+      : dependent;
+  };
+  const combined = combine();
+  const sweep = newSweep();
+  if (combined !== null) sweep.add(combined.events);
+  firsts.forEach((first, done) => {
+    if (combined?.firsts.has(first) !== true) sweep.add(eventsOf(first, done));
+  });
+  return sweep.result();
+}

@@ -1,0 +1,116 @@
+import type { Contract } from '../../contract/index.ts';
+import type { InstanceVerdict } from '../../verdict/index.ts';
+import { ALIGNMENT_BOUNDS, alignRuns, FailedRuns } from '../alignment/align.ts';
+import { toldByAlignment } from '../alignment/explain.ts';
+import { machineOf } from '../automaton/compile.ts';
+import { doubtRetried, type Refusals } from '../correlation/ambiguous-retries.ts';
+import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { SharedRuns } from '../monitor/anonymous-runs.ts';
+import { excludeOthersByProof, type InstanceOpening } from '../monitor/exclusive.ts';
+import type { TraceFacts } from '../monitor/instance.ts';
+import { hasEach } from '../slicing/expand-each.ts';
+import type { Family } from '../slicing/key-propagation.ts';
+import { COMMON_MAX, keyedByTrace, slice, type Slicing } from '../slicing/slices.ts';
+import type { Findings } from '../summary/findings.ts';
+import { judgeSlices } from './check-slices.ts';
+import type { CheckOptions } from './options.ts';
+
+export interface InstanceInput {
+  readonly contract: Contract;
+  readonly matched: readonly LabelledEvent[];
+  /** The facts that hold however the events are assigned to instances. */
+  readonly facts: TraceFacts;
+  readonly family: Family;
+  readonly retried: Refusals;
+  /** The runs of earlier partitions that were aligned, and those whose search exceeded a limit. */
+  readonly aligned: { readonly failed: number; readonly incomplete: number; readonly abandoned: number } | undefined;
+}
+
+export type CheckedInstances = Pick<Findings, 'instances' | 'reason' | 'lent' | 'isGuessed' | 'ignored' | 'leftOut'> &
+  Pick<Slicing, 'isUncorrelated' | 'shareable'>;
+
+export const NO_INSTANCES: CheckedInstances = { instances: [], reason: null, isUncorrelated: false, shareable: [] };
+
+/** After this many searches have exceeded their limit, later partitions are not aligned. */
+const ABANDONED_MAX = 2;
+
+/** Assigns matched events to instances, monitors each, and aligns the failed runs. */
+export function checkInstances(input: InstanceInput, options: CheckOptions): CheckedInstances {
+  if (input.matched.length === 0) return NO_INSTANCES;
+  const { contract, facts } = input;
+  // A missing parent may never have been recorded. It counts as lost only if the instances are not clean otherwise.
+  const first = monitorSlices(input, false, options);
+  const { checked, openings, runs } =
+    first.hasOrphans && !isClean(first.checked) ? monitorSlices(input, true, options) : first;
+  const { alignment: limits = ALIGNMENT_BOUNDS } = options;
+  const bounds = (input.aligned?.abandoned ?? 0) < ABANDONED_MAX ? limits : { ...limits, statesMax: 0 };
+  // Each group has its own search budget, so incomplete runs cannot use up that of failed runs.
+  const alignments = new Map(runs.flatMap((group) => [...alignRuns(group, machineOf, bounds)]));
+  const reported = new Set(checked.instances);
+  const entered = openings.filter(({ verdict }) => reported.has(verdict));
+  const instances = excludeOthersByProof(contract, checked.instances, entered, facts.order?.proven ?? null).map(
+    (verdict, index): InstanceVerdict => {
+      const alignment = alignments.get(checked.instances[index] ?? verdict);
+      return alignment === undefined ? verdict : toldByAlignment(verdict, alignment, contract.drawn);
+    },
+  );
+  return { ...checked, instances, isUncorrelated: first.checked.isUncorrelated };
+}
+
+const isClean = ({ ignored = [], lent, instances }: CheckedInstances): boolean =>
+  ignored.length === 0 &&
+  (lent?.size ?? 0) === 0 &&
+  instances.every(({ outcome }) => outcome === 'conforms' || outcome === 'incomplete');
+
+interface Monitored {
+  readonly checked: CheckedInstances;
+  readonly openings: readonly InstanceOpening[];
+  /** The runs to align. */
+  readonly runs: readonly FailedRuns[];
+  readonly hasOrphans: boolean;
+}
+
+function monitorSlices(input: InstanceInput, isApart: boolean, options: CheckOptions): Monitored {
+  const { contract, matched, family, retried, aligned } = input;
+  const { instancesMax, alignment = ALIGNMENT_BOUNDS } = options;
+  const openings: InstanceOpening[] = [];
+  const failed = new FailedRuns(alignment.instancesMax - (aligned?.failed ?? 0));
+  const unfinished = new FailedRuns(alignment.instancesMax - (aligned?.incomplete ?? 0));
+  const [accounted, leftOut] = [new Set<number>(), new Set<number>()];
+  const facts: TraceFacts = {
+    failed,
+    shared: new SharedRuns(),
+    accounted,
+    leftOut,
+    ...input.facts,
+    ...(contract.exclusive === true && { openings }),
+    ...(options.finish === true && { unfinished }),
+  };
+  const [key, events] = keyedByTrace(contract, matched);
+  const isOrdered = facts.order === null;
+  const commonMax = isOrdered && !hasEach(contract) ? (options.commonMax ?? COMMON_MAX) : undefined;
+  const slicing = slice(key, events, {
+    isOrdered,
+    instancesMax,
+    commonMax,
+    family,
+    isBegun: facts.begun && isOrdered,
+    isApart,
+  });
+  const found = judgeSlices(contract, slicing, facts, options);
+  const reason = found.reason ?? (slicing.bound === null ? null : `limit exceeded: ${slicing.bound}`);
+  const isIgnored = (event: LabelledEvent): boolean =>
+    !accounted.has(event.index) &&
+    !contract.key.every((name) => event.values.has(name)) &&
+    candidatesOfEvent(event).length > 0;
+  const checked = {
+    ignored: reason === null ? matched.filter(isIgnored) : [],
+    leftOut: leftOut.size,
+    isUncorrelated: slicing.isUncorrelated,
+    shareable: slicing.shareable,
+    ...found,
+    reason,
+    instances: doubtRetried(found.instances, slicing.slices, retried),
+  };
+  return { checked, openings, runs: [failed, unfinished], hasOrphans: slicing.hasOrphans };
+}

@@ -1,0 +1,82 @@
+/** Finds the partitions whose verdicts may depend on others, although no key or link connects them. */
+import type { Partitions } from '../partition/partitions.ts';
+import { arrowsOf } from '../summary/latencies.ts';
+import type { PartitionFindings } from './check-partition.ts';
+
+/** How a checked partition may depend on others. */
+export interface Dependencies {
+  readonly conforms: boolean;
+  /** It has an event without any key value, which may belong to an instance elsewhere. */
+  readonly isUncorrelated: boolean;
+  /** Its own links do not decide an order that other events may prove. */
+  readonly needsOrder: boolean;
+  /** Arrows for which it has a call that other instances may share, and arrows that a failed instance has no event for. */
+  readonly offered: readonly number[];
+  readonly lacking: readonly number[];
+}
+
+export function dependenciesOf(
+  { contract, instances, reason, isUncorrelated, shareable }: PartitionFindings,
+  hasSharedClocks: boolean,
+): Dependencies {
+  const failed = instances.filter(({ outcome }) => outcome !== 'conforms');
+  return {
+    conforms: failed.length === 0 && reason === null,
+    isUncorrelated,
+    needsOrder: hasSharedClocks && failed.some(({ outcome }) => outcome === 'inconclusive'),
+    offered: arrowsOf(contract, shareable),
+    lacking: [...contract.drawn.keys()].filter((arrow) => failed.some(({ taken }) => !(arrow in taken))),
+  };
+}
+
+/** Watches the dependencies of successive partitions for the first one that another partition may satisfy. */
+export function dependencyDetector(): (dependencies: Dependencies) => boolean {
+  const [offers, lacks] = [new Set<number>(), new Set<number>()];
+  return ({ isUncorrelated, needsOrder, offered, lacking }) => {
+    for (const arrow of offered) offers.add(arrow);
+    for (const arrow of lacking) lacks.add(arrow);
+    return isUncorrelated || needsOrder || (lacks.size > 0 && [...offers].some((arrow) => lacks.has(arrow)));
+  };
+}
+
+/** Partitions that are checked as one: their first members, and all their events. */
+export interface Combined {
+  readonly firsts: ReadonlySet<number>;
+  readonly events: readonly number[];
+}
+
+/**
+ * Combines each dependent partition with those that are active at the same time or directly before or after it, and with
+ * the failed ones that may need its events. An instance that conforms by itself at another time needs nothing from it.
+ * `all` has the dependencies of each partition; without it, everything is combined.
+ */
+export function combineDependent(partitions: Partitions, all?: readonly Dependencies[]): Combined {
+  const { firsts, index, isMember } = partitions;
+  const lasts = firsts.map((first) => partitions.membersOf(first).at(-1) ?? first);
+  const isNear = new Uint8Array(index.size).fill(Number(all === undefined));
+  let markedTo = 0;
+  all?.forEach(({ isUncorrelated, needsOrder }, at) => {
+    if (!isUncorrelated && !needsOrder) return;
+    const end = isMember.indexOf(1, (lasts[at] ?? 0) + 1) + 1 || index.size;
+    isNear.fill(1, Math.max(markedTo, isMember.subarray(0, firsts[at]).lastIndexOf(1)), end);
+    markedTo = Math.max(markedTo, end);
+  });
+  const nearBefore = new Int32Array(index.size + 1);
+  isNear.forEach((near, event) => (nearBefore[event + 1] = (nearBefore[event] ?? 0) + near));
+  const donors = new Map<number, number>();
+  all?.forEach(({ offered }, at) => {
+    for (const arrow of offered) if (!donors.has(arrow)) donors.set(arrow, at);
+  });
+  const hasUncorrelated = all?.some(({ isUncorrelated }) => isUncorrelated) === true;
+  const chosen = firsts.filter((first, at) => {
+    const { conforms = false, offered = [], lacking = [] } = all?.[at] ?? {};
+    if (nearBefore[(lasts[at] ?? 0) + 1] !== nearBefore[first] || (hasUncorrelated && !conforms)) return true;
+    return offered.some((arrow) => donors.get(arrow) === at) || lacking.some((arrow) => donors.has(arrow));
+  });
+  const events = chosen.flatMap((first) => partitions.membersOf(first));
+  if (partitions.hasSeveralClocks)
+    isNear.forEach((near, event) => {
+      if (near === 1 && isMember[event] === 0 && partitions.canOrderClocks(event)) events.push(event);
+    });
+  return { firsts: new Set(chosen), events: partitions.withAncestors(events.sort((a, b) => a - b)) };
+}

@@ -1,0 +1,42 @@
+import type { AlignmentBounds } from '../alignment/align.ts';
+import type { SliceBounds } from './check-slices.ts';
+
+/** Options of `check`. Exceeding a limit gives an `inconclusive` verdict that names it. */
+export interface CheckOptions extends SliceBounds {
+  /** No more events will come, so a missing message is a violation. Default: whether the trace has an end marker. */
+  readonly complete?: boolean;
+  /** Maximum number of instances that are checked together. Default: 100,000. */
+  readonly instancesMax?: number;
+  /** Maximum number of states in the search through the orders that several clocks allow for one instance. Default: 50,000. */
+  readonly orderStatesMax?: number;
+  /** Limits of the search for the smallest fix of a failed run. They do not affect outcomes. */
+  readonly alignment?: AlignmentBounds;
+  /** For incomplete instances, find the shortest sequence of messages that would complete them. */
+  readonly finish?: boolean;
+  /** Collect `InstanceVerdict.timeline` for the HTML report. */
+  readonly timelines?: boolean;
+}
+
+/** Options for checking a trace in partitions. The limits of `CheckOptions` apply to each partition. */
+export interface PartitionOptions extends CheckOptions {
+  /** Maximum number of events that are checked together in memory. Default: 1,000,000. */
+  readonly partitionEventsMax?: number;
+  /** Traces up to this size are checked in one piece, and spans are read in batches of this size. Default: 5,000 events. */
+  readonly batchEvents?: number;
+  /** List every instance, instead of counting those beyond the listing limits. */
+  readonly listAll?: boolean;
+  /** Called repeatedly during a long check. */
+  readonly onProgress?: (progress: Progress) => void;
+}
+
+/** How far a check has come. `done` and `total` count partitions. */
+export type Progress =
+  | { readonly phase: 'reading'; readonly events: number }
+  | { readonly phase: 'checking'; readonly spec: string; readonly done: number; readonly total: number };
+
+export const BATCH_EVENTS = 5_000;
+export const PARTITION_EVENTS_MAX = 1_000_000;
+
+/** The reason for an inconclusive verdict on events that cannot be split into small enough partitions. */
+export const partitionLimitReason = (eventsMax: number): string =>
+  `limit exceeded: more than ${eventsMax} events must be checked together; record the instance key, "parent" or "traceId" on every event, or raise --max-partition-events`;

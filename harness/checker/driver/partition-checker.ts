@@ -1,0 +1,93 @@
+import { HAS, type SourcedEvent } from '../../trace/index.ts';
+import type { CheckPlan } from '../adaptation/plan.ts';
+import { prepareEvents, type Prepared } from '../adaptation/prepare.ts';
+import type { LabellerOptions } from '../matching/matcher.ts';
+import type { EventClasses } from '../partition/event-classes.ts';
+import { Partitions } from '../partition/partitions.ts';
+import { TraceContext } from '../partition/trace-context.ts';
+import type { ResultBuilder } from '../results/result-builder.ts';
+import { Warnings } from '../summary/counted.ts';
+import { checkPartition, type PartitionFindings, type Surroundings } from './check-partition.ts';
+import type { PartitionOptions } from './options.ts';
+
+/** An indexed trace, or one batch of it, ready to be checked against one contract. */
+export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete'> {
+  readonly plan: CheckPlan;
+  readonly classes: EventClasses;
+  /** Span events are adapted before they are indexed. These are the gaps found then. */
+  readonly gaps?: Prepared['gaps'];
+  /** The results of earlier batches, which count towards the listing and alignment limits. */
+  readonly earlier: ResultBuilder;
+}
+
+/** Runs the full checker on chosen events of an index, with the facts of the entire trace. */
+export class PartitionChecker {
+  readonly input: IndexedInput;
+  readonly options: PartitionOptions;
+  readonly partitions: Partitions;
+  readonly context: TraceContext;
+  readonly #surroundings: Surroundings;
+
+  constructor(input: IndexedInput, options: PartitionOptions) {
+    const { plan, classes, begun, complete } = input;
+    this.input = input;
+    this.options = options;
+    this.partitions = new Partitions(plan, classes);
+    const context = (this.context = new TraceContext(plan.contract, this.partitions));
+    this.#surroundings = {
+      begun,
+      complete,
+      // With several clocks there is one partition, which contains the preconditions.
+      preconditions: this.partitions.hasSeveralClocks
+        ? undefined
+        : new Map([...context.preconditions].map(([message, { first }]) => [message, [first]])),
+      latestTimes: new Map(
+        [...context.latestTimes].map(([domain, time]) => [classes.index.texts.stringOf(domain), time]),
+      ),
+      nearMissesOf: (matched) => context.nearMissesOf(matched),
+    };
+  }
+
+  eventsAt(events: readonly number[]): SourcedEvent[] {
+    return events.map((event) => this.partitions.index.eventAt(event));
+  }
+
+  check(numbers: readonly number[], overrides: Partial<Surroundings> = {}): PartitionFindings {
+    const { plan, gaps, begun } = this.input;
+    const events = this.eventsAt(numbers);
+    const prepared =
+      gaps === undefined
+        ? prepareEvents(plan, events)
+        : { plan, gaps, events, statesMax: undefined, warnings: new Warnings() };
+    const matching = this.matchingOf(numbers, new Set(begun ? events.map(({ event }) => event.id ?? '') : []));
+    return checkPartition(prepared, { matching, ...this.#surroundings, ...overrides }, this.options);
+  }
+
+  matchingOf(events: readonly number[], calls: ReadonlySet<string>): LabellerOptions {
+    const { hasParents, unlinked } = this.partitions;
+    const unanswered = new Set<number>();
+    if (!hasParents) for (const [at, event] of events.entries()) if (unlinked.isUnanswered(event)) unanswered.add(at);
+    return {
+      hasParents,
+      hasReplyTo: !unlinked.exist,
+      unanswered,
+      rememberedMax: Infinity,
+      ...(this.input.begun && { calls }),
+    };
+  }
+
+  /** Records an event's time from send to receipt, if one clock measured both. */
+  addLatency(builder: ResultBuilder, event: number, arrows: readonly number[]): void {
+    const { index } = this.partitions;
+    if (this.hasLatency(event))
+      for (const arrow of arrows) builder.latenciesOf(arrow).add(index.receivedTime.get(event) - index.time.get(event));
+  }
+
+  hasLatency(event: number): boolean {
+    const { index } = this.partitions;
+    return (
+      (~index.flagsOf(event) & (HAS.time | HAS.receivedTime)) === 0 &&
+      index.domain.get(event) === index.receivedDomain.get(event)
+    );
+  }
+}

@@ -1,0 +1,166 @@
+import { blockingCalls, findUnawaited } from '../adaptation/unawaited.ts';
+import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
+import type { Signatures } from '../fast-path/signature.ts';
+import { keySlotsOf } from '../partition/joins.ts';
+import { addTraceTables } from '../results/trace-tables.ts';
+import type { PartitionResult } from '../results/partition-result.ts';
+import { ResultBuilder, TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
+import type { Dependencies } from './dependencies.ts';
+import { confirmedViolation, monitorPartition } from './monitor-partition.ts';
+import { PARTITION_EVENTS_MAX, partitionLimitReason } from './options.ts';
+import type { PartitionChecker } from './partition-checker.ts';
+import { summarize, type Checked, type Variant, type VariantCache } from './variants.ts';
+
+/** Larger partitions go to the DFA first, because the full checker needs a few kilobytes per event. */
+const FULL_CHECK_EVENTS = 50_000;
+
+/** One pass over the partitions of an index. It chooses how to check each, and accumulates the result. */
+export class Sweep {
+  readonly #checker: PartitionChecker;
+  readonly #signatures: Signatures;
+  readonly #cache: VariantCache;
+  readonly #builder: ResultBuilder;
+  readonly #eventsMax: number;
+  readonly #isUnmatched: Uint8Array;
+  /** For each variant: the partitions that reused it, and those among them whose instances are not listed. */
+  readonly #reuses = new Map<Variant, { all: number; unlisted: number }>();
+  /** Alignment searches that exceeded their limit. */
+  #abandoned = 0;
+
+  constructor(checker: PartitionChecker, signatures: Signatures, cache: VariantCache) {
+    this.#checker = checker;
+    this.#signatures = signatures;
+    this.#cache = cache;
+    this.#builder = new ResultBuilder(checker.options.listAll);
+    this.#eventsMax = checker.options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
+    this.#isUnmatched = new Uint8Array(checker.partitions.index.size);
+  }
+
+  add(events: readonly number[]): Dependencies {
+    if (events.length > Math.min(FULL_CHECK_EVENTS, this.#eventsMax)) return this.#addLarge(events);
+    const cache = this.#cache;
+    if (cache.isFull) {
+      this.#addReuses();
+      cache.clear();
+    }
+    const signature = this.#signatures.variantOf(events, cache.signatures);
+    const variant = cache.get(signature);
+    if (variant !== undefined && !this.#needsTimeline(variant) && !this.#hasUnawaitedSpan(events, variant)) {
+      this.#reuse(events, variant);
+      return variant.dependencies;
+    }
+    const checked = this.#check(events);
+    if (variant === undefined && checked.dependencies.conforms && !this.#hasUnawaitedSpan(events, checked))
+      cache.set(signature, this.#variantOf(checked));
+    return checked.dependencies;
+  }
+
+  result(): PartitionResult {
+    this.#addReuses();
+    const { partitions, context } = this.#checker;
+    addTraceTables(this.#builder, partitions, context, this.#isUnmatched);
+    return this.#builder.build();
+  }
+
+  #listed(outcome: 'conforms' | 'violates' | 'incomplete'): number {
+    return this.#builder.listedCount(outcome) + this.#checker.input.earlier.listedCount(outcome);
+  }
+
+  #check(events: readonly number[]): Checked {
+    const aligned = {
+      failed: this.#listed('violates'),
+      incomplete: this.#listed('incomplete'),
+      abandoned: this.#abandoned,
+    };
+    const checked = summarize(this.#checker, events, this.#checker.check(events, { aligned }));
+    for (const instance of checked.instances) this.#builder.addInstance(instance);
+    if (Math.max(aligned.failed, aligned.incomplete) < ALIGNMENT_BOUNDS.instancesMax)
+      this.#abandoned += checked.instances.filter(({ alignment }) => alignment?.kind === 'not-computed').length;
+    this.#builder.addTables(checked.tables, 1);
+    this.#addEvents(events, checked);
+    return checked;
+  }
+
+  #addEvents(events: readonly number[], { unmatched, timed }: Checked): void {
+    for (const at of unmatched) this.#isUnmatched[events[at] ?? 0] = 1;
+    for (const { at, arrows } of timed) this.#checker.addLatency(this.#builder, events[at] ?? 0, arrows);
+  }
+
+  #variantOf(checked: Checked): Variant {
+    const { values } = this.#checker.partitions.index;
+    const keys = checked.instances.map(({ key }) =>
+      Object.entries(key).map(
+        ([name, value]) => [name, this.#signatures.values.numberOf(values.numberOf(value))] as const,
+      ),
+    );
+    return { keys, ...checked, instances: checked.instances.map(withoutTimeline) };
+  }
+
+  #reuse(events: readonly number[], variant: Variant): void {
+    let reuses = this.#reuses.get(variant);
+    if (reuses === undefined) this.#reuses.set(variant, (reuses = { all: 0, unlisted: 0 }));
+    reuses.all++;
+    this.#addEvents(events, variant);
+    if (!this.#builder.hasRoomFor('conforms') || !this.#checker.input.earlier.hasRoomFor('conforms')) {
+      reuses.unlisted++;
+      return;
+    }
+    const valueOf = (number: number): string =>
+      this.#checker.partitions.index.values.decode(this.#signatures.values.values[number] ?? 0);
+    variant.instances.forEach((instance, at) => {
+      const key = Object.fromEntries((variant.keys[at] ?? []).map(([name, number]) => [name, valueOf(number)]));
+      this.#builder.addInstance({ ...instance, key });
+    });
+  }
+
+  #addReuses(): void {
+    for (const [{ tables, instances }, { all, unlisted }] of this.#reuses) {
+      this.#builder.addTables(tables, all);
+      if (unlisted > 0) for (const instance of instances) this.#builder.addUnlisted(instance, unlisted);
+    }
+    this.#reuses.clear();
+  }
+
+  #needsTimeline({ instances }: Variant): boolean {
+    return this.#checker.options.timelines === true && instances.length > 0 && this.#listed('conforms') < TIMELINES_MAX;
+  }
+
+  /** For spans, this finding rests on timestamps, which a signature leaves out. */
+  #hasUnawaitedSpan(numbers: readonly number[], { matched }: Checked): boolean {
+    const { contract, spans } = this.#checker.input.plan;
+    if (spans === null || blockingCalls(contract).size === 0) return false;
+    const events = this.#checker.eventsAt(numbers);
+    return (
+      findUnawaited(
+        contract,
+        events,
+        matched.map((one) => ({ ...one, sourced: events[one.index] ?? one.sourced })),
+      ).length > 0
+    );
+  }
+
+  #addLarge(events: readonly number[]): Dependencies {
+    const monitored = monitorPartition(this.#checker, events);
+    if (monitored.result !== null) {
+      this.#builder.add(monitored.result);
+      for (const event of monitored.unmatched) this.#isUnmatched[event] = 1;
+    } else if (events.length <= this.#eventsMax) return this.#check(events).dependencies;
+    else {
+      this.#builder.addReason(partitionLimitReason(this.#eventsMax));
+      for (const suspect of monitored.suspects) {
+        const violation =
+          suspect.events.length > this.#eventsMax ? undefined : confirmedViolation(this.#checker, suspect);
+        if (violation !== undefined) this.#builder.addInstance(violation);
+      }
+    }
+    const conforms = monitored.result !== null;
+    const {
+      plan: { contract },
+      classes,
+    } = this.#checker.input;
+    const lacksKey = (event: number): boolean =>
+      classes.of(event).isMatchable && keySlotsOf(contract, classes.of(event)) === null;
+    const isUncorrelated = events.some(lacksKey) && (!conforms || monitored.isUncorrelated);
+    return { conforms, isUncorrelated, needsOrder: false, offered: [], lacking: [] };
+  }
+}

@@ -1,0 +1,96 @@
+import type { Contract } from '../../contract/index.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
+import type { InstanceVerdict, Outcome, SpecVerdict } from '../../verdict/index.ts';
+import { planCheck } from '../adaptation/plan.ts';
+import { grouped } from '../base/group-by.ts';
+import type { LabelledEvent } from '../matching/matcher.ts';
+import { assemble } from '../summary/assemble.ts';
+import type { Findings } from '../summary/findings.ts';
+import { percentileSample } from './latency-histogram.ts';
+import type { MatchedExample, PartitionResult, Row, Total } from './partition-result.ts';
+
+/** Warnings count at most this many occurrences of one kind. */
+const REPEATS_MAX = 10_000_000;
+
+/** Turns a merged result into a verdict. Coverage and vacuity are decided here, over all partitions. */
+export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
+  const { planned, unobservable, unlisted = [] } = result.tables;
+  const plan = planCheck(contract, { events: firsts(planned), unobservable: firsts(unobservable) });
+  const verdict = assemble(findingsOf(plan.contract, result));
+  return withOmitted(
+    verdict,
+    unlisted.filter(({ first }) => first.outcome !== 'conforms'),
+  );
+}
+
+function findingsOf(contract: Contract, { instances, tables, latencies }: PartitionResult): Findings {
+  const { matched = [], unmatched = [], errorReplies = [], warnings = [], unlisted = [], totals = [] } = tables;
+  const total = (name: Total): number => totals.find(({ key }) => key === name)?.count ?? 0;
+  const weights = new Map<SourcedEvent, number>([
+    ...matched.map(({ first, count }) => [first.sourced, count] as const),
+    ...unmatched.map(({ first, count }) => [first, count] as const),
+  ]);
+  const errorsByArrow = [...grouped(errorReplies, ({ first }) => first.arrow)];
+  return {
+    contract,
+    trace: { events: firsts(tables.examples), begun: total('begun') > 0, ended: true },
+    inside: firsts(matched).map(matchedEvent),
+    unmatched: firsts(unmatched),
+    standing: new Map(),
+    instances,
+    reason: firsts(tables.reasons)[0] ?? null,
+    failed: new Map(errorsByArrow.map(([arrow, rows]) => [arrow, repeated(rows, ({ status }) => status)])),
+    counted: warnings.map(({ first, count }) => ({ ...first, count })),
+    ignored: repeated(tables.ignored, matchedEvent),
+    foreign: repeated(tables.crossInstance, ({ event, cause }) => ({
+      event: matchedEvent(event),
+      cause: matchedEvent(cause),
+    })),
+    lent: countsOf(tables.shared),
+    leftOut: total('surplus'),
+    isGuessed: total('guessed') > 0,
+    isWhole: true,
+    tally: {
+      events: total('events'),
+      inside: total('matched'),
+      statusless: total('statusless'),
+      countOf: (example) => weights.get(example) ?? 1,
+      standing: countsOf(tables.preconditions),
+      latencies: new Map(latencies.map((counts) => [counts.arrow, percentileSample(counts)])),
+      dangling: firsts(tables.dangling),
+      unlisted: unlisted.map(({ first, count }) => ({ instance: first, count })),
+    },
+  };
+}
+
+/** A verdict counts conforming instances as `unlisted`, and the others as `omitted`. */
+function withOmitted(verdict: SpecVerdict, rows: readonly Row<InstanceVerdict>[]): SpecVerdict {
+  if (rows.length === 0) return verdict;
+  const { unlisted: all = 0, ...rest } = verdict;
+  const omitted: Partial<Record<Outcome, number>> = {};
+  const violations = new Map<number | null, number>();
+  for (const { first, count } of rows) {
+    omitted[first.outcome] = (omitted[first.outcome] ?? 0) + count;
+    for (const { arrow } of first.violations) violations.set(arrow, (violations.get(arrow) ?? 0) + count);
+  }
+  const arrows = verdict.arrows.map((arrow) => {
+    const more = violations.get(arrow.index);
+    return more === undefined ? arrow : { ...arrow, violations: arrow.violations + more, status: 'violates' as const };
+  });
+  const unlisted = rows.reduce((left, { count }) => left - count, all);
+  return { ...rest, arrows, omitted, ...(unlisted > 0 && { unlisted }) };
+}
+
+const firsts = <Item>(rows: readonly Row<Item>[] = []): Item[] => rows.map(({ first }) => first);
+
+const countsOf = (rows: readonly Row<number>[] = []): ReadonlyMap<number, number> =>
+  new Map(rows.map(({ first, count }) => [first, count]));
+
+const repeated = <Item, Result>(rows: readonly Row<Item>[] | undefined, convert: (item: Item) => Result): Result[] =>
+  (rows ?? []).flatMap(({ first, count }) => new Array<Result>(Math.min(count, REPEATS_MAX)).fill(convert(first)));
+
+const matchedEvent = ({ parameters, ...event }: MatchedExample): LabelledEvent => ({
+  ...event,
+  index: -1,
+  values: new Map(parameters.map((name) => [name, ''])),
+});

@@ -1,0 +1,56 @@
+/** Reduces the findings of a partition to counted examples. */
+import type { SourcedEvent } from '../../trace/index.ts';
+import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { readStatus } from '../matching/status.ts';
+import type { Findings } from '../summary/findings.ts';
+import { statuslessReplyCount } from '../summary/warnings.ts';
+import type { MatchedExample, PartitionResult } from './partition-result.ts';
+import { ResultBuilder } from './result-builder.ts';
+
+/** The tables that are the same for all partitions of a variant: everything but instances, latencies and unmatched events. */
+export function tabulate(findings: Findings): PartitionResult['tables'] {
+  const { inside, ignored = [], foreign = [], failed, lent = [], counted = [], reason } = findings;
+  const builder = new ResultBuilder();
+  for (const event of inside) countMatched(builder, event);
+  for (const event of ignored) builder.count('ignored', candidatesOfEvent(event).join(), exampleOf(event));
+  for (const { event, cause } of foreign)
+    builder.count('crossInstance', candidatesOfEvent(event).join(), {
+      event: exampleOf(event),
+      cause: exampleOf(cause),
+    });
+  for (const [arrow, statuses] of failed) for (const status of statuses) countErrorReply(builder, arrow, status);
+  for (const [arrow, count] of lent) builder.count('shared', String(arrow), arrow, count);
+  for (const warning of counted) builder.count('warnings', warning.key, warning, warning.count);
+  if (reason !== null) builder.addReason(reason);
+  builder.addTotal('surplus', findings.leftOut ?? 0);
+  builder.addTotal('guessed', Number(findings.isGuessed === true));
+  builder.addTotal('statusless', statuslessReplyCount(findings));
+  return builder.build().tables;
+}
+
+export function countMatched(builder: ResultBuilder, event: LabelledEvent, count = 1): void {
+  const example = exampleOf(event);
+  const { messages, wrongStatus, parameters, sourced } = example;
+  const { kind, parent } = sourced.event;
+  builder.count(
+    'matched',
+    JSON.stringify([messages, wrongStatus, parameters, kind, parent === undefined, readStatus(sourced.event)]),
+    example,
+    count,
+  );
+  builder.addTotal('matched', count);
+}
+
+export function countErrorReply(builder: ResultBuilder, arrow: number, status: number): void {
+  builder.count('errorReplies', `${arrow} ${status}`, { arrow, status });
+}
+
+/** Drops whatever the adaptation of span events has attached. */
+export const plainEvent = ({ event, source, line }: SourcedEvent): SourcedEvent => ({ event, source, line });
+
+const exampleOf = ({ sourced, messages, wrongStatus, values }: LabelledEvent): MatchedExample => ({
+  sourced: plainEvent(sourced),
+  messages,
+  wrongStatus,
+  parameters: [...values.keys()],
+});

@@ -1,0 +1,32 @@
+import type { Progress } from '../../checker/index.ts';
+import { printable } from '../../diagnostics/index.ts';
+import type { Io } from '../io.ts';
+
+/** A check that takes less than this shows no progress. */
+const FIRST_UPDATE_MS = 1_000;
+const UPDATE_INTERVAL_MS = 200;
+const CLEAR_LINE = '\r\u001b[K';
+
+/** Runs a check, showing its progress on one line of a terminal, and erases that line afterwards. */
+export async function withProgress<Result>(
+  io: Pick<Io, 'err' | 'isErrorTerminal'>,
+  work: (onProgress: (progress: Progress) => void) => Promise<Result>,
+  now: () => number = Date.now,
+): Promise<Result> {
+  const line = { isShown: false, nextUpdateMs: now() + FIRST_UPDATE_MS };
+  try {
+    return await work((progress) => {
+      if (io.isErrorTerminal !== true || now() < line.nextUpdateMs) return;
+      line.isShown = true;
+      line.nextUpdateMs = now() + UPDATE_INTERVAL_MS;
+      io.err(CLEAR_LINE + describe(progress));
+    });
+  } finally {
+    if (line.isShown) io.err(CLEAR_LINE);
+  }
+}
+
+const describe = (progress: Progress): string =>
+  progress.phase === 'reading'
+    ? `reading the trace: ${progress.events.toLocaleString('en-US')} events`
+    : `checking ${printable(progress.spec).slice(-50)}: ${Math.floor((100 * progress.done) / progress.total)}%`;

@@ -1,0 +1,48 @@
+import { longer } from './texts.ts';
+
+/** A growing array of 32-bit integers. Unset entries are 0, and a column that is never set takes no memory. */
+export class IntColumn {
+  #values = new Int32Array(0);
+
+  get(index: number): number {
+    return index < this.#values.length ? (this.#values[index] ?? 0) : 0;
+  }
+
+  set(index: number, value: number): void {
+    if (index >= this.#values.length) {
+      if (value === 0) return;
+      this.#values = longer(this.#values, capacityFor(index));
+    }
+    this.#values[index] = value;
+  }
+
+  /** Rearranges the entries: the new entry `i` is the old entry `order[i]`. */
+  permute(order: readonly number[]): void {
+    if (this.#values.length > 0) this.#values = Int32Array.from(order, (index) => this.get(index));
+  }
+}
+
+/** Like `IntColumn`, for any number. It is a separate class so that V8 sees one array type at each access. */
+export class FloatColumn {
+  #values = new Float64Array(0);
+
+  get(index: number): number {
+    return index < this.#values.length ? (this.#values[index] ?? 0) : 0;
+  }
+
+  set(index: number, value: number): void {
+    if (index >= this.#values.length) {
+      const values = new Float64Array(capacityFor(index));
+      values.set(this.#values);
+      this.#values = values;
+    }
+    this.#values[index] = value;
+  }
+
+  permute(order: readonly number[]): void {
+    if (this.#values.length > 0) this.#values = Float64Array.from(order, (index) => this.get(index));
+  }
+}
+
+/** Growing fourfold means few copies, and the operating system commits no memory for pages that stay untouched. */
+const capacityFor = (index: number): number => 4 * index + 64;

@@ -1,0 +1,13 @@
+export { IntColumn } from './columns.ts';
+export { hasSeveralDomains } from './event-order.ts';
+export { NumberLists } from './number-lists.ts';
+export {
+  indexBatches,
+  indexBytes,
+  indexEvents,
+  readLines,
+  type IndexOptions,
+  type ByteSource,
+  type IndexedTrace,
+} from './read-index.ts';
+export { HAS, NO_EVENT, SHAPE, TraceIndex, type Projection } from './trace-index.ts';
