@@ -1,4 +1,5 @@
 import { linkedTraceIds, type Span } from '../spans/index.ts';
+import type { Checked } from './group-checker.ts';
 
 /**
  * `open`: receiving spans. `waiting`: checked, but something is missing that late spans may supply.
@@ -13,11 +14,14 @@ export interface Group {
   stage: Stage;
   /** Its share of the buffer; see `weightOf`. */
   weight: number;
-  /** When the first and the latest span arrived. */
+  /** When the first and the latest span arrived. The first is reset when a reported group reopens. */
   firstMs: number;
   lastMs: number;
-  /** Why a missing message is not definite. Set when the group is reported. */
-  doubt?: string | undefined;
+  /** Set when the group is reported. */
+  results: readonly Checked[];
+  /** As of the last check. */
+  missingParents: number;
+  wasChecked: boolean;
   wasReported: boolean;
 }
 
@@ -47,24 +51,26 @@ export class TraceBuffer {
     this.#releasedMax = releasedMax;
   }
 
-  /** Returns the stage that the span's trace was in. The span is not kept if that is `released`. */
-  add(span: Span, nowMs: number): Stage | 'released' {
+  /** A late span reopens its trace. If that trace was already released, the span is dropped. */
+  add(span: Span, nowMs: number): 'on-time' | 'late' | 'dropped' {
     let group = this.#groupOf(span.traceId, nowMs);
-    if (group === null) return 'released';
-    const { stage } = group;
+    if (group === null) return 'dropped';
     for (const traceId of linkedTraceIds(span)) group = this.#join(group, this.#groupOf(traceId, nowMs) ?? group);
+    if (group.stage === 'reported') group.firstMs = nowMs;
     if (group.stage !== 'open' || group.lastMs !== nowMs) this.move(group, 'open');
     const weight = weightOf(span);
     group.lastMs = nowMs;
     group.spans.push(span);
     group.weight += weight;
     this.weights.open += weight;
-    return stage;
+    return group.wasChecked ? 'late' : 'on-time';
   }
 
   move(group: Group, stage: Stage): void {
     this.#remove(group);
     group.stage = stage;
+    group.wasChecked ||= stage !== 'open';
+    group.wasReported ||= stage === 'reported';
     this.groups[stage].add(group);
     this.weights[stage] += group.weight;
   }
@@ -89,7 +95,9 @@ export class TraceBuffer {
       weight: 0,
       firstMs: nowMs,
       lastMs: nowMs,
-      doubt: undefined,
+      results: [],
+      missingParents: 0,
+      wasChecked: false,
       wasReported: false,
     };
     this.#byTraceId.set(traceId, group);

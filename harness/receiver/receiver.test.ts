@@ -50,7 +50,7 @@ function exportGrpc(body: Buffer, { gzip = false, authorization = '' } = {}) {
   const credentials =
     ca === undefined ? grpc.credentials.createInsecure() : grpc.credentials.createSsl(Buffer.from(ca));
   const client = new grpc.Client(`ipv4:${new URL(receiver.url).host}`, credentials, {
-    'grpc.default_compression_algorithm': gzip ? 2 : 0,
+    'grpc.default_compression_algorithm': grpc.compressionAlgorithms[gzip ? 'gzip' : 'identity'],
     'grpc.enable_http_proxy': 0,
     'grpc.ssl_target_name_override': 'localhost',
   });

@@ -13,5 +13,5 @@ export { holdsSpans, readSpans } from './span-reader.ts';
 export type { SpanReadOptions } from './span-reader.ts';
 export { TemporaryFile } from './store/temporary-file.ts';
 export * from './convert/index.ts';
-export { openSpanSource, traceOfSpans } from './span-source.ts';
+export { openSpanSource, traceOfGroups, traceOfSpans } from './span-source.ts';
 export type { SpanSource, SpanSourceOptions } from './span-source.ts';

@@ -24,8 +24,13 @@ export interface SpanSource extends EventSource {
 
 /** Converts spans in memory, in any order and with any duplicates, to a complete trace. `losses` lists known data loss. */
 export function traceOfSpans(spans: readonly Span[], losses: readonly string[] = []): Trace {
+  return traceOfGroups(groupSpans(spans), losses);
+}
+
+/** Like `traceOfSpans`, for spans that are already grouped: each group is a trace and the traces linked to it. */
+export function traceOfGroups(groups: readonly (readonly Span[])[], losses: readonly string[]): Trace {
   return {
-    events: eventsOfGroups(groupSpans(spans), 1),
+    events: eventsOfGroups(groups, 1),
     begun: true,
     ended: true,
     ...(losses.length > 0 && { losses }),

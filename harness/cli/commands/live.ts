@@ -1,0 +1,71 @@
+import { Option, type Command } from 'commander';
+import type { ListenOptions } from '../live/listener.ts';
+import { addResultOption } from '../live/result-option.ts';
+import type { ConfigurableOptions } from '../live/with-config.ts';
+import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
+import { examples, type CommandContext } from './definition.ts';
+import { addLimitOptions } from './limit-options.ts';
+import { once } from './option-values.ts';
+import { addReportOptions } from './report-options.ts';
+import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
+
+const PAGES = `
+The same port serves /report, /report.json, /result.json, /metrics and /healthz.
+On SIGTERM or Ctrl-C, it checks the remaining spans, writes the reports and exits as check does.`;
+
+/** Adds `asdrawn listen`. */
+export function addListenCommand(program: Command, { io, exitWith }: CommandContext): void {
+  const command = program
+    .command('listen')
+    .description('check live OpenTelemetry traffic until stopped')
+    .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`);
+  addReceiverOptions(command, '127.0.0.1:4318')
+    .addOption(durationOption('--quiet-period', 'check a trace when none of its spans has arrived for this long', '7s'))
+    .addOption(durationOption('--late-period', 'if something is missing, wait this much longer for late spans', '1m'))
+    .addOption(durationOption('--max-trace-age', 'check a trace that is still active after this long', '10m'))
+    .option('--max-spans <n>', 'most spans in memory; when full, clients are asked to retry', positiveCount, 200_000)
+    .option('--sampled', 'single spans may be dropped upstream: report missing messages as inconclusive');
+  addResultOption(command);
+  addSpecOptions(command);
+  addVerdictOptions(command);
+  addLimitOptions(command);
+  command
+    .addHelpText('after', PAGES)
+    .addHelpText(
+      'after',
+      examples('listen docs/ --html report.html', 'listen docs/ --listen 14317 --save-result results/1.json'),
+    )
+    .action(async (paths: string[], options: ListenOptions) => {
+      const { listenCommand } = await import('../live/listen-command.ts');
+      await exitWith(listenCommand(io, paths, options));
+    });
+}
+
+/** Adds `asdrawn merge`. */
+export function addMergeCommand(program: Command, { io, exitWith }: CommandContext): void {
+  const command = program
+    .command('merge')
+    .description('combine the results of listeners or CI shards into one verdict')
+    .argument('<result...>', 'files written by --save-result, or folders of them');
+  addVerdictOptions(command)
+    .addHelpText(
+      'after',
+      examples(
+        'check docs/ --trace shard-1.jsonl --save-result results/1.json',
+        'merge results/ --min-coverage 90 --html report.html',
+      ),
+    )
+    .action(async (paths: string[], options: ConfigurableOptions) => {
+      const { mergeCommand } = await import('../live/merge-command.ts');
+      await exitWith(mergeCommand(io, paths, options));
+    });
+}
+
+const durationOption = (flag: string, description: string, preset: string): Option =>
+  new Option(`${flag} <duration>`, description).argParser(duration).default(duration(preset), preset);
+
+const addVerdictOptions = (command: Command): Command =>
+  addReportOptions(command)
+    .option('--sure', 'report inconclusive if a note says that something was not checked')
+    .option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
+    .option('--no-config', 'ignore asdrawn.config.yaml');

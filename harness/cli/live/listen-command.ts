@@ -1,0 +1,41 @@
+import { countsText } from '../../live/index.ts';
+import { outputProblem } from '../files.ts';
+import { interruptible } from '../interrupt.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { loadSpecs } from '../specs.ts';
+import { tell } from '../tell.ts';
+import { conclude, reportFiles } from '../write-reports.ts';
+import { Listener, type ListenOptions } from './listener.ts';
+import { saveResult } from './save-result.ts';
+import { withConfig } from './with-config.ts';
+
+/** `asdrawn listen`: checks OTLP traffic until a signal arrives, then writes the reports and returns the exit code. */
+export async function listenCommand(io: Io, named: readonly string[], flags: ListenOptions): Promise<number> {
+  const configured = await withConfig(io, named, flags);
+  if (configured === null) return EXIT_AUTHOR_ERROR;
+  const { paths, options } = configured;
+  if (paths.length === 0) {
+    io.err(
+      'asdrawn listen: no diagrams were given\nhint: name a file or folder, or list "specs" in asdrawn.config.yaml\n',
+    );
+    return EXIT_AUTHOR_ERROR;
+  }
+  const loaded = await loadSpecs(paths, options);
+  const { sources } = loaded;
+  // A listener runs for a long time, so every error that can be found now stops it from starting.
+  if (tell(io, loaded.diagnostics, sources)) return EXIT_AUTHOR_ERROR;
+  const listener = new Listener(io, loaded, options);
+  if (tell(io, options.policy?.(listener.verdicts(), false).diagnostics ?? [], sources)) return EXIT_AUTHOR_ERROR;
+  const inputs = [...sources.keys(), options.tokenFile, options.tlsCert, options.tlsKey].filter(
+    (file) => file !== undefined,
+  );
+  const failed =
+    (await outputProblem([...reportFiles(options), options.saveResult], inputs)) ??
+    (await interruptible(({ signal }) => listener.run(signal)));
+  if (failed !== null && tell(io, [failed.problem], sources)) return EXIT_AUTHOR_ERROR;
+
+  io.err(`${countsText(listener.live.counts)}\n`);
+  const errors =
+    options.saveResult === undefined ? [] : await saveResult(io, options.saveResult, loaded, listener.result());
+  return conclude(io, loaded, { verdicts: listener.verdicts(), sources, errors }, options);
+}

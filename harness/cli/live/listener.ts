@@ -1,0 +1,165 @@
+import { randomUUID } from 'node:crypto';
+import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
+import type { Contract } from '../../contract/index.ts';
+import { GroupChecker, LiveChecker, verdictsOfShards } from '../../live/index.ts';
+import { LOOPBACK, type Page, type Receiver } from '../../receiver/index.ts';
+import { reporters } from '../../report/index.ts';
+import { judgeRun, onlyIfSure, type SpecVerdict } from '../../verdict/index.ts';
+import { limitOptions } from '../commands/limit-options.ts';
+import type { Problem } from '../files.ts';
+import { settleVerdicts } from '../input/conclude.ts';
+import type { Io } from '../io.ts';
+import type { LoadedSpecs } from '../specs.ts';
+import { openReceiver } from '../trace-sources/open-receiver.ts';
+import { LiveLog } from './live-log.ts';
+import { Metrics } from './metrics.ts';
+import { resultText, type RunResult } from './result-file.ts';
+import type { ConfigurableOptions } from './with-config.ts';
+
+/** The options of `asdrawn listen`. Durations are in milliseconds. */
+export interface ListenOptions extends ConfigurableOptions {
+  readonly quietPeriod: number;
+  readonly latePeriod: number;
+  readonly maxTraceAge: number;
+  readonly maxSpans: number;
+  readonly sampled?: boolean;
+  readonly saveResult?: string;
+}
+
+const OTLP_HTTP_PORT = 4318;
+const TICK_MS = 100;
+/** Spans that still arrive this long after the stop signal mean that the traffic was cut off. */
+const STOP_GRACE_MS = 1000;
+
+/** Connects a live checker to the network, the clock and the terminal. */
+export class Listener {
+  readonly live: LiveChecker;
+  readonly #io: Io;
+  readonly #loaded: LoadedSpecs;
+  readonly #contracts: readonly Contract[];
+  readonly #options: ListenOptions;
+  readonly #log: LiveLog;
+  readonly #metrics: Metrics;
+  readonly #runId = randomUUID();
+  #receiver: Receiver | undefined;
+  #lastSpanMs = -Infinity;
+
+  constructor(io: Io, loaded: LoadedSpecs, options: ListenOptions) {
+    const { policy, listAll: hasAlternatives } = options;
+    this.#io = io;
+    this.#loaded = loaded;
+    this.#options = options;
+    this.#contracts = loaded.specs.map(({ contract }) => contract);
+    this.#log = new LiveLog(this.#contracts, options.json === true ? io.err : io.out);
+    this.#metrics = new Metrics(this.#contracts);
+    const checker = new GroupChecker(this.#contracts, {
+      ...limitOptions(options),
+      resolveAlternatives:
+        hasAlternatives === true ? (verdicts) => policy?.(verdicts, false).value ?? verdicts : undefined,
+    });
+    this.live = new LiveChecker(checker, {
+      quietMs: options.quietPeriod,
+      lateMs: options.latePeriod,
+      ageMaxMs: options.maxTraceAge,
+      spansMax: options.maxSpans,
+      isSampled: options.sampled === true,
+      now: () => performance.timeOrigin + performance.now(),
+      onChecked: (announcement) => {
+        this.#log.announce(announcement);
+        if (announcement.kind === 'reported') this.#metrics.count(announcement.results);
+      },
+    });
+  }
+
+  /** Receives and checks spans until `stop`, then drains. */
+  async run(stop: AbortSignal): Promise<Problem | null> {
+    const receiver = await this.#open();
+    if ('problem' in receiver) return receiver;
+    this.#receiver = receiver;
+    this.#io.err(`listening for OTLP on ${receiver.urls.join(', ')}\nreport: ${receiver.url}/report\n`);
+    const { quietPeriod } = this.#options;
+    const isQuiet = (): boolean => performance.now() - this.#lastSpanMs >= quietPeriod;
+    try {
+      await this.#checkUntil(() => stop.aborted);
+      this.#io.err('stopping: waiting for the remaining spans\n');
+      const deadlineMs = performance.now() + quietPeriod + STOP_GRACE_MS;
+      await this.#checkUntil(() => isQuiet() || performance.now() > deadlineMs);
+    } finally {
+      await receiver.close();
+    }
+    this.live.drain({ isCutOff: !isQuiet() });
+    if (receiver.counts.unauthorized > 0)
+      this.#log.print(`warning  requests without a valid token: ${receiver.counts.unauthorized}`);
+    return null;
+  }
+
+  result(): RunResult {
+    return { runId: this.#runId, results: this.live.results(), counts: this.live.counts, diagnostics: [] };
+  }
+
+  verdicts(): readonly SpecVerdict[] {
+    return settleVerdicts(
+      this.#io,
+      { ...this.#loaded, passedOver: [] },
+      verdictsOfShards(this.#contracts, [this.result()]),
+      [],
+    ).verdicts;
+  }
+
+  async #checkUntil(isDone: () => boolean): Promise<void> {
+    while (!isDone()) await (this.live.step() ? nextTurn() : delay(TICK_MS));
+  }
+
+  #open(): Promise<Receiver | Problem> {
+    return openReceiver(
+      { listen: [{ host: LOOPBACK, port: OTLP_HTTP_PORT }], ...this.#options },
+      {
+        pages: this.#pages(),
+        onSpans: (spans) => {
+          this.#lastSpanMs = performance.now();
+          const isFirstRefusal = this.live.counts.refused === 0;
+          const answer = this.live.accept(spans);
+          if (answer === 'full' && isFirstRefusal)
+            this.#log.print(
+              'warning  the listener is full, and asks clients to retry; raise --max-spans, or add listeners',
+            );
+          return answer;
+        },
+        onRejected: (reason, spans) => {
+          this.#log.print(`warning  ${reason}`);
+          this.live.reject(spans);
+        },
+      },
+    );
+  }
+
+  #pages(): ReadonlyMap<string, Page> {
+    const html = { contentType: 'text/html; charset=utf-8', render: () => this.#report('html') };
+    const metrics = (): Promise<string> =>
+      this.#metrics.render({ ...this.live.counts, unauthorized: this.#receiver?.counts.unauthorized ?? 0 });
+    return new Map<string, Page>([
+      ['/', html],
+      ['/report', html],
+      ['/report.json', { contentType: 'application/json', render: () => this.#report('json') }],
+      ['/result.json', { contentType: 'application/json', render: () => resultText(this.#loaded, this.result()) }],
+      ['/metrics', { contentType: this.#metrics.contentType, render: metrics }],
+      ['/healthz', { contentType: 'text/plain', isPublic: true, render: () => 'ok\n' }],
+    ]);
+  }
+
+  #report(format: string): string {
+    const { policy, sure, minCoverage, traceUrl } = this.#options;
+    const { specs, sources } = this.#loaded;
+    const verdicts = this.verdicts();
+    const { value, diagnostics: errors } = policy?.(verdicts, false) ?? { value: verdicts, diagnostics: [] };
+    const run = judgeRun(sure === true ? value.map(onlyIfSure) : value, undefined, minCoverage);
+    const input = {
+      run,
+      diagrams: specs.map(({ diagram }) => diagram),
+      sources,
+      errors,
+      ...(traceUrl !== undefined && { traceUrl }),
+    };
+    return reporters.find(({ name }) => name === format)?.render(input) ?? '';
+  }
+}

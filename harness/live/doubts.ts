@@ -1,0 +1,56 @@
+import { linkedTraceIds, type Span } from '../spans/index.ts';
+import type { Group } from './trace-buffer.ts';
+
+export interface DoubtOptions {
+  readonly quietMs: number;
+  readonly lateMs: number;
+  /** Single spans may have been dropped upstream. */
+  readonly isSampled: boolean;
+}
+
+/** Collects evidence that a message missing from a trace may only be a span that did not reach this listener. */
+export class Doubts {
+  readonly #options: DoubtOptions;
+  readonly #startMs: number;
+  #lastLossMs = -Infinity;
+  #lastSplitMs = -Infinity;
+
+  /** `startMs` is when the listener started, in milliseconds since the epoch. */
+  constructor(options: DoubtOptions, startMs: number) {
+    this.#options = options;
+    this.#startMs = startMs;
+  }
+
+  /** Records that spans of unknown traces were lost. */
+  noteLoss(nowMs: number): void {
+    this.#lastLossMs = nowMs;
+  }
+
+  /** A consumer whose producer is elsewhere suggests that the consumers of local producers are elsewhere too. */
+  noteLinks({ spans }: Group, nowMs: number): void {
+    if (spans.every(({ links }) => links.length === 0)) return;
+    const present = new Set(spans.map(({ traceId }) => traceId));
+    if (spans.flatMap(linkedTraceIds).some((traceId) => !present.has(traceId))) this.#lastSplitMs = nowMs;
+  }
+
+  about({ spans, firstMs }: Group): string | undefined {
+    const { isSampled, quietMs, lateMs } = this.#options;
+    const sinceMs = firstMs - quietMs - lateMs;
+    if (isSampled) return 'spans may have been sampled out (--sampled)';
+    if (this.#lastLossMs >= sinceMs) return 'spans were rejected at about the time of this trace';
+    if (this.#lastSplitMs >= sinceMs && spans.some(({ kind }) => kind === 'producer'))
+      return 'a linked trace may have gone to another listener';
+    // Older spans are a replayed recording, which is sent from its beginning.
+    const wasRunning = ({ startMs, endMs }: Span): boolean =>
+      startMs < this.#startMs && endMs > this.#startMs - quietMs;
+    return spans.some(wasRunning) ? 'the trace began before the listener started' : undefined;
+  }
+}
+
+/** The number of parent spans that are named but absent. */
+export function countMissingParents(spans: readonly Span[]): number {
+  const missing = new Set<string>();
+  for (const { parentSpanId } of spans) if (parentSpanId !== undefined) missing.add(parentSpanId);
+  for (const { spanId } of spans) missing.delete(spanId);
+  return missing.size;
+}
