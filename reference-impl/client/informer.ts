@@ -96,8 +96,10 @@ export class Informer<T extends KubernetesObject> {
   }
 
   async #listAndWatch(onProgress: () => void): Promise<void> {
-    if (this.#revision === undefined) await this.#relist();
-    onProgress();
+    if (this.#revision === undefined) {
+      await this.#relist();
+      onProgress();
+    }
     await this.#options.client.watch(this.#options.of, {
       query: { ...this.#options.query, resourceVersion: this.#revision, allowWatchBookmarks: 'true' },
       signal: this.#stop.signal,
@@ -105,11 +107,11 @@ export class Informer<T extends KubernetesObject> {
         if (this.#stop.signal.aborted) return;
         if (event.type === 'ERROR') throw watchError(event.object);
         this.#revision = textAt(event.object, 'metadata', 'resourceVersion') ?? this.#revision;
+        onProgress();
         if (event.type === 'BOOKMARK') return;
         const cause = this.#cause(lineId);
         if (event.type === 'DELETED') this.#remove(event.object, cause);
         else this.#put(event.object, cause);
-        onProgress();
       },
     });
   }

@@ -32,6 +32,8 @@ export class PodWorker {
   #isGone = false;
   #hasBegun: boolean;
   #isFinished = false;
+  /** A read found the pod deleted. Watch events from before the deletion may still arrive, and need no work. */
+  #wasReadAsDeleted = false;
   /** What the API server was told. */
   #reported: PodStatus;
 
@@ -97,8 +99,12 @@ export class PodWorker {
 
   /** Reads the pod, and says that it was taken on. False if there is nothing to take on. */
   async #begin(): Promise<boolean> {
+    if (this.#wasReadAsDeleted) return false;
     const pod = await this.#read();
-    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return false;
+    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) {
+      this.#wasReadAsDeleted = true;
+      return false;
+    }
     this.#hasBegun = true;
     if ((pod.spec.initContainers ?? []).length > 0) {
       const message = 'this kubelet does not run init containers';
