@@ -32,7 +32,7 @@ export function refuseUnknownMutants(names: readonly string[]): void {
   const unknown = names.filter((name) => !MUTANTS.some((mutant) => mutant.name === name));
   if (unknown.length === 0) return;
   const known = MUTANTS.map(({ name, does }) => `  ${name}: ${does}`).join('\n');
-  throw new Error(`no such mutant: ${unknown.join(', ')}. There are:\n${known}`);
+  throw new Error(`no such mutant: ${unknown.join(', ')}. Available mutants:\n${known}`);
 }
 
 /** Those of the names that are bugs of this component. */

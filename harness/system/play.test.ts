@@ -87,8 +87,8 @@ describe('a system under test that misbehaves ends the run with one message, and
   test.each<[string, SystemUnderTest, RegExp]>([
     ['throws at once', { name: 'x', start: boom }, /did not start: boom/],
     ['never starts', { name: 'x', start: never }, /did not start: starting took longer than 0.03 s/],
-    ['starts as null', started(null), /did not start: start\(\) gave no object/],
-    ['has no URL', started({}), /no text "apiUrl"/],
+    ['starts as null', started(null), /did not start: start\(\) did not return an object/],
+    ['has no URL', started({}), /no string "apiUrl"/],
     ['cannot be stopped', started({ apiUrl: '', traceUrl: '', pause: 1 }), /no function "pause"/],
   ])('one that %s', async (_, system, says) => {
     const played = await play(system, scenario(), { patience: IMPATIENT });

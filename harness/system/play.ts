@@ -22,14 +22,14 @@ export type Played =
   | { readonly kind: 'failed'; readonly message: string; readonly hint: string };
 
 export interface PlayOptions {
-  /** Ends the play; the system is stopped all the same. */
+  /** Aborts the run. The system is still stopped. */
   readonly signal?: AbortSignal;
   /** The time limit of one `await` or `settle` step. */
   readonly awaitTimeoutMs?: number | undefined;
   /** The steps are known to be valid, so a rejected request breaks an invariant and is not a mistake in the scenario. */
   readonly areStepsValid?: boolean;
   readonly patience?: Partial<Patience>;
-  /** Where errors arrive that the system throws outside of any call; default: this process. */
+  /** Reports errors that the system throws outside of any call. Default: this process. */
   readonly strays?: StraySource;
 }
 
@@ -51,7 +51,7 @@ export async function play(system: SystemUnderTest, scenario: Scenario, options:
     return {
       kind: 'failed',
       message: `${system.name} threw outside of any call: ${stray.message}`,
-      hint: 'the system under test must catch what goes wrong in its timers, sockets and promises',
+      hint: 'the system under test must catch the errors in its timers, sockets and promises',
     };
   } finally {
     strays.end();
@@ -141,7 +141,7 @@ async function drivenAndRead(
     return {
       kind: 'failed',
       message: `${system.name}: ${asError(error).message}`,
-      hint: 'the system under test broke down; see its own output',
+      hint: 'the system under test failed; see its output for the cause',
     };
   }
 }
@@ -155,7 +155,7 @@ async function stop(system: SystemUnderTest, running: RunningSystem, { stopMs }:
     return {
       kind: 'failed',
       message: `${system.name} could not be stopped: ${asError(error).message}`,
-      hint: 'what it started may still run; look for its processes and ports',
+      hint: 'its processes may still be running; find and stop them',
     };
   }
 }
@@ -165,16 +165,16 @@ const FUNCTIONS = ['pause', 'resume', 'finish', 'stop'];
 
 /** What a started system lacks, or null. */
 function missingIn(started: unknown): string | null {
-  if (typeof started !== 'object' || started === null) return 'start() gave no object';
+  if (typeof started !== 'object' || started === null) return 'start() did not return an object';
   const typeOf = (name: string): string => typeof Reflect.get(started, name);
   const url = URLS.find((name) => typeOf(name) !== 'string');
-  if (url !== undefined) return `what start() gave has no text "${url}"`;
+  if (url !== undefined) return `the result of start() has no string "${url}"`;
   const method = FUNCTIONS.find((name) => typeOf(name) !== 'function');
-  return method === undefined ? null : `what start() gave has no function "${method}"`;
+  return method === undefined ? null : `the result of start() has no function "${method}"`;
 }
 
 const notRunning = (system: SystemUnderTest, missing: string): Played => ({
   kind: 'failed',
   message: `${system.name} did not start: ${missing}`,
-  hint: 'start() gives {apiUrl, traceUrl, pause, resume, finish, stop}; see harness/system/types.ts',
+  hint: 'start() must return {apiUrl, traceUrl, pause, resume, finish, stop}; see the RunningSystem type',
 });

@@ -26,5 +26,5 @@ function known(name: string): MutantName {
   const mutant = API_SERVER_MUTANTS.find((row) => row.name === name);
   if (mutant !== undefined) return mutant.name;
   const names = API_SERVER_MUTANTS.map((row) => row.name).join(', ');
-  throw new Error(`unknown mutant ${JSON.stringify(name)} of the API server; there are: ${names}`);
+  throw new Error(`unknown mutant ${JSON.stringify(name)} of the API server; available mutants: ${names}`);
 }

@@ -31,7 +31,7 @@ export function traceRouter(recorder: Recorder): Router {
     })
     .all((_request, response) => {
       response.set('Allow', 'GET, HEAD, DELETE');
-      problem(response, 405, 'method-not-allowed', 'The trace can be read (GET) and begun anew (DELETE)');
+      problem(response, 405, 'method-not-allowed', 'Use GET to read the trace or DELETE to reset it');
     });
   return router;
 }
@@ -45,7 +45,7 @@ export function createTraceEndpoint(recorder: Recorder): {
     listen: async (port = 0, host = '127.0.0.1') => {
       const app = express().disable('x-powered-by').disable('etag').use(traceRouter(recorder));
       app.use((_request, response) => {
-        problem(response, 404, 'not-found', 'Only /trace is here');
+        problem(response, 404, 'not-found', 'This server only has /trace');
       });
       const server = createServer(app);
       await new Promise<void>((resolve, reject) => {
@@ -78,7 +78,7 @@ async function serveTrace(
 ): Promise<void> {
   const cursor = cursorOf(request);
   if (!cursor.ok) {
-    problem(response, 400, 'bad-parameter', 'The request has a parameter that means nothing', cursor.detail);
+    problem(response, 400, 'bad-parameter', 'Invalid query parameter', cursor.detail);
     return;
   }
   const reading = recorder.read({
@@ -90,7 +90,7 @@ async function serveTrace(
       response,
       410,
       'cursor-gone',
-      'The trace cannot go on from here; read it from the beginning',
+      'The cursor has expired; read the trace from the beginning',
       reading.detail,
     );
     return;
@@ -105,12 +105,12 @@ function cursorOf(request: Request): Cursor {
   const parameters = new URL(request.originalUrl, 'http://trace.invalid').searchParams;
   const unknown = [...parameters.keys()].find((key) => key !== 'after');
   if (unknown !== undefined)
-    return { ok: false, detail: `There is no parameter ${JSON.stringify(unknown)}; there is "after".` };
+    return { ok: false, detail: `Unknown parameter ${JSON.stringify(unknown)}; only "after" is supported.` };
   const given = parameters.getAll('after');
   if (given.length > 1) return { ok: false, detail: '"after" is given more than once.' };
   const text = request.get('Last-Event-ID') ?? given[0];
   if (text === undefined) return { ok: true, after: undefined };
-  if (!/^[0-9]{1,15}$/.test(text)) return { ok: false, detail: '"after" must be the seq of an event: a whole number.' };
+  if (!/^[0-9]{1,15}$/.test(text)) return { ok: false, detail: '"after" must be the seq of an event: an integer.' };
   return { ok: true, after: Number(text) };
 }
 

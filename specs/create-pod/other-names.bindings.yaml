@@ -1,4 +1,4 @@
-# The same drawing for another system: a job runner with names and labels of its own.
+# The same diagram for another system: a job runner with its own names and labels.
 instance: pod
 parameters:
   pod: job
