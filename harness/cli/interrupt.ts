@@ -1,6 +1,8 @@
 import { constants } from 'node:os';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** Under npm, one Ctrl-C arrives twice: from the terminal, and forwarded by npm. */
+const DUPLICATE_MS = 500;
 
 /** The exit code of a shell for a program that a signal ended. */
 const codeOf = (name: (typeof SIGNALS)[number]): number => 128 + constants.signals[name];
@@ -12,16 +14,17 @@ export interface Interruption {
 }
 
 /**
- * Runs work that must tidy up (a running system) when the user interrupts: the first signal asks it to stop, a second one
- * ends the process at once. Work that only computes needs none of this: a signal ends it as ever.
+ * Runs work that must clean up when the user interrupts it. The first signal aborts the work; a later one exits at once.
  */
 export async function interruptible<T>(work: (interruption: Interruption) => Promise<T>): Promise<T> {
   const controller = new AbortController();
   let code: number | null = null;
+  let firstAt: number | undefined;
   const listeners = SIGNALS.map((name) => {
     const listener = (): void => {
-      if (code !== null) process.exit(codeOf(name));
-      code = codeOf(name);
+      firstAt ??= performance.now();
+      if (performance.now() - firstAt > DUPLICATE_MS) process.exit(codeOf(name));
+      code ??= codeOf(name);
       controller.abort();
     };
     process.on(name, listener);

@@ -1,0 +1,148 @@
+import assert from 'node:assert';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import { compileContract } from '../contract/index.ts';
+import { readDocument } from '../dialects/index.ts';
+import { readScenario } from '../system/index.ts';
+import { readShorthand } from '../testing/index.ts';
+import { toNdjson } from '../trace/index.ts';
+import { clusterScenarios } from './cluster-scenarios.ts';
+import { fuzz, type CustomSystem, type FuzzOptions } from './index.ts';
+
+const contracts = [
+  compileContract(readDocument('sequenceDiagram\nA->>B: first\nA->>B: second\n', 'd.mmd').value[0]!, []).value,
+];
+const GOOD = readShorthand('begin\nA -> B first\nA -> B second\nend');
+const BAD = readShorthand('begin\nA -> B second\nA -> B first\nend');
+
+/** By default the system misbehaves from 42 on. */
+function search(system: Partial<CustomSystem<number>>, options: Partial<FuzzOptions> = {}) {
+  const play = (size: number) => ({ trace: size >= 42 ? BAD : GOOD });
+  return fuzz({ contracts, system: { name: 'test', quietMs: 1, scenarios: fc.nat(100), play, ...system }, ...options });
+}
+
+test('a violation is shrunk to the smallest scenario', async () => {
+  expect(await search({})).toMatchObject({
+    outcome: 'violates',
+    failure: { scenario: 42, isMinimal: true, isReproduced: true, findings: [{ kind: 'spec' }] },
+  });
+});
+
+test('a pass reports the ranges explored', async () => {
+  expect(await search({ scenarios: (given) => given.nat(2) })).toMatchObject({
+    outcome: 'conforms',
+    explored: { runs: 20, instances: 20, ranges: { scenario: { min: 0, max: 2 } } },
+  });
+});
+
+test('examples run first, and an exhausted shrink limit is reported', async () => {
+  expect(await search({}, { examples: [77], shrinkRunsMax: 0 })).toMatchObject({
+    explored: { runs: 1 },
+    failure: { scenario: 77, isMinimal: false },
+  });
+});
+
+test('a search that had no time to run is not a pass', async () => {
+  expect(await search({}, { timeMs: 0 })).toMatchObject({ outcome: 'vacuous', explored: { runs: 0 } });
+});
+
+test('inconclusive instances fail the search unless they are tolerated', async () => {
+  const play = () => ({ trace: { ...GOOD, losses: ['spans were dropped'] } });
+  expect(await search({ play })).toMatchObject({ outcome: 'inconclusive', explored: { inconclusive: 20 } });
+  expect(await search({ play }, { inconclusivePercentMax: 100 })).toMatchObject({ outcome: 'conforms' });
+});
+
+test('a failure that does not recur is still reported', async () => {
+  let calls = 0;
+  expect(await search({ play: () => ({ trace: calls++ === 0 ? BAD : GOOD }) })).toMatchObject({
+    outcome: 'violates',
+    failure: { isReproduced: false },
+  });
+});
+
+test('a breakdown during shrinking does not lose the failure', async () => {
+  let calls = 0;
+  const play = () => (calls++ === 0 ? { trace: BAD } : Promise.reject(new Error('down')));
+  expect(await search({ play })).toMatchObject({ outcome: 'violates', failure: { isMinimal: false } });
+});
+
+test('a failed assertion is a finding', async () => {
+  const play = (size: number) => {
+    assert.ok(size < 7, 'too large');
+    return { trace: GOOD };
+  };
+  expect((await search({ play })).failure).toMatchObject({
+    scenario: 7,
+    findings: [{ name: 'assertions', message: 'too large' }],
+  });
+});
+
+test('events can come from an endpoint', async () => {
+  let trace = GOOD;
+  const server = createServer((_, response) =>
+    response.setHeader('content-type', 'application/x-ndjson').end(toNdjson(trace)),
+  );
+  const { failure } = await search({
+    start: () => once(server.listen(0, '127.0.0.1'), 'listening'),
+    play: (size) => {
+      trace = size >= 3 ? BAD : GOOD;
+      return { endpoint: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+    },
+    stop: () => server.close(),
+  });
+  expect(failure?.scenario).toBe(3);
+});
+
+test('the OTEL variables point to the receiver only during the search, and no spans is not a pass', async () => {
+  const endpoint = () => process.env['OTEL_EXPORTER_OTLP_ENDPOINT'];
+  const before = endpoint();
+  const result = await search(
+    {
+      play: (_, { otlpUrl }) => {
+        assert.equal(endpoint(), otlpUrl);
+      },
+    },
+    { runs: 1 },
+  );
+  expect(result).toMatchObject({ outcome: 'vacuous', explored: { vacuousRuns: 1 } });
+  expect(endpoint()).toBe(before);
+});
+
+test('an interruption during start() stops the system after it has started', async () => {
+  const controller = new AbortController();
+  const calls: string[] = [];
+  const start = async () => {
+    controller.abort();
+    await new Promise(setImmediate);
+    calls.push('started');
+  };
+  const { outcome } = await search({ start, stop: () => calls.push('stopped') }, { signal: controller.signal });
+  expect([outcome, ...calls]).toEqual(['incomplete', 'started', 'stopped']);
+});
+
+test.each<[string, Partial<CustomSystem<number>>]>([
+  ['play() failed: boom', { play: () => Promise.reject(new Error('boom')) }],
+  ['play() failed: it took longer', { play: (_, { signal }) => once(signal, 'abort') }],
+  ['start() failed: boom', { start: () => Promise.reject(new Error('boom')) }],
+  ['cannot be saved as JSON', { scenarios: fc.constant(NaN) }],
+  ['is not an arbitrary', { scenarios: [] as never }],
+])('a broken system module is an error, not a finding: %s', async (message, system) => {
+  await expect(search(system, { waitTimeoutMs: 20 })).rejects.toThrow(message);
+});
+
+test('control plane scenarios are valid, mostly small, and span the documented ranges', () => {
+  const arbitrary = clusterScenarios({ replicasMax: 100, nodesMax: 10, hasDelays: true, hasFaults: true });
+  const scenarios = fc.sample(arbitrary, { seed: 1, numRuns: 600, unbiased: true });
+  expect(scenarios.map((one) => readScenario(JSON.stringify(one))).filter((read) => typeof read === 'string')).toEqual(
+    [],
+  );
+  const steps = scenarios.flatMap((one) => one.steps);
+  const replicas = steps.flatMap((step) => ('replicas' in step ? [step.replicas] : [])).sort((a, b) => a - b);
+  expect([replicas[0], replicas[replicas.length >> 1], replicas.at(-1)]).toEqual([0, 2, 100]);
+  expect(new Set(scenarios.map(({ start }) => start.nodes)).size).toBe(10);
+  expect(new Set(steps.flatMap((step) => ('kind' in step ? [step.do] : []))).size).toBe(6);
+  expect(new Set(steps.flatMap((step) => ('fault' in step ? [step.fault] : []))).size).toBe(7);
+});
