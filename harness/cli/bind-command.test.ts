@@ -68,6 +68,75 @@ describe('asdrawn bind', () => {
     expect(readFileSync('login.bindings.yaml', 'utf8')).toMatch(/find user: SELECT users/);
   });
 
+  test('--force keeps every earlier version', async () => {
+    for (const text of ['# one\n', '# two\n']) {
+      writeFileSync('kept.yaml', text);
+      expect((await run('bind', 'login.mmd', '--trace', 't.ndjson', '--out', 'kept.yaml', '--force')).said).toContain(
+        'backup: kept.yaml.',
+      );
+    }
+    expect(['kept.yaml.bak', 'kept.yaml.2.bak'].map((file) => readFileSync(file, 'utf8'))).toEqual([
+      '# one\n',
+      '# two\n',
+    ]);
+  });
+
+  test('--force replaces nothing if the backup cannot be written', async () => {
+    const out = `${'x'.repeat(249)}.yaml`;
+    writeFileSync(out, '# mine\n');
+    expect((await run('bind', 'login.mmd', '--trace', 't.ndjson', '--out', out, '--force')).complained).toContain(
+      'CLI502',
+    );
+    expect(readFileSync(out, 'utf8')).toBe('# mine\n');
+  });
+
+  const OTHER = '# edited by hand\ndiagram:   One # this one\nretry: 2\n';
+  test.each([
+    ['after', `${OTHER}---\ndiagram: two\nclosed: true\n`, OTHER],
+    ['before', `---\ndiagram: Two\nclosed: true\n---\n${OTHER}`, OTHER],
+    ['missing from', OTHER.trim(), OTHER],
+    ['shared with', 'retry: 2\n', 'retry: 2\n'],
+  ])('--diagram keeps the other binding when its own is %s it', async (_, before, kept) => {
+    writeFileSync('two.bindings.yaml', before);
+    await run('bind', 'two.md', '--trace', 't.ndjson', '--diagram', 'Two', '--force');
+    const after = readFileSync('two.bindings.yaml', 'utf8');
+    expect(after).toContain(kept);
+    expect(after).not.toContain('closed');
+    expect((await run('check', 'two.md', '--trace', 't.ndjson', '--diagram', 'Two')).code).toBe(0);
+  });
+
+  test('--diagram does not touch a file that is not valid YAML', async () => {
+    writeFileSync('two.bindings.yaml', 'a: [');
+    expect((await run('bind', 'two.md', '--trace', 't.ndjson', '--diagram', 'Two', '--force')).complained).toContain(
+      'CLI503',
+    );
+    expect(readFileSync('two.bindings.yaml', 'utf8')).toBe('a: [');
+  });
+
+  test.each(['login.mmd', './t.ndjson', 'two.md'])('--force --out never overwrites %s', async (out) => {
+    const before = readFileSync(out, 'utf8');
+    expect((await run('bind', 'login.mmd', '--trace', 't.ndjson', '--force', '--out', out)).code).toBe(2);
+    expect(readFileSync(out, 'utf8')).toBe(before);
+  });
+
+  test.each([
+    'find user postgres://app:FAKEsecret@db/users',
+    'find user password=FAKEsecret',
+    'find user Authorization: Bearer FAKEsecret0123456789',
+    'GET /users?api_key=FAKEsecret',
+  ])('the secret in "%s" is in no suggestion or binding, which still matches', async (label) => {
+    for (const trace of [TRACE, TRACE.replace(',"parent":"a"', '')]) {
+      rmSync('login.bindings.yaml', { force: true });
+      writeFileSync('t.ndjson', trace.replace('SELECT users', label));
+      const outputs = [
+        await run('check', 'login.mmd', '--trace', 't.ndjson'),
+        await run('bind', 'login.mmd', '--trace', 't.ndjson'),
+      ];
+      expect(JSON.stringify(outputs) + readFileSync('login.bindings.yaml', 'utf8')).not.toContain('FAKE');
+      expect((await run('check', 'login.mmd', '--trace', 't.ndjson')).code).toBe(0);
+    }
+  });
+
   test('prints with --out -, and writes nothing', async () => {
     const { code, said } = await run('bind', 'login.mmd', '--trace', 't.ndjson', '--out', '-');
     expect(code).toBe(0);
@@ -128,7 +197,7 @@ describe('asdrawn bind', () => {
       `participants: { Browser: web-client, ${NAMED} }\nmessages:\n  POST /login: { when: statsu == 1 }\n  find user: { match: SELECT users, when: statsu == 1 }\n`,
     );
     const { said } = await run('check', 'login.mmd', '--trace', 't.ndjson');
-    expect(said).toContain('`statsu` (line 2, line 3) is in no event of this trace; did you mean status?');
+    expect(said).toContain('`statsu` (line 2, line 3) does not occur in this trace; did you mean status?');
     expect(said).toContain('line 2  Browser -> Api: POST /login  (its binding entry matches no event)');
     expect(said).not.toMatch(/add to |to create a binding/);
   });

@@ -1,7 +1,7 @@
 import { inlineReferences } from '../contract/index.ts';
 import { printable } from '../diagnostics/index.ts';
 import type { Diagram } from '../diagram/index.ts';
-import { firstBinding, mergeBindings, type BindingText } from '../scaffold/index.ts';
+import { bindingFor, mergeBindings, sampleOf, type BindingText } from '../scaffold/index.ts';
 import { bindingFileOf, findBindingFile } from './binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from './files.ts';
 import { writeWithBackup } from './generate/backup.ts';
@@ -44,8 +44,9 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   if (refused !== null) return fail(io, refused);
   return withSample(io, options, sources.keys(), async (trace, files) => {
     if (trace.events.length === 0 && options.trace === undefined) return fail(io, emptySample(out));
+    const sample = sampleOf(trace, options.sampleEvents);
     const settings = { ...options, isOneOfSeveral: all.length > 1 };
-    const bound = inlined.map(({ value: diagram }) => ({ diagram, binding: firstBinding(diagram, trace, settings) }));
+    const bound = inlined.map(({ value: diagram }) => ({ diagram, binding: bindingFor(diagram, sample, settings) }));
     if (out === '-') {
       print(joined(bound));
       return 0;

@@ -8,6 +8,9 @@ import { shellWord } from './shell-word.ts';
 import type { LoadedSpecs } from './specs.ts';
 import { traceArguments, type TraceOptions } from './trace-input.ts';
 
+/** Each suggestion searches the trace, which would dominate the check of a large docs folder. */
+const SPECS_MAX = 10;
+
 /** Prints each spec's unmatched arrows, with candidate events and suggested binding entries. */
 export function tellUnmatched(
   io: Io,
@@ -16,9 +19,14 @@ export function tellUnmatched(
   options: TraceOptions & { readonly binding?: string },
 ): void {
   const names = specNames(run.specs);
-  for (const [index, { diagram, contract }] of specs.entries()) {
-    const verdict = run.specs[index];
-    const unseen = new Set(verdict === undefined ? [] : neverSeen(verdict).map((arrow) => arrow.index));
+  const unmatched = specs
+    .flatMap((spec, index) => {
+      const verdict = run.specs[index];
+      const unseen = new Set(verdict === undefined ? [] : neverSeen(verdict).map((arrow) => arrow.index));
+      return unseen.size === 0 ? [] : [{ ...spec, index, unseen, conforms: verdict?.outcome === 'conforms' }];
+    })
+    .sort((a, b) => Number(a.conforms) - Number(b.conforms));
+  for (const { diagram, contract, index, unseen } of unmatched.slice(0, SPECS_MAX)) {
     const file = contract.spec.file;
     const text = unmatchedText(diagram, contract, trace, {
       unseen,
@@ -28,4 +36,8 @@ export function tellUnmatched(
     });
     if (text !== '') io.out(`\n${text}`);
   }
+  if (unmatched[SPECS_MAX]?.conforms === false)
+    io.out(
+      `\nOnly ${SPECS_MAX} diagrams were searched for binding suggestions. For the rest, run ${io.command} init or bind.\n`,
+    );
 }

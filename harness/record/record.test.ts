@@ -3,8 +3,7 @@ import * as fc from 'fast-check';
 import { check } from '../checker/index.ts';
 import { compileContract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
-import { caseCount } from '../testing/index.ts';
-import { simulatedSpans } from '../testing/simulated-spans.ts';
+import { caseCount, simulatedSpans } from '../testing/index.ts';
 import { createRecorder } from '../trace/index.ts';
 import { recordDiagrams } from './index.ts';
 

@@ -1,15 +1,7 @@
 import { compileContract } from '../contract/index.ts';
 import { printMermaid } from '../diagram/index.ts';
 import { readDocument } from '../dialects/index.ts';
-import {
-  callTreeOf,
-  isHealthCheck,
-  plural,
-  sampleOf,
-  verify,
-  type CallTree,
-  type SampleCheck,
-} from '../scaffold/index.ts';
+import { isHealthCheck, plural, sampleOf, verify, type CallTree, type SampleCheck } from '../scaffold/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { discover, type Request } from './discover.ts';
 import { entryPointsOf, fileNamesOf, requestsOf, type EntryPoint } from './entry-points.ts';
@@ -49,7 +41,7 @@ export interface Recording {
 export function recordDiagrams(trace: Trace, options: RecordOptions = {}): Recording {
   const { maxDiagrams = 50 } = options;
   const sample = sampleOf(trace, options.sampleEvents);
-  const tree = callTreeOf(sample.masked.events.map(({ event }) => event));
+  const tree = sample.tree();
   const requests = requestsOf(tree);
   const complete = requests.filter((request) => !hasGap(tree, request));
   const notes: string[] = [];
@@ -86,9 +78,10 @@ function whySkipped(
 ): string | null {
   const calls = new Set(requests.flatMap(({ events }) => events.flatMap((event) => tree.nodeOf.get(event) ?? []))).size;
   if (calls > maxCalls) return `it has ${calls} distinct calls; raise --max-calls to record it`;
-  return entry === undefined && calls === 1 && isHealthCheck(label)
-    ? 'a health check; select it with --entry to record it'
-    : null;
+  if (entry !== undefined) return null;
+  const isQuery = calls === 1 && tree.events[requests[0]?.roots[0] ?? -1]?.span?.protocol === 'database';
+  if (!isQuery && !isHealthCheck(label)) return null;
+  return `${isQuery ? 'a query outside any request' : 'a health check'}; select it with --entry to record it`;
 }
 
 /** Tries the more readable layout first. */

@@ -88,7 +88,7 @@ const NAMING_KEY = /(?:^|[._-])(?:name|id|uid|uuid|key|number)$|[a-z](?:Id|ID|Na
 /** A place, or an attribute of another name, with so many values holds names. */
 const VALUES_MAX = 8;
 /** Keys that describe the transport, not what it is about. */
-const TRANSPORT = /^(?:http|url|server|client|network|user_agent|rpc|db|messaging|thread|code|telemetry|otel)\./u;
+const TRANSPORT = /^(?:http|url|server|client|net|network|user_agent|rpc|db|messaging|thread|code|telemetry|otel)\./u;
 
 export const isTransport = (key: string): boolean => TRANSPORT.test(key);
 

@@ -4,7 +4,7 @@ import type { Trace } from '../trace/index.ts';
 import { inferFromWords, stepLines } from './binding-text.ts';
 import { sampleOf, type Sample } from './sample.ts';
 import { inferFromStructure } from './structure/infer.ts';
-import { conformingShare, describeSample, verify, type Inferred, type SampleCheck } from './verify.ts';
+import { conformingShare, describeSample, isUnrelated, verify, type Inferred, type SampleCheck } from './verify.ts';
 import { comment, scalar } from './yaml-text.ts';
 
 export interface BindingTextOptions {
@@ -48,7 +48,11 @@ export function firstBinding(
   trace: Trace,
   options: BindingTextOptions = { isOneOfSeveral: false },
 ): BindingText {
-  const sample = sampleOf(trace, options.sampleEvents);
+  return bindingFor(diagram, sampleOf(trace, options.sampleEvents), options);
+}
+
+/** Like `firstBinding`, for a sample that several diagrams share. */
+export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText {
   const fileOf = (notes: readonly string[], lines: readonly string[]): string =>
     [
       comment(`A first binding for ${diagram.name}, inferred from a sample trace. Review it before you commit it.`),
@@ -62,9 +66,7 @@ export function firstBinding(
     return { text: fileOf([], stepLines(diagram, sample.masked)), arrows: open.length, matched: 0, open, unseen: [] };
   }
   const best = infer(diagram, sample, options.searchWidth);
-  const isUnrelated =
-    best.isShapeOnly === true && best.sample.conforming === 0 && best.open.length * 3 > best.matched.size;
-  const inferred = isUnrelated ? commentedOut(diagram, best, sample) : best;
+  const inferred = isUnrelated(best) ? commentedOut(diagram, best, sample) : best;
   const summary = summarize(inferred);
   return { text: fileOf(notesOn(summary), inferred.lines), ...summary };
 }
@@ -72,6 +74,7 @@ export function firstBinding(
 /** Structure decides where the sample has it. Words also find relayed messages and nested keys, so they win if they do better. */
 export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): Inferred {
   const byStructure = inferFromStructure(diagram, sample, searchWidth);
+  if (byStructure !== null && sample.hasSpans) return byStructure;
   if (sample.hasStructure && byStructure?.sample.outcome === 'conforms' && byStructure.open.length === 0)
     return byStructure;
   const byWords = inferFromWords(diagram, sample);
@@ -84,7 +87,7 @@ export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): I
   return (needsRelay || !hasTraceIds) && quality(byWords) > quality(byStructure) ? byWords : byStructure;
 }
 
-/** Neither the words nor the shape fit, so the sample probably shows another flow. Binding to it would cause false violations. */
+/** A binding to another flow would cause false violations. */
 function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): Inferred {
   const verified = verify(compileContract(diagram, []).value, sample.trace);
   return {

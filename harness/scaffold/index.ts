@@ -1,8 +1,8 @@
-export { firstBinding, type BindingText, type BindingTextOptions } from './first-binding.ts';
+export { bindingFor, firstBinding, type BindingText, type BindingTextOptions } from './first-binding.ts';
 export { printShape, type LabelShape } from './label-shapes.ts';
 export { mergeBindings } from './merge-bindings.ts';
-export { firstEvents, SAMPLE_EVENTS, sampleOf } from './sample.ts';
-export { callTreeOf, type CallTree } from './structure/call-tree.ts';
+export { firstEvents, SAMPLE_EVENTS, sampleOf, type Sample } from './sample.ts';
+export type { CallTree } from './structure/call-tree.ts';
 export { isHealthCheck } from './structure/scoring.ts';
 export { unmatchedText, type UnmatchedOptions } from './unmatched-text.ts';
 export { describeSample, verify, type SampleCheck } from './verify.ts';

@@ -83,7 +83,7 @@ function isId(text: string, before: string | undefined, { attributes = {} }: Tra
 }
 
 const namesEntity = (key: string): boolean =>
-  isNamingKey(key) && !isTransport(key) && !/^(?:service|span|peer|net|host|express|graphql)\./u.test(key);
+  isNamingKey(key) && !isTransport(key) && !/^(?:service|span|peer|host|express|graphql)\./u.test(key);
 
 /** A value that is an ID in one event is an ID throughout its trace: `GET /users/:name`, then `GET profile:alice`. */
 function withPropagatedValues(events: readonly TraceEvent[], shapes: readonly LabelShape[]): readonly LabelShape[] {

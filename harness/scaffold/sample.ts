@@ -1,5 +1,6 @@
 import { maskData } from '../secrets/index.ts';
 import type { Trace } from '../trace/index.ts';
+import { callTreeOf, type CallTree } from './structure/call-tree.ts';
 
 /** The part of a trace that inference reads. */
 export interface Sample {
@@ -9,6 +10,9 @@ export interface Sample {
   readonly masked: Trace;
   /** Some event has a parent or a trace ID. */
   readonly hasStructure: boolean;
+  readonly hasSpans: boolean;
+  /** The call tree of the masked events, built on first use. */
+  readonly tree: () => CallTree;
 }
 
 /** By default, inference reads this many events. */
@@ -29,5 +33,13 @@ export function firstEvents(trace: Trace, count = SAMPLE_EVENTS): Trace {
 export function sampleOf(source: Trace, count = SAMPLE_EVENTS): Sample {
   const trace = firstEvents(source, count);
   const hasStructure = trace.events.some(({ event }) => event.parent !== undefined || event.traceId !== undefined);
-  return { trace, masked: maskData(trace), hasStructure };
+  const masked = maskData(trace);
+  let tree: CallTree | undefined;
+  return {
+    trace,
+    masked,
+    hasStructure,
+    hasSpans: trace.events[0]?.event.span !== undefined,
+    tree: () => (tree ??= callTreeOf(masked.events.map(({ event }) => event))),
+  };
 }

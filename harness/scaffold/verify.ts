@@ -75,6 +75,10 @@ export function verify(contract: Contract, trace: Trace): Verified {
 
 export const conformingShare = ({ sample }: Verified): number => sample.conforming / Math.max(1, sample.instances);
 
+/** Neither the words nor the shape fit, so the sample probably shows another flow. */
+export const isUnrelated = ({ isShapeOnly, sample, open, matched }: Inferred): boolean =>
+  isShapeOnly === true && sample.conforming === 0 && open.length * 3 > matched.size;
+
 /** For example `the sample conforms (20 instances)`. */
 export function describeSample({ outcome, instances, conforming }: SampleCheck): string {
   const all = `${instances} instance${instances === 1 ? '' : 's'}`;

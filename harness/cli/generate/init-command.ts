@@ -1,8 +1,15 @@
 import { writeFile } from 'node:fs/promises';
 import { CONFIG_FILE } from '../../config/index.ts';
 import { printable } from '../../diagnostics/index.ts';
-import { firstBinding, plural, verify, type BindingText, type SampleCheck } from '../../scaffold/index.ts';
-import type { Trace } from '../../trace/index.ts';
+import {
+  bindingFor,
+  plural,
+  sampleOf,
+  verify,
+  type BindingText,
+  type Sample,
+  type SampleCheck,
+} from '../../scaffold/index.ts';
 import { bindingFileOf, findBindingFile } from '../binding-file.ts';
 import { exists, problem, reasonOf, type Problem } from '../files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
@@ -57,7 +64,8 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
     );
   return withSample(io, options, loaded.sources.keys(), async (trace) => {
     if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
-    const plans = await Promise.all(found.map((spec) => planFor(spec, trace, options)));
+    const input = sampleOf(trace, options.sampleEvents);
+    const plans = await Promise.all(found.map((spec) => planFor(spec, input)));
     for (const { address, binding, sample, advice } of plans)
       io.out(
         binding === undefined
@@ -81,13 +89,13 @@ function withAddress(spec: LoadedSpec, { diagrams }: LoadedSpecs): Found {
 }
 
 /** A project has many diagrams that the trace does not exercise, so this is stricter than `bind` about accepting a mapping. */
-async function planFor(spec: Found, trace: Trace, { sampleEvents }: SampleOptions): Promise<Plan> {
+async function planFor(spec: Found, input: Sample): Promise<Plan> {
   const { diagram, contract, isOneOfSeveral } = spec;
-  const { sample, matched } = verify(contract, trace);
+  const { sample, matched } = verify(contract, input.trace);
   const existing = await findBindingFile(diagram.file);
   if (existing !== null) return { ...spec, sample, advice: `kept ${existing}` };
   if (sample.outcome === 'conforms' && matched.size === contract.drawn.length) return { ...spec, sample };
-  const binding = firstBinding(diagram, trace, { isOneOfSeveral, sampleEvents });
+  const binding = bindingFor(diagram, input, { isOneOfSeveral });
   const { sample: bound = sample, open, isShapeOnly } = binding;
   const isBetter = binding.matched > matched.size || (bound.outcome === 'conforms' && sample.outcome !== 'conforms');
   if (!isBetter) return { ...spec, sample };

@@ -78,6 +78,9 @@ export function relationsOf(arrows: readonly Arrow[]): readonly (readonly Relati
 const isBreak = ({ kind }: Scope): boolean => kind === 'break';
 const isLoop = ({ kind }: Scope): boolean => kind === 'loop';
 
+/** Whether the arrow can have a reply without a binding. */
+export const isDrawnAsCall = ({ drawn, isOneWay }: Arrow): boolean => drawn.style === 'solid' && !isOneWay;
+
 export const isInLoop = ({ scopes }: Arrow): boolean => scopes.some(isLoop);
 
 /** Whether a run can skip this operand. */

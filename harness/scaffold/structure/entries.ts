@@ -2,7 +2,7 @@ import { readPattern } from '../../contract/index.ts';
 import { MASK } from '../../secrets/index.ts';
 import { printShape } from '../label-shapes.ts';
 import { escapeRegExp, exactPattern } from '../patterns.ts';
-import { isConditional, type Arrow } from './arrows.ts';
+import { isConditional, isDrawnAsCall, type Arrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import type { InstanceKey } from './instance-key.ts';
 import type { Choice, Mapping, MappingProblem } from './problem.ts';
@@ -11,6 +11,7 @@ import type { Choice, Mapping, MappingProblem } from './problem.ts';
 export interface EntryDetails {
   readonly match?: string;
   readonly reply?: boolean;
+  readonly call?: true;
   readonly inside?: false;
   readonly unobservable?: string;
 }
@@ -32,9 +33,10 @@ export function entriesFor(problem: MappingProblem, mapping: Mapping, key: Insta
     const choice = mapping.choices[at];
     if (choice === undefined) return [];
     const others = alternativesTo(problem, mapping, arrow, choice).map((node) => patternOf(node, key));
-    const details =
+    const isAnswered = mapping.choices.some((other) => other.kind === 'reply' && other.call === at);
+    const details: EntryDetails =
       choice.kind === 'message'
-        ? { match: patternOf(choice.node, key) }
+        ? { match: patternOf(choice.node, key), ...(isAnswered && !isDrawnAsCall(arrow) ? { call: true } : {}) }
         : otherDetails(problem, mapping, arrow, choice);
     return [{ arrow, choice, details, alternatives: [...new Set(others)].slice(0, ALTERNATIVES_MAX) }];
   });

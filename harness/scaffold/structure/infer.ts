@@ -6,25 +6,25 @@ import { classesOf } from '../event-classes.ts';
 import { guessParameters } from '../parameters.ts';
 import { poolsOf, withPools } from '../pools.ts';
 import type { Sample } from '../sample.ts';
-import { compileLines, conformingShare, verify, type Inferred } from '../verify.ts';
+import { compileLines, conformingShare, isUnrelated, verify, type Inferred } from '../verify.ts';
 import { draftLines, isOpen, isOrderOnly, type Draft } from './binding-lines.ts';
 import { callTreeOf } from './call-tree.ts';
 import { entriesFor, type ArrowEntry } from './entries.ts';
-import { instanceKeys } from './instance-key.ts';
+import { instanceKeys, sharedIdAttribute } from './instance-key.ts';
 import { MappingProblem, type Mapping } from './problem.ts';
 import { undrawnCalls } from './scoring.ts';
-import { searchMappings } from './search.ts';
+import { SEARCH_WIDTH, searchMappings } from './search.ts';
 
 /** The search compares every pair of arrows. Longer diagrams are mapped by their words. */
-export const ARROWS_MAX = 400;
+const ARROWS_MAX = 400;
 /** Verification decides only between mappings this close to the best: a worse one that conforms would hide a bug. */
 const NEAR_TIE = 0.4;
 const MAPPINGS_VERIFIED = 4;
 
 /** Maps arrows to events by participants, position in the call tree and order. Returns null if nothing fits. */
-export function inferFromStructure(diagram: Diagram, sample: Sample, searchWidth?: number): Inferred | null {
+export function inferFromStructure(diagram: Diagram, sample: Sample, searchWidth = SEARCH_WIDTH): Inferred | null {
   if (diagram.messages.length > ARROWS_MAX) return null;
-  const problem = problemOf(diagram, sample.masked);
+  const problem = problemOf(diagram, sample, 5 * Math.max(searchWidth, SEARCH_WIDTH));
   const mappings = searchMappings(problem, searchWidth);
   const close = mappings
     .filter(({ score }) => score > (mappings[0]?.score ?? 0) - NEAR_TIE)
@@ -42,24 +42,23 @@ export function inferFromStructure(diagram: Diagram, sample: Sample, searchWidth
       );
       const found = verified(diagram, problem, draft, sample.trace);
       if (found !== null && (best === null || conformingShare(found) > conformingShare(best))) best = found;
-      if (best?.sample.outcome === 'conforms') return best;
+      if (best !== null && (best.sample.outcome === 'conforms' || isUnrelated(best))) return best;
     }
   return best;
 }
 
-function problemOf(diagram: Diagram, sample: Trace): MappingProblem {
+function problemOf(diagram: Diagram, sample: Sample, nodesMax: number): MappingProblem {
   const contract = compileContract(diagram, []).value;
-  const pools = poolsOf(contract, sample);
-  const trace = withPools(sample, pools);
+  const pools = poolsOf(contract, sample.masked);
+  const trace = withPools(sample.masked, pools);
+  const tree = pools.size === 0 ? sample.tree() : callTreeOf(trace.events.map(({ event }) => event));
+  const keyAttribute = sample.hasSpans ? sharedIdAttribute(tree) : guessedAttribute(contract, trace);
+  return new MappingProblem({ diagram, contract, pools, keyAttribute, nodesMax, tree });
+}
+
+function guessedAttribute(contract: Contract, trace: Trace): string | undefined {
   const { parameters, instance } = guessParameters(contract, classesOf(trace), trace);
-  const keyAttribute = parameters.find(({ name }) => name === instance.at(-1))?.attribute;
-  return new MappingProblem({
-    diagram,
-    contract,
-    pools,
-    keyAttribute,
-    tree: callTreeOf(trace.events.map(({ event }) => event)),
-  });
+  return parameters.find(({ name }) => name === instance.at(-1))?.attribute;
 }
 
 function verified(diagram: Diagram, problem: MappingProblem, draft: Draft, trace: Trace): Inferred | null {

@@ -86,3 +86,12 @@ function parameterOf({ events }: CallTree, group: readonly Slot[]): KeyParameter
     values: group[0]?.values.size ?? 0,
   };
 }
+
+/** The ID attribute that the most entry points have, if at least two do. */
+export function sharedIdAttribute({ nodes, events }: CallTree): string | undefined {
+  const counts = new Map<string, number>();
+  for (const node of nodes.filter(({ parent }) => parent === null))
+    for (const name of Object.keys(events[node.events[0] ?? -1]?.attributes ?? {}))
+      if (isNamingKey(name) && !isTransport(name)) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return [...counts].filter(([, count]) => count > 1).sort((a, b) => b[1] - a[1])[0]?.[0];
+}

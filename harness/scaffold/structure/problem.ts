@@ -34,10 +34,9 @@ interface ProblemInput {
   readonly pools: Pools;
   /** An attribute that seems to link the requests of one flow. */
   readonly keyAttribute: string | undefined;
+  /** How many nodes are candidates, the most frequent first. */
+  readonly nodesMax: number;
 }
-
-/** The most frequent nodes of the call tree are candidates. */
-const NODES_MAX = 1_000;
 
 /** A diagram and a sample, with the cached comparisons that the search needs. */
 export class MappingProblem {
@@ -58,7 +57,7 @@ export class MappingProblem {
   readonly #rivals = new Map<CallNode, readonly CallNode[]>();
   readonly #replies = new Map<Arrow, Map<Occurrences, Occurrences>>();
 
-  constructor({ diagram, contract, tree, pools, keyAttribute }: ProblemInput) {
+  constructor({ diagram, contract, tree, pools, keyAttribute, nodesMax }: ProblemInput) {
     this.pools = pools;
     this.contract = contract;
     this.tree = tree;
@@ -66,7 +65,7 @@ export class MappingProblem {
     this.relations = relationsOf(this.arrows);
     this.nodes = [...tree.nodes, ...brokerShortcuts(tree)]
       .sort((a, b) => b.events.length - a.events.length)
-      .slice(0, NODES_MAX);
+      .slice(0, nodesMax);
     this.statistics = new Statistics(tree, keyAttribute);
     this.names = [...new Set(this.nodes.flatMap(({ from, to }) => [from, to]))];
     this.hasParents = tree.nodes.some(({ parent }) => parent !== null);

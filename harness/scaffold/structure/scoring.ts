@@ -44,7 +44,8 @@ export interface Step {
   readonly relations: readonly Relation[];
 }
 
-const HEALTH_CHECK = /\b(?:health[a-z]*|ready[z]?|readiness|livez|liveness|metrics|ping|favicon)\b/iu;
+const HEALTH_CHECK =
+  /^(?:GET|HEAD) (?:\/[\w-]+){0,2}\/_?(?:health(?:z|y|-?check)?|readyz?|readiness|livez|liveness|metrics|ping|favicon\.ico)(?:\/live)?\/?$|^grpc\.health\./iu;
 
 export const isHealthCheck = (label: string): boolean => HEALTH_CHECK.test(label);
 

@@ -1,5 +1,5 @@
 import { EXTERNAL_CALLER } from '../../trace/index.ts';
-import { isInLoop, type Arrow } from './arrows.ts';
+import { isDrawnAsCall, isInLoop, type Arrow } from './arrows.ts';
 import { asParent, type CallNode } from './call-tree.ts';
 import { cached } from './occurrences.ts';
 import type { Choice, Mapping, MappingProblem } from './problem.ts';
@@ -16,7 +16,7 @@ interface Option {
 }
 
 /** Finds the best mappings of arrows to call tree nodes, best first, by beam search from the top of the diagram. */
-export function searchMappings(problem: MappingProblem, searchWidth = SEARCH_WIDTH): readonly Mapping[] {
+export function searchMappings(problem: MappingProblem, searchWidth: number): readonly Mapping[] {
   const width = Math.ceil(searchWidth * Math.min(1, (FULL_WIDTH_ARROWS / problem.arrows.length) ** 2));
   let beam: readonly Mapping[] = [{ choices: [], names: problem.knownNames, score: 0 }];
   for (const [at, arrow] of problem.arrows.entries()) {
@@ -89,8 +89,8 @@ function replyOption({ problem, mapping, arrow }: Step, incoming: readonly numbe
   const isDashed = arrow.drawn.style === 'dashed';
   const call = incoming.findLast((at) => {
     const [earlier, choice] = [problem.arrows[at], mapping.choices[at]];
-    if (earlier?.from !== arrow.to || earlier.isOneWay || earlier.drawn.style !== 'solid') return false;
-    return choice?.kind !== 'message' || choice.node.kind === 'call';
+    if (earlier?.from !== arrow.to) return false;
+    return choice?.kind === 'message' ? choice.node.kind === 'call' : isDrawnAsCall(earlier);
   });
   if (call === undefined || (!isDashed && arrow.template !== undefined)) return undefined;
   const answered = mapping.choices[call];

@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { check } from '../../checker/index.ts';
 import { compileContract, readBinding } from '../../contract/index.ts';
 import { readDocument } from '../../dialects/index.ts';
-import { simulatedSpans } from '../../testing/simulated-spans.ts';
+import { simulatedSpans } from '../../testing/index.ts';
 import { createRecorder, type Trace } from '../../trace/index.ts';
 import { firstBinding } from '../index.ts';
 
@@ -174,6 +174,22 @@ describe('arrows', () => {
     );
     expect([yaml.participants.Notifier, sample?.outcome]).toEqual(['mailer', 'conforms']);
     expect(outcome(request(seq()))).toBe('violates');
+  });
+
+  test('a dashed call can have a reply', () => {
+    const { yaml, sample } = bind(
+      'User->>API: Buy\nAPI-->>Bank: Charge\nBank-->>API: Receipt',
+      runs(() => http('api POST /buy', http('bank POST /charges'))),
+    );
+    expect([yaml.messages.Charge, sample?.outcome]).toEqual([{ match: 'POST /charges', call: true }, 'conforms']);
+  });
+
+  test('arrows with the same label get a list, even if one of them has no events', () => {
+    const { yaml } = bind(
+      'User->>API: Buy\nAPI->>DB: Write\nopt gift\nAPI->>DB: Write\nend',
+      runs(() => http('api POST /buy', sql('INSERT INTO a'))),
+    );
+    expect(yaml.messages.Write).toEqual(['INSERT a', { times: 1 }]);
   });
 
   test('two drawn databases can have one traced name', () => {
