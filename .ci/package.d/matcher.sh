@@ -1,0 +1,73 @@
+#!/usr/bin/env bash
+# The library and the matcher work, with their types, under default Jest, Vitest and TypeScript with `module: commonjs`.
+set -eu
+echo '{"name":"tests","private":true}' >package.json
+npm install --loglevel=error --prefer-offline --no-audit --no-fund vitest@3.2.4 @types/jest@30.0.0
+sdk=$(cd "$root" && node -p "require.resolve('@opentelemetry/sdk-node')")
+ln -s "${sdk%/sdk-node/*}" node_modules/@opentelemetry
+
+printf 'sequenceDiagram\n  User->>Api: POST /orders\n  Api->>Postgres: INSERT orders\n  Api-->>User: 201\n' >flow.mmd
+cat >order.cjs <<'END'
+const { ROOT_CONTEXT, SpanKind, trace } = require('@opentelemetry/api');
+const { resourceFromAttributes } = require('@opentelemetry/resources');
+const { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } = require('@opentelemetry/sdk-trace-base');
+
+module.exports = async (inserts) => {
+  const exporter = new InMemorySpanExporter();
+  const resource = resourceFromAttributes({ 'service.name': 'api' });
+  const provider = new BasicTracerProvider({ resource, spanProcessors: [new SimpleSpanProcessor(exporter)] });
+  const tracer = provider.getTracer('test');
+  const http = { 'http.request.method': 'POST', 'url.path': '/orders', 'http.response.status_code': 201 };
+  const sql = { 'db.system.name': 'postgresql', 'db.query.text': 'INSERT INTO orders' };
+  const server = tracer.startSpan('POST', { kind: SpanKind.SERVER, attributes: http });
+  for (let count = 0; count < inserts; count++)
+    tracer.startSpan('query', { kind: SpanKind.CLIENT, attributes: sql }, trace.setSpan(ROOT_CONTEXT, server)).end();
+  server.end();
+  await provider.forceFlush();
+  return exporter.getFinishedSpans();
+};
+END
+cat >assertions.txt <<'END'
+test('the matcher passes and fails', async () => {
+  expect(await order(1)).toConformTo('flow.mmd');
+  const twice = await order(2);
+  expect(twice).not.toConformTo('flow.mmd');
+  expect(() => expect(twice).toConformTo('flow.mmd')).toThrow('flow.mmd:3');
+}, 60000);
+
+test('the library loads, including its lazy parts', async () => {
+  const blocks = ['architecture-beta\nservice a(server)[A]\nservice b(server)[B]\na:R -- L:b', 'sequenceDiagram\nA->>B: x'];
+  const { value } = await readDocumentWithTopology(blocks.map((text) => '```mermaid\n' + text + '\n```\n').join('\n'), 'a.md');
+  expect(value[0].topology.services).toHaveLength(2);
+}, 60000);
+END
+cat - assertions.txt >jest.test.js <<'END'
+require('asdrawn/jest');
+const { readDocumentWithTopology } = require('asdrawn');
+const order = require('./order.cjs');
+END
+cat - assertions.txt >vite.test.mjs <<'END'
+import 'asdrawn/vitest';
+import { readDocumentWithTopology } from 'asdrawn';
+import { expect, test } from 'vitest';
+import order from './order.cjs';
+END
+node "$root/node_modules/jest/bin/jest.js" jest.test.js
+npx --no vitest run vite.test.mjs
+
+cat >library.ts <<'END'
+import { readDocument, type Diagram } from 'asdrawn';
+import { toConformTo } from 'asdrawn/matchers';
+const diagrams: readonly Diagram[] = readDocument('sequenceDiagram\nA->>B: x', 'a.mmd').value;
+if (diagrams.length !== 1 || typeof toConformTo !== 'function') throw new Error('the library did not load');
+END
+usage="expect([]).toConformTo('a.md', { sure: true });
+// @ts-expect-error The path must be a string.
+expect([]).not.toConformTo(1);"
+echo "import 'asdrawn/jest'; $usage" >globals.ts
+echo "import 'asdrawn/jest'; import { expect } from 'expect'; $usage" >imported.ts
+echo "import 'asdrawn/vitest'; import { expect } from 'vitest'; $usage" >vite.mts
+tsc() { node "$root/node_modules/typescript/bin/tsc" --strict --skipLibCheck --target es2022 --lib es2022 "$@"; }
+tsc --module commonjs --moduleResolution node10 --ignoreDeprecations 6.0 --types jest library.ts globals.ts imported.ts
+node library.js
+tsc --module node16 --noEmit library.ts imported.ts vite.mts

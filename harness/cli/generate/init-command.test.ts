@@ -1,0 +1,109 @@
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { parse } from 'yaml';
+import { captureIo } from '../../testing/index.ts';
+import type { RunVerdict } from '../../verdict/index.ts';
+import { runProgram } from '../index.ts';
+import { configText } from './init-config.ts';
+
+const data = (system: string, file = '') => join(import.meta.dirname, '../../spans/testdata', system, file);
+const GOOD = data('shop', 'good.jsonl.gz');
+const read = (file: string) => readFileSync(file, 'utf8');
+
+async function run(...args: string[]) {
+  const io = captureIo();
+  return { code: await runProgram(io, args, '0.0.0'), out: io.printed(), err: io.complained() };
+}
+
+const home = process.cwd();
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
+  process.chdir(folder);
+});
+afterEach(() => {
+  process.chdir(home);
+  rmSync(folder, { recursive: true });
+});
+
+test.each(['shop', 'quotes'])(
+  'the inferred binding for the prose diagram of %s gives every expected verdict',
+  async (system) => {
+    cpSync(data(system, 'prose.mmd'), 'prose.mmd');
+    const good = data(system, 'good.jsonl.gz');
+    expect((await run('check', 'prose.mmd', '--trace', good)).out).toContain('or run: asdrawn bind prose.mmd');
+    await run('init', '--trace', good);
+    expect((await run('bind', 'prose.mmd', '--trace', good, '--out', '-')).out).toBe(read('prose.bindings.yaml'));
+    const rows = read(data(system, 'expected.tsv'))
+      .split('\n')
+      .filter((row) => row.startsWith('prose'));
+    expect(rows.length).toBeGreaterThan(5);
+    for (const [, trace = '', exit, lines = ''] of rows.map((row) => row.split('\t'))) {
+      const { code, out } = await run('check', 'prose.mmd', '--no-config', '--json', '--trace', data(system, trace));
+      expect([trace, code]).toEqual([trace, Number(exit)]);
+      const { instances, arrows } = (JSON.parse(out) as RunVerdict).specs[0]!;
+      for (const { arrow } of instances.flatMap(({ violations }) => violations.slice(0, 1)))
+        expect(lines.split('|')).toContain(String(arrows[arrow!]?.line));
+    }
+  },
+);
+
+describe('a project with a technical, a prose and an unexercised diagram', () => {
+  beforeEach(() => {
+    mkdirSync('docs');
+    for (const file of ['prose.mmd', 'technical.mmd']) cpSync(data('shop', file), join('docs', file));
+    // The shape and some words of this flow also fit the start of a checkout.
+    writeFileSync(
+      'docs/cancel.mmd',
+      'sequenceDiagram\nUser->>Gateway: Cancel\nGateway->>Orders: Cancel order\nOrders->>Payments: Refund\n',
+    );
+  });
+
+  test('gets a gate that passes, and fails on a bug', async () => {
+    expect((await run('init', '--trace', GOOD)).code).toBe(0);
+    expect(parse(read('asdrawn.config.yaml'))).toMatchObject({
+      specs: ['docs'],
+      allowUnexercised: ['docs/cancel.mmd'],
+    });
+    expect(['cancel', 'prose', 'technical'].filter((name) => existsSync(`docs/${name}.bindings.yaml`))).toEqual([
+      'prose',
+    ]);
+    expect((await run('check')).code).toBe(0);
+    expect((await run('check', '--trace', data('shop', 'bug-double-charge.jsonl.gz'))).code).toBe(1);
+  });
+
+  test('does not get a gate that excuses a bug in the sample', async () => {
+    expect((await run('init', '--trace', data('shop', 'bug-skipped-call.jsonl.gz'))).out).toContain(
+      'The check will fail',
+    );
+    expect((await run('check', 'docs/prose.mmd')).code).toBe(1);
+  });
+
+  test('keeps its existing files', async () => {
+    const files = ['asdrawn.config.yaml', 'docs/prose.bindings.yml'];
+    for (const file of files) writeFileSync(file, '# mine\n');
+    await run('init', '--trace', GOOD);
+    expect(files.map(read)).toEqual(['# mine\n', '# mine\n']);
+    expect(existsSync('docs/prose.bindings.yaml')).toBe(false);
+  });
+
+  test('gets no config without events', async () => {
+    expect(await run('init')).toMatchObject({ code: 0, out: expect.stringContaining('found 3 diagrams') });
+    expect(await run('init', '--quiet-period', '1ms', '--', process.execPath, '-e', '')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('CLI501'),
+    });
+    expect(existsSync('asdrawn.config.yaml')).toBe(false);
+  });
+});
+
+test('a project without diagrams is pointed to record', async () => {
+  expect(await run('init')).toMatchObject({ code: 2, err: expect.stringContaining('asdrawn record') });
+});
+
+test('the config repeats the command, unless it contains a secret', () => {
+  expect(parse(configText(['docs'], [], { command: ['run', '1', 'a: b'] })).command).toEqual(['run', '1', 'a: b']);
+  expect(configText(['docs'], [], { command: ['run', 'postgres://app:FAKE@db/x'] })).not.toContain('FAKE');
+});
