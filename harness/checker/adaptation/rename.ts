@@ -1,5 +1,5 @@
 /** Rewrites the span events of one trace in terms of the diagram's participants. */
-import type { SourcedEvent } from '../../trace/index.ts';
+import type { SourcedEvent, SpanFacts, TraceEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import type { Draft } from './batch.ts';
 import { resolveParticipants, type Presence } from './participants.ts';
@@ -17,7 +17,7 @@ export function draftsOf(index: ArrowIndex, presence: Presence, events: readonly
     if (span === undefined) continue;
     const cause = byId.get(replyTo ?? parent);
     const draft: Draft = {
-      event: { ...original.event, span },
+      event: copyOf(original.event, span),
       source,
       line,
       original,
@@ -39,6 +39,32 @@ export function draftsOf(index: ArrowIndex, presence: Presence, events: readonly
     drafts.push(draft);
   }
   return drafts;
+}
+
+/** Copies field by field, so that all copies have one object shape. A spread makes every later step slower. */
+function copyOf(event: TraceEvent, span: SpanFacts): Draft['event'] {
+  const { seq, receivedSeq, from, to, kind, label, id, replyTo, parent, traceId, point, time, status, attributes } =
+    event;
+  const copy = {
+    seq,
+    receivedSeq,
+    from,
+    to,
+    kind,
+    label,
+    id,
+    replyTo,
+    parent,
+    traceId,
+    point,
+    time,
+    status,
+    attributes,
+    span,
+    isOutOfScope: undefined,
+  };
+  // The checker treats an undefined field like an absent one.
+  return copy as Pick<typeof copy, 'seq' | 'from' | 'to' | 'kind' | 'label' | 'span'>;
 }
 
 function renameRequest(index: ArrowIndex, presence: Presence, draft: Draft): void {

@@ -1,7 +1,7 @@
 /** Removes decoration from the label of an arrow. */
 
 const TAG = /<(b|i|u|em|strong|code|tt|small|span|font)(?:\s[^<>]{0,200})?>(.{0,500}?)<\/\1>/giu;
-const EMPHASIS = /(?<![\p{L}\p{N}/:*_.-])(\*{1,3}|_{1,2}|`|"{1,2})(?=[^\s*_])(.{1,500}?)(?<=\S)\1(?![\p{L}\p{N}/])/gu;
+const EMPHASIS = /(?<![\p{L}\p{N}/:*_.-])(\*{1,3}|_{1,2}|`|"{1,2})(?=[^\s*_])(.{1,200}?)(?<=\S)\1(?![\p{L}\p{N}/])/gu;
 /** `1.`, `2a)`, `(3)`, `[4]`, `1.2`, `Step 5:` and circled digits. Three digits may be a status. */
 const STEP_NUMBER =
   /^(?:(?:step\s+)?\d{1,2}(?:\.\d{1,2})*[a-z]?(?:[.):]|\s[-–])\s+|\d{1,2}(?:\.\d{1,2})+\s+|[([]\d{1,2}[a-z]?[)\]]\s*|[①-⑳]\s*)/iu;

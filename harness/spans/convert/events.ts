@@ -11,6 +11,7 @@ import type { Span, SpanAttributes } from '../span.ts';
 import { mergeAttributes } from './attributes.ts';
 import type { Clocks } from './clocks.ts';
 import { labelsOf } from './labels.ts';
+import { memoize } from './memoize.ts';
 import { peerOf } from './peers.ts';
 import { protocolOf } from './roles.ts';
 import type { SpanNode } from './span-tree.ts';
@@ -32,7 +33,8 @@ const observed = ({ clock, tickMs }: SpanEnd, aliases = NONE): SpanEnd => ({ clo
 
 function eventOf(span: Span, { traceId, parent, gap }: Context, message: Message): SpanEvent {
   const { from, to, kind, attributes, protocol, sender, receiver } = message;
-  const [label = span.name, ...labels] = new Set(message.labels).add(span.name);
+  const label = message.labels[0] ?? span.name;
+  const labels = [...message.labels, span.name].filter((one, index, all) => index > 0 && all.indexOf(one) === index);
   const event: SpanEvent['event'] = {
     seq: 0,
     from,
@@ -80,7 +82,7 @@ export function incomingCall(node: SpanNode, context: Context): [SpanEvent, Span
   const { span, merged, parent } = node;
   const { clocks } = context;
   const client = node.senders[0]?.span;
-  const attributes = mergeAttributes([...merged.map(ownAttributes), span.attributes, client?.attributes ?? {}]);
+  const attributes = mergeAttributes([applicationAttributes(merged), span.attributes, client?.attributes ?? {}]);
   const protocol = protocolOf(attributes);
   const caller = client ?? (parent?.span.resource.service === span.resource.service ? undefined : parent?.span);
   const [start, end] = [clocks.start(span), clocks.end(span)];
@@ -113,12 +115,14 @@ export function incomingCall(node: SpanNode, context: Context): [SpanEvent, Span
 }
 
 const FRAMEWORK_ATTRIBUTE = /^(?:express|router|koa|fastify|hapi|connect|restify|asgi|http)\./u;
+const isFrameworkAttribute = memoize((name) => FRAMEWORK_ATTRIBUTE.test(name));
 
 /** Application code often sets its attributes on the active span, which is the framework's handler span. */
-function ownAttributes({ kind, attributes }: Span): SpanAttributes {
-  if (kind === 'server') return attributes;
+function applicationAttributes(spans: readonly Span[]): SpanAttributes {
   const own: Record<string, SpanAttributes[string]> = {};
-  for (const name in attributes) if (!FRAMEWORK_ATTRIBUTE.test(name)) own[name] = attributes[name] ?? '';
+  for (const { kind, attributes } of spans)
+    for (const name in attributes)
+      if (kind === 'server' || !isFrameworkAttribute(name)) own[name] = attributes[name] ?? '';
   return own;
 }
 

@@ -2,6 +2,7 @@
 import { summarizeSql, type SpanFacts } from '../../trace/index.ts';
 import type { SpanAttributes } from '../span.ts';
 import { allTexts, firstText } from './attributes.ts';
+import { memoize } from './memoize.ts';
 
 /** Labels for a message with these merged attributes. Empty if only the span's name describes it. */
 export function labelsOf(protocol: SpanFacts['protocol'], attributes: SpanAttributes, name: string): string[] {
@@ -54,11 +55,13 @@ const unqualified = (name: string): string => name.slice(name.lastIndexOf('.') +
 /** Whether a database system takes a command and a key instead of queries. */
 export const isCache = (system: string | undefined): boolean => /^(?:redis|valkey|memcached)$/u.test(system ?? '');
 
+const summaryOf = memoize(summarizeSql);
+
 function databaseLabels(attributes: SpanAttributes, name: string): string[] {
   const query = firstText(attributes, ['db.query.text']);
   const operation = firstText(attributes, ['db.operation.name']);
   if (isCache(firstText(attributes, ['db.system.name']))) return cacheLabels(query ?? operation ?? name);
-  const sql = query === undefined ? null : summarizeSql(query);
+  const sql = query === undefined ? null : summaryOf(query);
   const verb = sql?.verb ?? operation;
   const table = firstText(attributes, ['db.collection.name']) ?? sql?.table;
   const summary = allTexts(attributes, ['db.query.summary']);

@@ -16,6 +16,7 @@ export function linkedTraceIds(span: Span): string[] {
 
 /** Fills in `senders` and `receivers`, so that each delivery is represented by exactly one consumer span. */
 export function connectConsumers(nodes: readonly SpanNode[], find: SpanIndex): void {
+  if (!nodes.some(({ role }) => role === 'publish' || isConsumer(role))) return;
   const linkedPublishes = ({ span }: SpanNode): SpanNode[] =>
     [
       ...new Set(

@@ -18,6 +18,7 @@ export interface SpanNode {
   readonly merged: Span[];
   /** Whether an ancestor below the owner, or a linked span, was not recorded. */
   isOrphan: boolean;
+  isVisited: boolean;
 }
 
 /** Finds the node of a span ID. */
@@ -54,6 +55,7 @@ const nodeOf = (span: Span): SpanNode => ({
   senders: [],
   merged: [],
   isOrphan: false,
+  isVisited: false,
 });
 
 const compareText = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
@@ -68,24 +70,25 @@ const compareSpans = (one: Span, other: Span): number =>
 const lastFirst = (one: SpanNode, other: SpanNode): number => compareSpans(other.span, one.span);
 
 function parentsFirst(all: readonly SpanNode[]): SpanNode[] {
-  const visited = new Set<SpanNode>();
+  const visited: SpanNode[] = [];
   const visit = (pending: SpanNode[]): void => {
     for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
-      if (visited.has(node)) continue;
-      visited.add(node);
+      if (node.isVisited) continue;
+      node.isVisited = true;
+      visited.push(node);
       if (node.children.length > 1) node.children.sort(lastFirst);
       for (const child of node.children) pending.push(child);
     }
   };
   visit(all.filter(({ parent }) => parent === undefined).sort(lastFirst));
   // Spans whose parents form a cycle are treated as having a missing parent.
-  if (visited.size < all.length)
+  if (visited.length < all.length)
     for (const node of all.toSorted(lastFirst).reverse()) {
-      if (visited.has(node)) continue;
+      if (node.isVisited) continue;
       node.parent = undefined;
       visit([node]);
     }
-  return [...visited];
+  return visited;
 }
 
 /** Whether the span is one end of a message between two participants. */
