@@ -26,6 +26,8 @@ const CHECKER_LAYERS = [
   'correlation',
   'summary',
   'adaptation',
+  'partition',
+  'results',
   'fast-path',
   'multi-trace',
   'equivalence',
@@ -109,7 +111,7 @@ module.exports = {
       {
         path: '^harness/',
         pathNot: [
-          '^harness/(cli|testing|system|receiver|spans|kubernetes|live|matcher|trace/endpoint)/',
+          '^harness/(cli|testing|system|receiver|spans|kubernetes|matcher|trace/endpoint)/',
           ORACLE,
           '/oracle-[a-z]+[.]ts$',
           TEST,

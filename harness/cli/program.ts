@@ -9,6 +9,7 @@ import { addDiffCommand } from './commands/diff.ts';
 import { addExplainCommand } from './commands/explain.ts';
 import { addFuzzCommand } from './commands/fuzz.ts';
 import { addInitCommand } from './commands/init.ts';
+import { addListenCommand, addMergeCommand } from './commands/live.ts';
 import { addParseCommand } from './commands/parse.ts';
 import { addRecordCommand } from './commands/record.ts';
 import { examples, type CommandContext } from './commands/definition.ts';
@@ -26,6 +27,8 @@ const COMMANDS = [
   addDiffCommand,
   addConformanceCommand,
   addFuzzCommand,
+  addListenCommand,
+  addMergeCommand,
 ];
 
 /** Runs one command line; returns the exit code (docs/verdicts.md). */

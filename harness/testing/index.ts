@@ -11,7 +11,6 @@ export { arbitraryPolling, arbitraryUnkeyedCase, type Naming } from './unkeyed-m
 export { type TraceCase } from './printed-case.ts';
 export { arbitraryServedCase, type Fault } from './served-calls.ts';
 export { Tally } from './tally.ts';
-export { withoutIgnored } from './without-ignored.ts';
 export { arbitraryDrawnRuns, type Links } from './drawn-runs.ts';
 export { withOwnClocks } from './own-clocks.ts';
 export { interleaved } from './interleaved.ts';
