@@ -25,7 +25,7 @@ export interface ClusterOptions extends StartOptions {
   readonly restartBackoffMs?: number;
   readonly heartbeatMs?: number;
   /** Enables Events and the cleanup of deleted namespaces. Both add requests to the trace. */
-  readonly housekeeping?: { readonly eventTtlMs: number };
+  readonly housekeeping?: { readonly eventTtlMs: number; readonly queuedEventsMax?: number };
   readonly bodyBytesMax?: number;
   readonly traceEventsMax?: number;
   /** Called when a component meets an error that it will retry. */
@@ -216,7 +216,7 @@ class RunningCluster implements Cluster {
     this.#open.push(() => {
       client.stop();
     });
-    return { ...environment, recordEvent: createEventWriter(environment, client) };
+    return { ...environment, recordEvent: createEventWriter(environment, client, housekeeping.queuedEventsMax) };
   }
 
   #nodeNumbers(): readonly number[] {

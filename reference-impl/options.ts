@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util';
 import type { BackendOptions } from './backends.ts';
 import type { ClusterOptions } from './cluster.ts';
+import { QUEUED_EVENTS_MAX } from './housekeeping/index.ts';
 import { LOG_LINES_MAX } from './runtime/index.ts';
 
 export const USAGE = `Usage: npm run cluster -- [options]
@@ -19,6 +20,7 @@ Starts the reference control plane on loopback.
   --free                    let watch events overtake the reply to the write, as Kubernetes does
   --mutant NAME             enable a planted bug; can be repeated
   --event-ttl SECONDS       how long "kubectl events" shows an event (default: 3600)
+  --max-queued-events N     events that may wait to be written (default: ${QUEUED_EVENTS_MAX})
   --max-log-lines N         lines that "kubectl logs" shows per container (default: ${LOG_LINES_MAX})
   --max-body-mb N           size limit of a request body (default: 3)
   --max-trace-events N      trace events kept in memory (default: 200000)
@@ -40,6 +42,7 @@ const FLAGS = {
   free: { type: 'boolean', default: false },
   mutant: { type: 'string', multiple: true },
   'event-ttl': { type: 'string', default: '3600' },
+  'max-queued-events': { type: 'string', default: String(QUEUED_EVENTS_MAX) },
   'max-log-lines': { type: 'string', default: String(LOG_LINES_MAX) },
   'max-body-mb': { type: 'string', default: '3' },
   'max-trace-events': { type: 'string', default: '200000' },
@@ -69,7 +72,10 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
       mutants: values.mutant ?? [],
       replyDelaysMs: [],
       watchDelaysMs: [],
-      housekeeping: { eventTtlMs: integer('event-ttl', 1, 2_000_000) * 1000 },
+      housekeeping: {
+        eventTtlMs: integer('event-ttl', 1, 2_000_000) * 1000,
+        queuedEventsMax: integer('max-queued-events', 1, 1_000_000),
+      },
       bodyBytesMax: integer('max-body-mb', 1, 500) * 1024 * 1024,
       traceEventsMax: integer('max-trace-events', 1, 10_000_000),
     },

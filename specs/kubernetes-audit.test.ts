@@ -14,6 +14,7 @@ interface Entry {
   auditID: string;
   stage: string;
   verb: string;
+  user: { username: string };
   requestURI: string;
   requestReceivedTimestamp: string;
   stageTimestamp: string;
@@ -167,6 +168,15 @@ describe('audit logs as clusters write them', () => {
     const retried = [...spans, { ...last, spanId: '1', startMs: last.startMs - 0.2, endMs: last.startMs - 0.1 }];
     expect(convert(entries, retried).value.events.filter(({ event }) => event.status === 409)).toHaveLength(1);
     expect(outcomeOf('pod', entries, retried)).toBe('conforms');
+  });
+
+  test('a kubelet may read a pod again while it terminates, as the real kubelet does', () => {
+    const deletion = entriesOf('replicaset-delete');
+    const reads = deletion
+      .filter(({ verb, user }) => verb === 'delete' && user.username.startsWith('system:node:'))
+      .map((entry) => ({ ...entry, verb: 'get', auditID: `read-${entry.auditID}` }));
+    expect(reads).not.toEqual([]);
+    expect(outcomeOf('replicaSet', [...entriesOf('replicaset-create-3'), ...reads, ...deletion])).toBe('conforms');
   });
 
   test('a graceful deletion marks the pod in etcd, and the kubelet removes it', () => {

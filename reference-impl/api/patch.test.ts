@@ -208,7 +208,7 @@ describe('no patch costs much more than reading it', () => {
       expect(applyJsonPatch({ a: 'x'.repeat(1_000) }, copies)).toMatchObject({
         ok: false,
         kind: 'not-applicable',
-        message: expect.stringMatching(/^operation \d+: the copies of a patch come to at most/),
+        message: expect.stringMatching(/^operation \d+: a patch may copy at most/),
       });
     });
   });

@@ -95,7 +95,7 @@ function applyWithSource(draft: Draft, op: 'move' | 'copy', path: Pointer, from:
     const text = JSON.stringify(value);
     draft.copiedChars += text.length;
     if (draft.copiedChars > COPIED_CHARS_MAX)
-      return notApplicable(`the copies of a patch come to at most ${COPIED_CHARS_MAX} characters`);
+      return notApplicable(`a patch may copy at most ${COPIED_CHARS_MAX} characters`);
     return put(draft, path, JSON.parse(text) as Mutable, 'add');
   }
   const isInside = from.length < path.length && from.every((token, i) => token === path[i]);
@@ -155,11 +155,11 @@ function put(draft: Draft, path: Pointer, value: Mutable, how: 'add' | 'replace'
   if (Array.isArray(parent)) {
     const end = how === 'add' ? parent.length : parent.length - 1;
     const index = last === '-' && how === 'add' ? parent.length : indexIn(last, end);
-    if (index === undefined) return notApplicable(`${format(path)} has no place`);
+    if (index === undefined) return notApplicable(`${format(path)} has no parent, or its index is out of range`);
     parent.splice(index, how === 'add' ? 0 : 1, value);
     return null;
   }
-  if (!isMutableObject(parent)) return notApplicable(`${format(path)} has no place`);
+  if (!isMutableObject(parent)) return notApplicable(`${format(path)} has no parent, or its index is out of range`);
   // Defined, not assigned: `__proto__` is a property like any other.
   Object.defineProperty(parent, last, { value, enumerable: true, writable: true, configurable: true });
   return null;

@@ -212,7 +212,7 @@ class Assembly {
   }
 
   #route(path: string, resource: Resource, handlers: Partial<Record<string, Handler>>): void {
-    this.app.all(path, async (request, response) => {
+    this.app.route(path).all(async (request, response) => {
       const handler = handlers[request.method.toLowerCase()];
       if (handler === undefined) throw methodNotAllowed();
       if (/[?&]dryRun=/.test(request.originalUrl)) throw dryRunUnsupported();

@@ -5,7 +5,8 @@ import { withCause } from '../tracing/index.ts';
 
 type RecordEvent = NonNullable<Environment['recordEvent']>;
 
-const PENDING_MAX = 1000;
+/** Default number of events that may wait to be written. */
+export const QUEUED_EVENTS_MAX = 1000;
 const NAME_PREFIX_MAX = 200;
 const WARNING = /^(?:Failed|BackOff)/;
 
@@ -13,12 +14,19 @@ const WARNING = /^(?:Failed|BackOff)/;
  * Writes the Event objects that `kubectl events` shows, one at a time and in the background. As in Kubernetes they are
  * best effort: a failed write is reported and not retried. A repeated event raises the count of the first.
  */
-export function createEventWriter(environment: Environment, client: ApiClient): RecordEvent {
+export function createEventWriter(
+  environment: Environment,
+  client: ApiClient,
+  pendingMax: number = QUEUED_EVENTS_MAX,
+): RecordEvent {
   let queue = Promise.resolve();
   let pending = 0;
   return (component, object, reason, message) => {
-    if (pending >= PENDING_MAX) {
-      environment.report(component, `dropped a ${reason} event, because ${PENDING_MAX} are waiting to be written`);
+    if (pending >= pendingMax) {
+      environment.report(
+        component,
+        `dropped a ${reason} event, because ${pendingMax} are waiting; raise --max-queued-events`,
+      );
       return;
     }
     const time = timestamp(environment.clock.now());
