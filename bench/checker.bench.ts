@@ -1,78 +1,88 @@
-import { spawnSync } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
+// Times the built CLI as a process. BENCH_EVENTS sets the trace size, BENCH_RUNS the repetitions, and BENCH_ONLY the workloads.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { podTrace } from './pod-trace.ts';
+import { WORKLOADS, writeCheckouts } from './checker/checkouts.ts';
+import { writeReferenceTrace } from './checker/reference.ts';
 import type { Figure } from './run.ts';
 
 const EVENTS = Number(process.env['BENCH_EVENTS'] ?? 1_000_000);
-const INSTANCES = [1, 1_000, 100_000];
-/** How often each is measured, in turns; the median counts. */
-const RUNS = 3;
-const LINES_AT_ONCE = 5_000;
+const RUNS = Number(process.env['BENCH_RUNS'] ?? 3);
+const NAMES = process.env['BENCH_ONLY']?.split(',') ?? [
+  ...Object.keys(WORKLOADS),
+  'twenty-specs',
+  'reference',
+  'small',
+];
+const REFERENCE_SPECS = ['specs/create-pod', 'specs/k8s-diagram-collection', 'specs/pod-scheduling'];
 
-interface Measured {
-  readonly seconds: number;
-  readonly events: number;
-  readonly megabytes: number;
-}
+const REPORT_USAGE = `process.on('exit', () => require('node:fs').writeSync(3, JSON.stringify(process.resourceUsage())));`;
 
-function measure(...args: readonly string[]): Measured {
-  const script = join(import.meta.dirname, 'checker-child.ts');
-  const { stdout, stderr, status } = spawnSync(process.execPath, ['--import', 'tsx', script, ...args], {
-    encoding: 'utf8',
-  });
-  if (status !== 0) throw new Error(`${args.join(' ')}: ${stderr}`);
-  return JSON.parse(stdout) as Measured;
-}
-
-function writeTrace(file: string, instances: number): void {
-  const descriptor = openSync(file, 'w');
-  let lines: string[] = [];
-  const flush = (): void => {
-    if (lines.length > 0) writeSync(descriptor, `${lines.join('\n')}\n`);
-    lines = [];
-  };
-  for (const line of podTrace(EVENTS, instances)) if (lines.push(line) >= LINES_AT_ONCE) flush();
-  flush();
-  closeSync(descriptor);
-}
-
-/** From a file to the verdict on every instance, against reading the same file and parsing its lines. */
-function againstParsing(folder: string, instances: number): readonly Figure[] {
-  const file = join(folder, `${instances}.ndjson`);
-  writeTrace(file, instances);
-  const runs = Array.from({ length: RUNS }, () => ({ parse: measure('parse', file), check: measure('check', file) }));
-  const [parse, check] = [median(runs.map((run) => run.parse.seconds)), median(runs.map((run) => run.check.seconds))];
-  const [first] = runs;
-  const name = `${instances} instances, ${Math.round(statSync(file).size / EVENTS)} bytes an event`;
-  rmSync(file);
-  return [
-    { name: `whole check / JSON.parse, ${name}`, value: check / parse, unit: '×', aim: '≤ 1.3, better 0.5' },
-    { name: `events a second, ${name}`, value: (first?.check.events ?? 0) / check / 1e6, unit: 'M/s' },
-    { name: `resident at the end, ${name}`, value: median(runs.map((run) => run.check.megabytes)), unit: 'MB' },
-  ];
-}
-
-const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1] ?? NaN;
-
-/** Events that are in memory already: their letters known, or still to be found by the binding's expressions. */
-function inMemory(): readonly Figure[] {
-  const rate = (what: string): number => {
-    const { events, seconds } = measure(what);
-    return events / seconds / 1e6;
-  };
-  return [
-    { name: 'steps a second of 1000 instances, letters known', value: rate('steps'), unit: 'M/s', aim: '≥ 5' },
-    { name: 'events a second in memory, labelled by expressions', value: rate('labels'), unit: 'M/s' },
-  ];
+/** The specs of a workload, and the exit code and text that a correct check prints. */
+interface Expectation {
+  readonly specs: readonly string[];
+  readonly code: number;
+  readonly text: string;
 }
 
 export function bench(): readonly Figure[] {
-  const folder = mkdtempSync(join(tmpdir(), 'asdrawn-bench-'));
-  try {
-    return [...INSTANCES.flatMap((instances) => againstParsing(folder, instances)), ...inMemory()];
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  execFileSync(process.execPath, ['harness/cli/bundle.mjs']);
+  return NAMES.flatMap((name) => {
+    const folder = mkdtempSync(join(tmpdir(), 'asdrawn-bench-'));
+    try {
+      return measureWorkload(name, folder);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
 }
+
+function measureWorkload(name: string, folder: string): readonly Figure[] {
+  const [trace, preload] = [join(folder, 'trace.ndjson'), join(folder, 'usage.cjs')];
+  const { specs, code, text } = writeWorkload(name, folder);
+  writeFileSync(preload, REPORT_USAGE);
+  const baseline = name === 'small' ? ['-e', '0'] : [join(import.meta.dirname, 'checker/baseline.mjs'), trace];
+  const runs = Array.from({ length: name === 'small' ? 5 * RUNS : RUNS }, () => ({
+    base: measure(['-r', preload, ...baseline], 0, ''),
+    check: measure(['-r', preload, 'dist/asdrawn.js', 'check', ...specs, '--trace', trace], code, text),
+  }));
+  const seconds = median(runs.map(({ check }) => check.seconds));
+  return [
+    { name: `${name}: CPU time / baseline`, value: seconds / median(runs.map(({ base }) => base.seconds)), unit: '×' },
+    { name: `${name}: CPU time`, value: seconds, unit: 's' },
+    { name: `${name}: peak memory`, value: Math.max(...runs.map(({ check }) => check.megabytes)), unit: 'MB' },
+  ];
+}
+
+function writeWorkload(name: string, folder: string): Expectation {
+  if (name === 'reference') {
+    writeReferenceTrace(join(folder, 'trace.ndjson'), EVENTS);
+    return { specs: REFERENCE_SPECS, code: 0, text: '4 conform' };
+  }
+  const workload = name === 'small' ? { inFlight: 10 } : name === 'twenty-specs' ? {} : WORKLOADS[name];
+  if (workload === undefined) throw new Error(`unknown workload: ${name}`);
+  const { checkouts, violating } = writeCheckouts(workload, name === 'small' ? 1 : EVENTS, folder);
+  const copies = Array.from({ length: name === 'twenty-specs' ? 19 : 0 }, (_, copy) => `copy-${copy}`);
+  for (const copy of copies)
+    for (const ending of ['.mmd', '.bindings.yaml'])
+      copyFileSync(join(folder, `spec${ending}`), join(folder, copy + ending));
+  return {
+    specs: ['spec', ...copies].map((spec) => join(folder, `${spec}.mmd`)),
+    code: violating > 0 ? 1 : 0,
+    text: ` ${checkouts} instances${violating > 0 && violating < checkouts ? ` (${violating} violate` : ''}`,
+  };
+}
+
+function measure(args: readonly string[], code: number, text: string): { seconds: number; megabytes: number } {
+  const { status, stdout, stderr, output } = spawnSync(process.execPath, args, {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+  });
+  if (status !== code || !stdout.includes(text))
+    throw new Error(`expected exit code ${code} and "${text}":\n${stdout}${stderr}`);
+  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(output[3] ?? '') as NodeJS.ResourceUsage;
+  return { seconds: (userCPUTime + systemCPUTime) / 1e6, megabytes: Math.round((maxRSS * 1024) / 1e6) };
+}
+
+const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;

@@ -112,7 +112,7 @@ const arrowsLine = ({ arrows }: SpecVerdict): string =>
 
 /** Of an explanation, the part that says what holds beside the order. */
 const besideTheOrder = (explained: string): string =>
-  explained.split('\n\n').find((section) => section.startsWith('beside the order:')) ?? 'nothing';
+  explained.split('\n\n').find((section) => section.startsWith('other rules:')) ?? 'nothing';
 
 const orderOf = (order: string | undefined): CompileOptions => (order === undefined ? {} : { order: order as Order });
 

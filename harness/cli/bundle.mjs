@@ -30,6 +30,26 @@ const precompiledSchema = {
   },
 };
 
+/**
+ * Loads these modules when one of their exports is first used. Most checks need none of them.
+ * @type {import('esbuild').Plugin}
+ */
+const lazyModules = {
+  name: 'lazy-modules',
+  setup(bundler) {
+    bundler.onResolve({ filter: /^(?:node:(?:https?|crypto|child_process|zlib)|re2js)$/ }, ({ path, namespace }) =>
+      namespace === 'lazy' ? { path, external: true } : { path, namespace: 'lazy' },
+    );
+    bundler.onLoad({ filter: /./, namespace: 'lazy' }, async ({ path }) => {
+      const names = Object.keys(await import(path)).filter((name) => name !== 'default');
+      const getter = `{ enumerable: true, get: () => (loaded ??= require('${path}'))[name] }`;
+      return {
+        contents: `let loaded; for (const name of ${JSON.stringify(names)}) Object.defineProperty(exports, name, ${getter});`,
+      };
+    });
+  },
+};
+
 await rm('dist/chunks', { recursive: true, force: true });
 await build({
   entryPoints: { asdrawn: 'harness/cli/main.ts' },
@@ -46,7 +66,7 @@ await build({
   lineLimit: 200,
   // Loaded only for architecture diagrams, for fuzzing and for TypeScript system modules.
   external: ['@mermaid-js/parser', 'fast-check', 'tsx'],
-  plugins: [precompiledSchema],
+  plugins: [precompiledSchema, lazyModules],
   logLevel: 'warning',
   // CommonJS libraries call require() for Node's own modules.
   banner: {

@@ -38,8 +38,6 @@ const REQUEST_ATTRIBUTES = ['http.request.method', 'url.path', 'url.query'];
 
 /** Computes the traits of events with the same matcher and rules that the checker uses. */
 export class TraitReader {
-  /** True if an event with a participant that the contract does not name can still match. */
-  readonly hasWildcards: boolean;
   readonly errors = new ExpressionErrors();
   readonly #contract: Contract;
   readonly #matcher: Labeller;
@@ -52,7 +50,7 @@ export class TraitReader {
   readonly #parameters: readonly (Pick<Slot, 'name' | 'attribute'> & { readonly read: ReturnType<typeof valueOf> })[];
 
   constructor(contract: Contract) {
-    const { lifelines, messages, parameters, standing, forbidden, ends, exceptions } = contract;
+    const { lifelines, messages, parameters, standing } = contract;
     this.#contract = contract;
     this.#matcher = new Labeller(contract, { hasParents: true });
     this.#rules = rulesOf(contract);
@@ -69,8 +67,6 @@ export class TraitReader {
     this.#parameters = parameters.flatMap(({ name, from }) =>
       from === undefined ? [] : [{ name, attribute: isAttributeName(from) ? from : null, read: valueOf(from) }],
     );
-    this.hasWildcards =
-      (forbidden ?? ends ?? exceptions) !== undefined || messages.some(({ from, to }) => from === null || to === null);
   }
 
   isParticipant(name: string): boolean {
