@@ -15,7 +15,9 @@ export const looksGenerated = (value: string): boolean =>
 /** `{token}`, `<token>`, `${TOKEN}`, `$1`, `:token`, `*`, `?` and `...` stand for a value and reveal nothing. */
 export const isPlaceholder = (value: string): boolean =>
   value.length <= 100 &&
-  /^(?:\$?\{{1,2}[\w.:-]*\}{1,2}|<[\w .-]*>|\$(?:\d{1,2}|[A-Z_]+)|:[a-zA-Z_]+|[*?.…•]+)[,.:;)\]}]*$/.test(value);
+  /^(?:\$?\{{1,2}[\w.:-]*\}{1,2}|<[\w .-]*>|\$(?:\d{1,2}|[A-Z_]+)|:[a-zA-Z_]+|[*?.…•]+|true|false|null)[,.:;)\]}]*$/.test(
+    value,
+  );
 
 /**
  * One way that a secret appears in text. The group `value` is masked, and the group `name` is passed to `accepts`.
@@ -26,8 +28,8 @@ export interface SecretPattern {
   readonly accepts?: (name: string, value: string) => boolean;
 }
 
-/** Part of every `SECRET_NAME`. Requiring it avoids scanning the values of ordinary names. */
-const STEM = '(?:auth|cookie|token|pass|secret|credential|key|pwd|jwt|sig|otp|sess)';
+/** Part of every name listed above. Requiring it avoids scanning the values of ordinary names. */
+const STEM = '(?:auth|cookie|token|pass|secret|credential|key|pwd|jwt|sig|otp|sess|sid|code|ticket|assertion)';
 const NAME = String.raw`(?<![\w.-])(?=[\w.-]{0,80}?${STEM})(?<name>[\w.-]{1,80})\]?`;
 /** Excludes the receiver of an arrow: `Client->>TokenService: v2login` has no secret. */
 const NOT_RECEIVER = String.raw`(?<![>→⇢)][ +-]?)`;
@@ -52,7 +54,9 @@ export const SECRET_PATTERNS: readonly SecretPattern[] = [
   { pattern: /jdbc:oracle:\w{1,8}:(?<value>[^\s"\\@]{1,200})@/dg },
   // ?token=value, and the same inside a percent-encoded URL
   {
-    pattern: /[?&#](?<name>[^=?&#\s"\\]{1,80})=(?=(?<value>[^&#\s"'<>\\]{1,8192}))/dg,
+    pattern: pattern(
+      String.raw`[?&#](?=[^=?&#\s]{0,80}?${STEM})(?<name>[^=?&#\s"\\]{1,80})=(?=(?<value>[^&#\s"'<>\\]{1,8192}))`,
+    ),
     accepts: (name, value) => isSecretName(name) || (AMBIGUOUS_PARAMETER.test(name) && looksGenerated(value)),
   },
   { pattern: /%(?:3F|26)(?<name>[\w.-]{1,80})%3D(?=(?<value>(?:(?!%26)[\w.~%+-]){1,8192}))/dgi, accepts: isSecretName },

@@ -54,6 +54,7 @@ test.each([
   'http://localhost:3000/users/ann@example.com',
   'k8s.secret.name=registry usage.input_tokens=12',
   'UPDATE users SET password=$1',
+  'GET /x?withCredentials=true',
 ])('leaves %j alone', (text) => {
   expect(maskText(text)).toBe(text);
   expect(hasSecret(text)).toBe(false);
