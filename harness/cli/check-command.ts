@@ -1,6 +1,6 @@
 import { check, checkStream, type StreamedCheck } from '../checker/index.ts';
 import type { Trace } from '../trace/index.ts';
-import { judgeRun, type RunVerdict } from '../verdict/index.ts';
+import { judgeRun, neverSeen, type RunVerdict } from '../verdict/index.ts';
 import { limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
 import { outputProblem } from './files.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
@@ -16,8 +16,8 @@ import { conclude, reportFiles, type Gate, type ReportFiles } from './write-repo
 export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Gate, LimitFlags {
   /** For incomplete instances, show the shortest sequence of messages that would complete them. */
   readonly finish?: boolean;
-  /** Report inconclusive if something was not checked. */
-  readonly sure?: boolean;
+  /** The file to write for `asdrawn merge`. */
+  readonly saveResult?: string;
 }
 
 /** `asdrawn check`: checks a trace, writes the reports and returns the exit code. */
@@ -29,7 +29,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     const blocked = await outputProblem(...request);
     return blocked !== null && tell(io, [blocked.problem], loaded.sources);
   };
-  const reports = reportFiles(options);
+  const reports = [...reportFiles(options), options.saveResult];
   // Checked before the user's command runs, which may take long.
   if (await isBlocked(reports, loaded.sources.keys())) return EXIT_AUTHOR_ERROR;
   const taken = [...loaded.sources.keys(), ...reports.flatMap((file) => file ?? [])];
@@ -46,14 +46,15 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     if (tell(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
       return EXIT_AUTHOR_ERROR;
     const { verdicts } = settleVerdicts(io, loaded, checked.verdicts, diagnostics);
+    // The sample is only used to suggest bindings for arrows that never matched.
+    const needsSample = verdicts.some((verdict) => neverSeen(verdict).length > 0);
     const example = async (): Promise<Trace> => (await opened.sample()).value;
-    const [trace = 'FILE'] = [options.saveTrace ?? options.trace ?? []].flat();
-    const code = await conclude(
-      io,
-      loaded,
-      { verdicts, sources, example, errors: opened.errors },
-      { ...options, trace },
-    );
+    const errors = [...opened.errors];
+    if (options.saveResult !== undefined) {
+      const { saveCheckResult } = await import('./live/save-result.ts');
+      errors.push(...(await saveCheckResult(io, options.saveResult, loaded, { ...checked, errors })));
+    }
+    const code = await conclude(io, loaded, { verdicts, sources, errors, ...(needsSample && { example }) }, options);
     for (const hint of limitHints(verdicts)) io.err(hint);
     return hasSpecErrors ? EXIT_AUTHOR_ERROR : code;
   });

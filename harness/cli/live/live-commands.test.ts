@@ -1,0 +1,237 @@
+import { afterAll, describe, expect, test } from '@jest/globals';
+import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import type { Span } from '../../spans/index.ts';
+import { captureIo } from '../../testing/index.ts';
+import { recordedSpans, recordingPath, toOtlpJson } from '../../testing/otlp.ts';
+import type { RunVerdict } from '../../verdict/index.ts';
+import { runProgram } from '../program.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'asdrawn-test-'));
+const path = (name: string) => join(folder, name);
+const children: ChildProcess[] = [];
+afterAll(() => {
+  for (const child of children) child.kill('SIGKILL');
+  rmSync(folder, { recursive: true });
+});
+
+function write(name: string, text: string): string {
+  mkdirSync(dirname(path(name)), { recursive: true });
+  writeFileSync(path(name), text);
+  return path(name);
+}
+
+async function run(...args: string[]) {
+  const io = captureIo();
+  return { code: await runProgram(io, args, '0'), out: io.printed(), err: io.complained() };
+}
+
+async function startListener(...args: string[]) {
+  const child = spawn(
+    process.execPath,
+    [
+      '--import',
+      import.meta.resolve('tsx'),
+      join(import.meta.dirname, '../main.ts'),
+      'listen',
+      '--listen',
+      '0',
+      ...args,
+    ],
+    { cwd: folder },
+  );
+  children.push(child);
+  const closed = once(child, 'close');
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (chunk: Buffer) => child.emit('output', (output += chunk.toString())));
+  const printed = async (pattern: RegExp) => {
+    while (!pattern.test(output) && child.exitCode === null) await Promise.race([once(child, 'output'), closed]);
+    expect(output).toMatch(pattern);
+    return pattern.exec(output)![1]!;
+  };
+  const url = await printed(/listening for OTLP on (\S+)\n/);
+  return {
+    printed,
+    get: async (page: string) => (await fetch(url + page)).text(),
+    send: async (spans: readonly Span[]) =>
+      (
+        await fetch(`${url}/v1/traces`, {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: toOtlpJson(spans),
+        })
+      ).status,
+    stop: async () => {
+      child.kill('SIGTERM');
+      await closed;
+      return { code: child.exitCode, output };
+    },
+  };
+}
+
+const spec = recordingPath('quotes/technical.mmd');
+const good = recordedSpans('quotes/good');
+const shardOf = (spans: readonly Span[], shard: number, of: number) =>
+  spans.filter(({ traceId }) => parseInt(traceId.slice(-4), 16) % of === shard);
+
+function countsOf({ code, out }: { code: number; out: string }) {
+  const { outcome, counts, coverage, instances, arrows } = (JSON.parse(out) as RunVerdict).specs[0]!;
+  return {
+    code,
+    outcome,
+    counts,
+    coverage,
+    instances: instances.map((one) => JSON.stringify([one.key, one.outcome])).sort(),
+    arrows: arrows.map((arrow) => [arrow.status, arrow.events, arrow.instances, arrow.violations]),
+  };
+}
+
+describe('listen', () => {
+  test('three processes fed by trace ID, then merged, give the counts and exit code of one check', async () => {
+    const spans = [
+      ...good,
+      ...recordedSpans('quotes/bug-early-publish'),
+      ...recordedSpans('quotes/bug-no-cache-write'),
+    ];
+    await Promise.all(
+      [0, 1, 2].map(async (shard) => {
+        const listener = await startListener(
+          spec,
+          '--quiet-period',
+          '10ms',
+          '--save-result',
+          `listeners/${shard}.json`,
+          '--junit',
+          `${shard}.xml`,
+        );
+        expect(await listener.send(shardOf(spans, shard, 3))).toBe(200);
+        await listener.printed(/violates {2}technical.mmd {2}trace=(\w{32})/);
+        expect(await listener.get('/metrics')).toMatch(/^asdrawn_instances_total\{.*"violates"\} [1-9]/m);
+        expect(JSON.parse(await listener.get('/report.json')).outcome).toBe('violates');
+        expect(await listener.get('/report')).toMatch(/^<!doctype html>/);
+        expect(await listener.get('/healthz')).toBe('ok\n');
+        expect((await run('merge', write(`current-${shard}.json`, await listener.get('/result.json')))).code).toBe(1);
+        expect((await listener.stop()).code).toBe(1);
+        expect(readFileSync(path(`${shard}.xml`), 'utf8')).toContain('<failure');
+      }),
+    );
+    const merged = countsOf(await run('merge', path('listeners'), '--json'));
+    expect(merged).toMatchObject({ code: 1, instances: { length: 36 } });
+    expect(merged).toEqual(
+      countsOf(await run('check', spec, '--trace', write('all.json', toOtlpJson(spans)), '--json')),
+    );
+  });
+
+  test('under overload, every acknowledged span is checked or dropped, and the run does not pass', async () => {
+    const listener = await startListener(
+      spec,
+      '--quiet-period',
+      '500ms',
+      '--max-spans',
+      '60',
+      '--save-result',
+      'overload.json',
+    );
+    const batches = Array.from({ length: 20 }, (_, batch) => good.filter((_span, at) => at % 20 === batch));
+    const statuses = await Promise.all(batches.map(listener.send));
+    expect(new Set(statuses)).toEqual(new Set([200, 503]));
+    const { code, output } = await listener.stop();
+    const [accepted, checked, dropped] = /(\d+) accepted, (\d+) checked, (\d+) dropped/
+      .exec(output)!
+      .slice(1)
+      .map(Number);
+    const acknowledged = batches.filter((_, at) => statuses[at] === 200).flat().length;
+    expect([code, accepted, checked! + dropped!]).toEqual([3, acknowledged, acknowledged]);
+    expect(await run('merge', path('overload.json'))).toMatchObject({
+      code: 3,
+      out: expect.stringContaining('not sent again'),
+    });
+  });
+
+  test('applies the alternatives of a config to each trace', async () => {
+    const text = readFileSync(spec, 'utf8');
+    write('alternatives/once.mmd', text);
+    write('alternatives/never.mmd', text.replace(/.*Mailer.*\n/g, ''));
+    const config = write('alternatives/config.yaml', 'specs: ["*.mmd"]\nalternatives:\n  - [once.mmd, never.mmd]\n');
+    const listener = await startListener('--config', config, '--quiet-period', '0');
+    await listener.send([...good, ...recordedSpans('quotes/bug-no-email')]);
+    expect(await listener.stop()).toMatchObject({ code: 0, output: expect.not.stringMatching(/violates|pending/) });
+  });
+
+  test('refuses to start off loopback without a token and TLS', async () => {
+    expect(await run('listen', spec, '--listen', '0.0.0.0:0')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('CLI410'),
+    });
+  });
+});
+
+describe('merge', () => {
+  const CHOICE = 'sequenceDiagram\nalt\nA-)B: left\nelse\nA-)B: right\nend\n';
+
+  /** Checks a native trace of these labels, in a folder of its own. */
+  async function shard(name: string, diagram: string, labels: string[], attributes = {}) {
+    const events = labels.map((label, seq) =>
+      JSON.stringify({ seq, from: 'A', to: 'B', kind: 'async', label, traceId: name + label, attributes }),
+    );
+    const trace = write(`${name}/trace.ndjson`, ['{"kind":"begin"}', ...events].join('\n'));
+    await run('check', write(`${name}/flow.mmd`, diagram), '--trace', trace, '--save-result', path(`${name}.json`));
+    return path(`${name}.json`);
+  }
+
+  test('decides coverage and vacuity after merging', async () => {
+    const [none, left, right] = [
+      await shard('none', CHOICE, ['other']),
+      await shard('left', CHOICE, ['left']),
+      await shard('right', CHOICE, ['right']),
+    ];
+    expect((await run('merge', none)).code).toBe(4);
+    expect((await run('merge', none, left, '--min-coverage', '100')).code).toBe(1);
+    expect((await run('merge', none, left, right, '--min-coverage', '100', '--html', path('merged.html'))).code).toBe(
+      0,
+    );
+  });
+
+  test('flags a key that spans traces, and does not report a split instance as a violation', async () => {
+    const flow = 'sequenceDiagram\nA-)B: PUT /carts/{id}\nA-)B: DELETE /carts/{id}\n';
+    const complete = await shard('k1', flow, ['PUT /carts/1', 'DELETE /carts/1']);
+    const other = await shard('k2', flow, ['PUT /carts/2', 'DELETE /carts/2']);
+    const [start, end] = [await shard('k3', flow, ['PUT /carts/3']), await shard('k4', flow, ['DELETE /carts/3'])];
+    expect(await run('merge', complete, other)).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('(id) spans traces'),
+    });
+    expect((await run('merge', complete, other, '--sure')).code).toBe(3);
+    expect((await run('merge', complete, start)).code).toBe(1);
+    expect((await run('merge', complete, start, end)).code).toBe(3);
+  });
+
+  test('refuses other files, other versions, damage, repeats and different specs', async () => {
+    const first = await shard('first', CHOICE, ['left']);
+    const text = readFileSync(first, 'utf8');
+    const cases = [
+      ['CLI420', write('verdict.json', (await run('merge', first, '--json')).out)],
+      ['CLI421', write('newer.json', text.replace('"v":1', '"v":2'))],
+      ['CLI422', write('cut.json', text.slice(0, -9))],
+      ['CLI422', write('edited.json', text.replace('conforms', 'violates'))],
+      ['CLI423', write('copy.json', text)],
+      ['CLI424', await shard('changed', CHOICE.replace('right', 'wrong'), ['left'])],
+    ] as const;
+    for (const [code, file] of cases)
+      expect(await run('merge', first, file)).toMatchObject({ code: 2, err: expect.stringContaining(code) });
+  });
+
+  test('does not accept an old result from a shard that failed', async () => {
+    expect((await run('merge', await shard('stale', CHOICE, ['left']))).code).toBe(0);
+    expect((await run('merge', await shard('stale', CHOICE, []))).code).toBe(2);
+  });
+
+  test('result files hold no secrets from the trace', async () => {
+    const file = await shard('secret', CHOICE, ['left', 'GET /?token=q8Zr7Lm2Xc9Vb4'], { password: 'hunter2' });
+    expect(readFileSync(file, 'utf8')).not.toMatch(/hunter2|q8Zr7Lm2Xc9Vb4/);
+  });
+});
