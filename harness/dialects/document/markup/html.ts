@@ -14,12 +14,12 @@ export function readHtmlPage(source: readonly string[]): Page {
   return { kind: 'page', blocks: elementsIn(lines), captions, lines };
 }
 
-/** The start of a diagram's text, and the pattern that ends it. A tag right after a backtick is inline code. */
+/** The start of a diagram's text, and the pattern that ends it. A tag right after a backtick is inline code, and one after a brace is a Hugo shortcode. */
 const COMPONENT_PROPERTY =
-  /(?<!`)<(mermaid|plantuml)\w*\s[^<>]{0,500}?\b(?:chart|graph|value|code|definition|diagram|source|text)=\{?\s*(?:String\.raw)?([`"'])/iy;
-const COMPONENT = /(?<!`)<((mermaid|plantuml)\w{0,20})(?:\s[^<>]{0,500})?(?<!\/)>(\s*\{\s*`)?/iy;
+  /(?<![`{])<(mermaid|plantuml)\w*\s[^<>]{0,500}?\b(?:chart|graph|value|code|definition|diagram|source|text)=\{?\s*(?:String\.raw)?([`"'])/iy;
+const COMPONENT = /(?<![`{])<((mermaid|plantuml)\w{0,20})(?:\s[^<>]{0,500})?(?<!\/)>(\s*\{\s*`)?/iy;
 const ELEMENT =
-  /(?<!`)<(\w+)\s[^<>]{0,500}?\b(?:class(?:Name)?|lang)=(?:["'](?:[^"'<>]{0,200}\s)?)?(?:lang(?:uage)?-)?(mermaid|plantuml)(?![\w-])[^<>]{0,500}(?<!\/)>(?:\s*<(code|pre)\b[^<>]*>)?(\s*\{\s*`)?/iy;
+  /(?<![`{])<(\w+)\s[^<>]{0,500}?\b(?:class(?:Name)?|lang)=(?:["'](?:[^"'<>]{0,200}\s)?)?(?:lang(?:uage)?-)?(mermaid|plantuml)(?![\w-])[^<>]{0,500}(?<!\/)>(?:\s*<(code|pre)\b[^<>]*>)?(\s*\{\s*`)?/iy;
 
 interface Opening {
   readonly language: string;
