@@ -3,7 +3,8 @@ import type { ContractMessage, Matcher } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { contentOf } from './content.ts';
 import { compileSelector, testOf, type CompiledSelector } from './selectors.ts';
-import { LEADING_STATUS, namesStatusCode, readStatus, asksStatusAlone, isOtherStatus, type Reading } from './status.ts';
+import { LEADING_STATUS, namesStatusCode, readStatus } from './status.ts';
+import { asksStatusAlone, isOtherStatus, type Reading } from './statusless-replies.ts';
 import type { Values } from './value-sets.ts';
 
 export interface CompiledVia {

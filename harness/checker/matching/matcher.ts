@@ -15,46 +15,21 @@ import {
   type CompiledVia,
 } from './compiled-message.ts';
 import { attributeOf } from './content.ts';
-import { OpenCalls, type CallMatch, type ClosedCall, type OpenCall } from './open-calls.ts';
+import type { Label, ScopedEvent } from './match-result.ts';
+import { OpenCalls, type CallMatch, type ClosedCall } from './open-calls.ts';
 import { perContract } from './per-contract.ts';
 import { answerAmong, answeredCalls, boundAnswers, isOverAtOnce } from './reply-limits.ts';
-import type { RuleLabel } from './rule-match.ts';
 import { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, type Test } from './selectors.ts';
-import { readStatus, statusFits, asksStatusAlone, withoutSilent, type Reading } from './status.ts';
+import { readStatus, statusFits } from './status.ts';
+import { asksStatusAlone, withoutSilent, type Reading } from './statusless-replies.ts';
 import { NO_VALUES, ValueSets, type Values } from './value-sets.ts';
 
 export { callsAnswered, isAsReply } from './compiled-message.ts';
 export { contentOf } from './content.ts';
+export * from './match-result.ts';
 export { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, type Test } from './selectors.ts';
 export { statusFits, statusOf } from './status.ts';
 export type { Values } from './value-sets.ts';
-
-/** The result of matching one event, before order is considered. */
-export interface Label {
-  /** The messages that the event matches. The monitor chooses among them. Equal lists are the same object. */
-  readonly messages: readonly number[];
-  /** Messages that match except for the status, or that were received although they must be lost. */
-  readonly wrongStatus: readonly number[];
-  readonly values: Values;
-  /** The binding rules that apply to the event (see `Rules`). */
-  readonly rules?: RuleLabel;
-  /** For a reply without `replyTo`, the event indexes of its possible calls. */
-  readonly answers?: readonly number[];
-  /** The event index of the enclosing call, or of the call named by `replyTo`, if known. */
-  readonly call?: number;
-  /** The enclosing call had already been replied to. */
-  readonly isLate?: true;
-}
-
-/** An event that may be marked as part of a request that the diagram does not describe. */
-export interface ScopedEvent extends TraceEvent {
-  readonly isOutOfScope?: boolean;
-}
-
-export interface LabelledEvent extends Label {
-  readonly index: number;
-  readonly sourced: SourcedEvent;
-}
 
 export interface LabellerOptions {
   /** The trace records parents. Otherwise causes are inferred from open calls with equal values. */
@@ -162,8 +137,6 @@ export class Labeller {
   readonly #answerable: ReadonlySet<number>;
   readonly #boundAnswers: ReadonlyMap<number, number>;
   readonly #oneWay: ReadonlySet<number>;
-  /** Open calls without a reply arrow that caused an event to be left unmatched. */
-  readonly #awaited = new Set<OpenCall>();
   #labelled = 0;
   #closed: ClosedCall | null = null;
   /** The current event's enclosing or replied-to call, as set by the latest test. */
@@ -211,14 +184,6 @@ export class Labeller {
     return this.#closed;
   }
 
-  /**
-   * Whether an event was assumed to be nested in a call that has no reply arrow and no reply yet. If the trace ends
-   * here, the assumption was wrong.
-   */
-  get hasWaitedInVain(): boolean {
-    return this.#awaited.size > 0;
-  }
-
   /** The possible calls of a reply without `replyTo`: the latest open one, or several if instances overlap. */
   #answeredBy({ kind, replyTo }: TraceEvent, { messages, wrongStatus }: Label): readonly number[] | null {
     if (kind !== 'reply' || replyTo !== undefined || this.#closed === null) return null;
@@ -237,11 +202,6 @@ export class Labeller {
       const isAsDrawn = statusFits(message.match, event) && receiptFits(message, event);
       return [{ message, captures, isAsDrawn, sign: signOf(compiled, event) }];
     });
-  }
-
-  /** Whether the event replies to a missing or evicted call. */
-  isOfUnknownCall({ kind, replyTo }: TraceEvent): boolean {
-    return kind === 'reply' && replyTo !== undefined && this.#remembered.get(replyTo) === undefined;
   }
 
   /**
@@ -462,7 +422,6 @@ export class Labeller {
     if (!this.#options.hasParents) {
       const call = this.#openCalls.inferEnclosingCall(this.#fold(event.from), own, message);
       if (call === null) return null;
-      if (this.#isOneWay(call.label)) this.#awaited.add(call);
       return { label: call.label, number: null, isAnswered: false };
     }
     const sender = this.#fold(event.from);
@@ -531,7 +490,6 @@ export class Labeller {
         // Key values identify the call even if the reply has no arrow.
         values: label === NO_MATCH && event.replyTo === undefined ? this.#ownValues(event) : label.values,
       });
-    if (this.#closed !== null) this.#awaited.delete(this.#closed.call);
   }
 
   #isOneWay({ messages }: CallMatch): boolean {
@@ -561,14 +519,3 @@ const isOneOf = (calls: readonly number[], { messages }: CallMatch): boolean =>
   calls.some((message) => messages.includes(message));
 
 const hopKey = (from: string, to: string, link: string): string => `${from}>${to}#${link}`;
-
-/** The messages that may consume an event. Those with a wrong status count only if nothing else matches. */
-export const candidatesOfEvent = ({ messages, wrongStatus }: Label): readonly number[] =>
-  messages.length > 0 ? messages : wrongStatus;
-
-/** Every message that an alignment may use for an event, including those with a wrong status or a false guard. */
-export const readingsOfEvent = ({ messages, wrongStatus, rules }: Label): readonly number[] => [
-  ...messages,
-  ...wrongStatus,
-  ...(rules?.denied ?? []),
-];

@@ -24,8 +24,7 @@ export function assemble(findings: Findings): SpecVerdict {
   const bounded = reason !== null && worst !== 'violates';
   const outcome = bounded ? 'inconclusive' : isVacuous ? 'vacuous' : worst;
   const isWhole = findings.isWhole === true;
-  const named = tally?.hasAllNames === false ? [] : trace.events;
-  const unseen = unknownNameWarnings(contract, named, { isVacuous, isWhole, count: events });
+  const unseen = unknownNameWarnings(contract, trace.events, { isVacuous, isWhole, count: events });
   const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
   const notes = uncheckedIn(findings);
   const { counted = [] } = findings;

@@ -41,8 +41,6 @@ export interface Tally {
   /** The numbers of all events and of matched events. */
   readonly events: number;
   readonly inside: number;
-  /** The examples include every name that the binding refers to and the trace contains. */
-  readonly hasAllNames?: boolean;
   /** The sum of `statuslessReplyCount` over all partitions. */
   readonly statusless?: number;
   /** How many events an example stands for. */

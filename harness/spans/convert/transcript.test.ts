@@ -1,12 +1,30 @@
 import { join } from 'node:path';
-import { expect } from '@jest/globals';
-import { check } from '../../checker/index.ts';
-import { compileContract, readBinding } from '../../contract/index.ts';
+import { Readable } from 'node:stream';
+import { afterEach, expect } from '@jest/globals';
+import { check, checkStream } from '../../checker/index.ts';
+import { compileContract, readBinding, type Contract } from '../../contract/index.ts';
 import { readDocument } from '../../dialects/index.ts';
 import { datadriven, type Stanza } from '../../testing/index.ts';
+import { sourceOfTrace, type Trace } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { createResource, type Span, type SpanKind } from '../span.ts';
 import { spansToEvents } from './index.ts';
+
+const checked: [Contract, Trace, SpecVerdict][] = [];
+
+// Every stanza must give the same result when its traces are streamed one at a time.
+afterEach(async () => {
+  for (const [contract, trace, verdict] of checked.splice(0)) {
+    const ids = [...new Set(trace.events.map(({ event }) => event.traceId))];
+    const read = () => Readable.from(ids.map((id) => trace.events.filter(({ event }) => event.traceId === id)));
+    const { verdicts } = await checkStream(
+      [contract],
+      { ...sourceOfTrace(trace, 'spans'), read, isBatchedByTrace: true },
+      { batchEvents: 1 },
+    );
+    expect(verdicts.map((one) => print(one).split('\n').sort())).toEqual([print(verdict).split('\n').sort()]);
+  }
+});
 
 /**
  * `draw` holds a Mermaid diagram and `bind` its binding. `events` converts spans, and `check OUTCOME` checks them.
@@ -33,7 +51,9 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     const contract = compileContract(parsed, bindings.value);
     expect([...bindings.diagnostics, ...contract.diagnostics]).toEqual([]);
     const losses = args.has('lossy') ? ['1 span was rejected'] : [];
-    const verdict = check(contract.value, { events, begun: true, ended: true, losses });
+    const trace = { events, begun: true, ended: true, losses };
+    const verdict = check(contract.value, trace);
+    checked.push([contract.value, trace, verdict]);
     if (!args.has(verdict.outcome)) throw new Error(`unexpected outcome: ${print(verdict)}`);
     return print(verdict);
   };

@@ -1,0 +1,42 @@
+/** Decides between the arrows that a reply without a status could match. */
+import { readStatusRule, type ContractMessage } from '../../contract/index.ts';
+import { canAgree } from './status.ts';
+
+/** One interpretation of a reply that has no status. */
+export interface Reading {
+  /**
+   * `text`: the label is the arrow's text. `silence`: it matches only because the status is missing, and the label
+   * suggests another.
+   */
+  readonly sign: 'text' | 'silence' | null;
+  /** The calls that it would reply to. Null for any call, or none. */
+  readonly calls: readonly number[] | null;
+}
+
+/**
+ * Drops matches that rest only on a missing status if the label matches another arrow. Otherwise a pushed `update`
+ * would count as a lost `200 OK`. Only replies to the same call are compared, because many logs use one label for all
+ * replies. A reply with `replyTo` always stays a reply to that call.
+ */
+export function withoutSilent<R extends Reading>(
+  readings: readonly R[],
+  { namesCall }: { readonly namesCall: boolean },
+): readonly R[] {
+  const byLabel = readings.filter(({ sign }) => sign === 'text');
+  if (byLabel.length === 0) return readings;
+  const hasLabelledRival = ({ calls: own }: Reading): boolean =>
+    byLabel.some(({ calls }) => (calls === null ? !namesCall : calls[0] === own?.[0]));
+  return readings.filter((reading) => reading.sign !== 'silence' || !hasLabelledRival(reading));
+}
+
+/** Whether the arrow requires nothing but a status. */
+export const asksStatusAlone = ({ kind, match }: ContractMessage): boolean =>
+  kind === 'reply' &&
+  match.status !== undefined &&
+  (match.label ?? match.words ?? match.template ?? match.when) === undefined;
+
+/** Whether the label fails to name the arrow's status. `ok` may stand for `201`. */
+export function isOtherStatus(label: string, { match: { status } }: ContractMessage): boolean {
+  const named = readStatusRule(label);
+  return status !== undefined && (named === undefined || !canAgree(named, status));
+}
