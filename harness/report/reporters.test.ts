@@ -839,6 +839,20 @@ describe('html', () => {
     expect(render('html', inputOf([GREEN]))).not.toContain('data-mark="bad"');
   });
 
+  test('an earlier message is marked only if it had not arrived at the time of the violation', () => {
+    const event = quoted(41, { time: 5 });
+    const violations = [{ ...VIOLATING.violations[0]!, event }];
+    const isMarked = (receivedTime: number): boolean => {
+      const timeline = [
+        { event: quoted(40, { time: 1, receivedTime }), arrow: 2, violating: false },
+        { event, arrow: 3, violating: true },
+      ];
+      const instances = [instance('p', { outcome: 'violates', violations, timeline })];
+      return render('html', inputOf([spec({ ...RED, instances })])).includes('still in flight');
+    };
+    expect([isMarked(9), isMarked(2)]).toEqual([true, false]);
+  });
+
   test('of many instances two hundred are listed, the failing ones first, and how many more there are', () => {
     const instances = [...Array.from({ length: 300 }, (_, index) => instance(`p${index}`)), VIOLATING];
     const page = render('html', inputOf([spec({ ...RED, instances })]));

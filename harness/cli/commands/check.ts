@@ -1,6 +1,8 @@
 import { Option, type Command } from 'commander';
 import type { CheckFlags } from '../gate/run-check.ts';
+import { addResultOption } from '../live/result-option.ts';
 import { examples, type CommandContext } from './definition.ts';
+import { addLimitOptions } from './limit-options.ts';
 import { append, once } from './option-values.ts';
 import { addReportOptions } from './report-options.ts';
 import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
@@ -26,6 +28,8 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
   addTraceOptions(command);
   addSpecOptions(command);
   addReportOptions(command);
+  addResultOption(command);
+  addLimitOptions(command);
   command
     .option('--partial', 'the trace may continue: report missing messages as incomplete, not as violations')
     .option('--finish', 'for incomplete instances, show the shortest sequence of messages that would complete them')

@@ -24,7 +24,9 @@ export function mergeConfig(
     return { value, diagnostics: [...unmatchedGlobs(), ...diagnostics] };
   };
   const hasLogs = flags.logs.length > 0;
-  const hasSource = hasLogs || (flags.trace ?? flags.endpoint ?? flags.command) !== undefined;
+  // --listen receives the spans of the configured command, but replaces a configured trace or endpoint.
+  const isListening = flags.listen !== undefined && loaded.config.command === undefined;
+  const hasSource = hasLogs || isListening || (flags.trace ?? flags.endpoint ?? flags.command) !== undefined;
   const options = {
     ...(hasSource ? {} : traceSource(loaded)),
     ...reportOptions(loaded),
@@ -82,7 +84,7 @@ function selectSpecs({ config, folder, locate, errorAt }: LoadedConfig, named: r
   };
 }
 
-function traceSource({ config: { trace, endpoint, command }, locate }: LoadedConfig): object {
+function traceSource({ config: { trace, endpoint, command }, locate }: LoadedConfig): Partial<CheckFlags> {
   if (trace !== undefined) return { trace: [trace].flat().map(locate) };
   if (endpoint !== undefined) return { endpoint };
   if (command === undefined) return {};

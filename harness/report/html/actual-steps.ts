@@ -62,10 +62,18 @@ const missingMoves = ({ violations }: InstanceVerdict, rows: readonly Excerpt[])
     return [{ kind, arrow, before: next?.event ?? null }];
   });
 
-function markOf({ violating }: Excerpt, move: Move | undefined, { violations: [first] }: InstanceVerdict): Mark | null {
+function markOf(
+  { violating, arrow, event }: Excerpt,
+  move: Move | undefined,
+  { violations: [first] }: InstanceVerdict,
+): Mark | null {
   // The event quoted by a "missing" violation only revealed the gap.
   const isAtFault = violating && first !== undefined && first.kind !== 'missing';
   if (move !== undefined) return { tone: isAtFault ? 'bad' : 'warn', text: EDIT_WORDS[move.kind] };
+  // Rows are in the order of sending, which hides that an earlier message had not arrived yet.
+  const faultTime = first?.kind === 'out-of-order' && arrow === first.mustFollow ? first.event?.time : undefined;
+  if (faultTime !== undefined && (event.time ?? Infinity) < faultTime && (event.receivedTime ?? -Infinity) > faultTime)
+    return { tone: 'warn', text: 'still in flight' };
   return isAtFault ? { tone: 'bad', text: VIOLATION_WORDS[first.kind] } : null;
 }
 

@@ -29,6 +29,8 @@ const SHOP = 'harness/spans/testdata/shop';
 const suite = executablePath === undefined ? describe.skip : describe;
 suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)', () => {
   let browser: Browser;
+  let tab: Page;
+  let loads = 0;
   let folder = '';
   let failing = '';
   const problems: string[] = [];
@@ -41,15 +43,20 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
   }
   const shopReport = (name: string) => report(name, `${SHOP}/technical.mmd`, '--trace', `${SHOP}/${name}.jsonl.gz`);
 
-  async function open(url: string, options: BrowserContextOptions = {}): Promise<Page> {
+  async function newPage(options: BrowserContextOptions = {}): Promise<Page> {
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
     page.setDefaultTimeout(15_000);
     page.on('console', (message) => problems.push(message.text()));
     page.on('pageerror', (error) => problems.push(error.message));
     page.on('request', (request) => {
-      if (request.url().split('#')[0] !== url.split('#')[0]) problems.push(request.url());
+      if (!request.isNavigationRequest() || !request.url().startsWith('file:')) problems.push(request.url());
     });
-    await page.goto(url);
+    return page;
+  }
+
+  /** Tests share one tab, which is much cheaper than one each. A new query string forces a full load. */
+  async function open(url: string, page = tab): Promise<Page> {
+    await page.goto(Object.assign(new URL(url), { search: String(++loads) }).href);
     return page;
   }
 
@@ -78,10 +85,10 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
     folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
     const { chromium } = await import('playwright-core');
     browser = await chromium.launch({ executablePath: executablePath!, args: OFFLINE });
+    tab = await newPage();
     failing = await shopReport('bug-reply-before-write');
   });
-  afterEach(async () => {
-    for (const context of browser.contexts()) await context.close();
+  afterEach(() => {
     expect(problems.splice(0)).toEqual([]);
   });
   afterAll(async () => {
@@ -92,7 +99,7 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
   test.each([true, false])(
     'shows the cause and the failing arrow without scrolling (scripts: %s)',
     async (javaScriptEnabled) => {
-      const page = await open(failing, { javaScriptEnabled });
+      const page = await open(failing, javaScriptEnabled ? tab : await newPage({ javaScriptEnabled }));
       expect(await page.locator('.causes a').innerText()).toMatch(
         /4 of 20 requests: "201 Created" sent before "UPDATE orders"/,
       );
@@ -128,8 +135,10 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
     const linked = await open(page.url());
     expect(await slot(linked, 'position').innerText()).toBe('3 of 20');
     expect(await linked.locator('#inspector').innerText()).toBe(details);
-    await page.goBack();
-    await page.locator('#inspector').waitFor({ state: 'hidden' });
+    await linked.keyboard.press('Escape');
+    await linked.locator('#inspector').waitFor({ state: 'hidden' });
+    await linked.goBack();
+    await linked.locator('#inspector').waitFor();
   });
 
   test('searches and filters instances', async () => {
@@ -160,7 +169,8 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
   });
 
   test('has no accessibility violations in the dark or the light theme', async () => {
-    const page = await open(`${failing}#arrow=9`, { colorScheme: 'dark' });
+    const page = await open(`${failing}#arrow=9`);
+    await page.emulateMedia({ colorScheme: 'dark' });
     await page.evaluate(`for (const section of document.querySelectorAll('details')) section.open = true`);
     for (const theme of ['dark', 'light']) {
       expect(await page.evaluate('getComputedStyle(document.body).colorScheme')).toBe(theme);

@@ -1,7 +1,7 @@
 import type { Diagram, Message, Place } from '../../diagram/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
-import { OUTCOMES, specHead, specNames } from '../summary.ts';
+import { instanceCounts, OUTCOMES, specHead, specNames } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 
 /** A verdict together with everything that the page derives from it. */
@@ -46,7 +46,8 @@ function messagesOf({ spec, arrows }: SpecVerdict, messages: readonly Message[])
 }
 
 /** One instance can violate an arrow several times, and counts once. */
-function countFailures({ arrows, instances }: SpecVerdict): readonly number[] {
+function countFailures(spec: SpecVerdict): readonly number[] {
+  const { arrows, instances } = spec;
   const counts = arrows.map(({ violations }) => violations);
   for (const { violations } of instances) {
     const seen = new Set<number>();
@@ -56,5 +57,7 @@ function countFailures({ arrows, instances }: SpecVerdict): readonly number[] {
       seen.add(arrow);
     }
   }
-  return counts;
+  // Repeats within unlisted instances are unknown, so the result is then an upper bound.
+  const { violates } = instanceCounts([spec]);
+  return spec.omitted === undefined ? counts : counts.map((count) => Math.min(count, violates));
 }

@@ -115,7 +115,6 @@ text { fill: var(--text); text-anchor: middle; }
 .operator { text-anchor: start; font-weight: 600; font-size: 11px; }
 .guard { text-anchor: start; fill: var(--muted); font-size: 11px; }
 .label, .guard, text.mark { paint-order: stroke; stroke: var(--soft, var(--card)); stroke-width: 4px; stroke-linejoin: round; }
-.self { text-anchor: start; }
 .note { fill: var(--note); stroke: var(--note-rule); }
 .arrow { --tone: var(--line); --status: var(--muted); outline: none; }
 .js .arrow { cursor: pointer; }

@@ -22,5 +22,6 @@ export function scrollWithin(pane: Element, target: Element | null): void {
   const inner = (target.querySelector('.shaft') ?? target).getBoundingClientRect();
   if (inner.top < outer.top + HEADS_HEIGHT || inner.bottom > outer.bottom - ROW_HEIGHT)
     pane.scrollTop += inner.top - outer.top - 0.75 * outer.height;
-  pane.scrollLeft += inner.left + inner.width / 2 - outer.left - outer.width / 2;
+  if (inner.left < outer.left || inner.right > outer.right)
+    pane.scrollLeft += inner.left + inner.width / 2 - outer.left - outer.width / 2;
 }

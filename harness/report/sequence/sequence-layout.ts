@@ -42,6 +42,8 @@ export interface Row {
   readonly from: number;
   readonly to: number;
   readonly isSelf: boolean;
+  /** The centre of the label. */
+  readonly labelX: number;
   readonly lines: readonly string[];
 }
 
@@ -86,6 +88,7 @@ const TIP_BELOW = 8;
 
 /** Labels may extend past the ends of their arrow, which keeps two diagrams narrow enough to sit side by side. */
 const LABEL_WIDTH = 290;
+const LABEL_OVERHANG = 24;
 const LABEL_LINES = 5;
 const HEAD_WIDTH = 90;
 const HEAD_PADDING = 6;
@@ -182,7 +185,7 @@ function columnPositions(heads: readonly Head[]): readonly number[] {
 const placeOf = (places: ReadonlyMap<string, number>, id: string | null): number | null =>
   id === null ? null : (places.get(id) ?? null);
 
-export const widest = (lines: readonly string[], fontSize = FONT): number =>
+const widest = (lines: readonly string[], fontSize = FONT): number =>
   Math.max(0, ...lines.map((line) => textWidth(line, fontSize)));
 
 function noteColumns(note: Note, places: ReadonlyMap<string, number>): readonly [number, number] {
@@ -253,11 +256,9 @@ function placeRows(
     const row = placeMessage(message, index, y, { places, xs, heads, diagram });
     rows.push(row);
     const label = widest(row.lines) / 2;
-    const middle = (row.from + row.to) / 2;
-    const selfRight = row.from + Math.max(SELF_WIDTH + 12, 2 * label + 12);
     reach(
-      row.isSelf ? row.from - 14 : Math.min(row.from - 14, row.to - 14, middle - label - 6),
-      row.isSelf ? selfRight : Math.max(row.from + 14, row.to + 14, middle + label + 6),
+      Math.min(row.from - 14, row.to - 14, row.labelX - label - 6),
+      Math.max(row.from + 14 + (row.isSelf ? SELF_WIDTH : 0), row.to + 14, row.labelX + label + 6),
     );
     y = row.bottom;
     const received = arriving.get(index) ?? [index];
@@ -350,7 +351,7 @@ function placeMessage(
   const created = to === null || diagram.participants[to]?.createdBy !== index ? NO_HEAD : (heads[to] ?? NO_HEAD);
   const y = Math.round(top + 5 + Math.max(Math.max(1, lines.length) * LINE, created.height / 2 - 4));
   const below = isSelf ? SELF_HEIGHT + 8 : Math.max(8, created.height / 2 + 6);
-  return {
+  const row = {
     index,
     message,
     top,
@@ -363,6 +364,11 @@ function placeMessage(
     isSelf,
     lines,
   };
+  // A label at the edge shifts inwards instead of widening the diagram.
+  const half = widest(lines) / 2;
+  const centre = isSelf ? row.from + 4 + half : (row.from + row.to) / 2;
+  const [left, right] = [Math.min(0, row.from) - LABEL_OVERHANG, Math.max(xs.at(-1) ?? 0, row.to) + LABEL_OVERHANG];
+  return { ...row, labelX: Math.max(left + half, Math.min(centre, right - half)) };
 }
 
 function finishFrame(frame: OpenFrame, xs: readonly number[], bottom: number): Frame {
@@ -455,11 +461,9 @@ function extent(
   };
   for (const { x, headWidth } of columns) reach(x - headWidth / 2, x + headWidth / 2);
   for (const { x, width } of [...frames, ...notes]) reach(x, x + width);
-  for (const { from, to, lines, isSelf } of rows) {
-    const label = widest(lines);
-    const middle = (from + to) / 2;
-    if (isSelf) reach(from, from + Math.max(label + 12, SELF_WIDTH + 12));
-    else reach(Math.min(from, to, middle - label / 2), Math.max(from, to, middle + label / 2));
+  for (const { from, to, lines, isSelf, labelX } of rows) {
+    reach(labelX - widest(lines) / 2, labelX + widest(lines) / 2);
+    reach(Math.min(from, to), Math.max(from, to) + (isSelf ? SELF_WIDTH : 0));
   }
   return { left, right };
 }

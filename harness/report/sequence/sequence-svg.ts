@@ -10,7 +10,6 @@ import {
   SELF_HEIGHT,
   SELF_WIDTH,
   TAB_HEIGHT,
-  widest,
   type Bar,
   type Column,
   type Frame,
@@ -198,13 +197,12 @@ interface RowBounds {
 }
 
 function drawRow(row: Row, style: RowStyle | undefined, { left, width, gutter, badgeOffset }: RowBounds): Markup {
-  const centre = row.isSelf ? row.from + widest(row.lines) / 2 : (row.from + row.to) / 2;
-  const place = { x: row.isSelf ? row.from + 8 : centre, y: row.y - 6 - (row.lines.length - 1) * LINE, line: LINE };
-  const arrow = html`${textLines(row.isSelf ? 'label self' : 'label', row.lines, place)}${drawLine(row)}`;
+  const place = { x: row.labelX, y: row.y - 6 - (row.lines.length - 1) * LINE, line: LINE };
+  const arrow = html`${textLines('label', row.lines, place)}${drawLine(row)}`;
   if (style === undefined) return html`<g class="arrow unseen">${arrow}</g>`;
   // The mark goes on the side that the label leaves free.
   const [side, markX] =
-    centre < left + (gutter + width) / 2 + 40 ? ['right', left + width - 34] : ['left', left + gutter + 18];
+    row.labelX < left + (gutter + width) / 2 + 40 ? ['right', left + width - 34] : ['left', left + gutter + 18];
   const y = row.y - 2;
   return html`<g
     ${style.attributes}
@@ -267,7 +265,7 @@ function drawHeadOf(head: Head, x: number, y: number, direction: number): Markup
     case 'arrow':
       return html`<path class="tip" d="M${x} ${y}L${back} ${y - 4}V${y + 4}Z" />`;
     case 'open':
-      return html`<path class="stick" d="M${back} ${y - 6}L${x} ${y}L${back} ${y + 6}" />`;
+      return html`<path class="stick" d="M${back} ${y - 4}L${x} ${y}L${back} ${y + 4}" />`;
     case 'cross': {
       const middle = x - direction * 8;
       return html`<path
