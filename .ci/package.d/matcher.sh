@@ -3,6 +3,8 @@
 set -eu
 echo '{"name":"tests","private":true}' >package.json
 npm install --loglevel=error --prefer-offline --no-audit --no-fund vitest@3.2.4 @types/jest@30.0.0
+# The package must be next to Vitest to import it. Its own dependencies stay in the folder above.
+cp -r ../node_modules/asdrawn node_modules
 sdk=$(cd "$root" && node -p "require.resolve('@opentelemetry/sdk-node')")
 ln -s "${sdk%/sdk-node/*}" node_modules/@opentelemetry
 

@@ -11,6 +11,8 @@ const options = {
   target: 'node20',
   outdir: 'dist/cjs',
   logLevel: 'warning',
+  // These have CommonJS builds of their own.
+  external: ['@grpc/grpc-js', 'fast-check', 'protobufjs', 'tsx'],
   minifyWhitespace: true,
   lineLimit: 200,
   // Jest supports import() only with a flag.

@@ -91,7 +91,15 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
 
   test('gets no config without events', async () => {
     expect(await run('init')).toMatchObject({ code: 0, out: expect.stringContaining('found 3 diagrams') });
-    expect(await run('init', '--quiet-period', '1ms', '--', process.execPath, '-e', '')).toMatchObject({
+    const span = {
+      traceId: 'a'.repeat(32),
+      spanId: 'b'.repeat(16),
+      name: 'tcp.connect',
+      startTimeUnixNano: '1',
+      endTimeUnixNano: '2',
+    };
+    writeFileSync('idle.json', JSON.stringify({ resourceSpans: [{ scopeSpans: [{ spans: [span] }] }] }));
+    expect(await run('init', '--trace', 'idle.json')).toMatchObject({
       code: 2,
       err: expect.stringContaining('CLI501'),
     });
