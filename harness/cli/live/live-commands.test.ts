@@ -156,7 +156,10 @@ describe('listen', () => {
     const text = readFileSync(spec, 'utf8');
     write('alternatives/once.mmd', text);
     write('alternatives/never.mmd', text.replace(/.*Mailer.*\n/g, ''));
-    const config = write('alternatives/config.yaml', 'specs: ["*.mmd"]\nalternatives:\n  - [once.mmd, never.mmd]\n');
+    const config = write(
+      'alternatives/config.yaml',
+      'version: 1\nspecs: ["*.mmd"]\nalternatives:\n  - [once.mmd, never.mmd]\n',
+    );
     const listener = await startListener('--config', config, '--quiet-period', '0');
     await listener.send([...good, ...recordedSpans('quotes/bug-no-email')]);
     expect(await listener.stop()).toMatchObject({ code: 0, output: expect.not.stringMatching(/violates|pending/) });
