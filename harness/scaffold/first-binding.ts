@@ -4,7 +4,15 @@ import type { Trace } from '../trace/index.ts';
 import { inferFromWords, stepLines } from './binding-text.ts';
 import { sampleOf, type Sample } from './sample.ts';
 import { inferFromStructure } from './structure/infer.ts';
-import { conformingShare, describeSample, isUnrelated, verify, type Inferred, type SampleCheck } from './verify.ts';
+import {
+  compileLines,
+  conformingShare,
+  describeSample,
+  isUnrelated,
+  verify,
+  type Inferred,
+  type SampleCheck,
+} from './verify.ts';
 import { comment, scalar } from './yaml-text.ts';
 
 export interface BindingTextOptions {
@@ -35,6 +43,8 @@ export interface BindingText {
   readonly unobservable?: readonly number[];
   /** Few labels share a word with their events, so the sample may show another flow of the same shape. */
   readonly isShapeOnly?: boolean;
+  /** Only failed requests violate the diagram. The text suggests an `entryStatus` line in a comment. */
+  readonly isHappyPath?: boolean;
   /** The result of checking the sample with this binding. Absent for a numbered list. */
   readonly sample?: SampleCheck;
 }
@@ -68,7 +78,20 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
   const best = infer(diagram, sample, options.searchWidth);
   const inferred = isUnrelated(best) ? commentedOut(diagram, best, sample) : best;
   const summary = summarize(inferred);
-  return { text: fileOf(notesOn(summary), inferred.lines), ...summary };
+  const isHappyPath = describesHappyPath(diagram, inferred, sample);
+  const scope = isHappyPath
+    ? [comment('Only failed requests violate the diagram. To exclude them, uncomment:'), comment(SUCCESS_ONLY)]
+    : [];
+  return { text: fileOf(notesOn(summary), [...scope, ...inferred.lines]), ...summary, isHappyPath };
+}
+
+const SUCCESS_ONLY = 'entryStatus: OK';
+
+/** Excluding failed requests could hide a bug, so it is only suggested. */
+function describesHappyPath(diagram: Diagram, { sample, lines }: Inferred, { trace }: Sample): boolean {
+  if (sample.outcome !== 'violates' || sample.conforming === 0) return false;
+  const scoped = compileLines(diagram, [SUCCESS_ONLY, ...lines]);
+  return scoped !== null && verify(scoped, trace).sample.outcome === 'conforms';
 }
 
 /** Structure decides where the sample has it. Words also find relayed messages and nested keys, so they win if they do better. */
@@ -101,7 +124,7 @@ function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): In
   };
 }
 
-type Summary = Required<Omit<BindingText, 'text'>>;
+type Summary = Required<Omit<BindingText, 'text' | 'isHappyPath'>>;
 
 function summarize({
   contract,

@@ -24,6 +24,9 @@ export function bindingSummary(name: string, binding: BindingText): string {
   ];
   return paragraph(`${name}: ${counts.join('; ')}`, [
     ...(sample === undefined ? [] : sampleLines(sample)),
+    ...(binding.isHappyPath === true
+      ? ['only failed requests violate it: to exclude them, uncomment "entryStatus" in the binding']
+      : []),
     ...listLines('mapped by order alone, please review', orderOnly),
     ...listLines('marked unobservable, so not checked', unobservable),
     ...(binding.isShapeOnly === true

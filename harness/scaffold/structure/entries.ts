@@ -1,11 +1,13 @@
 import { readPattern } from '../../contract/index.ts';
 import { MASK } from '../../secrets/index.ts';
+import { EXTERNAL_CALLER } from '../../trace/index.ts';
 import { printShape } from '../label-shapes.ts';
 import { escapeRegExp, exactPattern } from '../patterns.ts';
 import { isConditional, isDrawnAsCall, type Arrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import type { InstanceKey } from './instance-key.ts';
 import type { Choice, Mapping, MappingProblem } from './problem.ts';
+import { isHealthCheck } from './scoring.ts';
 
 /** The keys of an entry under `messages` that structure can infer. */
 export interface EntryDetails {
@@ -71,7 +73,10 @@ function whyUnobservable(problem: MappingProblem, { names, choices }: Mapping, a
   }
   if (template !== undefined) return undefined;
   if (problem.people.has(from) && !(names.has(from) && names.has(to))) return 'human action';
-  return problem.people.has(to) ? 'shown to a person' : undefined;
+  if (problem.people.has(to)) return 'shown to a person';
+  return opposite === undefined && names.get(to) === EXTERNAL_CALLER
+    ? 'sent to a caller that records no spans'
+    : undefined;
 }
 
 const ACKNOWLEDGEMENT = /^\s*$|\b(?:ack\w*|ok|accepted|(?:en)?queued|published|confirm\w*|stored|offset)\b/iu;
@@ -94,6 +99,7 @@ function alternativesTo(
   const callees = [...mapped].flatMap((node) => (node?.parent === choice.node ? [node.to] : []));
   return problem
     .rivalsOf(choice.node)
+    .filter((rival) => !isHealthCheck(rival.text))
     .filter((rival) =>
       callees.every((callee) => problem.nodes.some(({ parent, to }) => parent === rival && to === callee)),
     );

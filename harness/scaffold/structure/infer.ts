@@ -11,7 +11,7 @@ import { draftLines, isOpen, isOrderOnly, type Draft } from './binding-lines.ts'
 import { callTreeOf } from './call-tree.ts';
 import { entriesFor, type ArrowEntry } from './entries.ts';
 import { instanceKeys, sharedIdAttribute } from './instance-key.ts';
-import { MappingProblem, type Mapping } from './problem.ts';
+import { MappingProblem } from './problem.ts';
 import { undrawnCalls } from './scoring.ts';
 import { SEARCH_WIDTH, searchMappings } from './search.ts';
 
@@ -72,12 +72,12 @@ function verified(diagram: Diagram, problem: MappingProblem, draft: Draft, trace
     lines,
     open: linesOf(isOpen),
     orderOnly: linesOf(isOrderOnly),
-    isShapeOnly: isShapeOnly(problem, draft.mapping),
+    isShapeOnly: isShapeOnly(problem, draft),
   };
 }
 
-/** Two of three signs must show that the sample is this flow: the first label, the other labels, and few undrawn calls. */
-function isShapeOnly(problem: MappingProblem, mapping: Mapping): boolean {
+/** Two signs must show that the sample is this flow: the first label, the other labels, few undrawn calls, a large exact fit. */
+function isShapeOnly(problem: MappingProblem, { mapping, entries }: Draft): boolean {
   const labels = problem.arrows.flatMap((arrow, at) => {
     const choice = mapping.choices[at];
     return choice?.kind === 'message' ? [problem.labelSimilarity(arrow, choice.node)] : [];
@@ -87,6 +87,7 @@ function isShapeOnly(problem: MappingProblem, mapping: Mapping): boolean {
     similar[0],
     similar.filter(Boolean).length * 3 >= labels.length,
     undrawnCalls(problem, mapping) * 3 <= labels.length,
+    labels.length >= 5 && undrawnCalls(problem, mapping) === 0 && !entries.some(isOpen),
   ];
   return labels[0]?.isExact !== true && signs.filter(Boolean).length < 2;
 }

@@ -121,6 +121,15 @@ describe('fragments', () => {
     ).toMatchObject({ open: [4], unobservable: [], sample: { outcome: 'conforms' } });
   });
 
+  test('a happy path gets its scope as a suggestion, not as an entry', () => {
+    const { text, sample } = bind(
+      'User->>API: Apply\nAPI->>DB: Note\nAPI-->>User: Welcome',
+      runs((n) => (n % 3 ? apply(201, 'a') : http('api POST /apply 409'))),
+    );
+    expect(text).toContain('\n# entryStatus: OK\n');
+    expect(sample).toMatchObject({ outcome: 'violates', conforming: 4 });
+  });
+
   test('parallel calls to services with unrelated names are identified by their children', () => {
     const { yaml } = bind(
       'User->>API: Search\npar\nAPI->>Ranker: Rank\nRanker->>Cache: Weights\nand\nAPI->>Finder: Match\nFinder->>DB: Scan\nend',
