@@ -100,7 +100,7 @@ async function select(paths: readonly string[], options: SpecOptions): Promise<S
   const prose = new Set(entries.filter((entry) => isProse(entry, entries, options)));
   const all = entries.filter((entry) => !prose.has(entry));
   const wanted = all.filter(({ value }) => options.diagram === undefined || value.name === options.diagram);
-  const diagnostics = [...found.diagnostics, ...all.flatMap(parseDiagnostics)];
+  const diagnostics = [...found.diagnostics, ...all.flatMap((entry) => excuseUnsupported(entry, entry.diagnostics))];
   if (wanted.length === 0 && all[0] !== undefined) {
     const hint = `choose one of: ${all.map(({ value }) => value.name).join(', ')}`;
     diagnostics.push(
@@ -111,13 +111,16 @@ async function select(paths: readonly string[], options: SpecOptions): Promise<S
   return { all, wanted, passedOver, diagnostics, texts: found.sources, sources, bindingFiles };
 }
 
-/**
- * PlantUML that needs a URL or an unsupported preprocessor feature is not broken. If it was only found in a folder and has no
- * binding, it is named as not checked, and does not fail the run.
- */
-function parseDiagnostics({ diagnostics, isNamed, bindings }: Entry): readonly Diagnostic[] {
-  const unsupported = diagnostics.find(({ code }) => code === 'PUM103' || code === 'PUM104');
-  if (unsupported === undefined || isNamed || bindings.file !== null) return diagnostics;
+/** PlantUML that needs a URL or the full preprocessor, and a reply that belongs to different calls on different paths. */
+const UNSUPPORTED: ReadonlySet<string> = new Set(['PUM103', 'PUM104', 'CON105']);
+
+/** A valid diagram that we cannot check does not fail the run if it is optional. It is named as not checked. */
+function excuseUnsupported(
+  { isOptional, isNamed, bindings }: Entry,
+  diagnostics: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  const unsupported = diagnostics.find(({ code }) => UNSUPPORTED.has(code));
+  if (unsupported === undefined || !isOptional || isNamed || bindings.file !== null) return diagnostics;
   return [{ ...unsupported, severity: 'warning', message: `this diagram was not checked: ${unsupported.message}` }];
 }
 
@@ -143,7 +146,7 @@ function compile(entry: Entry, all: readonly Entry[], options: SpecOptions): Rea
   if (broken.length > 0) return { value: null, diagnostics: broken };
   const compiled = compileContract(inlined.value, bindings.value, options);
   const diagnostics = [...inlined.diagnostics, ...compiled.diagnostics];
-  if (hasErrors(diagnostics)) return { value: null, diagnostics };
+  if (hasErrors(diagnostics)) return { value: null, diagnostics: excuseUnsupported(entry, diagnostics) };
   // A --binding that names no diagram applies to all of them, so it does not show that this one was meant to be checked.
   const { binding } = chooseBinding(value, bindings.value);
   const isBound = binding !== null && (options.binding === undefined || binding.content.diagram !== undefined);

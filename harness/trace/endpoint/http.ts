@@ -1,5 +1,8 @@
 // Uses node:http because fetch accepts a truncated gzip body without an error, and forwards custom headers to other origins.
-import type { IncomingMessage } from 'node:http';
+import { get as httpGet, type IncomingMessage } from 'node:http';
+import { get as httpsGet } from 'node:https';
+import { pipeline } from 'node:stream';
+import { createBrotliDecompress, createUnzip } from 'node:zlib';
 import { maskText } from '../../secrets/index.ts';
 import type { Finding } from '../findings.ts';
 import { badStatus, interrupted, notATrace, timedOut, tooBig, transportFailure } from './failures.ts';
@@ -89,10 +92,10 @@ export async function fetchPage(
 async function get(first: URL, extraHeaders: Target['headers'], signal: AbortSignal): Promise<IncomingMessage> {
   let url = first;
   for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
-    const client = url.protocol === 'https:' ? await import('node:https') : await import('node:http');
+    const send = url.protocol === 'https:' ? httpsGet : httpGet;
     const headers = { ...DEFAULT_HEADERS, ...(url.origin === first.origin ? extraHeaders : {}) };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      client.get(url, { headers: { connection: 'close', ...headers }, signal }, resolve).on('error', reject);
+      send(url, { headers: { connection: 'close', ...headers }, signal }, resolve).on('error', reject);
     });
     const { location } = response.headers;
     if (location === undefined || !REDIRECTS.has(response.statusCode)) return response;
@@ -108,12 +111,11 @@ function parseRetryAfter(header = ''): number | null {
   return Number.isNaN(ms) ? null : Math.max(0, ms);
 }
 
-async function decompressed(response: IncomingMessage): Promise<AsyncIterable<Buffer>> {
+function decompressed(response: IncomingMessage): AsyncIterable<Buffer> {
   const encoding = response.headers['content-encoding']?.toLowerCase() ?? '';
   if (!/^(?:(?:x-)?gzip|deflate|br)$/.test(encoding) || response.headers['content-length'] === '0') return response;
-  const [zlib, { pipeline }] = await Promise.all([import('node:zlib'), import('node:stream')]);
   // Errors of either stream surface when the result is iterated.
-  return pipeline(response, encoding === 'br' ? zlib.createBrotliDecompress() : zlib.createUnzip(), () => undefined);
+  return pipeline(response, encoding === 'br' ? createBrotliDecompress() : createUnzip(), () => undefined);
 }
 
 async function readBody(
@@ -128,7 +130,7 @@ async function readBody(
   const notUtf8 = notATrace(source, 'bytes that are not UTF-8');
   let bytes = 0;
   let hasStarted = false;
-  for await (const chunk of await decompressed(response)) {
+  for await (const chunk of decompressed(response)) {
     bytes += chunk.byteLength;
     if (bytes > bytesMax) return tooBig(bytesMax);
     const text = decode(chunk);
