@@ -30,7 +30,14 @@ export class Addresses {
     const byArrow = form === null ? null : this.#byArrow(form);
     if (byArrow !== null) return byArrow;
     const prefix = this.#where((index) => beginsAtWord(this.#labels[index] ?? '', folded));
-    return prefix.length > 0 ? { arrows: prefix, rank: 3 } : null;
+    return prefix.length > 0 ? { arrows: prefix, rank: 3 } : this.#byLine(address);
+  }
+
+  /** `line 15` selects one of several arrows that have the same participants and label. */
+  #byLine(address: string): Addressed | null {
+    const line = Number(/^line (\d+)$/i.exec(address.trim())?.[1]);
+    const arrows = this.#where((index) => this.#drawing.arrows[index]?.at.line === line);
+    return arrows.length > 0 ? { arrows, rank: 7 } : null;
   }
 
   #byArrow([, from = '', shaft = '', to = '', text]: RegExpExecArray): Addressed | null {
