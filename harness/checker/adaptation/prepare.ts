@@ -22,8 +22,8 @@ export interface Prepared extends Batch {
 /** Renames, scopes and orders events. They must include every event of each of their trace IDs. */
 export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[], statesMax?: number): Prepared {
   const batch: Batch = { plan, statesMax, warnings: new Warnings(), gaps: new Map() };
-  if (plan.spans !== null) return { ...batch, events: prepareSpans(batch, plan.spans, events) };
-  if (plan.shape === 'flow') return { ...batch, events };
+  if (plan.spans !== null) return { events: prepareSpans(batch, plan.spans, events), ...batch };
+  if (plan.shape === 'flow') return { events, ...batch };
   const traced = inheritTraceIds(events);
   return { ...batch, events: plan.shape === 'tree' ? scopeTraces(batch, traced) : traced };
 }

@@ -176,7 +176,7 @@ export class Labeller {
     this.#remember(event, label);
     this.#labelled++;
     const answers = this.#answeredBy(event, label);
-    return answers === null ? label : { ...label, answers };
+    return answers === null ? label : { answers, ...label };
   }
 
   /** The call that the latest event closed. */
@@ -229,7 +229,8 @@ export class Labeller {
   }
 
   #isDrawn(name: string, event: TraceEvent): boolean {
-    return this.#lifelinesOf(name, event).length > 0;
+    const folded = this.#fold(name);
+    return this.#selectors.some((selectors) => matchesAny(selectors, folded, event));
   }
 
   /** Whether the event belongs to a request in scope and satisfies `only`. */
@@ -296,7 +297,7 @@ export class Labeller {
     if (found === null && wrongStatus === null && (this.#options.hasParents || event.kind !== 'call')) return NO_MATCH;
     const label = { messages: this.#list(found), wrongStatus: this.#list(wrongStatus), values };
     if (within == null || within.number === null) return label;
-    return within.isAnswered ? { ...label, call: within.number, isLate: true } : { ...label, call: within.number };
+    return within.isAnswered ? { call: within.number, isLate: true, ...label } : { call: within.number, ...label };
   }
 
   #withoutSilent(possible: readonly CompiledMessage[], event: TraceEvent, own: Values): readonly CompiledMessage[] {

@@ -1,12 +1,15 @@
 import { childrenOf, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { loopsAround } from '../algebra/lifetimes.ts';
+import { perContract } from './per-contract.ts';
 
 /**
  * For each reply message, the most replies that its call may get. A reply in a loop that does not contain its call has
  * no limit and is left out.
  */
-export function boundAnswers(contract: Contract): ReadonlyMap<number, number> {
+export const boundAnswers = perContract(computeReplyLimits);
+
+function computeReplyLimits(contract: Contract): ReadonlyMap<number, number> {
   const loops = loopsAround(contract.term);
   const around = (message: number): readonly unknown[] => loops.get(message) ?? [];
   const answersOf = new Map<number, number[]>();

@@ -4,10 +4,21 @@ import { editDistance } from '../../diagnostics/index.ts';
 export const onOneLine = (text: string): string => text.replace(/<br\s*\/?>|\r?\n/giu, ' ');
 
 /** Names of participants are equal when they differ only in case, blanks, `-` and `_`: `API Server` = `api-server`. */
-export const foldName = (name: string): string =>
-  onOneLine(name.normalize('NFKC'))
-    .replace(/[\s_-]+/gu, '')
-    .toLowerCase();
+export function foldName(name: string): string {
+  let folded = foldedNames.get(name);
+  if (folded === undefined) {
+    folded = onOneLine(name.normalize('NFKC'))
+      .replace(/[\s_-]+/gu, '')
+      .toLowerCase();
+    if (foldedNames.size >= NAMES_CACHED_MAX) foldedNames.clear();
+    foldedNames.set(name, folded);
+  }
+  return folded;
+}
+
+/** A trace has few names and many events. */
+const foldedNames = new Map<string, string>();
+const NAMES_CACHED_MAX = 1_000;
 
 /** Labels are equal when they differ only in case and in how their words are spaced. */
 export const foldLabel = (label: string): string =>

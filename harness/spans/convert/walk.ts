@@ -47,7 +47,10 @@ function expand({ node, context: outer, producer }: Visit, trace: TraceEvents, p
   const context = gap === outer.gap ? outer : { ...outer, gap };
   const events = eventsOf(node, producer, context);
   trace.events.push(...events);
-  const caused = events.length === 0 ? context : { ...context, parent: events[0], gap: undefined };
+  const caused =
+    events.length === 0
+      ? context
+      : { clocks: context.clocks, traceId: context.traceId, parent: events[0], gap: undefined };
   if (isConsumer(node.role)) {
     if (trace.consumers.has(node) || node.senders.length * node.children.length > BATCH_COPIES_MAX) return;
     trace.consumers.add(node);
