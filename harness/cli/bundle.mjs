@@ -37,8 +37,10 @@ const precompiledSchema = {
 const lazyModules = {
   name: 'lazy-modules',
   setup(bundler) {
-    bundler.onResolve({ filter: /^(?:node:(?:https?|crypto|child_process|zlib)|re2js)$/ }, ({ path, namespace }) =>
-      namespace === 'lazy' ? { path, external: true } : { path, namespace: 'lazy' },
+    bundler.onResolve(
+      { filter: /^(?:node:(?:https?|crypto|child_process|zlib)|re2js)$/ },
+      ({ path, namespace, kind }) =>
+        namespace === 'lazy' || kind === 'dynamic-import' ? { path, external: true } : { path, namespace: 'lazy' },
     );
     bundler.onLoad({ filter: /./, namespace: 'lazy' }, async ({ path }) => {
       const names = Object.keys(await import(path)).filter((name) => name !== 'default');

@@ -61,15 +61,15 @@ const TRANSCRIPTS = join(import.meta.dirname, '../checker/testdata');
 export const transcriptFiles = (): string[] => readdirSync(TRANSCRIPTS).filter((file) => file.endsWith('.txt'));
 
 /** The `check` stanzas of a checker transcript, with default limits. */
-export function transcriptCases(file: string): TranscriptCase[] {
+export function transcriptCases(file: string, countMax: number): TranscriptCase[] {
   const text = readFileSync(join(TRANSCRIPTS, file), 'utf8');
   const contracts = new Map<string, Contract | null>();
-  let [diagram, binding] = ['', ''];
+  let [diagram, binding, count] = ['', '', 0];
   return [...text.matchAll(/^(draw|bind|check)\b(.*)\n([^]*?)^----$/gm)].flatMap(
     ({ 1: command, 2: flags = '', 3: input = '', index }) => {
       if (command === 'draw') [diagram, binding] = [flags.includes('art') ? input : `sequenceDiagram\n${input}`, ''];
       if (command === 'bind') binding = input;
-      if (command !== 'check') return [];
+      if (command !== 'check' || ++count > countMax) return [];
       const order = /order=(strict|lifeline|causal)/.exec(flags)?.[1] as Order | undefined;
       const options = { errata: !flags.includes('bare'), ...(order && { order }) };
       const key = JSON.stringify([diagram, binding, options]);

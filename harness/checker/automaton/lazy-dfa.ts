@@ -6,6 +6,12 @@ export type State = number;
 /** A letter: a set of contract messages that an event can be, and the end that it shows. */
 export type Letter = number;
 
+/** How often the messages of a letter may be nested in one call. `look` is equal for equal lists of messages. */
+export interface Nesting {
+  readonly most: number;
+  readonly look: number;
+}
+
 export const DEAD: State = -1;
 const UNKNOWN = -2;
 
@@ -34,9 +40,9 @@ export class Automaton {
   /** Letters by the list of messages (equal lists are one object, see `Label.messages`), then by end. */
   readonly #letters = new Map<readonly number[], Int32Array>();
   readonly #alphabet: { readonly messages: readonly number[]; readonly end: End }[] = [];
+  readonly #nestings: Nesting[] = [];
+  readonly #looks = new Map<string, number>();
   #width = 16;
-  /** Some letter could be taken for several messages. */
-  hasForks = false;
 
   constructor(machine: Machine, statesMax: number = STATES_MAX) {
     this.#machine = machine;
@@ -75,11 +81,6 @@ export class Automaton {
     return (this.#isOver[state] ??= this.#machine.deriver.alphabet(this.term(state)).size === 0);
   }
 
-  /** Is the letter a receipt whose send nothing shows? */
-  isUnsent(letter: Letter): boolean {
-    return this.#alphabet[letter]?.end === 'only-receive';
-  }
-
   /** The message for which the letter is taken in this state: the first that is possible. Only after `next` found a state. */
   taken(state: State, letter: Letter): number {
     return this.#takenRows[state]?.[letter] ?? UNKNOWN;
@@ -90,8 +91,13 @@ export class Automaton {
     return this.#forkRows[state]?.[letter] === 1;
   }
 
-  messagesOf(letter: Letter): readonly number[] {
-    return this.#alphabet[letter]?.messages ?? [];
+  nestingOf(letter: Letter): Nesting {
+    const known = this.#nestings[letter];
+    if (known !== undefined) return known;
+    const messages = this.#alphabet[letter]?.messages ?? [];
+    const look = this.#looks.get(messages.join()) ?? this.#looks.size;
+    this.#looks.set(messages.join(), look);
+    return (this.#nestings[letter] = { most: this.#machine.services.most(messages), look });
   }
 
   /** What remains of a term after the letter is taken for one of its messages. */
@@ -99,10 +105,6 @@ export class Automaton {
     const end = this.#alphabet[letter]?.end;
     if (end === undefined) throw new Error('a letter of another automaton was used');
     return stepTerm(this.#machine, term, message, { end, tag: 0 });
-  }
-
-  acceptsTerm(term: Term): boolean {
-    return this.#machine.deriver.accepts(term);
   }
 
   #compute(state: State, letter: Letter): State {
@@ -120,7 +122,6 @@ export class Automaton {
   }
 
   #noteFork(state: State, letter: Letter): void {
-    this.hasForks = true;
     const known = this.#forkRows[state];
     const row = known !== undefined && known.length > letter ? known : new Uint8Array(this.#width);
     if (known !== undefined && known !== row) row.set(known);

@@ -14,7 +14,7 @@ import { check, checkStream } from '../index.ts';
 import { projectionOf } from '../partition/projection.ts';
 
 const SEED = Number(process.env['STREAM_SEED'] ?? 20_261_225);
-const RUNS = Number(process.env['STREAM_CASES'] ?? caseCount(4, 60));
+const RUNS = Number(process.env['STREAM_CASES'] ?? caseCount(2, 60));
 
 const sourced = (events: readonly TraceEvent[]): SourcedEvent[] =>
   events.map((event, at) => ({ event, source: 'trace.ndjson', line: at + 1 }));
@@ -41,7 +41,8 @@ function renamed({ contract, trace }: TranscriptCase, copy: number, offset: numb
 }
 
 describe.each(transcriptFiles())('the traces of %s', (file) => {
-  const cases = transcriptCases(file);
+  // The cases that the oracles found are slow, so most of them are left to the deep run.
+  const cases = transcriptCases(file, file.startsWith('oracle-') ? caseCount(5, 1_000) : Infinity);
   const valid = cases.filter(({ trace }) =>
     readTraceText(ndjsonOf(trace), '').diagnostics.every(({ severity }) => severity !== 'error'),
   );

@@ -6,13 +6,15 @@ import { addTraceTables } from '../results/trace-tables.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder, TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
 import type { Dependencies } from './dependencies.ts';
-import { confirmedViolation, monitorPartition } from './monitor-partition.ts';
+import { confirmedViolation, createDfaChecker, type DfaResult } from './dfa-checker.ts';
 import { PARTITION_EVENTS_MAX, partitionLimitReason } from './options.ts';
 import type { PartitionChecker } from './partition-checker.ts';
 import { summarize, type Checked, type Variant, type VariantCache } from './variants.ts';
 
 /** Larger partitions go to the DFA first, because the full checker needs a few kilobytes per event. */
 const FULL_CHECK_EVENTS = 50_000;
+/** After this many variants, new ones go to the DFA first too. For fewer, building it does not pay. */
+const FULL_CHECK_VARIANTS = 50;
 
 /** One pass over the partitions of an index. It chooses how to check each, and accumulates the result. */
 export class Sweep {
@@ -26,6 +28,8 @@ export class Sweep {
   readonly #reuses = new Map<Variant, { all: number; unlisted: number }>();
   /** Alignment searches that exceeded their limit. */
   #abandoned = 0;
+  #newVariants = 0;
+  #dfaChecker: ReturnType<typeof createDfaChecker> | undefined;
 
   constructor(checker: PartitionChecker, signatures: Signatures, cache: VariantCache) {
     this.#checker = checker;
@@ -45,13 +49,17 @@ export class Sweep {
     }
     const signature = this.#signatures.variantOf(events, cache.signatures);
     const variant = cache.get(signature);
-    if (variant !== undefined && !this.#needsTimeline(variant) && !this.#hasUnawaitedSpan(events, variant)) {
+    if (
+      variant !== undefined &&
+      !(this.#needsTimeline && variant.instances.length > 0) &&
+      !this.#hasUnawaitedSpan(events, variant)
+    ) {
       this.#reuse(events, variant);
       return variant.dependencies;
     }
-    const checked = this.#check(events);
+    const checked = this.#checkNewVariant(events);
     if (variant === undefined && checked.dependencies.conforms && !this.#hasUnawaitedSpan(events, checked))
-      cache.set(signature, this.#variantOf(checked));
+      cache.set(signature, this.#variantOf(checked), events.length);
     return checked.dependencies;
   }
 
@@ -66,6 +74,15 @@ export class Sweep {
     return this.#builder.listedCount(outcome) + this.#checker.input.earlier.listedCount(outcome);
   }
 
+  #tryDfa(events: readonly number[]): DfaResult {
+    return (this.#dfaChecker ??= createDfaChecker(this.#checker))(events);
+  }
+
+  #checkNewVariant(events: readonly number[]): Checked {
+    const found = ++this.#newVariants > FULL_CHECK_VARIANTS && !this.#needsTimeline ? this.#tryDfa(events) : undefined;
+    return found?.isAccepted === true && found.isExact ? this.#addChecked(events, found.checked) : this.#check(events);
+  }
+
   #check(events: readonly number[]): Checked {
     const aligned = {
       failed: this.#listed('violates'),
@@ -73,9 +90,13 @@ export class Sweep {
       abandoned: this.#abandoned,
     };
     const checked = summarize(this.#checker, events, this.#checker.check(events, { aligned }));
-    for (const instance of checked.instances) this.#builder.addInstance(instance);
     if (Math.max(aligned.failed, aligned.incomplete) < ALIGNMENT_BOUNDS.instancesMax)
       this.#abandoned += checked.instances.filter(({ alignment }) => alignment?.kind === 'not-computed').length;
+    return this.#addChecked(events, checked);
+  }
+
+  #addChecked(events: readonly number[], checked: Checked): Checked {
+    for (const instance of checked.instances) this.#builder.addInstance(instance);
     this.#builder.addTables(checked.tables, 1);
     this.#addEvents(events, checked);
     return checked;
@@ -121,8 +142,8 @@ export class Sweep {
     this.#reuses.clear();
   }
 
-  #needsTimeline({ instances }: Variant): boolean {
-    return this.#checker.options.timelines === true && instances.length > 0 && this.#listed('conforms') < TIMELINES_MAX;
+  get #needsTimeline(): boolean {
+    return this.#checker.options.timelines === true && this.#listed('conforms') < TIMELINES_MAX;
   }
 
   /** For spans, this finding rests on timestamps, which a signature leaves out. */
@@ -140,27 +161,18 @@ export class Sweep {
   }
 
   #addLarge(events: readonly number[]): Dependencies {
-    const monitored = monitorPartition(this.#checker, events);
-    if (monitored.result !== null) {
-      this.#builder.add(monitored.result);
-      for (const event of monitored.unmatched) this.#isUnmatched[event] = 1;
-    } else if (events.length <= this.#eventsMax) return this.#check(events).dependencies;
-    else {
-      this.#builder.addReason(partitionLimitReason(this.#eventsMax));
-      for (const suspect of monitored.suspects) {
-        const violation =
-          suspect.events.length > this.#eventsMax ? undefined : confirmedViolation(this.#checker, suspect);
-        if (violation !== undefined) this.#builder.addInstance(violation);
-      }
+    const found = this.#tryDfa(events);
+    if (found.isAccepted) return this.#addChecked(events, found.checked).dependencies;
+    if (events.length <= this.#eventsMax) return this.#check(events).dependencies;
+    this.#builder.addReason(partitionLimitReason(this.#eventsMax));
+    for (const suspect of found.suspects) {
+      const violation =
+        suspect.events.length > this.#eventsMax ? undefined : confirmedViolation(this.#checker, suspect);
+      if (violation !== undefined) this.#builder.addInstance(violation);
     }
-    const conforms = monitored.result !== null;
-    const {
-      plan: { contract },
-      classes,
-    } = this.#checker.input;
-    const lacksKey = (event: number): boolean =>
-      classes.of(event).isMatchable && keySlotsOf(contract, classes.of(event)) === null;
-    const isUncorrelated = events.some(lacksKey) && (!conforms || monitored.isUncorrelated);
-    return { conforms, isUncorrelated, needsOrder: false, offered: [], lacking: [] };
+    const { plan, classes } = this.#checker.input;
+    const lacksKey = classes.all.map((one) => one.isMatchable && keySlotsOf(plan.contract, one) === null);
+    const isUncorrelated = events.some((event) => lacksKey[classes.of(event).number]);
+    return { conforms: false, isUncorrelated, needsOrder: false, offered: [], lacking: [] };
   }
 }

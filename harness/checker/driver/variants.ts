@@ -43,9 +43,9 @@ export class VariantCache {
     return this.#variants.get(signature);
   }
 
-  set(signature: number, variant: Variant): void {
+  set(signature: number, variant: Variant, events: number): void {
     this.#variants.set(signature, variant);
-    this.#events += variant.matched.length + 1;
+    this.#events += events;
   }
 
   clear(): void {

@@ -32,7 +32,7 @@ export class DfaRun {
   /** The possible attributions of events to messages, while there are several. */
   #paths: readonly Path<Counts>[] | null = null;
   #inFlight: OnTheirWay | null = null;
-  #nested: Map<string, number> | null = null;
+  #nested: Map<number, number> | null = null;
 
   /** Starts at the beginning of the diagram, or continues `prefix`. */
   constructor(machine: Machine, dfa: Automaton, prefix?: DfaRun) {
@@ -103,10 +103,11 @@ export class DfaRun {
     return false;
   }
 
-  #isNestedTooOften({ call, isReply, messages }: Step): boolean {
-    const most = call < 0 || isReply ? Infinity : this.#machine.services.most(messages);
+  #isNestedTooOften({ call, isReply, letter }: Step): boolean {
+    if (call < 0 || isReply) return false;
+    const { most, look } = this.#dfa.nestingOf(letter);
     if (most === Infinity) return false;
-    const key = `${call} ${messages.join()}`;
+    const key = look * 2 ** 31 + call;
     const count = (this.#nested?.get(key) ?? 0) + 1;
     (this.#nested ??= new Map()).set(key, count);
     return count > most;

@@ -41,7 +41,7 @@ export class Dispatcher {
   readonly reused = new Map<number, number>();
   readonly #machine: Machine;
   readonly #dfa: Automaton;
-  readonly #keys: Float64Array;
+  readonly #keys: readonly Key[];
   readonly #onAccept: (instance: Instance) => void;
   readonly #groups = new Map<Key, Group>();
   /** The runs that consumed each shared event. */
@@ -49,7 +49,7 @@ export class Dispatcher {
   #stepsLeft: number;
 
   /** `keys` has the key of each event, or -1 if it is unmatched. `onAccept` is called at the end of each conforming run. */
-  constructor(machine: Machine, dfa: Automaton, keys: Float64Array, onAccept: (instance: Instance) => void) {
+  constructor(machine: Machine, dfa: Automaton, keys: readonly Key[], onAccept: (instance: Instance) => void) {
     this.#machine = machine;
     this.#dfa = dfa;
     this.#keys = keys;

@@ -1,11 +1,14 @@
 import { NO_EVENT } from '../../trace/index.ts';
-import type { Values } from '../matching/matcher.ts';
+import type { EventClasses } from '../partition/event-classes.ts';
 import { ANCESTORS_MAX } from '../slicing/key-propagation.ts';
+import { TRACE_KEY } from '../slicing/slices.ts';
+import type { MatchedPartition } from './partition-matcher.ts';
 
-/** The values of a key with at most two parameters, packed as `RADIX * second + first`. Value 0 is unknown. */
+/** The values of a key with at most two parameters, packed as `RADIX * second + first`. Value 0 is unknown; key -1 is unmatched. */
 export type Key = number;
 
-const RADIX = 2 ** 26;
+export const KEY_VALUES_MAX = 2 ** 26;
+const RADIX = KEY_VALUES_MAX;
 const firstOf = (key: Key): Key => key % RADIX;
 const secondOf = (key: Key): Key => key - (key % RADIX);
 
@@ -19,56 +22,63 @@ export function partsOf(key: Key): readonly Key[] {
   return firstOf(key) === 0 || secondOf(key) === 0 ? [0] : [firstOf(key), secondOf(key), 0];
 }
 
-/** The links between the events of a partition, by position in the partition. */
-export interface Links {
-  readonly size: number;
-  readonly isMatched: (event: number) => boolean;
-  readonly kindOf: (event: number) => string;
-  readonly parentOf: (event: number) => number;
-  /** The call that a reply answers, or `NO_EVENT`. */
-  readonly callOf: (event: number) => number;
-}
-
 /** Finds the key of each event by the rules of `slicing/key-propagation.ts`, in a few bytes per event. */
 export class KeyResolver {
+  /** True once a call has taken values from its descendants. */
+  hasAdopted = false;
   readonly #names: readonly string[];
-  readonly #links: Links;
-  readonly #numbers = new Map<string, number>();
-  readonly #values = [''];
-  readonly #own: Float64Array;
+  readonly #classes: EventClasses;
+  readonly #matched: MatchedPartition;
+  readonly #own: Key[];
 
-  constructor(names: readonly string[], links: Links) {
-    this.#names = names;
-    this.#links = links;
-    this.#own = new Float64Array(links.size);
-  }
-
-  /** Records the values that a matched event carries. A call and its reply share them. */
-  add(event: number, values: Values): void {
-    const key = this.#names.reduceRight((packed, name) => RADIX * packed + this.#intern(values.get(name)), 0);
-    const call = this.#links.callOf(event);
-    this.#own[event] = key;
-    if (call === NO_EVENT || !this.#links.isMatched(call) || this.#links.kindOf(call) !== 'call') return;
-    this.#own[event] = complete(key, this.#own[call] ?? 0);
-    this.#own[call] = complete(this.#own[call] ?? 0, key);
+  /** Without `names`, the trace ID is the key. */
+  constructor(names: readonly string[] | null, classes: EventClasses, matched: MatchedPartition) {
+    this.#names = names ?? [TRACE_KEY];
+    this.#classes = classes;
+    this.#matched = matched;
+    this.#own = matched.kinds.map(({ messages, keySlots, eventClass }, at) => {
+      const event = matched.events[at] ?? 0;
+      if (messages.length === 0) return -1;
+      if (names === null) return classes.index.traceId.get(event);
+      return keySlots.reduceRight(
+        (key, slot) => RADIX * key + (slot < 0 ? 0 : classes.valueAt(event, eventClass, slot)),
+        0,
+      );
+    });
+    // A call and its reply share their values.
+    matched.answered.forEach((call, reply) => {
+      if (call === NO_EVENT || !this.#isMatched(reply) || !this.#isMatched(call) || this.#kindOf(call) !== 'call')
+        return;
+      const ofReply = this.#own[reply] ?? 0;
+      this.#own[reply] = complete(ofReply, this.#own[call] ?? 0);
+      this.#own[call] = complete(this.#own[call] ?? 0, ofReply);
+    });
   }
 
   /** The key of each event, or null if a call belongs to several instances through its children. */
-  resolve(): Float64Array | null {
-    const adopted = this.#adopt(this.#inherit(this.#own));
+  resolve(): readonly Key[] | null {
+    const inherited = this.#inherit(this.#own);
+    if (inherited.every((key) => key < 0 || this.#isFull(key))) return inherited;
+    const adopted = this.#adopt(inherited);
     return adopted === null ? null : this.#inherit(adopted);
   }
 
   valuesOf(key: Key): Record<string, string> {
-    const values = [this.#values[firstOf(key)], this.#values[secondOf(key) / RADIX]];
-    return Object.fromEntries(this.#names.flatMap((name, at) => (values[at] ? [[name, values[at]]] : [])));
+    const values = [firstOf(key), secondOf(key) / RADIX];
+    const entries = this.#names.map((name, at) => [name, this.#classes.index.values.decode(values[at] ?? 0)] as const);
+    return Object.fromEntries(entries.filter(([, value]) => value !== ''));
   }
 
-  #intern(value: string | undefined): number {
-    if (value === undefined) return 0;
-    let number = this.#numbers.get(value);
-    if (number === undefined) this.#numbers.set(value, (number = this.#values.push(value) - 1));
-    return number;
+  #isMatched(event: number): boolean {
+    return this.#own[event] !== -1;
+  }
+
+  #kindOf(event: number): string | undefined {
+    return this.#matched.kinds[event]?.eventClass.kind;
+  }
+
+  #parentOf(event: number): number {
+    return this.#matched.parents[event] ?? NO_EVENT;
   }
 
   #isFull(key: Key): boolean {
@@ -76,13 +86,15 @@ export class KeyResolver {
   }
 
   /** An event takes missing values from its call and its parent. One with a partial key takes them only from calls. */
-  #inherit(own: Float64Array): Float64Array {
-    const links = this.#links;
+  #inherit(own: readonly Key[]): readonly Key[] {
     const keys = own.slice();
     own.forEach((carried, event) => {
-      if (this.#isFull(carried) || !links.isMatched(event)) return;
-      for (const origin of [this.#nearest(links.callOf(event)), this.#nearest(links.parentOf(event))]) {
-        if (origin === NO_EVENT || (carried !== 0 && links.kindOf(origin) !== 'call')) continue;
+      if (this.#isFull(carried) || !this.#isMatched(event)) return;
+      for (const origin of [
+        this.#nearest(this.#matched.answered[event] ?? NO_EVENT),
+        this.#nearest(this.#parentOf(event)),
+      ]) {
+        if (origin === NO_EVENT || (carried !== 0 && this.#kindOf(origin) !== 'call')) continue;
         if (agree(keys[event] ?? 0, keys[origin] ?? 0)) keys[event] = complete(keys[event] ?? 0, keys[origin] ?? 0);
       }
     });
@@ -90,21 +102,21 @@ export class KeyResolver {
   }
 
   /** A call that still lacks values takes them from its descendants. */
-  #adopt(inherited: Float64Array): Float64Array | null {
-    const links = this.#links;
+  #adopt(inherited: readonly Key[]): readonly Key[] | null {
     const keys = this.#own.slice();
-    for (let event = 0; event < links.size; event++) {
+    for (let event = 0; event < keys.length; event++) {
       const carried = this.#own[event] ?? 0;
-      const isNotification = links.kindOf(event) !== 'call' && links.kindOf(event) !== 'reply';
-      let call = carried === 0 ? NO_EVENT : this.#nearest(links.parentOf(event));
-      for (let up = 0; call !== NO_EVENT && links.kindOf(call) === 'call' && up < ANCESTORS_MAX; up++) {
+      const isNotification = this.#kindOf(event) !== 'call' && this.#kindOf(event) !== 'reply';
+      let call = carried <= 0 ? NO_EVENT : this.#nearest(this.#parentOf(event));
+      for (let up = 0; call !== NO_EVENT && this.#kindOf(call) === 'call' && up < ANCESTORS_MAX; up++) {
         const known = inherited[call] ?? 0;
         if (this.#isFull(known) && agree(known, carried)) break;
         if (agree(known, carried) && !(isNotification && known !== 0)) {
           if (!agree(keys[call] ?? 0, carried)) return null;
+          this.hasAdopted = true;
           keys[call] = complete(complete(keys[call] ?? 0, known), carried);
         }
-        call = this.#nearest(links.parentOf(call));
+        call = this.#nearest(this.#parentOf(call));
       }
     }
     return keys;
@@ -112,9 +124,9 @@ export class KeyResolver {
 
   /** The nearest matched event among this one and its ancestors. Only calls may lie in between. */
   #nearest(event: number): number {
-    for (let at = event, up = 0; at !== NO_EVENT && up < ANCESTORS_MAX; at = this.#links.parentOf(at), up++) {
-      if (this.#links.isMatched(at)) return at;
-      if (this.#links.kindOf(at) !== 'call') break;
+    for (let at = event, up = 0; at !== NO_EVENT && up < ANCESTORS_MAX; at = this.#parentOf(at), up++) {
+      if (this.#isMatched(at)) return at;
+      if (this.#kindOf(at) !== 'call') break;
     }
     return NO_EVENT;
   }

@@ -14,7 +14,7 @@ import { byteSourceOf, ndjsonOf, outcomesOf, tryCompile } from '../../testing/st
 import type { SourcedEvent } from '../../trace/index.ts';
 import { check, checkStream, createBatchChecker, verdictOfResult, type PartitionOptions } from '../index.ts';
 
-const CASES = Number(process.env['STREAM_CASES'] ?? caseCount(60, 600));
+const CASES = Number(process.env['STREAM_CASES'] ?? caseCount(20, 600));
 const SEED = Number(process.env['STREAM_SEED'] ?? 20_261_130);
 
 interface Case {

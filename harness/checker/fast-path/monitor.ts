@@ -1,17 +1,16 @@
 import TinyQueue from 'tinyqueue';
-import { HAS, NO_EVENT, type TraceEvent } from '../../trace/index.ts';
+import { HAS, NO_EVENT } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { Automaton } from '../automaton/lazy-dfa.ts';
-import type { End, Machine } from '../automaton/step.ts';
+import type { Machine } from '../automaton/step.ts';
 import { countWhile } from '../base/binary-search.ts';
-import { candidatesOfEvent, type Label } from '../matching/matcher.ts';
-import { boundAnswers, endsShown } from '../matching/reply-limits.ts';
-import type { Partitions } from '../partition/partitions.ts';
+import type { EventClasses } from '../partition/event-classes.ts';
 import type { TraceContext } from '../partition/trace-context.ts';
-import { TRACE_KEY } from '../slicing/slices.ts';
 import type { Step } from './dfa-run.ts';
-import { Dispatcher } from './dispatch.ts';
-import { KeyResolver, partsOf } from './key-resolution.ts';
+import { Dispatcher, type Instance } from './dispatch.ts';
+import { KeyResolver, partsOf, type Key } from './key-resolution.ts';
+import type { MatchKind } from './match-kinds.ts';
+import type { MatchedPartition } from './partition-matcher.ts';
 
 /** A run that the DFA did not accept. */
 export interface Suspect {
@@ -23,217 +22,159 @@ export interface Suspect {
   readonly isComplete: boolean;
 }
 
-/** `reused` counts, by message, the instances that consumed an uncorrelated event that another one also consumed. */
-export type Monitored =
-  | { readonly isAccepted: true; readonly reused: ReadonlyMap<number, number>; readonly isUncorrelated: boolean }
-  | { readonly isAccepted: false; readonly suspects: readonly Suspect[] };
+export interface Accepted {
+  readonly isAccepted: true;
+  /** By message: the instances that consumed an uncorrelated event that another one also consumed. */
+  readonly reused: ReadonlyMap<number, number>;
+  readonly isUncorrelated: boolean;
+  /** All events have the same key, and none has it only from its children. */
+  readonly isOneInstance: boolean;
+}
 
-export interface MonitorInput {
+export type Monitored = Accepted | { readonly isAccepted: false; readonly suspects: readonly Suspect[] };
+
+export interface MonitorSetup {
   readonly machine: Machine;
   readonly dfa: Automaton;
-  readonly partitions: Partitions;
+  readonly classes: EventClasses;
   readonly context: TraceContext;
-  /** The events of the partition, ascending. */
-  readonly events: readonly number[];
   readonly isKeyedByTrace: boolean;
 }
 
+export const UNDECIDED = { isAccepted: false, suspects: [] } as const;
 const SUSPECTS_MAX = 20;
 /** Events of a suspect that are kept after the one that stopped the DFA, so that the diagnosis sees what came next. */
 const LOOKAHEAD = 50;
 
 /**
  * Runs the instances of one partition through the lazy DFA, in a few dozen bytes per event. It can only accept: whatever it
- * does not accept is left to the full checker. Events are numbered by their position in the partition.
+ * does not accept is left to the full checker. The runs passed to `accept` count only if the entire partition is accepted.
  */
-export class DfaMonitor {
-  readonly #input: MonitorInput;
-  readonly #keys: KeyResolver;
-  readonly #replyLimits: ReadonlyMap<number, number>;
-  /** One more than the DFA letter of each matched event's first end. */
-  readonly #letters: Int32Array;
-  /** For each reply its call, and for each event the call that it must share a run with. */
-  readonly #answered: Int32Array;
-  readonly #calls: Int32Array;
-  /** For each call, the recorded ends of its replies: sends in the low byte, receipts in the high byte. */
-  readonly #replyEnds: Uint16Array;
-  readonly #isSuspect: Uint8Array;
-  #isUndecided = false;
-
-  constructor(input: MonitorInput) {
-    const {
-      machine: { contract },
-      partitions: { index, classes },
+export function monitor(
+  setup: MonitorSetup,
+  matched: MatchedPartition,
+  accept: (run: InstanceVerdict) => void,
+): Monitored {
+  const { machine, dfa, classes, isKeyedByTrace } = setup;
+  if (matched.kinds.some(({ isLooseReply }, at) => isLooseReply && matched.answered[at] === NO_EVENT)) return UNDECIDED;
+  const resolver = new KeyResolver(isKeyedByTrace ? null : machine.contract.key, classes, matched);
+  const keys = resolver.resolve();
+  if (keys === null || (isKeyedByTrace && keys.includes(0))) return UNDECIDED;
+  const dispatcher = new Dispatcher(machine, dfa, keys, ({ key, run, runNumber }) => {
+    const { events, taken } = run.summary();
+    accept({
+      key: resolver.valuesOf(key),
+      run: runNumber,
+      outcome: 'conforms',
       events,
-    } = input;
-    const size = events.length;
-    this.#input = input;
-    this.#replyLimits = boundAnswers(contract);
-    this.#letters = new Int32Array(size);
-    this.#answered = new Int32Array(size).fill(NO_EVENT);
-    this.#calls = new Int32Array(size);
-    this.#replyEnds = new Uint16Array(size);
-    this.#isSuspect = new Uint8Array(size);
-    const parents = new Int32Array(size).map((_, at) => this.positionOf(index.parent.get(events[at] ?? 0)));
-    this.#keys = new KeyResolver(input.isKeyedByTrace ? [TRACE_KEY] : contract.key, {
-      size,
-      isMatched: (at) => this.#letters[at] !== 0,
-      kindOf: (at) => classes.of(events[at] ?? 0).kind,
-      parentOf: (at) => parents[at] ?? NO_EVENT,
-      callOf: (at) => this.#answered[at] ?? NO_EVENT,
+      violations: [],
+      expected: [],
+      excerpt: [],
+      taken,
     });
-  }
-
-  /** The position of the event with an interned ID, or `NO_EVENT`. */
-  positionOf(id: number): number {
-    const { events, partitions } = this.#input;
-    const event = partitions.index.eventOf(id);
-    const at = event === NO_EVENT ? 0 : countWhile(events, (other) => other < event);
-    return events[at] === event ? at : NO_EVENT;
-  }
-
-  /** The messages that an added event matches. */
-  messagesAt(at: number): readonly number[] {
-    return this.#letters[at] ? this.#input.dfa.messagesOf(this.#letters[at] - 1) : [];
-  }
-
-  /** Adds a matched event. `answered` is the call that it names in `replyTo`, or `NO_EVENT`. */
-  add(at: number, event: TraceEvent, label: Label, answered: number): void {
-    const {
-      machine: { contract, services },
-      dfa,
-      isKeyedByTrace,
-    } = this.#input;
-    const { messages, values, answers = [], call = NO_EVENT } = label;
-    const end = firstEndOf(event);
-    this.#letters[at] = dfa.letter(candidatesOfEvent(label), end) + 1;
-    this.#answered[at] = answers.length === 1 ? (answers[0] ?? NO_EVENT) : answered;
-    this.#calls[at] = call;
-    const { traceId } = event;
-    this.#keys.add(at, isKeyedByTrace ? new Map(traceId === undefined ? [] : [[TRACE_KEY, traceId]]) : values);
-    const isLate = label.isLate === true && messages.some((message) => services.isBeforeAnswer(message));
-    this.#isSuspect[at] = Number(
-      this.#isSurplusReply(event, label, answered) ||
-        messages.length === 0 ||
-        end === 'only-receive' ||
-        isLate ||
-        this.#lacksPrecondition(event, messages),
-    );
-    const mayAnswerSeveral =
-      event.kind === 'reply' &&
-      event.replyTo === undefined &&
-      answers.length !== 1 &&
-      messages.some((message) => contract.messages[message]?.replyOf !== undefined);
-    if (mayAnswerSeveral && !contract.key.every((name) => values.has(name))) this.#isUndecided = true;
-  }
-
-  /** Passes each conforming run to `accept`. Those verdicts count only if the partition as a whole is accepted. */
-  finish(accept: (instance: InstanceVerdict) => void): Monitored {
-    const {
-      machine,
-      dfa,
-      events,
-      partitions: { index },
-    } = this.#input;
-    const keys = this.#isUndecided
-      ? undefined
-      : this.#keys.resolve()?.map((key, at) => (this.#letters[at] === 0 ? -1 : key));
-    if (keys === undefined) return { isAccepted: false, suspects: [] };
-    const dispatcher = new Dispatcher(machine, dfa, keys, ({ key, run, runNumber }) => {
-      const { events: count, taken } = run.summary();
-      accept({
-        key: this.#keys.valuesOf(key),
-        run: runNumber,
-        outcome: 'conforms',
-        events: count,
-        violations: [],
-        expected: [],
-        excerpt: [],
-        taken,
-      });
-    });
-    const receipts = new TinyQueue<Step>([], (a, b) => a.received - b.received || a.sent - b.sent);
-    const receiveUntil = (position: number): void => {
-      for (let step = receipts.peek(); step !== undefined && step.received <= position; step = receipts.peek()) {
-        receipts.pop();
-        dispatcher.dispatch(step, false);
-      }
-    };
-    for (let at = 0; at < events.length && !dispatcher.isUndecided; at++) {
-      if (this.#letters[at] === 0) continue;
-      const step = this.#stepAt(at);
-      receiveUntil(step.sent);
-      const parent = index.parent.get(events[at] ?? 0);
-      const isOrphan =
-        keys[at] === 0 && machine.contract.key.length > 0 && parent !== 0 && index.eventOf(parent) === NO_EVENT;
-      dispatcher.dispatch(step, this.#isSuspect[at] === 1 || isOrphan);
-      if (index.flagsOf(events[at] ?? 0) & HAS.receivedSeq)
-        receipts.push({ ...step, letter: dfa.letter(step.messages, 'receive'), isReceipt: true });
-    }
-    receiveUntil(Infinity);
-    const rejected = dispatcher.finish();
-    if (rejected.length === 0 && !dispatcher.isUndecided)
-      return { isAccepted: true, reused: dispatcher.reused, isUncorrelated: keys.includes(0) };
-    const isolated = dispatcher.isUndecided || dispatcher.hasSkipped ? [] : rejected;
-    const suspects = isolated
-      .toSorted((a, b) => Number(a.rejectedAt < 0) - Number(b.rejectedAt < 0))
-      .slice(0, SUSPECTS_MAX)
-      .map(({ key, run, runNumber, rejectedAt }) => {
-        const related = [key, ...partsOf(key)];
-        const start = runNumber === 1 ? 0 : Math.min(run.start, rejectedAt < 0 ? Infinity : rejectedAt);
-        const own = events.filter((_, at) => at >= start && related.includes(keys[at] ?? -1));
-        const length = countWhile(own, (event) => event <= (events[rejectedAt] ?? Infinity)) + LOOKAHEAD;
-        return {
-          key: this.#keys.valuesOf(key),
-          run: runNumber,
-          events: own.slice(0, length),
-          isComplete: length >= own.length,
-        };
-      });
-    return { isAccepted: false, suspects };
-  }
-
-  #stepAt(at: number): Step {
-    const {
-      events,
-      partitions: { index, classes },
-    } = this.#input;
-    const event = events[at] ?? 0;
-    const sent = index.seq.get(event);
+  });
+  dispatchAll(setup, matched, keys, dispatcher);
+  const rejected = dispatcher.finish();
+  const { reused, instances, isUndecided, hasSkipped } = dispatcher;
+  if (isUndecided || (rejected.length > 0 && hasSkipped)) return UNDECIDED;
+  if (rejected.length === 0)
     return {
-      event: at,
-      letter: (this.#letters[at] ?? 0) - 1,
-      messages: this.messagesAt(at),
-      isReceipt: false,
-      sent,
-      received: Math.max(sent, index.receivedSeq.get(event)),
-      call: this.#calls[at] ?? NO_EVENT,
-      isReply: classes.of(event).kind === 'reply',
+      isAccepted: true,
+      reused,
+      isUncorrelated: machine.contract.key.length > 0 && instances.has(0),
+      isOneInstance: instances.size === 1 && !resolver.hasAdopted,
     };
-  }
-
-  /** Whether the event may be one reply too many, or answers a call that is not in the trace. */
-  #isSurplusReply(event: TraceEvent, { messages, wrongStatus }: Label, call: number): boolean {
-    if (event.kind !== 'reply' || event.replyTo === undefined) return false;
-    const limits = [...messages, ...wrongStatus].map((message) => this.#replyLimits.get(message) ?? 0);
-    const most = Math.min(255, Math.max(...limits));
-    if (most === 0 || call === NO_EVENT) return most > 0;
-    const ends = endsShown(event);
-    const counts = (this.#replyEnds[call] ?? 0) + (ends & 1) + ((ends & 2) << 7);
-    if (!limits.includes(0)) this.#replyEnds[call] = counts;
-    return (counts & 255) > most || counts >> 8 > most;
-  }
-
-  #lacksPrecondition({ seq }: TraceEvent, messages: readonly number[]): boolean {
-    return this.#input.machine.contract.standing.some(({ message, before }) => {
-      const first = this.#input.context.preconditions.get(message)?.first;
-      return before === null ? first === undefined : messages.includes(before) && (first ?? Infinity) >= seq;
-    });
-  }
+  const stoppedFirst = rejected.toSorted((a, b) => Number(a.rejectedAt < 0) - Number(b.rejectedAt < 0));
+  const suspects = stoppedFirst
+    .slice(0, SUSPECTS_MAX)
+    .map((instance) => ({ key: resolver.valuesOf(instance.key), ...lastRunOf(instance, matched, keys) }));
+  return { isAccepted: false, suspects };
 }
 
-function firstEndOf({ receivedSeq, point, kind }: TraceEvent): End {
-  if (receivedSeq !== undefined) return 'send';
-  if (point === 'send' || kind === 'lost') return 'only-send';
-  return point === 'receive' ? 'only-receive' : 'both';
+/** Dispatches sends and receipts in the order of their positions. */
+function dispatchAll(
+  setup: MonitorSetup,
+  matched: MatchedPartition,
+  keys: readonly Key[],
+  dispatcher: Dispatcher,
+): void {
+  const { events, kinds, calls } = matched;
+  const { index } = setup.classes;
+  const isSuspect = suspicionTest(setup, matched, keys);
+  const receipts = new TinyQueue<Step>([], (a, b) => a.received - b.received || a.sent - b.sent);
+  const receiveUntil = (position: number): void => {
+    while (receipts.length > 0 && (receipts.peek()?.received ?? 0) <= position) {
+      const step = receipts.pop();
+      if (step !== undefined) dispatcher.dispatch(step, false);
+    }
+  };
+  kinds.forEach((kind, at) => {
+    const { messages, letter, receipt, eventClass } = kind;
+    if (messages.length === 0 || dispatcher.isUndecided) return;
+    const sent = index.seq.get(events[at] ?? 0);
+    const received = receipt === null ? sent : index.receivedSeq.get(events[at] ?? 0);
+    const step = {
+      event: at,
+      letter,
+      messages,
+      isReceipt: false,
+      sent,
+      received,
+      call: calls[at] ?? NO_EVENT,
+      isReply: eventClass.kind === 'reply',
+    };
+    receiveUntil(sent);
+    dispatcher.dispatch(step, isSuspect(kind, step));
+    if (receipt !== null) receipts.push({ ...step, letter: receipt, isReceipt: true });
+  });
+  receiveUntil(Infinity);
+}
+
+/** Returns a test, to be called in trace order, for the faults that the DFA's states do not show. */
+function suspicionTest(
+  { machine: { contract }, context }: MonitorSetup,
+  { answered, parents }: MatchedPartition,
+  keys: readonly Key[],
+): (kind: MatchKind, step: Step) => boolean {
+  // For each call, the recorded ends of its replies: sends in the low byte, receipts above it.
+  const replyEnds = answered.map(() => 0);
+  const isSurplusReply = ({ replyLimit, isLimitedReply, ends }: MatchKind, call: number): boolean => {
+    if (replyLimit === 0 || call === NO_EVENT) return replyLimit > 0;
+    const counts = (replyEnds[call] ?? 0) + (ends & 1) + ((ends & 2) << 7);
+    if (isLimitedReply) replyEnds[call] = counts;
+    return Math.max(counts & 255, counts >> 8) > Math.min(replyLimit, 254);
+  };
+  const lacksPrecondition = ({ messages, sent }: Step): boolean =>
+    contract.standing.some(({ message, before }) => {
+      const first = context.preconditions.get(message)?.first;
+      return before === null ? first === undefined : messages.includes(before) && (first ?? Infinity) >= sent;
+    });
+  return (kind, step) => {
+    const { event, call } = step;
+    const isLate = kind.precedesReply && call !== NO_EVENT && replyEnds[call] !== 0;
+    const isOrphan =
+      keys[event] === 0 &&
+      contract.key.length > 0 &&
+      (kind.eventClass.flags & HAS.parent) !== 0 &&
+      parents[event] === NO_EVENT;
+    return (
+      isSurplusReply(kind, answered[event] ?? NO_EVENT) ||
+      kind.isSuspect ||
+      isLate ||
+      isOrphan ||
+      lacksPrecondition(step)
+    );
+  };
+}
+
+function lastRunOf(
+  { key, run, runNumber, rejectedAt }: Instance,
+  { events }: MatchedPartition,
+  keys: readonly Key[],
+): Omit<Suspect, 'key'> {
+  const related = [key, ...partsOf(key)];
+  const start = runNumber === 1 ? 0 : Math.min(run.start, rejectedAt < 0 ? Infinity : rejectedAt);
+  const own = events.filter((_, at) => at >= start && related.includes(keys[at] ?? -1));
+  const length = countWhile(own, (event) => event <= (events[rejectedAt] ?? Infinity)) + LOOKAHEAD;
+  return { run: runNumber, events: own.slice(0, length), isComplete: length >= own.length };
 }

@@ -46,7 +46,7 @@ export interface Items {
 }
 
 /** `surplus`: matched events that no arrow consumed. `statusless`: replies whose status `errors: violate` could not check. */
-export type Total = 'events' | 'matched' | 'surplus' | 'statusless' | 'guessed' | 'begun';
+export type Total = 'events' | 'surplus' | 'statusless' | 'guessed' | 'begun';
 
 /** The result of checking part of a trace against one contract. It is plain JSON of bounded size, and can be merged. */
 export interface PartitionResult {

@@ -52,7 +52,7 @@ function findingsOf(contract: Contract, { instances, tables, latencies }: Partit
     isWhole: true,
     tally: {
       events: total('events'),
-      inside: total('matched'),
+      inside: matched.reduce((sum, { count }) => sum + count, 0),
       statusless: total('statusless'),
       countOf: (example) => weights.get(example) ?? 1,
       standing: countsOf(tables.preconditions),

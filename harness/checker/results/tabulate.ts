@@ -4,14 +4,14 @@ import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
 import { readStatus } from '../matching/status.ts';
 import type { Findings } from '../summary/findings.ts';
 import { statuslessReplyCount } from '../summary/warnings.ts';
-import type { MatchedExample, PartitionResult } from './partition-result.ts';
+import type { MatchedExample, PartitionResult, Row } from './partition-result.ts';
 import { ResultBuilder } from './result-builder.ts';
 
 /** The tables that are the same for all partitions of a variant: everything but instances, latencies and unmatched events. */
 export function tabulate(findings: Findings): PartitionResult['tables'] {
   const { inside, ignored = [], foreign = [], failed, lent = [], counted = [], reason } = findings;
   const builder = new ResultBuilder();
-  for (const event of inside) countMatched(builder, event);
+  for (const { key, first } of inside.map(matchedRow)) builder.count('matched', key, first);
   for (const event of ignored) builder.count('ignored', candidatesOfEvent(event).join(), exampleOf(event));
   for (const { event, cause } of foreign)
     builder.count('crossInstance', candidatesOfEvent(event).join(), {
@@ -28,17 +28,14 @@ export function tabulate(findings: Findings): PartitionResult['tables'] {
   return builder.build().tables;
 }
 
-export function countMatched(builder: ResultBuilder, event: LabelledEvent, count = 1): void {
-  const example = exampleOf(event);
-  const { messages, wrongStatus, parameters, sourced } = example;
+/** Matched events are counted together if no warning can tell them apart. */
+export function matchedRow(event: LabelledEvent): Row<MatchedExample> {
+  const first = exampleOf(event);
+  const { messages, wrongStatus, parameters, sourced } = first;
   const { kind, parent } = sourced.event;
-  builder.count(
-    'matched',
-    JSON.stringify([messages, wrongStatus, parameters, kind, parent === undefined, readStatus(sourced.event)]),
-    example,
-    count,
-  );
-  builder.addTotal('matched', count);
+  const status = readStatus(sourced.event);
+  const key = `${messages.join()} ${wrongStatus.join()} ${parameters.join()} ${kind} ${parent === undefined}`;
+  return { key: status === undefined ? key : key + JSON.stringify(status), first, count: 1 };
 }
 
 export function countErrorReply(builder: ResultBuilder, arrow: number, status: number): void {

@@ -1,0 +1,159 @@
+import type { Contract } from '../../contract/index.ts';
+import { NO_EVENT, NumberLists } from '../../trace/index.ts';
+import { Labeller, type Label, type LabellerOptions } from '../matching/matcher.ts';
+import { asksServedCall } from '../matching/nested-calls.ts';
+import type { Partitions } from '../partition/partitions.ts';
+import { relayLinksOf } from '../partition/projection.ts';
+import type { MatchKind } from './match-kinds.ts';
+
+/** The matches and links of a partition's events. Links are positions in the partition, or `NO_EVENT`. */
+export interface MatchedPartition {
+  readonly events: readonly number[];
+  readonly kinds: MatchKind[];
+  readonly parents: number[];
+  /** The call that a reply answers, if that is certain. */
+  readonly answered: number[];
+  /** The call that must be in the same run: the one that the event answers by ID, or is nested in. */
+  readonly calls: number[];
+}
+
+/** The match of all events with one lineage. Their call is `hops` parents up, or the answered call for 0. */
+interface Memo {
+  readonly kind: MatchKind;
+  readonly hops: number | null;
+}
+
+/** Events matched for the memo in all. Long causal chains never repeat a lineage, and reach this limit quickly. */
+const MEMO_EVENTS_MAX = 50_000;
+/** A JavaScript Map holds at most 2^24 entries. */
+const LINK_DISTANCE_MAX = 8_000_000;
+
+/**
+ * Matches a partition with the ordinary matcher, without keeping its events. If all links are recorded, a match depends only
+ * on the event's lineage: its class and those of its ancestors. Each lineage is then matched once.
+ */
+export class PartitionMatcher {
+  readonly #contract: Contract;
+  readonly #partitions: Partitions;
+  readonly #kindOf: (event: number, label: Label) => MatchKind;
+  readonly #optionsFor: (events: readonly number[]) => LabellerOptions;
+  readonly #hasAllLinks: boolean;
+  readonly #positions: Int32Array;
+  readonly #lineages = new NumberLists();
+  readonly #lineage: Int32Array;
+  readonly #memos: Memo[] = [];
+  #memoEvents = 0;
+
+  constructor(
+    contract: Contract,
+    partitions: Partitions,
+    kindOf: (event: number, label: Label) => MatchKind,
+    optionsFor: (events: readonly number[]) => LabellerOptions,
+  ) {
+    const { hasParents, unlinked, index, classes } = partitions;
+    this.#contract = contract;
+    this.#partitions = partitions;
+    this.#kindOf = kindOf;
+    this.#optionsFor = optionsFor;
+    this.#hasAllLinks =
+      (hasParents || !asksServedCall(contract)) && !unlinked.exist && relayLinksOf(contract).length === 0;
+    this.#positions = new Int32Array(index.size);
+    this.#lineage = new Int32Array(3 + classes.all.reduce((most, { slots }) => Math.max(most, slots.length), 0));
+  }
+
+  /** Returns null if the matcher would have to remember too many events. */
+  match(events: readonly number[]): MatchedPartition | null {
+    const { index } = this.#partitions;
+    const positionOf = (id: number): number => {
+      const event = index.eventOf(id);
+      const at = event === NO_EVENT ? 0 : (this.#positions[event] ?? 0);
+      return events[at] === event ? at : NO_EVENT;
+    };
+    events.forEach((event, at) => (this.#positions[event] = at));
+    const parents = events.map((event) => positionOf(index.parent.get(event)));
+    const answered = events.map((event) => positionOf(index.replyTo.get(event)));
+    const matched: MatchedPartition = { events, parents, answered, kinds: [], calls: [] };
+    return (this.#hasAllLinks && this.#matchByLineage(matched)) || this.#matchInOrder(matched) ? matched : null;
+  }
+
+  #matchByLineage(matched: MatchedPartition): boolean {
+    const { events, parents, answered, kinds, calls } = matched;
+    const lineages: number[] = [];
+    const lineageAt = (at = NO_EVENT): number => (at === NO_EVENT ? NO_EVENT : (lineages[at] ?? 0));
+    for (let at = 0; at < events.length; at++) {
+      if (this.#memoEvents > MEMO_EVENTS_MAX) return false;
+      const lineage = this.#lineageOf(events[at] ?? 0, lineageAt(parents[at]), lineageAt(answered[at]));
+      const { kind, hops } = (this.#memos[lineage] ??= this.#matchWithAncestors(matched, at));
+      let call = hops === null ? NO_EVENT : hops === 0 ? (answered[at] ?? NO_EVENT) : at;
+      for (let hop = 0; hop < (hops ?? 0); hop++) call = parents[call] ?? NO_EVENT;
+      lineages.push(lineage);
+      kinds.push(kind);
+      calls.push(call);
+    }
+    return true;
+  }
+
+  #lineageOf(event: number, ofParent: number, ofCall: number): number {
+    const { classes } = this.#partitions;
+    const eventClass = classes.of(event);
+    const lineage = this.#lineage;
+    lineage[0] = eventClass.number;
+    lineage[1] = ofParent;
+    lineage[2] = ofCall;
+    // Matching compares captured values with the event's own, so it matters which slots are equal.
+    for (let slot = 0; slot < eventClass.slots.length; slot++) {
+      let equal = 0;
+      while (equal < slot && classes.valueAt(event, eventClass, equal) !== classes.valueAt(event, eventClass, slot))
+        equal++;
+      lineage[3 + slot] = equal;
+    }
+    return this.#lineages.find(lineage, 3 + eventClass.slots.length);
+  }
+
+  #matchWithAncestors({ events, parents, answered }: MatchedPartition, at: number): Memo {
+    const { index } = this.#partitions;
+    const related = new Set([at]);
+    for (const one of related) related.add(parents[one] ?? at).add(answered[one] ?? at);
+    const ancestors = [...related].filter((one) => one !== NO_EVENT && one !== at).sort((a, b) => a - b);
+    const matcher = new Labeller(this.#contract, this.#optionsFor([]));
+    for (const one of ancestors) matcher.label(index.eventAt(events[one] ?? 0).event);
+    this.#memoEvents += related.size;
+    const label = matcher.label(index.eventAt(events[at] ?? 0).event);
+    const kind = this.#kindOf(events[at] ?? 0, label);
+    if (label.call === undefined) return { kind, hops: null };
+    const call = ancestors[label.call];
+    let hops = 0;
+    if (call !== answered[at] || kind.eventClass.kind !== 'reply')
+      for (let one: number | undefined = at; one !== call && one !== undefined; one = parents[one]) hops++;
+    return { kind, hops };
+  }
+
+  #matchInOrder(matched: MatchedPartition): boolean {
+    const { events, answered, kinds, calls } = matched;
+    // The matcher applies the same limit to open calls and relay hops, which matter only if links are missing.
+    const distance =
+      relayLinksOf(this.#contract).length > 0
+        ? events.length
+        : Math.max(linkDistance(matched), this.#hasAllLinks ? 0 : 500_000);
+    if (distance > LINK_DISTANCE_MAX) return false;
+    const matcher = new Labeller(this.#contract, { ...this.#optionsFor(events), rememberedMax: 2 * distance + 2 });
+    events.forEach((event, at) => {
+      const label = matcher.label(this.#partitions.index.eventAt(event).event);
+      const kind = (kinds[at] = this.#kindOf(event, label));
+      calls[at] = label.call ?? NO_EVENT;
+      if (label.answers?.length === 1 || kind.messages.length === 0 || this.#contract.key.length === 0)
+        answered[at] = matcher.closed?.call.number ?? answered[at] ?? NO_EVENT;
+    });
+    return true;
+  }
+}
+
+/** How many events the matcher has to remember so that it finds every ancestor. */
+function linkDistance({ parents, answered }: MatchedPartition): number {
+  const reach = new Int32Array(parents.length);
+  return parents.reduce((distance, parent, at) => {
+    const call = answered[at] ?? NO_EVENT;
+    reach[at] = parent === NO_EVENT ? 0 : at - parent + (reach[parent] ?? 0);
+    return Math.max(distance, reach[at], call === NO_EVENT ? 0 : at - call);
+  }, 0);
+}
