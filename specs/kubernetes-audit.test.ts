@@ -37,7 +37,8 @@ const contractsOf = (file: string) => loadContract(file, file.replace(/\.\w+$/, 
 const [pod] = contractsOf('create-pod/diagram.txt');
 const [replicaSet, deployment] = contractsOf('k8s-diagram-collection/diagrams.md');
 const [steps] = contractsOf('pod-scheduling/steps.md');
-const CONTRACTS = { pod, replicaSet, deployment, steps };
+const [deletion] = contractsOf('pod-deletion/diagram.mmd');
+const CONTRACTS = { deletion, pod, replicaSet, deployment, steps };
 
 function convert(entries: readonly Entry[], spans: readonly Span[] = []) {
   return auditLogFormat.convert!([...auditLogFormat.decode(entries, ORIGIN).spans, ...spans]);
@@ -109,6 +110,47 @@ describe.each([
     );
   });
 
+  /** The outcome after changing the times of a request's etcd call and of its reply. */
+  function outcomeWithTimes(request: Entry, call: Partial<Span>, repliedMs: number) {
+    const spans = spansOf(recording);
+    const { traceId } = spans.find(({ attributes }) => attributes['audit-id'] === request.auditID)!;
+    return outcomeOf(
+      spec,
+      entries.map((entry) =>
+        entry === request ? { ...entry, stageTimestamp: new Date(repliedMs).toISOString() } : entry,
+      ),
+      spans.map((span) => (span.traceId === traceId && span.kind === 'client' ? { ...span, ...call } : span)),
+    );
+  }
+
+  describe.each(chains[0]!.slice(0, -1).map((request, index) => ({ request, next: chains[0]![index + 1]! })))(
+    'the write of $request.requestURI',
+    ({ request, next }) => {
+      const afterNextArrives = Date.parse(next.requestReceivedTimestamp) + 1;
+      const afterNextEnds = Date.parse(next.stageTimestamp) + 1;
+
+      test.each([
+        ['arrives', afterNextArrives],
+        ['ends', afterNextEnds],
+      ])('may be acknowledged after the next request %s', (_, endMs) => {
+        expect(outcomeWithTimes(request, { endMs }, endMs + 1)).toBe('conforms');
+      });
+
+      test('may not start after the next request', () => {
+        expect(outcomeWithTimes(request, { startMs: afterNextEnds, endMs: afterNextEnds }, afterNextEnds + 1)).toBe(
+          'violates',
+        );
+      });
+
+      test('must be acknowledged before the reply, if the diagram has one', () => {
+        const repliedMs = Date.parse(request.stageTimestamp);
+        expect(outcomeWithTimes(request, { endMs: repliedMs + 1 }, repliedMs)).toBe(
+          spec === 'steps' ? 'conforms' : 'violates',
+        );
+      });
+    },
+  );
+
   test.each(chains[0]!)('dropping the etcd write of $requestURI is a violation', ({ auditID }) => {
     const spans = spansOf(recording);
     const { traceId } = spans.find(({ attributes }) => attributes['audit-id'] === auditID)!;
@@ -168,6 +210,23 @@ describe('audit logs as clusters write them', () => {
     const retried = [...spans, { ...last, spanId: '1', startMs: last.startMs - 0.2, endMs: last.startMs - 0.1 }];
     expect(convert(entries, retried).value.events.filter(({ event }) => event.status === 409)).toHaveLength(1);
     expect(outcomeOf('pod', entries, retried)).toBe('conforms');
+  });
+
+  test("a recorded binding that overtakes etcd's reply conforms", () => {
+    expect(outcomeOf('pod', entriesOf('pod-create-race'), spansOf('pod-create-race'))).toBe('conforms');
+  });
+
+  test("a graceful deletion needs the kubelet's request", () => {
+    const all = [...entries, ...entriesOf('pod-delete')];
+    const spans = ['pod-create', 'pod-delete'].flatMap(spansOf);
+    expect(outcomeOf('deletion', all, spans)).toBe('conforms');
+    expect(
+      outcomeOf(
+        'deletion',
+        all.filter(({ user }) => user.username === 'admin'),
+        spans,
+      ),
+    ).toBe('violates');
   });
 
   test('a kubelet may read a pod again while it terminates, as the real kubelet does', () => {

@@ -7,7 +7,7 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
 import request from 'supertest';
 import { runProgram } from '../harness/cli/index.ts';
 import { PLAIN_START } from '../harness/system/index.ts';
@@ -145,7 +145,7 @@ describe('--target', () => {
       const { method, headers, socket } = incoming;
       if (
         headers.authorization !== `Bearer ${TOKEN}` &&
-        (socket as TLSSocket).getPeerCertificate().fingerprint !== clientFingerprint
+        !(socket instanceof TLSSocket && socket.getPeerCertificate().fingerprint === clientFingerprint)
       )
         response.writeHead(401).end();
       else

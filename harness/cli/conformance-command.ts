@@ -43,7 +43,7 @@ export async function conformanceCommand(io: Io, specs: readonly string[], flags
   const written = await loadScenario(options.scenario);
   if (!('steps' in written)) return fail(io, written);
   const inputs = [...loaded.sources.keys(), options.scenario, ...targetFiles(options)];
-  const system = (await outputProblem(reportFiles(options), inputs)) ?? (await chooseSystem(io, options));
+  const system = (await outputProblem(reportFiles(options), inputs)) ?? (await chooseSystem(io, loaded, options));
   if (!('start' in system)) return fail(io, system);
 
   const { scenario, omissions } =
@@ -53,7 +53,9 @@ export async function conformanceCommand(io: Io, specs: readonly string[], flags
     interrupted: code(),
   }));
   if (interrupted !== null) {
-    io.err('asdrawn: interrupted; the system was stopped and nothing was checked\n');
+    io.err(
+      `asdrawn: interrupted; the ${system.external === true ? 'run' : 'system'} was stopped and nothing was checked\n`,
+    );
     return interrupted;
   }
   if (played.kind === 'failed') return fail(io, system.external === true ? { ...played, hint: TARGET_HINT } : played);
@@ -71,10 +73,15 @@ async function loadScenario(file: string): Promise<Scenario | Failure | Problem>
   return typeof scenario === 'string' ? { message: `${file}: ${scenario}`, hint: 'see docs/scenarios.md' } : scenario;
 }
 
-async function chooseSystem(io: Io, options: ConformanceOptions): Promise<SystemUnderTest | Failure | Problem> {
+async function chooseSystem(
+  io: Io,
+  { specs }: LoadedSpecs,
+  options: ConformanceOptions,
+): Promise<SystemUnderTest | Failure | Problem> {
   if (options.system === undefined) {
     const hint = 'add --system MODULE, --target URL or --kubeconfig FILE';
-    return (await targetSystem(io, options)) ?? { message: 'no system was given', hint };
+    const contracts = specs.map(({ contract }) => contract);
+    return (await targetSystem(io, options, contracts)) ?? { message: 'no system was given', hint };
   }
   const system = await loadSystem(options.system);
   return typeof system === 'string'

@@ -6,6 +6,13 @@ parameters:
   pod: k8s.pod.key # NAMESPACE/NAME
 participants:
   Dev: User
+unordered: # etcd's watch event may overtake its reply to the write
+  - [etcd --> API Server, watch(new pod), watch (bound pod), write, etcd --> API Server]
+  - [line 15, API Server --> Scheduler, API Server --> Kubelet]
+  - [line 30, API Server --> Kubelet]
+ordered: # but the write itself comes first
+  - [line 11, bind pod]
+  - [line 26, update pod status]
 messages:
   create Pod: POST /api/v1/namespaces/*/pods
   write:

@@ -2,7 +2,9 @@
 # The etcd arrows are checked if the API server's spans are given too.
 diagram: k8s-event-seq-complicate.md
 order: causal # the API server may notify a watcher before it replies to the writer
-only: has(k8s.replicaset.name) && !has(k8s.deployment.name) && !has(k8s.dry_run)
+only: >- # the kubelet's part of a deletion is in specs/pod-deletion
+  has(k8s.replicaset.name) && !has(k8s.deployment.name) && !has(k8s.dry_run)
+  && !(k8s.verb == "delete" && k8s.caller == "Kubelet")
 instance: [replicaset, pod]
 parameters:
   namespace: { example: default }
@@ -13,6 +15,11 @@ concurrent: [Watch ReplicaSets, Watch Pods without Node assignment, Watch Pods w
 loops: # a created pod must be bound, and a bound pod must be started
   Watch Pods without Node assignment: { required: true }
   Watch Pods with Node assignment: { required: true }
+unordered: # etcd's watch event may overtake its reply to the write
+  - [Etcd --> ApiServer, ApiServer -> Etcd, Etcd --> ApiServer]
+  - [line 17, ApiServer --> ReplicaSetController, ApiServer --> Scheduler, ApiServer --> Kubelet]
+  - [line 30, ApiServer --> Scheduler, ApiServer --> Kubelet]
+  - [line 50, ApiServer --> Kubelet]
 messages:
   Persist ReplicaSet object: PUT /registry/replicasets/*/*
   Notify ReplicaSet change: { unobservable: the API server records no watch events }
@@ -59,6 +66,13 @@ instance: [deployment, pod]
 parameters:
   deployment: k8s.deployment.key
   pod: k8s.pod.key
+unordered: # etcd's watch event may overtake its reply to the write
+  - [Etcd --> API Server, watcher, write, Etcd --> API Server]
+  - [line 81, API Server --> Scheduler, API Server --> Kubelet]
+  - [line 92, API Server --> Kubelet]
+ordered: # but the write itself comes first
+  - [line 79, bind pod]
+  - [line 90, update pod status]
 messages:
   create deployment: POST /apis/apps/v1/namespaces/*/deployments
   write: # appears three times; the API server repeats an update after a conflict

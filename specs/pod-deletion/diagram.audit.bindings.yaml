@@ -1,9 +1,13 @@
 # Graceful deletion in a Kubernetes audit log. The etcd arrows are checked if the API server's spans are given too.
-order: causal # the kubelet may be notified before etcd's reply has been handled
+order: causal
 only: has(k8s.pod.name) && !has(k8s.dry_run)
 instance: pod
 parameters:
   pod: k8s.pod.key # NAMESPACE/NAME
+unordered: # etcd's watch event may overtake its reply to the write
+  - [line 10, pod is terminating, remove pod, Etcd --> ApiServer, ApiServer --> Kubelet]
+ordered: # but the write itself comes first
+  - [set deletionTimestamp, delete pod]
 messages:
   set deletionTimestamp:
     match: PUT /registry/pods/*/*

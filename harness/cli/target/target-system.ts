@@ -1,8 +1,9 @@
+import type { Contract } from '../../contract/index.ts';
 import { hasErrors, type Read } from '../../diagnostics/index.ts';
 import { auditLogFormatFor, loadTarget, TargetError } from '../../kubernetes/index.ts';
 import { spanFormats } from '../../spans/index.ts';
 import type { SystemUnderTest } from '../../system/index.ts';
-import { pollTrace, type Trace } from '../../trace/index.ts';
+import { pollTrace, type Trace, type TraceReadOptions } from '../../trace/index.ts';
 import { problem, type Problem } from '../files.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import { endpointOptions, traceReadOptions } from '../input/trace-flags.ts';
@@ -12,6 +13,8 @@ import { findTraceFiles } from '../trace-sources/trace-files.ts';
 import type { OpenContext } from '../trace-sources/types.ts';
 import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, type TargetOptions } from './options.ts';
 
+type SnapshotOptions = TargetOptions & { readonly readOptions: TraceReadOptions };
+
 const EMPTY_TRACE: Trace = { events: [], begun: false, ended: false };
 /** "No events" and "no spans". A running target may simply not have written any yet. */
 const EMPTY_CODES = ['TRC111', 'SPN406'];
@@ -20,7 +23,16 @@ const EMPTY_CODES = ['TRC111', 'SPN406'];
  * The system that `--target` or `--kubeconfig` selects, or undefined without them. The connection and the trace source are
  * tested here, before anything is created.
  */
-export async function targetSystem(io: Io, options: TargetOptions): Promise<SystemUnderTest | Problem | undefined> {
+export async function targetSystem(
+  io: Io,
+  flags: TargetOptions,
+  contracts: readonly Contract[] = [],
+): Promise<SystemUnderTest | Problem | undefined> {
+  // The target may be in the middle of writing a line.
+  const options = {
+    ...flags,
+    readOptions: traceReadOptions({ ...flags, partial: flags.trace !== undefined }, contracts),
+  };
   const { target, kubeconfig, context, namespace, endpoint, trace = [] } = options;
   if ((target ?? kubeconfig) === undefined) return undefined;
   const source = kubeconfig ?? '--target';
@@ -56,14 +68,14 @@ export async function targetSystem(io: Io, options: TargetOptions): Promise<Syst
 /** Reads what the target has recorded so far. */
 async function readSnapshot(
   io: Io,
-  options: TargetOptions,
+  options: SnapshotOptions,
   namespace: string,
   signal?: AbortSignal,
 ): Promise<Read<Trace>> {
   const { value, diagnostics } = await (options.endpoint === undefined
     ? readFiles(io, options, namespace)
     : pollTrace(options.endpoint, {
-        ...traceReadOptions(options, []),
+        ...options.readOptions,
         ...endpointOptions(options),
         quietMs: 0,
         ...(signal && { signal }),
@@ -75,11 +87,10 @@ async function readSnapshot(
   };
 }
 
-async function readFiles(io: Io, options: TargetOptions, namespace: string): Promise<Read<Trace>> {
+async function readFiles(io: Io, options: SnapshotOptions, namespace: string): Promise<Read<Trace>> {
   const resources: { readonly dispose: () => Promise<void> }[] = [];
   const context: OpenContext = {
     io,
-    // The target may be in the middle of writing a line.
     options: { ...options, partial: true, formats: [...spanFormats, auditLogFormatFor(namespace)] },
     own: (resource) => {
       resources.push(resource);

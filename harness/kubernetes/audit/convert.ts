@@ -1,6 +1,6 @@
 import { STATUS_CODES } from 'node:http';
 import type { Read } from '../../diagnostics/index.ts';
-import type { Span } from '../../spans/index.ts';
+import type { Span, SpanAttributes } from '../../spans/index.ts';
 import type { Trace, TraceEvent } from '../../trace/index.ts';
 import { callerOf } from './callers.ts';
 import { AUDIT_SCOPE } from './entries.ts';
@@ -49,11 +49,13 @@ export function convertAuditLog(spans: readonly Span[]): Read<Trace> {
 }
 
 function requestEvents(request: AuditedRequest, etcdCalls: readonly EtcdCall[]): readonly TimedEvent[] {
-  const { received, responded, status, attributes } = request;
+  const { received, responded, status } = request;
+  const from = callerOf(request.attributes);
+  const attributes: SpanAttributes = { ...request.attributes, 'k8s.caller': from };
   const label = [attributes['http.request.method'], attributes['url.path']].join(' ');
   const call: Call = {
     id: received.traceId,
-    from: callerOf(attributes),
+    from,
     to: API_SERVER,
     kind: 'call',
     label,
