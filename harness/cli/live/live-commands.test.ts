@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -29,27 +29,33 @@ async function run(...args: string[]) {
   return { code: await runProgram(io, args, '0'), out: io.printed(), err: io.complained() };
 }
 
-async function startListener(...args: string[]) {
+type Launch = (args: string[], print: (text: unknown) => void) => { exited: Promise<unknown>; terminate: () => void };
+
+const asProcess: Launch = (args, print) => {
   const child = spawn(
     process.execPath,
-    [
-      '--import',
-      import.meta.resolve('tsx'),
-      join(import.meta.dirname, '../main.ts'),
-      'listen',
-      '--listen',
-      '0',
-      ...args,
-    ],
+    ['--import', import.meta.resolve('tsx'), join(import.meta.dirname, '../main.ts'), ...args],
     { cwd: folder },
   );
   children.push(child);
-  const closed = once(child, 'close');
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', print);
+  return { exited: once(child, 'close').then(() => child.exitCode), terminate: () => child.kill('SIGTERM') };
+};
+
+const inProcess: Launch = (args, print) => ({
+  exited: runProgram({ ...captureIo(), out: print, err: print }, args, '0'),
+  // Calls the listener's own handler, which was added last.
+  terminate: () => process.listeners('SIGTERM').at(-1)?.('SIGTERM'),
+});
+
+async function startListener(launch: Launch, ...args: string[]) {
+  const events = new EventEmitter();
   let output = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (chunk: Buffer) => child.emit('output', (output += chunk.toString())));
+  const { exited, terminate } = launch(['listen', '--listen', '0', ...args], (text) =>
+    events.emit('output', (output += String(text))),
+  );
   const printed = async (pattern: RegExp) => {
-    while (!pattern.test(output) && child.exitCode === null) await Promise.race([once(child, 'output'), closed]);
+    while (!pattern.test(output) && (await Promise.race([once(events, 'output'), exited.then(() => false)])));
     expect(output).toMatch(pattern);
     return pattern.exec(output)![1]!;
   };
@@ -66,9 +72,8 @@ async function startListener(...args: string[]) {
         })
       ).status,
     stop: async () => {
-      child.kill('SIGTERM');
-      await closed;
-      return { code: child.exitCode, output };
+      terminate();
+      return { code: await exited, output };
     },
   };
 }
@@ -100,6 +105,7 @@ describe('listen', () => {
     await Promise.all(
       [0, 1, 2].map(async (shard) => {
         const listener = await startListener(
+          asProcess,
           spec,
           '--quiet-period',
           '10ms',
@@ -128,13 +134,14 @@ describe('listen', () => {
 
   test('under overload, every acknowledged span is checked or dropped, and the run does not pass', async () => {
     const listener = await startListener(
+      inProcess,
       spec,
       '--quiet-period',
       '500ms',
       '--max-spans',
       '60',
       '--save-result',
-      'overload.json',
+      path('overload.json'),
     );
     const batches = Array.from({ length: 20 }, (_, batch) => good.filter((_span, at) => at % 20 === batch));
     const statuses = await Promise.all(batches.map(listener.send));
@@ -160,7 +167,7 @@ describe('listen', () => {
       'alternatives/config.yaml',
       'version: 1\nspecs: ["*.mmd"]\nalternatives:\n  - [once.mmd, never.mmd]\n',
     );
-    const listener = await startListener('--config', config, '--quiet-period', '0');
+    const listener = await startListener(inProcess, '--config', config, '--quiet-period', '0');
     await listener.send([...good, ...recordedSpans('quotes/bug-no-email')]);
     expect(await listener.stop()).toMatchObject({ code: 0, output: expect.not.stringMatching(/violates|pending/) });
   });
