@@ -91,3 +91,4 @@ export type {
   FuzzRun,
 } from './fuzz/index.ts';
 export type { Reporter, ReportInput } from './report/index.ts';
+export type { FindOptions, IncludeResolver } from './dialects/index.ts';

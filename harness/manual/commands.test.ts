@@ -1,16 +1,16 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
 
 const { resolve: resolveModule } = createRequire(import.meta.url);
 const BLOCK = /```sh\n([^`]*)```(?:\n\n```text\n([^`]*)```)?/g;
 
 /** Stands in for the installation, which needs a registry. `.ci/package` tests the real one. */
 const PRELUDE = `set -e
-npx() { test "$1" = asdrawn; shift; node --import "$TSX" "$CLI" "$@"; }
+npx() { test "$1" = asdrawn; shift; node "$CLI" "$@"; }
 npm() { test "$1" = install || command npm "$@"; }
 `;
 
@@ -18,12 +18,16 @@ const blocksOf = (page: string) =>
   [...readFileSync(page, 'utf8').matchAll(BLOCK)].map(([, script = '', output = '']) => ({ script, output }));
 
 function expectAsDocumented({ script, output }: { script: string; output: string }, cwd: string) {
-  const env = { ...process.env, TSX: resolveModule('tsx'), CLI: resolve('harness/cli/main.ts') };
+  const env = { ...process.env, CLI: resolve('dist/asdrawn.js') };
   const { status, stdout, stderr } = spawnSync('bash', ['-c', PRELUDE + script], { cwd, env, encoding: 'utf8' });
   if (status !== Number(/# exits with (\d)/.exec(script)?.[1] ?? 0))
     throw new Error(`${script}exited with ${String(status)}:\n${stdout}${stderr}`);
   for (const line of output.split('\n')) expect(stdout).toContain(line);
 }
+
+beforeAll(() => {
+  execFileSync(process.execPath, ['harness/cli/bundle.mjs']);
+});
 
 let project: string;
 beforeEach(() => {
