@@ -107,7 +107,12 @@ export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): I
     return conformingShare(byStructure) === 1 && quality(byStructure) > quality(byWords) ? byStructure : byWords;
   const hasTraceIds = sample.trace.events.every(({ event }) => event.traceId !== undefined);
   const needsRelay = byWords.contract.messages.some(({ match }) => match.via !== undefined);
-  return (needsRelay || !hasTraceIds) && quality(byWords) > quality(byStructure) ? byWords : byStructure;
+  // If no run conforms, the diagram may span several call trees, and positions in one tree are weak evidence.
+  const isBetter =
+    byStructure.sample.conforming === 0
+      ? quality(byWords) >= quality(byStructure)
+      : quality(byWords) > quality(byStructure);
+  return (needsRelay || !hasTraceIds) && isBetter ? byWords : byStructure;
 }
 
 /** A binding to another flow would cause false violations. */

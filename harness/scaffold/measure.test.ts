@@ -82,7 +82,8 @@ describe('arrows that a first binding gets right without help', () => {
 
   test.each([
     ['000', 'create-pod/diagram.txt', 0, 11],
-    ['001 complicate', 'k8s-diagram-collection/diagrams.md', 0, 24],
+    // "Delete Pod object" and its reply count as wrong: an erratum maps that DELETE to a PUT as well, which is never inferred.
+    ['001 complicate', 'k8s-diagram-collection/diagrams.md', 0, 23],
     ['001 simple', 'k8s-diagram-collection/diagrams.md', 1, 11],
   ] as const)('%s, against the reference system', (name, file, position, rightMin) => {
     const { diagrams, bindings } = read(file, file.replace(/\.[^.]*$/u, '.bindings.yaml'));

@@ -53,6 +53,7 @@ function optionsFor(step: Step, ownScores: Map<CallNode, number>): readonly Opti
   const messages = step.problem.nodes.flatMap((node): Option[] => {
     const names = namesScore(step, node);
     if (names === null || !isPlausible(step, node)) return [];
+    if (replyScore < 0 && !step.problem.labelSimilarity(step.arrow, node).sharesWord) return [];
     const seen = step.problem.statistics.repetitionsOf(node)[timesUsed(step, node)];
     if (seen === undefined) return [];
     const own = cached(ownScores, node, () => ownScore(step.problem, step.arrow, node));
