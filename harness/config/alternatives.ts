@@ -79,6 +79,8 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
     ...(isAboutTrace ? [spec.outcome] : []),
   ]);
   const arrows = spec.arrows.map((arrow) => arrowWithout(arrow, moved));
+  // The advice to exclude error replies is wrong once another diagram covers them.
+  const notes = spec.remarks.filter((note) => !note.includes('add `entryStatus:'));
   const subject = moved.size === 1 ? '1 instance is' : `${moved.size} instances are`;
   return {
     ...rest,
@@ -87,7 +89,7 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
     instances,
     arrows,
     coverage: coverageWith(spec, arrows),
-    remarks: [...spec.remarks, `${subject} reported under an alternative diagram`],
+    remarks: [...notes, `${subject} reported under an alternative diagram`],
   };
 }
 

@@ -240,6 +240,7 @@ describe('alternatives', () => {
     const { code, verdict } = await gate();
     expect(verdict.specs.map(({ instances }) => instances.map(({ outcome }) => outcome))).toEqual([declined, paid]);
     expect(code).toBe(exitCode);
+    expect(JSON.stringify(verdict)).not.toContain('entryStatus');
   });
 
   test('work with more requests than a verdict normally lists', async () => {
