@@ -96,7 +96,9 @@ async function checkAndReport(
 ): Promise<number> {
   const { trace, stuck, broken, diagnostics } = played;
   const complete = stuck === null && trace.ended && !hasLostEvents(diagnostics);
-  const checked = loaded.specs.map(({ contract }) => check(contract, trace, { complete }));
+  const checked = loaded.specs.map(({ contract }) =>
+    check(contract, trace, { complete, timelines: options.html !== undefined }),
+  );
   const { verdicts, diagrams } = settleVerdicts(io, loaded, checked, diagnostics);
   const problems =
     stuck === null
