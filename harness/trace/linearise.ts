@@ -4,10 +4,9 @@ import { hasOneDomain, sortByProof } from './proven-order.ts';
 import type { SourcedEvent } from './types.ts';
 
 /**
- * Puts the events into one linear extension of what the trace says about their order: positions within each domain, and
- * the edges `replyTo`, `parent` and `causes` everywhere. Clocks are never asked. Events that nothing relates stay in the order
- * in which they were read; a trace that is in order already comes back as it is. What was proven and what only was read so,
- * `proveOrder` finds again from the events: this order hides nothing.
+ * Sorts events into a linear extension of happens-before: by `seq` within each domain, and by `replyTo`,
+ * `parent` and `causes`. Timestamps are not used. Unrelated events keep the order in which they were read, and a
+ * sorted trace is returned unchanged.
  */
 export function linearise<Event extends SourcedEvent>(events: readonly Event[], findings: Findings): readonly Event[] {
   const sorted = sortWithinDomains(events, findings);
@@ -16,14 +15,14 @@ export function linearise<Event extends SourcedEvent>(events: readonly Event[], 
 
 const domainOf = ({ event }: SourcedEvent): string => event.domain ?? '';
 
-/** The events of a domain share out the places that this domain has in the trace; other domains keep theirs. */
+/** Sorts each domain's events within the positions that the domain occupies in the trace. */
 function sortWithinDomains<Event extends SourcedEvent>(events: readonly Event[], findings: Findings): readonly Event[] {
   const places = unsortedDomains(events);
   if (places.size === 0) return events;
   const sorted = [...events];
   for (const [domain, slots] of places) {
     const own = slots.flatMap((slot) => events[slot] ?? []).sort((a, b) => a.event.seq - b.event.seq);
-    tellOutOfOrder(
+    reportOutOfOrder(
       domain,
       slots.flatMap((slot) => events[slot] ?? []),
       findings,
@@ -36,7 +35,7 @@ function sortWithinDomains<Event extends SourcedEvent>(events: readonly Event[],
   return sorted;
 }
 
-/** For each domain whose `seq` does not increase strictly: where its events stand in the trace. */
+/** The positions of the events of each domain whose `seq` does not increase strictly. */
 function unsortedDomains(events: readonly SourcedEvent[]): ReadonlyMap<string, readonly number[]> {
   const last = new Map<string, number>();
   const places = new Map<string, number[]>();
@@ -50,7 +49,7 @@ function unsortedDomains(events: readonly SourcedEvent[]): ReadonlyMap<string, r
   return places;
 }
 
-function tellOutOfOrder(domain: string, events: readonly SourcedEvent[], findings: Findings): void {
+function reportOutOfOrder(domain: string, events: readonly SourcedEvent[], findings: Findings): void {
   const where = domain === '' ? '' : ` of the domain "${domain}"`;
   const lines = new Map<number, number>();
   let highest = -1;
@@ -63,7 +62,7 @@ function tellOutOfOrder(domain: string, events: readonly SourcedEvent[], finding
       findings.add({
         code: 'TRC107',
         message: `seq ${seq}${where} is used twice, first in line ${earlier}`,
-        hint: 'a seq is used once; counters of several processes need a "domain" each',
+        hint: 'give each event its own seq; if several processes count separately, give each a "domain"',
         line: sourced.line,
       });
     }
@@ -75,15 +74,14 @@ function tellOutOfOrder(domain: string, events: readonly SourcedEvent[], finding
     code: 'TRC108',
     severity: 'warning',
     message: `events${where} are not in the order of their seq (here ${behind.event.seq}); they were sorted by it`,
-    hint: 'write events in the order of seq; counters of several processes need a "domain" each',
+    hint: 'write events in the order of seq; if several processes count separately, give each a "domain"',
     line: behind.line,
   });
 }
 
 /**
- * Whether every edge already points backwards, found in the one pass that most traces need: an edge to an id that was not
- * there yet either leaves the trace or points forwards, which the end of the pass tells. Receipts in other domains relate
- * events that no edge relates.
+ * Whether all links point backwards or out of the trace. With receipts in several domains, a full sort is always
+ * needed.
  */
 function isLinear(events: readonly SourcedEvent[], findings: Findings): boolean {
   const byId = new Map<string, SourcedEvent>();
@@ -94,22 +92,22 @@ function isLinear(events: readonly SourcedEvent[], findings: Findings): boolean 
     if (id === undefined) continue;
     const earlier = byId.get(id);
     if (earlier === undefined) byId.set(id, sourced);
-    else tellDuplicateId(id, sourced, earlier, findings);
+    else reportDuplicateId(id, sourced, earlier, findings);
   }
   if ([...unresolved].some((id) => byId.has(id))) return false;
   return !events.some(({ event }) => event.receivedSeq !== undefined) || hasOneDomain(events);
 }
 
-function tellDuplicateId(id: string, { line }: SourcedEvent, first: SourcedEvent, findings: Findings): void {
+function reportDuplicateId(id: string, { line }: SourcedEvent, first: SourcedEvent, findings: Findings): void {
   findings.add({
     code: 'TRC106',
     message: `the id ${JSON.stringify(id)} is used twice, first in line ${first.line}`,
-    hint: 'an id names one event; a reply has an id of its own, or none, and names its call in replyTo',
+    hint: 'give each event its own id; a reply refers to its call with replyTo',
     line,
   });
 }
 
-/** The ids of the events that happened before one. */
+/** The IDs that an event links to. */
 function edgesOf({ event: { replyTo, parent, causes } }: SourcedEvent): readonly string[] {
   if (replyTo === undefined && parent === undefined) return causes ?? NO_EDGES;
   return [

@@ -120,7 +120,7 @@ describe('what a trace proves', () => {
       'A -> B x at=1..1 domain=a receivedDomain=b\nB -> A y at=2..2 domain=b receivedDomain=a',
     );
     expect(proveOrder(events, 4)).toMatchObject({ kind: 'order' });
-    expect(proveOrder(events, 3)).toEqual({ kind: 'bound', bound: '3 numbers for the clocks of its domains' });
+    expect(proveOrder(events, 3)).toEqual({ kind: 'bound', bound: '3 vector clock entries' });
   });
 });
 

@@ -2,39 +2,38 @@ import TinyQueue from 'tinyqueue';
 import type { SourcedEvent, TraceEvent } from './types.ts';
 
 /**
- * What a trace proves about its order. The ends of event `e` are numbered `2e` (its send) and `2e + 1` (its receipt); an event
- * that is one instant has one number, `2e`. An end that the trace does not show has no domain, but what is proven through it
- * counts.
+ * The happens-before relation of a trace. Event `e` has the ends `2e` (send) and `2e + 1` (receipt); an
+ * instantaneous event has only `2e`. An unrecorded end has no domain, but order still passes through it.
  */
 export interface ProvenOrder {
   /** How many domains there are. */
   readonly domains: number;
-  /** The domain of an end, from 0; -1 where the trace does not show it. */
+  /** The clock domain of an end, from 0, or -1 if the end was not recorded. */
   domainOf(end: number): number;
-  /** The place of an end in one linear extension of everything that is proven, and the end at a place. */
+  /** The rank of an end in one linear extension, and the end with a rank. */
   rankOf(end: number): number;
   endAt(rank: number): number;
-  /** The place of an end in its domain, from 0. */
+  /** The position of an end in its domain, from 0. */
   placeOf(end: number): number;
   /** How many ends of a domain are proven to come before this end, or are this end. */
   seenOf(end: number, domain: number): number;
-  /** Is it proven that the first shown end came before the second? */
+  /** Whether one recorded end happens before another. */
   isBefore(earlier: number, later: number): boolean;
 }
 
-/** `bound`: the proof would need more numbers than that. */
+/** `bound` means that the vector clocks would exceed their size limit. */
 export type Proof =
   | { readonly kind: 'order'; readonly order: ProvenOrder }
   | { readonly kind: 'contradiction'; readonly event: SourcedEvent }
   | { readonly kind: 'bound'; readonly bound: string };
 
-/** Numbers kept for all clocks together: 128 MB. */
+/** The limit on the entries of all vector clocks together: 128 MB. */
 export const CLOCK_NUMBERS_MAX = 32_000_000;
 
 /**
- * The order that a trace proves between the ends of its messages (Lamport's happened-before): positions within a domain, a
- * send before its receipt, a reply after its call was received, what was sent while an event was handled after that event
- * was received, and `causes`. Vector clocks, one number for each domain: time and memory grow with events × domains at most.
+ * Computes Lamport's happens-before relation with vector clocks. It follows from positions within a domain, a
+ * send preceding its receipt, and the links `replyTo`, `parent` and `causes`. Time and memory are at most
+ * proportional to events × domains.
  */
 export function proveOrder(events: readonly SourcedEvent[], numbersMax: number = CLOCK_NUMBERS_MAX): Proof {
   const graph = graphOf(events);
@@ -42,7 +41,7 @@ export function proveOrder(events: readonly SourcedEvent[], numbersMax: number =
   const stuck = sorted.stuck === null ? undefined : events[sorted.stuck >> 1];
   if (stuck !== undefined) return { kind: 'contradiction', event: stuck };
   const clocks = clocksOf(graph, sorted.ends, numbersMax);
-  if (clocks === null) return { kind: 'bound', bound: `${numbersMax} numbers for the clocks of its domains` };
+  if (clocks === null) return { kind: 'bound', bound: `${numbersMax} vector clock entries` };
   const ranks = new Int32Array(graph.next.length);
   sorted.ends.forEach((end, rank) => (ranks[end] = rank));
   const { domain, place } = graph;
@@ -64,7 +63,7 @@ export function proveOrder(events: readonly SourcedEvent[], numbersMax: number =
   };
 }
 
-/** Do the positions of a trace belong to one counter? Then they order everything, and nothing needs proof. */
+/** Whether all positions belong to one clock domain, which orders the events totally. */
 export function hasOneDomain(events: readonly SourcedEvent[]): boolean {
   const first = events[0]?.event.domain;
   return events.every(({ event }) => event.domain === first && receivedDomainOf(event) === first);
@@ -74,23 +73,20 @@ export function hasOneDomain(events: readonly SourcedEvent[]): boolean {
 export const receivedDomainOf = ({ domain, receivedSeq, receivedDomain }: TraceEvent): string | undefined =>
   receivedSeq === undefined ? domain : (receivedDomain ?? domain);
 
-/** The end that stands for the send, and the one for the receipt: the same where the event is one instant. */
+/** The numbers of an event's send and receipt. They are equal for an instantaneous event. */
 const sendEnd = (index: number): number => 2 * index;
 
 /** See `sendEnd`. */
 export const receiptEnd = (index: number, event: TraceEvent): number => 2 * index + (isInstant(event) ? 0 : 1);
 
-/** The earlier of the ends that the trace shows. */
+/** The first recorded end of an event. */
 export const firstShownEnd = (index: number, event: TraceEvent): number =>
   2 * index + (event.receivedSeq === undefined && event.point === 'receive' ? 1 : 0);
 
 const isInstant = ({ receivedSeq, point = 'both' }: TraceEvent): boolean =>
   receivedSeq === undefined && point === 'both';
 
-/**
- * Events in one linear extension of the order of their first shown ends; if there is none, the ends of a circle: each would
- * come before the next, and the last before the first.
- */
+/** Sorts events topologically by their first recorded ends, or returns the ends of a cycle. */
 export function sortByProof<Event extends SourcedEvent>(
   events: readonly Event[],
 ): { readonly sorted: readonly Event[] } | { readonly circle: readonly number[] } {
@@ -107,16 +103,16 @@ export function sortByProof<Event extends SourcedEvent>(
 
 interface Graph {
   readonly domains: number;
-  /** Of each event: 1 if it is one instant, so that it has no end of its own for its receipt. */
+  /** By event: 1 if it is instantaneous, and so has no separate receipt. */
   readonly instant: Uint8Array;
-  /** Of each event: the earlier of its ends that are shown. */
+  /** By event: its first recorded end. */
   readonly firstShown: Int32Array;
   readonly domain: Int32Array;
   readonly place: Int32Array;
-  /** The next end of the same domain; -1: none. The one before it likewise. */
+  /** The next and the previous end in the same domain, or -1. */
   readonly next: Int32Array;
   readonly previous: Int32Array;
-  /** By name: ends proven to come before an end, and after it. */
+  /** The ends that links place before an end, and after it. */
   readonly before: ReadonlyMap<number, readonly number[]>;
   readonly after: ReadonlyMap<number, readonly number[]>;
 }
@@ -124,7 +120,7 @@ interface Graph {
 interface Position {
   readonly end: number;
   readonly seq: number;
-  /** Where two ends share a position: receipts first, in the order of what was sent. */
+  /** At equal positions, receipts come first, in the order of their sends. */
   readonly tie: number;
 }
 
@@ -182,7 +178,7 @@ function append<K, T>(lists: Map<K, T[]>, key: K, item: T): void {
   else list.push(item);
 }
 
-/** The ends of other events that are proven, by name, to come before the send of this one. */
+/** The ends that an event's links place before its send. */
 function endsBefore(
   { from, replyTo, parent, causes }: TraceEvent,
   events: readonly SourcedEvent[],
@@ -197,7 +193,7 @@ function endsBefore(
   };
   if (replyTo !== undefined) add(replyTo, lastEnd);
   if (parent !== undefined) add(parent, lastEnd);
-  // A cause may be another message of the same sender, which is under way still: only who received it knows of the receipt.
+  // A cause may still be in flight. Its receipt counts only if this event's sender received it.
   for (const cause of causes ?? [])
     add(cause, (index, event) => (event.to === from ? lastEnd : firstShownEnd)(index, event));
   return found;
@@ -205,20 +201,20 @@ function endsBefore(
 
 const NO_ENDS: readonly number[] = [];
 
-/** What is lost is never received. */
+/** A lost message has no receipt. */
 const lastEnd = (index: number, event: TraceEvent): number =>
   event.kind === 'lost' ? firstShownEnd(index, event) : receiptEnd(index, event);
 
 /**
- * Kahn's topological sort, which always takes the first event read among those that are free, so it moves as little as
- * possible; receipts as early as they can be. `stuck`: an end that would have to come before itself.
+ * Kahn's topological sort. It prefers receipts, then the earliest event read, so it moves events as little as
+ * possible. `stuck` is an end that a cycle blocks.
  */
 function sortEnds(graph: Graph, events: number): { readonly ends: readonly number[]; readonly stuck: number | null } {
   const { next, previous, before, after, instant, firstShown } = graph;
   const size = 2 * events;
   const waiting = new Int32Array(size);
   const free = new TinyQueue<number>();
-  // A receipt behind its send, shown or not, places no event: it only frees others.
+  // A receipt after a recorded send does not position its event; it only releases other ends.
   const priorityOf = (end: number): number => (isReceipt(end) && firstShown[end >> 1] !== end ? end - size : end);
   const endOf = (priority: number): number => (priority < 0 ? priority + size : priority);
   const hasOwnReceipt = (end: number): boolean => instant[end >> 1] === 0;
@@ -245,7 +241,7 @@ function sortEnds(graph: Graph, events: number): { readonly ends: readonly numbe
   return { ends, stuck: ends.length === count ? null : waiting.findIndex((left) => left > 0) };
 }
 
-/** Goes back from an end that could not be sorted through others that could not, until one is met again. */
+/** Finds a cycle by walking backwards through unsorted ends until one repeats. */
 function circleBefore(
   { previous, before, instant }: Graph,
   sorted: readonly number[],
@@ -270,8 +266,8 @@ function circleBefore(
 export const isReceipt = (end: number): boolean => (end & 1) === 1;
 
 /**
- * For each end, how many ends of every other domain come before it. An end that nothing but its own domain orders shares the
- * numbers of the one before it. Null: more numbers than allowed.
+ * The vector clock of each end, or null if they exceed the limit. An end without links to other domains shares
+ * its predecessor's clock.
  */
 function clocksOf(graph: Graph, ends: readonly number[], numbersMax: number): (Int32Array | undefined)[] | null {
   const { domains, domain, place, previous, before, instant } = graph;

@@ -1,9 +1,9 @@
 import { BoundMet, FAIL, type Term } from '../algebra/terms.ts';
 import { stepTerm, type End, type Machine } from './step.ts';
 
-/** A state of the automaton: a small number for a term. */
+/** A state of the DFA: the number of a residual term. */
 export type State = number;
-/** A letter: a set of contract messages that an event can be, and the end that it shows. */
+/** An input symbol: the messages that an event matches, and which of its ends was recorded. */
 export type Letter = number;
 
 /** How often the messages of a letter may be nested in one call. `look` is equal for equal lists of messages. */
@@ -15,14 +15,14 @@ export interface Nesting {
 export const DEAD: State = -1;
 const UNKNOWN = -2;
 
-/** States kept before the checker gives up, naming the bound: one row of four bytes a letter each. */
+/** The limit on states. Each takes eight bytes per letter. */
 export const STATES_MAX = 200_000;
 
 const ENDS: readonly End[] = ['both', 'send', 'receive', 'only-send', 'only-receive'];
 
 /**
- * The contract's term as a lazily built automaton: one integer row per state, filled at the first use of each letter.
- * The step of an instance is then one look-up.
+ * The contract as a lazily built DFA. Each transition is computed by a derivative on first use, and is a table
+ * lookup afterwards.
  */
 export class Automaton {
   readonly initial: State;
@@ -30,14 +30,14 @@ export class Automaton {
   readonly #statesMax: number;
   readonly #terms: Term[] = [];
   readonly #numbers = new Map<Term, State>();
-  /** Per state and letter: the next state, and the message that is taken for it. */
+  /** By state and letter: the next state, and the message that is consumed. */
   #rows: Int32Array[] = [];
   #takenRows: Int32Array[] = [];
-  /** Per state and letter, where any is one: 1, if there are several messages that the letter can be taken for. */
+  /** By state and letter: 1 if several messages can be consumed. */
   readonly #forkRows: (Uint8Array | undefined)[] = [];
   #accepts: (boolean | undefined)[] = [];
   #isOver: (boolean | undefined)[] = [];
-  /** Letters by the list of messages (equal lists are one object, see `Label.messages`), then by end. */
+  /** Letters by the identity of their message list, then by end. */
   readonly #letters = new Map<readonly number[], Int32Array>();
   readonly #alphabet: { readonly messages: readonly number[]; readonly end: End }[] = [];
   readonly #nestings: Nesting[] = [];
@@ -76,17 +76,17 @@ export class Automaton {
     return (this.#accepts[state] ??= this.#machine.deriver.accepts(this.term(state)));
   }
 
-  /** Nothing owed and nothing possible any more. */
+  /** Whether no further message is possible. */
   isOver(state: State): boolean {
     return (this.#isOver[state] ??= this.#machine.deriver.alphabet(this.term(state)).size === 0);
   }
 
-  /** The message for which the letter is taken in this state: the first that is possible. Only after `next` found a state. */
+  /** The first message of the letter that this state allows. Valid after `next` has succeeded. */
   taken(state: State, letter: Letter): number {
     return this.#takenRows[state]?.[letter] ?? UNKNOWN;
   }
 
-  /** Are there several messages that the letter can be taken for? Only after `next` found a state. */
+  /** Whether this state allows several messages of the letter. Valid after `next` has succeeded. */
   isFork(state: State, letter: Letter): boolean {
     return this.#forkRows[state]?.[letter] === 1;
   }
@@ -100,7 +100,7 @@ export class Automaton {
     return (this.#nestings[letter] = { most: this.#machine.services.most(messages), look });
   }
 
-  /** What remains of a term after the letter is taken for one of its messages. */
+  /** The derivative of a term by one message of a letter. */
   step(term: Term, message: number, letter: Letter): Term {
     const end = this.#alphabet[letter]?.end;
     if (end === undefined) throw new Error('a letter of another automaton was used');
@@ -129,7 +129,7 @@ export class Automaton {
     row[letter] = 1;
   }
 
-  /** What remains in a state. */
+  /** The residual term of a state. */
   term(state: State): Term {
     const term = this.#terms[state];
     if (term === undefined) throw new Error(`state ${state} is not of this automaton`);

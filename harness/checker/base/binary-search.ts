@@ -1,4 +1,4 @@
-/** Of values that are sorted so that those of which it holds come first: how many these are. */
+/** Counts the leading values that satisfy a predicate, by binary search. Those values must all come first. */
 export function countWhile<Value>(sorted: readonly Value[], holds: (value: Value) => boolean): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {

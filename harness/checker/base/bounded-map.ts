@@ -1,4 +1,4 @@
-/** A map that forgets its older half when it is full, so that it never grows beyond its bound. */
+/** A map of bounded size, which drops its older half when it is full. */
 export class Recent<T> {
   readonly #max: number;
   #newer = new Map<string, T>();
@@ -17,7 +17,7 @@ export class Recent<T> {
     this.#newer.set(key, value);
   }
 
-  /** All that is remembered; what was set again may come twice. */
+  /** The values that are still kept. A key that was set again may appear twice. */
   *values(): Generator<T> {
     yield* this.#newer.values();
     yield* this.#older.values();

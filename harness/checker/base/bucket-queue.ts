@@ -1,6 +1,6 @@
 /**
- * A queue of the states of a search: the least estimate first, among equals the furthest in the trace, and among those the one
- * that was added last. Estimates and positions are small natural numbers, so each pair of them has a stack of its own.
+ * A bucket queue for best-first search: lowest estimate first, then furthest in the trace, then last added.
+ * Estimates and positions are small non-negative integers, so each pair has its own stack.
  */
 export class BestFirst<T> {
   readonly #byEstimate: { readonly stacks: T[][]; furthest: number }[] = [];

@@ -1,4 +1,4 @@
-/** The values by name, each group in their order. */
+/** Groups values by key, keeping their order. */
 export function grouped<Value, Name>(values: readonly Value[], nameOf: (value: Value) => Name): Map<Name, Value[]> {
   const groups = new Map<Name, Value[]>();
   for (const value of values) {

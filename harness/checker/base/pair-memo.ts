@@ -2,11 +2,11 @@ const EMPTY_SLOT = -1;
 const CAPACITY_FIRST = 32;
 
 /**
- * A map from two small natural numbers to a third, without a string or an object per entry: the memory of everything
- * that is computed per (term, occurrence) or (term, set).
+ * A hash map from two small non-negative integers to a third, without an object per entry. It memoizes functions
+ * of (term, occurrence) and (term, set).
  */
 export class PairMemo {
-  /** Three numbers a slot; the slots are a power of two, and double when half of them are used. */
+  /** Three numbers per slot. The number of slots is a power of two, and doubles when half are used. */
   #entries = UNUSED;
   #mask = 0;
   #size = 0;

@@ -12,7 +12,7 @@ import { hasEach } from '../slicing/expand-each.ts';
 import type { Family } from '../slicing/key-propagation.ts';
 import { COMMON_MAX, keyedByTrace, slice, type Slicing } from '../slicing/slices.ts';
 import type { Findings } from '../summary/findings.ts';
-import { judgeSlices } from './check-slices.ts';
+import { checkSlices } from './check-slices.ts';
 import type { CheckOptions } from './options.ts';
 
 export interface InstanceInput {
@@ -97,7 +97,7 @@ function monitorSlices(input: InstanceInput, isApart: boolean, options: CheckOpt
     isBegun: facts.begun && isOrdered,
     isApart,
   });
-  const found = judgeSlices(contract, slicing, facts, options);
+  const found = checkSlices(contract, slicing, facts, options);
   const reason = found.reason ?? (slicing.bound === null ? null : `limit exceeded: ${slicing.bound}`);
   const isIgnored = (event: LabelledEvent): boolean =>
     !accounted.has(event.index) &&

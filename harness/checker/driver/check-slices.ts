@@ -15,30 +15,31 @@ import { keyOfNobody, type Slice } from '../slicing/slices.ts';
 
 export type { JudgedSlices } from '../correlation/resolve.ts';
 
-/** Bounds; meeting one gives `inconclusive` and names it. */
+/** Limits on monitoring. Exceeding one gives an `inconclusive` verdict that names it. */
 export interface SliceBounds {
-  /** Of all instances together. */
+  /** Maximum number of runs that are checked together. Default: 100,000. */
   readonly runsMax?: number;
+  /** Maximum number of states of a compiled contract. Default: 500,000. */
   readonly termsMax?: number;
-  /** Messages of one instance, with a copy for each value of an `each` loop. */
+  /** Maximum number of messages of one instance after expanding its `each` loops. Default: 20,000. */
   readonly messagesMax?: number;
   /**
-   * Pairs of an instance and an event that shows none: with more of them, an instance that does not go as drawn with what is its own is
-   * judged by those of these events that stand near.
+   * Above this many pairs of an instance and an uncorrelated event, a failing instance is offered only the
+   * uncorrelated events near its own. Default: 100,000.
    */
   readonly commonMax?: number;
 }
 
-/** Instances, and the events that all of them have in common where these are not among their own. */
+/** The instances, and the broadcast events that were not copied into them. */
 export interface Slices {
   readonly slices: readonly Slice[];
   readonly common?: readonly LabelledEvent[];
-  /** Of instances that nothing names. */
+  /** Anonymous instances. */
   readonly nameless?: readonly Slice[];
 }
 
-/** Judges instances, each with its events. */
-export function judgeSlices(
+/** Monitors each instance, after assigning any events that several instances may consume. */
+export function checkSlices(
   contract: Contract,
   { slices, common = [], nameless = [] }: Slices,
   facts: TraceFacts,
@@ -47,43 +48,43 @@ export function judgeSlices(
   const { termsMax = TERMS_MAX, runsMax = RUNS_MAX } = options;
   const compile = (purpose: string): Machine =>
     termsMax === TERMS_MAX ? cachedMachine(contract, purpose) : machineOf(contract, termsMax);
-  // Where iterations of an `each` loop run beside each other, each instance has a machine of its own.
+  // With an `each` loop, the contract is expanded and compiled for each instance.
   const shared = hasEach(contract) ? null : withinBounds(() => compile('check'));
   if (typeof shared === 'string') return { instances: [], reason: shared };
-  const judgeBy = (machine: Machine | null): Judge => {
-    return (part, told, left = runsMax) => {
-      // One instance with more values than can be looked at says nothing of the others.
+  const monitorWith = (machine: Machine | null): Judge => {
+    return (part, given, left = runsMax) => {
+      // An instance that exceeds a limit does not affect the others.
       const own = machine === null ? withinBounds(() => expanded(contract, part, options)) : { machine, part };
       if (typeof own === 'string') return [unjudged(part, own)];
-      return checkWithExceptions(own.machine, own.part, { ...told, runs: { left, max: runsMax } });
+      return checkWithExceptions(own.machine, own.part, { ...given, runs: { left, max: runsMax } });
     };
   };
-  // What is only tried must not use up what a machine can hold.
-  const trial = (): Judge => judgeBy(shared === null ? null : compile('trial'));
-  const judged = slices.filter(({ events }) => events.some(isOfTheDrawing));
-  const isCorrelated = common.length + nameless.length === 0 && judged.length <= runsMax;
-  const nested = isCorrelated ? checkNestedInstances(contract, judged, judgeBy(shared), facts) : null;
+  // Trial runs must not use up the state limit of the real check.
+  const trial = (): Judge => monitorWith(shared === null ? null : compile('trial'));
+  const instances = slices.filter(({ events }) => events.some(createsInstance));
+  const isCorrelated = common.length + nameless.length === 0 && instances.length <= runsMax;
+  const nested = isCorrelated ? checkNestedInstances(contract, instances, monitorWith(shared), facts) : null;
   if (nested !== null) return { instances: nested, reason: null };
-  // Whose an event is, is guessed as if such iterations came one after the other: whether that is right, is judged.
-  const allotted = withinBounds(() =>
+  // The assignment treats `each` iterations as sequential. Monitoring then verifies it.
+  const assignment = withinBounds(() =>
     allot(shared ?? machineOf(contract, termsMax), {
-      ...{ slices: judged, common, order: facts.order },
-      areNobodys: (events) => areNobodys(contract, events, { judge: trial(), facts }),
+      ...{ slices: instances, common, order: facts.order },
+      areNobodys: (events) => conformAnonymously(contract, events, { judge: trial(), facts }),
     }),
   );
-  const hasMetBound = typeof allotted === 'string';
+  const hasExceededLimit = typeof assignment === 'string';
   return new SlicesJudge(contract, facts, {
-    ...{ judge: judgeBy(hasMetBound && shared !== null ? machineOf(contract, termsMax) : shared), trial },
-    slices: judged,
+    ...{ judge: monitorWith(hasExceededLimit && shared !== null ? machineOf(contract, termsMax) : shared), trial },
+    slices: instances,
     common: common.length === 0 ? null : new CommonEvents(common),
     nameless,
-    // Only who judges all instances knows that.
-    allotment: facts.accounted === undefined || hasMetBound ? null : allotted,
+    // An assignment is usable only if all instances are checked together.
+    allotment: facts.accounted === undefined || hasExceededLimit ? null : assignment,
   }).judge(runsMax);
 }
 
-/** Do events go as drawn that are of no instance? */
-function areNobodys(
+/** Whether these events conform as the runs of an anonymous instance. */
+function conformAnonymously(
   contract: Contract,
   events: readonly LabelledEvent[],
   { judge, facts: { begun, complete, standing, order } }: { readonly judge: Judge; readonly facts: TraceFacts },
@@ -91,15 +92,15 @@ function areNobodys(
   const accounted = new Set<number>();
   const facts: TraceFacts = { begun, complete, standing, order, accounted, isOfNobody: true };
   const verdicts = judge({ key: keyOfNobody(contract), events }, facts);
-  // What concurrent loops do for others is not told as a run, so nothing would say that it is not over.
-  const isTold = !holdsConcurrent(contract.term);
+  // Anonymous iterations of concurrent loops are not reported as runs, so an unfinished one would go unnoticed.
+  const isReported = !holdsConcurrent(contract.term);
   return (
-    verdicts.every(({ outcome }) => outcome === 'conforms' || (isTold && outcome === 'incomplete')) &&
+    verdicts.every(({ outcome }) => outcome === 'conforms' || (isReported && outcome === 'incomplete')) &&
     events.every(({ index }) => accounted.has(index))
   );
 }
 
-/** The instance, with an iteration of its own for each value of an `each` loop that it shows. */
+/** Compiles the contract for one instance, with its `each` loops expanded. */
 function expanded(
   contract: Contract,
   { key, events }: Slice,
@@ -112,8 +113,8 @@ function expanded(
   };
 }
 
-/** An event that only ends instances makes none. */
-const isOfTheDrawing = (event: LabelledEvent): boolean =>
+/** An event that only ends instances does not create one. */
+const createsInstance = (event: LabelledEvent): boolean =>
   candidatesOfEvent(event).length > 0 ||
   (event.rules?.forbidden.length ?? 0) > 0 ||
   (event.rules?.failed.length ?? 0) > 0;

@@ -2,46 +2,49 @@ import { countWhile } from '../base/binary-search.ts';
 import type { LabelledEvent } from '../matching/matcher.ts';
 import type { Slice } from './slices.ts';
 
-/** Events before and after its own that an instance may have. */
+/** How many broadcast events before and after its own events an instance may consume. */
 const NEAR = 64;
 
-/** Events that belong to all instances, where there are too many of both to give each instance all of them. */
+/**
+ * Events that may belong to any instance. They are stored once if copying them into every slice would cost too
+ * much.
+ */
 export class CommonEvents {
   /** In trace order. */
   readonly events: readonly LabelledEvent[];
-  /** Of calls, by their ids, what answers them once more than is drawn. */
-  readonly #again = new Map<string, LabelledEvent[]>();
+  /** Surplus replies, by the ID of their call. */
+  readonly #surplus = new Map<string, LabelledEvent[]>();
 
   constructor(events: readonly LabelledEvent[]) {
     this.events = events;
     for (const event of events) {
       const { replyTo } = event.sourced.event;
       if (typeof event.rules?.second !== 'number' || replyTo === undefined) continue;
-      const known = this.#again.get(replyTo);
-      if (known === undefined) this.#again.set(replyTo, [event]);
+      const known = this.#surplus.get(replyTo);
+      if (known === undefined) this.#surplus.set(replyTo, [event]);
       else known.push(event);
     }
   }
 
-  /** What answers one of these calls once more than is drawn: that is of whoever has the call. */
+  /** The surplus replies to these calls. They belong to the instance that has the call. */
   answersAgain(calls: readonly LabelledEvent[]): readonly LabelledEvent[] {
-    if (this.#again.size === 0) return [];
-    return calls.flatMap(({ sourced: { event } }) => this.#again.get(event.id ?? '') ?? []);
+    if (this.#surplus.size === 0) return [];
+    return calls.flatMap(({ sourced: { event } }) => this.#surplus.get(event.id ?? '') ?? []);
   }
 
-  /** Those that stand between the instance's own events, and near them. */
+  /** The broadcast events between and near an instance's own events. */
   near({ events: own }: Slice): readonly LabelledEvent[] {
     const [first, last] = [own[0]?.index ?? 0, own.at(-1)?.index ?? 0];
-    return this.events.slice(Math.max(0, this.#placeAfter(first) - NEAR), this.#placeAfter(last) + NEAR);
+    return this.events.slice(Math.max(0, this.#countBefore(first) - NEAR), this.#countBefore(last) + NEAR);
   }
 
   at(index: number): LabelledEvent | undefined {
-    const event = this.events[this.#placeAfter(index)];
+    const event = this.events[this.#countBefore(index)];
     return event?.index === index ? event : undefined;
   }
 
-  /** How many events come before this one. */
-  #placeAfter(index: number): number {
+  /** The number of broadcast events before this trace index. */
+  #countBefore(index: number): number {
     return countWhile(this.events, (event) => event.index < index);
   }
 }

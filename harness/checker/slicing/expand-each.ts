@@ -9,25 +9,26 @@ import {
 import { BoundMet } from '../algebra/terms.ts';
 import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
 
-/** Messages of one instance, with a copy for each value: more is not looked at. */
+/** The default limit on the messages of one instance after expansion. */
 const MESSAGES_MAX = 20_000;
 
-/** Values for which a copy was made, by parameter, outer loops before inner; null: any that no event shows. */
+/** The parameter values of a copy, outer loops first. Null stands for any value that no event carries. */
 type Values = readonly (readonly [string, string | null])[];
 
-/** A message made for these values. */
+/** A copy of a message for these values. */
 interface Copy {
   readonly index: number;
   readonly values: Values;
 }
 
-/** Does the contract have loops whose values have iterations of their own? */
+/** Whether the contract has an `each` loop, which has separate iterations for each value of a parameter. */
 export const hasEach = ({ term }: Contract): boolean =>
   nodesOf(term).some((node) => node.kind === 'loop' && node.each !== undefined);
 
 /**
- * One instance, for which each such loop is written out: a loop for each value that its events show, all of them beside
- * each other, with messages of their own. An event without the value may belong to any of them. Throws `BoundMet`.
+ * Expands the `each` loops for one instance: one concurrent copy of the loop, with its own messages, for each
+ * value in the events. An event without the value may belong to any copy. Throws if the message limit is
+ * exceeded.
  */
 export function expandEach(
   contract: Contract,
@@ -36,7 +37,7 @@ export function expandEach(
 ): {
   readonly contract: Contract;
   readonly events: readonly LabelledEvent[];
-  /** Of each copy of a message, that message. */
+  /** The original message of each copy. */
   readonly originals: ReadonlyMap<number, number>;
 } {
   const expansion = new Expansion(contract, events, messagesMax);
@@ -52,12 +53,12 @@ class Expansion {
   readonly #contract: Contract;
   readonly #events: readonly LabelledEvent[];
   readonly #messages: ContractMessage[];
-  /** Of each message that was copied, its last copies with the values that they are for. */
+  /** The innermost copies of each message, with their values. */
   readonly #copies = new Map<number, Copy[]>();
-  /** The same of those that stand for values that no event shows. */
+  /** The same for the copies that stand for values not seen yet. */
   readonly #unseen = new Map<number, Copy[]>();
   readonly originals = new Map<number, number>();
-  /** Within the iterations of values that no event shows no event is looked for. */
+  /** True while expanding the copy for unseen values, to which no event is assigned. */
   #isUnseen = false;
   #fragments = 1_000_000;
   readonly #messagesMax: number;
@@ -69,7 +70,7 @@ class Expansion {
     this.#messages = [...contract.messages];
   }
 
-  /** `names`: which copy stands for a message here. */
+  /** `names` maps each message to its copy in the current scope. */
   expand(node: Node, names: ReadonlyMap<number, number>, values: Values): Node {
     switch (node.kind) {
       case 'message':
@@ -104,7 +105,7 @@ class Expansion {
     names: ReadonlyMap<number, number>,
     values: Values,
   ): Node {
-    // Within an iteration for one value there is no other one.
+    // A nested loop over the same parameter has only the outer loop's value.
     const each = values.some(([name]) => name === parameter) ? undefined : parameter;
     const { messages, fragments } = within(loop.body);
     const shown = each === undefined || this.#isUnseen ? [] : this.#valuesOf(each, messages);
@@ -114,23 +115,23 @@ class Expansion {
       const own: Values = [...values, [each, value]];
       return { ...loop, body: this.expand(loop.body, this.#copy(messages, fragments, names, own), own) };
     });
-    // What was not seen yet may still come: a run in which it may is not over.
+    // Further values may still appear, so the run must stay open for them.
     this.#isUnseen = true;
     const unseen: Node = { ...loop, body: this.expand(loop.body, names, values) };
     this.#isUnseen = false;
     const all = [...operands, unseen];
     if (loop.min === 0) return { kind: 'par', operands: all, fragment: -1 };
-    // A least number is due of a value that is seen in this run, which need not be the only one; and of one at least.
+    // The minimum applies to each value that occurs in this run, and at least one value must occur.
     return { kind: 'par', operands: all.map(optional), fragment: -1, some: true };
   }
 
-  /** The iterations of values that were not seen hold copies too, to which what is said of the messages applies. */
+  /** Records the copies for unseen values, because the rules about a message apply to them too. */
   #noteUnseen(messages: ReadonlySet<number>, names: ReadonlyMap<number, number>, values: Values): void {
     for (const { index } of this.#contract.messages) {
       if (!messages.has(this.#baseOf(index))) continue;
       const own = names.get(index) ?? index;
       const known = this.#unseen.get(index) ?? [];
-      // It may stand in two such loops, of which no event shows a value.
+      // The message may be in two nested `each` loops that both have no value yet.
       const outer = known.find((copy) => copy.index === own)?.values ?? [];
       const others = known.filter((copy) => copy.index !== own);
       this.#unseen.set(index, [...others, { index: own, values: [...outer, ...values] }]);
@@ -195,7 +196,7 @@ class Expansion {
       ...this.#contract,
       term,
       messages: this.#messages,
-      // What is not promised is not promised of any values.
+      // An unordered pair is unordered for all values.
       unordered: this.#pairs(unordered, () => true),
       bridged: this.#pairs(bridged, agree),
       ...(ordered === undefined ? {} : { ordered: this.#pairs(ordered, agree) }),
@@ -203,7 +204,7 @@ class Expansion {
     };
   }
 
-  /** Each pair of messages as pairs of their copies. */
+  /** Expands each pair of messages into pairs of their copies. */
   #pairs(
     list: readonly (readonly [number, number])[],
     belong: (one: Values, other: Values) => boolean,
@@ -224,7 +225,7 @@ class Expansion {
     return this.#copies.get(message) ?? [{ index: message, values: [] }];
   }
 
-  /** Iterations of different values have times of their own. */
+  /** Time limits apply to each value separately. */
   #timings(timing: NonNullable<Contract['timings']>[number]): NonNullable<Contract['timings']> {
     const [from, to] = [timing.from, timing.to].map((messages) => messages.flatMap((one) => this.#copiesOf(one)));
     const indexes = (copies: typeof from, values: Values | null): number[] =>
@@ -246,7 +247,7 @@ const renamedReceipt = (late: LateReceipt, names: ReadonlyMap<number, number>): 
 
 const optional = (body: Node): Node => ({ kind: 'opt', body, fragment: -1, keyed: false });
 
-/** Critical fragments are renamed with the messages; negative numbers are no messages. */
+/** Critical fragments are renamed in the same map as messages, under negative numbers. */
 const criticalName = (fragment: number): number => -1 - fragment;
 
 function renamed(original: ContractMessage, names: ReadonlyMap<number, number>): ContractMessage {
@@ -271,7 +272,7 @@ function renamed(original: ContractMessage, names: ReadonlyMap<number, number>):
 const sameValue = (pair: Values[number], other: Values[number] | undefined): boolean =>
   other !== undefined && pair[0] === other[0] && pair[1] === other[1];
 
-/** No parameter has one value here and another there. */
+/** Whether no parameter has different values in the two lists. */
 const agree = (one: Values, other: Values): boolean =>
   one.every(([name, value]) => other.every(([otherName, otherValue]) => name !== otherName || value === otherValue));
 

@@ -1,18 +1,18 @@
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { LabelledEvent, Values } from '../matching/matcher.ts';
 
-/** What a trace says of which event led to which, of all its events, drawn or not. */
+/** The parent links of all events in a trace, matched or not. */
 export interface Family {
-  /** By the id of a call: the id of its parent, where it names one. */
+  /** The parent ID of each call that has one, by the call's ID. */
   readonly parents: ReadonlyMap<string, string>;
-  /** All that may be named. */
+  /** The IDs of all events. */
   readonly ids: ReadonlySet<string>;
 }
 
-/** Further up nobody looks: a real chain of calls is a few events long, a longer one is a loop. */
+/** How far parent links are followed. Real call chains are short, so a longer one is probably a cycle. */
 export const ANCESTORS_MAX = 1_000;
 
-/** Of what hangs together with more instances than this, only what it says itself is known, or what they have in common. */
+/** An event that is linked to more instances than this keeps only its own values and those that they share. */
 export const ALTERNATIVES_MAX = 100;
 
 export const NO_FAMILY: Family = { parents: new Map(), ids: new Set() };
@@ -28,27 +28,31 @@ export function familyOf(events: readonly SourcedEvent[]): Family {
   return { parents, ids };
 }
 
-/** The instances that an event is about: all that hold one of these bindings of the key, each as far as it is known. */
-export type About = readonly Values[];
+/** The full or partial keys of an event. It belongs to every instance whose key includes one of them. */
+export type EventKeys = readonly Values[];
 
-export interface Related {
-  /** Of each event. */
-  readonly about: readonly About[];
-  /** Places of the calls that have it from what they led to. */
-  readonly adopted: { has(place: number): boolean };
+export interface PropagatedKeys {
+  /** By position in the list of matched events. */
+  readonly eventKeys: readonly EventKeys[];
+  /** The positions of the calls that took key values from their descendants. */
+  readonly adopted: { has(position: number): boolean };
 }
 
 /**
- * What each event is about, from what it shows of the key and from its relations: first from where it came from, then calls from what
- * they led to, then again from where it came from.
+ * Finds the keys of each event: inherits values from ancestors, lets calls adopt values from their descendants,
+ * and inherits again.
  */
-export function relate(key: readonly string[], events: readonly LabelledEvent[], family: Family): Related {
-  const shown = events.map(({ values }): About => [restrict(values, key)]);
-  const relations = new Relations(key, events, family);
-  const inherited = relations.inherit(shown);
-  const adopted = relations.adopt(shown, inherited);
-  if (adopted.size === 0) return { about: inherited, adopted };
-  return { about: relations.inherit(shown.map((one, place) => adopted.get(place) ?? one)), adopted };
+export function propagateKeys(
+  key: readonly string[],
+  events: readonly LabelledEvent[],
+  family: Family,
+): PropagatedKeys {
+  const carried = events.map(({ values }): EventKeys => [restrict(values, key)]);
+  const propagation = new KeyPropagation(key, events, family);
+  const inherited = propagation.inherit(carried);
+  const adopted = propagation.adopt(carried, inherited);
+  if (adopted.size === 0) return { eventKeys: inherited, adopted };
+  return { eventKeys: propagation.inherit(carried.map((one, position) => adopted.get(position) ?? one)), adopted };
 }
 
 export function restrict(values: Values, key: readonly string[]): Values {
@@ -60,11 +64,11 @@ export function restrict(values: Values, key: readonly string[]): Values {
   return found;
 }
 
-class Relations {
+class KeyPropagation {
   readonly #key: readonly string[];
   readonly #events: readonly LabelledEvent[];
   readonly #family: Family;
-  /** Places of drawn events, by id and by index. */
+  /** The positions of matched events, by ID and by trace index. */
   readonly #byId: ReadonlyMap<string, number>;
   readonly #byIndex: ReadonlyMap<number, number>;
 
@@ -72,25 +76,27 @@ class Relations {
     this.#key = key;
     this.#events = events;
     this.#family = family;
-    this.#byId = placesById(events);
-    this.#byIndex = new Map(events.map(({ index }, place) => [index, place]));
+    this.#byId = positionsById(events);
+    this.#byIndex = new Map(events.map(({ index }, position) => [index, position]));
   }
 
   /**
-   * What an event does not show of the key it has from its call, if it is a reply, and else from its parent: the nearest ancestor that
-   * is drawn, which has it from its own; only calls may stand between. What shows a part of the key has the rest from calls alone:
-   * a notification about one pod may set off what is about its whole set.
+   * An event takes missing key values from its call, if it is a reply, and from its nearest matched ancestor; only
+   * calls may lie in between. An event with a partial key inherits only from calls, because a notification about
+   * one pod may cause events about its entire replica set.
    */
-  inherit(own: readonly About[]): readonly About[] {
-    const found: (About | undefined)[] = own.map((about) => (this.#isWhole(about) ? about : undefined));
+  inherit(own: readonly EventKeys[]): readonly EventKeys[] {
+    const found: (EventKeys | undefined)[] = own.map((eventKeys) =>
+      this.#isFullKey(eventKeys) ? eventKeys : undefined,
+    );
     const begun = new Set<number>();
-    own.forEach((_, place) => {
-      if (found[place] !== undefined) return;
-      const pending = [place];
+    own.forEach((_, position) => {
+      if (found[position] !== undefined) return;
+      const pending = [position];
       for (let at = pending.at(-1); at !== undefined; at = pending.at(-1)) {
         const mine = own[at] ?? [];
         const origins = this.#originsOf(at, mine);
-        // An event that is its own ancestor has nothing from itself.
+        // An event that is its own ancestor inherits nothing from itself.
         const unknown = begun.has(at) ? [] : origins.filter((one) => found[one] === undefined && !begun.has(one));
         begun.add(at);
         if (unknown.length > 0) {
@@ -98,58 +104,58 @@ class Relations {
           continue;
         }
         pending.pop();
-        found[at] ??= origins.reduce((about, one) => joinAll(about, found[one] ?? own[one] ?? []), mine);
+        found[at] ??= origins.reduce((eventKeys, one) => joinAll(eventKeys, found[one] ?? own[one] ?? []), mine);
       }
     });
-    return own.map((about, place) => found[place] ?? about);
+    return own.map((eventKeys, position) => found[position] ?? eventKeys);
   }
 
   /**
-   * What a call is about that does not show it, and has it from nothing that it came from, it has from what it led to: from the drawn
-   * events that name it as their parent, or a call that does. (The request that creates an order has no number yet; what serves it
-   * has.) Where these are about several instances, it is about each of them. A call that shows a part has the rest from calls and replies.
+   * A call that still lacks key values takes them from its matched descendants: the request that creates an order
+   * has no order number yet, but its nested calls do. If they belong to several instances, so does the call. A
+   * call with a partial key adopts only from calls and replies.
    */
-  adopt(shown: readonly About[], inherited: readonly About[]): ReadonlyMap<number, About> {
-    const isLacking = (place: number): boolean =>
-      this.#events[place]?.sourced.event.kind === 'call' && !this.#isWhole(inherited[place] ?? []);
-    /** Bindings that each was told, by their names; null: too many. */
-    const told = new Map<number, Map<string, Values> | null>();
-    if (!this.#events.some((_, place) => isLacking(place))) return new Map();
-    this.#events.forEach(({ sourced: { event } }, place) => {
-      const said = shown[place]?.[0] ?? NOTHING;
-      const isNotice = event.kind !== 'call' && event.kind !== 'reply';
-      let at = said.size === 0 ? undefined : event.parent;
+  adopt(carried: readonly EventKeys[], inherited: readonly EventKeys[]): ReadonlyMap<number, EventKeys> {
+    const isLacking = (position: number): boolean =>
+      this.#events[position]?.sourced.event.kind === 'call' && !this.#isFullKey(inherited[position] ?? []);
+    /** The keys offered to each call, by their JSON text. Null if there are too many. */
+    const offers = new Map<number, Map<string, Values> | null>();
+    if (!this.#events.some((_, position) => isLacking(position))) return new Map();
+    this.#events.forEach(({ sourced: { event } }, position) => {
+      const offered = carried[position]?.[0] ?? EMPTY_KEY;
+      const isNotification = event.kind !== 'call' && event.kind !== 'reply';
+      let at = offered.size === 0 ? undefined : event.parent;
       for (let up = 0; at !== undefined && up < ANCESTORS_MAX; up++, at = this.#family.parents.get(at)) {
         const ancestor = this.#byId.get(at);
         if (ancestor === undefined) continue;
-        const known = inherited[ancestor]?.[0] ?? NOTHING;
-        // It tells those before it the same.
-        if (!isLacking(ancestor) && join(known, said) !== null) break;
-        if (!isLacking(ancestor) || (isNotice && known.size > 0) || join(known, said) === null) continue;
-        this.#tell(told, ancestor, said);
+        const known = inherited[ancestor]?.[0] ?? EMPTY_KEY;
+        // This ancestor offers the same values to its own ancestors.
+        if (!isLacking(ancestor) && join(known, offered) !== null) break;
+        if (!isLacking(ancestor) || (isNotification && known.size > 0) || join(known, offered) === null) continue;
+        this.#offer(offers, ancestor, offered);
       }
     });
-    const adopted = new Map<number, About>();
-    for (const [place, bindings] of told) {
-      const known = inherited[place]?.[0] ?? NOTHING;
-      const about = bindings === null ? [known] : alternatives(known, [...bindings.values()]);
-      if (about.length > 1 || (about[0]?.size ?? 0) > known.size) adopted.set(place, about);
+    const adopted = new Map<number, EventKeys>();
+    for (const [position, valuations] of offers) {
+      const known = inherited[position]?.[0] ?? EMPTY_KEY;
+      const eventKeys = valuations === null ? [known] : alternatives(known, [...valuations.values()]);
+      if (eventKeys.length > 1 || (eventKeys[0]?.size ?? 0) > known.size) adopted.set(position, eventKeys);
     }
     return adopted;
   }
 
-  #tell(told: Map<number, Map<string, Values> | null>, place: number, said: Values): void {
-    const known = told.get(place);
+  #offer(offers: Map<number, Map<string, Values> | null>, position: number, offered: Values): void {
+    const known = offers.get(position);
     if (known === null) return;
-    const name = JSON.stringify(this.#key.map((one) => said.get(one) ?? null));
-    if (known === undefined) told.set(place, new Map([[name, said]]));
-    else if (known.size < ALTERNATIVES_MAX) known.set(name, said);
-    else if (!known.has(name)) told.set(place, null);
+    const name = JSON.stringify(this.#key.map((one) => offered.get(one) ?? null));
+    if (known === undefined) offers.set(position, new Map([[name, offered]]));
+    else if (known.size < ALTERNATIVES_MAX) known.set(name, offered);
+    else if (!known.has(name)) offers.set(position, null);
   }
 
-  #originsOf(place: number, own: About): readonly number[] {
-    const labelled = this.#events[place];
-    if (labelled === undefined || this.#isWhole(own)) return [];
+  #originsOf(position: number, own: EventKeys): readonly number[] {
+    const labelled = this.#events[position];
+    if (labelled === undefined || this.#isFullKey(own)) return [];
     const { replyTo, parent } = labelled.sourced.event;
     const [answered, ...others] = labelled.answers ?? [];
     const call = answered === undefined || others.length > 0 ? undefined : this.#byIndex.get(answered);
@@ -162,60 +168,62 @@ class Relations {
     return nearestKnown(id, this.#byId, this.#family);
   }
 
-  #isWhole(about: About): boolean {
-    return about.every(({ size }) => size === this.#key.length);
+  #isFullKey(eventKeys: EventKeys): boolean {
+    return eventKeys.every(({ size }) => size === this.#key.length);
   }
 }
 
-const NOTHING: Values = new Map();
+const EMPTY_KEY: Values = new Map();
 
-/** What is said once of a name holds beside all that is said of others. */
-function alternatives(known: Values, said: readonly Values[]): About {
+/** Combines the offered keys. A parameter with only one offered value has that value in all of them. */
+function alternatives(known: Values, offered: readonly Values[]): EventKeys {
   const values = new Map<string, Set<string>>();
-  for (const binding of said)
-    for (const [name, value] of binding) values.set(name, (values.get(name) ?? new Set<string>()).add(value));
+  for (const valuation of offered)
+    for (const [name, value] of valuation) values.set(name, (values.get(name) ?? new Set<string>()).add(value));
   const common = new Map(known);
   for (const [name, [value, ...others]] of values)
     if (value !== undefined && others.length === 0) common.set(name, value);
-  const all = said.map((binding) => new Map([...common, ...binding]));
+  const all = offered.map((valuation) => new Map([...common, ...valuation]));
   const most = Math.max(0, ...all.map(({ size }) => size));
-  // What says less than another says nothing more.
-  return unlike(most > common.size ? all.filter(({ size }) => size > common.size) : [common]);
+  // A key that adds nothing to the shared values is redundant.
+  return distinct(most > common.size ? all.filter(({ size }) => size > common.size) : [common]);
 }
 
-/** Each of these with each of those from which it has what it lacks; as it is where it contradicts all of them. */
-function joinAll(mine: About, from: About): About {
+/** Completes each key with each compatible inherited key. If none is compatible, the keys stay unchanged. */
+function joinAll(mine: EventKeys, from: EventKeys): EventKeys {
   if (mine.length === 1 && mine[0]?.size === 0 && from.length > 0) return from;
   if (mine.length * from.length > ALTERNATIVES_MAX) return mine;
   const joined = mine.flatMap((one) => from.flatMap((other) => join(one, other) ?? []));
-  return joined.length === 0 ? mine : joined.length === 1 ? joined : unlike(joined);
+  return joined.length === 0 ? mine : joined.length === 1 ? joined : distinct(joined);
 }
 
-function unlike(all: About): About {
+function distinct(all: EventKeys): EventKeys {
   const known = new Map(all.map((one) => [JSON.stringify([...one].sort()), one]));
   return known.size === all.length ? all : [...known.values()];
 }
 
-/** null: they contradict each other. What `a` says comes first. */
+/** Merges two sets of values, or returns null if they conflict. The parameters of `a` come first. */
 export function join(a: Values, b: Values): Values | null {
   for (const [name, value] of b) if (a.has(name) && a.get(name) !== value) return null;
   return new Map([...a, ...b]);
 }
 
-function placesById(events: readonly LabelledEvent[]): ReadonlyMap<string, number> {
+function positionsById(events: readonly LabelledEvent[]): ReadonlyMap<string, number> {
   return new Map(
-    events.flatMap(({ sourced: { event } }, place) => (event.id === undefined ? [] : [[event.id, place] as const])),
+    events.flatMap(({ sourced: { event } }, position) =>
+      event.id === undefined ? [] : [[event.id, position] as const],
+    ),
   );
 }
 
-/** Of an event and its ancestors, the first that the trace does not hold. */
+/** The first ID, among this one and its ancestors, that is missing from the trace. */
 export function firstMissing(id: string | undefined, { ids, parents }: Family): string | undefined {
   let at = id;
   for (let up = 0; at !== undefined && up < ANCESTORS_MAX; up++, at = parents.get(at)) if (!ids.has(at)) return at;
   return undefined;
 }
 
-/** Of an event and its ancestors, the nearest of which something is known. */
+/** The entry of the nearest event, among this one and its ancestors, that has one. */
 export function nearestKnown<Known>(
   id: string | undefined,
   known: ReadonlyMap<string, Known>,

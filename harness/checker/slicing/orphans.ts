@@ -1,63 +1,64 @@
 import { candidatesOfEvent, type LabelledEvent, type Values } from '../matching/matcher.ts';
-import { ALTERNATIVES_MAX, firstMissing, nearestKnown, type About, type Family } from './key-propagation.ts';
+import { ALTERNATIVES_MAX, firstMissing, nearestKnown, type EventKeys, type Family } from './key-propagation.ts';
 
-/** Events that follow from one that is not in the trace, by their places; and whether that was lost. */
+/** The positions of the descendants of one missing event, and whether that event counts as lost. */
 interface Orphans {
-  readonly places: number[];
+  readonly positions: number[];
   isLost: boolean;
 }
 
 export interface Adopted {
-  /** Of each event, what it is about. */
-  readonly about: readonly About[];
-  /** Events that follow from a lost one, where none of them shows an instance: of each lost one its own, by their places. */
+  /** The keys of each event. */
+  readonly eventKeys: readonly EventKeys[];
+  /** For each lost event whose descendants carry no key, the positions of those descendants. */
   readonly orphans: readonly (readonly number[])[];
 }
 
 /**
- * Events that follow from one which is not in the trace. It was lost if other events of the same arrow have a drawn one; else such parents are perhaps
- * never recorded. What follows from a lost one belongs together: what one of these events shows of the key holds for all.
+ * Groups the events whose ancestor is missing from the trace. The ancestor counts as lost if other events of the
+ * same arrow have a matched parent; otherwise such parents may never be recorded. The descendants of a lost
+ * event share their key values.
  */
 export function adoptOrphans(
   key: readonly string[],
   events: readonly LabelledEvent[],
-  { about, family }: { readonly about: readonly About[]; readonly family: Family },
+  { eventKeys, family }: { readonly eventKeys: readonly EventKeys[]; readonly family: Family },
 ): Adopted {
   const byId = new Map<string, LabelledEvent>();
   for (const event of events) if (event.sourced.event.id !== undefined) byId.set(event.sourced.event.id, event);
-  const isWhole = ({ values }: LabelledEvent): boolean => key.every((name) => values.has(name));
-  const hasDrawnParent = ({ sourced: { event } }: LabelledEvent): boolean =>
+  const isFullKey = ({ values }: LabelledEvent): boolean => key.every((name) => values.has(name));
+  const hasMatchedParent = ({ sourced: { event } }: LabelledEvent): boolean =>
     nearestKnown(event.parent, byId, family) !== undefined;
   const lost = events.map(({ sourced: { event } }) => {
     const call = byId.get(event.replyTo ?? '')?.sourced.event;
     return firstMissing((call ?? event).parent, family);
   });
-  if (lost.every((parent) => parent === undefined)) return { about, orphans: [] };
-  const served = new Set(
-    events.flatMap((event) => (!isWhole(event) && hasDrawnParent(event) ? candidatesOfEvent(event) : [])),
+  if (lost.every((parent) => parent === undefined)) return { eventKeys, orphans: [] };
+  const nested = new Set(
+    events.flatMap((event) => (!isFullKey(event) && hasMatchedParent(event) ? candidatesOfEvent(event) : [])),
   );
   const groups = new Map<string, Orphans>();
-  for (const [place, event] of events.entries()) {
-    const parent = lost[place];
+  for (const [position, event] of events.entries()) {
+    const parent = lost[position];
     if (parent === undefined) continue;
-    const group = groups.get(parent) ?? { places: [], isLost: false };
+    const group = groups.get(parent) ?? { positions: [], isLost: false };
     groups.set(parent, group);
-    group.places.push(place);
-    const isFirst = event.sourced.event.parent !== undefined && !isWhole(event) && !hasDrawnParent(event);
-    group.isLost ||= isFirst && candidatesOfEvent(event).some((message) => served.has(message));
+    group.positions.push(position);
+    const isFirst = event.sourced.event.parent !== undefined && !isFullKey(event) && !hasMatchedParent(event);
+    group.isLost ||= isFirst && candidatesOfEvent(event).some((message) => nested.has(message));
   }
-  if (![...groups.values()].some(({ isLost }) => isLost)) return { about, orphans: [] };
-  const changed = [...about];
+  if (![...groups.values()].some(({ isLost }) => isLost)) return { eventKeys, orphans: [] };
+  const changed = [...eventKeys];
   const orphans: (readonly number[])[] = [];
-  for (const { places, isLost } of groups.values()) {
+  for (const { positions, isLost } of groups.values()) {
     if (!isLost) continue;
-    const shown = new Map<string, Values>();
-    for (const place of places)
-      for (const one of about[place] ?? []) if (one.size > 0) shown.set(JSON.stringify([...one].sort()), one);
-    if (shown.size === 0) orphans.push(places);
-    if (shown.size > ALTERNATIVES_MAX) continue;
-    for (const place of places)
-      if (about[place]?.every(({ size }) => size === 0) === true) changed[place] = [...shown.values()];
+    const carried = new Map<string, Values>();
+    for (const position of positions)
+      for (const one of eventKeys[position] ?? []) if (one.size > 0) carried.set(JSON.stringify([...one].sort()), one);
+    if (carried.size === 0) orphans.push(positions);
+    if (carried.size > ALTERNATIVES_MAX) continue;
+    for (const position of positions)
+      if (eventKeys[position]?.every(({ size }) => size === 0) === true) changed[position] = [...carried.values()];
   }
-  return { about: changed, orphans };
+  return { eventKeys: changed, orphans };
 }

@@ -1,39 +1,39 @@
 import { candidatesOfEvent, type LabelledEvent, type Values } from '../matching/matcher.ts';
-import { firstMissing, nearestKnown, restrict, type Family, type Related } from './key-propagation.ts';
+import { firstMissing, nearestKnown, restrict, type Family, type PropagatedKeys } from './key-propagation.ts';
 
-/** An event and what follows from it, as they are seen, in trace order. */
+/** An event and its descendants, with their own values, in trace order. */
 interface Exchange {
   readonly first: LabelledEvent;
   readonly events: LabelledEvent[];
 }
 
-/** By what the first event shows of the key. */
-interface Shown {
+/** Exchanges whose first event carries these key parameters, by their values. */
+interface ByParameters {
   readonly names: readonly string[];
   readonly exchanges: Map<string, Exchange[]>;
 }
 
-/** `common`: events that all instances have, and that are not among their own. */
-export interface Lending extends Related {
+/** `common` has the broadcast events, which are not in any slice. */
+export interface SharingInput extends PropagatedKeys {
   readonly common: readonly LabelledEvent[];
 }
 
 /**
- * What an event is about by its relations alone, it may be about for others too: a request that all wait for, of which one was the first
- * to show. By message: these events, with what follows from each.
+ * Finds events that an instance may share with another one. An event that has its key only through links may
+ * belong to other instances too: several may wait for one request, although only the first is linked to it.
  */
-export class LentEvents {
+export class SharedCandidates {
   readonly #family: Family;
-  /** Messages of events that all instances have. */
+  /** The messages of the broadcast events. */
   readonly #common: ReadonlySet<number>;
   readonly #hasLostAny: boolean;
-  readonly #byMessage = new Map<number, Map<string, Shown>>();
+  readonly #byMessage = new Map<number, Map<string, ByParameters>>();
 
-  /** `shown`: the events as they are seen. */
+  /** The events must have their own values, without propagated ones. */
   constructor(
     key: readonly string[],
-    shown: readonly LabelledEvent[],
-    { about, adopted, common }: Lending,
+    carried: readonly LabelledEvent[],
+    { eventKeys, adopted, common }: SharingInput,
     family: Family,
   ) {
     this.#family = family;
@@ -41,19 +41,22 @@ export class LentEvents {
     this.#hasLostAny = common.some((event) => this.#isOfLostEvent(event));
     const exchanges = new Map<string, Exchange>();
     const others: LabelledEvent[] = [];
-    shown.forEach((event, place) => {
+    carried.forEach((event, position) => {
       const own = restrict(event.values, key);
-      const [first, ...more] = about[place] ?? [];
+      const [first, ...more] = eventKeys[position] ?? [];
       if (more.length === 0 && first?.size === own.size) return;
       const { id, kind } = event.sourced.event;
-      if (id === undefined || kind === 'reply' || (own.size === 0 && !adopted.has(place))) others.push(event);
+      if (id === undefined || kind === 'reply' || (own.size === 0 && !adopted.has(position))) others.push(event);
       else exchanges.set(id, this.#enter({ first: event, events: [event] }, own));
     });
     for (const event of others) this.#exchangeOf(event, exchanges)?.events.push(event);
   }
 
-  /** What an instance with these events has nothing else for: the latest such event before its own ones, else the first. */
-  lentTo(key: Values, own: readonly LabelledEvent[]): readonly LabelledEvent[] {
+  /**
+   * For each message that the instance lacks: the latest shareable exchange before its own events, or else the
+   * first one.
+   */
+  candidatesFor(key: Values, own: readonly LabelledEvent[]): readonly LabelledEvent[] {
     if (this.#byMessage.size === 0) return [];
     const had = new Set(own.flatMap(candidatesOfEvent));
     const lacking = [...this.#byMessage].filter(([message]) => !had.has(message) && !this.#common.has(message));
@@ -61,7 +64,9 @@ export class LentEvents {
     const indexes = new Set(own.map(({ index }) => index));
     const begins = own.find(({ values }) => values.size > 0)?.index ?? 0;
     const lent = new Set(
-      lacking.flatMap(([, shown]) => [...shown.values()].flatMap((one) => lentOf(one, key, { indexes, begins }))),
+      lacking.flatMap(([, carried]) =>
+        [...carried.values()].flatMap((one) => nearestExchange(one, key, { indexes, begins })),
+      ),
     );
     return [...lent].flatMap((exchange) => exchange.events.filter(({ index }) => !indexes.has(index)));
   }
@@ -69,12 +74,12 @@ export class LentEvents {
   #enter(exchange: Exchange, own: Values): Exchange {
     const names = [...own.keys()];
     for (const message of candidatesOfEvent(exchange.first)) {
-      const byNames = this.#byMessage.get(message) ?? new Map<string, Shown>();
+      const byNames = this.#byMessage.get(message) ?? new Map<string, ByParameters>();
       this.#byMessage.set(message, byNames);
-      const shown = byNames.get(names.join()) ?? { names, exchanges: new Map<string, Exchange[]>() };
-      byNames.set(names.join(), shown);
+      const carried = byNames.get(names.join()) ?? { names, exchanges: new Map<string, Exchange[]>() };
+      byNames.set(names.join(), carried);
       const name = nameOf(names, own);
-      shown.exchanges.set(name, [...(shown.exchanges.get(name) ?? []), exchange]);
+      carried.exchanges.set(name, [...(carried.exchanges.get(name) ?? []), exchange]);
     }
     return exchange;
   }
@@ -88,20 +93,20 @@ export class LentEvents {
     return undefined;
   }
 
-  /** What set it off is not in the trace: that was lost, and no other takes its place. */
+  /** Whether the event's ancestor was lost. No shared event may replace a lost one. */
   #isOfLostEvent({ sourced }: LabelledEvent): boolean {
     return firstMissing(sourced.event.parent, this.#family) !== undefined;
   }
 }
 
-function lentOf(
-  { names, exchanges }: Shown,
+function nearestExchange(
+  { names, exchanges }: ByParameters,
   key: Values,
   { indexes, begins }: { readonly indexes: ReadonlySet<number>; readonly begins: number },
 ): readonly Exchange[] {
   const all = exchanges.get(nameOf(names, key)) ?? [];
   const found = all.findLast(({ first }) => first.index < begins) ?? all[0];
-  // What serves the call of another instance serves none of this one.
+  // An event that is nested in another instance's call cannot be shared.
   const isOther = found?.first.call !== undefined && !indexes.has(found.first.call);
   return found === undefined || isOther ? [] : [found];
 }

@@ -1,33 +1,34 @@
 import type { Contract } from '../../contract/index.ts';
 import { candidatesOfEvent, type LabelledEvent, type Values } from '../matching/matcher.ts';
-import { join, NO_FAMILY, relate, restrict, type About, type Family } from './key-propagation.ts';
+import { join, NO_FAMILY, propagateKeys, type EventKeys, type Family } from './key-propagation.ts';
+import { append, maximalKeys, valueKey } from './maximal-keys.ts';
 import { adoptOrphans } from './orphans.ts';
-import { LentEvents } from './shared-candidates.ts';
+import { SharedCandidates } from './shared-candidates.ts';
 
-/** Values of the contract's key, as far as known; and the events that belong to it, in trace order. */
+/** An instance: the known values of its key, and its events in trace order. */
 export interface Slice {
   readonly key: Values;
   readonly events: readonly LabelledEvent[];
-  /** Of others, what it has nothing else for (see `LentEvents`). */
+  /** Events of other instances that it may share, for messages that it lacks. */
   readonly lent?: readonly LabelledEvent[];
 }
 
-/** Of what is of no instance that an event shows: a value that none has. */
+/** The placeholder key of an anonymous instance: every parameter is the empty string. */
 export const keyOfNobody = ({ key }: Pick<Contract, 'key'>): Values => new Map(key.map((name) => [name, '']));
 
-/** Does the event show which instance it belongs to, by all values of its key? */
+/** Whether the event carries every parameter of the instance's key. */
 export const hasWholeKey = ({ key }: Pick<Slice, 'key'>, { values }: Pick<LabelledEvent, 'values'>): boolean => {
   for (const name of key.keys()) if (!values.has(name)) return false;
   return true;
 };
 
-/** Does it show any of them? */
+/** Whether the event carries any parameter of the instance's key. */
 export const showsAny = ({ key }: Pick<Slice, 'key'>, { values }: Pick<LabelledEvent, 'values'>): boolean => {
   for (const name of key.keys()) if (values.has(name)) return true;
   return false;
 };
 
-/** The instance with these events, too. */
+/** Adds events to a slice, keeping trace order. */
 export function withEvents(slice: Slice, events: readonly LabelledEvent[]): Slice {
   const known = new Set(slice.events.map(({ index }) => index));
   const more = events.filter(({ index }) => known.size < known.add(index).size);
@@ -36,43 +37,43 @@ export function withEvents(slice: Slice, events: readonly LabelledEvent[]): Slic
 
 export interface Slicing {
   readonly slices: readonly Slice[];
-  /** Events that show nothing of the key and belong to all instances, where these have them not among their own: in trace order. */
+  /** Broadcast events in trace order, if there are too many to copy into every slice. */
   readonly common: readonly LabelledEvent[];
-  /** Of instances that nothing names, whose beginning was lost. */
+  /** Anonymous instances whose first event was lost. */
   readonly nameless: readonly Slice[];
-  /** Some events may follow from a lost one. */
+  /** Some events may descend from a lost event. */
   readonly hasOrphans: boolean;
   /** Some event has no key value, not even through its links, so it may belong to any instance. */
   readonly isUncorrelated: boolean;
   /** The messages of calls that got their key only from their children. Any instance that lacks such a call may share it. */
   readonly shareable: readonly number[];
-  /** A bound that was met: what was not looked at. */
+  /** The limit that was exceeded, if some instances were dropped. */
   readonly bound: string | null;
 }
 
 export const INSTANCES_MAX = 100_000;
 
-/** Pairs of an instance and an event of all instances: with more of them, the events are kept once. */
+/** Above this many pairs of an instance and a broadcast event, broadcast events are stored once. */
 export const COMMON_MAX = 100_000;
 
 export interface SlicingOptions {
   readonly instancesMax?: number | undefined;
-  /** Default: all instances have the events that belong to all. */
+  /** By default, broadcast events are copied into every slice. */
   readonly commonMax?: number | undefined;
   readonly family?: Family;
-  /** Events stand in the order in which they came; else which call was open when proves nothing. Default: true. */
+  /** The events are totally ordered, so a reply can be paired with the call that is open. Default: true. */
   readonly isOrdered?: boolean;
-  /** The trace declares its beginning: an event that others name, and that it does not hold, was lost. Default: false. */
+  /** The trace has a begin marker, so an ID without an event means that the event was lost. Default: false. */
   readonly isBegun?: boolean;
-  /** What follows from a lost event belongs to no other instance. Default: false. */
+  /** Keep the descendants of a lost event out of other instances. Default: false. */
   readonly isApart?: boolean;
 }
 
 /**
- * Parametric trace slicing (Chen & Roşu, TACAS 2009): the slice of an instance is made of the events whose values it contains,
- * those without any value included; an event has values from its call and its parent, too, and from what it led to. Instances
- * are the maximal bindings: values tied by one event, or by events that share a value, belong together. A partial binding is an
- * instance of its own only if nothing extends it.
+ * Parametric trace slicing (Chen & Roşu, TACAS 2009). An instance's slice has the events whose key values are
+ * all part of its key, including events without any. Values propagate along links first. The instances are the
+ * maximal keys: values belong together if one event has them, or events that share a value do. A partial key is
+ * an instance only if no other key extends it.
  */
 export function slice(
   key: readonly string[],
@@ -96,44 +97,45 @@ export function slice(
       shareable: [],
       bound: null,
     };
-  const shown = shareInExchanges(events, isOrdered);
-  const related = relate(key, shown, family);
-  const adopted = isBegun ? adoptOrphans(key, shown, { about: related.about, family }) : null;
-  const { about, orphans } = isApart && adopted !== null ? adopted : { about: related.about, orphans: [] };
-  const known = shown.map((event, place) => withValues(event, about[place] ?? []));
-  const { maximal, bound } = maximalBindings(about.flat(), key, instancesMax);
-  const whole = maximal.length > 0 ? maximal : events.length > 0 ? [new Map<string, string>()] : [];
-  const bindings = isOrdered ? withAnswered(known, about) : about;
-  const ofAll = known.filter((_, place) => isOfAll(bindings[place]));
-  const common = ofAll.length * maximal.length > commonMax ? ofAll : [];
+  const carried = shareInExchanges(events, isOrdered);
+  const propagated = propagateKeys(key, carried, family);
+  const adopted = isBegun ? adoptOrphans(key, carried, { eventKeys: propagated.eventKeys, family }) : null;
+  const { eventKeys, orphans } =
+    isApart && adopted !== null ? adopted : { eventKeys: propagated.eventKeys, orphans: [] };
+  const known = carried.map((event, position) => withValues(event, eventKeys[position] ?? []));
+  const { maximal, bound } = maximalKeys(eventKeys.flat(), key, instancesMax);
+  const full = maximal.length > 0 ? maximal : events.length > 0 ? [new Map<string, string>()] : [];
+  const valuations = isOrdered ? withAnswered(known, eventKeys) : eventKeys;
+  const broadcast = known.filter((_, position) => isBroadcast(valuations[position]));
+  const common = broadcast.length * maximal.length > commonMax ? broadcast : [];
   const slices = sliceAll(
-    whole,
+    full,
     known,
-    common.length === 0 ? bindings : bindings.map((one) => (isOfAll(one) ? [] : one)),
+    common.length === 0 ? valuations : valuations.map((one) => (isBroadcast(one) ? [] : one)),
   );
-  const lent = new LentEvents(key, shown, { ...related, common }, family);
-  const nameless = orphans.map((places) => ({
+  const lent = new SharedCandidates(key, carried, { ...propagated, common }, family);
+  const nameless = orphans.map((positions) => ({
     key: keyOfNobody({ key }),
-    events: places.flatMap((place) => known[place] ?? []),
+    events: positions.flatMap((position) => known[position] ?? []),
   }));
   return {
-    slices: slices.map((one) => ({ ...one, lent: lent.lentTo(one.key, one.events) })),
+    slices: slices.map((one) => ({ ...one, lent: lent.candidatesFor(one.key, one.events) })),
     common,
     nameless,
-    hasOrphans: adopted !== null && adopted.about !== related.about,
-    isUncorrelated: ofAll.length > 0,
-    shareable: shown
-      .filter(({ values }, at) => related.adopted.has(at) && !key.some((name) => values.has(name)))
+    hasOrphans: adopted !== null && adopted.eventKeys !== propagated.eventKeys,
+    isUncorrelated: broadcast.length > 0,
+    shareable: carried
+      .filter(({ values }, at) => propagated.adopted.has(at) && !key.some((name) => values.has(name)))
       .flatMap(candidatesOfEvent),
     bound,
   };
 }
 
-const isOfAll = (about: About | undefined): boolean => about?.some(({ size }) => size === 0) === true;
+const isBroadcast = (eventKeys: EventKeys | undefined): boolean => eventKeys?.some(({ size }) => size === 0) === true;
 
-/** What all that it is about have in common, it carries. */
-function withValues(event: LabelledEvent, about: About): LabelledEvent {
-  const [first, ...others] = about;
+/** Gives an event the values that all of its keys share. */
+function withValues(event: LabelledEvent, eventKeys: EventKeys): LabelledEvent {
+  const [first, ...others] = eventKeys;
   if (first === undefined) return event;
   const more = [...first].filter(
     ([name, value]) => !event.values.has(name) && others.every((other) => other.get(name) === value),
@@ -144,22 +146,22 @@ function withValues(event: LabelledEvent, about: About): LabelledEvent {
 /** A call and its reply carry the same values: the request that creates a pod has no name yet, its reply has. */
 function shareInExchanges(events: readonly LabelledEvent[], isOrdered: boolean): LabelledEvent[] {
   const calls = new Map<string, number>();
-  const places = new Map<number, number>();
+  const positions = new Map<number, number>();
   const named: [reply: number, call: number][] = [];
   const guessed: [reply: number, call: number][] = [];
   events.forEach((labelled, index) => {
     const { id, replyTo, kind } = labelled.sourced.event;
     if (kind === 'call') {
       if (id !== undefined) calls.set(id, index);
-      places.set(labelled.index, index);
+      positions.set(labelled.index, index);
     }
     const answers = isOrdered ? (labelled.answers ?? []) : [];
     const known = answers.length === 1 ? answers[0] : undefined;
-    const call = replyTo === undefined ? places.get(known ?? -1) : calls.get(replyTo);
+    const call = replyTo === undefined ? positions.get(known ?? -1) : calls.get(replyTo);
     if (call !== undefined) (replyTo === undefined ? guessed : named).push([index, call]);
   });
   const shared = [...events];
-  // A reply that names its call says more of it than one that came while it was open.
+  // A link by `replyTo` takes precedence over one inferred from open calls.
   for (const [reply, call] of [...named, ...guessed]) {
     const [answer, asked] = [shared[reply], shared[call]];
     if (answer === undefined || asked === undefined) continue;
@@ -169,11 +171,11 @@ function shareInExchanges(events: readonly LabelledEvent[], isOrdered: boolean):
   return shared;
 }
 
-/** A reply to one of several calls is about what one of these is about. */
-function withAnswered(events: readonly LabelledEvent[], about: readonly About[]): readonly About[] {
-  const byIndex = new Map(events.map(({ index }, place) => [index, about[place] ?? []]));
-  return events.map(({ answers = [] }, place) => {
-    const own = about[place] ?? [];
+/** A reply that may answer several calls gets the keys of all of them. */
+function withAnswered(events: readonly LabelledEvent[], eventKeys: readonly EventKeys[]): readonly EventKeys[] {
+  const byIndex = new Map(events.map(({ index }, position) => [index, eventKeys[position] ?? []]));
+  return events.map(({ answers = [] }, position) => {
+    const own = eventKeys[position] ?? [];
     if (answers.length < 2) return own;
     const found = answers.flatMap((call) =>
       (byIndex.get(call) ?? own).flatMap((one) => own.flatMap((mine) => join(one, mine) ?? [])),
@@ -182,117 +184,37 @@ function withAnswered(events: readonly LabelledEvent[], about: readonly About[])
   });
 }
 
-interface Maximal {
-  readonly maximal: readonly Values[];
-  readonly bound: string | null;
-}
-
-function maximalBindings(bindings: readonly Values[], key: readonly string[], instancesMax: number): Maximal {
-  const ties = new Ties(key);
-  for (const binding of bindings) {
-    ties.add(binding);
-    // Joins of partial bindings are new bindings themselves: they count too, or a hostile trace could breed them for ever.
-    if (ties.size > 4 * instancesMax) break;
-  }
-  const maximal = ties.maximal();
-  if (maximal.length <= instancesMax && ties.size <= 4 * instancesMax) return { maximal, bound: null };
-  return { maximal: maximal.slice(0, instancesMax), bound: `${instancesMax} instances` };
-}
-
-/** Every binding seen, and every join of two that agree on a shared value. */
-class Ties {
-  readonly #key: readonly string[];
-  readonly #known = new Map<string, Values>();
-  readonly #extended = new Set<string>();
-  /** By each single value they hold; a whole binding can extend a partial one, but no other whole one. */
-  readonly #partial = new Map<string, Values[]>();
-  readonly #whole = new Map<string, Values[]>();
-
-  constructor(key: readonly string[]) {
-    this.#key = key;
-  }
-
-  get size(): number {
-    return this.#known.size;
-  }
-
-  add(binding: Values): void {
-    const pending = [binding];
-    for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-      if (next.size === 0 || this.#known.has(this.#name(next))) continue;
-      this.#known.set(this.#name(next), next);
-      for (const other of this.#neighbours(next)) {
-        const joined = join(next, other);
-        if (joined === null) continue;
-        if (joined.size > next.size) this.#extended.add(this.#name(next));
-        if (joined.size > other.size) this.#extended.add(this.#name(other));
-        pending.push(joined);
-      }
-      const index = next.size === this.#key.length ? this.#whole : this.#partial;
-      for (const entry of next) append(index, valueKey(entry), next);
-    }
-  }
-
-  maximal(): Values[] {
-    return [...this.#known].flatMap(([name, binding]) =>
-      this.#extended.has(name) ? [] : [restrict(binding, this.#key)],
-    );
-  }
-
-  #neighbours(binding: Values): Set<Values> {
-    const isWhole = binding.size === this.#key.length;
-    return new Set(
-      [...binding].flatMap((entry) => [
-        ...(this.#partial.get(valueKey(entry)) ?? []),
-        ...(isWhole ? [] : (this.#whole.get(valueKey(entry)) ?? [])),
-      ]),
-    );
-  }
-
-  #name(binding: Values): string {
-    return JSON.stringify(this.#key.map((name) => binding.get(name) ?? null));
-  }
-}
-
-const valueKey = ([name, value]: readonly [string, string]): string => `${name}=${value}`;
-
-function append<T>(index: Map<string, T[]>, key: string, value: T): void {
-  const list = index.get(key);
-  if (list === undefined) index.set(key, [value]);
-  else list.push(value);
-}
-
 function sliceAll(
   keys: readonly Values[],
   events: readonly LabelledEvent[],
-  bindings: readonly (readonly Values[])[],
+  valuations: readonly (readonly Values[])[],
 ): Slice[] {
   const slices = keys.map((key) => ({ key, events: [] as LabelledEvent[] }));
   const byValue = new Map<string, { readonly key: Values; readonly events: LabelledEvent[] }[]>();
   for (const slice of slices) for (const entry of slice.key) append(byValue, valueKey(entry), slice);
   events.forEach((event, index) => {
-    for (const binding of bindings[index] ?? [])
-      for (const slice of candidates(binding, slices, byValue))
-        if ([...binding].every(([name, value]) => slice.key.get(name) === value) && slice.events.at(-1) !== event)
+    for (const valuation of valuations[index] ?? [])
+      for (const slice of candidates(valuation, slices, byValue))
+        if ([...valuation].every(([name, value]) => slice.key.get(name) === value) && slice.events.at(-1) !== event)
           slice.events.push(event);
   });
   return slices;
 }
 
-/** Slices that can contain the binding: those that hold its rarest value; all for an event without any. */
-function candidates<T>(binding: Values, all: readonly T[], byValue: ReadonlyMap<string, readonly T[]>): readonly T[] {
+/** The slices that have the key's rarest value, or all slices for an empty key. */
+function candidates<T>(valuation: Values, all: readonly T[], byValue: ReadonlyMap<string, readonly T[]>): readonly T[] {
   let fewest = all;
-  for (const entry of binding) {
+  for (const entry of valuation) {
     const holding = byValue.get(valueKey(entry)) ?? [];
     if (holding.length < fewest.length) fewest = holding;
   }
   return fewest;
 }
 
-/** The key by which a contract without one is split where all its events carry trace ids. */
+/** The name of the key parameter when trace IDs are the instances. */
 export const TRACE_KEY = 'trace';
 
-/** Without a key, a trace whose events all carry trace ids is split by them. */
+/** Uses the trace ID as the key, if the contract has no key and every event has a trace ID. */
 export function keyedByTrace(
   contract: Contract,
   events: readonly LabelledEvent[],

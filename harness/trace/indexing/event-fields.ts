@@ -1,6 +1,6 @@
 import { traceEventSchema } from '../schema.ts';
 
-/** Fields of an event whose texts a scanner finds. */
+/** The scanner's numbers for the string fields of an event. */
 export const FROM = 0;
 export const TO = 1;
 export const LABEL = 2;
@@ -11,7 +11,7 @@ export const TRACE_ID = 6;
 export const DOMAIN = 7;
 export const RECEIVED_DOMAIN = 8;
 export const TEXT_FIELDS = 9;
-/** Those of its numbers. */
+/** The numeric and other fields. */
 export const SEQ = 9;
 export const RECEIVED_SEQ = 10;
 export const STATUS = 11;
@@ -20,9 +20,9 @@ export const RECEIVED_TIME = 13;
 export const KIND = 14;
 export const POINT = 15;
 export const ATTRIBUTES = 16;
-/** Lines that hold it are read otherwise. */
-export const UNUSUAL = 17;
-/** Its value is anything flat, and nobody asks for it. */
+/** A field that sends its line to the JSON parser. */
+export const NEEDS_PARSER = 17;
+/** A user-defined field, which is skipped. */
 export const OTHER = 18;
 
 const FIELDS: ReadonlyMap<string, number> = new Map([
@@ -44,12 +44,12 @@ const FIELDS: ReadonlyMap<string, number> = new Map([
   ['point', POINT],
   ['attributes', ATTRIBUTES],
 ]);
-/** A field of the schema that is not among these makes a line unusual; any other name is nobody's business. */
+/** The number of a field. Schema fields that are not listed above need the JSON parser. */
 export const fieldOf = (name: string): number =>
-  FIELDS.get(name) ?? (Object.hasOwn(traceEventSchema.definitions.event.properties, name) ? UNUSUAL : OTHER);
+  FIELDS.get(name) ?? (Object.hasOwn(traceEventSchema.definitions.event.properties, name) ? NEEDS_PARSER : OTHER);
 export const MANDATORY = (1 << SEQ) | (1 << FROM) | (1 << TO) | (1 << KIND) | (1 << LABEL);
-/** These may not be empty. */
-export const FILLED =
+/** The fields that must not be empty. */
+export const NON_EMPTY =
   (1 << FROM) | (1 << TO) | (1 << ID) | (1 << REPLY_TO) | (1 << PARENT) | (1 << TRACE_ID) | (1 << RECEIVED_DOMAIN);
 
 /** The kinds and points of events, by the scanner's numbers. */

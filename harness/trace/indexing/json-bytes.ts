@@ -13,22 +13,22 @@ export const CLOSE = 0x7d;
 export const ZERO = 0x30;
 export const NINE = 0x39;
 
-/** Numbers of more digits may not be exact. */
+/** Integers with more digits may not be exact. */
 export const DIGITS_MAX = 15;
 
 /**
- * A bit in each byte that may end a text of plain characters: a quote, a backslash, a control character, or one beyond
- * ASCII. Above the lowest such byte there may be wrong bits.
+ * Sets the high bit of each byte that is a quote, a backslash, a control character or non-ASCII. Only the lowest
+ * set bit is reliable.
  */
 export function specialIn(word: number): number {
-  // With this bit turned, a quote comes before all that is plain, as control characters do.
-  const turned = word ^ 0x02020202;
+  // With this bit flipped, a quote sorts below all plain characters, like the control characters.
+  const flipped = word ^ 0x02020202;
   const backslash = word ^ 0x5c5c5c5c;
-  return ((turned - 0x21212121) | (backslash - 0x01010101) | word) & -0x7f7f7f80;
+  return ((flipped - 0x21212121) | (backslash - 0x01010101) | word) & -0x7f7f7f80;
 }
 
-/** A whole number that is written as JavaScript would write it; its end, or -1. */
-export function wholeEnd(bytes: Uint8Array, start: number): number {
+/** The end of an integer in JavaScript's own spelling, or -1. */
+export function integerEnd(bytes: Uint8Array, start: number): number {
   let at = start;
   if (bytes[at] === MINUS) at++;
   const first = at;
@@ -38,7 +38,7 @@ export function wholeEnd(bytes: Uint8Array, start: number): number {
   return bytes[first] === ZERO && at - start > 1 ? -1 : at;
 }
 
-/** A number without an exponent and with few digits; its end, or -1. */
+/** The end of a short decimal number without an exponent, or -1. */
 export function decimalEnd(bytes: Uint8Array, start: number): number {
   let at = start;
   if (bytes[at] === MINUS) at++;
@@ -55,7 +55,7 @@ export function decimalEnd(bytes: Uint8Array, start: number): number {
 }
 
 export const isDigit = (byte: number | undefined): boolean => byte !== undefined && byte >= ZERO && byte <= NINE;
-/** A dot, `e` or `E`: the number goes on. */
+/** Whether the byte is a dot, `e` or `E`. */
 export const isFraction = (byte: number | undefined): boolean => byte === DOT || byte === 0x65 || byte === 0x45;
 
 /** The end of `true`, `false` or `null`, or -1. */
@@ -72,13 +72,13 @@ const WORDS: ReadonlyMap<number, Uint8Array> = new Map([
 ]);
 export const NULL_FIRST = 0x6e;
 
-/** The place after these bytes, if they stand there; else -1. */
+/** The offset after `wanted` if it occurs at `start`, or -1. */
 export function matches(bytes: Uint8Array, start: number, wanted: Uint8Array): number {
   for (let index = 0; index < wanted.length; index++) if (bytes[start + index] !== wanted[index]) return -1;
   return start + wanted.length;
 }
 
-/** The number that is written there, as `JSON.parse` reads it. */
+/** Parses a decimal number exactly as `JSON.parse` does. */
 export function numberIn(bytes: Uint8Array, start: number, end: number): number {
   let digits = 0;
   let scale = 0;
@@ -100,10 +100,10 @@ export function blanksEnd(bytes: Uint8Array, start: number): number {
   return at;
 }
 
-/** Longer names are unusual. */
+/** A longer name sends its line to the JSON parser. */
 const NAME_MAX = 300;
 
-/** A name and its colon, with blanks around them, and where its value begins. */
+/** Parses a property name and its colon. `end` is the offset of the value. */
 export function nameIn(bytes: Uint8Array, start: number): { readonly text: string; readonly end: number } | null {
   let at = blanksEnd(bytes, start);
   if (bytes[at] !== QUOTE) return null;

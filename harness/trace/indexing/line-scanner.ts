@@ -1,7 +1,7 @@
 import {
   DOMAIN,
   EVENT_KINDS,
-  FILLED,
+  NON_EMPTY,
   MANDATORY,
   RECEIVED_DOMAIN,
   RECEIVED_SEQ,
@@ -19,7 +19,7 @@ import {
   numberIn,
   QUOTE,
   specialIn,
-  wholeEnd,
+  integerEnd,
   wordEnd,
   ZERO,
 } from './json-bytes.ts';
@@ -36,38 +36,36 @@ import {
 } from './segments.ts';
 import { HASH_FACTOR, HASH_START, keyAt, keyOf } from './texts.ts';
 
-/** How the value of an attribute is written. */
+/** The types of attribute values. */
 export const AS_STRING = 0;
 export const AS_NUMBER = 1;
 export const AS_BOOLEAN = 2;
 
-/** Bytes behind a line that may be read, though not used: the scanner looks at four at a time. */
+/** Readable bytes required after a line, because the scanner reads four at a time. */
 export const SLACK_BYTES = 8;
 
 /**
- * Reads a line of a trace in one pass over its bytes, without making a text of it: where the values stand, and hashes of those
- * that are asked for. It knows the usual line (ASCII, no escapes, plain numbers, flat attributes), and validates all of it;
- * whatever is not usual is left to `JSON.parse` and the schema, which also say what is wrong where something is.
- *
- * What stands between two values (`","to":"`) is nearly always the same: it is parsed once, and then only compared.
+ * Scans one line in a single pass over its bytes, recording the offsets and hashes of values without building
+ * strings. It accepts and fully validates simple lines: ASCII, no escapes, plain numbers and flat attributes.
+ * Any other line is left to the JSON parser, which also reports errors.
  */
 export class LineScanner {
-  /** By text field: where its characters begin and end, and their key. Only where `present` has its bit. */
+  /** By string field: its offsets and hash key. Valid only if the field's bit is set in `present`. */
   readonly starts = new Int32Array(TEXT_FIELDS);
   readonly ends = new Int32Array(TEXT_FIELDS);
   readonly keys = new Int32Array(TEXT_FIELDS);
   present = 0;
-  /** Index into `EVENT_KINDS`, and into `EVENT_POINTS` (-1: not told). */
+  /** Indexes into `EVENT_KINDS` and `EVENT_POINTS`; -1 if absent. */
   kind = 0;
   point = -1;
   seq = 0;
-  /** -1: not told. */
+  /** -1 if absent. */
   receivedSeq = -1;
   status = -1;
-  /** NaN: not told. */
+  /** NaN if absent. */
   time = NaN;
   receivedTime = NaN;
-  /** The wanted attributes of the line, in its order. */
+  /** The number of indexed attributes in the line. The arrays below describe them in order. */
   attributes = 0;
   readonly attributeWants = new Int32Array(WANTS_MAX);
   readonly attributeTypes = new Uint8Array(WANTS_MAX);
@@ -88,8 +86,8 @@ export class LineScanner {
   }
 
   /**
-   * Reads the line that begins there. Returns the place after its newline; -1: it is unusual (or broken), and nothing that was
-   * read of it counts. A newline must come, and `SLACK_BYTES` behind it.
+   * Scans the line at `start`. Returns the offset after its newline, or -1 if it needs the JSON parser. The buffer
+   * must contain that newline and `SLACK_BYTES` more.
    */
   scan(bytes: Uint8Array, view: DataView, start: number): number {
     const segments = this.#segments;
@@ -109,13 +107,13 @@ export class LineScanner {
       segment = next;
       const { length, action, what, bits } = segment;
       at += length;
-      // JSON lets a name come twice, and the last one wins.
+      // JSON allows a duplicate name, and the last value wins.
       if ((present & bits) !== 0) return -1;
       present |= bits;
       switch (action) {
         case TEXT: {
           const end = this.#readText(view, at);
-          if (bytes[end] !== QUOTE || (at === end && (FILLED & (1 << what)) !== 0)) return -1;
+          if (bytes[end] !== QUOTE || (at === end && (NON_EMPTY & (1 << what)) !== 0)) return -1;
           this.starts[what] = at;
           this.ends[what] = end;
           this.keys[what] = keyOf(this.#hash, view, at, end);
@@ -136,7 +134,7 @@ export class LineScanner {
           break;
         }
         case NOTHING:
-          if (what >= 0) this.#takeWord(what);
+          if (what >= 0) this.#readKeyword(what);
           break;
         case NUMBER:
           at = this.#readNumber(bytes, at, what);
@@ -160,7 +158,7 @@ export class LineScanner {
     return this.has(RECEIVED_DOMAIN) && (!this.has(DOMAIN) || this.keys[DOMAIN] !== this.keys[RECEIVED_DOMAIN]);
   }
 
-  /** Reads plain characters, and keeps their hash. Returns the place of the first that is none. */
+  /** Reads and hashes plain characters. Returns the offset of the first other character. */
   #readText(view: DataView, start: number): number {
     let at = start;
     let hash = HASH_START;
@@ -178,13 +176,13 @@ export class LineScanner {
     return at + before;
   }
 
-  /** A kind or a point, which the segment itself holds. */
-  #takeWord(what: number): void {
+  /** Records a kind or point, which is part of the segment. */
+  #readKeyword(what: number): void {
     if (what < EVENT_KINDS.length) this.kind = what;
     else this.point = what - EVENT_KINDS.length;
   }
 
-  /** Digits, with decimals where the field allows them. Returns the end, or -1. */
+  /** Reads a number, with decimals if the field allows them. Returns its end, or -1. */
   #readNumber(bytes: Uint8Array, start: number, field: number): number {
     let at = start;
     let value = 0;
@@ -194,8 +192,8 @@ export class LineScanner {
       byte = bytes[++at] ?? 0;
     }
     const digits = at - start;
-    const isWhole = digits > 0 && digits <= DIGITS_MAX && (digits === 1 || bytes[start] !== ZERO) && byte !== DOT;
-    if (!isWhole) {
+    const isInteger = digits > 0 && digits <= DIGITS_MAX && (digits === 1 || bytes[start] !== ZERO) && byte !== DOT;
+    if (!isInteger) {
       at = field >= TIME ? decimalEnd(bytes, start) : -1;
       if (at < 0) return -1;
       if (field <= RECEIVED_TIME) value = numberIn(bytes, start, at);
@@ -208,14 +206,14 @@ export class LineScanner {
     return at;
   }
 
-  /** A number or a word. Returns its end, or -1. */
+  /** Reads a numeric or boolean attribute. Returns its end, or -1. */
   #readAttribute(bytes: Uint8Array, view: DataView, start: number, action: number, want: number): number {
     const type = action === ATTRIBUTE_NUMBER ? AS_NUMBER : AS_BOOLEAN;
-    const end = type === AS_NUMBER ? wholeEnd(bytes, start) : wordEnd(bytes, start);
+    const end = type === AS_NUMBER ? integerEnd(bytes, start) : wordEnd(bytes, start);
     return end >= 0 && this.#addAttribute(want, type, start, end, keyAt(view, start, end)) ? end : -1;
   }
 
-  /** false: it came before in this line. */
+  /** Returns false for a duplicate attribute. */
   #addAttribute(want: number, type: number, start: number, end: number, key: number): boolean {
     if (((this.#wantsSeen >>> want) & 1) !== 0) return false;
     this.#wantsSeen |= 1 << want;

@@ -17,11 +17,11 @@ import {
   wordEnd,
 } from './json-bytes.ts';
 
-/** What an attribute is wanted for: nothing. Else the caller's own number, below 32. */
+/** The number of an attribute that is skipped. Indexed attributes have numbers below `WANTS_MAX`. */
 export const UNWANTED = -1;
 export const WANTS_MAX = 32;
 
-/** What is read after a segment. */
+/** The actions that can follow a segment. */
 export const LINE_END = 0;
 export const NOTHING = 1;
 export const TEXT = 2;
@@ -31,59 +31,59 @@ export const ATTRIBUTE_TEXT = 5;
 export const ATTRIBUTE_NUMBER = 6;
 export const ATTRIBUTE_WORD = 7;
 
-/** Ways on from a segment that are tried before it is parsed. */
+/** How many known successors of a segment are tried before parsing. */
 const GUESSES = 6;
-/** Different segments kept; a line with one more is unusual. */
+/** The limit on distinct segments. A line that needs a further one goes to the JSON parser. */
 const SEGMENTS_MAX = 4_000;
 const SEGMENT_BYTES_MAX = 300;
 
-/** Where in a line a segment ends: before its beginning, at its fields, among its attributes. */
+/** Where a segment ends: before the line, among its fields, or among its attributes. */
 const AT_START = 0;
 const AT_FIELDS = 1;
 const AT_ATTRIBUTES = 2;
 
-/** What stands between two values, parsed. */
+/** The parsed text between two values. */
 interface Parsed {
   readonly length: number;
-  /** What is read after it, and of what. */
+  /** The action that follows, and its field or attribute. */
   readonly action: number;
   readonly what: number;
   readonly bits: number;
   readonly place: number;
 }
 
-/** The same, to be known again by its bytes. One object, and not places in many columns: that takes fewer look-ups. */
+/** A parsed segment with the bytes by which it is recognized. */
 export interface Segment extends Parsed {
-  /** Its bytes as whole words, and what is left as one masked word. */
+  /** Its bytes as 32-bit words, and the remainder as one masked word. */
   readonly words: readonly number[];
   readonly tail: number;
   readonly mask: number;
-  /** What came next, the latest learnt first. */
+  /** The segments that have followed it, newest first. */
   readonly guesses: Segment[];
 }
 
 /**
- * The texts between values: punctuation, names, and words like `"call"`. Each is parsed where it is met first, and then
- * known by its bytes. Successive lines of one writer are alike: what comes next is guessed from what came before.
+ * Recognizes the text between values, such as `","to":"`. Each segment is parsed once and afterwards only
+ * compared. Lines from one writer are alike, so the next segment is predicted from the previous one.
  */
 export class Segments {
-  /** What is before each line. */
+  /** The empty segment before each line. */
   readonly start = segmentOf({ length: 0, action: LINE_END, what: -1, bits: 0, place: AT_START }, new Uint8Array(0), 0);
   readonly #known = new Map<string, Segment>();
   readonly #wants = new Map<string, number>();
   readonly #wantOf: (name: string) => number;
-  readonly #mustTell: (field: string) => boolean;
+  readonly #needsWarning: (field: string) => boolean;
 
   /**
-   * `wantOf` says what each attribute is wanted for; asked once for each name. A line with another field of which `mustTell`
-   * is unusual, so that whoever parses it tells of it.
+   * `wantOf` gives the number of an attribute. A line with an unknown field for which `needsWarning` is true goes
+   * to the JSON parser.
    */
-  constructor(wantOf: (name: string) => number, mustTell: (field: string) => boolean) {
+  constructor(wantOf: (name: string) => number, needsWarning: (field: string) => boolean) {
     this.#wantOf = wantOf;
-    this.#mustTell = mustTell;
+    this.#needsWarning = needsWarning;
   }
 
-  /** The segment that stands there, after `before`; null: none that is usual. */
+  /** The segment at this offset, or null if the line needs the JSON parser. */
   next(before: Segment, bytes: Uint8Array, view: DataView, at: number): Segment | null {
     const { guesses } = before;
     for (let index = 0; index < guesses.length; index++) {
@@ -145,7 +145,7 @@ export class Segments {
       const offset = field === KIND ? 0 : EVENT_KINDS.length;
       return index < 0 ? null : segment(NOTHING, offset + index, at + (words[index] ?? '').length + 2);
     }
-    if (field === OTHER) return this.#mustTell(name.text) ? null : unwanted(segment, bytes, at, true);
+    if (field === OTHER) return this.#needsWarning(name.text) ? null : unwanted(segment, bytes, at, true);
     if (field !== ATTRIBUTES || bytes[at] !== OPEN) return null;
     const inside = blanksEnd(bytes, at + 1);
     return bytes[inside] === CLOSE
@@ -165,7 +165,7 @@ export class Segments {
       bits,
       place: AT_ATTRIBUTES,
     });
-    // An attribute without a value is an error.
+    // A null attribute is left to the JSON parser.
     if (want === UNWANTED) return unwanted(segment, bytes, at, false);
     if (want < 0 || want >= WANTS_MAX) return null;
     if (bytes[at] === QUOTE) return segment(ATTRIBUTE_TEXT, want, at + 1);
@@ -196,7 +196,7 @@ function segmentOf(parsed: Parsed, bytes: Uint8Array, at: number): Segment {
   const whole = parsed.length >> 2;
   const rest = parsed.length & 3;
   const { length, action, what, bits, place } = parsed;
-  // Written out, and not `...parsed`: objects of one form are read fastest.
+  // A literal instead of `...parsed`, so that all segments have one hidden class.
   return {
     length,
     action,
@@ -210,7 +210,7 @@ function segmentOf(parsed: Parsed, bytes: Uint8Array, at: number): Segment {
   };
 }
 
-/** The field of a number that nobody asks for: it may have decimals. */
+/** The field number for a skipped number, which may have decimals. */
 const ANY_NUMBER = 31;
 
 function unwanted(

@@ -1,36 +1,36 @@
-/** A text of a trace, by its number. */
+/** The number of an interned string. */
 export type Text = number;
 
 /** The size of the direct-mapped cache of decoded strings. */
 const CACHED = 1 << 12;
 
-/** What is full grows fourfold: it is seldom copied, and room in which nothing stands yet takes no memory. */
+/** Growing fourfold means few copies, and untouched pages take no memory. */
 const GROWTH = 4;
 
-/** Hashes are FNV-1a over words of four bytes, the last one filled up with zeros. */
+/** Hashes are FNV-1a over 32-bit words, with the last word padded with zeros. */
 export const HASH_START = -0x7ee3623b;
 export const HASH_FACTOR = 0x01000193;
 /** The factor's inverse, modulo 2^32. */
 const HASH_INVERSE = 0x359c449b;
 
-/** What stands before the bytes of a text, which are filled up to whole words: its number, and how many they are. */
+/** A row holds the string's number, its length, and its bytes padded to a multiple of four. */
 const LENGTH = 4;
 const BYTES = 8;
-/** Rows begin behind it, since 0 is none. */
+/** Offset 0 marks a free slot, so rows begin after it. */
 const FIRST_ROW = 4;
 
 /**
- * Numbers the texts of a trace, equal texts with equal numbers, so that a text which comes again costs no string. ASCII texts
- * come as bytes; for the others any encoding does that tells different texts apart, since they are only compared.
+ * Interns strings as bytes outside the JavaScript heap: equal strings get the same number. The empty string is
+ * 0.
  */
 export class Texts {
-  /** Open addressing with linear probing, pairs of a key (`keyOf`) and the row of a text; 0: free. */
+  /** Open addressing with linear probing: pairs of a hash key and a row offset. */
   #table = new Int32Array(1 << 13);
   #mask = (1 << 12) - 1;
-  /** All of a text in one place: what is looked up for every event should be one access to memory, not several. */
+  /** A string's number, length and bytes are adjacent, so a lookup causes one cache miss. */
   #rows = new DataView(new ArrayBuffer(1 << 16));
   #end = FIRST_ROW;
-  /** By text: where its row begins. */
+  /** The row offset of each string. */
   #offsets = new Int32Array(1 << 11);
   readonly #cachedTexts = new Int32Array(CACHED);
   readonly #cachedStrings = new Array<string>(CACHED).fill('');
@@ -45,7 +45,7 @@ export class Texts {
     return this.#size;
   }
 
-  /** The number of the ASCII text that stands there, with three bytes behind it; `key` is its key (`keyAt`). */
+  /** Interns the bytes in a range, which must be followed by three readable bytes. `key` is their `keyAt`. */
   numberAt(view: DataView, start: number, end: number, key: number): Text {
     const table = this.#table;
     const mask = this.#mask;
@@ -121,14 +121,14 @@ export class Texts {
   }
 }
 
-/** The same numbers, with room for more. */
+/** Copies an array into a longer one. */
 export function longer(numbers: Int32Array, length: number): Int32Array<ArrayBuffer> {
   const copy = new Int32Array(length);
   copy.set(numbers);
   return copy;
 }
 
-/** Are these bytes those of another place? Both have three bytes behind them. */
+/** Compares two byte ranges. Both must be followed by three readable bytes. */
 function isSame(own: DataView, from: number, other: DataView, start: number, end: number): boolean {
   let at = from;
   let index = start;
@@ -139,13 +139,16 @@ function isSame(own: DataView, from: number, other: DataView, start: number, end
   return rest === 0 || ((own.getInt32(at, true) ^ other.getInt32(index, true)) & mask) === 0;
 }
 
-/** Copies bytes, up to three more with them. */
+/** Copies a byte range and up to three bytes after it. */
 function copyBytes(from: DataView, start: number, end: number, into: DataView, offset: number): void {
   for (let index = start, at = offset; index < end; index += 4, at += 4)
     into.setInt32(at, from.getInt32(index, true), true);
 }
 
-/** Writes a text as bytes, ASCII as it is, different texts differently (also those with lone surrogates). Returns the end. */
+/**
+ * Encodes ASCII as itself and any other code unit as three bytes, so lone surrogates survive. Returns the
+ * length.
+ */
 export function encodeText(string: string, into: DataView): number {
   let end = 0;
   for (let index = 0; index < string.length; index++) {
@@ -160,7 +163,7 @@ export function encodeText(string: string, into: DataView): number {
   return end;
 }
 
-/** The text that `encodeText` wrote there. */
+/** The inverse of `encodeText`. */
 function decodeText(view: DataView, start: number, end: number): string {
   let text = '';
   const units: number[] = [];
@@ -176,7 +179,7 @@ function decodeText(view: DataView, start: number, end: number): string {
   return text + String.fromCharCode(...units);
 }
 
-/** The hash of a text with three bytes behind it. A scanner that reads them anyway computes it on its way. */
+/** Hashes a byte range. The line scanner computes the same hash while it reads. */
 function hashOf(view: DataView, start: number, end: number): number {
   let hash = HASH_START;
   let at = start;
@@ -185,18 +188,17 @@ function hashOf(view: DataView, start: number, end: number): number {
   return rest === 0 ? hash : Math.imul(hash ^ (view.getInt32(at, true) & ((1 << (rest << 3)) - 1)), HASH_FACTOR);
 }
 
-/** The key of a text with three bytes behind it. */
+/** The hash key of a byte range that is followed by three readable bytes. */
 export const keyAt = (view: DataView, start: number, end: number): number =>
   keyOf(hashOf(view, start, end), view, start, end);
 
-/** Low bits of its last character in which a text may differ from its neighbours in a table. */
+/** Strings that differ only in this many low bits of their last character get adjacent slots. */
 const NEIGHBOUR_BITS = 3;
 const NEIGHBOURS = (1 << NEIGHBOUR_BITS) - 1;
 
 /**
- * Where a text belongs in a table, from its hash: as good as chance, but for texts that differ in the last bits of their last
- * character only, which lie side by side. What is counted (`order-1`, `order-2`) is mostly met in that order, and so found
- * where memory was just read.
+ * Turns a hash into a table key. Consecutive names (`order-1`, `order-2`) usually arrive in order, so placing
+ * them in adjacent slots avoids cache misses.
  */
 export function keyOf(hash: number, view: DataView, start: number, end: number): number {
   if (start === end) return mixed(hash);
@@ -205,7 +207,7 @@ export function keyOf(hash: number, view: DataView, start: number, end: number):
   return ((stem << NEIGHBOUR_BITS) | (stem >>> (32 - NEIGHBOUR_BITS))) ^ last;
 }
 
-/** The low bits of a hash depend on few bits of its input. */
+/** Mixes the bits, because the low bits of an FNV hash depend on few input bits. */
 function mixed(hash: number): number {
   const folded = Math.imul(hash ^ (hash >>> 15), 0x85ebca6b);
   return folded ^ (folded >>> 13);
