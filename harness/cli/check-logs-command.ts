@@ -1,8 +1,10 @@
 import { checkLogs, problemOfLogs } from '../checker/index.ts';
 import type { Diagnostic } from '../diagnostics/index.ts';
-import { readTraceText, type Trace } from '../trace/index.ts';
+import { readTraceText, type Trace, type TraceReadOptions } from '../trace/index.ts';
 import { conclude, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 import { outputProblem, readText } from './files.ts';
+import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
+import { traceReadOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { tell } from './tell.ts';
@@ -26,14 +28,18 @@ export async function checkLogsCommand(
   const named = namesOf(options);
   if (typeof named === 'string') return refuse(io, named);
   const loaded = await loadSpecs(paths, options);
-  const read = await readLogs(named);
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  const read = await readLogs(named, traceReadOptions(options, contracts));
   const sources = new Map([...loaded.sources, ...read.sources]);
-  if (tell(io, [...loaded.diagnostics, ...read.diagnostics], sources)) return EXIT_AUTHOR_ERROR;
+  const hasNoSpec = tell(io, loaded.diagnostics, sources) && contracts.length === 0;
+  if (tell(io, read.diagnostics, sources) || hasNoSpec) return EXIT_AUTHOR_ERROR;
   const blocked = await outputProblem(reportFiles(options), sources.keys());
   if (blocked !== null) return tell(io, [blocked.problem], sources) ? EXIT_AUTHOR_ERROR : 0;
   const unfit = problemOf(loaded, [...named.keys()]);
   if (unfit !== null) return refuse(io, unfit);
-  const verdicts = loaded.specs.map(({ contract }) => checkLogs(contract, read.logs, { cut: options.cut === true }));
+  const cut = options.cut === true || hasLostEvents(read.diagnostics);
+  const checked = contracts.map((contract) => checkLogs(contract, read.logs, { cut }));
+  const { verdicts } = settleVerdicts(io, loaded, checked, read.diagnostics);
   return conclude(io, loaded, { verdicts, sources }, options);
 }
 
@@ -70,7 +76,7 @@ function namesOf({
   return named;
 }
 
-async function readLogs(named: ReadonlyMap<string, string>): Promise<{
+async function readLogs(named: ReadonlyMap<string, string>, options: TraceReadOptions): Promise<{
   readonly logs: ReadonlyMap<string, Trace>;
   readonly diagnostics: readonly Diagnostic[];
   readonly sources: ReadonlyMap<string, string>;
@@ -84,7 +90,7 @@ async function readLogs(named: ReadonlyMap<string, string>): Promise<{
       diagnostics.push(text.problem);
       continue;
     }
-    const read = readTraceText(text, file);
+    const read = readTraceText(text, file, options);
     logs.set(name, read.value);
     diagnostics.push(...read.diagnostics.filter(({ code }) => code !== SAW_NOTHING));
     sources.set(file, text);
