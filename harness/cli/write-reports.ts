@@ -2,7 +2,7 @@ import { appendFile } from 'node:fs/promises';
 import { printable, type Diagnostic, type Read } from '../diagnostics/index.ts';
 import { reporters, reportExitCode, withoutWorkflowCommands, type ReportInput } from '../report/index.ts';
 import type { Trace } from '../trace/index.ts';
-import { judgeRun, onlyIfSure, type SpecVerdict } from '../verdict/index.ts';
+import { judgeRun, neverSeen, onlyIfSure, type SpecVerdict } from '../verdict/index.ts';
 import { outputProblem, problem, reasonOf, writeText, type Problem } from './files.ts';
 import { FILE_REPORTS, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
 import { repositoryPath } from './gate/repository-path.ts';
@@ -10,7 +10,6 @@ import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
 import { tell } from './tell.ts';
 import type { TraceOptions } from './trace-input.ts';
-import { tellUnmatched } from './unmatched.ts';
 
 export { reportFiles };
 
@@ -64,6 +63,8 @@ export async function conclude(
   );
   if (options.json === true || code === EXIT_AUTHOR_ERROR || example === undefined) return code;
 
+  if (run.specs.every((spec) => neverSeen(spec).length === 0)) return code;
+  const { tellUnmatched } = await import('./unmatched.ts');
   const isEnforced = (_: unknown, index: number): boolean => run.specs[index]?.waiver === undefined;
   const out = (text: string): void => {
     io.out(withoutWorkflowCommands(text));

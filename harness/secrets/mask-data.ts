@@ -9,39 +9,48 @@ const NAMED_VALUES = new Set(['attributes', 'key', 'headers']);
  * parameter with a secret name is masked entirely, and its value is also masked wherever other strings quote it.
  */
 export function maskData<T>(data: T): T {
-  const known = new Set<string>();
-  collectSecrets(data, false, known);
-  const mask = createMasker(known);
-  // Verdicts repeat the same few labels many thousands of times.
-  const cache = new Map<string, string>();
-  const maskCached = (text: string): string => {
-    const cached = cache.get(text);
-    if (cached !== undefined) return cached;
-    const masked = mask(text);
-    cache.set(text, masked);
-    return masked;
+  const isSecret = memoized(isSecretName);
+  const mask = memoized(createMasker(secretValuesIn(data, isSecret)));
+  const maskValue = (value: unknown, hasNames: boolean): unknown => {
+    if (typeof value === 'string') return mask(value);
+    if (Array.isArray(value)) return value.map((item) => maskValue(item, false));
+    if (!isRecord(value)) return value;
+    const copy = { ...value };
+    for (const name of Object.keys(copy))
+      copy[name] = hasNames && isSecret(name) ? MASK : maskValue(copy[name], NAMED_VALUES.has(name));
+    return copy;
   };
   // The copy has the same shape as the original, which the compiler cannot infer.
-  return maskValue(data, false, maskCached) as T;
+  return maskValue(data, false) as T;
 }
 
-function collectSecrets(value: unknown, hasNames: boolean, known: Set<string>): void {
-  if (typeof value !== 'object' || value === null) return;
-  for (const [name, inner] of Object.entries(value) as [string, unknown][]) {
-    if (!hasNames || !isSecretName(name)) collectSecrets(inner, NAMED_VALUES.has(name), known);
-    else
-      for (const secret of [inner].flat()) if (typeof secret === 'string' && looksGenerated(secret)) known.add(secret);
-  }
+function secretValuesIn(data: unknown, isSecret: (name: string) => boolean): ReadonlySet<string> {
+  const secrets = new Set<string>();
+  const visit = (value: unknown, hasNames: boolean): void => {
+    if (Array.isArray(value)) for (const item of value) visit(item, false);
+    if (!isRecord(value)) return;
+    for (const name of Object.keys(value)) {
+      if (!hasNames || !isSecret(name)) visit(value[name], NAMED_VALUES.has(name));
+      else
+        for (const item of [value[name]].flat())
+          if (typeof item === 'string' && looksGenerated(item)) secrets.add(item);
+    }
+  };
+  visit(data, false);
+  return secrets;
 }
 
-function maskValue(value: unknown, hasNames: boolean, mask: (text: string) => string): unknown {
-  if (typeof value === 'string') return mask(value);
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item) => maskValue(item, false, mask));
-  return Object.fromEntries(
-    Object.entries(value).map(([name, inner]) => [
-      name,
-      hasNames && isSecretName(name) ? MASK : maskValue(inner, NAMED_VALUES.has(name), mask),
-    ]),
-  );
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Verdicts repeat the same few names and labels many thousands of times. */
+function memoized<T>(compute: (text: string) => T): (text: string) => T {
+  const cache = new Map<string, T>();
+  return (text) => {
+    const cached = cache.get(text);
+    if (cached !== undefined) return cached;
+    const result = compute(text);
+    cache.set(text, result);
+    return result;
+  };
 }

@@ -12,7 +12,8 @@ const NOWHERE = { line: 0, column: 0 };
 export function actualDiagram(spec: PageSpec, detail: Detail | undefined): Markup {
   if (detail === undefined || detail.steps.length === 0)
     return html`<p class="empty">
-      The report does not include the events of this instance. Check a smaller trace to see them.
+      The report does not include the events of this instance. To see them, run "asdrawn check" with --html on a small
+      trace that contains it.
     </p>`;
   const { steps } = detail;
   const participants = new Map(spec.participants.map((participant) => [participant.id, participant]));
