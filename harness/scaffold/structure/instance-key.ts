@@ -40,6 +40,8 @@ export function instanceKeys(tree: CallTree, { choices }: Mapping): readonly Ins
   if (hasTraceIds && isOneRequest) return [{ kind: 'traceId' }];
   const slots = messages.flatMap(({ node, seen }) => slotsOf(tree, node, seen.entry)).slice(0, SLOTS_MAX);
   const parameters = groupsOf(slots)
+// A key is better than the trace ID only if it links requests.
+.filter((group) => !hasTraceIds || reach(group) > 1)
     .slice(0, PARAMETERS_TRIED)
     .map((group) => parameterOf(tree, group));
   return hasTraceIds ? [{ kind: 'traceId' }, ...parameters] : [...parameters, { kind: 'none' }];
@@ -60,6 +62,8 @@ function slotsOf({ events, shapes, roots }: CallTree, node: CallNode, entry: Cal
     .map(([place, values]) => ({ node, entry, place, values }));
 }
 
+const reach = (group: readonly Slot[]): number => new Set(group.map(({ entry }) => entry)).size;
+
 /** Groups the slots that hold the same values. The group that links the most entry points comes first. */
 function groupsOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
   const groups: Slot[][] = [];
@@ -68,7 +72,6 @@ function groupsOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
     if (group === undefined) groups.push([slot]);
     else group.push(slot);
   }
-  const reach = (group: readonly Slot[]): number => new Set(group.map(({ entry }) => entry)).size;
   // One value in one place is no evidence of a key.
   return groups
     .filter((group) => reach(group) > 1 || (group[0]?.values.size ?? 0) > 1)
