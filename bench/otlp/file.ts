@@ -19,8 +19,8 @@ const folder = await mkdtemp(join(tmpdir(), 'asdrawn-bench-'));
 try {
   const file = join(folder, 'spans.jsonl');
   await writeShopFile(file, copies);
-  const baseline = await measure(['-e', PARSE_LINES, file]);
-  const checked = await measure(['dist/asdrawn.js', 'check', SHOP_SPEC, '--trace', file]);
+  const baseline = await measure(['-e', PARSE_LINES, file]).usage;
+  const checked = await measure(['dist/asdrawn.js', 'check', SHOP_SPEC, '--trace', file]).usage;
   printRatio(`${checkouts} checkouts, ${copies * SPANS_PER_COPY} spans`, checkouts, checked, baseline);
 } finally {
   await rm(folder, { recursive: true });

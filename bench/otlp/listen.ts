@@ -21,15 +21,19 @@ const REQUESTS_PER_BATCH = 20;
 /** Short enough that even the smallest run reaches a steady state. */
 const QUIET_PERIOD = '1s';
 
-/** Sends as fast as the server acknowledges, then stops it. */
-async function feed(server: ChildProcessWithoutNullStreams, copies: number): Promise<void> {
-  const url = /http:\S+/.exec(String(await once(server.stderr, 'data')))?.[0] ?? '';
+const urlOf = async (server: ChildProcessWithoutNullStreams): Promise<string> =>
+  /http:\S+/.exec(String(await once(server.stderr, 'data')))?.[0] ?? '';
+
+/** Sends each request to the servers in turn, so that other load on the machine affects them alike. */
+async function feed(urls: readonly string[], copies: number): Promise<void> {
   const batch: string[] = [];
-  const flush = (): Promise<void> => post(`${url}/v1/traces`, `{"resourceSpans":[${batch.splice(0).join()}]}`);
+  const flush = async (): Promise<void> => {
+    const body = `{"resourceSpans":[${batch.splice(0).join()}]}`;
+    for (const url of urls) await post(`${url}/v1/traces`, body);
+  };
   for (const text of shopRequests(copies))
     if (batch.push(text.slice(text.indexOf('[') + 1, text.lastIndexOf(']'))) === REQUESTS_PER_BATCH) await flush();
   await flush();
-  server.kill('SIGTERM');
 }
 
 async function post(url: string, body: string): Promise<void> {
@@ -44,12 +48,18 @@ async function post(url: string, body: string): Promise<void> {
 
 for (const spans of process.argv.length > 2 ? process.argv.slice(2).map(Number) : [200_000, 2_000_000]) {
   const copies = Math.ceil(spans / SPANS_PER_COPY);
-  const baseline = await measure(['-e', DECODE_ONLY], (server) => feed(server, copies));
-  const args = ['dist/asdrawn.js', 'listen', SHOP_SPEC, '--listen', '0', '--quiet-period', QUIET_PERIOD];
+  const baseline = measure(['-e', DECODE_ONLY]);
+  const listener = measure(['dist/asdrawn.js', 'listen', SHOP_SPEC, '--listen', '0', '--quiet-period', QUIET_PERIOD]);
+  const servers = [baseline.child, listener.child];
+  try {
+    await feed(await Promise.all(servers.map(urlOf)), copies);
+  } finally {
+    for (const server of servers) server.kill('SIGTERM');
+  }
   printRatio(
     `${copies * SPANS_PER_COPY} spans`,
     copies * CHECKOUTS_PER_COPY,
-    await measure(args, (server) => feed(server, copies)),
-    baseline,
+    await listener.usage,
+    await baseline.usage,
   );
 }

@@ -13,14 +13,18 @@ const REPORT_USAGE = `data:text/javascript,process.on('exit', () => {
 })`;
 
 /** Runs Node with these arguments, and measures the entire process. It must exit with 0. */
-export async function measure(
-  args: readonly string[],
-  drive?: (child: ChildProcessWithoutNullStreams) => Promise<void>,
-): Promise<Usage> {
+export function measure(args: readonly string[]): {
+  readonly child: ChildProcessWithoutNullStreams;
+  readonly usage: Promise<Usage>;
+} {
   const child = spawn(process.execPath, ['--import', REPORT_USAGE, ...args]);
+  return { child, usage: usageOf(child) };
+}
+
+async function usageOf(child: ChildProcessWithoutNullStreams): Promise<Usage> {
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
-  await Promise.all([once(child, 'close'), drive?.(child)]).finally(() => child.kill());
+  await once(child, 'close');
   if (child.exitCode !== 0) throw new Error(`exit code ${String(child.exitCode)}:\n${output.slice(-4000)}`);
   const [, microseconds, kibibytes] = /usage (\d+) (\d+)/.exec(output) ?? [];
   return { cpuSeconds: Number(microseconds) / 1e6, peakMb: Math.round(Number(kibibytes) / 1024), output };

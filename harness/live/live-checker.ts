@@ -23,7 +23,7 @@ export interface Announcement {
   readonly traceId: string;
 }
 
-const BATCH_SPANS = 2000;
+const BATCH_SPANS = 8000;
 const REMEMBERED_MIN = 50_000;
 /** Shares of the buffer. Traces that are already checked must not crowd out new ones. */
 const WAITING_SHARE = 0.5;

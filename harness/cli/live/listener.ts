@@ -27,7 +27,7 @@ export interface ListenOptions extends ConfigurableOptions {
 }
 
 const OTLP_HTTP_PORT = 4318;
-const TICK_MS = 100;
+const TICK_MS = 250;
 /** Spans that still arrive this long after the stop signal mean that the traffic was cut off. */
 const STOP_GRACE_MS = 1000;
 
