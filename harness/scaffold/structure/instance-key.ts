@@ -40,8 +40,8 @@ export function instanceKeys(tree: CallTree, { choices }: Mapping): readonly Ins
   if (hasTraceIds && isOneRequest) return [{ kind: 'traceId' }];
   const slots = messages.flatMap(({ node, seen }) => slotsOf(tree, node, seen.entry)).slice(0, SLOTS_MAX);
   const parameters = groupsOf(slots)
-// A key is better than the trace ID only if it links requests.
-.filter((group) => !hasTraceIds || reach(group) > 1)
+    // A key is better than the trace ID only if it links requests.
+    .filter((group) => !hasTraceIds || reach(group) > 1)
     .slice(0, PARAMETERS_TRIED)
     .map((group) => parameterOf(tree, group));
   return hasTraceIds ? [{ kind: 'traceId' }, ...parameters] : [...parameters, { kind: 'none' }];
