@@ -10,8 +10,10 @@ const REQUEST_LINE = new RegExp(
   String.raw`^\s*(${METHOD})\s+(?:${ORIGIN}|(?=/))((?:[/?]\S*)?)(?:\s+HTTP/[\d.]+)?\s*$`,
   'u',
 );
+/** What authors put between the method and the URL: `POST /a`, `POST - /a`, `POST: /a`, `[POST] /a`, `POST request to /a`. */
+const SEPARATOR = String.raw`[\])]?(?:\s*[:–—-]\s*|\s+(?:request\s+)?(?:to\s+)?)`;
 const REQUEST_IN_TEXT = new RegExp(
-  String.raw`(?:^|[^\p{L}\p{N}_])(${METHOD})\s+(?:${ORIGIN}|${BASE}|(?=(?:\.{3}|…)?/))((?:\{\{ \w+ \}\}|[^\s"\x60])*)`,
+  String.raw`(?:^|[^\p{L}\p{N}_])(${METHOD})${SEPARATOR}(?:${ORIGIN}|${BASE}|(?=(?:\.{3}|…)?/))((?:\{\{ \w+ \}\}|[^\s"\x60])*)`,
   'u',
 );
 

@@ -1,12 +1,19 @@
 import type { SingleStatusRule, StatusRule } from '../types.ts';
 import { plainLabel } from './spellings.ts';
-import { GRPC_ERRORS, REASON_PHRASES } from './status-names.ts';
+import { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './status-names.ts';
 
 /** Words that promise a status, whole and in any case. Others (`running`, `return pod object`) promise nothing. */
 const SUCCESS =
   /(?<![\p{L}\p{N}_])(ok|okay|success|successful|succeeded|ack|acknowledge|acknowledged|acknowledgement)(?![\p{L}\p{N}_])/iu;
 const ERROR = /(?<![\p{L}\p{N}_])(error|errors|failed|failure|fails)(?![\p{L}\p{N}_])/iu;
 const NEGATION = /(?<![\p{L}\p{N}_])(no|not|non|without)(?![\p{L}\p{N}_])/iu;
+/** `Error: no stock`. The explanation after the outcome does not negate it. */
+const EXPLAINED_OUTCOME =
+  /^(?:returns?\s+)?(ok|success|error|failed|failure)(?:\s*[:(]|\s[-–]\s)(?!.*(?:\sor\s|[/|]))/iu;
+/** `success: false` and `error: null` describe the body. */
+const UNSET_FIELD = /\b(?:ok|success|errors?|failed)"?\s*[:=]\s*(?:false|null|nil|none)\b/iu;
+/** A successful lookup can also answer "not found", "conflict", "gone", "locked" or "payment required". */
+const AMBIGUOUS_PHRASES: ReadonlySet<number> = new Set([402, 404, 409, 410, 423]);
 
 /** Registered HTTP statuses; `user id 123` or `page 250` names none. */
 const STATUS = String.raw`(10[0-3]|20[0-8]|226|30[0-8]|4[0-2]\d|431|451|499|50\d|51[01]|52\d)(?![\p{L}\p{N}_.%])`;
@@ -15,7 +22,7 @@ const NAMED = String.raw`(?:[Hh][Tt][Tt][Pp](?:\/[\d.]+)?|[Ss]tatus(?:\s+[Cc]ode
 const WITH_PHRASE = [...REASON_PHRASES].map(([phrase, status]) => String.raw`${status}\s+\(?${phrase}`).join('|');
 /** A number that is the value of a field, as in `balance: 500`, or an amount of money. */
 const FIELD_VALUE = new RegExp(
-  String.raw`(?<=\p{L}"?)(?<!(?:status|code|https?|error|fail(?:ed|ure|s)?|success|response|reply|result|returns?|denied|declined|rejected|invalid|redirect|${[...REASON_PHRASES.keys()].join('|')})"?)\s?[:=]\s*(?!${WITH_PHRASE})\d{3}\b|(?<!(?:status|code|response|result)\s)\b(?:of|is)\s(?!${WITH_PHRASE})\d{3}\b|[$€£]\d+|\b\d{3}\s(?:USD|EUR|GBP)\b`,
+  String.raw`(?<=\p{L}"?)(?<!(?:status|code|https?|error|fail(?:ed|ure|s)?|success|response|reply|result|returns?|denied|declined|rejected|invalid|redirect|${[...REASON_PHRASES.keys()].join('|')})"?)\s?[:=]\s*(?!${WITH_PHRASE})\d{3}\b|(?<!(?:status|code|response|result)\s)\b(?:of|is|top|first|last|limit)\s(?!${WITH_PHRASE})\d{3}\b|[$€£]\d+|\b\d{3}\s(?:USD|EUR|GBP)\b`,
   'giu',
 );
 const GRPC_CODES = new Map([...GRPC_ERRORS].map(([code, { name }]) => [name.replaceAll('_', ''), code]));
@@ -111,7 +118,12 @@ function numberIn(text: string): SingleStatusRule | null {
   return null;
 }
 
-function ruleOfWords(text: string): SingleStatusRule | undefined {
+function ruleOfWords(label: string): SingleStatusRule | undefined {
+  if (UNSET_FIELD.test(label)) return undefined;
+  const phrase = statusOfPhrase(label.replace(/^returns?\s/iu, '')) ?? 0;
+  // Any error fits: authors write "Unauthorized" for 401, 403 and gRPC's PERMISSION_DENIED alike.
+  if (phrase >= 400 && !AMBIGUOUS_PHRASES.has(phrase)) return { kind: 'error' };
+  const text = EXPLAINED_OUTCOME.exec(label)?.[1] ?? label;
   const isError = ERROR.test(text);
   const isSuccess = SUCCESS.test(text);
   // "no error", "success or failed": whatever it means, it does not name one outcome.

@@ -61,6 +61,10 @@ test.each([
   ['List (GET /api/v1/pods?labelSelector=app=my-app)', 'GET', '/api/v1/pods', 'labelSelector=app=my-app'],
   ['update status   PATCH /api/v1/pods/x/status ', 'PATCH', '/api/v1/pods/x/status', null],
   ['Get (GET /pods/{id});', 'GET', '/pods/{id}', null],
+  ['POST - /pods', 'POST', '/pods', null],
+  ['POST: /pods', 'POST', '/pods', null],
+  ['[POST] /pods', 'POST', '/pods', null],
+  ['POST request to /pods', 'POST', '/pods', null],
   ['then GET /pods.', 'GET', '/pods', null],
 ])('the request is found in the drawn text %s', (text, method, path, query) => {
   expect(findRequest(text)).toEqual({ method, path, query });
