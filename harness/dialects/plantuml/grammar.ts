@@ -39,11 +39,12 @@ class LineParser extends EmbeddedActionsParser {
   readonly open = this.RULE('open', (): Statement => {
     const token = this.CONSUME(t.Open);
     const word = /^[a-z]+/.exec(token.image.toLowerCase())?.[0];
-    return {
-      kind: 'open',
-      fragment: FRAGMENTS.find((kind) => kind === word) ?? 'group',
-      text: textAfterKeyword(token),
-    };
+    const text = textAfterKeyword(token);
+    // PlantUML renders `group loop [each item]` exactly like `loop each item`.
+    const [, title, guard = ''] = (word === 'group' ? /^(\w+)\s*(?:\[(.*)\])?$/.exec(text) : null) ?? [];
+    const titled = FRAGMENTS.find((kind) => kind === title?.toLowerCase());
+    if (titled !== undefined) return { kind: 'open', fragment: titled, text: guard };
+    return { kind: 'open', fragment: FRAGMENTS.find((kind) => kind === word) ?? 'group', text };
   });
 
   readonly reference = this.RULE('reference', (): Statement => {
