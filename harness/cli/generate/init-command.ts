@@ -149,6 +149,8 @@ function closingAdvice(plans: readonly Plan[], hasErrors: boolean, options: Samp
     hasErrors && 'Some files have errors. Fix them, or list them under "exclude" in the config.',
     outcomes.includes('violates') &&
       'The check will fail. Fix the system or the diagram, or list the diagram under "expectedFailures".',
+    outcomes.filter((outcome) => outcome === 'violates').length > 1 &&
+      'If several diagrams show outcomes of one request, such as success and error, group them under "alternatives".',
     outcomes.every((outcome) => outcome === 'vacuous') &&
       'The check will fail until the trace exercises at least one diagram.',
     sourceSetting(options) === null &&

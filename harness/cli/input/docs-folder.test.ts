@@ -141,8 +141,8 @@ test.each([
   'check ./docs --markdown',
   'bind ./docs/ok.md --force --out',
 ])('%s overwrites no spec or trace, whether this run reads it or not', async (command) => {
-  write({ 'other.md': page('X-)Y: z'), 'other.json': TRACE });
-  for (const file of ['docs/ok.md', 't.ndjson', 'other.md', 'other.json']) {
+  write({ 'other.md': page('X-)Y: z'), 'other.json': TRACE, 'asdrawn.config.yaml': 'version: 1' });
+  for (const file of ['docs/ok.md', 't.ndjson', 'other.md', 'other.json', 'asdrawn.config.yaml']) {
     const before = readFileSync(join(folder, file), 'utf8');
     expect(await run(`${command} ./${file}`)).toMatch(/^exit 2.*CLI109/s);
     expect(readFileSync(join(folder, file), 'utf8')).toBe(before);

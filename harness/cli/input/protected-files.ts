@@ -2,7 +2,7 @@ import { fileTypeOf, loadDocument } from '../../dialects/lazy.ts';
 import { readStart } from './file-start.ts';
 
 /** The kinds of file that are the user's work, and that an output must not replace by accident. */
-export type InputKind = 'spec' | 'binding' | 'trace';
+export type InputKind = 'spec' | 'binding' | 'trace' | 'configuration';
 
 const INSPECTED_BYTES_MAX = 4 * 1024 * 1024;
 const TRACE_FILE = /\.(?:ndjson|jsonl|pb|binpb|otlp|json\.gz)(?:\.gz)?$/i;
@@ -20,6 +20,7 @@ export async function inputKindOf(file: string): Promise<InputKind | null> {
   const text = (await readStart(file, INSPECTED_BYTES_MAX)).toString();
   if (text === '' || isOwnReport(text) || RESULT_START.test(text)) return null;
   if (/\.bindings\.ya?ml$/i.test(file)) return 'binding';
+  if (/asdrawn\.config\.ya?ml$/i.test(file)) return 'configuration';
   if (TRACE_FILE.test(file) || (/^\s*[{[]/.test(text) && TRACE_FIELD.test(text.slice(0, 4096)))) return 'trace';
   if (fileTypeOf(file) === null) return null;
   const { diagrams } = await loadDocument(text, file, { isDiscovered: true });

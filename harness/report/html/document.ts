@@ -156,7 +156,9 @@ function contents(input: ReportInput, views: readonly SpecView[]): Markup {
     const { tone, word } = specHead(spec);
     return html`<tr>
       <td>${outcomeText(tone, word)}</td>
-      <td class="long"><a href="#${id}" data-spec="${id}">${name}</a></td>
+      <td class="long">
+        <a href="#${id}" data-spec="${id}">${name}</a> <span class="muted mono">${spec.spec.file}</span>
+      </td>
       <td>${instancesLine(spec)}</td>
       <td class="number">${spec.coverage.percent}%</td>
     </tr>`;
