@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import {
   CHANNELS,
-  CLUSTER_FAULTS,
   COMPONENT_FAULTS,
   COMPONENTS,
   PLAIN_START,
@@ -60,7 +59,8 @@ const anyFault = weighted<Fault>(
       skip: anySkip,
     }),
   ],
-  [2, fc.record({ fault: fc.constantFrom(...CLUSTER_FAULTS), skip: anySkip })],
+  [1, fc.record({ fault: fc.constant('write-conflict'), skip: anySkip })],
+  [1, fc.record({ fault: fc.constant('container-exit'), ms: anyMs, skip: anySkip })],
   [2, fc.record({ fault: fc.constant('delay'), channel: anyChannel, ms: between(1, 200), skip: anySkip })],
 );
 

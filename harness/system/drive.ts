@@ -145,8 +145,14 @@ async function waitUntilValid(
     timeoutMs,
   } = driver;
   if (simulation !== undefined) {
-    if (await simulation.runUntilIdle(timeoutMs)) return check();
-    return [{ invariant: 'settles', message: `the system is still busy after ${timeoutMs / 1000} s of virtual time` }];
+    if (await within(Infinity, 'the simulation', () => simulation.runUntilIdle(timeoutMs), driver.signal))
+      return check();
+    return [
+      {
+        invariant: 'settles',
+        message: `the system is still busy after ${timeoutMs / 1000} s of virtual time (see --wait-timeout)`,
+      },
+    ];
   }
   const deadline = performance.now() + timeoutMs;
   for (let pollMs = POLL_MIN_MS; ; pollMs = Math.min(POLL_MAX_MS, pollMs * 1.2)) {

@@ -14,12 +14,11 @@ export const CHANNELS: readonly Channel[] = [
 
 /** Faults that affect one component. */
 export const COMPONENT_FAULTS = ['break-watch', 'expire-watch', 'lose-reply', 'restart'] as const;
-/** Faults in the store or the container runtime. */
-export const CLUSTER_FAULTS = ['write-conflict', 'container-exit'] as const;
 
 /** A fault that occurs once, after `skip` opportunities have passed. See docs/scenarios.md. */
 export type Fault = { readonly skip: number } & (
   | { readonly fault: (typeof COMPONENT_FAULTS)[number]; readonly component: ComponentName }
-  | { readonly fault: (typeof CLUSTER_FAULTS)[number] }
+  | { readonly fault: 'write-conflict' }
+  | { readonly fault: 'container-exit'; readonly ms: number }
   | { readonly fault: 'delay'; readonly channel: Channel; readonly ms: number }
 );

@@ -12,6 +12,9 @@ export interface Patience {
   readonly stopMs: number;
 }
 
+/** Node fires a longer timer at once. */
+const TIMER_MAX_MS = 2 ** 31 - 1;
+
 export const PATIENCE: Patience = {
   loadMs: 60_000,
   startMs: 60_000,
@@ -28,11 +31,14 @@ export const PATIENCE: Patience = {
 export function within<T>(ms: number, what: string, work: () => T | PromiseLike<T>, signal?: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     // Also keeps the process alive: one that has nothing left to wait for would end without a word.
-    const timer = setTimeout(() => {
-      done(() => {
-        reject(new Error(`${what} took longer than ${ms / 1000} s`));
-      });
-    }, ms);
+    const timer = setTimeout(
+      () => {
+        done(() => {
+          reject(new Error(`${what} took longer than ${ms / 1000} s`));
+        });
+      },
+      Math.min(ms, TIMER_MAX_MS),
+    );
     const aborted = (): void => {
       done(() => {
         reject(new Error('interrupted'));

@@ -1,4 +1,4 @@
-import { CHANNELS, CLUSTER_FAULTS, COMPONENT_FAULTS, COMPONENTS, type Fault } from './faults.ts';
+import { CHANNELS, COMPONENT_FAULTS, COMPONENTS, type Fault } from './faults.ts';
 import type { StartOptions } from './types.ts';
 
 export type Kind = 'pod' | 'replicaset' | 'deployment';
@@ -84,13 +84,25 @@ function readStart(value: unknown): StartOptions | string {
   const { nodes, dispatch, replyDelaysMs, watchDelaysMs, mutants } = merged as Record<string, unknown>;
   if (!isCount(nodes, 1, 100)) return 'start.nodes: expected an integer from 1 to 100';
   if (dispatch !== 'free' && dispatch !== 'respond-first') return 'start.dispatch: expected "free" or "respond-first"';
-  if (!isList(replyDelaysMs, isDelay)) return 'start.replyDelaysMs: expected a list of milliseconds, each at most 60000';
-  if (!isList(watchDelaysMs, isDelay)) return 'start.watchDelaysMs: expected a list of milliseconds, each at most 60000';
+  if (!isList(replyDelaysMs, isDelay))
+    return 'start.replyDelaysMs: expected a list of milliseconds, each at most 60000';
+  if (!isList(watchDelaysMs, isDelay))
+    return 'start.watchDelaysMs: expected a list of milliseconds, each at most 60000';
   if (!isList(mutants, isText)) return 'start.mutants: expected a list of names';
   const { latencyMs, choices } = value;
-  if (latencyMs !== undefined && !isLatencies(latencyMs)) return `start.latencyMs: expected milliseconds (at most 60000) for any of ${CHANNELS.join(', ')}`;
-  if (choices !== undefined && !isList(choices, isIndex)) return 'start.choices: expected a list of integers from 0 to 100000';
-  return { nodes, dispatch, replyDelaysMs, watchDelaysMs, mutants, ...(latencyMs && { latencyMs }), ...(choices && { choices }) };
+  if (latencyMs !== undefined && !isLatencies(latencyMs))
+    return `start.latencyMs: expected milliseconds (at most 60000) for any of ${CHANNELS.join(', ')}`;
+  if (choices !== undefined && !isList(choices, isIndex))
+    return 'start.choices: expected a list of integers from 0 to 100000';
+  return {
+    nodes,
+    dispatch,
+    replyDelaysMs,
+    watchDelaysMs,
+    mutants,
+    ...(latencyMs && { latencyMs }),
+    ...(choices && { choices }),
+  };
 }
 
 function readStep(value: unknown): Step | string {
@@ -116,9 +128,13 @@ function readStep(value: unknown): Step | string {
       if (!isCount(pods, 0, 1_000) || !isCount(running, 0, 1_000)) return 'await needs pods and running, both integers';
       return { do: 'await', kind, name, pods, running };
     case 'rollout':
-      return kind === 'deployment' && isText(name) ? { do: 'rollout', kind, name } : 'rollout needs kind (deployment) and name';
+      return kind === 'deployment' && isText(name)
+        ? { do: 'rollout', kind, name }
+        : 'rollout needs kind (deployment) and name';
     case 'evict':
-      return isKind(kind) && kind !== 'pod' && isText(name) ? { do: 'evict', kind, name } : 'evict needs kind (replicaset, deployment) and name';
+      return isKind(kind) && kind !== 'pod' && isText(name)
+        ? { do: 'evict', kind, name }
+        : 'evict needs kind (replicaset, deployment) and name';
     case 'update':
       return isKind(kind) && isText(name) ? { do: 'update', kind, name } : 'update needs kind and name';
     case 'wait':
@@ -134,10 +150,15 @@ function readStep(value: unknown): Step | string {
 
 function readFault({ fault, component, channel, ms, skip = 0 }: Record<string, unknown>): Step | string {
   if (!isIndex(skip)) return 'skip: expected an integer from 0 to 100000';
-  if (isOneOf(fault, CLUSTER_FAULTS)) return { do: 'fault', fault, skip };
+  if (fault === 'container-exit')
+    return isDelay(ms) ? { do: 'fault', fault, ms, skip } : 'ms: expected a number from 0 to 60000';
+  if (fault === 'write-conflict') return { do: 'fault', fault, skip };
   if (isOneOf(fault, COMPONENT_FAULTS))
-    return isOneOf(component, COMPONENTS) ? { do: 'fault', fault, component, skip } : `component: expected one of ${COMPONENTS.join(', ')}`;
-  if (fault !== 'delay') return `fault: expected one of ${[...COMPONENT_FAULTS, ...CLUSTER_FAULTS, 'delay'].join(', ')}`;
+    return isOneOf(component, COMPONENTS)
+      ? { do: 'fault', fault, component, skip }
+      : `component: expected one of ${COMPONENTS.join(', ')}`;
+  if (fault !== 'delay')
+    return `fault: expected one of ${[...COMPONENT_FAULTS, 'write-conflict', 'container-exit', 'delay'].join(', ')}`;
   if (!isOneOf(channel, CHANNELS)) return `channel: expected one of ${CHANNELS.join(', ')}`;
   return isDelay(ms) ? { do: 'fault', fault, channel, ms, skip } : 'ms: expected a number from 0 to 60000';
 }

@@ -52,6 +52,14 @@ export class ReplicaSetController extends QueuedComponent {
     informers.replicaSets.onChange((change) => {
       this.#replicaSetChanged(change);
     });
+    // An expected pod may have come and gone while the watch was down. Each sync lists the pods, so it is safe to stop waiting.
+    informers.pods.onList((cause) => {
+      for (const key of informers.replicaSets.list().map(keyOf)) {
+        if (this.#expectations.areMet(key)) continue;
+        this.#expectations.forget(key);
+        this.queue.add(key, cause);
+      }
+    });
     informers.pods.onChange((change) => {
       this.#podChanged(change);
     });

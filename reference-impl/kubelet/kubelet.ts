@@ -128,6 +128,13 @@ export class Kubelet extends QueuedComponent {
   #containerDied(container: ContainerStatus, messageId: string): void {
     if (this.#options.mutants.has('ignore-container-exit')) return;
     const uid = container.config.podUid;
+    // After a restart, a container can exit before its pod is listed and has a worker.
+    const adoptable = this.#adoptable.get(uid);
+    if (adoptable !== undefined)
+      this.#adoptable.set(
+        uid,
+        adoptable.map((known) => (known.id === container.id ? container : known)),
+      );
     if (this.#workers.get(uid)?.containerDied(container) === true) {
       this.queue.add(uid, { id: messageId, resource: 'containers' });
     }

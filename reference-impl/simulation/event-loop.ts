@@ -23,6 +23,8 @@ interface TimerTask extends Task {
 const START_TIME = Date.UTC(2030, 0, 1);
 /** Virtual time per delivery. It lets a `wait` step end between any two deliveries, and bounds a livelock. */
 const DELIVERY_MS = 1;
+/** Every so many deliveries the oldest message goes first. No system can settle if one message is overtaken forever. */
+const FAIRNESS_PERIOD = 50;
 
 /** Creates an empty lane. */
 export const createLane = (channel: Channel | undefined): Lane => ({ channel, messages: [] });
@@ -123,6 +125,7 @@ export class EventLoop implements Clock {
   /** A choice beyond the number of due lanes picks the newest. */
   #chooseLane(): Lane | undefined {
     let toSkip = this.#choices[this.#deliveries % Math.max(1, this.#choices.length)] ?? 0;
+    if (this.#deliveries % FAIRNESS_PERIOD === 0) toSkip = 0;
     let chosen: Lane | undefined;
     for (const lane of this.#lanes) {
       if (dueOf(lane) > this.#now) continue;

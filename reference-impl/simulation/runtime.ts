@@ -4,8 +4,6 @@ import type { Link } from './link.ts';
 import type { World } from './world.ts';
 
 const EXIT_ON_SIGTERM = 143;
-/** How long a container with a `container-exit` fault runs. Latencies decide whether Running is reported by then. */
-const FAULTY_LIFETIME_MS = 20;
 
 /** The containers of one node, as records. They survive a restart of the kubelet. */
 export class SimulatedRuntime {
@@ -61,8 +59,9 @@ export class SimulatedRuntime {
     if (container.state.kind !== 'created')
       throw new RuntimeError('wrong-state', `container ${id} is ${container.state.kind}`);
     this.#containers.set(id, { ...container, state: { kind: 'running', pid: 0, startedAt: loop.now() } });
-    if (faults.fire('container-exit') !== undefined)
-      loop.after(FAULTY_LIFETIME_MS, () => {
+    const fault = faults.fire('container-exit');
+    if (fault?.fault === 'container-exit')
+      loop.after(fault.ms, () => {
         this.#exit(id, 1);
       });
   }

@@ -1,0 +1,60 @@
+import { expect, test } from '@jest/globals';
+import { PLAIN_START, type StartOptions, type Step } from '../harness/system/index.ts';
+import { failedProperties, loadAllContracts } from './testing/simulation.ts';
+
+const contracts = loadAllContracts();
+const SHOP = { kind: 'replicaset', name: 'shop' } as const;
+const CREATE: Step = { do: 'create', ...SHOP, replicas: 1 };
+
+test.each<[string, Partial<StartOptions>, Step[]]>([
+  [
+    'a pod is created and deleted while the watch of its controller is down',
+    {},
+    [
+      { do: 'pause', component: 'scheduler' },
+      { do: 'fault', fault: 'expire-watch', component: 'controller-manager', skip: 1 },
+      CREATE,
+      { do: 'wait', ms: 30 },
+      { do: 'evict', ...SHOP },
+      { do: 'wait', ms: 30 },
+      { do: 'resume', component: 'scheduler' },
+    ],
+  ],
+  [
+    'a container exits while its restarted kubelet lists the pods',
+    {},
+    [
+      { do: 'fault', fault: 'container-exit', ms: 1000, skip: 0 },
+      { do: 'create', kind: 'pod', name: 'bare' },
+      { do: 'wait', ms: 200 },
+      { do: 'fault', fault: 'restart', component: 'kubelet', skip: 0 },
+      { do: 'fault', fault: 'delay', channel: 'kubelet.request', ms: 2000, skip: 3 },
+      { do: 'update', kind: 'pod', name: 'bare' },
+    ],
+  ],
+  [
+    'the kubelet reads a deleted pod before its watch catches up',
+    { watchDelaysMs: [5, 0, 4], choices: [1] },
+    [CREATE, { do: 'delete', ...SHOP }, { do: 'fault', fault: 'write-conflict', skip: 1 }],
+  ],
+  [
+    'the delivery choices never pick the oldest message',
+    { choices: [2, 3, 1] },
+    [
+      { do: 'create', kind: 'deployment', name: 'front', replicas: 2 },
+      { do: 'wait', ms: 30 },
+      { do: 'delete', kind: 'deployment', name: 'front' },
+    ],
+  ],
+])(
+  'the control plane recovers when %s',
+  async (name, start, steps) => {
+    const scenario = {
+      name,
+      start: { ...PLAIN_START, nodes: 1, ...start },
+      steps: [...steps, { do: 'settle' } as const],
+    };
+    expect(await failedProperties(contracts, scenario, [])).toEqual([]);
+  },
+  60_000,
+);
