@@ -8,6 +8,16 @@ const CREATE: Step = { do: 'create', ...SHOP, replicas: 1 };
 
 test.each<[string, Partial<StartOptions>, Step[]]>([
   [
+    'a deployment is created and deleted while the watch of the garbage collector is down',
+    {},
+    [
+      { do: 'fault', fault: 'expire-watch', component: 'controller-manager', skip: 0 },
+      { do: 'create', kind: 'deployment', name: 'front', replicas: 0 },
+      { do: 'wait', ms: 66 },
+      { do: 'delete', kind: 'deployment', name: 'front' },
+    ],
+  ],
+  [
     'a pod is created and deleted while the watch of its controller is down',
     {},
     [

@@ -45,6 +45,11 @@ export class GarbageCollector extends QueuedComponent {
       informer.onChange((change: Change<KubernetesObject>) => {
         this.#changed(change);
       });
+      // An owner that came and went while its watch was down causes no change, so its dependents are examined again.
+      informer.onList((cause) => {
+        for (const object of [...informers.replicaSets.list(), ...informers.pods.list()])
+          this.#changed({ kind: 'added', object, cause });
+      });
     }
   }
 
