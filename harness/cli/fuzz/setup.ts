@@ -42,10 +42,11 @@ export const loadFuzzSpecs = ({ paths, options }: Invocation): Promise<LoadedSpe
 /** Loads the system and translates the flags to library options. Throws `FuzzError`. */
 export async function toFuzzOptions(io: Io, { specs }: LoadedSpecs, options: FuzzCommandOptions): Promise<FuzzOptions> {
   const { mutant, free, replay } = options;
-  const system = await loadFuzzSystem(io, options);
+  const contracts = specs.map(({ contract }) => contract);
+  const system = await loadFuzzSystem(io, options, contracts);
   rejectUnusableFlags(system, options);
   return {
-    contracts: specs.map(({ contract }) => contract),
+    contracts,
     system,
     seed: options.seed,
     runs: replay === undefined ? options.runs : 0,
@@ -65,8 +66,12 @@ export async function toFuzzOptions(io: Io, { specs }: LoadedSpecs, options: Fuz
   };
 }
 
-async function loadFuzzSystem(io: Io, options: FuzzCommandOptions): Promise<FuzzOptions['system']> {
-  if (options.system === undefined) return loadTarget(io, options);
+async function loadFuzzSystem(
+  io: Io,
+  options: FuzzCommandOptions,
+  contracts: FuzzOptions['contracts'],
+): Promise<FuzzOptions['system']> {
+  if (options.system === undefined) return loadTarget(io, options, contracts);
   const hint =
     'export `system` as { name, scenarios, play }, or as { name, start } for a control plane; see docs/fuzzing.md';
   const loaded = await importSystem(options.system);
@@ -75,9 +80,13 @@ async function loadFuzzSystem(io: Io, options: FuzzCommandOptions): Promise<Fuzz
   throw new FuzzError(`${options.system} has no valid export "system"`, hint);
 }
 
-async function loadTarget(io: Io, options: FuzzCommandOptions): Promise<FuzzOptions['system']> {
+async function loadTarget(
+  io: Io,
+  options: FuzzCommandOptions,
+  contracts: FuzzOptions['contracts'],
+): Promise<FuzzOptions['system']> {
   const { targetSystem } = await import('../target/target-system.ts');
-  const target = await targetSystem(io, options);
+  const target = await targetSystem(io, options, contracts);
   if (target === undefined)
     throw new FuzzError('no system to fuzz was given', 'add --system MODULE, --target URL or --kubeconfig FILE');
   if ('problem' in target) throw toFuzzError(target);

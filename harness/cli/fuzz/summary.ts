@@ -1,5 +1,6 @@
 import { printable } from '../../diagnostics/index.ts';
 import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../../fuzz/index.ts';
+import { isSecretName, MASK } from '../../secrets/index.ts';
 import { readScenario } from '../../system/index.ts';
 import type { FuzzCommandOptions } from './setup.ts';
 
@@ -31,6 +32,8 @@ export function summaryText(summary: Summary, { replay, html, junit }: FuzzComma
   return lines.map((line) => `${printable(line)}\n`).join('');
 }
 
+const maskedJson = (scenario: unknown): string =>
+  JSON.stringify(scenario, (key, value: unknown) => (isSecretName(key) ? MASK : value));
 const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
@@ -51,7 +54,7 @@ export function warningLines({
     ...(vacuousRuns > 0 ? [`warning: in ${plural(vacuousRuns, 'run')}, no event matched any diagram`] : []),
     ...(first === undefined
       ? []
-      : [`first inconclusive instance: ${first.reason}`, `  in scenario ${JSON.stringify(first.scenario)}`]),
+      : [`first inconclusive instance: ${first.reason}`, `  in scenario ${maskedJson(first.scenario)}`]),
     ...(outcome === 'inconclusive'
       ? ['hint: --max-inconclusive PERCENT tolerates a share of inconclusive instances']
       : []),
@@ -106,7 +109,7 @@ export function failureLines({ findings, scenario, isReproduced, files, replay }
 /** One line for each step of a control plane scenario. Any other scenario is one line of JSON. */
 export function scenarioLines(value: unknown): string[] {
   const scenario = readScenario(JSON.stringify(value));
-  if (typeof scenario === 'string') return [JSON.stringify(value)];
+  if (typeof scenario === 'string') return [maskedJson(value)];
   const describe = (fields: object): string =>
     Object.entries(fields)
       .map(([key, field]) => (typeof field === 'string' ? field : `${key}=${JSON.stringify(field)}`))
