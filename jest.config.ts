@@ -2,14 +2,14 @@ import type { Config } from 'jest';
 
 const config: Config = {
   testEnvironment: '<rootDir>/harness/testing/environment.mjs',
-  // All cores: by default Jest leaves one idle, which is half of a small machine.
+  // Use all cores. By default Jest leaves one idle, which is half of a small machine.
   maxWorkers: '100%',
-  // A test that starts processes takes seconds on a busy machine; one that hangs still ends.
+  // Tests that start processes can take many seconds on a busy machine.
   testTimeout: 60_000,
   testMatch: ['<rootDir>/{harness,reference-impl,specs}/**/*.test.ts'],
   setupFiles: ['<rootDir>/harness/testing/fixed-seed.ts'],
   extensionsToTreatAsEsm: ['.ts'],
-  // The package's own bundle: importing its hundreds of modules one by one costs 200 ms per test file.
+  // Use Chevrotain's bundle, because importing its hundreds of modules one by one costs 200 ms per test file.
   moduleNameMapper: { '^chevrotain$': '<rootDir>/node_modules/chevrotain/lib/chevrotain.mjs' },
   transform: {
     '^.+\\.ts$': [

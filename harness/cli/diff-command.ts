@@ -33,7 +33,9 @@ export async function diffCommand(io: Io, fileA: string, fileB: string, options:
   const pairs = pairLifelines(first, second, renames);
   const [wrong] = pairs.unknown;
   if (wrong !== undefined) {
-    io.err(`asdrawn diff: --rename "${wrong.join('=')}" must name one participant of each diagram\n${renameHint(first, second)}\n`);
+    io.err(
+      `asdrawn diff: --rename "${wrong.join('=')}" must name one participant of each diagram\n${renameHint(first, second)}\n`,
+    );
     return EXIT_AUTHOR_ERROR;
   }
   const compare = (ignoreText: boolean): Comparison =>
@@ -42,7 +44,8 @@ export async function diffCommand(io: Io, fileA: string, fileB: string, options:
   const comparison = compare(ignoreText);
   const remarks = [
     ...pairs.byPosition.map(
-      ([one, other]) => `"${one}" is paired with "${other}", by position; --rename "${one}=${other}" makes that explicit`,
+      ([one, other]) =>
+        `"${one}" is paired with "${other}", by position; --rename "${one}=${other}" makes that explicit`,
     ),
     ...aloneRemarks(pairs.alone),
     ...(comparison.kind === 'different' && !ignoreText && compare(true).kind === 'same'
@@ -93,7 +96,7 @@ async function compileAll(
   const steps = diagrams.find(({ dialect }) => dialect === 'steps');
   if (steps !== undefined) {
     const hint = 'compare it with --bound, so that its binding says what its steps are';
-    const refused = problem('CLI121', file, `"${steps.name}" is a list of steps: it draws no messages`, hint);
+    const refused = problem('CLI121', file, `"${steps.name}" is a list of steps, which has no arrows to compare`, hint);
     return { contracts: [], diagnostics: [...diagnostics, refused.problem], sources };
   }
   const compiled = diagrams.map((one) => compileContract(one, [], order === undefined ? {} : { order }));

@@ -1,18 +1,18 @@
-/** The outside world of a command, so that tests can give it another one. */
+/** A command's input and output. Tests replace it to run commands in-process. */
 export interface Io {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   readonly readStdin: () => Promise<string>;
-  /** The bytes of standard input, for a trace that may be too long to be one text; without it, that is `readStdin`. */
+  /** Streams standard input, for traces too large for a string. If absent, `readStdin` is used. */
   readonly openStdin?: () => AsyncIterable<Buffer>;
-  /** Where a trace is kept that comes once and is too long for the memory; default: where this system keeps such files. */
+  /** Where to buffer a large trace that can be read only once. Default: the system's temporary folder. */
   readonly temporaryFolder?: string;
   readonly isColour: boolean;
-  /** Somebody watches the error stream, so a line of it may be written over. */
+  /** Standard error is a terminal, so a progress line can be overwritten. */
   readonly isErrorTerminal?: boolean;
-  /** How this program is started, for lines to paste: `npx asdrawn`, or `npm run -s asdrawn --` in a checkout. */
+  /** The prefix of suggested commands: `npx asdrawn`, or `npm run -s asdrawn --` in a checkout. */
   readonly command: string;
 }
 
-/** Exit codes (docs/verdicts.md): the verdict's own, and 2 for anything wrong with spec, binding, trace or command line. */
+/** The exit code for an invalid diagram, binding, trace or command line. See docs/verdicts.md. */
 export const EXIT_AUTHOR_ERROR = 2;

@@ -9,7 +9,7 @@ import { runProgram } from './program.ts';
 
 const EXIT_INTERNAL_ERROR = 70;
 
-/** The version stands in package.json, two folders up in a checkout and one up in the package. */
+/** Reads package.json, which is two folders up in a checkout and one up in the package. */
 function readVersion(): string {
   for (const path of ['../../package.json', '../package.json']) {
     try {
@@ -25,45 +25,45 @@ function readVersion(): string {
 const messageOf = (error: unknown): string => printable(error instanceof Error ? error.message : String(error));
 const codeOf = (error: Error): string => ('code' in error ? String(error.code) : '');
 
-/** Past the streams, which may be what is broken, and at once, since nothing may run after it. */
-function complain(text: string): void {
+/** Writes synchronously to file descriptor 2, because the stream may be broken or the process about to exit. */
+function printFatal(text: string): void {
   try {
     writeSync(2, `asdrawn: ${maskText(text)}\n`);
   } catch {
-    // Nobody can be told; the exit code still says it.
+    // Standard error is unusable. The exit code still reports the failure.
   }
 }
 
-/** Why standard output did not take all that was printed. A reader that had enough (`| head`) is no reason. */
-const losses: string[] = [];
+/** Errors from writing to standard output. A reader that closes the pipe early (`| head`) is not an error. */
+const outputErrors: string[] = [];
 process.stdout.on('error', (error: Error) => {
-  if (codeOf(error) !== 'EPIPE') losses.push(messageOf(error));
+  if (codeOf(error) !== 'EPIPE') outputErrors.push(messageOf(error));
 });
-// Without a listener a broken error stream would end the run, with an exit code that means something else.
+// Without a listener, a broken error stream would exit with 1, which means a violation.
 process.stderr.on('error', () => undefined);
 
-/** What is thrown outside of any call; while a system runs, whoever runs it listens as well, and answers for it. */
+/** An uncaught error is an internal error, unless the runner of a system under test is listening and reports it. */
 for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
   process.on(event, (error: unknown) => {
     if (process.listenerCount(event) === 1) process.exit(internalError(error));
   });
 }
 
-let isOver = false;
+let isFinished = false;
 process.on('exit', (code) => {
-  // From 128 on it is a signal that ended it.
-  if (isOver || code >= 128) return;
-  // A verdict that was never given must not look like a green one.
-  complain('the process exited before there was a verdict\nhint: does the system under test call exit?');
+  // Codes from 128 up mean that a signal ended the process.
+  if (isFinished || code >= 128) return;
+  // An exit without a verdict must not look like a pass.
+  printFatal('the process exited before there was a verdict\nhint: does the system under test call exit?');
   process.exitCode = EXIT_AUTHOR_ERROR;
 });
 
 function internalError(error: unknown): number {
-  isOver = true;
-  complain(
+  isFinished = true;
+  printFatal(
     `internal error: ${messageOf(error)}\nhint: this is a bug in asdrawn; please report it with the files that reproduce it`,
   );
-  if (process.env['ASDRAWN_DEBUG'] !== undefined) complain(error instanceof Error ? (error.stack ?? '') : '');
+  if (process.env['ASDRAWN_DEBUG'] !== undefined) printFatal(error instanceof Error ? (error.stack ?? '') : '');
   return EXIT_INTERNAL_ERROR;
 }
 
@@ -102,9 +102,11 @@ const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
 
 const code = await run();
 await Promise.all([flushed(process.stdout), flushed(process.stderr)]);
-isOver = true;
-const [loss] = losses;
-if (loss !== undefined)
-  complain(`the output is incomplete: ${loss}\nhint: check that the destination of standard output has free space`);
-// A system that leaves something open must not keep a run alive whose verdict is out.
-process.exit(loss === undefined ? code : EXIT_AUTHOR_ERROR);
+isFinished = true;
+const [outputError] = outputErrors;
+if (outputError !== undefined)
+  printFatal(
+    `the output is incomplete: ${outputError}\nhint: check that the destination of standard output has free space`,
+  );
+// Exit explicitly, because the system under test may have left sockets or timers open.
+process.exit(outputError === undefined ? code : EXIT_AUTHOR_ERROR);

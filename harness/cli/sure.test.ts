@@ -44,7 +44,7 @@ test('what was not checked is green, and said; with --sure it is inconclusive', 
   expect(await checked(1)).toMatchObject({ code: 0, out: expect.stringContaining('was not checked') as unknown });
   expect(await checked(1, '--sure')).toMatchObject({
     code: 3,
-    out: expect.stringContaining('inconclusive: a note says what was not checked') as unknown,
+    out: expect.stringContaining('inconclusive: something was not checked (see the note)') as unknown,
   });
 });
 

@@ -1,7 +1,7 @@
 import { hasErrors, printable, renderDiagnostic, type Diagnostic } from '../diagnostics/index.ts';
 import type { Io } from './io.ts';
 
-/** Different diagnostics printed in full: enough for the twenty of a trace and its closing count. */
+/** How many distinct diagnostics are printed in full: a trace's first 20, plus the one that counts the rest. */
 const PRINTED_MAX = 21;
 const LINES_PER_FILE_MAX = 10;
 

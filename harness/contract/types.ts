@@ -5,7 +5,7 @@
 
 import type { Diagram, FragmentKind } from '../diagram/index.ts';
 
-/** See `strict`, `lifeline`, `causal` in docs/semantics.md. */
+/** The ordering mode, which decides which messages must occur in diagram order. See docs/semantics.md. */
 export type Order = 'strict' | 'lifeline' | 'causal';
 
 /** An arrow or numbered step of the diagram. `index` is its position in `Contract.drawn`. */
@@ -307,7 +307,7 @@ export interface Contract {
   readonly binding: string | null;
   readonly order: Order;
   readonly lifelines: readonly Lifeline[];
-  /** Every drawn arrow or step, in drawn order, the absent ones included. */
+  /** All arrows or steps in diagram order, including absent ones. */
   readonly drawn: readonly DrawnArrow[];
   /** The arrows that have a binding entry. */
   readonly bound?: readonly number[];

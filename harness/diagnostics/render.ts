@@ -7,8 +7,8 @@ const FRAME_COLUMNS = 120;
 const DIAGNOSTICS_MAX = 20;
 
 /**
- * One diagnostic for a terminal: `file:line:col CODE message`, the source line with a caret where the text is given, and
- * the hint. A warning says that it is one; an error, the usual case, does not.
+ * Formats a diagnostic for a terminal: `file:line:col CODE message`, a code frame if the source text is given, and
+ * the hint. The severity is printed unless it is an error.
  */
 export function renderDiagnostic(diagnostic: Diagnostic, sourceText?: string): string {
   const lines = [headLine(diagnostic)];

@@ -127,7 +127,7 @@ describe('comparing', () => {
       'a message less',
       diagram({ messages: [message('A', 'B')] }),
       undefined,
-      ['only d.mmd:3:5 goes on with B --> A "ok"'],
+      ['only d.mmd:3:5 continues with B --> A "ok"'],
     ],
     ['a fragment instead', NESTED, undefined, ['d.mmd:3:5 and d.mmd:3:5: B --> A "ok" against a loop']],
   ])('with %s', (_, other, names, expected) => {
@@ -283,7 +283,7 @@ describe('messages that overtake each other', () => {
   test.each<[string, Partial<Diagram>]>([
     ['it is received before it is sent', { messages: [message('A', 'B'), message('A', 'B', 'x', late(0))] }],
     ['it is received after a message that is not drawn', { messages: [message('A', 'B', 'x', late(1))] }],
-    ['where it is received is no place of the drawing', { messages: [message('A', 'B', 'x', late(0.5))] }],
+    ['its receipt has an invalid position', { messages: [message('A', 'B', 'x', late(0.5))] }],
     [
       'only a message from one participant to another can be overtaken',
       { messages: [message('A', 'A', 'x', late(1)), message('A', 'B')] },
@@ -293,11 +293,11 @@ describe('messages that overtake each other', () => {
       { messages: [message('A', null, 'x', late(1)), message('A', 'B')] },
     ],
     [
-      'it is received at the very place where message 1 is received',
+      'it is received at the same position as message 1',
       { messages: [message('A', 'B', 'x', late(2)), message('A', 'B', 'y', late(2)), message('A', 'B')] },
     ],
     [
-      'a border of a fragment is drawn between its sending and its receipt',
+      'a fragment border lies between its send and its receipt',
       {
         messages: [message('A', 'B', 'x', late(1)), message('A', 'B')],
         fragments: [fragment('opt', ['', [{ message: 1 }]])],
@@ -305,7 +305,7 @@ describe('messages that overtake each other', () => {
       },
     ],
     [
-      'a border of a fragment is drawn between its sending and its receipt',
+      'a fragment border lies between its send and its receipt',
       {
         messages: [message('A', 'B', 'x', late(2)), message('A', 'C'), message('A', 'B')],
         fragments: [fragment('opt', ['', [{ message: 1 }]])],

@@ -33,7 +33,7 @@ export function describeDifference(
     if (one.done === true || other.done === true) {
       const rest = one.done === true ? other.value : one.value;
       const where = one.done === true ? b : a;
-      if (rest !== undefined) differences.push(`only ${placed(where, rest)} goes on with ${describe(rest)}`);
+      if (rest !== undefined) differences.push(`only ${placed(where, rest)} continues with ${describe(rest)}`);
       break;
     }
     const found = eventDifferences(one.value, other.value, pairs, options);
@@ -78,7 +78,8 @@ function eventDifferences(
     const { message } = one;
     const ends = pairs.agrees(message.from, other.message.from) && pairs.agrees(message.to, other.message.to);
     if (!ends || message.line !== other.message.line) return unequal;
-    if (arrivalOf(one) !== arrivalOf(other)) return [`${describe(one)} is overtaken otherwise than ${describe(other)}`];
+    if (arrivalOf(one) !== arrivalOf(other))
+      return [`${describe(one)} and ${describe(other)} are received at different positions`];
     return textsDiffer(message.text, other.message.text) ? unequal : [];
   }
   if (one.kind === 'operand' && other.kind === 'operand') {
@@ -102,7 +103,7 @@ function describe(event: DiagramEvent): string {
     case 'enter':
       return `a ${event.fragment.kind}`;
     case 'operand':
-      return `the compartment "${event.operand.guard}"`;
+      return `the branch "${event.operand.guard}"`;
     case 'leave':
       return `the end of a ${event.fragment.kind}`;
   }

@@ -108,16 +108,16 @@ export function checkOvertaking(diagram: Diagram): readonly OvertakingFinding[] 
     const { after, nth } = received;
     const say = (text: string): OvertakingFinding[] => [{ message, text }];
     if (![after, nth].every((one) => Number.isInteger(one) && one >= 0))
-      return say('where it is received is no place of the drawing');
+      return say('its receipt has an invalid position');
     if (from === null || to === null || from === to)
       return say('only a message from one participant to another can be overtaken');
     if (after < message) return say('it is received before it is sent');
     if (after >= messages.length) return say('it is received after a message that is not drawn');
     if (runs.get(message) === undefined || runs.get(message) !== runs.get(after))
-      return say('a border of a fragment is drawn between its sending and its receipt');
+      return say('a fragment border lies between its send and its receipt');
     const known = places.get(`${after} ${nth}`);
     places.set(`${after} ${nth}`, message);
-    return known === undefined ? [] : say(`it is received at the very place where message ${known + 1} is received`);
+    return known === undefined ? [] : say(`it is received at the same position as message ${known + 1}`);
   });
 }
 

@@ -52,9 +52,8 @@ export interface Message {
   readonly head: Head;
   readonly at: Place;
   /**
-   * Where it is received, if anything is drawn between its sending and its receipt: such a message may be overtaken. Messages
-   * stand in the order of their sendings. Missing: it is received right where it is sent, before all others that are received
-   * below that sending. See `checkOvertaking` for what must hold.
+   * The position of the receipt, if other messages are sent or received while this one is in flight. If absent, the
+   * receipt directly follows the send. `checkOvertaking` validates it.
    */
   readonly received?: Received;
 }
@@ -65,7 +64,7 @@ export type FragmentKind =
 /** An element of an operand or of the top level: an index into `messages` or into `fragments`. */
 export type Item = { readonly message: number } | { readonly fragment: number };
 
-/** One compartment of a fragment. `guard` is its text, '' where none is drawn. */
+/** One branch of a fragment. `guard` is its label, or the empty string. */
 export interface Operand {
   readonly guard: string;
   readonly at: Place;
@@ -83,13 +82,16 @@ export interface Fragment {
 /** The position of a note or activation relative to the fragment borders between two messages. */
 interface Bordered {
   /**
-   * How many borders of fragments (the beginning of each operand, and the end) are passed since the message above. Absent: none, so
-   * that a bar which closes at the end of an operand closes inside it.
+   * The number of fragment borders (operand starts and fragment ends) since the previous message. The default is 0, so
+   * a bar that closes at the end of an operand closes inside it.
    */
   readonly borders?: number;
 }
 
-/** A note beside or over participants; it stands before the message of index `before` (messages.length: after the last). */
+/**
+ * A note next to or over participants. It precedes the message at index `before`, which is `messages.length` at the
+ * end.
+ */
 export interface Note extends Bordered {
   readonly text: string;
   readonly placement: 'left' | 'right' | 'over';
@@ -105,7 +107,7 @@ export interface Activation extends Bordered {
   readonly before: number;
 }
 
-/** One numbered step of a prose description (dialect `steps`); `text` has its blanks folded. */
+/** One step of a numbered list. Whitespace in `text` is collapsed. */
 export interface Step {
   readonly number: number;
   readonly text: string;
@@ -119,13 +121,14 @@ export interface Service {
   readonly at: Place;
 }
 
-/** Which services can talk to each other, where the document draws that too (Mermaid's `architecture-beta`). */
+/** The services and connections of an architecture diagram (Mermaid's `architecture-beta`). */
 export interface Topology {
   readonly services: readonly Service[];
   /** Pairs of service ids, each once; either may call the other. */
   readonly connections: readonly (readonly [string, string])[];
 }
 
+/** A parsed sequence diagram or numbered list, independent of its notation. */
 export interface Diagram {
   /** The nearest heading or file name above the diagram, or else the base name of its file. */
   readonly name: string;
@@ -134,7 +137,7 @@ export interface Diagram {
   readonly dialect: Dialect;
   readonly title?: string;
   readonly participants: readonly Participant[];
-  /** In drawn order, flat. */
+  /** All messages in the order of their sends, including those inside fragments. */
   readonly messages: readonly Message[];
   readonly fragments: readonly Fragment[];
   /** The top level of the tree. */

@@ -7,6 +7,7 @@ import { discover, type Request } from './discover.ts';
 import { entryPointsOf, fileNamesOf, requestsOf, type EntryPoint } from './entry-points.ts';
 import { toDiagram } from './to-diagram.ts';
 
+/** Options for `recordDiagrams`. */
 export interface RecordOptions {
   /** Record only the entry points whose service or label contains this text. */
   readonly entry?: string | undefined;
@@ -31,6 +32,7 @@ export interface RecordedDiagram {
   readonly sample: SampleCheck;
 }
 
+/** The result of `recordDiagrams`. */
 export interface Recording {
   readonly diagrams: readonly RecordedDiagram[];
   /** What was left out and why, one sentence each. */

@@ -15,6 +15,7 @@ import {
 } from './verify.ts';
 import { comment, scalar } from './yaml-text.ts';
 
+/** Options for `firstBinding`. */
 export interface BindingTextOptions {
   /** The document has several diagrams, so the binding must name its own. */
   readonly isOneOfSeveral: boolean;

@@ -78,6 +78,6 @@ export function asError(thrown: unknown): Error {
   try {
     return new Error(String(thrown));
   } catch {
-    return new Error('something that cannot be shown was thrown');
+    return new Error('an unprintable value was thrown');
   }
 }

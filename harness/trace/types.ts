@@ -6,8 +6,10 @@
 /** `call` expects a `reply`; `async` is a message without one; `lost` was sent and not received; `self` has one participant. */
 export type EventKind = 'call' | 'reply' | 'async' | 'lost' | 'self';
 
+/** The value of an event attribute. */
 export type Attribute = string | number | boolean;
 
+/** One message between two participants. See docs/trace-format.md. */
 export interface TraceEvent {
   /** Position of the send in its domain; strictly increasing along a trace of one domain. */
   readonly seq: number;
@@ -17,7 +19,7 @@ export interface TraceEvent {
   readonly label: string;
   /** Unique in the trace. */
   readonly id?: string;
-  /** `id` of the call that this reply answers. */
+  /** For a reply, the `id` of its call. */
   readonly replyTo?: string;
   /** Position of the receipt, in `receivedDomain`. Without it the event has one position, and `point` says which. */
   readonly receivedSeq?: number;
@@ -26,15 +28,15 @@ export interface TraceEvent {
   /** Milliseconds since the epoch, fractions allowed, of the send and of the receipt. */
   readonly time?: number;
   readonly receivedTime?: number;
-  /** The clock and order that `seq` and `time` belong to; absent: the one domain of the trace. */
+  /** The clock domain of `seq` and `time`. Events without it share one default domain. */
   readonly domain?: string;
-  /** The clock and order that `receivedSeq` and `receivedTime` belong to; absent: `domain`. */
+  /** The clock domain of `receivedSeq` and `receivedTime`. Default: `domain`. */
   readonly receivedDomain?: string;
   /** Status of a reply: an HTTP or gRPC status code. */
   readonly status?: number;
-  /** `id` of the event during whose handling this one was sent. */
+  /** The `id` of the event that the sender was handling. */
   readonly parent?: string;
-  /** Further `id`s that happened before this one: they were sent before, and received before if its sender received them. */
+  /** IDs of other events that were sent before this one. Those addressed to its sender were also received before it. */
   readonly causes?: readonly string[];
   readonly traceId?: string;
   readonly attributes?: Readonly<Record<string, Attribute>>;
@@ -50,8 +52,8 @@ export interface SourcedEvent {
 }
 
 /**
- * `begun`: the trace declares its beginning (`{"kind":"begin"}`), so an instance whose first event cannot begin the diagram violates it.
- * `ended`: it holds an end marker (`{"kind":"end"}`), so a missing message is a violation.
+ * A trace in memory. `begun`: it has a begin marker, so an instance that starts in the middle of the diagram is a
+ * violation. `ended`: it has an end marker, so a missing message is a violation.
  */
 export interface Trace {
   readonly events: readonly SourcedEvent[];

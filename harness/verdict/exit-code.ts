@@ -56,8 +56,8 @@ export function gateOutcome({ outcome, waiver }: SpecVerdict): Outcome | null {
 export function onlyIfSure(verdict: SpecVerdict): SpecVerdict {
   const { outcome, unchecked = 0 } = verdict;
   if (outcome !== 'conforms' || unchecked === 0) return verdict;
-  const what = unchecked === 1 ? 'a note says what was' : `${unchecked} notes say what was`;
-  return { ...verdict, outcome: 'inconclusive', reason: `${what} not checked` };
+  const notes = unchecked === 1 ? 'the note' : `the ${unchecked} notes`;
+  return { ...verdict, outcome: 'inconclusive', reason: `something was not checked (see ${notes})` };
 }
 
 /** Whether the run's coverage is below its threshold. */

@@ -53,7 +53,7 @@ function open(wire: WireRequest): Promise<IncomingMessage> {
     // Stays for the whole exchange: an abort during the body is told here as well.
     outgoing.on('error', reject);
     outgoing.once('timeout', () => {
-      outgoing.destroy(new Error(`nothing was heard for ${silenceMaxMs} ms`));
+      outgoing.destroy(new Error(`no data arrived for ${silenceMaxMs} ms`));
     });
     outgoing.end(body);
   });
@@ -65,7 +65,7 @@ async function readText(response: IncomingMessage): Promise<string> {
   let text = '';
   for await (const chunk of response as AsyncIterable<Buffer>) {
     text += decoder.write(chunk);
-    if (text.length > TEXT_MAX) throw new Error(`the answer is longer than ${TEXT_MAX} characters`);
+    if (text.length > TEXT_MAX) throw new Error(`the response is longer than ${TEXT_MAX} characters`);
   }
   return text + decoder.end();
 }

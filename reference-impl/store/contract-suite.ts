@@ -11,7 +11,7 @@ const all = prefixRange('');
 
 /** What every store promises: etcd's semantics as tests. Run it against each implementation. */
 export function storeContract(name: string, openStore: OpenStore): void {
-  describe(`${name} keeps the contract of a store`, () => {
+  describe(`${name} implements the store contract`, () => {
     let store: Store;
     let release: () => Promise<void>;
 
@@ -44,7 +44,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(kvs.map((kv) => kv.modRevision)).toEqual([2, 2, 2]);
       });
 
-      test('what writes nothing takes no revision', async () => {
+      test('a transaction without writes does not advance the revision', async () => {
         await write(put('a'));
         expect(await write({ kind: 'range', ...all })).toBe(2);
         expect(await write(remove('absent'))).toBe(2);
@@ -56,7 +56,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(await values()).toEqual({ a: 'v' });
       });
 
-      test('a key counts its versions, and begins anew after a deletion', async () => {
+      test('a key counts its versions, and starts again after a deletion', async () => {
         await write(put('a', '1'));
         await write(put('a', '2'));
         expect((await store.range({ key: 'a' })).kvs).toEqual([
@@ -94,7 +94,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(await succeeds(compare)).toBe(expected);
       });
 
-      test('a compare-and-swap that lost shows in its failure branch what is there', async () => {
+      test('a failed compare-and-swap reads the current value in its failure branch', async () => {
         const result = await store.txn({
           compare: [{ key: 'a', target: 'mod', result: '=', operand: 2 }],
           success: [put('a', 'z')],
@@ -158,7 +158,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(kvs.map((kv) => kv.key)).toEqual(['/p/1']);
       });
 
-      test('a limit cuts, and says that there is more', async () => {
+      test('a limit truncates the result and sets `more`', async () => {
         expect(await store.range({ ...all, limit: 2 })).toMatchObject({ count: 4, more: true, kvs: [{}, {}] });
         expect(await store.range({ ...all, limit: 4 })).toMatchObject({ count: 4, more: false });
       });
@@ -219,7 +219,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         return heard;
       };
 
-      test('a watch hears of every revision after it was opened, in order', async () => {
+      test('a watch receives every revision after it was opened, in order', async () => {
         await write(put('before'));
         const heard = watch();
         for (const key of ['a', 'b', 'c']) await write(put(key));
@@ -235,7 +235,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(heard.messages).toMatchObject([{ kind: 'events', revision: 2, events: [{}, {}] }]);
       });
 
-      test('a watch from the past hears what was, then what comes, without gap or repeat', async () => {
+      test('a watch from a past revision receives old and new events exactly once', async () => {
         for (const key of ['a', 'b', 'c']) await write(put(key));
         const heard = watch({ startRevision: 3 });
         await write(put('d'));
@@ -252,7 +252,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(heard.lines()).toEqual(['4 put c']);
       });
 
-      test('a watch hears of its range only', async () => {
+      test('a watch receives only events in its range', async () => {
         const heard = watch(prefixRange('/p/'));
         await write(put('/q/1'), put('/p/1'));
         await write(put('/q/2'));
@@ -271,7 +271,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(refused.messages).toEqual([{ kind: 'canceled', compactRevision: 3 }]);
       });
 
-      test('who is up to date keeps its watch over a compaction', async () => {
+      test('an up-to-date watch survives a compaction', async () => {
         const heard = watch();
         for (const value of ['1', '2', '3']) await write(put('a', value));
         await store.compact(4);
@@ -307,7 +307,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         ]);
       });
 
-      test('progress tells up to where everything was told', async () => {
+      test('progress reports the revision up to which all events were delivered', async () => {
         const heard = new Heard();
         const watcher = store.watch(all, (message) => {
           heard.take(message);
@@ -320,7 +320,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(heard.messages.at(-1)).toEqual({ kind: 'progress', revision: 2 });
       });
 
-      test('a canceled watch hears nothing more', async () => {
+      test('a canceled watch receives nothing more', async () => {
         const heard = new Heard();
         const watcher = store.watch(all, (message) => {
           heard.take(message);
@@ -332,7 +332,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(heard.messages).toEqual([]);
       });
 
-      test('two watchers hear the same, in the same order', async () => {
+      test('two watchers receive the same events, in the same order', async () => {
         const [one, other] = [watch(), watch()];
         await Promise.all(['a', 'b', 'c', 'd'].map((key) => write(put(key))));
         await one.until(4);
@@ -354,7 +354,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(await heardAfter).toBe(true);
       });
 
-      test('closing the store cancels watches, and refuses what comes after', async () => {
+      test('closing the store cancels watches, and rejects later requests', async () => {
         const heard = watch();
         await store.close();
         expect(heard.messages).toEqual([{ kind: 'canceled' }]);

@@ -232,7 +232,7 @@ class MemoryRecorder implements Recorder {
 
   #goneBefore(after: number | undefined): string | undefined {
     if (after === undefined) return undefined;
-    if (after > this.#position) return `Nothing has the position ${after} yet: the cursor belongs to an earlier run.`;
+    if (after > this.#position) return `No event has the position ${after} yet: the cursor belongs to an earlier run.`;
     if (after < this.#droppedThrough) return `The events up to position ${this.#droppedThrough} were dropped.`;
     return undefined;
   }

@@ -14,7 +14,7 @@ steps: # `inside` selects the write that the server makes while handling that re
   3:
     - ApiServer -x DeploymentController: k8s.resource == "deployments" && k8s.watch.type == "ADDED" && kind != "lost"
   4:
-    standing: the scheduler asks once, with a watch that stays open
+    standing: the scheduler opens one watch at start-up and keeps it open
     show:
       - Scheduler -> ApiServer: { match: GET /api/v1/pods?watch, inside: false }
   5:
@@ -27,7 +27,7 @@ steps: # `inside` selects the write that the server makes while handling that re
         inside: "Scheduler -> ApiServer: POST"
         retry: 9 # the API server repeats a write after a conflict
   8:
-    standing: the kubelet asks once, with a watch that stays open
+    standing: the kubelet opens one watch at start-up and keeps it open
     show:
       - Kubelet -> ApiServer: { match: GET /api/v1/pods?watch, inside: false }
   9:

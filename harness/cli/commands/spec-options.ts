@@ -19,6 +19,6 @@ export function addSpecOptions(command: Command): Command {
     )
     .option('--max-files <n>', 'the most files that a folder of specs may contain (default: 1000000)', count)
     .option('--diagram <name>', 'use only the diagram with this name', once)
-    .option('--no-errata', "ignore the binding's absent, erratum, unordered and ordered entries")
+    .option('--no-errata', "ignore the binding's absent, erratum, unordered, ordered and exceptions entries")
     .addOption(orderOption("override the binding's ordering mode"));
 }

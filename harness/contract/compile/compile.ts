@@ -46,10 +46,11 @@ import { refuseBreaks, refuseDepth, refuseForeignKeys, refuseLength } from './re
 import { endingEvent, forbiddenEvents, switches, timedArrows, type ArrowTiming } from './rules.ts';
 import { arrowTerm, diagramTerm, EMPTY, type Built, type FragmentChoices } from './term.ts';
 
+/** Options for `compileContract`. */
 export interface CompileOptions {
   /** Overrides the binding's order. */
   readonly order?: Order;
-  /** `false` ignores the binding's `absent`, `erratum`, `unordered` and `ordered` entries. */
+  /** `false` ignores the binding's `absent`, `erratum`, `unordered`, `ordered` and `exceptions` entries. */
   readonly errata?: boolean;
   /** Traced names for participants that the binding does not name. Entries for other participants are ignored. */
   readonly participants?: BindingContent['participants'];
