@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
+import { NONSTANDARD } from './vocabulary.ts';
 
 const filesIn = (folder: string) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -14,10 +15,6 @@ const PAGES = [
   ...['harness', 'reference-impl', 'specs'].flatMap(filesIn).filter((file) => file.endsWith('README.md')),
 ];
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> };
-
-/** Words for which the manual uses a standard term, such as diagram, check, report, active and warning. */
-const NONSTANDARD =
-  /\b(drawings?|judg(e[ds]?|ing)|told|owed|nobody|under way|beside each other|remark(s|ed)?|bound met|unkeyed|set off by|front door)\b/gi;
 
 const withoutBlocks = (page: string) => readFileSync(page, 'utf8').replace(/^ *(`{3,})[^]*?^ *\1$/gm, '');
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1]!);
