@@ -80,15 +80,6 @@ export function matches(bytes: Uint8Array, start: number, wanted: Uint8Array): n
 
 /** Parses a decimal number exactly as `JSON.parse` does. */
 export function numberIn(bytes: Uint8Array, start: number, end: number): number {
-  let digits = 0;
-  let scale = 0;
-  for (let at = start; at < end; at++) {
-    const byte = bytes[at] ?? 0;
-    scale = byte === DOT ? 1 : 10 * scale;
-    if (byte !== DOT) digits = 10 * digits + (byte - ZERO);
-  }
-  // If both operands are exact, the division rounds correctly (Clinger, 1990).
-  if (bytes[start] !== MINUS && digits <= Number.MAX_SAFE_INTEGER && scale <= 1e22) return digits / (scale || 1);
   let text = '';
   for (let at = start; at < end; at++) text += String.fromCharCode(bytes[at] ?? 0);
   return Number(text);
