@@ -37,13 +37,20 @@ export function createDfaChecker(checker: PartitionChecker): (events: readonly n
     matchKinds(machine, dfa, classes),
     (events) => checker.matchingOf(events, new Set()),
   );
+  const run = (matched: MatchedPartition, isExclusive: boolean): DfaResult => {
+    const builder = new ResultBuilder(checker.options.listAll);
+    const monitored = withinBounds(() =>
+      monitor({ isExclusive, ...setup }, matched, builder.addInstance.bind(builder)),
+    );
+    if (typeof monitored === 'string') return UNDECIDED;
+    return monitored.isAccepted ? summarizeAccepted(checker, matched, monitored, builder) : monitored;
+  };
   return (events) => {
     const matched = matcher.match(events);
     if (matched === null) return UNDECIDED;
-    const builder = new ResultBuilder(checker.options.listAll);
-    const monitored = withinBounds(() => monitor(setup, matched, builder.addInstance.bind(builder)));
-    if (typeof monitored === 'string') return UNDECIDED;
-    return monitored.isAccepted ? summarizeAccepted(checker, matched, monitored, builder) : monitored;
+    const shared = run(matched, false);
+    const exclusive = shared === UNDECIDED ? run(matched, true) : shared;
+    return exclusive.isAccepted ? exclusive : shared;
   };
 }
 

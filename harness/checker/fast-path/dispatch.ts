@@ -15,6 +15,8 @@ export interface Instance {
   origin: Pick<Instance, 'run' | 'birth' | 'origin'> | null;
   /** The event at which the DFA stopped following it, or `NO_EVENT`. */
   rejectedAt: number;
+  /** Its latest event with the full key. */
+  latest: number;
 }
 
 /** The events with one partial key, and the instances that extend that key. */
@@ -47,6 +49,8 @@ export class Dispatcher {
   /** The runs that consumed each shared event. */
   readonly #consumers = new Map<number, Set<DfaRun>>();
   #stepsLeft: number;
+  /** Set if each shared event goes to one instance only: for each event, the next one with the same key. */
+  #nextWithKey: Int32Array | null = null;
 
   /** `keys` has the key of each event, or -1 if it is unmatched. `onAccept` is called at the end of each conforming run. */
   constructor(machine: Machine, dfa: Automaton, keys: readonly Key[], onAccept: (instance: Instance) => void) {
@@ -60,6 +64,17 @@ export class Dispatcher {
       for (const part of partsOf(key))
         if (present.has(part) && !this.#groups.has(part))
           this.#groups.set(part, { active: new Set(), hasUnclaimed: false });
+  }
+
+  /** Gives each shared event only to the instance whose next own event comes first (earliest deadline first). */
+  assignExclusively(): void {
+    const keys = this.#keys;
+    const following = new Map<Key | undefined, number>();
+    this.#nextWithKey = new Int32Array(keys.length);
+    for (let event = keys.length - 1; event >= 0; event--) {
+      this.#nextWithKey[event] = following.get(keys[event]) ?? keys.length;
+      following.set(keys[event], event);
+    }
   }
 
   /** `isSuspect` marks an event that is wrong, or beyond the DFA, whatever the state of its instance. */
@@ -95,6 +110,7 @@ export class Dispatcher {
       runNumber: 1,
       origin: prefix === undefined ? null : { ...prefix },
       rejectedAt: NO_EVENT,
+      latest: birth,
     };
     const group = prefix && this.#groups.get(prefix.key);
     const own = this.#groups.get(key);
@@ -125,6 +141,7 @@ export class Dispatcher {
       this.#restart(instance);
     }
     instance.run.hasOwnEvent = true;
+    instance.latest = Math.max(instance.latest, step.event);
     return this.#hasCallOf(instance, step) && instance.run.consume(step);
   }
 
@@ -140,12 +157,13 @@ export class Dispatcher {
   }
 
   #share(group: Group, prefix: Instance, step: Step): boolean {
-    this.#stepsLeft -= group.active.size;
+    // Only a consumed step takes memory, so looking at an instance counts for less.
+    this.#stepsLeft -= group.active.size / 50;
     if (this.#stepsLeft < 0) return false;
     if (!group.hasUnclaimed && !prefix.run.allows(step) && this.#canBegin(step)) this.#restart(prefix);
     const consumers = new Set<DfaRun>();
     let claims = 0;
-    for (const instance of [...group.active, prefix]) {
+    for (const instance of this.#assignee(group, step) ?? [...group.active, prefix]) {
       const { run } = instance;
       // A receipt follows its send, and a reply or nested message follows its call.
       const lead = step.isReceipt ? step.event : step.call;
@@ -153,6 +171,7 @@ export class Dispatcher {
       if (run.allows(step) && (step.isReceipt ? isRequired : this.#hasCallOf(instance, step))) {
         if (!run.consume(step)) return false;
         consumers.add(run);
+        this.#stepsLeft--;
         if (!this.#groups.has(instance.key)) claims++;
       } else if (isRequired && !this.#groups.has(instance.key)) return false;
       else this.hasSkipped = true;
@@ -164,6 +183,19 @@ export class Dispatcher {
     if (claims > 1 && prefix.key === 0) this.reused.set(message, (this.reused.get(message) ?? 0) + claims - 1);
     group.hasUnclaimed ||= claims === 0;
     return claims > 0 || consumers.has(prefix.run);
+  }
+
+  #assignee({ active }: Group, step: Step): readonly [Instance] | null {
+    const next = this.#nextWithKey;
+    if (next === null || step.isReceipt) return null;
+    let best: Instance | undefined;
+    for (const instance of active) {
+      if (this.#dfa.isOver(instance.run.state)) active.delete(instance);
+      const isSooner = best === undefined || (next[instance.latest] ?? 0) < (next[best.latest] ?? 0);
+      if (isSooner && !this.#groups.has(instance.key) && instance.run.allows(step) && this.#hasCallOf(instance, step))
+        best = instance;
+    }
+    return best === undefined ? null : [best];
   }
 
   /** Whether the run has consumed the call that the step answers or is nested in. */

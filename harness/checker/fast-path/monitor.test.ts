@@ -123,6 +123,21 @@ describe('a partition that is too large for the full checker', () => {
     expect(outcomesOf(await checked(...spec, lines.toSpliced(20, 1)))).toEqual(['violates', '{"pod":"p9"} 1 violates']);
   });
 
+  test('conforms if concurrent instances each have one event without a key', async () => {
+    const lines = times(40, (at) => [
+      `A -> B start job=a${at}`,
+      `A -> B start job=b${at}`,
+      'B -> C log',
+      `B -> A stop job=b${at}`,
+      'B -> C log',
+      `B -> A stop job=a${at}`,
+    ]);
+    const spec = ['A-)B: start\nB-)C: log\nB-)A: stop', 'parameters: {job: job}'] as const;
+    const { outcome, unchecked } = await checked(...spec, lines);
+    expect([outcome, unchecked]).toEqual(['conforms', undefined]);
+    expect((await checked(...spec, lines.toSpliced(4, 0, 'B -> C log'))).outcome).toBe('inconclusive');
+  });
+
   test('counts the iterations of one long loop', async () => {
     const { arrows } = await checked(
       `loop\n${ORDER}\nend`,

@@ -39,6 +39,8 @@ export interface MonitorSetup {
   readonly classes: EventClasses;
   readonly context: TraceContext;
   readonly isKeyedByTrace: boolean;
+  /** Give an event with a partial key to one instance, instead of to all that can consume it. */
+  readonly isExclusive?: boolean;
 }
 
 export const UNDECIDED = { isAccepted: false, suspects: [] } as const;
@@ -73,6 +75,7 @@ export function monitor(
       taken,
     });
   });
+  if (setup.isExclusive === true) dispatcher.assignExclusively();
   dispatchAll(setup, matched, keys, dispatcher);
   const rejected = dispatcher.finish();
   const { reused, instances, isUndecided, hasSkipped } = dispatcher;
