@@ -40,8 +40,11 @@ async function checked(charges: number, ...flags: readonly string[]): Promise<{ 
   return { code, out: io.printed() };
 }
 
-test('what was not checked is green, and said; with --sure it is inconclusive', async () => {
-  expect(await checked(1)).toMatchObject({ code: 0, out: expect.stringContaining('was not checked') as unknown });
+test('a trace with an unchecked part conforms with a note; with --sure it is inconclusive', async () => {
+  expect(await checked(1)).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('a missing one would not be detected') as unknown,
+  });
   expect(await checked(1, '--sure')).toMatchObject({
     code: 3,
     out: expect.stringContaining('inconclusive: something was not checked (see the note)') as unknown,

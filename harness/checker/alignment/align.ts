@@ -6,13 +6,13 @@ import { quote } from '../violations/excerpt.ts';
 import type { AlignmentStep, SearchBudget } from './a-star.ts';
 import { cheapestAlignment } from './lower-bound.ts';
 
-/** Bounds of aligning; what is beyond has no alignment, and says why. */
+/** Limits of the search for the smallest fix. An instance that exceeds one gets the reason instead of an alignment. */
 export interface AlignmentBounds {
-  /** Failing instances of one contract that are aligned. */
+  /** Maximum number of failing instances to align per contract. */
   readonly instancesMax: number;
-  /** Events of one instance, an event with two positions counted twice. */
+  /** Maximum number of events in an instance. An event with two positions counts twice. */
   readonly lettersMax: number;
-  /** States that the search for one instance may reach, and the derivatives that it may compute: some 10 µs each. */
+  /** Maximum number of search states, and of derivatives, for one instance. */
   readonly statesMax: number;
   readonly stepsMax: number;
 }

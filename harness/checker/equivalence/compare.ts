@@ -11,33 +11,37 @@ import { Deriver } from '../algebra/derivative.ts';
 import { isReceipt, messageOf, receiptOf, relationsOf } from '../algebra/ordering.ts';
 import { BoundMet, FAIL, TermTable, type Term } from '../algebra/terms.ts';
 
+/** Options for `compareContracts`. */
 export interface CompareOptions {
-  /** Messages with equal ends and line style are the same, whatever their texts. */
+  /** Compare only the participants and line style of messages, not their labels. */
   readonly ignoreText?: boolean;
-  /** Bounds; meeting one gives `unknown` and names it. */
+  /** Search limits. Exceeding one gives an `unknown` result that names it. */
   readonly statesMax?: number;
   readonly termsMax?: number;
 }
 
-/** One event of a witness: a message at one instant, or one of its ends. Indexes are into `Contract.drawn`, one list a side. */
+/**
+ * One step of a counterexample: a message, its send or its receipt. Each contract has a list of indexes into its
+ * `drawn`.
+ */
 export interface ComparedStep {
   readonly end: 'both' | 'send' | 'receive';
   readonly arrows: readonly [readonly number[], readonly number[]];
 }
 
+/** The result of `compareContracts`. */
 export type Comparison =
   | { readonly kind: 'same' }
   | {
       readonly kind: 'different';
-      /** The contract that allows what the other does not: 0 or 1. */
+      /** The contract that allows the counterexample: 0 or 1. */
       readonly allowedBy: 0 | 1;
       /**
-       * `goes-on`: the last step of `trace` is allowed by one only. `ends`: after `trace`, a run of one may end, and the other
-       * owes more.
+       * `goes-on`: only one contract allows the last step of `trace`. `ends`: only one allows a run to end after `trace`.
        */
       readonly at: 'goes-on' | 'ends';
       readonly trace: readonly ComparedStep[];
-      /** Drawn arrows that the stricter side would take there instead. */
+      /** The arrows that the stricter contract allows there instead. */
       readonly expected: readonly number[];
     }
   /** `depth`: no trace of up to so many steps tells the two apart. */
@@ -48,12 +52,10 @@ export const COMPARED_STATES_MAX = 20_000;
 const COMPARED_TERMS_MAX = 200_000;
 
 /**
- * Do two contracts allow the same traces? `counterparts` gives for each lifeline of the first its counterpart in the second.
- *
- * Messages are the same when their ends, their line style and (unless ignored) their text are the same, case and blanks
- * folded; where they stand does not count, since that is what is compared. The search goes breadth first through pairs of states of both
- * automata, so the witness is a shortest one. First each message happens at one instant, because such a witness is
- * easily read; only if that shows no difference, its two ends happen separately, which tells apart all that can be told apart.
+ * Decides whether two contracts allow the same traces, and finds a shortest counterexample if not. `counterparts`
+ * comes from `pairLifelines`. Messages are equal if their participants, line style and label are, ignoring case and
+ * spacing. The breadth-first search first treats messages as instantaneous, which gives a readable counterexample. If
+ * that finds no difference, it separates sends from receipts.
  */
 export function compareContracts(
   first: Contract,

@@ -1,20 +1,20 @@
 import { foldName, type Contract } from '../../contract/index.ts';
 
-/** Which participant of one drawing is which of the other. */
+/** The result of `pairLifelines`. */
 export interface LifelinePairs {
-  /** For each lifeline of the first contract its counterpart in the second; null: it has none. */
+  /** For each lifeline of the first contract, its counterpart in the second, or null. */
   readonly counterparts: readonly (number | null)[];
-  /** Pairs that neither a name nor a renaming made, only the place where they stand; by label. */
+  /** The labels of participants that were paired only by position. */
   readonly byPosition: readonly (readonly [string, string])[];
-  /** Lifelines that exchange messages and have no counterpart; by label. */
+  /** The labels of participants that have messages but no counterpart. */
   readonly alone: { readonly first: readonly string[]; readonly second: readonly string[] };
-  /** Renamings that name no participant. */
+  /** The entries of `renames` that name no participant. */
   readonly unknown: readonly (readonly [string, string])[];
 }
 
 /**
- * Pairs the participants of two drawings: as `renames` say (`[name in the first, name in the second]`), then by name, then,
- * if as many are left on one side as on the other, by position. Participants without any message are left out of the last.
+ * Pairs the participants of two diagrams: first by `renames` (`[name in the first, name in the second]`), then by
+ * name. If both have the same number of participants with messages left, those are paired by position.
  */
 export function pairLifelines(
   first: Contract,

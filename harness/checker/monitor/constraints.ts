@@ -301,7 +301,7 @@ function elapsed(
   if (end === undefined) return (latest.get(domain) ?? time) - time;
   const { time: until, domain: other = '' } = end.sourced.event;
   if (until === undefined) return 'the events have no "time"';
-  return other === domain ? until - time : 'the two have different clocks';
+  return other === domain ? until - time : 'the two events have different clocks';
 }
 
 function tooLate({ from, to, maxMs }: Timing, end: LabelledEvent | null, elapsedMs: number): Found {

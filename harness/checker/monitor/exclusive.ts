@@ -78,7 +78,7 @@ export function excludeOthersByProof(
   );
 }
 
-const REASON = 'nothing orders when instances were in a critical fragment, which is exclusive';
+const REASON = 'the trace does not show whether two instances were in an exclusive critical fragment at once';
 
 function byFragment(openings: readonly InstanceOpening[]): ReadonlyMap<number, InstanceOpening[]> {
   const fragments = new Map<number, InstanceOpening[]>();

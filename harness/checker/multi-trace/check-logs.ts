@@ -29,9 +29,9 @@ import { hiddenStanding } from './preconditions.ts';
 export { POSSIBLE, type CheckLogsOptions };
 
 /**
- * Did the system behave as drawn, if no clock orders the logs of its participants? Conforms (`possible`) if some interleaving
- * of the logs is a whole run of the drawing; with `cut`, if it can be completed at the end of each log. A log is named by the
- * participants it belongs to (`A`, or `A,B`); what happens on participants without a log is hidden, and its order still counts.
+ * Checks separate logs that have no common clock. They conform (`possible`) if some interleaving is a complete run,
+ * or, with `cut`, if appending events to the logs can make it one. Name each log after its participants: `A`, or
+ * `A,B`. Events of participants without a log are unobserved, but the order that they imply is still checked.
  */
 export function checkLogs(
   contract: Contract,

@@ -24,13 +24,14 @@ import { asTaken, CREDIT_BOUNDS } from './match-paths.ts';
 import { unshownStanding } from './preconditions.ts';
 import { LogJudge, type Log, type LogBounds, type LogsJudgement, type Stand } from './search.ts';
 
+/** Options for `checkLogs`. */
 export interface CheckLogsOptions {
-  /** Each log may lack events at its end, independently of the others. Default: every log is whole. */
+  /** Each log may be truncated, independently of the others. Default: false. */
   readonly cut?: boolean;
   readonly bounds?: LogBounds & {
     readonly termsMax?: number;
     readonly instancesMax?: number;
-    /** Messages of one instance, with a copy for each value of an `each` loop. */
+    /** Maximum number of messages of one instance after expanding its `each` loops. */
     readonly messagesMax?: number;
   };
 }

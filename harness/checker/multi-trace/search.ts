@@ -32,9 +32,9 @@ export interface Log {
 export type LogMode = 'whole' | 'cut' | 'elimination';
 
 export interface LogBounds {
-  /** Pairs of positions and terms visited, beside one for each entry: what a log costs that is read straight through. */
+  /** Maximum number of search states, in addition to one per log entry. */
   readonly statesMax?: number;
-  /** New results that the algebra may compute. */
+  /** Maximum number of uncached term operations. */
   readonly stepsMax?: number;
 }
 

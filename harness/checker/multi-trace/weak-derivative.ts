@@ -314,15 +314,15 @@ export class HiddenSteps {
   /** Silent steps in a head-first loop decide which iteration is the first: not looked into. */
   #refuseHidden(body: Term): void {
     if (this.#terms.sets.meets(this.#terms.alphabet(body), this.#hidden))
-      throw new BoundMet('hidden occurrences in a head-first loop');
+      throw new BoundMet('unobserved events in a head-first loop');
   }
 
   #boundCount(count: number): void {
-    if (count > COUNT_MAX) throw new BoundMet(`${COUNT_MAX} equal parts with hidden occurrences`);
+    if (count > COUNT_MAX) throw new BoundMet(`${COUNT_MAX} identical parts with unobserved events`);
   }
 
   #boundWays(count: number): void {
-    if (count > WAYS_MAX) throw new BoundMet(`${WAYS_MAX} ways for hidden occurrences`);
+    if (count > WAYS_MAX) throw new BoundMet(`${WAYS_MAX} combinations of unobserved events`);
   }
 
   #list(ways: readonly Way[]): number {

@@ -56,7 +56,10 @@ function concernsOf(machine: Machine): Concern[] {
       return { asks: `${name} is created or destroyed`, looksAt: isOn };
     }),
     ...watch.timings.flatMap(({ text, from, to }): Concern[] =>
-      [from, to].map((messages) => ({ asks: `of "${text}" it matters which came first`, looksAt: isOneOf(messages) })),
+      [from, to].map((messages) => ({
+        asks: `the time limit "${text}" depends on their order`,
+        looksAt: isOneOf(messages),
+      })),
     ),
     // Which event opens a fragment depends on all that came before.
     ...watch.criticals.map((): Concern => ({

@@ -25,7 +25,7 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
       const missing = choices.length > 1 && violation.event === null ? `one of ${choices.join(' or ')}` : arrow;
       // What is drawn above it waits for it in the next iteration, where it is overtaken, or by a promise of the binding.
       const isAbove = (violation.mustFollow ?? 0) < (violation.arrow ?? 0);
-      const waits = isAbove ? 'which is drawn above it, but had to wait for it here' : 'which must come after it';
+      const waits = isAbove ? 'which is drawn above it but must follow it here' : 'which must come after it';
       const despite = violation.mustFollow === null ? '' : `, though ${other} did, ${waits}`;
       const more =
         waiting === 0 ? '' : `; ${waiting} more arrow${waiting === 1 ? '' : 's'} drawn after it did not happen either`;
@@ -171,7 +171,7 @@ export const unansweredText = (text: string, { line }: SourcedEvent): string =>
 /** Why an event that is like a missing arrow is not it: an expression of the binding is not true of it. */
 export function unmetText(name: string, unmet: string, { event, line }: SourcedEvent): string {
   const status = event.kind === 'reply' ? statusOf(event) : undefined;
-  const came = status === undefined ? 'never happened as the binding asks' : `came with status ${status}`;
+  const came = status === undefined ? 'never happened as the binding requires' : `came with status ${status}`;
   return `${name} ${came}: "${unmet}" is not true of the event in line ${line}`;
 }
 

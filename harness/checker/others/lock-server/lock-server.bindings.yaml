@@ -1,5 +1,5 @@
-# yaml-language-server: $schema=../../specs/binding.schema.json
-# The log names a request LOCK or RELEASE, and its answer alike.
+# yaml-language-server: $schema=../../../../specs/binding.schema.json
+# The log labels both a request and its reply LOCK or RELEASE.
 diagram: The life of a lock
 instance: lock
 parameters:
@@ -11,7 +11,7 @@ messages:
   released: label == "RELEASE" && Result == "SUCCESS" && LockStatus == "FREE"
   lock refused, it is held: label == "LOCK" && Result == "FAIL" && LockStatus == "LOCKED"
   release refused, it is held: label == "RELEASE" && Result == "FAIL" && LockStatus == "LOCKED"
-  # A lock that nobody has ever taken has no status.
+  # A lock that was never acquired has no status.
   release refused, it is free: label == "RELEASE" && Result == "FAIL" && (!has(LockStatus) || LockStatus == "FREE")
 closed: true
 ---

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../specs/binding.schema.json
+# yaml-language-server: $schema=../../../../specs/binding.schema.json
 diagram: A follower
 only: from != to
 instance: pair
@@ -7,10 +7,10 @@ parameters:
 participants:
   Follower: [node 1, node 2, node 3, node 4, node 5, node 6, node 7, node 8, node 9, node 10]
 messages:
-  # A request that got lost asks for nothing, and one that nobody sent is none.
+  # Only requests that were both sent and received need a reply.
   MsgApp: { match: MsgApp, when: sent && received }
   MsgHeartbeat: { match: MsgHeartbeat, when: sent && received }
-# A node records all that it sends, so an answer of which only the receipt is seen is nobody's.
+# Nodes record every send, so a reply that is recorded only on receipt was never sent.
 forbid:
   answer that nobody sent: { match: MsgAppResp, when: '!sent' }
   answer to a heartbeat that nobody sent: { match: MsgHeartbeatResp, when: '!sent' }
