@@ -1,7 +1,7 @@
 /** Finds a missing `await` that the diagram cannot reveal, because the call has no reply arrow. */
 import type { Contract } from '../../contract/index.ts';
 import { receivedDomainOf, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
-import { callsOfReplies } from '../matching/call-pairs.ts';
+import { callsByInstance } from '../matching/call-pairs.ts';
 import type { LabelledEvent } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 
@@ -39,7 +39,7 @@ export function findUnawaited(
       sourced.event.kind === 'call' && messages.length > 0 && messages.every((one) => blocking.has(one)),
   );
   if (calls.length === 0) return [];
-  const replyOf = new Map([...callsOfReplies(events)].map(([reply, call]) => [call, reply]));
+  const replyOf = new Map([...callsByInstance(contract, events, matched)].map(([reply, call]) => [call, reply]));
   const byIndex = new Map(matched.map((event) => [event.index, event]));
   const enclosing = enclosingCalls(
     matched,

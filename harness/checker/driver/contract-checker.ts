@@ -132,4 +132,13 @@ export class ContractChecker {
 
 /** What matching reads of a span event besides the fields of the trace format. */
 const spanShapeOf = ({ span, isOutOfScope }: ScopedEvent): string =>
-  span === undefined ? '' : `${span.protocol} ${span.failed ?? ''} ${isOutOfScope ?? ''}\n${span.labels.join('\n')}`;
+  span === undefined
+    ? ''
+    : JSON.stringify([
+        span.protocol,
+        span.failed,
+        isOutOfScope,
+        span.labels,
+        span.sender.aliases,
+        span.receiver.aliases,
+      ]);

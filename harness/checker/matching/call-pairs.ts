@@ -1,6 +1,8 @@
 import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { answeredCalls } from './reply-limits.ts';
+import { valueOf } from './selectors.ts';
+import type { Values } from './value-sets.ts';
 
 /**
  * Messages without a reply arrow. Such a call closes immediately if the trace has no reply either. Otherwise
@@ -68,4 +70,28 @@ export function callsOfReplies(
     else waiting.push(index);
   });
   return calls;
+}
+
+/** Like `callsOfReplies`, but a reply without `replyTo` never answers a call that carries another instance's key. */
+export function callsByInstance(
+  { key, parameters }: Contract,
+  events: readonly SourcedEvent[],
+  matched: readonly { readonly index: number; readonly values: Values }[],
+): ReadonlyMap<number, number> {
+  let values: ReadonlyMap<number, Values> | undefined;
+  const readers = key.map((name) => {
+    const from = parameters.find((parameter) => parameter.name === name)?.from;
+    const read = from === undefined ? null : valueOf(from);
+    return (at: number): string | undefined => {
+      values ??= new Map(matched.map((one) => [one.index, one.values]));
+      const event = events[at]?.event;
+      return values.get(at)?.get(name) ?? (event && read?.(event)) ?? undefined;
+    };
+  });
+  return callsOfReplies(events, (reply, call) =>
+    readers.every((read) => {
+      const [own, other] = [read(reply), read(call)];
+      return own === undefined || other === undefined || own === other;
+    }),
+  );
 }

@@ -1,6 +1,6 @@
 import type { Contract, ContractMessage, Matcher } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import { callsOfReplies } from './call-pairs.ts';
+import { callsByInstance } from './call-pairs.ts';
 import type { LabelledEvent } from './matcher.ts';
 import { withoutRetried } from './retries.ts';
 import { NO_RULES } from './rule-match.ts';
@@ -21,7 +21,7 @@ export function answers(
   const isAsked =
     contract.messages.some(({ retry }) => retry !== undefined) || trace.some(({ event }) => errorOf(event) !== null);
   if (!isAsked) return { inside, failed: new Map() };
-  const callOf = callsOfReplies(trace, haveCompatibleKeys(contract, inside));
+  const callOf = callsByInstance(contract, trace, inside);
   const kept = withoutRetried(contract, inside, trace, callOf);
   const labels = new Map(kept.map((labelled) => [labelled.index, labelled]));
   const failed = new Map<number, number[]>();
@@ -46,19 +46,6 @@ export function answers(
   );
   const all = [...kept.map((labelled) => asFailedReply(labelled, open)), ...reported];
   return { inside: all.sort((a, b) => a.index - b.index), failed: new Map() };
-}
-
-/** Returns a test of whether two events, by index, have no conflicting key values. */
-function haveCompatibleKeys(
-  { key }: Contract,
-  inside: readonly LabelledEvent[],
-): (one: number, other: number) => boolean {
-  const shown = new Map(inside.map(({ index, values }) => [index, values]));
-  return (one, other) =>
-    key.every((name) => {
-      const [mine, theirs] = [shown.get(one)?.get(name), shown.get(other)?.get(name)];
-      return mine === undefined || theirs === undefined || mine === theirs;
-    });
 }
 
 /** Marks an error reply as failed if none of its arrows names a status. */

@@ -2,7 +2,7 @@
 import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import { unique } from '../automaton/step.ts';
 import { grouped } from '../base/group-by.ts';
-import { callsOfReplies } from '../matching/call-pairs.ts';
+import { callsByInstance } from '../matching/call-pairs.ts';
 import { statuslessAnswersOf, errorOf, NO_CODE } from '../matching/error-replies.ts';
 import type { LabelledEvent } from '../matching/matcher.ts';
 import { isStatusChecked, readStatus } from '../matching/status.ts';
@@ -41,7 +41,7 @@ export function statuslessReplyCount({ contract, trace, inside }: Findings): num
   if (contract.errors !== 'violate') return 0;
   const matched = new Map(inside.map(({ index, messages }) => [index, messages]));
   const namesStatus = (message: number): boolean => contract.messages[message]?.match.status !== undefined;
-  return [...callsOfReplies(trace.events)]
+  return [...callsByInstance(contract, trace.events, inside)]
     .filter(([reply, call]) => matched.has(call) && matched.get(reply)?.some(namesStatus) !== true)
     .flatMap(([reply]) => trace.events[reply] ?? [])
     .filter(({ event }) => readStatus(event) === undefined).length;

@@ -1,7 +1,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { callsOfReplies } from '../matching/call-pairs.ts';
+import { callsByInstance } from '../matching/call-pairs.ts';
 import { isUnanswered } from '../matching/error-replies.ts';
 import type { LabelledEvent } from '../matching/matcher.ts';
 import { excerptAround, quote } from '../violations/excerpt.ts';
@@ -30,7 +30,9 @@ export function withoutPlainAnswers(
     inside.flatMap(({ index, messages }) => (messages.some((one) => isUnanswered(contract, one)) ? [index] : [])),
   );
   const answers = new Set(
-    [...callsOfReplies(events)].flatMap(([reply, call]) => (unanswered.has(call) ? (events[reply] ?? []) : [])),
+    [...callsByInstance(contract, events, inside)].flatMap(([reply, call]) =>
+      unanswered.has(call) ? (events[reply] ?? []) : [],
+    ),
   );
   return unmatched.filter((sourced) => !answers.has(sourced));
 }
