@@ -87,7 +87,10 @@ function findingsOf(
     eventAt: (index) => events[index],
     standing: surroundings.preconditions ?? preconditions,
     misdirected: () =>
-      (misdirected ??= misdirectedEvents(contract, [...unmatched, ...(surroundings.nearMissesOf?.(matched) ?? [])])),
+      (misdirected ??= misdirectedEvents(
+        contract,
+        mergeInOrder(unmatched, surroundings.nearMissesOf?.(matched) ?? []),
+      )),
     timelines: options.timelines === true,
     ...(contract.timings !== undefined && { latest: surroundings.latestTimes ?? latestTimes(events) }),
   };
@@ -126,4 +129,11 @@ function latestTimes(events: readonly SourcedEvent[]): ReadonlyMap<string, numbe
     if (time !== undefined && time > (latest.get(domain) ?? -Infinity)) latest.set(domain, time);
   }
   return latest;
+}
+
+/** Adds near misses from outside the partition, in trace order. An ancestor can be in both lists, and must count once. */
+function mergeInOrder(own: readonly SourcedEvent[], others: readonly SourcedEvent[]): readonly SourcedEvent[] {
+  if (others.length === 0) return own;
+  const distinct = new Map([...others, ...own].map((one) => [`${one.source} ${one.line} ${one.event.seq}`, one]));
+  return [...distinct.values()].sort((a, b) => a.line - b.line || a.event.seq - b.event.seq);
 }
