@@ -69,7 +69,13 @@ module.exports = {
       { path: '^harness/([^/]+)/', pathNot: '^harness/testing/hibou/' },
       {
         path: '^harness/[^/]+/',
-        pathNot: ['^harness/$1/', '^harness/[^/]+/index[.]ts$', '^harness/testing/', '^harness/dialects/lazy[.]ts$'],
+        pathNot: [
+          '^harness/$1/',
+          '^harness/[^/]+/index[.]ts$',
+          '^harness/testing/',
+          ORACLE,
+          '^harness/dialects/lazy[.]ts$',
+        ],
       },
     ),
     rule(

@@ -1,5 +1,5 @@
 import { Option, type Command } from 'commander';
-import type { CheckFlags } from '../gate/run-check.ts';
+import type { CheckFlags } from '../gate/check-flags.ts';
 import { addResultOption } from '../live/result-option.ts';
 import { examples, type CommandContext } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';

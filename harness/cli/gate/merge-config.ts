@@ -6,7 +6,7 @@ import type { Gate, ReportFiles } from '../write-reports.ts';
 import type { LoadedConfig } from './load-config.ts';
 import { FILE_REPORTS } from './report-files.ts';
 import { relativePath } from './repository-path.ts';
-import type { CheckFlags } from './run-check.ts';
+import type { CheckFlags } from './check-flags.ts';
 
 /** Combines a config with the command line, which takes precedence. */
 export function mergeConfig(

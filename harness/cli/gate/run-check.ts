@@ -1,16 +1,7 @@
-import type { CheckOptions } from '../check-command.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import type { CheckFlags } from './check-flags.ts';
 import { findConfig, loadConfig } from './load-config.ts';
 import { removeStaleReports, reportFiles } from './report-files.ts';
-
-/** All options of `asdrawn check`. */
-export interface CheckFlags extends CheckOptions {
-  readonly config?: string | false;
-  /** Take only the participant names from the config. The test matcher uses this. */
-  readonly configParticipantsOnly?: boolean;
-  readonly logs: readonly string[];
-  readonly cut?: boolean;
-}
 
 /** Runs `asdrawn check` with the settings of the config file, if there is one. */
 export async function runCheck(io: Io, named: readonly string[], flags: CheckFlags): Promise<number> {
