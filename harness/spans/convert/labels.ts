@@ -21,6 +21,8 @@ export function labelsOf(protocol: SpanFacts['protocol'], attributes: SpanAttrib
 }
 
 const DESTINATION_KEYS = [
+  // Celery sends all tasks to one queue by default, so only the task name distinguishes them.
+  'celery.task_name',
   'messaging.rabbitmq.destination.routing_key',
   'messaging.rabbitmq.routing_key',
   'rabbit.routing_key',

@@ -7,7 +7,9 @@ import { firstText } from './attributes.ts';
 export type Role = 'client' | 'server' | 'publish' | 'receive' | 'process' | 'internal' | 'framework' | 'ignored';
 
 const CONNECTION_SET_UP =
-  /^(?:dns\.\w+|(?:tcp|tls|ipc|pg|pg-pool|redis|sql\.connector)[.-]connect|connect|generic-pool\.acquire|sql\.conn\.reset_session|sql\.rows|http\.(?:getconn|dns|connect|tls|headers|send|receive)|(?:DNS lookup|socket connect|TLS client handshake|HTTP (?:wait_for_connection|connection_setup))\b.*|\w*DataSource\.getConnection)$/u;
+  /^(?:dns\.\w+|(?:tcp|tls|ipc|pg|pg-pool|redis|sql\.connector)[.-]connect|connect|(?:generic-)?pool\.acquire|sql\.conn\.reset_session|sql\.rows|http\.(?:getconn|dns|connect|tls|headers|send|receive)|(?:DNS lookup|socket connect|TLS client handshake|HTTP (?:wait_for_connection|connection_setup))\b.*|\w*DataSource\.getConnection)$/u;
+/** Go drivers record a statement's text on both its preparation and its execution. `PREPARE TRANSACTION` is a real statement. */
+const PREPARATION = /^(?:(?:sql\.conn\.prepare|db\.Prepare|prepare)$|prepare\s(?!transaction\b))/u;
 const FRAMEWORK_KEYS = [
   'express.type',
   'router.type',
@@ -34,7 +36,7 @@ const MESSAGING_ROLES = new Map<string | undefined, Role>([
 ]);
 
 /** The messaging operation takes priority over the span kind, because `send` and `receive` spans may be of kind client. */
-export function roleOf({ kind, name, attributes }: Span): Role {
+export function roleOf({ kind, name, status, attributes }: Span): Role {
   if (kind === 'internal' && firstText(attributes, FRAMEWORK_KEYS) !== undefined) return 'framework';
   const messaging = MESSAGING_ROLES.get(firstText(attributes, OPERATION_KEYS));
   if (messaging !== undefined) return messaging;
@@ -42,6 +44,8 @@ export function roleOf({ kind, name, attributes }: Span): Role {
   if (kind === 'consumer') return 'process';
   if (kind === 'server') return 'server';
   if (CONNECTION_SET_UP.test(name)) return 'ignored';
+  // A failed preparation stays, because it may be the only record of the failed query.
+  if (status !== 'error' && PREPARATION.test(name) && protocolOf(attributes) === 'database') return 'ignored';
   return kind === 'client' || protocolOf(attributes) === 'database' ? 'client' : 'internal';
 }
 
