@@ -57,6 +57,8 @@ function shapeOf(event: TraceEvent): LabelShape {
 }
 
 function requestOf({ attributes, label }: TraceEvent): { readonly method: string; readonly path: string } | null {
+  // The URL of an AWS call is `/` or an object key, so only the label names the operation.
+  if (attributes?.['rpc.system.name'] === 'aws-api') return readRequestLine(label);
   const [method, path] = [attributes?.['http.request.method'], attributes?.['url.path']];
   return typeof method === 'string' && typeof path === 'string' ? { method, path } : readRequestLine(label);
 }
