@@ -39,6 +39,6 @@ test('a binding that a system has outlived is said to be stale', async () => {
     ['A', 'B', 'GET /pods'],
     ['B', 'A', 'done'],
   ]);
-  expect(said).toContain('the binding is stale: line 2 "GET /pods" is said to be absent, and happened as drawn once');
+  expect(said).toContain('the binding is stale: line 2 "GET /pods" is declared absent, but occurred once');
   expect(code).toBe(0);
 });

@@ -71,12 +71,12 @@ describe('the process itself', () => {
   full('a verdict that there is no room for is not a green one', async () => {
     const child = start(CHECK, openSync('/dev/full', 'w'));
     const said = child.stderr === null ? '' : await text(child.stderr);
-    expect(said).toMatch(/not whole: ENOSPC[^]*hint: /);
+    expect(said).toMatch(/incomplete: ENOSPC[^]*hint: /);
     expect(child.exitCode ?? (await codeOf(child))).toBe(2);
   });
 
   test.each([
-    ['exits.mjs', /ended from inside before there was a verdict/],
+    ['exits.mjs', /exited before there was a verdict/],
     ['late.mjs', /x threw outside of any call: late/],
   ])('a system that ends or breaks our process is told: %s', async (system, says) => {
     const child = start(conformance(system));

@@ -49,7 +49,7 @@ test('parse says what a reference stands for, or that it is a gap', async () => 
 
 test('check demands what the reference stands for, once that drawing is given', async () => {
   const alone = await run('check', file('main.txt'), ...judged('around.ndjson'));
-  expect([alone.code, alone.said]).toEqual([0, expect.stringMatching(/what happens there was not checked/)]);
+  expect([alone.code, alone.said]).toEqual([0, expect.stringMatching(/could not be resolved and was not checked/)]);
   expect((await run('check', ...both, ...judged('whole.ndjson'))).code).toBe(0);
   const missing = await run('check', ...both, ...judged('around.ndjson'));
   expect([missing.code, missing.said]).toEqual([

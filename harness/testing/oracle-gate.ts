@@ -1,4 +1,4 @@
-import { caseCount } from './case-count.ts';
+import { caseCount, isDeepRun } from './case-count.ts';
 import { compareJudges } from './compare-judges.ts';
 import { judgedCase, seedOf } from './judged-case.ts';
 import { Tally } from './tally.ts';
@@ -18,6 +18,8 @@ export function gateFaults(part: 1 | 2): readonly string[] {
     for (const trait of traits) seen.add(trait);
     if (difference !== null) return [`case ${number}: ${difference}`];
   }
+  // The shares vary too much in a small sample, so it only has to reach every outcome.
+  if (!isDeepRun) return seen.rare({ conforms: 0.2, viable: 0.05, violates: 0.1 }, GATE_CASES);
   return [...seen.rare(SHARES_MIN, GATE_CASES), ...seen.frequent(SHARES_MAX, GATE_CASES)];
 }
 

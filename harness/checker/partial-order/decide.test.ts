@@ -450,7 +450,7 @@ describe('what an event is', () => {
     ];
     const { instances } = verdictOf(nested, lines);
     expect(instances).toMatchObject([{ outcome: 'inconclusive' }]);
-    expect(instances[0]?.reason).toMatch(/names no cause \(parent\)|nothing orders/u);
+    expect(instances[0]?.reason).toMatch(/has no "parent"|nothing orders/u);
   });
 
   test('is the same in every order where each reply names its call, and each call its cause', () => {
