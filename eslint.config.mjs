@@ -3,16 +3,11 @@ import tseslint from 'typescript-eslint';
 /** Benchmarks that are older than linting in bench/. */
 const UNLINTED = [
   'bench/ascii.bench.ts',
-  'bench/checker-child.ts',
-  'bench/checker.bench.ts',
   'bench/corpus-ascii.ts',
   'bench/corpus-mermaid.ts',
   'bench/growth.bench.ts',
-  'bench/memory-child.ts',
-  'bench/memory.bench.ts',
   'bench/mermaid.bench.ts',
   'bench/plant-ascii.ts',
-  'bench/pod-trace.ts',
   'bench/run.ts',
 ];
 const message =
