@@ -135,7 +135,7 @@ test.each<[string, Partial<CustomSystem<number>>]>([
 
 test('control plane scenarios are valid, mostly small, and span the documented ranges', () => {
   const arbitrary = clusterScenarios({ replicasMax: 100, nodesMax: 10, hasDelays: true, hasFaults: true });
-  const scenarios = fc.sample(arbitrary, { seed: 1, numRuns: 600, unbiased: true });
+  const scenarios = fc.sample(fc.noBias(arbitrary), { seed: 1, numRuns: 600 });
   expect(scenarios.map((one) => readScenario(JSON.stringify(one))).filter((read) => typeof read === 'string')).toEqual(
     [],
   );

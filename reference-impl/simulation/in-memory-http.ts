@@ -13,6 +13,7 @@ export interface ResponseSink {
 }
 
 /** The only part of a socket that Express and its body parser look at. */
+// eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- the simulation has no real sockets
 const OPEN_SOCKET = { readable: true } as Socket;
 
 /**

@@ -1,4 +1,3 @@
-/* eslint-disable no-restricted-globals, no-console -- a script: it reads a file that is named to it, and prints. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
