@@ -76,7 +76,10 @@ function namesOf({
   return named;
 }
 
-async function readLogs(named: ReadonlyMap<string, string>, options: TraceReadOptions): Promise<{
+async function readLogs(
+  named: ReadonlyMap<string, string>,
+  options: TraceReadOptions,
+): Promise<{
   readonly logs: ReadonlyMap<string, Trace>;
   readonly diagnostics: readonly Diagnostic[];
   readonly sources: ReadonlyMap<string, string>;

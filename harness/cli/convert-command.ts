@@ -62,7 +62,8 @@ function asMermaid(diagram: Diagram): Printed {
   }
   const outside = diagram.messages.find(({ from, to }) => from === null || to === null);
   if (outside !== undefined) {
-    const message = 'Mermaid has no messages from or to the outside: they use the added participants "found" and "lost"';
+    const message =
+      'Mermaid has no messages from or to the outside: they use the added participants "found" and "lost"';
     const hint = 'name the sender or receiver; only the first such message is reported';
     told.push(placed(problem(diagram, 'CLI144', 'warning', message, hint), outside.at));
   }
@@ -70,7 +71,8 @@ function asMermaid(diagram: Diagram): Printed {
   const late = diagram.messages[overtaken?.first ?? -1];
   if (late !== undefined) {
     const message = `Mermaid has no messages that overtake each other: ${late.text === '' ? 'this one' : `"${late.text}"`} is received where it is sent`;
-    const hint = 'keep the text diagram, or list both messages under "unordered" in the binding; only the first pair is reported';
+    const hint =
+      'keep the text diagram, or list both messages under "unordered" in the binding; only the first pair is reported';
     told.push(placed(problem(diagram, 'CLI145', 'warning', message, hint), late.at));
   }
   const [early] = marksMoved(diagram);

@@ -62,7 +62,11 @@ describe('what cannot be compared is told with a hint', () => {
       [CREATE_POD, CREATE_POD, '--rename', 'Deev=Dev'],
       /--rename "Deev=Dev" must name one participant of each diagram\nhint: /,
     ],
-    ['a renaming without =', [CREATE_POD, CREATE_POD, '--rename', 'Dev'], /--rename "Dev=" must name one participant of each/],
+    [
+      'a renaming without =',
+      [CREATE_POD, CREATE_POD, '--rename', 'Dev'],
+      /--rename "Dev=" must name one participant of each/,
+    ],
     ['a file that does not exist', [CREATE_POD, 'nowhere.mmd'], /no such file/],
     ['one file only', [CREATE_POD], /spec-b/],
   ])('%s', async (_, args, says) => {

@@ -34,7 +34,10 @@ export function desiredState(steps: readonly Step[]): readonly Workload[] {
   return [...workloads.values()];
 }
 
-function changeOf({ replicas, image, counter, creationsMax }: Workload, step: Extract<Step, { kind: Kind }>): Partial<Workload> {
+function changeOf(
+  { replicas, image, counter, creationsMax }: Workload,
+  step: Extract<Step, { kind: Kind }>,
+): Partial<Workload> {
   switch (step.do) {
     case 'scale':
       return { replicas: step.replicas, creationsMax: creationsMax + Math.max(0, step.replicas - replicas) };

@@ -56,7 +56,10 @@ export class UserClient {
     const abandoned = new AbortController();
     const init: RequestInit = {
       method,
-      headers: { 'user-agent': USER_AGENT, 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' },
+      headers: {
+        'user-agent': USER_AGENT,
+        'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
+      },
       signal: abandoned.signal,
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     };
@@ -79,7 +82,10 @@ export class UserClient {
 
 /** A nested field of parsed JSON, or undefined. */
 export function fieldAt(value: unknown, ...path: readonly (string | number)[]): unknown {
-  return path.reduce<unknown>((parent, key) => (typeof parent === 'object' && parent !== null ? Reflect.get(parent, key) : undefined), value);
+  return path.reduce<unknown>(
+    (parent, key) => (typeof parent === 'object' && parent !== null ? Reflect.get(parent, key) : undefined),
+    value,
+  );
 }
 
 function causeOf(error: unknown): string {
@@ -102,4 +108,3 @@ async function bodyOf(response: Response, what: string): Promise<string> {
   }
   return text + decoder.decode();
 }
-

@@ -86,13 +86,7 @@ async function serveTrace(
     ...(cursor.after === undefined ? {} : { after: cursor.after }),
   });
   if (reading.kind === 'gone') {
-    problem(
-      response,
-      410,
-      'cursor-gone',
-      'The cursor has expired; read the trace from the beginning',
-      reading.detail,
-    );
+    problem(response, 410, 'cursor-gone', 'The cursor has expired; read the trace from the beginning', reading.detail);
     return;
   }
   response.set('Cache-Control', 'no-cache').vary('Accept');

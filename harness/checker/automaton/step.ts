@@ -127,7 +127,8 @@ function* sendingBefore(
 ): Generator<readonly Term[]> {
   const known = new Set([term]);
   for (let ways = [term]; ways.length > 0;) {
-    if (known.size > UNSENT_WAYS_MAX) throw new BoundMet(`${UNSENT_WAYS_MAX} possible send positions for receipt-only events`);
+    if (known.size > UNSENT_WAYS_MAX)
+      throw new BoundMet(`${UNSENT_WAYS_MAX} possible send positions for receipt-only events`);
     const more = ways.flatMap((way) => [...unsent].map(([other, count]) => sentBefore(machine, way, other, count)));
     ways = [...new Set(more)].filter((way) => way !== FAIL && !known.has(way));
     for (const way of ways) known.add(way);

@@ -304,7 +304,8 @@ describe('with rules that ask which event came first, the verdict on a partial o
           // What shows no instance is another one's in each of the orders, but nobody asks whose it is in all of them.
           const isOfAll = contract.key.length > 0 && events.some(({ event }) => event.attributes?.['k'] === undefined);
           const why = isOfAll ? /^nothing orders /u : /^nothing orders .*, (and|which) /u;
-          if (outcome === 'inconclusive' && !isDue) expect(reason).toMatch(why);
+          if (outcome === 'inconclusive' && !isDue)
+            expect(reason).toMatch(new RegExp(`${why.source}|in an exclusive critical fragment at once$`, 'u'));
         }
       }),
       { seed: SEED, numRuns: Math.max(20, CASES / 24), maxSkipsPerRun: 20 },

@@ -9,5 +9,10 @@ export function doubted(verdict: InstanceVerdict, why: string, kinds = BY_EVENTS
   const [first] = violations;
   if (outcome !== 'violates' || first === undefined || !violations.every(({ kind }) => kinds.includes(kind)))
     return verdict;
-  return { ...verdict, outcome: 'inconclusive', reason: `${why}; with the best assignment found, ${first.text}`, violations: [] };
+  return {
+    ...verdict,
+    outcome: 'inconclusive',
+    reason: `${why}; with the best assignment found, ${first.text}`,
+    violations: [],
+  };
 }

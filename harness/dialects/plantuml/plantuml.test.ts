@@ -34,7 +34,7 @@ function outline(diagram: Diagram, items: readonly Item[] = diagram.items): stri
 }
 
 const VALID = [
-['group loop [each] ; A -> B ; end ; group opt in ; A -> C ; end', 'loop[each](A>B), group[opt in](A>C)'],
+  ['group loop [each] ; A -> B ; end ; group opt in ; A -> C ; end', 'loop[each](A>B), group[opt in](A>C)'],
   ['A->B:x ; A<--B ; A ->x B ; A x<- B ; A o->o B ; A -\\ B', 'A>B x, B~A, A>B/cross, B>A/cross, A>B, A>B/half-top'],
   ['A -[#red]> B ; A -[#00f]-> B ; A -[dashed]> B ; A -[hidden]> B ; A ->(10) B', 'A>B, A~B, A~B, A>B'],
   ['A ->> B: ask ; A <<-- B: ok ; A -> B ; A ->> B: tell ; B --> A', 'A>B ask, B~A ok, A>B, A>B/open tell, B~A'],

@@ -192,18 +192,18 @@ export class LineScanner {
       byte = bytes[++at] ?? 0;
     }
     const digits = at - start;
-let isExact = digits > 0 && digits <= DIGITS_MAX && (digits === 1 || bytes[start] !== ZERO);
-if (byte === DOT) {
-let scale = 1;
-for (byte = bytes[++at] ?? 0; byte >= ZERO && byte <= NINE; byte = bytes[++at] ?? 0) {
-value = value * 10 + (byte - ZERO);
-scale *= 10;
-}
-// If both operands are exact, the division rounds correctly (Clinger, 1990).
-isExact &&= field >= TIME && scale > 1 && scale <= 1e22 && value <= Number.MAX_SAFE_INTEGER;
-value /= scale;
-}
-if (!isExact) {
+    let isExact = digits > 0 && digits <= DIGITS_MAX && (digits === 1 || bytes[start] !== ZERO);
+    if (byte === DOT) {
+      let scale = 1;
+      for (byte = bytes[++at] ?? 0; byte >= ZERO && byte <= NINE; byte = bytes[++at] ?? 0) {
+        value = value * 10 + (byte - ZERO);
+        scale *= 10;
+      }
+      // If both operands are exact, the division rounds correctly (Clinger, 1990).
+      isExact &&= field >= TIME && scale > 1 && scale <= 1e22 && value <= Number.MAX_SAFE_INTEGER;
+      value /= scale;
+    }
+    if (!isExact) {
       at = field >= TIME ? decimalEnd(bytes, start) : -1;
       if (at < 0) return -1;
       if (field <= RECEIVED_TIME) value = numberIn(bytes, start, at);
