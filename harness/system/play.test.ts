@@ -98,7 +98,7 @@ describe('a system under test that misbehaves ends the run with one message, and
   test.each<[string, Partial<RunningSystem>, RegExp]>([
     ['pause throws', { pause: boom }, /^x: boom$/],
     ['pause hangs', { pause: never }, /pause\("scheduler"\) took longer than 0.03 s/],
-    ['finish throws what is no error', { finish: throwsNoError }, /cannot be shown/],
+    ['finish throws what is no error', { finish: throwsNoError }, /unprintable value/],
     ['finish hangs', { finish: never }, /finish\(\) took longer/],
     ['stop throws', { stop: boom }, /could not be stopped: boom/],
     ['stop hangs', { stop: never }, /could not be stopped: stop\(\) took longer/],
