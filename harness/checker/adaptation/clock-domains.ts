@@ -4,7 +4,7 @@
  */
 import type { Contract } from '../../contract/index.ts';
 import { proveOrder, receiptEnd, type SpanFacts } from '../../trace/index.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import type { Draft } from './batch.ts';
 
 /** Returns the events unchanged if their sequence is safe to check, and otherwise with clock domains. */
@@ -59,7 +59,7 @@ function isEachLifelineOrdered(drafts: readonly Draft[]): boolean {
       { lifeline: to, end: receiptEnd(index, event) },
     ]),
   );
-  return [...grouped(ends, ({ lifeline }) => lifeline).values()].every((own) => {
+  return [...groupBy(ends, ({ lifeline }) => lifeline).values()].every((own) => {
     const sorted = [...new Set(own.map(({ end }) => end))].sort(
       (one, other) => order.rankOf(one) - order.rankOf(other),
     );

@@ -1,7 +1,7 @@
 /** Matches events to arrows as `check` does, without checking their order. */
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
-import { Labeller, labellerOptions, type Label } from '../matching/matcher.ts';
+import { TraceMatcher, matcherOptions, type MatchResult } from '../matching/matcher.ts';
 import { planCheck } from './plan.ts';
 import { prepareEvents } from './prepare.ts';
 
@@ -26,14 +26,14 @@ const arrowsOf = (contract: Contract, messages: readonly number[]): number[] => 
   ...new Set(messages.map((message) => contract.messages[message]?.drawn ?? -1)),
 ];
 
-function matchAll(contract: Contract, trace: Trace): (Label | undefined)[] {
+function matchAll(contract: Contract, trace: Trace): (MatchResult | undefined)[] {
   const plan = planCheck(contract, trace);
   const { events } = plan.spans === null ? trace : prepareEvents(plan, trace.events);
-  const labeller = new Labeller(plan.contract, labellerOptions({ ...trace, events }));
+  const traceMatcher = new TraceMatcher(plan.contract, matcherOptions({ ...trace, events }));
   const matches = new Map(
     events.map((one: SourcedEvent & { readonly original?: SourcedEvent }) => [
       one.original ?? one,
-      labeller.label(one.event),
+      traceMatcher.label(one.event),
     ]),
   );
   return trace.events.map((sourced) => matches.get(sourced));

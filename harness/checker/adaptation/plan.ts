@@ -3,7 +3,7 @@ import { holdsConcurrent, type Contract, type ContractMessage } from '../../cont
 import type { Trace } from '../../trace/index.ts';
 import { loopsAround } from '../algebra/lifetimes.ts';
 import { perContract } from '../matching/per-contract.ts';
-import { mostInOne } from '../matching/reply-limits.ts';
+import { maxOccurrences } from '../matching/reply-limits.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import { observe, type Observations } from './observations.ts';
 import type { Presence } from './participants.ts';
@@ -79,7 +79,8 @@ function shapeOf(contract: Contract, { roots, orphans, caused }: Observations, h
     roots.has(index) && !caused.has(index) && (inside.kind !== 'caller' || inside.call === null);
   const loops = loopsAround(contract.term);
   const hasOneEntry =
-    mostInOne(contract.term, entries) === 1 && [...entries].every((entry) => (loops.get(entry) ?? []).length === 0);
+    maxOccurrences(contract.term, entries) === 1 &&
+    [...entries].every((entry) => (loops.get(entry) ?? []).length === 0);
   if (
     hasOneEntry &&
     !holdsConcurrent(contract.term) &&

@@ -1,6 +1,6 @@
 /** Adapts the events of a partition to a plan, before they are matched. */
 import type { SourcedEvent } from '../../trace/index.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import { Warnings } from '../summary/counted.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
@@ -31,7 +31,7 @@ export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[], 
 function prepareSpans(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
   const { contract, shape } = batch.plan;
   const isAcrossTraces = shape === 'flow' || contract.exclusive === true || contract.standing.length > 0;
-  const prepared = [...grouped(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
+  const prepared = [...groupBy(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
     const drafts = draftsOf(arrowIndexOf(contract), presence, trace);
     scopeSpans(batch, drafts);
     if (drafts.every(({ entry }) => entry === undefined)) return drafts;

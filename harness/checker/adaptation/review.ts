@@ -1,9 +1,9 @@
 /** Corrects the findings of a partition for what the recording could not show, and adds the related warnings. */
 import { printStatusRule, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict, Violation, ViolationKind } from '../../verdict/index.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import { errorOf } from '../matching/error-replies.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { TRACE_KEY } from '../slicing/slices.ts';
 import { arrowsText, messageText } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -37,17 +37,17 @@ export function reviewFindings(prepared: Prepared, findings: Findings): Findings
   return { ...findings, instances, counted: [...(findings.counted ?? []), ...warnings.list] };
 }
 
-type EventsOf = (instance: InstanceVerdict) => readonly LabelledEvent[];
+type EventsOf = (instance: InstanceVerdict) => readonly MatchedEvent[];
 
 /** Looks up the matched events that carry an instance's key, together with the rest of their traces. */
 function instanceEvents({ contract, inside }: Findings): EventsOf {
-  let byTrace: ReadonlyMap<string | undefined, readonly LabelledEvent[]> | undefined;
+  let byTrace: ReadonlyMap<string | undefined, readonly MatchedEvent[]> | undefined;
   let byValue: typeof byTrace;
   const name = contract.key.at(-1);
   return ({ key }) => {
-    const traces = (byTrace ??= grouped(inside, ({ sourced }) => sourced.event.traceId));
+    const traces = (byTrace ??= groupBy(inside, ({ sourced }) => sourced.event.traceId));
     if (name === undefined) return traces.get(key[TRACE_KEY]) ?? [];
-    const keyed = (byValue ??= grouped(inside, ({ values }) => values.get(name))).get(key[name]) ?? [];
+    const keyed = (byValue ??= groupBy(inside, ({ values }) => values.get(name))).get(key[name]) ?? [];
     const traceIds = new Set(keyed.map(({ sourced }) => sourced.event.traceId));
     return traceIds.has(undefined) ? keyed : [...traceIds].flatMap((id) => traces.get(id) ?? []);
   };
@@ -82,7 +82,7 @@ function isRequired({ messages, fragments = [] }: Contract, message: number, { t
 function reviewFailure(
   prepared: Prepared,
   instance: InstanceVerdict,
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
 ): InstanceVerdict {
   const { plan, gaps } = prepared;
   const { key, run, events: count, violations, expected, excerpt, taken } = instance;
@@ -105,7 +105,7 @@ function reviewFailure(
 /** Whether several runs of a multi-request flow may have been mixed up. */
 function isUncorrelated(
   { plan: { spans, shape, contract, entries } }: Prepared,
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
 ): boolean {
   const [first = -1] = entries;
   return (
@@ -118,7 +118,7 @@ function isUncorrelated(
 
 function offerEntryStatus(
   { plan: { contract, entries, shape }, warnings }: Prepared,
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
 ): void {
   if (shape !== 'tree' || contract.entryStatus !== undefined) return;
   const replies = contract.messages.filter(({ replyOf }) => entries.has(replyOf ?? -1));
@@ -143,7 +143,7 @@ function offerEntryStatus(
 function warnOfPlan({ plan: { contract, unobservable, shape, losses }, warnings }: Prepared): void {
   for (const key of losses) warnings.add({ key, isUnchecked: true });
   const silent = [...unobservable].filter(([, why]) => why.silent !== undefined);
-  for (const [reason, messages] of grouped(silent, ([, why]) => why.reason)) {
+  for (const [reason, messages] of groupBy(silent, ([, why]) => why.reason)) {
     const arrows = arrowsText(
       contract,
       messages.flatMap(([message]) => contract.messages[message]?.drawn ?? []),
@@ -183,7 +183,7 @@ function withUnawaited(
 ): readonly InstanceVerdict[] {
   const pending = new Map(unawaited.map((one) => [one.call, one]));
   const arrowOf = (message: number | undefined): number | null => contract.messages[message ?? -1]?.drawn ?? null;
-  const fail = (instance: InstanceVerdict, events: readonly LabelledEvent[]): InstanceVerdict => {
+  const fail = (instance: InstanceVerdict, events: readonly MatchedEvent[]): InstanceVerdict => {
     const violations = events
       .flatMap((event) => pending.get(event) ?? [])
       .map((one): Violation => {

@@ -1,6 +1,6 @@
 /** Marks the requests that a diagram does not describe, even if they share an inner call with it. */
 import type { SourcedEvent } from '../../trace/index.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import { callsOfReplies } from '../matching/call-pairs.ts';
 import { statusFits } from '../matching/status.ts';
 import { messageText } from '../summary/arrow-names.ts';
@@ -48,7 +48,7 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
 
 /** The same for events in the trace format, where a trace is in or out of scope as a unit. */
 export function scopeTraces(batch: Batch, events: readonly SourcedEvent[]): readonly SourcedEvent[] {
-  const traces = grouped(events, ({ event }) => event.traceId);
+  const traces = groupBy(events, ({ event }) => event.traceId);
   const excluded = new Set(
     [...traces].flatMap(([id, trace]) => (id !== undefined && isOutOfScope(batch, trace) ? trace : [])),
   );

@@ -5,7 +5,7 @@ import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import { FAIL, TERMS_MAX, type Term } from '../algebra/terms.ts';
 import { machineOf, withinBounds } from '../automaton/compile.ts';
 import { stepTerm, type End, type Machine } from '../automaton/step.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import { perContract } from '../matching/per-contract.ts';
 import type { Batch, Draft } from './batch.ts';
 import { matchedEnds, type MatchedEnd } from './matched-ends.ts';
@@ -24,7 +24,7 @@ const machines = new WeakMap<Contract, Machine>();
 export function resequence(batch: Batch, drafts: readonly Draft[]): Draft[] {
   const byEvent = new Map<SourcedEvent, Draft>(drafts.map((draft) => [draft, draft]));
   const [sends, receipts] = [new Map<SourcedEvent, number>(), new Map<SourcedEvent, number>()];
-  for (const ends of grouped(matchedEnds(drafts), ({ draft }) => draft.event.traceId).values())
+  for (const ends of groupBy(matchedEnds(drafts), ({ draft }) => draft.event.traceId).values())
     for (const [rank, { draft, isSend }] of orderOf(batch, ends).entries())
       (isSend ? sends : receipts).set(draft, rank - ends.length);
   // Unmatched ends go first, because they may be the causes of matched ones.

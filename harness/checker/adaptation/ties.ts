@@ -1,7 +1,7 @@
 /** Finds span events whose timestamps are too close to prove an order. */
 import { messagesIn, nodesOf, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { loopsAround } from '../algebra/lifetimes.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { messageText } from '../summary/arrow-names.ts';
 import type { Batch, Draft } from './batch.ts';
@@ -42,7 +42,7 @@ function isDrawnBefore(contract: Contract, earlier: Draft, later: Draft): boolea
 /** Corrects the reply times of one trace, and returns whether its events must be sequenced again. */
 export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
   let isChanged = drafts.some(({ event, original }) => event.point !== original.event.point);
-  for (const ends of grouped(matchedEnds(drafts), ({ at }) => at.clock).values())
+  for (const ends of groupBy(matchedEnds(drafts), ({ at }) => at.clock).values())
     for (const [index, end] of ends.entries()) {
       const previous = ends[index - 1];
       if (previous === undefined) continue;

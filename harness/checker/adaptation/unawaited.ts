@@ -2,13 +2,13 @@
 import type { Contract } from '../../contract/index.ts';
 import { receivedDomainOf, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 
 /** A reply that was sent while a nested call was still open. */
 export interface Unawaited {
-  readonly call: LabelledEvent;
-  readonly reply: LabelledEvent;
+  readonly call: MatchedEvent;
+  readonly reply: MatchedEvent;
   readonly callMessage: number;
   readonly replyMessage: number;
 }
@@ -31,7 +31,7 @@ export const blockingCalls = perContract(({ messages, drawn, unawaited }): Reado
 export function findUnawaited(
   contract: Contract,
   events: readonly SourcedEvent[],
-  matched: readonly LabelledEvent[],
+  matched: readonly MatchedEvent[],
 ): Unawaited[] {
   const blocking = blockingCalls(contract);
   const calls = matched.filter(
@@ -64,12 +64,12 @@ export function findUnawaited(
 
 /** For events without `parent`: the one open call to the sender that agrees in trace ID and values, by event index. */
 function enclosingCalls(
-  matched: readonly LabelledEvent[],
-  wanted: ReadonlySet<LabelledEvent>,
+  matched: readonly MatchedEvent[],
+  wanted: ReadonlySet<MatchedEvent>,
   replyOf: ReadonlyMap<number, number>,
 ): ReadonlyMap<number, number> {
   const found = new Map<number, number>();
-  const open = new Map<string, LabelledEvent[]>();
+  const open = new Map<string, MatchedEvent[]>();
   for (const current of wanted.size === 0 ? [] : matched) {
     const { index, values, sourced } = current;
     const { from, to, traceId = '' } = sourced.event;

@@ -13,7 +13,7 @@ import {
   sendOf,
   type Relation,
 } from './ordering.ts';
-import { BoundMet, EMPTY, FAIL, type Term, type TermTable } from './terms.ts';
+import { LimitExceeded, EMPTY, FAIL, type Term, type TermTable } from './terms.ts';
 
 /** Deepest nesting of fragments that is checked; deeper is refused with this bound's name, since terms are walked by nesting. */
 export const NESTING_MAX = 400;
@@ -27,7 +27,7 @@ export function termOf(
   promises: Promises = promisesOf(contract),
   holding: ReadonlySet<number> = holdingCriticals(contract.term),
 ): Term {
-  if (depthOf(contract.term) > NESTING_MAX) throw new BoundMet(`${NESTING_MAX} nested fragments`);
+  if (depthOf(contract.term) > NESTING_MAX) throw new LimitExceeded(`${NESTING_MAX} nested fragments`);
   return new Builder(contract, terms, promises, holding).build(withoutBreaks(contract.term));
 }
 
@@ -194,7 +194,7 @@ class Builder {
   }
 
   #loop(body: Term, min: number, max: number | null): Term {
-    if (Math.max(min, max ?? 0) > LOOP_BOUND_MAX) throw new BoundMet(`loop bounds up to ${LOOP_BOUND_MAX}`);
+    if (Math.max(min, max ?? 0) > LOOP_BOUND_MAX) throw new LimitExceeded(`loop bounds up to ${LOOP_BOUND_MAX}`);
     let rest: Term = max === null ? this.#terms.loop(this.#between, body) : EMPTY;
     for (let extra = min; extra < (max ?? min); extra++)
       rest = this.#terms.opt(this.#terms.seq(this.#between, body, rest));

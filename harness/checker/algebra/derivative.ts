@@ -12,7 +12,7 @@ import {
   type Relations,
 } from './ordering.ts';
 import { Precedence } from './precedence.ts';
-import { BoundMet, EMPTY, FAIL, type Shape, type Term, type TermTable } from './terms.ts';
+import { LimitExceeded, EMPTY, FAIL, type Shape, type Term, type TermTable } from './terms.ts';
 
 /** What an event costs where it is not allowed: the owed occurrences that had to come first, and the term after it all the same. */
 export interface Forced {
@@ -200,7 +200,7 @@ export class Deriver {
         const more = this.#plainAfter(way, hidden);
         if (more !== FAIL) ways.add(more);
       }
-      if (ways.size > HIDDEN_WAYS_MAX) throw new BoundMet(`${HIDDEN_WAYS_MAX} combinations of unobserved events`);
+      if (ways.size > HIDDEN_WAYS_MAX) throw new LimitExceeded(`${HIDDEN_WAYS_MAX} combinations of unobserved events`);
     }
     return this.#terms.alt(results);
   }
@@ -681,7 +681,7 @@ export class Deriver {
   }
 
   #step(): void {
-    if (--this.#stepsLeft < 0) throw new BoundMet('steps of the search');
+    if (--this.#stepsLeft < 0) throw new LimitExceeded('steps of the search');
   }
 
   /** The derivative of an event in the alphabet; `PENDING` if that of a part is needed first. */

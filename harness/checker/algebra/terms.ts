@@ -8,7 +8,7 @@ import { EMPTY, FAIL, type Shape, type Term } from './term-shape.ts';
 export { EMPTY, FAIL, type Shape, type Term } from './term-shape.ts';
 
 /** Raised when a table is full; the checker turns it into `inconclusive`, naming the bound. */
-export class BoundMet extends Error {
+export class LimitExceeded extends Error {
   readonly bound: string;
 
   constructor(bound: string) {
@@ -140,7 +140,7 @@ export class TermTable {
       else if (choice !== FAIL) flat.add(choice);
     }
     if (flat.has(EMPTY)) for (const choice of flat) if (choice !== EMPTY && this.isNullable(choice)) flat.delete(EMPTY);
-    if (flat.size > CHOICES_MAX) throw new BoundMet(`${CHOICES_MAX} alternatives of one state`);
+    if (flat.size > CHOICES_MAX) throw new LimitExceeded(`${CHOICES_MAX} alternatives of one state`);
     const sorted = [...flat].sort((a, b) => a - b);
     const [only] = sorted;
     if (only === undefined) return FAIL;
@@ -430,7 +430,8 @@ export class TermTable {
   }
 
   #add(shape: Shape, alphabet: OccurrenceSet, isNullable: boolean, inOpen: OccurrenceSet = NONE): Term {
-    if (this.#shapes.length >= this.#termsMax) throw new BoundMet(`${this.#termsMax} distinct states of the contract`);
+    if (this.#shapes.length >= this.#termsMax)
+      throw new LimitExceeded(`${this.#termsMax} distinct states of the contract`);
     this.#alphabets.push(alphabet);
     this.#nullable.push(isNullable);
     this.#weights.push(this.#weightOf(shape));

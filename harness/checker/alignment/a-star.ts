@@ -2,10 +2,10 @@ import { holdsConcurrent } from '../../contract/index.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { Relation, Relations } from '../algebra/ordering.ts';
-import { BoundMet, FAIL, type Term } from '../algebra/terms.ts';
+import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
 import { candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
-import { BestFirst } from '../base/bucket-queue.ts';
-import { readingsOfEvent } from '../matching/matcher.ts';
+import { BucketQueue } from '../base/bucket-queue.ts';
+import { alignmentCandidates } from '../matching/matcher.ts';
 import { AlignmentEstimate } from './heuristic.ts';
 import { Flights, type Flying, type OnTheWay } from './in-flight.ts';
 
@@ -101,7 +101,7 @@ export class AlignmentSearch {
   readonly #composed: readonly Relation[] | null;
   readonly #before = new Map<Occurrence, OccurrenceSet>();
   readonly #sends = new Map<OccurrenceSet, readonly Occurrence[]>();
-  readonly #queue = new BestFirst<{ readonly state: State; readonly additions: Additions | null }>();
+  readonly #queue = new BucketQueue<{ readonly state: State; readonly additions: Additions | null }>();
   readonly #reached = new Map<string, number>();
 
   constructor(run: RunToAlign, budget: SearchBudget, floor: Floor = NO_FLOOR) {
@@ -141,7 +141,7 @@ export class AlignmentSearch {
       if (additions !== null) this.#addMessages(state, additions);
       else this.#expand(state);
     }
-    throw new BoundMet(`${EDITS_MAX} edits`);
+    throw new LimitExceeded(`${EDITS_MAX} edits`);
   }
 
   /** What is tried first is reached last: the queue gives back the latest of equals. */
@@ -344,7 +344,7 @@ export class AlignmentSearch {
       return flying === undefined || flying === null ? NONE : this.#allBefore(receiptOf(flying.message));
     }
     const alphabet = terms.alphabet(term);
-    return readingsOfEvent(labelled)
+    return alignmentCandidates(labelled)
       .filter((message) => sets.has(alphabet, sendOf(message)))
       .map((message) => this.#allBefore(end === 'send' ? sendOf(message) : receiptOf(this.#baseOf(message))))
       .reduce((all, before) => sets.union(all, before), NONE);
@@ -440,7 +440,7 @@ export class AlignmentSearch {
   #isCounted(edit: AlignmentStep): boolean {
     if ('message' in edit) return this.#floor.counts(edit.message);
     const letter = this.#run.letters[edit.place];
-    return letter === undefined || readingsOfEvent(letter.labelled).every(this.#floor.counts);
+    return letter === undefined || alignmentCandidates(letter.labelled).every(this.#floor.counts);
   }
 
   #reach(state: State): void {
@@ -451,7 +451,7 @@ export class AlignmentSearch {
     const atLeast = Math.max(state.costMin, this.#floor.cost + state.beside);
     const costMin = Math.max(atLeast, state.cost + this.#estimateOf(state));
     if (costMin > EDITS_MAX) return;
-    if (--this.#budget.statesLeft < 0) throw new BoundMet('states of the search');
+    if (--this.#budget.statesLeft < 0) throw new LimitExceeded('states of the search');
     const position = state.lastAdded === NOTHING_ADDED ? state.place : state.place + 1;
     // Of two that are as far on, the one whose edits are still to come: that is where the fault shows.
     const isLater = state.cost < costMin ? 1 : 0;

@@ -13,11 +13,11 @@ import {
   type Showing,
 } from '../../testing/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../trace/index.ts';
-import { BoundMet, TERMS_MAX } from '../algebra/terms.ts';
+import { LimitExceeded, TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf } from '../automaton/compile.ts';
 import type { Letter } from '../automaton/step.ts';
 import { check } from '../driver/check.ts';
-import { readingsOfEvent, Labeller, labellerOptions, type LabelledEvent } from '../matching/matcher.ts';
+import { alignmentCandidates, TraceMatcher, matcherOptions, type MatchedEvent } from '../matching/matcher.ts';
 import { NO_RULES } from '../matching/rule-match.ts';
 import { slice } from '../slicing/slices.ts';
 import { EDITS_MAX as EDITS_OF_SEARCH, type AlignmentStep } from './a-star.ts';
@@ -271,7 +271,7 @@ function withCrosses({ contract, events }: JudgedCase): Contract {
  */
 function withPrices({ contract, events: all }: JudgedCase, letters: readonly Letter[]): readonly Letter[] {
   if (all.length % 3 === 0) return letters;
-  const priced = new Map<number, LabelledEvent>();
+  const priced = new Map<number, MatchedEvent>();
   for (const { labelled } of letters) {
     const roll = (message: number): number => (7 * labelled.index + 3 * message + all.length) % 5;
     const ends = labelled.messages.map((message) => contract.messages[message]);
@@ -292,10 +292,10 @@ function withPrices({ contract, events: all }: JudgedCase, letters: readonly Let
 
 /** The letters of each instance, as if it had one run only. */
 function lettersByInstance({ contract, events }: JudgedCase): readonly (readonly Letter[])[] {
-  const labeller = new Labeller(contract, labellerOptions({ begun: true, events }));
-  const labelled = events.map((sourced, index) => ({ ...labeller.label(sourced.event), index, sourced }));
+  const traceMatcher = new TraceMatcher(contract, matcherOptions({ begun: true, events }));
+  const labelled = events.map((sourced, index) => ({ ...traceMatcher.label(sourced.event), index, sourced }));
   const inside = labelled.filter((event) => event.messages.length > 0);
-  const isCrossed = ({ messages }: LabelledEvent): boolean =>
+  const isCrossed = ({ messages }: MatchedEvent): boolean =>
     messages.every((message) => contract.messages[message]?.receipt === 'free');
   return slice(contract.key, inside).slices.map(({ events: own }) =>
     // One in three of the events that may be lost is lost.
@@ -305,7 +305,7 @@ function lettersByInstance({ contract, events }: JudgedCase): readonly (readonly
   );
 }
 
-function lettersOf(events: readonly LabelledEvent[]): readonly Letter[] {
+function lettersOf(events: readonly MatchedEvent[]): readonly Letter[] {
   const letters = events.flatMap((labelled): Letter[] => {
     const { seq, receivedSeq } = labelled.sourced.event;
     if (receivedSeq === undefined) return [{ labelled, end: 'both', position: seq, tag: 0 }];
@@ -322,7 +322,7 @@ function showingOf(letter: Letter): Showing {
     event: letter.labelled.index,
     ends: letter.end === 'receive' ? ['receipt'] : letter.end === 'both' ? ['send', 'receipt'] : ['send'],
     candidates: letter.labelled.messages,
-    atACost: readingsOfEvent(letter.labelled),
+    atACost: alignmentCandidates(letter.labelled),
     isLost: letter.end === 'only-send',
   };
 }
@@ -348,7 +348,7 @@ function align(
     const steps = cheapestAlignment(run, { statesLeft: 100_000 }, apart);
     return { cost: steps.filter(({ kind }) => COSTLY.has(kind)).length, steps };
   } catch (error) {
-    if (isRight && error instanceof BoundMet && error.bound === `${EDITS_OF_SEARCH} edits`) return null;
+    if (isRight && error instanceof LimitExceeded && error.bound === `${EDITS_OF_SEARCH} edits`) return null;
     throw error;
   }
 }

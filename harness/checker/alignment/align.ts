@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import type { Alignment, AlignmentEdit, InstanceVerdict, QuotedEvent } from '../../verdict/index.ts';
-import { BoundMet } from '../algebra/terms.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { candidatesOf, type Letter, type Machine } from '../automaton/step.ts';
 import { quote } from '../violations/excerpt.ts';
 import type { AlignmentStep, SearchBudget } from './a-star.ts';
@@ -133,7 +133,7 @@ class Aligner {
       const steps = cheapestAlignment({ machine, letters, isWhole, isRight, isOwn }, budget);
       return alignmentOf(run, letters, steps);
     } catch (error) {
-      if (!(error instanceof BoundMet)) throw error;
+      if (!(error instanceof LimitExceeded)) throw error;
       return notComputed(budget.statesLeft < 0 ? `${statesMax} states of the search` : error.bound);
     } finally {
       this.#statesLeft -= statesMax - Math.max(0, budget.statesLeft);

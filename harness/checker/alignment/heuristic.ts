@@ -4,7 +4,7 @@ import { isReceipt, messageOf, sendOf } from '../algebra/occurrence.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
 import { countWhile } from '../base/binary-search.ts';
-import { readingsOfEvent } from '../matching/matcher.ts';
+import { alignmentCandidates } from '../matching/matcher.ts';
 
 /** Letters that can be the same messages. */
 interface LettersAlike {
@@ -126,7 +126,7 @@ export class AlignmentEstimate {
 /** Every message that an event can be taken for, also where that is an edit itself; a receipt goes with its send. */
 function messagesOf(letter: Letter | undefined | null): readonly number[] {
   if (letter === undefined || letter === null || letter.end === 'receive') return [];
-  return readingsOfEvent(letter.labelled);
+  return alignmentCandidates(letter.labelled);
 }
 
 function alike(letters: readonly (Letter | null)[]): LettersAlike[] {

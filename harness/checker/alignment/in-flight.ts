@@ -1,4 +1,4 @@
-import { BoundMet } from '../algebra/terms.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
 
 /** A message that was sent and not received yet; the tag tells it from others that look like it (`Deriver.tagged`). */
@@ -26,7 +26,7 @@ export class Flights {
     for (const flying of [...events.values(), ...added]) if (flying?.message === message) used.add(flying.tag);
     let tag = 0;
     while (used.has(tag)) tag++;
-    if (tag > TAGS_MAX) throw new BoundMet(`${TAGS_MAX} indistinguishable messages in flight at once`);
+    if (tag > TAGS_MAX) throw new LimitExceeded(`${TAGS_MAX} indistinguishable messages in flight at once`);
     return tag;
   }
 

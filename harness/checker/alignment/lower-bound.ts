@@ -1,7 +1,7 @@
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
-import { BoundMet } from '../algebra/terms.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import type { Machine } from '../automaton/step.ts';
-import { readingsOfEvent } from '../matching/matcher.ts';
+import { alignmentCandidates } from '../matching/matcher.ts';
 import { AlignmentSearch, type AlignmentStep, type Floor, type RunToAlign, type SearchBudget } from './a-star.ts';
 
 type Messages = ReadonlySet<number>;
@@ -63,7 +63,7 @@ function closed(chosen: Messages, readings: readonly (readonly number[])[]): Mes
 /** By letter: all that it can be taken for, and all copies of that, since a message is one with its copies. */
 function readingsOf({ machine, letters }: RunToAlign): readonly (readonly number[])[] {
   return letters.map(({ labelled }) => {
-    const bases = new Set(readingsOfEvent(labelled).map((message) => baseOf(machine, message)));
+    const bases = new Set(alignmentCandidates(labelled).map((message) => baseOf(machine, message)));
     return machine.contract.messages.map(({ index }) => index).filter((index) => bases.has(baseOf(machine, index)));
   });
 }
@@ -80,7 +80,7 @@ function withoutOthers(run: RunToAlign, counted: Messages): RunToAlign {
     ...run,
     machine: { ...machine, initial: deriver.erase(machine.initial, erased) },
     letters: letters
-      .filter(({ labelled }) => readingsOfEvent(labelled).every((message) => counted.has(message)))
+      .filter(({ labelled }) => alignmentCandidates(labelled).every((message) => counted.has(message)))
       .map(({ labelled, end, position, tag }) => ({ labelled, end, position, tag })),
   };
 }
@@ -95,7 +95,7 @@ function costWithin(run: RunToAlign, budget: SearchBudget, floor: Floor | undefi
   try {
     return costOf(new AlignmentSearch(run, half, floor).find());
   } catch (error) {
-    if (!(error instanceof BoundMet)) throw error;
+    if (!(error instanceof LimitExceeded)) throw error;
     return null;
   } finally {
     budget.statesLeft -= states - Math.max(0, half.statesLeft);

@@ -3,8 +3,8 @@ import { termOf } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
 import { promisesOf } from '../algebra/ordered-pairs.ts';
 import { relationsOf } from '../algebra/ordering.ts';
-import { BoundMet, TermTable } from '../algebra/terms.ts';
-import { Services } from '../matching/nested-calls.ts';
+import { LimitExceeded, TermTable } from '../algebra/terms.ts';
+import { NestedCalls } from '../matching/nested-calls.ts';
 import { LookAlikes } from './ambiguity.ts';
 import { watchPlanOf } from './constraint-plan.ts';
 import type { Machine } from './step.ts';
@@ -32,7 +32,7 @@ export function machineOf(
     bases,
     watch: watchPlanOf(contract, originals),
     lookAlikes: new LookAlikes(contract, bases),
-    services: new Services(contract, relations),
+    services: new NestedCalls(contract, relations),
     originals,
   };
 }
@@ -55,7 +55,7 @@ export function withinBounds<T>(make: () => T): T | string {
   try {
     return make();
   } catch (error) {
-    if (!(error instanceof BoundMet)) throw error;
+    if (!(error instanceof LimitExceeded)) throw error;
     return `limit exceeded: ${error.bound}`;
   }
 }

@@ -1,4 +1,4 @@
-import { BoundMet, FAIL, type Term } from '../algebra/terms.ts';
+import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
 import { stepTerm, type End, type Machine } from './step.ts';
 
 /** A state of the DFA: the number of a residual term. */
@@ -139,7 +139,7 @@ export class Automaton {
   #state(term: Term): State {
     const known = this.#numbers.get(term);
     if (known !== undefined) return known;
-    if (this.#terms.length >= this.#statesMax) throw new BoundMet(`${this.#statesMax} states of the automaton`);
+    if (this.#terms.length >= this.#statesMax) throw new LimitExceeded(`${this.#statesMax} states of the automaton`);
     const state = this.#terms.push(term) - 1;
     this.#numbers.set(term, state);
     this.#rows.push(new Int32Array(this.#width).fill(UNKNOWN));

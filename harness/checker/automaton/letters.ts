@@ -1,7 +1,7 @@
 import { firstShownEnd, receiptEnd, type ProvenOrder } from '../../trace/index.ts';
-import { BoundMet } from '../algebra/terms.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { countWhile } from '../base/binary-search.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import type { LookAlikes } from './ambiguity.ts';
 import { candidatesOf, type Letter } from './step.ts';
 
@@ -10,7 +10,7 @@ const NEEDS_MAX = 5_000_000;
 
 /** Where an event was sent and where it was received, if it has two positions: in its domain, or in a proven order. */
 export function positionsOf(
-  { index, sourced: { event } }: LabelledEvent,
+  { index, sourced: { event } }: MatchedEvent,
   order: ProvenOrder | null,
 ): { readonly position: number; readonly received: number | undefined } {
   if (order === null) return { position: event.seq, received: event.receivedSeq };
@@ -71,7 +71,7 @@ export class PartialOrder {
     });
     this.chains = chains;
     if (letters.length * chains.length > NEEDS_MAX)
-      throw new BoundMet(`${NEEDS_MAX} pairs of an event and a domain in one instance`);
+      throw new LimitExceeded(`${NEEDS_MAX} pairs of an event and a domain in one instance`);
     this.#needs = this.#findNeeds([...numbers.keys()]);
   }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { caseCount, arbitraryCase, describeCase, judgedCase, seedOf, type JudgedCase } from '../../testing/index.ts';
 import { FAIL, TERMS_MAX } from '../algebra/terms.ts';
-import { candidatesOfEvent, Labeller, labellerOptions } from '../matching/matcher.ts';
+import { candidatesOfEvent, TraceMatcher, matcherOptions } from '../matching/matcher.ts';
 import { lettersOf } from '../monitor/instance.ts';
 import { Recovery } from '../monitor/recovery.ts';
 import { Run } from '../monitor/run.ts';
@@ -16,9 +16,9 @@ const CASES = caseCount(500, 1_500);
 const DRAWN_CASES = caseCount(600, 4_000);
 
 function lettersIn(machine: Machine, { contract, events }: Pick<JudgedCase, 'contract' | 'events'>): readonly Letter[] {
-  const labeller = new Labeller(contract, labellerOptions({ begun: true, events }));
+  const traceMatcher = new TraceMatcher(contract, matcherOptions({ begun: true, events }));
   const inside = events
-    .map((sourced, index) => ({ ...labeller.label(sourced.event), index, sourced }))
+    .map((sourced, index) => ({ ...traceMatcher.label(sourced.event), index, sourced }))
     .filter((labelled) => candidatesOfEvent(labelled).length > 0);
   return withUnsent(withTags(lettersOf(inside, null, contract), machine.lookAlikes), machine);
 }

@@ -1,4 +1,4 @@
-import { BoundMet, FAIL, type Term } from '../algebra/terms.ts';
+import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
 
 /** A way to read what a run took, and in what it differs from the way by which its events are counted for now. */
 export interface Path<T> {
@@ -40,7 +40,7 @@ export function advance<T>(paths: readonly Path<T>[], letter: Advance<T>): reado
       }
   } catch (error) {
     // What an event counts for is no reason to stop judging.
-    if (!(error instanceof BoundMet)) throw error;
+    if (!(error instanceof LimitExceeded)) throw error;
     return [];
   }
   return [...known.values()];
@@ -51,7 +51,7 @@ export function acceptingPath<T>(paths: readonly Path<T>[], accepts: (term: Term
   try {
     return paths.find(({ term }) => accepts(term));
   } catch (error) {
-    if (!(error instanceof BoundMet)) throw error;
+    if (!(error instanceof LimitExceeded)) throw error;
     return undefined;
   }
 }

@@ -1,5 +1,5 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { candidatesOf, stepTerm, type Letter, type Machine } from './step.ts';
 
 /** How the judgement of one order of the events ends. `begun-before`: its first event cannot begin the drawing. */
@@ -24,7 +24,7 @@ export interface Setting {
   readonly begun: boolean;
   readonly complete: boolean;
   readonly isKeyed: boolean;
-  readonly hasWholeKey: (labelled: LabelledEvent) => boolean;
+  readonly hasWholeKey: (labelled: MatchedEvent) => boolean;
 }
 
 /**

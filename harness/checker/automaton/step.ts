@@ -3,9 +3,9 @@ import type { Deriver } from '../algebra/derivative.ts';
 import { NONE } from '../algebra/occurrence-sets.ts';
 import { receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { Relations } from '../algebra/ordering.ts';
-import { BoundMet, FAIL, type Term, type TermTable } from '../algebra/terms.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
-import type { Services } from '../matching/nested-calls.ts';
+import { LimitExceeded, FAIL, type Term, type TermTable } from '../algebra/terms.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
+import type { NestedCalls } from '../matching/nested-calls.ts';
 import type { LookAlikes } from './ambiguity.ts';
 import type { WatchPlan } from './constraint-plan.ts';
 
@@ -14,7 +14,7 @@ export type End = 'both' | 'send' | 'receive' | 'only-send' | 'only-receive';
 
 /** One step of an instance: an event, or one end of it, at a position of the trace. */
 export interface Letter {
-  readonly labelled: LabelledEvent;
+  readonly labelled: MatchedEvent;
   readonly end: End;
   readonly position: number;
   /** 1 or more: the event looks like another one that is on its way (`Deriver.tagged`). */
@@ -54,7 +54,7 @@ export interface Machine {
   readonly bases: readonly number[];
   readonly watch: WatchPlan | null;
   readonly lookAlikes: LookAlikes;
-  readonly services: Services;
+  readonly services: NestedCalls;
   /** Of a copy that was made for one value of an `each` loop, the message itself. */
   readonly originals?: ReadonlyMap<number, number>;
 }
@@ -128,7 +128,7 @@ function* sendingBefore(
   const known = new Set([term]);
   for (let ways = [term]; ways.length > 0;) {
     if (known.size > UNSENT_WAYS_MAX)
-      throw new BoundMet(`${UNSENT_WAYS_MAX} possible send positions for receipt-only events`);
+      throw new LimitExceeded(`${UNSENT_WAYS_MAX} possible send positions for receipt-only events`);
     const more = ways.flatMap((way) => [...unsent].map(([other, count]) => sentBefore(machine, way, other, count)));
     ways = [...new Set(more)].filter((way) => way !== FAIL && !known.has(way));
     for (const way of ways) known.add(way);

@@ -1,5 +1,5 @@
 /** A map of bounded size, which drops its older half when it is full. */
-export class Recent<T> {
+export class BoundedMap<T> {
   readonly #max: number;
   #newer = new Map<string, T>();
   #older = new Map<string, T>();

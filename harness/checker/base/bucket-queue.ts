@@ -2,7 +2,7 @@
  * A bucket queue for best-first search: lowest estimate first, then furthest in the trace, then last added.
  * Estimates and positions are small non-negative integers, so each pair has its own stack.
  */
-export class BestFirst<T> {
+export class BucketQueue<T> {
   readonly #byEstimate: { readonly stacks: T[][]; furthest: number }[] = [];
   #least = 0;
 

@@ -1,5 +1,5 @@
 /** Groups values by key, keeping their order. */
-export function grouped<Value, Name>(values: readonly Value[], nameOf: (value: Value) => Name): Map<Name, Value[]> {
+export function groupBy<Value, Name>(values: readonly Value[], nameOf: (value: Value) => Name): Map<Name, Value[]> {
   const groups = new Map<Name, Value[]>();
   for (const value of values) {
     const name = nameOf(value);

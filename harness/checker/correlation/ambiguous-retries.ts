@@ -1,9 +1,9 @@
 import type { Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { countWhile } from '../base/binary-search.ts';
-import { candidatesOfEvent, statusOf, type LabelledEvent } from '../matching/matcher.ts';
-import { hasWholeKey, type Slice } from '../slicing/slices.ts';
-import { BY_EVENTS, doubted } from '../violations/downgrade.ts';
+import { candidatesOfEvent, statusOf, type MatchedEvent } from '../matching/matcher.ts';
+import { hasFullKey, type Slice } from '../slicing/slices.ts';
+import { BY_EVENTS, downgradeToInconclusive } from '../violations/downgrade.ts';
 
 export interface Refusals {
   /** Ascending. */
@@ -13,19 +13,19 @@ export interface Refusals {
 }
 
 /** Replies after which a call may have been tried again, and of which nothing says whose they are. */
-export function namelessRefusals({ key, messages }: Contract, inside: readonly LabelledEvent[]): Refusals {
+export function namelessRefusals({ key, messages }: Contract, inside: readonly MatchedEvent[]): Refusals {
   if (key.length === 0 || messages.every(({ retry }) => retry === undefined)) return { indexes: [], arrows: new Set() };
-  const showsKey = ({ values }: LabelledEvent): boolean => key.every((name) => values.has(name));
+  const showsKey = ({ values }: MatchedEvent): boolean => key.every((name) => values.has(name));
   const named = new Set(
     inside.filter((one) => showsKey(one) || one.sourced.event.parent !== undefined).map(({ index }) => index),
   );
   const latest = new Map(inside.flatMap((one) => one.messages.map((message) => [message, one.index] as const)));
-  const refusedBy = (reply: LabelledEvent): readonly number[] =>
+  const refusedBy = (reply: MatchedEvent): readonly number[] =>
     candidatesOfEvent(reply)
       .flatMap((message) => messages[message]?.replyOf ?? [])
       .filter((call) => messages[call]?.retry?.on.includes(statusOf(reply.sourced.event) ?? -1))
       .filter((call) => (latest.get(call) ?? -1) > reply.index);
-  const isNamed = ({ call, answers = [] }: LabelledEvent): boolean =>
+  const isNamed = ({ call, answers = [] }: MatchedEvent): boolean =>
     answers.length < 2 && named.has(call ?? answers[0] ?? -1);
   const found = inside.filter((one) => refusedBy(one).length > 0 && !showsKey(one) && !isNamed(one));
   const calls = new Set(found.flatMap(refusedBy));
@@ -57,14 +57,14 @@ export function doubtRetried(
     first !== undefined && (arrows.has(first.arrow) || arrows.has(first.mustFollow));
   return instances.map((verdict) =>
     names.has(JSON.stringify(verdict.key)) && isOfRetry(verdict)
-      ? doubted(verdict, why, [...BY_EVENTS, 'wrong-status'])
+      ? downgradeToInconclusive(verdict, why, [...BY_EVENTS, 'wrong-status'])
       : verdict,
   );
 }
 
 /** From the first event that shows the instance to the last that does, or that may answer such a one; by index. */
 function spanOf(slice: Slice): { readonly name: string; readonly first: number; readonly last: number } {
-  const own = new Set(slice.events.filter((event) => hasWholeKey(slice, event)).map(({ index }) => index));
+  const own = new Set(slice.events.filter((event) => hasFullKey(slice, event)).map(({ index }) => index));
   const [first = 0] = own;
   const last = slice.events.findLast(
     ({ index, answers = [] }) => own.has(index) || answers.some((one) => own.has(one)),

@@ -1,9 +1,9 @@
 import { holdsConcurrent } from '../../contract/index.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { lettersOf } from '../monitor/instance.ts';
 import type { TraceOrder } from '../partial-order/decide.ts';
-import { hasWholeKey, type Slice } from '../slicing/slices.ts';
+import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { Allotter, type AllotterOptions, type Allotment, type Turn } from './backjumping.ts';
 import { ExchangesAhead } from './call-intervals.ts';
 import { bundlesOf } from './event-groups.ts';
@@ -17,10 +17,10 @@ export type { Allotment, LeftOver } from './backjumping.ts';
 /** Instances, the events that all of them may have beside their own, and the order of the trace, where several clocks leave it open. */
 export interface Allotted {
   readonly slices: readonly Slice[];
-  readonly common: readonly LabelledEvent[];
+  readonly common: readonly MatchedEvent[];
   readonly order: TraceOrder | null;
   /** Do events go as drawn that are of no instance? */
-  readonly areNobodys: (events: readonly LabelledEvent[]) => boolean;
+  readonly areNobodys: (events: readonly MatchedEvent[]) => boolean;
 }
 
 /** Turns that are taken again, in all, to give events out otherwise. */
@@ -50,11 +50,11 @@ export function allot(machine: Machine, all: Allotted): Allotment | null {
 function countUnnamed(machine: Machine, { slices, common }: Allotted): number {
   if (holdsConcurrent(machine.contract.term)) return 1;
   const prospects = new Prospects(machine);
-  const begins = (event: LabelledEvent | undefined): boolean =>
+  const begins = (event: MatchedEvent | undefined): boolean =>
     event !== undefined &&
     lettersOf([event], null, machine.contract).some((letter) => prospects.couldBeginWith(letter));
   const beginnings = [...sharedEvents(slices, common, 1).values()].filter(({ event }) => begins(event));
-  const needing = slices.filter((slice) => !begins(slice.events.find((event) => hasWholeKey(slice, event))));
+  const needing = slices.filter((slice) => !begins(slice.events.find((event) => hasFullKey(slice, event))));
   return Math.min(UNNAMED_MAX, Math.max(1, beginnings.length - needing.length));
 }
 
@@ -65,8 +65,7 @@ function allotTo(
 ): Allotment | null {
   const shared = sharedEvents(slices, common, unnamed);
   if (shared.size === 0) return null;
-  const lettersFor = (events: readonly LabelledEvent[]): readonly Letter[] =>
-    lettersOf(events, order, machine.contract);
+  const lettersFor = (events: readonly MatchedEvent[]): readonly Letter[] => lettersOf(events, order, machine.contract);
   const ofAll = lettersFor([...shared.values()].map(({ event }) => event));
   const own = slices.map(({ events }) =>
     lettersFor(events.filter((event) => !shared.has(event.index) && candidatesOfEvent(event).length > 0)),
@@ -85,12 +84,12 @@ function allotTo(
 }
 
 /** `unnamed`: how many places there are for what is of no instance. */
-function sharedEvents(slices: readonly Slice[], common: readonly LabelledEvent[], unnamed: number): SharedEvents {
-  const holders = new Map<number, { readonly event: LabelledEvent; readonly places: number[] }>();
+function sharedEvents(slices: readonly Slice[], common: readonly MatchedEvent[], unnamed: number): SharedEvents {
+  const holders = new Map<number, { readonly event: MatchedEvent; readonly places: number[] }>();
   slices.forEach((slice, place) => {
     for (const event of slice.events) {
       // What a rule says of an event is said to all that it is about.
-      if (hasWholeKey(slice, event) || event.rules !== undefined) continue;
+      if (hasFullKey(slice, event) || event.rules !== undefined) continue;
       const known = holders.get(event.index);
       if (known === undefined) holders.set(event.index, { event, places: [place] });
       else known.places.push(place);

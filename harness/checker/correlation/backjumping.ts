@@ -1,7 +1,7 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
 import { candidatesOf, type Letter, type Machine } from '../automaton/step.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
-import { answeredCalls } from '../matching/reply-limits.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
+import { callsWithReplyArrow } from '../matching/reply-limits.ts';
 import type { Stance } from '../monitor/instance.ts';
 import type { ExchangesAhead } from './call-intervals.ts';
 import { deadlineOf, inOrder, NOTHING, Prospects, type Standing, type Waiting } from './lookahead.ts';
@@ -17,7 +17,7 @@ export interface Allotment {
   /** By index of such an event: the place of the instance that it is for. */
   readonly takers: ReadonlyMap<number, number>;
   /** Those of instances that nothing names, of each its own: a request may be refused before it has a number. */
-  readonly nobodys: readonly (readonly LabelledEvent[])[];
+  readonly nobodys: readonly (readonly MatchedEvent[])[];
   /** By index of such an event, the call that it answers or serves. */
   readonly calls: ReadonlyMap<number, number>;
   /** Those that no instance could take in its turn. */
@@ -135,7 +135,7 @@ export class Allotter {
     }));
     this.#exchanges = exchanges;
     this.#claims = new Claims({ prospects: this.#prospects, shared, exchanges, all: this.#all, takers: this.#takers });
-    this.#answerable = answeredCalls(machine.contract);
+    this.#answerable = callsWithReplyArrow(machine.contract);
     this.#retries = retriesMax;
     this.#proposed = proposed ?? new Map();
   }
@@ -366,7 +366,7 @@ export class Allotter {
   }
 
   /** Calls that are open after the event. A reply that names none answers the latest that it may answer. */
-  #openAfter({ index, call, answers, sourced }: LabelledEvent, open: readonly number[]): readonly number[] {
+  #openAfter({ index, call, answers, sourced }: MatchedEvent, open: readonly number[]): readonly number[] {
     const { kind } = sourced.event;
     const answered = kind === 'reply' ? open.findLastIndex((one) => answers?.includes(one) ?? true) : -1;
     const own = call ?? open[answered];

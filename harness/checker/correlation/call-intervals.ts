@@ -1,6 +1,6 @@
 import { candidatesOf, type Letter } from '../automaton/step.ts';
 import { countWhile } from '../base/binary-search.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 
 /** Events that are looked at which look alike and come soon. */
 const AHEAD = 16;
@@ -24,7 +24,7 @@ export class ExchangesAhead {
     this.#ends = endsOf(letters);
     this.#answers = answersOf(letters);
     const spanned = letters.map((letter) => ({ letter, end: this.endOf(letter) }));
-    this.#alike = grouped(spanned, ({ letter }) => lookOf(letter));
+    this.#alike = groupBy(spanned, ({ letter }) => lookOf(letter));
   }
 
   /** The position at which an event is over; its own, if nothing is known to follow from it. */

@@ -1,6 +1,6 @@
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
-import { hasWholeKey, withEvents, type Slice } from '../slicing/slices.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
+import { hasFullKey, withEvents, type Slice } from '../slicing/slices.ts';
 import type { Attempt } from './trial.ts';
 
 export interface SlicesToCover {
@@ -27,7 +27,7 @@ const CUTS_MAX = 3;
 
 /** An event that does not show its instance, and the places of those that may have it. */
 interface Unkeyed {
-  readonly event: LabelledEvent;
+  readonly event: MatchedEvent;
   readonly places: ReadonlySet<number>;
 }
 
@@ -41,7 +41,7 @@ export function coverSlices({ slices, nobody, complete, attempt }: SlicesToCover
   const sizes = { places: slices.length + 1, events: unkeyed.length };
   const events = slices.reduce((sum, slice) => sum + slice.events.length, unkeyed.length);
   if (unkeyed.length === 0 || unkeyed.length > UNKEYED_MAX || events > EVENTS_MAX) return null;
-  const rest = { ...nobody, events: answersAgain(slices) };
+  const rest = { ...nobody, events: surplusRepliesTo(slices) };
   const judge = (place: number, set: number, how: Omit<HowToTry, 'isOfNobody'>): Attempt => {
     const slice = slices[place];
     const events = unkeyed.flatMap(({ event }, bit) => (isIn(set, bit) ? [event] : []));
@@ -108,19 +108,19 @@ const ownOf = (slice: Slice): Slice => ({
   events: slice.events.filter((event) => !isUnkeyed(slice, event)),
 });
 
-const isUnkeyed = (slice: Slice, event: LabelledEvent): boolean =>
-  !hasWholeKey(slice, event) && candidatesOfEvent(event).length > 0;
+const isUnkeyed = (slice: Slice, event: MatchedEvent): boolean =>
+  !hasFullKey(slice, event) && candidatesOfEvent(event).length > 0;
 
 /** Second answers that show no instance are of whoever has the call. */
-function answersAgain(slices: readonly Slice[]): readonly LabelledEvent[] {
+function surplusRepliesTo(slices: readonly Slice[]): readonly MatchedEvent[] {
   const found = slices.flatMap((slice) =>
-    slice.events.filter((event) => typeof event.rules?.second === 'number' && !hasWholeKey(slice, event)),
+    slice.events.filter((event) => typeof event.rules?.second === 'number' && !hasFullKey(slice, event)),
   );
   return [...new Map(found.map((event) => [event.index, event])).values()];
 }
 
 function unkeyedEvents(slices: readonly Slice[]): readonly Unkeyed[] {
-  const found = new Map<number, { readonly event: LabelledEvent; readonly places: Set<number> }>();
+  const found = new Map<number, { readonly event: MatchedEvent; readonly places: Set<number> }>();
   for (const [place, slice] of slices.entries())
     for (const event of slice.events) {
       if (!isUnkeyed(slice, event)) continue;

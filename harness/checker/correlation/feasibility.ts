@@ -1,7 +1,7 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
 import type { Letter } from '../automaton/step.ts';
 import { countWhile } from '../base/binary-search.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import type { Bundle } from './event-groups.ts';
 import type { Prospects } from './lookahead.ts';
 
@@ -22,7 +22,7 @@ const STEPS_MAX = 3_000_000;
 export function doubtfulPlaces({ prospects, own, bundles }: DoubtsOptions): ReadonlySet<number> {
   const doubtful = new Set(own.keys());
   const uses = new Uses(prospects, bundles);
-  for (const [look, alike] of grouped(bundles, (bundle) => bundle.look)) {
+  for (const [look, alike] of groupBy(bundles, (bundle) => bundle.look)) {
     const all = own.map((letters, place) => uses.of(look, { letters, place }));
     const needed = all.filter(({ none, one, more }) => !none && (one || more)).length;
     const most = all.reduce((sum, { one, more }) => sum + (more ? Infinity : one ? 1 : 0), 0);

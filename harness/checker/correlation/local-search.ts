@@ -1,6 +1,6 @@
 import { FAIL } from '../algebra/terms.ts';
 import type { Letter } from '../automaton/step.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import { firstOf, type Bundle } from './event-groups.ts';
 import { inOrder, type Prospects } from './lookahead.ts';
 
@@ -50,7 +50,7 @@ export class Swaps {
     this.#bundles = bundles;
     const count = [...own, ...bundles.map(({ letters }) => letters)].reduce((sum, letters) => sum + letters.length, 0);
     this.#lettersLeft = Math.min(LETTERS_MAX, LETTERS_PER_PAIR * count ** 2);
-    this.#alike = grouped(bundles, ({ look }) => look);
+    this.#alike = groupBy(bundles, ({ look }) => look);
     for (const bundle of bundles) this.#give(bundle, takers.get(firstOf(bundle)) ?? own.length);
     for (const place of this.#held.keys()) this.#look(place);
   }

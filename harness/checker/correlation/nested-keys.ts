@@ -1,7 +1,7 @@
 import { holdsConcurrent, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { TraceFacts } from '../monitor/instance.ts';
-import { hasWholeKey, type Slice } from '../slicing/slices.ts';
+import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { attempt, type Attempt, type Judge } from './trial.ts';
 
 /**
@@ -40,6 +40,6 @@ export function checkNestedInstances(
 function consumesSharedEvents({ part, accounted }: Attempt): boolean {
   return part.events.every(
     (event) =>
-      accounted.has(event.index) || hasWholeKey(part, event) || event.messages.length + event.wrongStatus.length === 0,
+      accounted.has(event.index) || hasFullKey(part, event) || event.messages.length + event.wrongStatus.length === 0,
   );
 }

@@ -1,13 +1,13 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
 import { candidatesOf, type Letter } from '../automaton/step.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import type { ExchangesAhead } from './call-intervals.ts';
 import { AT_END, deadlineOf, NOTHING, type Prospects, type Standing, type Waiting } from './lookahead.ts';
 import { Standings } from './state-groups.ts';
 
 /** An event that several instances may have, and their places; null: it may be of any. */
 export interface SharedEvent {
-  readonly event: LabelledEvent;
+  readonly event: MatchedEvent;
   readonly places: readonly number[] | null;
 }
 

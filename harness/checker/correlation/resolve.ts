@@ -2,12 +2,12 @@ import { holdsConcurrent, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { withinBounds } from '../automaton/compile.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import type { SharedRuns } from '../monitor/anonymous-runs.ts';
 import type { TraceFacts } from '../monitor/instance.ts';
-import type { CommonEvents } from '../slicing/broadcast-events.ts';
-import { keyOfNobody, showsAny, withEvents, type Slice } from '../slicing/slices.ts';
-import { doubted } from '../violations/downgrade.ts';
+import type { BroadcastEvents } from '../slicing/broadcast-events.ts';
+import { anonymousKey, hasAnyKeyValue, withEvents, type Slice } from '../slicing/slices.ts';
+import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import type { Allotment, LeftOver } from './assign.ts';
 import { coverSlices } from './exhaustive.ts';
 import { attempt, faultsOf, type Attempt, type Judge } from './trial.ts';
@@ -30,7 +30,7 @@ export interface SlicesToJudge {
   /** The same, for what is only tried. */
   readonly trial: () => Judge;
   readonly slices: readonly Slice[];
-  readonly common: CommonEvents | null;
+  readonly common: BroadcastEvents | null;
   /** Of instances that nothing names, whose beginning was lost. */
   readonly nameless: readonly Slice[];
   /** null: no event may be of several instances, or nobody knows what the others took. */
@@ -109,7 +109,7 @@ export class SlicesJudge {
     if (doubtful.size === 0) return instances;
     const sure = new Set(this.#found.flatMap((verdicts, place) => (doubtful.has(place) ? [] : verdicts)));
     const why = `limit exceeded: too many ways to choose ${this.#whose}`;
-    return instances.map((verdict) => (sure.has(verdict) ? verdict : doubted(verdict, why)));
+    return instances.map((verdict) => (sure.has(verdict) ? verdict : downgradeToInconclusive(verdict, why)));
   }
 
   get #whose(): string {
@@ -120,7 +120,7 @@ export class SlicesJudge {
   #nobodysRuns(): readonly Slice[] {
     const { allotment } = this.#all;
     if (allotment === null || holdsConcurrent(this.#contract.term)) return [];
-    return allotment.nobodys.map((events) => withEvents({ key: keyOfNobody(this.#contract), events: [] }, events));
+    return allotment.nobodys.map((events) => withEvents({ key: anonymousKey(this.#contract), events: [] }, events));
   }
 
   /** It is of an instance that nothing names, and goes as drawn. */
@@ -136,7 +136,7 @@ export class SlicesJudge {
     const own = allotment.given[place] ?? NONE;
     const part = only(slice, ({ index }) => own.has(index) || !allotment.shared.has(index));
     const more = common === null ? [] : [...own].flatMap((index) => common.at(index) ?? []);
-    more.push(...(common?.answersAgain([...slice.events, ...more]) ?? []));
+    more.push(...(common?.surplusRepliesTo([...slice.events, ...more]) ?? []));
     const found = this.#attempt(withEvents(part, more), left);
     if (!this.#isSettled(found, own)) return null;
     for (const index of own) this.#takenAsDrawn.add(index);
@@ -159,14 +159,14 @@ export class SlicesJudge {
     const { slices, common } = this.#all;
     if (this.#unkeyed === null || common !== null || !holdsConcurrent(this.#contract.term)) return false;
     const { accounted } = this.#facts;
-    const isTaken = (event: LabelledEvent): boolean =>
+    const isTaken = (event: MatchedEvent): boolean =>
       candidatesOfEvent(event).length === 0 || accounted?.has(event.index) === true;
     if (settled.size === slices.length && slices.every(({ events }) => events.every(isTaken))) return false;
     const judge = withinBounds(this.#all.trial);
     if (typeof judge === 'string') return false;
     const found = coverSlices({
       slices,
-      nobody: { key: keyOfNobody(this.#contract), events: [] },
+      nobody: { key: anonymousKey(this.#contract), events: [] },
       complete: this.#facts.complete,
       attempt: (part, how) => {
         // To say what is still to come takes states, too.
@@ -191,9 +191,9 @@ export class SlicesJudge {
   #judgeOther(place: number, slice: Slice, left: number): number {
     const near = this.#all.common?.near(slice) ?? [];
     const takers = this.#all.allotment?.takers;
-    const isFree = ({ index }: LabelledEvent): boolean =>
+    const isFree = ({ index }: MatchedEvent): boolean =>
       !this.#takenAsDrawn.has(index) && (takers?.get(index) ?? place) === place;
-    const again = this.#all.common?.answersAgain([...slice.events, ...near]) ?? [];
+    const again = this.#all.common?.surplusRepliesTo([...slice.events, ...near]) ?? [];
     const alone = this.#attempt(withEvents(only(slice, isFree), [...near, ...again].filter(isFree)), left);
     const others =
       faultsOf(alone) === 0
@@ -207,7 +207,7 @@ export class SlicesJudge {
   }
 
   /** What others took is not missing: with it the instance is told what it lacks itself, be that more. */
-  #better(alone: Attempt, shared: readonly LabelledEvent[], left: number): Attempt {
+  #better(alone: Attempt, shared: readonly MatchedEvent[], left: number): Attempt {
     const all = this.#attempt(withEvents(alone.part, shared), left);
     const lone = this.#answersAlone(all, shared);
     const other =
@@ -223,7 +223,10 @@ export class SlicesJudge {
     // In time only by an event that another one needs, too: one of them may be late.
     if (faultsOf(other) === 0 && isOnlyLate(alone)) {
       const why = `the trace does not identify ${this.#whose}`;
-      return { ...alone, verdicts: alone.verdicts.map((verdict) => doubted(verdict, why, ['too-late'])) };
+      return {
+        ...alone,
+        verdicts: alone.verdicts.map((verdict) => downgradeToInconclusive(verdict, why, ['too-late'])),
+      };
     }
     const arrows = new Set(shared.flatMap((event) => this.#arrowsOf(event)));
     const isUnfair = alone.verdicts.some(({ violations }) =>
@@ -235,7 +238,7 @@ export class SlicesJudge {
   }
 
   /** Of the events that others have, too, those that it took for an answer to another call than theirs. */
-  #answersAlone({ taken }: Attempt, shared: readonly LabelledEvent[]): ReadonlySet<LabelledEvent> {
+  #answersAlone({ taken }: Attempt, shared: readonly MatchedEvent[]): ReadonlySet<MatchedEvent> {
     const indexes = new Set(taken.map(({ index }) => index));
     return new Set(
       shared.filter(({ index }) => {
@@ -249,11 +252,11 @@ export class SlicesJudge {
    * Only of what there is nothing else for it, an instance has the same events as others: of the request that all were waiting for, but not the
    * answer to another one's request.
    */
-  #shareable(slice: Slice, { verdicts, part }: Attempt): (event: LabelledEvent) => boolean {
+  #shareable(slice: Slice, { verdicts, part }: Attempt): (event: MatchedEvent) => boolean {
     const own = new Map([...slice.events, ...(slice.lent ?? []), ...part.events].map((event) => [event.index, event]));
-    const eventAt = (index: number): LabelledEvent | undefined => own.get(index) ?? this.#all.common?.at(index);
+    const eventAt = (index: number): MatchedEvent | undefined => own.get(index) ?? this.#all.common?.at(index);
     const had = arrowsTaken(verdicts);
-    const isShareable = (event: LabelledEvent): boolean => {
+    const isShareable = (event: MatchedEvent): boolean => {
       const call = this.#all.allotment?.calls.get(event.index);
       const asked = call === undefined ? undefined : eventAt(call);
       if (call !== undefined && (asked === undefined || !isShareable(asked))) return false;
@@ -276,7 +279,7 @@ export class SlicesJudge {
     if (lent.size === 0) return;
     const common = [...lent].flatMap((index) => this.#all.common?.at(index) ?? []);
     const ofAll = [...slice.events, ...(slice.lent ?? []), ...common].filter(
-      (event) => lent.has(event.index) && !showsAny(slice, event),
+      (event) => lent.has(event.index) && !hasAnyKeyValue(slice, event),
     );
     for (const arrow of new Set(ofAll.flatMap((event) => this.#arrowsOf(event).slice(0, 1))))
       this.#lent.set(arrow, (this.#lent.get(arrow) ?? 0) + 1);
@@ -293,7 +296,7 @@ export class SlicesJudge {
       .map(({ index }) => index);
   }
 
-  #arrowsOf(event: LabelledEvent): readonly number[] {
+  #arrowsOf(event: MatchedEvent): readonly number[] {
     return candidatesOfEvent(event).map((message) => this.#contract.messages[message]?.drawn ?? -1);
   }
 
@@ -378,7 +381,7 @@ export class SlicesJudge {
     const { common, slices } = this.#all;
     const part = this.#parts[place] ?? NO_SLICE;
     const had = arrowsTaken(this.#found[place] ?? []);
-    const isAgain = (event: LabelledEvent): boolean =>
+    const isAgain = (event: MatchedEvent): boolean =>
       event.sourced.event.kind !== 'reply' &&
       this.#unkeyed?.couldBegin(event.index) !== true &&
       this.#arrowsOf(event).every((arrow) => had.has(arrow));
@@ -402,7 +405,7 @@ export class SlicesJudge {
 
   /** From each event on that can begin a run, those that are not `accounted` for by then. */
   *#partsOfNobody(events: readonly LeftEvent[], accounted: ReadonlySet<number>): Generator<Slice> {
-    const key = keyOfNobody(this.#contract);
+    const key = anonymousKey(this.#contract);
     let left = events;
     for (let runs = 0; runs < NOBODYS_MAX; runs++) {
       const first = left.findIndex(({ couldBegin }) => couldBegin);
@@ -419,7 +422,7 @@ const NO_SLICE: Slice = { key: new Map(), events: [] };
 /** Runs of events without an instance that are looked for: what is left then is remarked. */
 const NOBODYS_MAX = 100;
 
-function only(slice: Slice, isKept: (event: LabelledEvent) => boolean): Slice {
+function only(slice: Slice, isKept: (event: MatchedEvent) => boolean): Slice {
   const events = slice.events.filter(isKept);
   return events.length === slice.events.length ? slice : { ...slice, events };
 }
@@ -446,7 +449,7 @@ const isOnlyLate = ({ verdicts }: Attempt): boolean =>
 const isOpen = ({ outcome, reason }: InstanceVerdict): boolean =>
   outcome === 'inconclusive' && reason?.startsWith('limit exceeded') !== true;
 
-const isExchanged = ({ sourced: { event } }: LabelledEvent): boolean => event.kind === 'call' || event.kind === 'reply';
+const isExchanged = ({ sourced: { event } }: MatchedEvent): boolean => event.kind === 'call' || event.kind === 'reply';
 
 /** The instance that answers for an event which none could take: the first that was under way, else the first at all. */
 const answeringFor = ({ stances }: LeftOver): number =>

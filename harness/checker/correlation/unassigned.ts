@@ -1,9 +1,9 @@
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Passing } from '../monitor/instance.ts';
 import type { Slice } from '../slicing/slices.ts';
 
 export interface LeftEvent {
-  readonly labelled: LabelledEvent;
+  readonly labelled: MatchedEvent;
   readonly couldBegin: boolean;
 }
 
@@ -87,7 +87,7 @@ export class UnkeyedEvents {
   left(accounted: ReadonlySet<number>, slices: readonly Pick<Slice, 'events'>[]): readonly LeftEvent[] {
     const left = [...this.#passed].filter(([index]) => !accounted.has(index)).sort(([a], [b]) => a - b);
     if (!left.some(([, { couldBegin }]) => couldBegin)) return [];
-    const events = new Map<number, LabelledEvent>();
+    const events = new Map<number, MatchedEvent>();
     for (const slice of slices) for (const event of slice.events) events.set(event.index, event);
     return left.flatMap(([index, { couldBegin }]) => {
       const labelled = events.get(index);

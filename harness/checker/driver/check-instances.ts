@@ -4,12 +4,12 @@ import { ALIGNMENT_BOUNDS, alignRuns, FailedRuns } from '../alignment/align.ts';
 import { toldByAlignment } from '../alignment/explain.ts';
 import { machineOf } from '../automaton/compile.ts';
 import { doubtRetried, type Refusals } from '../correlation/ambiguous-retries.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { SharedRuns } from '../monitor/anonymous-runs.ts';
 import { excludeOthersByProof, type InstanceOpening } from '../monitor/exclusive.ts';
 import type { TraceFacts } from '../monitor/instance.ts';
 import { hasEach } from '../slicing/expand-each.ts';
-import type { Family } from '../slicing/key-propagation.ts';
+import type { ParentIndex } from '../slicing/key-propagation.ts';
 import { COMMON_MAX, keyedByTrace, slice, type Slicing } from '../slicing/slices.ts';
 import type { Findings } from '../summary/findings.ts';
 import { checkSlices } from './check-slices.ts';
@@ -17,10 +17,10 @@ import type { CheckOptions } from './options.ts';
 
 export interface InstanceInput {
   readonly contract: Contract;
-  readonly matched: readonly LabelledEvent[];
+  readonly matched: readonly MatchedEvent[];
   /** The facts that hold however the events are assigned to instances. */
   readonly facts: TraceFacts;
-  readonly family: Family;
+  readonly family: ParentIndex;
   readonly retried: Refusals;
   /** The runs of earlier partitions that were aligned, and those whose search exceeded a limit. */
   readonly aligned: { readonly failed: number; readonly incomplete: number; readonly abandoned: number } | undefined;
@@ -99,7 +99,7 @@ function monitorSlices(input: InstanceInput, isApart: boolean, options: CheckOpt
   });
   const found = checkSlices(contract, slicing, facts, options);
   const reason = found.reason ?? (slicing.bound === null ? null : `limit exceeded: ${slicing.bound}`);
-  const isIgnored = (event: LabelledEvent): boolean =>
+  const isIgnored = (event: MatchedEvent): boolean =>
     !accounted.has(event.index) &&
     !contract.key.every((name) => event.values.has(name)) &&
     candidatesOfEvent(event).length > 0;

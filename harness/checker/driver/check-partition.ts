@@ -4,16 +4,16 @@ import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { Prepared } from '../adaptation/prepare.ts';
 import { reviewFindings } from '../adaptation/review.ts';
 import { namelessRefusals } from '../correlation/ambiguous-retries.ts';
-import { withSecondAnswers } from '../matching/duplicate-replies.ts';
+import { markDuplicateReplies } from '../matching/duplicate-replies.ts';
 import { answers } from '../matching/error-replies.ts';
-import { labellerOptions, type LabelledEvent, type LabellerOptions } from '../matching/matcher.ts';
-import { asksServedCall } from '../matching/nested-calls.ts';
+import { matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
+import { requiresNesting } from '../matching/nested-calls.ts';
 import { orderOfTrace, traceOrder } from '../partial-order/decide.ts';
-import { familyOf } from '../slicing/key-propagation.ts';
-import { foreignCauses } from '../summary/cross-instance.ts';
+import { parentIndexOf } from '../slicing/key-propagation.ts';
+import { crossInstanceCauses } from '../summary/cross-instance.ts';
 import type { Findings } from '../summary/findings.ts';
-import { notConnected, notDrawn, withoutPlainAnswers } from '../summary/unmatched.ts';
-import { doubted } from '../violations/downgrade.ts';
+import { notConnected, notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
+import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
 import { checkInstances, NO_INSTANCES, type CheckedInstances, type InstanceInput } from './check-instances.ts';
 import { matchEvents } from './match-events.ts';
@@ -23,10 +23,10 @@ import type { CheckOptions } from './options.ts';
 export interface Surroundings {
   readonly begun: boolean;
   readonly complete: boolean;
-  readonly matching?: LabellerOptions;
+  readonly matching?: MatcherOptions;
   readonly preconditions?: ReadonlyMap<number, readonly number[]> | undefined;
   readonly latestTimes?: ReadonlyMap<string, number>;
-  readonly nearMissesOf?: (matched: readonly LabelledEvent[]) => readonly SourcedEvent[];
+  readonly nearMissesOf?: (matched: readonly MatchedEvent[]) => readonly SourcedEvent[];
   /** How many failed and incomplete runs earlier partitions have used of the alignment limit. */
   readonly aligned?: InstanceInput['aligned'];
 }
@@ -43,13 +43,13 @@ export function checkPartition(
     plan: { contract },
     events,
   } = prepared;
-  const { matching = labellerOptions({ begun: surroundings.begun, events }) } = surroundings;
+  const { matching = matcherOptions({ begun: surroundings.begun, events }) } = surroundings;
   let found = findingsOf(contract, events, { ...surroundings, matching }, options);
   const { unanswered, ...awaiting } = matching;
   if (
     !surroundings.complete &&
     (unanswered?.size ?? 0) > 0 &&
-    asksServedCall(contract) &&
+    requiresNesting(contract) &&
     found.instances.some(violates)
   ) {
     // In a partial trace, a violation must also hold if these calls are answered later.
@@ -58,7 +58,9 @@ export function checkPartition(
     const reason = 'an event may be nested in a call that has no reply yet (record its "parent")';
     found = {
       ...found,
-      instances: found.instances.map((one) => (confirmed.has(nameOf(one)) ? one : doubted(one, reason))),
+      instances: found.instances.map((one) =>
+        confirmed.has(nameOf(one)) ? one : downgradeToInconclusive(one, reason),
+      ),
     };
   }
   return { ...found, ...reviewFindings(prepared, found) };
@@ -70,15 +72,15 @@ const nameOf = ({ key }: InstanceVerdict): string => JSON.stringify(key);
 function findingsOf(
   contract: Contract,
   events: readonly SourcedEvent[],
-  surroundings: Surroundings & { readonly matching: LabellerOptions },
+  surroundings: Surroundings & { readonly matching: MatcherOptions },
   options: CheckOptions,
 ): PartitionFindings {
   const { begun, complete, matching, aligned } = surroundings;
   const proof = orderOfTrace(events);
   const proven = typeof proof === 'string' ? null : proof;
   const { matched, unmatched, unconnected, preconditions, labels } = matchEvents(contract, events, matching, proven);
-  const { inside, failed } = answers(contract, events, withSecondAnswers(contract, matched));
-  const unexplained = withoutPlainAnswers(contract, unmatched, { events, inside: matched });
+  const { inside, failed } = answers(contract, events, markDuplicateReplies(contract, matched));
+  const unexplained = withoutImplicitReplies(contract, unmatched, { events, inside: matched });
   let misdirected: readonly Misdirected[] | undefined;
   const facts: InstanceInput['facts'] = {
     begun,
@@ -98,7 +100,7 @@ function findingsOf(
     contract,
     matched: inside,
     facts,
-    family: familyOf(events),
+    family: parentIndexOf(events),
     retried: namelessRefusals(contract, matched),
     aligned,
   };
@@ -110,7 +112,7 @@ function findingsOf(
     unmatched: unexplained,
     standing: preconditions,
     failed,
-    foreign: foreignCauses(contract.key, inside),
+    foreign: crossInstanceCauses(contract.key, inside),
     isWhole: true,
     ...checked,
     instances: [

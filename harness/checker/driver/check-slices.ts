@@ -6,12 +6,12 @@ import { cachedMachine } from '../automaton/machine-cache.ts';
 import { checkNestedInstances } from '../correlation/nested-keys.ts';
 import { allot } from '../correlation/assign.ts';
 import { SlicesJudge, type Judge, type JudgedSlices } from '../correlation/resolve.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { checkWithExceptions } from '../monitor/exceptions.ts';
 import { RUNS_MAX, unjudged, type TraceFacts } from '../monitor/instance.ts';
-import { CommonEvents } from '../slicing/broadcast-events.ts';
+import { BroadcastEvents } from '../slicing/broadcast-events.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
-import { keyOfNobody, type Slice } from '../slicing/slices.ts';
+import { anonymousKey, type Slice } from '../slicing/slices.ts';
 
 export type { JudgedSlices } from '../correlation/resolve.ts';
 
@@ -33,7 +33,7 @@ export interface SliceBounds {
 /** The instances, and the broadcast events that were not copied into them. */
 export interface Slices {
   readonly slices: readonly Slice[];
-  readonly common?: readonly LabelledEvent[];
+  readonly common?: readonly MatchedEvent[];
   /** Anonymous instances. */
   readonly nameless?: readonly Slice[];
 }
@@ -76,7 +76,7 @@ export function checkSlices(
   return new SlicesJudge(contract, facts, {
     ...{ judge: monitorWith(hasExceededLimit && shared !== null ? machineOf(contract, termsMax) : shared), trial },
     slices: instances,
-    common: common.length === 0 ? null : new CommonEvents(common),
+    common: common.length === 0 ? null : new BroadcastEvents(common),
     nameless,
     // An assignment is usable only if all instances are checked together.
     allotment: facts.accounted === undefined || hasExceededLimit ? null : assignment,
@@ -86,12 +86,12 @@ export function checkSlices(
 /** Whether these events conform as the runs of an anonymous instance. */
 function conformAnonymously(
   contract: Contract,
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
   { judge, facts: { begun, complete, standing, order } }: { readonly judge: Judge; readonly facts: TraceFacts },
 ): boolean {
   const accounted = new Set<number>();
   const facts: TraceFacts = { begun, complete, standing, order, accounted, isOfNobody: true };
-  const verdicts = judge({ key: keyOfNobody(contract), events }, facts);
+  const verdicts = judge({ key: anonymousKey(contract), events }, facts);
   // Anonymous iterations of concurrent loops are not reported as runs, so an unfinished one would go unnoticed.
   const isReported = !holdsConcurrent(contract.term);
   return (
@@ -114,7 +114,7 @@ function expanded(
 }
 
 /** An event that only ends instances does not create one. */
-const createsInstance = (event: LabelledEvent): boolean =>
+const createsInstance = (event: MatchedEvent): boolean =>
   candidatesOfEvent(event).length > 0 ||
   (event.rules?.forbidden.length ?? 0) > 0 ||
   (event.rules?.failed.length ?? 0) > 0;

@@ -6,14 +6,14 @@ import { recordedSpans, recordingPath } from '../../testing/otlp.ts';
 import { outcomesOf, tryCompile } from '../../testing/stream-cases.ts';
 import { sourceOfTrace, type EventSource, type Trace } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import { check, checkStream } from '../index.ts';
 
 const oneTraceAtATime = (trace: Trace): EventSource => ({
   ...sourceOfTrace(trace, 'spans'),
   isBatchedByTrace: true,
   async *read() {
-    yield* await Promise.resolve(grouped(trace.events, ({ event }) => event.traceId).values());
+    yield* await Promise.resolve(groupBy(trace.events, ({ event }) => event.traceId).values());
   },
 });
 

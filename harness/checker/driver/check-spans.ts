@@ -2,7 +2,7 @@ import type { Contract } from '../../contract/index.ts';
 import type { EventSource, SourcedEvent } from '../../trace/index.ts';
 import type { CheckPlan } from '../adaptation/plan.ts';
 import { prepareEvents } from '../adaptation/prepare.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import { DisjointSets } from '../partition/disjoint-sets.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
@@ -78,7 +78,7 @@ async function* rebatch(
 }
 
 async function* tracesOf(source: EventSource): AsyncGenerator<readonly SourcedEvent[]> {
-  for await (const batch of source.read()) yield* grouped(batch, ({ event }) => event.traceId).values();
+  for await (const batch of source.read()) yield* groupBy(batch, ({ event }) => event.traceId).values();
 }
 
 /** For each trace, the first trace that it must be checked together with, because they share a key value. */

@@ -1,12 +1,12 @@
 import type { Contract } from '../../contract/index.ts';
 import type { ProvenOrder, SourcedEvent } from '../../trace/index.ts';
 import { positionsOf } from '../automaton/letters.ts';
-import { Labeller, type Label, type LabelledEvent, type LabellerOptions } from '../matching/matcher.ts';
+import { TraceMatcher, type MatchResult, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
 import { rulesOf } from '../matching/rules.ts';
 
 /** The events of a partition, sorted by what they match. */
 export interface Matches {
-  readonly matched: LabelledEvent[];
+  readonly matched: MatchedEvent[];
   /** Events between participants of the diagram that match no arrow. */
   readonly unmatched: SourcedEvent[];
   /** Events between participants that the topology does not connect. */
@@ -14,17 +14,17 @@ export interface Matches {
   /** By message: the positions of the events that satisfy a precondition. */
   readonly preconditions: Map<number, number[]>;
   /** The match of every event. Collected only with several clock domains. */
-  readonly labels: Label[];
+  readonly labels: MatchResult[];
 }
 
 /** Matches events against the arrows and rules of a contract. */
 export function matchEvents(
   contract: Contract,
   events: readonly SourcedEvent[],
-  options: LabellerOptions,
+  options: MatcherOptions,
   order: ProvenOrder | null,
 ): Matches {
-  const matcher = new Labeller(contract, options);
+  const matcher = new TraceMatcher(contract, options);
   const rules = rulesOf(contract);
   const isPrecondition = (message: number): boolean => contract.standing.some((one) => one.message === message);
   const found: Matches = { matched: [], unmatched: [], unconnected: [], preconditions: new Map(), labels: [] };

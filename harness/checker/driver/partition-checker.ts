@@ -1,7 +1,7 @@
 import { HAS, type SourcedEvent } from '../../trace/index.ts';
 import type { CheckPlan } from '../adaptation/plan.ts';
 import { prepareEvents, type Prepared } from '../adaptation/prepare.ts';
-import type { LabellerOptions } from '../matching/matcher.ts';
+import type { MatcherOptions } from '../matching/matcher.ts';
 import type { EventClasses } from '../partition/event-classes.ts';
 import { Partitions } from '../partition/partitions.ts';
 import { TraceContext } from '../partition/trace-context.ts';
@@ -63,7 +63,7 @@ export class PartitionChecker {
     return checkPartition(prepared, { matching, ...this.#surroundings, ...overrides }, this.options);
   }
 
-  matchingOf(events: readonly number[], calls: ReadonlySet<string>): LabellerOptions {
+  matchingOf(events: readonly number[], calls: ReadonlySet<string>): MatcherOptions {
     const { hasParents, unlinked } = this.partitions;
     const unanswered = new Set<number>();
     if (!hasParents) for (const [at, event] of events.entries()) if (unlinked.isUnanswered(event)) unanswered.add(at);

@@ -1,6 +1,6 @@
 import { NumberLists } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { tabulate } from '../results/tabulate.ts';
 import { arrowsOf } from '../summary/latencies.ts';
@@ -13,7 +13,7 @@ export interface Checked {
   readonly instances: readonly InstanceVerdict[];
   readonly tables: PartitionResult['tables'];
   readonly dependencies: Dependencies;
-  readonly matched: readonly LabelledEvent[];
+  readonly matched: readonly MatchedEvent[];
   readonly unmatched: readonly number[];
   readonly timed: readonly { readonly at: number; readonly arrows: readonly number[] }[];
 }

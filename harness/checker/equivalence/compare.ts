@@ -9,7 +9,7 @@ import {
 import { termOf } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
 import { isReceipt, messageOf, receiptOf, relationsOf } from '../algebra/ordering.ts';
-import { BoundMet, FAIL, TermTable, type Term } from '../algebra/terms.ts';
+import { LimitExceeded, FAIL, TermTable, type Term } from '../algebra/terms.ts';
 
 /** Options for `compareContracts`. */
 export interface CompareOptions {
@@ -74,7 +74,7 @@ export function compareContracts(
     if (found.kind === 'same') found = search(automata.searched, 'ends', statesMax);
     return found.kind === 'differs' ? witness(automata.own, found) : found;
   } catch (error) {
-    if (!(error instanceof BoundMet)) throw error;
+    if (!(error instanceof LimitExceeded)) throw error;
     return { kind: 'unknown', bound: error.bound, depth: 0 };
   }
 }

@@ -2,9 +2,9 @@ import type { TraceEvent } from '../../trace/index.ts';
 import { blockingCalls } from '../adaptation/unawaited.ts';
 import type { Automaton, Letter } from '../automaton/lazy-dfa.ts';
 import type { End, Machine } from '../automaton/step.ts';
-import { errorOf, isUnanswered } from '../matching/error-replies.ts';
-import { candidatesOfEvent, type Label } from '../matching/matcher.ts';
-import { boundAnswers, endsShown } from '../matching/reply-limits.ts';
+import { errorOf, lacksReplyArrow } from '../matching/error-replies.ts';
+import { candidatesOfEvent, type MatchResult } from '../matching/matcher.ts';
+import { replyLimits, recordedEnds } from '../matching/reply-limits.ts';
 import type { EventClass, EventClasses } from '../partition/event-classes.ts';
 import type { MatchedExample, Row } from '../results/partition-result.ts';
 import { matchedRow } from '../results/tabulate.ts';
@@ -45,11 +45,11 @@ export function matchKinds(
   { contract, services }: Machine,
   dfa: Automaton,
   classes: EventClasses,
-): (event: number, label: Label) => MatchKind {
+): (event: number, label: MatchResult) => MatchKind {
   const { index } = classes;
   const known = new Map<string, MatchKind>();
-  const replyLimits = boundAnswers(contract);
-  const create = (at: number, label: Label, keySlots: readonly number[]): MatchKind => {
+  const limitsByCall = replyLimits(contract);
+  const create = (at: number, label: MatchResult, keySlots: readonly number[]): MatchKind => {
     const [eventClass, sourced] = [classes.of(at), index.eventAt(at)];
     const { event } = sourced;
     const ordered = label.messages.filter((one) => contract.standing.every(({ message }) => message !== one));
@@ -57,7 +57,7 @@ export function matchKinds(
     const isReply = event.kind === 'reply';
     const limits =
       isReply && event.replyTo !== undefined
-        ? [...ordered, ...label.wrongStatus].map((one) => replyLimits.get(one) ?? 0)
+        ? [...ordered, ...label.wrongStatus].map((one) => limitsByCall.get(one) ?? 0)
         : [];
     return {
       eventClass,
@@ -76,11 +76,11 @@ export function matchKinds(
         messages.some((one) => contract.messages[one]?.replyOf !== undefined),
       replyLimit: Math.max(0, ...limits),
       isLimitedReply: !limits.includes(0),
-      ends: endsShown(event),
+      ends: recordedEnds(event),
       error: ordered.length === 0 ? errorOf(event) : null,
       unansweredArrow: arrowsOf(
         contract,
-        messages.filter((one) => isUnanswered(contract, one)),
+        messages.filter((one) => lacksReplyArrow(contract, one)),
       )[0],
       isBlocking:
         event.kind === 'call' && messages.length > 0 && messages.every((one) => blockingCalls(contract).has(one)),

@@ -1,7 +1,7 @@
 import type { Contract } from '../../contract/index.ts';
 import { NO_EVENT, NumberLists } from '../../trace/index.ts';
-import { Labeller, type Label, type LabellerOptions } from '../matching/matcher.ts';
-import { asksServedCall } from '../matching/nested-calls.ts';
+import { TraceMatcher, type MatchResult, type MatcherOptions } from '../matching/matcher.ts';
+import { requiresNesting } from '../matching/nested-calls.ts';
 import type { Partitions } from '../partition/partitions.ts';
 import { relayLinksOf } from '../partition/projection.ts';
 import type { MatchKind } from './match-kinds.ts';
@@ -35,8 +35,8 @@ const LINK_DISTANCE_MAX = 8_000_000;
 export class PartitionMatcher {
   readonly #contract: Contract;
   readonly #partitions: Partitions;
-  readonly #kindOf: (event: number, label: Label) => MatchKind;
-  readonly #optionsFor: (events: readonly number[]) => LabellerOptions;
+  readonly #kindOf: (event: number, label: MatchResult) => MatchKind;
+  readonly #optionsFor: (events: readonly number[]) => MatcherOptions;
   readonly #hasAllLinks: boolean;
   readonly #positions: Int32Array;
   readonly #lineages = new NumberLists();
@@ -47,8 +47,8 @@ export class PartitionMatcher {
   constructor(
     contract: Contract,
     partitions: Partitions,
-    kindOf: (event: number, label: Label) => MatchKind,
-    optionsFor: (events: readonly number[]) => LabellerOptions,
+    kindOf: (event: number, label: MatchResult) => MatchKind,
+    optionsFor: (events: readonly number[]) => MatcherOptions,
   ) {
     const { hasParents, unlinked, index, classes } = partitions;
     this.#contract = contract;
@@ -56,7 +56,7 @@ export class PartitionMatcher {
     this.#kindOf = kindOf;
     this.#optionsFor = optionsFor;
     this.#hasAllLinks =
-      (hasParents || !asksServedCall(contract)) && !unlinked.exist && relayLinksOf(contract).length === 0;
+      (hasParents || !requiresNesting(contract)) && !unlinked.exist && relayLinksOf(contract).length === 0;
     this.#positions = new Int32Array(index.size);
     this.#lineage = new Int32Array(3 + classes.all.reduce((most, { slots }) => Math.max(most, slots.length), 0));
   }
@@ -115,7 +115,7 @@ export class PartitionMatcher {
     const related = new Set([at]);
     for (const one of related) related.add(parents[one] ?? at).add(answered[one] ?? at);
     const ancestors = [...related].filter((one) => one !== NO_EVENT && one !== at).sort((a, b) => a - b);
-    const matcher = new Labeller(this.#contract, this.#optionsFor([]));
+    const matcher = new TraceMatcher(this.#contract, this.#optionsFor([]));
     for (const one of ancestors) matcher.label(index.eventAt(events[one] ?? 0).event);
     this.#memoEvents += related.size;
     const label = matcher.label(index.eventAt(events[at] ?? 0).event);
@@ -136,7 +136,7 @@ export class PartitionMatcher {
         ? events.length
         : Math.max(linkDistance(matched), this.#hasAllLinks ? 0 : 500_000);
     if (distance > LINK_DISTANCE_MAX) return false;
-    const matcher = new Labeller(this.#contract, { ...this.#optionsFor(events), rememberedMax: 2 * distance + 2 });
+    const matcher = new TraceMatcher(this.#contract, { ...this.#optionsFor(events), rememberedMax: 2 * distance + 2 });
     events.forEach((event, at) => {
       const label = matcher.label(this.#partitions.index.eventAt(event).event);
       const kind = (kinds[at] = this.#kindOf(event, label));

@@ -1,6 +1,6 @@
 import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import { answeredCalls } from './reply-limits.ts';
+import { callsWithReplyArrow } from './reply-limits.ts';
 import { valueOf } from './selectors.ts';
 import type { Values } from './value-sets.ts';
 
@@ -11,7 +11,7 @@ import type { Values } from './value-sets.ts';
  */
 export function oneWayMessages(contract: Contract): ReadonlySet<number> {
   const { messages } = contract;
-  const answered = answeredCalls(contract);
+  const answered = callsWithReplyArrow(contract);
   const serving = new Set(
     messages.flatMap(({ from, match: { inside } }) =>
       inside.kind === 'caller' && inside.call !== null && !answered.has(inside.call) ? [from] : [],

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../trace/index.ts';
 import { contentOf } from './content.ts';
 import { compileSelector, testOf, type CompiledSelector } from './selectors.ts';
 import { LEADING_STATUS, namesStatusCode, readStatus } from './status.ts';
-import { asksStatusAlone, isOtherStatus, type Reading } from './statusless-replies.ts';
+import { requiresOnlyStatus, isOtherStatus, type ReplyInterpretation } from './statusless-replies.ts';
 import type { Values } from './value-sets.ts';
 
 export interface CompiledVia {
@@ -36,18 +36,18 @@ export const isReceivedAsDrawn = ({ receipt }: ContractMessage, { kind }: TraceE
   kind !== 'lost' || receipt !== undefined;
 
 /** The calls that a reply must belong to in order to match this message. Null allows any call. */
-export function callsAnswered(message: ContractMessage, event: TraceEvent): readonly number[] | null {
+export function callsRepliedTo(message: ContractMessage, event: TraceEvent): readonly number[] | null {
   if (isAsReply(message, event)) return message.match.orReply?.calls ?? null;
   if (isAsMessage(message, event)) return null;
   return message.kind === 'reply' && message.replyOf !== undefined ? [message.replyOf] : null;
 }
 
 /** The evidence on which a reply without a status matches this message. */
-export function signOf(compiled: CompiledMessage, event: TraceEvent): Reading['sign'] {
+export function evidenceOf(compiled: CompiledMessage, event: TraceEvent): ReplyInterpretation['sign'] {
   if (event.kind !== 'reply' || readStatus(event) !== undefined) return null;
   if (hasText(compiled, event)) return 'text';
   const { message } = compiled;
-  return asksStatusAlone(message) && isOtherStatus(event.label, message) ? 'silence' : null;
+  return requiresOnlyStatus(message) && isOtherStatus(event.label, message) ? 'silence' : null;
 }
 
 /** Whether a reply's label is the text of the dashed arrow. */

@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
-import type { LabelledEvent } from './matcher.ts';
-import { boundAnswers, endsShown, RECEIPT, SEND } from './reply-limits.ts';
+import type { MatchedEvent } from './matcher.ts';
+import { replyLimits, recordedEnds, RECEIPT, SEND } from './reply-limits.ts';
 import { NO_RULES } from './rule-match.ts';
 
 /** How many sends and receipts of replies to one call were recorded. */
@@ -11,8 +11,8 @@ const NO_REPLIES: ReplyCounts = { sends: 0, receipts: 0 };
  * Marks replies that exceed the number of reply arrows for their call. Such a reply cannot count for another call, and
  * matches only reply arrows that may repeat without limit.
  */
-export function withSecondAnswers(contract: Contract, events: readonly LabelledEvent[]): readonly LabelledEvent[] {
-  const bound = boundAnswers(contract);
+export function markDuplicateReplies(contract: Contract, events: readonly MatchedEvent[]): readonly MatchedEvent[] {
+  const bound = replyLimits(contract);
   if (bound.size === 0) return events;
   const shown = new Map<string, ReplyCounts>();
   return events.map((labelled) => {
@@ -23,7 +23,7 @@ export function withSecondAnswers(contract: Contract, events: readonly LabelledE
     const answers = all.filter((message) => bound.has(message));
     const [first] = answers;
     if (first === undefined) return labelled;
-    const ends = endsShown(sourced.event);
+    const ends = recordedEnds(sourced.event);
     const { sends, receipts } = shown.get(replyTo) ?? NO_REPLIES;
     const now = { sends: sends + (ends & SEND), receipts: receipts + (ends & RECEIPT) / RECEIPT };
     // A reply that also matches an unlimited arrow is not counted.

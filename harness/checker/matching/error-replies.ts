@@ -1,7 +1,7 @@
 import type { Contract, ContractMessage, Matcher } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { callsByInstance } from './call-pairs.ts';
-import type { LabelledEvent } from './matcher.ts';
+import type { MatchedEvent } from './matcher.ts';
 import { withoutRetried } from './retries.ts';
 import { NO_RULES } from './rule-match.ts';
 import { readStatus, statusOf } from './status.ts';
@@ -16,8 +16,8 @@ export type FailedCalls = ReadonlyMap<number, readonly number[]>;
 export function answers(
   contract: Contract,
   trace: readonly SourcedEvent[],
-  inside: readonly LabelledEvent[],
-): { readonly inside: readonly LabelledEvent[]; readonly failed: FailedCalls } {
+  inside: readonly MatchedEvent[],
+): { readonly inside: readonly MatchedEvent[]; readonly failed: FailedCalls } {
   const isAsked =
     contract.messages.some(({ retry }) => retry !== undefined) || trace.some(({ event }) => errorOf(event) !== null);
   if (!isAsked) return { inside, failed: new Map() };
@@ -25,14 +25,14 @@ export function answers(
   const kept = withoutRetried(contract, inside, trace, callOf);
   const labels = new Map(kept.map((labelled) => [labelled.index, labelled]));
   const failed = new Map<number, number[]>();
-  const reported: LabelledEvent[] = [];
+  const reported: MatchedEvent[] = [];
   for (const [reply, call] of callOf) {
     const sourced = trace[reply];
     const called = labels.get(call);
     const status = sourced === undefined ? null : errorOf(sourced.event);
     if (sourced === undefined || called === undefined || status === null || labels.get(reply)?.messages.length)
       continue;
-    const messages = called.messages.filter((message) => isUnanswered(contract, message));
+    const messages = called.messages.filter((message) => lacksReplyArrow(contract, message));
     const [message] = messages;
     if (message === undefined) continue;
     const arrow = contract.messages[message]?.drawn ?? -1;
@@ -49,7 +49,7 @@ export function answers(
 }
 
 /** Marks an error reply as failed if none of its arrows names a status. */
-function asFailedReply(labelled: LabelledEvent, open: ReadonlySet<number>): LabelledEvent {
+function asFailedReply(labelled: MatchedEvent, open: ReadonlySet<number>): MatchedEvent {
   const { messages, rules = NO_RULES, sourced } = labelled;
   const [reply] = messages;
   if (reply === undefined || errorOf(sourced.event) === null || !messages.every((one) => open.has(one)))
@@ -66,7 +66,7 @@ export function errorOf(event: TraceEvent): number | null {
 }
 
 /** Whether the message is a solid arrow without a reply arrow. */
-export function isUnanswered({ messages, drawn }: Contract, message: number): boolean {
+export function lacksReplyArrow({ messages, drawn }: Contract, message: number): boolean {
   const found = messages[message];
   return found?.kind === 'send' && found.entry === undefined && drawn[found.drawn]?.style !== 'dashed';
 }
@@ -75,7 +75,7 @@ export function isUnanswered({ messages, drawn }: Contract, message: number): bo
  * Reply arrows that accept any status, where no other reply to the same call is more specific. A label such as `not
  * found` counts as specific.
  */
-export function statuslessAnswersOf(contract: Contract): ReadonlySet<number> {
+export function anyStatusReplies(contract: Contract): ReadonlySet<number> {
   const answers = contract.messages.filter(isReplyArrow);
   const reported = new Set(answers.filter((answer) => !namesNoStatus(contract, answer)).map(({ replyOf }) => replyOf));
   return new Set(answers.filter(({ replyOf }) => !reported.has(replyOf)).map(({ index }) => index));

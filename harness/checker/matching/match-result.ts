@@ -1,16 +1,16 @@
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import type { RuleLabel } from './rule-match.ts';
+import type { RuleMatch } from './rule-match.ts';
 import type { Values } from './value-sets.ts';
 
 /** The result of matching one event, before order is considered. */
-export interface Label {
+export interface MatchResult {
   /** The messages that the event matches. The monitor chooses among them. Equal lists are the same object. */
   readonly messages: readonly number[];
   /** Messages that match except for the status, or that were received although they must be lost. */
   readonly wrongStatus: readonly number[];
   readonly values: Values;
   /** The binding rules that apply to the event (see `Rules`). */
-  readonly rules?: RuleLabel;
+  readonly rules?: RuleMatch;
   /** For a reply without `replyTo`, the event indexes of its possible calls. */
   readonly answers?: readonly number[];
   /** The event index of the enclosing call, or of the call named by `replyTo`, if known. */
@@ -25,17 +25,17 @@ export interface ScopedEvent extends TraceEvent {
 }
 
 /** An event with its index in the trace and its match result. */
-export interface LabelledEvent extends Label {
+export interface MatchedEvent extends MatchResult {
   readonly index: number;
   readonly sourced: SourcedEvent;
 }
 
 /** The messages that may consume an event. Those with a wrong status count only if nothing else matches. */
-export const candidatesOfEvent = ({ messages, wrongStatus }: Label): readonly number[] =>
+export const candidatesOfEvent = ({ messages, wrongStatus }: MatchResult): readonly number[] =>
   messages.length > 0 ? messages : wrongStatus;
 
 /** Every message that an alignment may use for an event, including those with a wrong status or a false guard. */
-export const readingsOfEvent = ({ messages, wrongStatus, rules }: Label): readonly number[] => [
+export const alignmentCandidates = ({ messages, wrongStatus, rules }: MatchResult): readonly number[] => [
   ...messages,
   ...wrongStatus,
   ...(rules?.denied ?? []),

@@ -1,37 +1,37 @@
 import { foldName, type Contract, type ContractMessage, type ExpressionScope } from '../../contract/index.ts';
 import type { Trace, SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import { Recent } from '../base/bounded-map.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
 import { oneWayMessages, unansweredCalls } from './call-pairs.ts';
 import {
-  callsAnswered,
+  callsRepliedTo,
   compileMessage,
   hasText,
   isAsMessage,
   isAsReply,
   isReceivedAsDrawn,
   receiptFits,
-  signOf,
+  evidenceOf,
   type CompiledMessage,
   type CompiledVia,
 } from './compiled-message.ts';
 import { attributeOf } from './content.ts';
-import type { Label, ScopedEvent } from './match-result.ts';
+import type { MatchResult, ScopedEvent } from './match-result.ts';
 import { OpenCalls, type CallMatch, type ClosedCall } from './open-calls.ts';
 import { perContract } from './per-contract.ts';
-import { answerAmong, answeredCalls, boundAnswers, isOverAtOnce } from './reply-limits.ts';
+import { replyLimitOf, callsWithReplyArrow, replyLimits, closesImmediately } from './reply-limits.ts';
 import { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, type Test } from './selectors.ts';
 import { readStatus, statusFits } from './status.ts';
-import { asksStatusAlone, withoutSilent, type Reading } from './statusless-replies.ts';
+import { requiresOnlyStatus, preferLabelledReplies, type ReplyInterpretation } from './statusless-replies.ts';
 import { NO_VALUES, ValueSets, type Values } from './value-sets.ts';
 
-export { callsAnswered, isAsReply } from './compiled-message.ts';
+export { callsRepliedTo, isAsReply } from './compiled-message.ts';
 export { contentOf } from './content.ts';
 export * from './match-result.ts';
 export { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, type Test } from './selectors.ts';
 export { statusFits, statusOf } from './status.ts';
 export type { Values } from './value-sets.ts';
 
-export interface LabellerOptions {
+export interface MatcherOptions {
   /** The trace records parents. Otherwise causes are inferred from open calls with equal values. */
   readonly hasParents: boolean;
   /** The IDs of all calls, if known. A reply to any other ID matches no reply arrow. */
@@ -57,7 +57,7 @@ export interface Candidate {
   readonly message: ContractMessage;
   readonly captures: Values;
   readonly isAsDrawn: boolean;
-  readonly sign: Reading['sign'];
+  readonly sign: ReplyInterpretation['sign'];
 }
 
 /** The part of an event that is needed to follow causes. */
@@ -66,7 +66,7 @@ interface Remembered {
   /** Folded name of the receiver. */
   readonly to: string;
   readonly parent: string | undefined;
-  readonly label: Label;
+  readonly label: MatchResult;
   /** The event's index. */
   readonly number: number;
   /** The call has received a reply that cannot repeat without limit. */
@@ -83,10 +83,10 @@ interface EnclosingCall {
 type Within = Pick<EnclosingCall, 'number' | 'isAnswered'>;
 
 const NO_MESSAGES: readonly number[] = [];
-const NO_MATCH: Label = { messages: NO_MESSAGES, wrongStatus: NO_MESSAGES, values: NO_VALUES };
+const NO_MATCH: MatchResult = { messages: NO_MESSAGES, wrongStatus: NO_MESSAGES, values: NO_VALUES };
 
 /** Derives the matcher's options from a trace. Only a trace with a begin marker is known to contain every call. */
-export function labellerOptions({ begun, events }: Pick<Trace, 'begun' | 'events'>): LabellerOptions {
+export function matcherOptions({ begun, events }: Pick<Trace, 'begun' | 'events'>): MatcherOptions {
   const all = hasParents(events) ? { hasParents: true } : { hasParents: false, unanswered: unansweredCalls(events) };
   return begun ? { ...all, calls: new Set(events.flatMap(({ event }) => event.id ?? [])) } : all;
 }
@@ -99,8 +99,8 @@ export const hasParents = (events: readonly SourcedEvent[]): boolean =>
 const compiledParts = perContract((contract) => ({
   selectors: contract.lifelines.map((lifeline) => lifeline.traced.map(compileSelector)),
   messages: contract.messages.filter(({ entry }) => entry === undefined).map(compileMessage),
-  boundAnswers: boundAnswers(contract),
-  answerable: answeredCalls(contract),
+  replyLimits: replyLimits(contract),
+  answerable: callsWithReplyArrow(contract),
   oneWay: oneWayMessages(contract),
   byEnds: new Map<string, Map<string, readonly CompiledMessage[]>>(),
   folded: new Map<string, string>(),
@@ -110,9 +110,9 @@ const compiledParts = perContract((contract) => ({
 const NAMES_CACHED_MAX = 10_000;
 
 /** Matches the events of one trace, in order. An event's result depends on the results of its call and its ancestors. */
-export class Labeller {
+export class TraceMatcher {
   readonly #contract: Contract;
-  readonly #options: LabellerOptions;
+  readonly #options: MatcherOptions;
   readonly #only: Test | null;
   readonly #selectors: readonly (readonly CompiledSelector[])[];
   readonly #messages: readonly CompiledMessage[];
@@ -125,24 +125,24 @@ export class Labeller {
   readonly #byEnds: Map<string, Map<string, readonly CompiledMessage[]>>;
   readonly #lists = new Map<string, readonly number[]>();
   readonly #folded: Map<string, string>;
-  readonly #remembered: Recent<Remembered>;
+  readonly #remembered: BoundedMap<Remembered>;
   readonly #openCalls: OpenCalls;
   readonly #links: readonly string[];
   readonly #connected: ReadonlySet<string>;
   /** Some participant is selected by a condition as well as by name. */
   readonly #hasWhens: boolean;
-  readonly #hops: Recent<true>;
+  readonly #hops: BoundedMap<true>;
   readonly #knownValues = new ValueSets();
   /** Calls that have a reply arrow. */
   readonly #answerable: ReadonlySet<number>;
-  readonly #boundAnswers: ReadonlyMap<number, number>;
+  readonly #replyLimits: ReadonlyMap<number, number>;
   readonly #oneWay: ReadonlySet<number>;
   #labelled = 0;
   #closed: ClosedCall | null = null;
   /** The current event's enclosing or replied-to call, as set by the latest test. */
   #within: Within | null = null;
 
-  constructor(contract: Contract, options: LabellerOptions) {
+  constructor(contract: Contract, options: MatcherOptions) {
     const compiled = compiledParts(contract);
     this.#contract = contract;
     this.#options = options;
@@ -160,17 +160,17 @@ export class Labeller {
     ];
     const rememberedMax = options.rememberedMax ?? REMEMBERED_MAX;
     this.#openCalls = new OpenCalls(rememberedMax, contract.key);
-    this.#boundAnswers = compiled.boundAnswers;
+    this.#replyLimits = compiled.replyLimits;
     this.#answerable = compiled.answerable;
     this.#oneWay = compiled.oneWay;
-    this.#remembered = new Recent(rememberedMax);
-    this.#hops = new Recent(rememberedMax);
+    this.#remembered = new BoundedMap(rememberedMax);
+    this.#hops = new BoundedMap(rememberedMax);
     this.#parameters = contract.parameters.flatMap(({ name, from }) =>
       from === undefined ? [] : [{ name, valueOf: valueOf(from) }],
     );
   }
 
-  label(event: TraceEvent): Label {
+  label(event: TraceEvent): MatchResult {
     const possible = this.#withEnds(event.from, event.to);
     const label = possible.length === 0 ? this.#outside(event) : this.#matchAmong(possible, event);
     this.#remember(event, label);
@@ -185,7 +185,7 @@ export class Labeller {
   }
 
   /** The possible calls of a reply without `replyTo`: the latest open one, or several if instances overlap. */
-  #answeredBy({ kind, replyTo }: TraceEvent, { messages, wrongStatus }: Label): readonly number[] | null {
+  #answeredBy({ kind, replyTo }: TraceEvent, { messages, wrongStatus }: MatchResult): readonly number[] | null {
     if (kind !== 'reply' || replyTo !== undefined || this.#closed === null) return null;
     const isReply = (message: number): boolean => this.#contract.messages[message]?.replyOf !== undefined;
     return messages.some(isReply) || wrongStatus.some(isReply) ? this.#closed.oneOf : null;
@@ -200,7 +200,7 @@ export class Labeller {
       const captures = this.#matchByItself(compiled, event);
       if (captures === null) return [];
       const isAsDrawn = statusFits(message.match, event) && receiptFits(message, event);
-      return [{ message, captures, isAsDrawn, sign: signOf(compiled, event) }];
+      return [{ message, captures, isAsDrawn, sign: evidenceOf(compiled, event) }];
     });
   }
 
@@ -269,12 +269,12 @@ export class Labeller {
   }
 
   /** The result for an event between participants that no arrow connects. Its values are still needed to infer causes. */
-  #outside(event: TraceEvent): Label {
+  #outside(event: TraceEvent): MatchResult {
     if (this.#options.hasParents || event.kind !== 'call') return NO_MATCH;
     return { ...NO_MATCH, values: this.#ownValues(event) };
   }
 
-  #matchAmong(possible: readonly CompiledMessage[], event: TraceEvent): Label {
+  #matchAmong(possible: readonly CompiledMessage[], event: TraceEvent): MatchResult {
     const own = this.#ownValues(event);
     let found: number[] | null = null;
     let wrongStatus: number[] | null = null;
@@ -284,7 +284,7 @@ export class Labeller {
     const asked = this.#isInScope(event)
       ? possible
       : possible.filter(({ message }) => this.#standing.has(message.index));
-    for (const compiled of this.#withoutSilent(asked, event, own)) {
+    for (const compiled of this.#preferLabelledReplies(asked, event, own)) {
       const { index } = compiled.message;
       this.#within = null;
       const captures = this.#match(compiled, event, own);
@@ -300,17 +300,21 @@ export class Labeller {
     return within.isAnswered ? { call: within.number, isLate: true, ...label } : { call: within.number, ...label };
   }
 
-  #withoutSilent(possible: readonly CompiledMessage[], event: TraceEvent, own: Values): readonly CompiledMessage[] {
-    if (event.kind !== 'reply' || !possible.some(({ message }) => asksStatusAlone(message))) return possible;
+  #preferLabelledReplies(
+    possible: readonly CompiledMessage[],
+    event: TraceEvent,
+    own: Values,
+  ): readonly CompiledMessage[] {
+    if (event.kind !== 'reply' || !possible.some(({ message }) => requiresOnlyStatus(message))) return possible;
     if (readStatus(event) !== undefined || !possible.some((compiled) => hasText(compiled, event))) return possible;
     const readings = possible
       .filter((compiled) => this.#match(compiled, event, own) !== null)
       .map((compiled) => ({
         compiled,
-        sign: signOf(compiled, event),
-        calls: callsAnswered(compiled.message, event),
+        sign: evidenceOf(compiled, event),
+        calls: callsRepliedTo(compiled.message, event),
       }));
-    return withoutSilent(readings, { namesCall: event.replyTo !== undefined }).map(({ compiled }) => compiled);
+    return preferLabelledReplies(readings, { namesCall: event.replyTo !== undefined }).map(({ compiled }) => compiled);
   }
 
   #list(messages: readonly number[] | null): readonly number[] {
@@ -339,7 +343,7 @@ export class Labeller {
     if (message.match.words === undefined)
       for (const [name, value] of captures) if (own.has(name) && own.get(name) !== value) return false;
     if (via !== null && !this.#relayed(message, via, event)) return false;
-    const calls = callsAnswered(message, event);
+    const calls = callsRepliedTo(message, event);
     if (calls !== null && !this.#answers(calls, event, own)) return false;
     return isAsReply(message, event) || this.#insideFits(message, event, own);
   }
@@ -433,7 +437,7 @@ export class Labeller {
       if (ancestor === undefined) return nearest;
       if (ancestor.isCall && ancestor.to === sender) {
         const { messages } = ancestor.label;
-        if (!isOverAtOnce(messages, this.#answerable) || messages.includes(message)) return ancestor;
+        if (!closesImmediately(messages, this.#answerable) || messages.includes(message)) return ancestor;
         nearest ??= ancestor;
       }
       parent = ancestor.parent;
@@ -467,7 +471,7 @@ export class Labeller {
     return values;
   }
 
-  #remember(event: TraceEvent, label: Label): void {
+  #remember(event: TraceEvent, label: MatchResult): void {
     if (event.id !== undefined) this.#rememberById(event.id, event, label);
     if (event.kind === 'reply' && event.replyTo !== undefined && this.#options.hasParents)
       this.#noteReply(event.replyTo, label);
@@ -497,13 +501,13 @@ export class Labeller {
     return messages.length > 0 && messages.every((message) => this.#oneWay.has(message));
   }
 
-  #noteReply(call: string, { messages, wrongStatus }: Label): void {
+  #noteReply(call: string, { messages, wrongStatus }: MatchResult): void {
     const known = this.#remembered.get(call);
-    if (known !== undefined && answerAmong([...messages, ...wrongStatus], this.#boundAnswers) === 'bound')
+    if (known !== undefined && replyLimitOf([...messages, ...wrongStatus], this.#replyLimits) === 'bound')
       known.isAnswered = true;
   }
 
-  #rememberById(id: string, event: TraceEvent, label: Label): void {
+  #rememberById(id: string, event: TraceEvent, label: MatchResult): void {
     const isCall = event.kind === 'call';
     this.#remembered.set(id, {
       isCall,

@@ -2,11 +2,11 @@ import type { Contract, ContractMessage } from '../../contract/index.ts';
 import { loopsAround } from '../algebra/lifetimes.ts';
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import type { Relations } from '../algebra/ordering.ts';
-import { Recent } from '../base/bounded-map.ts';
-import { mostInOne } from './reply-limits.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
+import { maxOccurrences } from './reply-limits.ts';
 
 /** The diagram's constraints on messages that are nested in a call. */
-export class Services {
+export class NestedCalls {
   readonly #contract: Contract;
   readonly #relations: Relations;
   readonly #loops: ReturnType<typeof loopsAround>;
@@ -65,7 +65,9 @@ export class Services {
       if (call === null || this.#innermost(message) !== this.#innermost(call)) return Infinity;
       byCall.set(call, (byCall.get(call) ?? new Set<number>()).add(message));
     }
-    return Math.max(...[...byCall.values()].map((own) => (own.size === 1 ? 1 : mostInOne(this.#contract.term, own))));
+    return Math.max(
+      ...[...byCall.values()].map((own) => (own.size === 1 ? 1 : maxOccurrences(this.#contract.term, own))),
+    );
   }
 
   /** Whether the diagram orders the message before the reply to its enclosing call. */
@@ -95,14 +97,14 @@ export class Services {
 }
 
 /** Counts the indistinguishable child events of each call. */
-export class TimesServed {
-  readonly #services: Services;
-  readonly #times: Recent<number>;
+export class ChildEventCounts {
+  readonly #services: NestedCalls;
+  readonly #times: BoundedMap<number>;
 
   /** Beyond `max` calls, the oldest are evicted. */
-  constructor(services: Services, max = Infinity) {
+  constructor(services: NestedCalls, max = Infinity) {
     this.#services = services;
-    this.#times = new Recent(max);
+    this.#times = new BoundedMap(max);
   }
 
   /** Counts one more child event, and returns whether that exceeds the diagram's number. */
@@ -117,5 +119,5 @@ export class TimesServed {
 }
 
 /** Whether any message must be nested in a call. */
-export const asksServedCall = ({ messages }: Contract): boolean =>
+export const requiresNesting = ({ messages }: Contract): boolean =>
   messages.some(({ match: { inside } }) => inside.kind === 'caller' && inside.call !== null);

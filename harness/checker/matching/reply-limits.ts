@@ -7,7 +7,7 @@ import { perContract } from './per-contract.ts';
  * For each reply message, the most replies that its call may get. A reply in a loop that does not contain its call has
  * no limit and is left out.
  */
-export const boundAnswers = perContract(computeReplyLimits);
+export const replyLimits = perContract(computeReplyLimits);
 
 function computeReplyLimits(contract: Contract): ReadonlyMap<number, number> {
   const loops = loopsAround(contract.term);
@@ -23,7 +23,7 @@ function computeReplyLimits(contract: Contract): ReadonlyMap<number, number> {
   const most = new Map(
     [...answersOf].map(([call, answers]) => [
       call,
-      answers.length === 1 ? 1 : mostInOne(contract.term, new Set(answers)),
+      answers.length === 1 ? 1 : maxOccurrences(contract.term, new Set(answers)),
     ]),
   );
   const bound = new Map<number, number>();
@@ -35,18 +35,18 @@ function computeReplyLimits(contract: Contract): ReadonlyMap<number, number> {
 }
 
 /** The calls that have a reply arrow. */
-export const answeredCalls = ({ messages }: Contract): ReadonlySet<number> =>
+export const callsWithReplyArrow = ({ messages }: Contract): ReadonlySet<number> =>
   new Set(messages.flatMap(({ replyOf }) => replyOf ?? []));
 
 /**
  * Whether the call matches only arrows without a reply. Such a call closes immediately, so its effects belong to the
  * enclosing call.
  */
-export const isOverAtOnce = (call: readonly number[], answered: ReadonlySet<number>): boolean =>
+export const closesImmediately = (call: readonly number[], answered: ReadonlySet<number>): boolean =>
   call.length > 0 && !call.some((message) => answered.has(message));
 
 /** The most of these messages that can occur if every loop runs once. */
-export function mostInOne(root: Node, messages: ReadonlySet<number>): number {
+export function maxOccurrences(root: Node, messages: ReadonlySet<number>): number {
   const most = new Map<Node, number>();
   // In reverse, children come before their parents.
   for (const node of nodesOf(root).toReversed()) {
@@ -59,9 +59,9 @@ export function mostInOne(root: Node, messages: ReadonlySet<number>): number {
 }
 
 /** Whether an event matches only limited replies, also other messages, or only other messages. */
-export type Answer = 'bound' | 'either' | 'any';
+export type ReplyLimit = 'bound' | 'either' | 'any';
 
-export function answerAmong(messages: readonly number[], bound: ReadonlyMap<number, number>): Answer {
+export function replyLimitOf(messages: readonly number[], bound: ReadonlyMap<number, number>): ReplyLimit {
   if (!messages.some((message) => bound.has(message))) return 'any';
   return messages.every((message) => bound.has(message)) ? 'bound' : 'either';
 }
@@ -72,7 +72,7 @@ export const RECEIPT = 2;
 export const BOTH_ENDS = SEND | RECEIPT;
 
 /** The ends that an event records, as bits. */
-export function endsShown({ point }: { readonly point?: TraceEvent['point'] | undefined }): number {
+export function recordedEnds({ point }: { readonly point?: TraceEvent['point'] | undefined }): number {
   if (point === 'send') return SEND;
   return point === 'receive' ? RECEIPT : BOTH_ENDS;
 }

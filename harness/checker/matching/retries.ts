@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import { statusOf, type LabelledEvent } from './matcher.ts';
+import { statusOf, type MatchedEvent } from './matcher.ts';
 import { NO_RULES } from './rule-match.ts';
 
 /** The event indexes of the attempts of one call, in order. */
@@ -15,10 +15,10 @@ interface Chain {
  */
 export function withoutRetried(
   contract: Contract,
-  labelled: readonly LabelledEvent[],
+  labelled: readonly MatchedEvent[],
   trace: readonly SourcedEvent[],
   callOf: ReadonlyMap<number, number>,
-): readonly LabelledEvent[] {
+): readonly MatchedEvent[] {
   if (!contract.messages.some(({ retry }) => retry !== undefined)) return labelled;
   const replyOf = new Map([...callOf].map(([reply, call]) => [call, reply]));
   const chains = chainsOf(contract, labelled, trace, replyOf);
@@ -42,7 +42,7 @@ export function withoutRetried(
 
 function chainsOf(
   contract: Contract,
-  labelled: readonly LabelledEvent[],
+  labelled: readonly MatchedEvent[],
   trace: readonly SourcedEvent[],
   replyOf: ReadonlyMap<number, number>,
 ): readonly Chain[] {
@@ -95,7 +95,7 @@ function attemptState(
 }
 
 /** Two attempts of one call have the same participants, label, request, values and enclosing call. */
-function signatureOf({ messages, values, call, sourced: { event } }: LabelledEvent): string {
+function signatureOf({ messages, values, call, sourced: { event } }: MatchedEvent): string {
   const { from, to, label, attributes } = event;
   const request = ['http.request.method', 'url.path', 'url.query'].map((name) =>
     attributes !== undefined && Object.hasOwn(attributes, name) ? (attributes[name] ?? null) : null,

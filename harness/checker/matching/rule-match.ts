@@ -1,5 +1,5 @@
 /** The binding rules that apply to an event. */
-export interface RuleLabel {
+export interface RuleMatch {
   /** Copies of its messages that would enter an operand whose guard is false. */
   readonly denied: readonly number[];
   /** Entries of `Contract.forbidden`. */
@@ -16,4 +16,4 @@ export interface RuleLabel {
   readonly second: number | null;
 }
 
-export const NO_RULES: RuleLabel = { denied: [], forbidden: [], ends: false, failed: [], excess: null, second: null };
+export const NO_RULES: RuleMatch = { denied: [], forbidden: [], ends: false, failed: [], excess: null, second: null };

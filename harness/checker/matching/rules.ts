@@ -1,6 +1,6 @@
 import type { Contract, ContractMessage, EventPattern } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { testOf, valueOf, type Label, type Test, type Values } from './matcher.ts';
+import { testOf, valueOf, type MatchResult, type Test, type Values } from './matcher.ts';
 import { EventMatcher } from './pattern.ts';
 import { perContract } from './per-contract.ts';
 import { NO_RULES } from './rule-match.ts';
@@ -44,7 +44,7 @@ class Rules {
     );
   }
 
-  extend(label: Label, event: TraceEvent): Label {
+  extend(label: MatchResult, event: TraceEvent): MatchResult {
     if (this.#only !== null && !this.#only(event)) return label;
     const { messages, denied } = this.#withEntries(label.messages, event);
     const { messages: wrongStatus } = this.#withEntries(label.wrongStatus, event);
@@ -84,7 +84,7 @@ class Rules {
     return { messages: this.#list([...messages, ...allowed]), denied };
   }
 
-  /** Equal lists are one object, as in `Label.messages`. */
+  /** Equal lists are one object, as in `MatchResult.messages`. */
   #list(messages: readonly number[]): readonly number[] {
     const key = messages.join();
     let list = this.#lists.get(key);
@@ -93,7 +93,7 @@ class Rules {
   }
 
   /** An event without an arrow gets its key values from its attributes and from the patterns' captures. */
-  #values(label: Label, captured: readonly (Values | null)[], event: TraceEvent): Values {
+  #values(label: MatchResult, captured: readonly (Values | null)[], event: TraceEvent): Values {
     const own = this.#parameters.flatMap(({ name, valueOf: read }) => {
       const value = read(event);
       return value === null ? [] : [[name, value] as const];

@@ -6,7 +6,7 @@ import {
   type ExpressionScope,
   type Selector,
 } from '../../contract/index.ts';
-import { Recent } from '../base/bounded-map.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
 
 export type Test = (scope: ExpressionScope) => boolean;
 
@@ -24,7 +24,7 @@ export function matchesAny(selectors: readonly CompiledSelector[], folded: strin
 }
 
 const EXPRESSIONS_CACHED_MAX = 10_000;
-const expressions = new Recent<CompiledExpression>(EXPRESSIONS_CACHED_MAX);
+const expressions = new BoundedMap<CompiledExpression>(EXPRESSIONS_CACHED_MAX);
 
 function compile(expression: string): CompiledExpression {
   const compiled = expressions.get(expression) ?? compileExpression(expression);

@@ -3,7 +3,7 @@ import { readStatusRule, type ContractMessage } from '../../contract/index.ts';
 import { canAgree } from './status.ts';
 
 /** One interpretation of a reply that has no status. */
-export interface Reading {
+export interface ReplyInterpretation {
   /**
    * `text`: the label is the arrow's text. `silence`: it matches only because the status is missing, and the label
    * suggests another.
@@ -18,19 +18,19 @@ export interface Reading {
  * would count as a lost `200 OK`. Only replies to the same call are compared, because many logs use one label for all
  * replies. A reply with `replyTo` always stays a reply to that call.
  */
-export function withoutSilent<R extends Reading>(
+export function preferLabelledReplies<R extends ReplyInterpretation>(
   readings: readonly R[],
   { namesCall }: { readonly namesCall: boolean },
 ): readonly R[] {
   const byLabel = readings.filter(({ sign }) => sign === 'text');
   if (byLabel.length === 0) return readings;
-  const hasLabelledRival = ({ calls: own }: Reading): boolean =>
+  const hasLabelledRival = ({ calls: own }: ReplyInterpretation): boolean =>
     byLabel.some(({ calls }) => (calls === null ? !namesCall : calls[0] === own?.[0]));
   return readings.filter((reading) => reading.sign !== 'silence' || !hasLabelledRival(reading));
 }
 
 /** Whether the arrow requires nothing but a status. */
-export const asksStatusAlone = ({ kind, match }: ContractMessage): boolean =>
+export const requiresOnlyStatus = ({ kind, match }: ContractMessage): boolean =>
   kind === 'reply' &&
   match.status !== undefined &&
   (match.label ?? match.words ?? match.template ?? match.when) === undefined;

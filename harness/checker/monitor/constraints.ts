@@ -4,12 +4,12 @@ import type { Birth } from '../algebra/derivative.ts';
 import type { WatchedLifetime } from '../algebra/lifetimes.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { OrderedPair, WatchedCritical, WatchPlan } from '../automaton/constraint-plan.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { duration } from '../violations/messages.ts';
 
 /** An event of a run, and what it was taken for. */
 export interface Seen {
-  readonly labelled: LabelledEvent;
+  readonly labelled: MatchedEvent;
   readonly position: number;
   readonly message: number;
   /** Critical fragments that it opens. */
@@ -25,7 +25,7 @@ export interface Found {
   readonly kind: ViolationKind;
   readonly message: number;
   readonly mustFollow: number | null;
-  readonly labelled: LabelledEvent | null;
+  readonly labelled: MatchedEvent | null;
   readonly text?: (arrow: string, other: string) => string;
 }
 
@@ -62,7 +62,7 @@ export class Watch {
   readonly #contract: Contract;
   readonly #plan: WatchPlan;
   readonly #counts = new Map<Occurrence, number>();
-  readonly #sent = new Map<number, LabelledEvent[]>();
+  readonly #sent = new Map<number, MatchedEvent[]>();
   readonly #states: State[];
   /** Of each lifetime, how often it began and did not end, whatever came first. */
   readonly #lives: number[];
@@ -142,11 +142,11 @@ export class Watch {
   }
 
   /** What this end of the earlier message of a pair, if it came now, would come too late for. */
-  #promised(pair: OrderedPair, occurrence: Occurrence): LabelledEvent | undefined {
+  #promised(pair: OrderedPair, occurrence: Occurrence): MatchedEvent | undefined {
     return this.#promisedAt(pair, this.#counts.get(occurrence) ?? 0);
   }
 
-  #promisedAt({ later }: OrderedPair, ordinal: number): LabelledEvent | undefined {
+  #promisedAt({ later }: OrderedPair, ordinal: number): MatchedEvent | undefined {
     return this.#sent.get(later)?.[ordinal];
   }
 
@@ -273,7 +273,7 @@ export class Watch {
   }
 
   #overdue(timing: Timing, latest: ReadonlyMap<string, number>): Overdue {
-    const take = (messages: readonly number[]): LabelledEvent[] => {
+    const take = (messages: readonly number[]): MatchedEvent[] => {
       const events = [...new Set(messages)].flatMap((message) => this.#sent.get(message) ?? []);
       return events.sort((a, b) => a.index - b.index).slice(0, timing.perIteration ? undefined : 1);
     };
@@ -292,8 +292,8 @@ export class Watch {
 
 /** Milliseconds from one event to the other, or as far as the trace goes; null: it does not go on. Text: why nobody knows. */
 function elapsed(
-  start: LabelledEvent,
-  end: LabelledEvent | undefined,
+  start: MatchedEvent,
+  end: MatchedEvent | undefined,
   latest: ReadonlyMap<string, number>,
 ): number | string | null {
   const { time, domain = '' } = start.sourced.event;
@@ -304,7 +304,7 @@ function elapsed(
   return other === domain ? until - time : 'the two events have different clocks';
 }
 
-function tooLate({ from, to, maxMs }: Timing, end: LabelledEvent | null, elapsedMs: number): Found {
+function tooLate({ from, to, maxMs }: Timing, end: MatchedEvent | null, elapsedMs: number): Found {
   const allowed = duration(maxMs);
   const text =
     end === null

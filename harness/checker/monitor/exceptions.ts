@@ -4,8 +4,8 @@ import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinBounds } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
-import { statusOf, type LabelledEvent } from '../matching/matcher.ts';
-import { hasWholeKey, type Slice } from '../slicing/slices.ts';
+import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
+import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { judgeInstance, unjudged, type TraceFacts } from './instance.ts';
 
 /** Checks one instance. If it does not conform as it is, the exceptions that its events trigger apply (docs/exceptions.md). */
@@ -30,7 +30,7 @@ export function checkWithExceptions(machine: Machine, slice: Slice, facts: Trace
 
   // The full key is required: scaling a deployment to zero must not excuse each of its pods.
   const stopping = slice.events
-    .filter((event) => hasWholeKey(slice, event))
+    .filter((event) => hasFullKey(slice, event))
     .flatMap((event) => triggeredBy(contract, event))
     .filter(({ stop }) => stop);
   const stops = stopping.length > 0 && unanswered.size === 0 && isCleanPrefix(relaxed, reduced, facts);
@@ -52,12 +52,12 @@ export function exceptionNotes({ exceptions = [] }: Contract, instances: readonl
 const describeException = ({ reason }: ContractException): string => `exception "${reason}"`;
 
 /** An event without any key value triggers nothing, or one loose pattern would excuse every instance. */
-function triggeredBy({ exceptions, key }: Contract, { rules, values }: LabelledEvent): readonly ContractException[] {
+function triggeredBy({ exceptions, key }: Contract, { rules, values }: MatchedEvent): readonly ContractException[] {
   if (rules?.exceptions === undefined || (key.length > 0 && !key.some((name) => values.has(name)))) return [];
   return rules.exceptions.flatMap((index) => exceptions?.[index] ?? []);
 }
 
-function isOnlyTrigger({ messages, wrongStatus, rules }: LabelledEvent): boolean {
+function isOnlyTrigger({ messages, wrongStatus, rules }: MatchedEvent): boolean {
   if (rules?.exceptions === undefined || rules.ends || rules.second !== null) return false;
   return messages.length + wrongStatus.length + rules.forbidden.length + rules.failed.length === 0;
 }
@@ -89,21 +89,21 @@ function isCleanPrefix(machine: Machine, slice: Slice, facts: TraceFacts): boole
   return judgeInstance(machine, slice, { ...trialFacts(facts), complete: false }).at(-1)?.outcome === 'incomplete';
 }
 
-const isReply = ({ sourced }: LabelledEvent): boolean => sourced.event.kind === 'reply';
+const isReply = ({ sourced }: MatchedEvent): boolean => sourced.event.kind === 'reply';
 
 /** The index of the call that an event replies to or is nested in; -1 if there is none. */
-const callOf = ({ call, answers }: LabelledEvent): number => call ?? answers?.at(-1) ?? -1;
+const callOf = ({ call, answers }: MatchedEvent): number => call ?? answers?.at(-1) ?? -1;
 
 /** The failed calls and repetitions that exceptions allow, with their replies and nested events. */
 function findExcusedEvents(
   { contract, originals }: Machine,
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
 ): { excused: ReadonlySet<number>; used: ReadonlySet<ContractException> } {
   const failed = findFailedCalls(contract, events);
   const [excused, used] = [new Set<number>(), new Set(failed.values())];
   const seen = new Set<number>();
   const allowances: { message: number; exception: ContractException }[] = [];
-  const consumeAllowance = ({ messages }: LabelledEvent): boolean => {
+  const consumeAllowance = ({ messages }: MatchedEvent): boolean => {
     const at = allowances.findIndex(({ message }) =>
       messages.some((one) => seen.has(one) && (originals?.get(one) ?? one) === message),
     );
@@ -123,7 +123,7 @@ function findExcusedEvents(
 }
 
 /** The reply must follow the trigger, or be the trigger. The call may already have been in flight. */
-function findFailedCalls(contract: Contract, events: readonly LabelledEvent[]): ReadonlyMap<number, ContractException> {
+function findFailedCalls(contract: Contract, events: readonly MatchedEvent[]): ReadonlyMap<number, ContractException> {
   const byStatus = new Map<number | undefined, ContractException>();
   const failed = new Map<number, ContractException>();
   for (const event of events) {

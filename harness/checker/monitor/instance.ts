@@ -1,16 +1,16 @@
 import { namesRead, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Excerpt, InstanceVerdict, Outcome, Violation } from '../../verdict/index.ts';
-import { BoundMet } from '../algebra/terms.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import type { RunTaker } from '../alignment/align.ts';
 import { TAGS_MAX, withTags } from '../automaton/in-flight-tags.ts';
 import { positionsOf, withTagsInAnyOrder } from '../automaton/letters.ts';
 import { breaksRule } from '../automaton/run-state.ts';
 import { candidatesOf, unique, type End, type Letter, type Machine } from '../automaton/step.ts';
 import { withUnsent, withUnsentInAnyOrder } from '../automaton/unobserved-sends.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { openOrder, undecided, type TraceOrder } from '../partial-order/decide.ts';
-import { hasWholeKey, type Slice } from '../slicing/slices.ts';
+import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { excerptAround, quote, isQuoted, timelineOf } from '../violations/excerpt.ts';
 import { iterationText } from '../violations/loop-hints.ts';
 import {
@@ -85,18 +85,18 @@ function judgeWithinBounds(machine: Machine, slice: Slice, facts: TraceFacts): I
     judge = new InstanceJudge(machine, slice, facts, lettersToJudge(machine, slice, facts));
     return facts.order === null ? judge.judge() : judge.judgeInOrder(facts.order);
   } catch (error) {
-    if (!(error instanceof BoundMet)) throw error;
+    if (!(error instanceof LimitExceeded)) throw error;
     return stoppedBy(error, slice, judge);
   }
 }
 
 /** What is wrong may itself be too much to say. */
-function stoppedBy({ bound }: BoundMet, slice: Slice, judge: InstanceJudge | null): InstanceVerdict[] {
+function stoppedBy({ bound }: LimitExceeded, slice: Slice, judge: InstanceJudge | null): InstanceVerdict[] {
   const reason = `limit exceeded: ${bound}`;
   try {
     return judge?.stopped(reason) ?? [unjudged(slice, reason)];
   } catch (error) {
-    if (!(error instanceof BoundMet)) throw error;
+    if (!(error instanceof LimitExceeded)) throw error;
     return [unjudged(slice, reason)];
   }
 }
@@ -152,7 +152,7 @@ class InstanceJudge {
 
   judge(): InstanceVerdict[] {
     for (const letter of this.#letters) {
-      if (letter.tag > TAGS_MAX) throw new BoundMet(`${TAGS_MAX} indistinguishable events in flight at once`);
+      if (letter.tag > TAGS_MAX) throw new LimitExceeded(`${TAGS_MAX} indistinguishable events in flight at once`);
       if (this.#isDoneBefore(letter)) {
         this.#notePassed(letter, false);
         continue;
@@ -216,7 +216,7 @@ class InstanceJudge {
     const facts = { begun, complete, standing, order, ...(latest === undefined ? {} : { latest }) };
     const instance = {
       ...{ machine, slice, begun, complete, standing, order, letters: this.#letters, isKeyed: slice.key.size > 0 },
-      hasWholeKey: (labelled: LabelledEvent) => this.#hasWholeKey(labelled),
+      hasWholeKey: (labelled: MatchedEvent) => this.#hasWholeKey(labelled),
       judge: (letters: readonly Letter[]) => new InstanceJudge(machine, slice, facts, letters).judge(),
     };
     const open = openOrder(instance);
@@ -255,7 +255,7 @@ class InstanceJudge {
 
   #countRuns(): void {
     const { left, max } = this.#facts.runs ?? { left: RUNS_MAX, max: RUNS_MAX };
-    if (this.#run.isFresh && this.#verdicts.length >= left) throw new BoundMet(`${max} runs`);
+    if (this.#run.isFresh && this.#verdicts.length >= left) throw new LimitExceeded(`${max} runs`);
   }
 
   /** An accepting run that sees a first message which it cannot take itself is finished, and a new one begins. */
@@ -314,8 +314,8 @@ class InstanceJudge {
     return this.#isOnce && this.#verdicts.length > 0 && this.#run.isFresh;
   }
 
-  #hasWholeKey(labelled: LabelledEvent): boolean {
-    return hasWholeKey(this.#slice, labelled);
+  #hasWholeKey(labelled: MatchedEvent): boolean {
+    return hasFullKey(this.#slice, labelled);
   }
 
   /** `isEnded`: by an event that ends it, so that what is missing is missing for good. */
@@ -384,7 +384,7 @@ class InstanceJudge {
     // What came as drawn stands, also where the rest never came: it is not read as the beginning of something else.
     const isRight = outcome === 'incomplete' || (outcome === 'violates' && violations.length === 0);
     // What others took, or may have taken, is no edit.
-    const isOwn = (labelled: LabelledEvent): boolean =>
+    const isOwn = (labelled: MatchedEvent): boolean =>
       assigned.has(labelled.index) || leftOut.has(labelled.index) || this.#hasWholeKey(labelled);
     return (verdict) =>
       runs?.add(verdict, () => ({
@@ -615,7 +615,7 @@ const asMissing = (violation: Violation): Violation => ({
 });
 
 /** The ends of the slice's events, in the order in which they happened. */
-export function lettersOf(events: readonly LabelledEvent[], order: TraceOrder | null, contract: Contract): Letter[] {
+export function lettersOf(events: readonly MatchedEvent[], order: TraceOrder | null, contract: Contract): Letter[] {
   const letters = events.flatMap((labelled): Letter[] => {
     const { position, received } = positionsOf(labelled, order?.proven ?? null);
     if (received !== undefined) {
@@ -654,7 +654,7 @@ export function taggedLetters(machine: Machine, { events }: Slice, order: TraceO
  * The end that is drawn of a message that was found or lost. Its other end is on no lifeline, so nothing waits for it, and
  * it happens with the drawn one: fifty found messages under way would else be fifty choices made before they matter.
  */
-function drawnEnd(labelled: LabelledEvent, { order, messages }: Contract): 'send' | 'receive' | 'both' {
+function drawnEnd(labelled: MatchedEvent, { order, messages }: Contract): 'send' | 'receive' | 'both' {
   if (order === 'strict') return 'both';
   const ends = unique(
     [...labelled.messages, ...labelled.wrongStatus].map((candidate) => {
@@ -666,7 +666,7 @@ function drawnEnd(labelled: LabelledEvent, { order, messages }: Contract): 'send
   return ends.length === 1 ? (ends[0] ?? 'both') : 'both';
 }
 
-function singleEnd({ sourced: { event } }: LabelledEvent): End {
+function singleEnd({ sourced: { event } }: MatchedEvent): End {
   // What is lost has no receipt that anything could wait for.
   if (event.point === 'send' || event.kind === 'lost') return 'only-send';
   return event.point === 'receive' ? 'only-receive' : 'both';

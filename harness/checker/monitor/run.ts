@@ -20,7 +20,7 @@ import {
   type Machine,
 } from '../automaton/step.ts';
 import { statusOf } from '../matching/matcher.ts';
-import { TimesServed } from '../matching/nested-calls.ts';
+import { ChildEventCounts } from '../matching/nested-calls.ts';
 import { quote } from '../violations/excerpt.ts';
 import {
   describeViolation,
@@ -86,7 +86,7 @@ export class Run {
   /** Events that it took, and that were none of it after all: it follows the latest that could begin it. By index. */
   readonly dropped: number[] = [];
   /** How often calls were served; made when the first is. */
-  #timesServed: TimesServed | null = null;
+  #timesServed: ChildEventCounts | null = null;
   /** Broken pairs told already: an event with two positions may break the same pair at both. */
   readonly #told = new Set<string>();
   /** It should not have begun, so nothing is owed. */
@@ -457,7 +457,7 @@ export class Run {
     // What is seen when it is received may have been sent before the answer.
     const isLate = labelled.isLate === true && end !== 'only-receive' && services.isBeforeAnswer(message);
     if (isLate && !this.#wasAwaited(message)) return 'answered';
-    this.#timesServed ??= new TimesServed(services);
+    this.#timesServed ??= new ChildEventCounts(services);
     return this.#timesServed.isOneTooMany(call, candidatesOf(letter)) ? 'served' : null;
   }
 

@@ -1,5 +1,5 @@
 import type { InstanceVerdict, Outcome } from '../../verdict/index.ts';
-import { BoundMet } from '../algebra/terms.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { withinBounds } from '../automaton/compile.ts';
 import { candidatesOf, type Letter, type Machine } from '../automaton/step.ts';
 import { isUnsent, mayBeSentUnseen } from '../automaton/unobserved-sends.ts';
@@ -42,7 +42,7 @@ export function afterSecondLook(letters: readonly Letter[], { machine, complete,
   const better = withinBounds(() => looks.find((some) => rankOf(some) < rank) ?? letters);
   machine.deriver.allowSteps(Infinity);
   if (typeof better !== 'string') return better;
-  if (isWrong) throw new BoundMet('too many possible send positions for receipt-only events');
+  if (isWrong) throw new LimitExceeded('too many possible send positions for receipt-only events');
   return letters;
 }
 

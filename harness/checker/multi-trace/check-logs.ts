@@ -3,11 +3,11 @@ import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../verdict/index.ts';
 import { withinBounds } from '../automaton/compile.ts';
 import type { FailedCalls } from '../matching/error-replies.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { unjudged, VIOLATIONS_MAX } from '../monitor/instance.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
-import { familyOf } from '../slicing/key-propagation.ts';
-import { keyedByTrace, showsAny, slice, type Slice } from '../slicing/slices.ts';
+import { parentIndexOf } from '../slicing/key-propagation.ts';
+import { keyedByTrace, hasAnyKeyValue, slice, type Slice } from '../slicing/slices.ts';
 import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -201,7 +201,7 @@ function runRemarks(contract: Contract, instances: readonly InstanceVerdict[]): 
 function judgeInstances(
   contract: Contract,
   logs: readonly ReadLog[],
-  inside: readonly LabelledEvent[],
+  inside: readonly MatchedEvent[],
   options: CheckLogsOptions,
 ): Pick<Findings, 'instances' | 'reason' | 'shared'> {
   const problem = problemOfLogs(
@@ -211,7 +211,7 @@ function judgeInstances(
   if (problem !== null) return { instances: [], reason: problem };
   if (inside.length === 0) return { instances: [], reason: null };
   const [key, events] = keyedByTrace(contract, inside);
-  const family = familyOf(
+  const family = parentIndexOf(
     logs.flatMap(({ inside: own, unmatched }) => [...own.map(({ sourced }) => sourced), ...unmatched]),
   );
   const { slices, bound } = slice(key, events, { instancesMax: options.bounds?.instancesMax, family });
@@ -232,15 +232,15 @@ function judgeInstances(
 }
 
 /** Drawn events that do not show of which of several instances they are. */
-function sharedEvents(slices: readonly Slice[]): readonly LabelledEvent[] {
+function sharedEvents(slices: readonly Slice[]): readonly MatchedEvent[] {
   if (slices.length < 2) return [];
-  const found = new Set<LabelledEvent>();
-  for (const part of slices) for (const event of part.events) if (!showsAny(part, event)) found.add(event);
+  const found = new Set<MatchedEvent>();
+  for (const part of slices) for (const event of part.events) if (!hasAnyKeyValue(part, event)) found.add(event);
   return [...found].filter((event) => candidatesOfEvent(event).length > 0);
 }
 
 /** One wrong answer is one fault, not one of each instance that may have had it. */
-function wrongOfNobody(contract: Contract, shared: readonly LabelledEvent[]): readonly InstanceVerdict[] {
+function wrongOfNobody(contract: Contract, shared: readonly MatchedEvent[]): readonly InstanceVerdict[] {
   const violations = wrongStatuses(contract, shared).slice(0, VIOLATIONS_MAX);
   if (violations.length === 0) return [];
   const excerpt = violations.flatMap(({ event, arrow }) => (event === null ? [] : [{ event, arrow, violating: true }]));

@@ -5,10 +5,10 @@ import { answers, type FailedCalls } from '../matching/error-replies.ts';
 import {
   candidatesOfEvent,
   hasParents,
-  Labeller,
-  labellerOptions,
-  type Label,
-  type LabelledEvent,
+  TraceMatcher,
+  matcherOptions,
+  type MatchResult,
+  type MatchedEvent,
 } from '../matching/matcher.ts';
 import { rulesOf } from '../matching/rules.ts';
 import type { LogEntry } from './search.ts';
@@ -36,7 +36,7 @@ export interface ReadLog {
   /** The numbers of its events: from the first to before the end. */
   readonly first: number;
   readonly end: number;
-  readonly inside: readonly LabelledEvent[];
+  readonly inside: readonly MatchedEvent[];
   readonly unmatched: readonly SourcedEvent[];
   /** Events between participants that the document's topology does not connect. */
   readonly unconnected: readonly SourcedEvent[];
@@ -62,8 +62,8 @@ export function readLogs(contract: Contract, logs: readonly NamedLog[], { cut = 
   const read = logs.map((log) => {
     const { events } = log.trace;
     // Of a log that is cut, any call may have had an answer.
-    const labelling = cut ? { hasParents: hasParents(events) } : labellerOptions({ begun: false, events });
-    const own = readLog(contract, log, new Labeller(contract, labelling), dropped);
+    const labelling = cut ? { hasParents: hasParents(events) } : matcherOptions({ begun: false, events });
+    const own = readLog(contract, log, new TraceMatcher(contract, labelling), dropped);
     const shifted = shiftedBy(own, firstIndex);
     firstIndex += log.trace.events.length;
     return shifted;
@@ -72,27 +72,27 @@ export function readLogs(contract: Contract, logs: readonly NamedLog[], { cut = 
 }
 
 /** Which call an event serves is known by its place among the events of one log, which is none among those of all. */
-const ofOneLog = ({ messages, wrongStatus, values, answers }: Label): Label =>
+const ofOneLog = ({ messages, wrongStatus, values, answers }: MatchResult): MatchResult =>
   answers === undefined ? { messages, wrongStatus, values } : { messages, wrongStatus, values, answers };
 
-function readLog(contract: Contract, log: NamedLog, labeller: Labeller, dropped: Set<string>): ReadLog {
+function readLog(contract: Contract, log: NamedLog, traceMatcher: TraceMatcher, dropped: Set<string>): ReadLog {
   const { events } = log.trace;
   const rules = rulesOf(contract);
   const standingMessages = new Set(contract.standing.map(({ message }) => message));
-  const inside: LabelledEvent[] = [];
+  const inside: MatchedEvent[] = [];
   const unmatched: SourcedEvent[] = [];
   const unconnected: SourcedEvent[] = [];
   const standing: { readonly message: number; readonly index: number }[] = [];
   events.forEach((sourced, index) => {
-    const drawn = ofOneLog(labeller.label(sourced.event));
-    if (labeller.isUnconnected(sourced.event)) unconnected.push(sourced);
+    const drawn = ofOneLog(traceMatcher.label(sourced.event));
+    if (traceMatcher.isUnconnected(sourced.event)) unconnected.push(sourced);
     const label = rules === null ? drawn : rules.extend(drawn, sourced.event);
     for (const message of label.messages) if (standingMessages.has(message)) standing.push({ message, index });
     const messages =
       standingMessages.size === 0 ? label.messages : label.messages.filter((message) => !standingMessages.has(message));
     if (messages.length + label.wrongStatus.length > 0 || label.rules !== undefined)
       inside.push({ ...label, messages, index, sourced });
-    else if (label.messages.length === 0 && labeller.isBetweenDrawn(sourced.event)) unmatched.push(sourced);
+    else if (label.messages.length === 0 && traceMatcher.isBetweenDrawn(sourced.event)) unmatched.push(sourced);
   });
   const answered = answers(contract, events, inside);
   if (answered.inside !== inside) {
@@ -147,7 +147,7 @@ function withoutServed(read: readonly ReadLog[], logs: readonly NamedLog[], drop
         pending.push(served);
       }
   // An attempt itself may be the last one that another log shows.
-  const isServed = ({ sourced: { event } }: LabelledEvent): boolean =>
+  const isServed = ({ sourced: { event } }: MatchedEvent): boolean =>
     (event.parent !== undefined && (dropped.has(event.parent) || gone.has(event.parent))) ||
     (event.replyTo !== undefined && gone.has(event.replyTo)) ||
     (event.id !== undefined && gone.has(event.id));
@@ -156,13 +156,13 @@ function withoutServed(read: readonly ReadLog[], logs: readonly NamedLog[], drop
 
 /** One entry of a log, and the event that it was made of. */
 export interface EventEntry extends LogEntry {
-  readonly labelled: LabelledEvent;
+  readonly labelled: MatchedEvent;
   readonly position: number;
 }
 
 export interface EntryOptions {
   /** May it be another instance's? */
-  readonly isOptional: (labelled: LabelledEvent) => boolean;
+  readonly isOptional: (labelled: MatchedEvent) => boolean;
   /** By message, the one that stands for it where it is lost. */
   readonly unreceived?: ReadonlyMap<number, number>;
 }
@@ -176,7 +176,7 @@ const NO_COPIES: ReadonlyMap<number, number> = new Map();
 export function entriesOf(
   contract: Contract,
   lifelines: readonly number[],
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
   { isOptional, unreceived = NO_COPIES }: EntryOptions,
 ): EventEntry[] {
   const entries: EventEntry[] = [];
@@ -220,7 +220,7 @@ interface Ends {
 export function endsShown(
   contract: Contract,
   lifelines: readonly number[],
-  labelled: LabelledEvent,
+  labelled: MatchedEvent,
   message: number,
 ): Ends {
   const { point = 'both', kind } = labelled.sourced.event;

@@ -5,9 +5,9 @@ import { Deriver } from '../algebra/derivative.ts';
 import type { OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { isReceipt, messageOf, receiptOf, relationsOf, sendOf, type Occurrence } from '../algebra/ordering.ts';
 import { TERMS_MAX, TermTable } from '../algebra/terms.ts';
-import { grouped } from '../base/group-by.ts';
-import { statusOf, type LabelledEvent } from '../matching/matcher.ts';
-import { showsAny, type Slice } from '../slicing/slices.ts';
+import { groupBy } from '../base/group-by.ts';
+import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
+import { hasAnyKeyValue, type Slice } from '../slicing/slices.ts';
 import { quote } from '../violations/excerpt.ts';
 import {
   describeViolation,
@@ -87,14 +87,14 @@ export class InstanceJudge {
 
   judge({ key, events }: Slice, isOnly: boolean): InstanceVerdict {
     // An event that does not say whose it is may be another instance's.
-    const isOptional = (labelled: LabelledEvent): boolean =>
+    const isOptional = (labelled: MatchedEvent): boolean =>
       !isOnly && ![...key.keys()].every((name) => labelled.values.has(name));
     const entries = this.#entriesOf(events, isOptional);
     const wrong = [
       ...ruleViolations(this.#contract, events),
       ...wrongStatuses(
         this.#contract,
-        entries.flat().flatMap(({ labelled }) => (isOnly || showsAny({ key }, labelled) ? [labelled] : [])),
+        entries.flat().flatMap(({ labelled }) => (isOnly || hasAnyKeyValue({ key }, labelled) ? [labelled] : [])),
       ),
       ...this.#missingStanding(events),
     ];
@@ -127,8 +127,8 @@ export class InstanceJudge {
 
   #judged(
     entries: readonly (readonly EventEntry[])[],
-    events: readonly LabelledEvent[],
-    at: { readonly key: Slice['key']; readonly isOptional: (labelled: LabelledEvent) => boolean },
+    events: readonly MatchedEvent[],
+    at: { readonly key: Slice['key']; readonly isOptional: (labelled: MatchedEvent) => boolean },
   ): Judged {
     const isCut = this.#options.cut === true;
     const single = this.#ask(entries, isCut);
@@ -172,7 +172,7 @@ export class InstanceJudge {
     return this.#lossy;
   }
 
-  #entriesOf(events: readonly LabelledEvent[], isOptional: (labelled: LabelledEvent) => boolean): EventEntry[][] {
+  #entriesOf(events: readonly MatchedEvent[], isOptional: (labelled: MatchedEvent) => boolean): EventEntry[][] {
     return this.#logs.map(({ lifelines, first, end }) => {
       const own = events.filter(({ index }) => first <= index && index < end);
       return entriesOf(this.#contract, lifelines, own, { isOptional, unreceived: this.#unreceived });
@@ -180,8 +180,8 @@ export class InstanceJudge {
   }
 
   /** All would be well, if it were not for a guard: then the event is what is wrong that entered against it. */
-  #againstGuard(events: readonly LabelledEvent[], isOptional: (labelled: LabelledEvent) => boolean): Violation | null {
-    const isDenied = ({ rules }: LabelledEvent): boolean => (rules?.denied.length ?? 0) > 0;
+  #againstGuard(events: readonly MatchedEvent[], isOptional: (labelled: MatchedEvent) => boolean): Violation | null {
+    const isDenied = ({ rules }: MatchedEvent): boolean => (rules?.denied.length ?? 0) > 0;
     const first = events.find(isDenied);
     const message = first?.rules?.denied[0];
     if (first === undefined || message === undefined) return null;
@@ -215,7 +215,7 @@ export class InstanceJudge {
   }
 
   /** What holds from before the run, and cannot have been shown in time. */
-  #missingStanding(events: readonly LabelledEvent[]): Violation[] {
+  #missingStanding(events: readonly MatchedEvent[]): Violation[] {
     const { messages, drawn } = this.#contract;
     const arrowOfMessage = (message: number | null): number | null =>
       message === null ? null : (messages[message]?.drawn ?? null);
@@ -439,7 +439,7 @@ function blameEntry(contract: Contract, own: readonly EventEntry[], stand: Stand
 }
 
 /** What the binding says of single events: of those that two logs show it is told once, as far as they have ids. */
-function ruleViolations(contract: Contract, events: readonly LabelledEvent[]): Violation[] {
+function ruleViolations(contract: Contract, events: readonly MatchedEvent[]): Violation[] {
   const found = new Map<string, Violation>();
   for (const { rules, sourced } of events) {
     if (rules === undefined) continue;
@@ -459,9 +459,9 @@ function ruleViolations(contract: Contract, events: readonly LabelledEvent[]): V
 }
 
 /** Events that are a drawn message but for their status, or for being received; told once where two logs show one, as far as it has an id. */
-export function wrongStatuses(contract: Contract, events: readonly LabelledEvent[]): Violation[] {
+export function wrongStatuses(contract: Contract, events: readonly MatchedEvent[]): Violation[] {
   const wrong = events.filter(({ messages, wrongStatus }) => messages.length === 0 && wrongStatus.length > 0);
-  const alike = grouped(wrong, ({ index, wrongStatus, sourced: { event } }) =>
+  const alike = groupBy(wrong, ({ index, wrongStatus, sourced: { event } }) =>
     JSON.stringify([event.id ?? event.replyTo ?? index, wrongStatus, statusOf(event)]),
   );
   return [...alike.values()]

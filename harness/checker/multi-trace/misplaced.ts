@@ -1,16 +1,16 @@
 import type { Contract } from '../../contract/index.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { endsShown, type ReadLog } from './events.ts';
 
 /** A log as it is looked at, and what it holds of others: no end of these events lies at its participants. */
 export interface Placed {
   readonly log: ReadLog;
-  readonly misplaced: readonly LabelledEvent[];
+  readonly misplaced: readonly MatchedEvent[];
 }
 
 /** Sets apart what a log shows of messages between others; what only the binding speaks of has no ends. */
 export function place(contract: Contract, log: ReadLog): Placed {
-  const isOwn = (labelled: LabelledEvent): boolean =>
+  const isOwn = (labelled: MatchedEvent): boolean =>
     labelled.rules !== undefined || hasEndAt(contract, log.lifelines, labelled);
   const misplaced = log.inside.filter((labelled) => !isOwn(labelled));
   if (misplaced.length === 0) return { log, misplaced };
@@ -30,14 +30,14 @@ export function misplacedText(contract: Contract, { log, misplaced }: Placed): s
 }
 
 /** The participant at which all of the events have an end. */
-function likelyOwner(contract: Contract, events: readonly LabelledEvent[]): string | null {
+function likelyOwner(contract: Contract, events: readonly MatchedEvent[]): string | null {
   const owners = contract.lifelines.filter((_, index) =>
     events.every((labelled) => hasEndAt(contract, [index], labelled)),
   );
   return owners.length === 0 ? null : owners.map(({ id }) => id).join(' or ');
 }
 
-function hasEndAt(contract: Contract, lifelines: readonly number[], labelled: LabelledEvent): boolean {
+function hasEndAt(contract: Contract, lifelines: readonly number[], labelled: MatchedEvent): boolean {
   return candidatesOfEvent(labelled).some((message) => {
     const { send, receipt } = endsShown(contract, lifelines, labelled, message);
     return send !== null || receipt !== null;

@@ -1,5 +1,5 @@
 import type { Contract } from '../../contract/index.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import type { ReadLog } from './events.ts';
 
 /** A standing message that no log can have shown before the message that relies on it. */
@@ -16,7 +16,7 @@ export interface Unshown {
 export function unshownStanding(
   contract: Contract,
   logs: readonly ReadLog[],
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
   isCut: boolean,
 ): readonly Unshown[] {
   return contract.standing.filter(({ message, before }) => {

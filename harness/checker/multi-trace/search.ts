@@ -1,7 +1,7 @@
 import type { Deriver } from '../algebra/derivative.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import type { Occurrence } from '../algebra/ordering.ts';
-import { BoundMet, FAIL, type Term, type TermTable } from '../algebra/terms.ts';
+import { LimitExceeded, FAIL, type Term, type TermTable } from '../algebra/terms.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 import { HiddenLinks } from './hidden-links.ts';
 import { ForcedBefore } from './reduction.ts';
@@ -120,14 +120,14 @@ export class LogJudge {
 
   #bounded<T>(
     { statesMax = LOG_STATES_MAX, stepsMax = LOG_STEPS_MAX }: LogBounds,
-    { find, beyond }: { readonly find: (statesMax: number) => T; readonly beyond: (error: BoundMet) => T },
+    { find, beyond }: { readonly find: (statesMax: number) => T; readonly beyond: (error: LimitExceeded) => T },
   ): T {
     const { deriver } = this.#interaction;
     deriver.allowSteps(stepsMax);
     try {
       return find(statesMax);
     } catch (error) {
-      if (!(error instanceof BoundMet)) throw error;
+      if (!(error instanceof LimitExceeded)) throw error;
       return beyond(error);
     } finally {
       deriver.allowSteps(Infinity);
@@ -377,7 +377,7 @@ class Search {
     const shape = this.#terms.shape(term);
     for (const choice of shape.kind === 'alt' ? shape.choices : [term]) {
       if (state.terms.has(choice) || !this.#isPossibleForEach(choice, state.positions)) continue;
-      if (--this.#statesLeft < 0) throw new BoundMet(`${this.#statesMax} states of the search`);
+      if (--this.#statesLeft < 0) throw new LimitExceeded(`${this.#statesMax} states of the search`);
       state.terms.add(choice);
     }
   }

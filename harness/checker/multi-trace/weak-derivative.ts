@@ -2,7 +2,7 @@ import type { Deriver } from '../algebra/derivative.ts';
 import { byDemand, PENDING } from '../algebra/fold.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import type { Occurrence, Relation } from '../algebra/ordering.ts';
-import { BoundMet, EMPTY, FAIL, type Shape, type Term, type TermTable } from '../algebra/terms.ts';
+import { LimitExceeded, EMPTY, FAIL, type Shape, type Term, type TermTable } from '../algebra/terms.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 
 /** Ways through one part of a term; more of them would be a search of its own. */
@@ -314,15 +314,15 @@ export class HiddenSteps {
   /** Silent steps in a head-first loop decide which iteration is the first: not looked into. */
   #refuseHidden(body: Term): void {
     if (this.#terms.sets.meets(this.#terms.alphabet(body), this.#hidden))
-      throw new BoundMet('unobserved events in a head-first loop');
+      throw new LimitExceeded('unobserved events in a head-first loop');
   }
 
   #boundCount(count: number): void {
-    if (count > COUNT_MAX) throw new BoundMet(`${COUNT_MAX} identical parts with unobserved events`);
+    if (count > COUNT_MAX) throw new LimitExceeded(`${COUNT_MAX} identical parts with unobserved events`);
   }
 
   #boundWays(count: number): void {
-    if (count > WAYS_MAX) throw new BoundMet(`${WAYS_MAX} combinations of unobserved events`);
+    if (count > WAYS_MAX) throw new LimitExceeded(`${WAYS_MAX} combinations of unobserved events`);
   }
 
   #list(ways: readonly Way[]): number {

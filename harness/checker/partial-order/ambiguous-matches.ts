@@ -2,14 +2,14 @@ import { foldName, type Contract, type ContractMessage } from '../../contract/in
 import { firstShownEnd, type ProvenOrder, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { isChain } from '../automaton/letters.ts';
 import {
-  callsAnswered,
+  callsRepliedTo,
   compileSelector,
   hasParents,
   isAsReply,
-  Labeller,
-  labellerOptions,
+  TraceMatcher,
+  matcherOptions,
   type Candidate,
-  type Label,
+  type MatchResult,
 } from '../matching/matcher.ts';
 import type { Slice } from '../slicing/slices.ts';
 
@@ -28,23 +28,23 @@ export interface UnprovenLabel {
 const COMPARED_MAX = 1_000;
 /** A longer chain of calls, each of which depends on a later one, is followed no further. */
 const PASSES_MAX = 20;
-/** As in the labeller. */
+/** As in the traceMatcher. */
 const PARENTS_MAX = 1_000;
 
 /**
  * What an event is can depend on what came before it: on the calls that are open, where a reply names none or no event
- * names its cause; and on the earlier hops of a relay. The labeller looks at the trace's own order. Here: the events of which
+ * names its cause; and on the earlier hops of a relay. The traceMatcher looks at the trace's own order. Here: the events of which
  * another order, that the trace allows as well, could say something else.
  */
 export function unprovenLabels(
   contract: Contract,
   events: readonly SourcedEvent[],
-  labels: readonly Label[],
+  labels: readonly MatchResult[],
   order: ProvenOrder,
 ): readonly UnprovenLabel[] {
-  const labeller = new Labeller(contract, labellerOptions({ begun: false, events }));
+  const traceMatcher = new TraceMatcher(contract, matcherOptions({ begun: false, events }));
   const proof = new LabelProof(contract, events, labels, order);
-  const candidates = events.map(({ event }) => labeller.candidates(event));
+  const candidates = events.map(({ event }) => traceMatcher.candidates(event));
   const found = new Map<number, UnprovenLabel>();
   const look = (sourced: SourcedEvent, index: number): void => {
     if (found.has(index)) return;
@@ -67,7 +67,7 @@ export function unprovenLabels(
 /** Could the event belong to the instance, whatever it is? */
 export function mayBelongTo(
   { candidates, isOutside }: UnprovenLabel,
-  label: Label | undefined,
+  label: MatchResult | undefined,
   { key }: Slice,
 ): boolean {
   if (key.size === 0) return true;
@@ -88,7 +88,7 @@ interface Exchange {
 class LabelProof {
   readonly #contract: Contract;
   readonly #events: readonly SourcedEvent[];
-  readonly #labels: readonly Label[];
+  readonly #labels: readonly MatchResult[];
   readonly #order: ProvenOrder;
   readonly #hasParents: boolean;
   readonly #byId = new Map<string, number>();
@@ -103,7 +103,7 @@ class LabelProof {
   readonly #chains = new Map<readonly number[], boolean>();
   readonly unproven = new Set<number>();
 
-  constructor(contract: Contract, events: readonly SourcedEvent[], labels: readonly Label[], order: ProvenOrder) {
+  constructor(contract: Contract, events: readonly SourcedEvent[], labels: readonly MatchResult[], order: ProvenOrder) {
     this.#contract = contract;
     this.#events = events;
     this.#labels = labels;
@@ -150,7 +150,7 @@ class LabelProof {
     const { inside, via } = message.match;
     if (via !== undefined && this.#isRelayOpen(index, event, message)) return RELAY;
     if (message.retry !== undefined && this.#isAttemptOpen(event)) return ATTEMPT;
-    const calls = callsAnswered(message, event);
+    const calls = callsRepliedTo(message, event);
     if (calls !== null && this.#isCallOpen(event, calls)) return CALL;
     if (isAsReply(message, event)) return null;
     if (inside.kind !== 'caller' || inside.call === null) return null;

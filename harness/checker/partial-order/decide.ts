@@ -4,7 +4,7 @@ import { worstOf, type Excerpt, type InstanceVerdict, type Outcome } from '../..
 import { PartialOrder, unorderedNeighbours } from '../automaton/letters.ts';
 import type { Setting } from '../automaton/run-state.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
-import { candidatesOfEvent, type Label, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchResult, type MatchedEvent } from '../matching/matcher.ts';
 import type { Slice } from '../slicing/slices.ts';
 import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
@@ -21,13 +21,13 @@ export interface TraceOrder {
   readonly statesMax: number;
   /** Events of which nothing proves what they are. */
   readonly unprovenLabels: readonly UnprovenLabel[];
-  readonly labels: readonly Label[];
+  readonly labels: readonly MatchResult[];
 }
 
 /** Why an instance cannot be judged, and the events that nothing orders, as far as two of them decide. */
 export interface OpenOrder {
   readonly reason: string;
-  readonly events: readonly LabelledEvent[];
+  readonly events: readonly MatchedEvent[];
 }
 
 /** Null: one domain orders all. Text: why the order is not known. */
@@ -108,7 +108,7 @@ export function undecided(instance: PartlyOrdered, { reason, events }: OpenOrder
 /** Events before and after those that nothing orders, which a verdict quotes. */
 const EXCERPT_EACH_SIDE = 5;
 
-function excerptAround({ slice, machine }: PartlyOrdered, events: readonly LabelledEvent[]): Excerpt[] {
+function excerptAround({ slice, machine }: PartlyOrdered, events: readonly MatchedEvent[]): Excerpt[] {
   const places = events.map((event) => slice.events.findIndex(({ index }) => index === event.index));
   const last = slice.events.length - 1;
   const wanted = new Set(

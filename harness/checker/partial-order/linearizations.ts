@@ -1,7 +1,7 @@
 import { childrenOf } from '../../contract/index.ts';
 import { receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { Relation } from '../algebra/ordering.ts';
-import { BoundMet, FAIL, type Term } from '../algebra/terms.ts';
+import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
 import type { PartialOrder } from '../automaton/letters.ts';
 import { breaksRule, Steps, type Ending, type Setting, type Stand } from '../automaton/run-state.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
@@ -75,7 +75,7 @@ class Budget {
   }
 
   spend(): void {
-    if (--this.#left < 0) throw new BoundMet(`${this.#max} states in the search over unordered events`);
+    if (--this.#left < 0) throw new LimitExceeded(`${this.#max} states in the search over unordered events`);
   }
 }
 

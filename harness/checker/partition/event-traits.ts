@@ -2,7 +2,7 @@ import { ExpressionErrors, foldName, type Contract } from '../../contract/index.
 import type { TraceEvent } from '../../trace/index.ts';
 import { arrowIndexOf } from '../adaptation/arrow-index.ts';
 import { attributeOf } from '../matching/content.ts';
-import { Labeller, testOf, valueOf, type Candidate, type Label, type Test } from '../matching/matcher.ts';
+import { TraceMatcher, testOf, valueOf, type Candidate, type MatchResult, type Test } from '../matching/matcher.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { readStatus, statusOf } from '../matching/status.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
@@ -40,7 +40,7 @@ const REQUEST_ATTRIBUTES = ['http.request.method', 'url.path', 'url.query'];
 export class TraitReader {
   readonly errors = new ExpressionErrors();
   readonly #contract: Contract;
-  readonly #matcher: Labeller;
+  readonly #matcher: TraceMatcher;
   readonly #rules: ReturnType<typeof rulesOf>;
   readonly #only: Test | null;
   readonly #participants: ReadonlySet<string>;
@@ -52,7 +52,7 @@ export class TraitReader {
   constructor(contract: Contract) {
     const { lifelines, messages, parameters, standing } = contract;
     this.#contract = contract;
-    this.#matcher = new Labeller(contract, { hasParents: true });
+    this.#matcher = new TraceMatcher(contract, { hasParents: true });
     this.#rules = rulesOf(contract);
     this.#only = testOf(contract.only);
     this.#relays = new Set(
@@ -116,7 +116,12 @@ export class TraitReader {
     };
   }
 
-  #slotsOf(event: TraceEvent, candidates: readonly Candidate[], ruled: Label | undefined, isHop: boolean): Slot[] {
+  #slotsOf(
+    event: TraceEvent,
+    candidates: readonly Candidate[],
+    ruled: MatchResult | undefined,
+    isHop: boolean,
+  ): Slot[] {
     const slots: Slot[] = [];
     for (const { name, attribute, read } of this.#parameters) {
       const value = read(event);

@@ -1,6 +1,6 @@
 import { HAS, hasSeveralDomains, NO_EVENT, type TraceIndex } from '../../trace/index.ts';
 import type { CheckPlan } from '../adaptation/plan.ts';
-import { asksServedCall } from '../matching/nested-calls.ts';
+import { requiresNesting } from '../matching/nested-calls.ts';
 import { ANCESTORS_MAX } from '../slicing/key-propagation.ts';
 import { DisjointSets } from './disjoint-sets.ts';
 import type { EventClasses } from './event-classes.ts';
@@ -35,7 +35,7 @@ export class Partitions {
     this.#next = new Int32Array(index.size);
     if (!classes.all.some(({ isRelevant }) => isRelevant)) return;
 
-    const infersParents = !this.hasParents && asksServedCall(contract);
+    const infersParents = !this.hasParents && requiresNesting(contract);
     const joining = { contract, classes, isMember: this.isMember, sets: new DisjointSets() };
     this.#markMembers(infersParents);
     const usesTraceIds = contract.key.length === 0 || plan.shape === 'tree';

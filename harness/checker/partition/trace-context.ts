@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import { HAS, type SourcedEvent } from '../../trace/index.ts';
-import { Labeller, type LabelledEvent } from '../matching/matcher.ts';
+import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
 import type { Partitions } from './partitions.ts';
 
@@ -25,7 +25,7 @@ export class TraceContext {
   }
 
   /** The events outside all partitions that nearly match an arrow, and may belong to the instances of these events. */
-  nearMissesOf(matched: readonly LabelledEvent[]): readonly SourcedEvent[] {
+  nearMissesOf(matched: readonly MatchedEvent[]): readonly SourcedEvent[] {
     const byValue = (this.#nearMisses ??= this.#findNearMisses());
     const values = new Set(['', ...matched.map((event) => this.#keyValueOf(event))]);
     return [...values]
@@ -35,7 +35,7 @@ export class TraceContext {
 
   #findPreconditions(): void {
     const { index, classes, hasParents } = this.#partitions;
-    const matcher = new Labeller(this.#contract, { hasParents });
+    const matcher = new TraceMatcher(this.#contract, { hasParents });
     const events = new Set<number>();
     for (let event = 0; event < index.size; event++) {
       const { isPrecondition, slots } = classes.of(event);

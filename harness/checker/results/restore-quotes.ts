@@ -1,13 +1,13 @@
 import type { IndexedTrace } from '../../trace/index.ts';
 import type { InstanceVerdict, QuotedEvent } from '../../verdict/index.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 
 /** An index keeps only the attributes that contracts read. This reads the others back into the events that verdicts quote. */
 export async function restoreQuotes(
   instances: readonly InstanceVerdict[],
   { reread, hasOneEventPerLine }: IndexedTrace,
 ): Promise<void> {
-  const byPlace = grouped(instances.flatMap(quotesOf), ({ source, line, seq }) =>
+  const byPlace = groupBy(instances.flatMap(quotesOf), ({ source, line, seq }) =>
     hasOneEventPerLine ? line : `${source} ${line} ${seq}`,
   );
   if (byPlace.size === 0) return;

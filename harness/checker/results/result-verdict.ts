@@ -2,8 +2,8 @@ import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict, Outcome, SpecVerdict } from '../../verdict/index.ts';
 import { planCheck } from '../adaptation/plan.ts';
-import { grouped } from '../base/group-by.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import { groupBy } from '../base/group-by.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { assemble } from '../summary/assemble.ts';
 import type { Findings } from '../summary/findings.ts';
 import { percentileSample } from './latency-histogram.ts';
@@ -30,7 +30,7 @@ function findingsOf(contract: Contract, { instances, tables, latencies }: Partit
     ...matched.map(({ first, count }) => [first.sourced, count] as const),
     ...unmatched.map(({ first, count }) => [first, count] as const),
   ]);
-  const errorsByArrow = [...grouped(errorReplies, ({ first }) => first.arrow)];
+  const errorsByArrow = [...groupBy(errorReplies, ({ first }) => first.arrow)];
   return {
     contract,
     trace: { events: firsts(tables.examples), begun: total('begun') > 0, ended: true },
@@ -89,7 +89,7 @@ const countsOf = (rows: readonly Row<number>[] = []): ReadonlyMap<number, number
 const repeated = <Item, Result>(rows: readonly Row<Item>[] | undefined, convert: (item: Item) => Result): Result[] =>
   (rows ?? []).flatMap(({ first, count }) => new Array<Result>(Math.min(count, REPEATS_MAX)).fill(convert(first)));
 
-const matchedEvent = ({ parameters, ...event }: MatchedExample): LabelledEvent => ({
+const matchedEvent = ({ parameters, ...event }: MatchedExample): MatchedEvent => ({
   ...event,
   index: -1,
   values: new Map(parameters.map((name) => [name, ''])),

@@ -1,6 +1,6 @@
 /** Reduces the findings of a partition to counted examples. */
 import type { SourcedEvent } from '../../trace/index.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { readStatus } from '../matching/status.ts';
 import type { Findings } from '../summary/findings.ts';
 import { statuslessReplyCount } from '../summary/warnings.ts';
@@ -29,7 +29,7 @@ export function tabulate(findings: Findings): PartitionResult['tables'] {
 }
 
 /** Matched events are counted together if no warning can tell them apart. */
-export function matchedRow(event: LabelledEvent): Row<MatchedExample> {
+export function matchedRow(event: MatchedEvent): Row<MatchedExample> {
   const first = exampleOf(event);
   const { messages, wrongStatus, parameters, sourced } = first;
   const { kind, parent } = sourced.event;
@@ -45,7 +45,7 @@ export function countErrorReply(builder: ResultBuilder, arrow: number, status: n
 /** Drops whatever the adaptation of span events has attached. */
 export const plainEvent = ({ event, source, line }: SourcedEvent): SourcedEvent => ({ event, source, line });
 
-const exampleOf = ({ sourced, messages, wrongStatus, values }: LabelledEvent): MatchedExample => ({
+const exampleOf = ({ sourced, messages, wrongStatus, values }: MatchedEvent): MatchedExample => ({
   sourced: plainEvent(sourced),
   messages,
   wrongStatus,

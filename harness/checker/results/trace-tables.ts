@@ -2,7 +2,7 @@
 import { NO_EVENT, SHAPE, type SourcedEvent } from '../../trace/index.ts';
 import type { Partitions } from '../partition/partitions.ts';
 import type { TraceContext } from '../partition/trace-context.ts';
-import { danglingNames } from '../summary/dangling-ids.ts';
+import { danglingIdWarnings } from '../summary/dangling-ids.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
 import type { ResultBuilder } from './result-builder.ts';
@@ -31,7 +31,7 @@ export function addTraceTables(
   addExamples(builder, partitions);
   addUnmatched(builder, partitions, isUnmatched);
   // Keyed by the field, so that only the first batch's IDs are named.
-  for (const text of danglingNames(danglingEvents(partitions), []))
+  for (const text of danglingIdWarnings(danglingEvents(partitions), []))
     builder.count('dangling', String(text.includes('replyTo')), text);
 }
 

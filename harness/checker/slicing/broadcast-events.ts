@@ -1,5 +1,5 @@
 import { countWhile } from '../base/binary-search.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Slice } from './slices.ts';
 
 /** How many broadcast events before and after its own events an instance may consume. */
@@ -9,13 +9,13 @@ const NEAR = 64;
  * Events that may belong to any instance. They are stored once if copying them into every slice would cost too
  * much.
  */
-export class CommonEvents {
+export class BroadcastEvents {
   /** In trace order. */
-  readonly events: readonly LabelledEvent[];
+  readonly events: readonly MatchedEvent[];
   /** Surplus replies, by the ID of their call. */
-  readonly #surplus = new Map<string, LabelledEvent[]>();
+  readonly #surplus = new Map<string, MatchedEvent[]>();
 
-  constructor(events: readonly LabelledEvent[]) {
+  constructor(events: readonly MatchedEvent[]) {
     this.events = events;
     for (const event of events) {
       const { replyTo } = event.sourced.event;
@@ -27,18 +27,18 @@ export class CommonEvents {
   }
 
   /** The surplus replies to these calls. They belong to the instance that has the call. */
-  answersAgain(calls: readonly LabelledEvent[]): readonly LabelledEvent[] {
+  surplusRepliesTo(calls: readonly MatchedEvent[]): readonly MatchedEvent[] {
     if (this.#surplus.size === 0) return [];
     return calls.flatMap(({ sourced: { event } }) => this.#surplus.get(event.id ?? '') ?? []);
   }
 
   /** The broadcast events between and near an instance's own events. */
-  near({ events: own }: Slice): readonly LabelledEvent[] {
+  near({ events: own }: Slice): readonly MatchedEvent[] {
     const [first, last] = [own[0]?.index ?? 0, own.at(-1)?.index ?? 0];
     return this.events.slice(Math.max(0, this.#countBefore(first) - NEAR), this.#countBefore(last) + NEAR);
   }
 
-  at(index: number): LabelledEvent | undefined {
+  at(index: number): MatchedEvent | undefined {
     const event = this.events[this.#countBefore(index)];
     return event?.index === index ? event : undefined;
   }

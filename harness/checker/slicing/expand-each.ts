@@ -6,8 +6,8 @@ import {
   type LateReceipt,
   type Node,
 } from '../../contract/index.ts';
-import { BoundMet } from '../algebra/terms.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 
 /** The default limit on the messages of one instance after expansion. */
 const MESSAGES_MAX = 20_000;
@@ -32,11 +32,11 @@ export const hasEach = ({ term }: Contract): boolean =>
  */
 export function expandEach(
   contract: Contract,
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
   messagesMax: number = MESSAGES_MAX,
 ): {
   readonly contract: Contract;
-  readonly events: readonly LabelledEvent[];
+  readonly events: readonly MatchedEvent[];
   /** The original message of each copy. */
   readonly originals: ReadonlyMap<number, number>;
 } {
@@ -51,7 +51,7 @@ export function expandEach(
 
 class Expansion {
   readonly #contract: Contract;
-  readonly #events: readonly LabelledEvent[];
+  readonly #events: readonly MatchedEvent[];
   readonly #messages: ContractMessage[];
   /** The innermost copies of each message, with their values. */
   readonly #copies = new Map<number, Copy[]>();
@@ -63,7 +63,7 @@ class Expansion {
   #fragments = 1_000_000;
   readonly #messagesMax: number;
 
-  constructor(contract: Contract, events: readonly LabelledEvent[], messagesMax: number) {
+  constructor(contract: Contract, events: readonly MatchedEvent[], messagesMax: number) {
     this.#contract = contract;
     this.#messagesMax = messagesMax;
     this.#events = events;
@@ -163,7 +163,7 @@ class Expansion {
     for (const fragment of fragments) names.set(criticalName(fragment), this.#fragments++);
     originals.forEach(({ index }, at) => names.set(index, this.#messages.length + at));
     if (this.#messages.length + originals.length > this.#messagesMax)
-      throw new BoundMet(`${this.#messagesMax} messages with a copy for each value of a loop`);
+      throw new LimitExceeded(`${this.#messagesMax} messages with a copy for each value of a loop`);
     for (const original of originals) {
       const copy = renamed(original, names);
       this.#messages.push(copy);
@@ -176,7 +176,7 @@ class Expansion {
     return names;
   }
 
-  relabel(event: LabelledEvent): LabelledEvent {
+  relabel(event: MatchedEvent): MatchedEvent {
     const all = (messages: readonly number[]): readonly number[] =>
       messages.flatMap((message) => {
         const copies = this.#copies.get(message);

@@ -1,8 +1,8 @@
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { LabelledEvent, Values } from '../matching/matcher.ts';
+import type { MatchedEvent, Values } from '../matching/matcher.ts';
 
 /** The parent links of all events in a trace, matched or not. */
-export interface Family {
+export interface ParentIndex {
   /** The parent ID of each call that has one, by the call's ID. */
   readonly parents: ReadonlyMap<string, string>;
   /** The IDs of all events. */
@@ -15,9 +15,9 @@ export const ANCESTORS_MAX = 1_000;
 /** An event that is linked to more instances than this keeps only its own values and those that they share. */
 export const ALTERNATIVES_MAX = 100;
 
-export const NO_FAMILY: Family = { parents: new Map(), ids: new Set() };
+export const NO_FAMILY: ParentIndex = { parents: new Map(), ids: new Set() };
 
-export function familyOf(events: readonly SourcedEvent[]): Family {
+export function parentIndexOf(events: readonly SourcedEvent[]): ParentIndex {
   const parents = new Map<string, string>();
   const ids = new Set<string>();
   for (const { event } of events) {
@@ -44,8 +44,8 @@ export interface PropagatedKeys {
  */
 export function propagateKeys(
   key: readonly string[],
-  events: readonly LabelledEvent[],
-  family: Family,
+  events: readonly MatchedEvent[],
+  family: ParentIndex,
 ): PropagatedKeys {
   const carried = events.map(({ values }): EventKeys => [restrict(values, key)]);
   const propagation = new KeyPropagation(key, events, family);
@@ -66,13 +66,13 @@ export function restrict(values: Values, key: readonly string[]): Values {
 
 class KeyPropagation {
   readonly #key: readonly string[];
-  readonly #events: readonly LabelledEvent[];
-  readonly #family: Family;
+  readonly #events: readonly MatchedEvent[];
+  readonly #family: ParentIndex;
   /** The positions of matched events, by ID and by trace index. */
   readonly #byId: ReadonlyMap<string, number>;
   readonly #byIndex: ReadonlyMap<number, number>;
 
-  constructor(key: readonly string[], events: readonly LabelledEvent[], family: Family) {
+  constructor(key: readonly string[], events: readonly MatchedEvent[], family: ParentIndex) {
     this.#key = key;
     this.#events = events;
     this.#family = family;
@@ -208,7 +208,7 @@ export function join(a: Values, b: Values): Values | null {
   return new Map([...a, ...b]);
 }
 
-function positionsById(events: readonly LabelledEvent[]): ReadonlyMap<string, number> {
+function positionsById(events: readonly MatchedEvent[]): ReadonlyMap<string, number> {
   return new Map(
     events.flatMap(({ sourced: { event } }, position) =>
       event.id === undefined ? [] : [[event.id, position] as const],
@@ -217,7 +217,7 @@ function positionsById(events: readonly LabelledEvent[]): ReadonlyMap<string, nu
 }
 
 /** The first ID, among this one and its ancestors, that is missing from the trace. */
-export function firstMissing(id: string | undefined, { ids, parents }: Family): string | undefined {
+export function firstMissing(id: string | undefined, { ids, parents }: ParentIndex): string | undefined {
   let at = id;
   for (let up = 0; at !== undefined && up < ANCESTORS_MAX; up++, at = parents.get(at)) if (!ids.has(at)) return at;
   return undefined;
@@ -227,7 +227,7 @@ export function firstMissing(id: string | undefined, { ids, parents }: Family): 
 export function nearestKnown<Known>(
   id: string | undefined,
   known: ReadonlyMap<string, Known>,
-  { parents }: Family,
+  { parents }: ParentIndex,
 ): Known | undefined {
   let at = id;
   for (let up = 0; at !== undefined && up < ANCESTORS_MAX; up++, at = parents.get(at)) {

@@ -1,5 +1,5 @@
-import { candidatesOfEvent, type LabelledEvent, type Values } from '../matching/matcher.ts';
-import { ALTERNATIVES_MAX, firstMissing, nearestKnown, type EventKeys, type Family } from './key-propagation.ts';
+import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
+import { ALTERNATIVES_MAX, firstMissing, nearestKnown, type EventKeys, type ParentIndex } from './key-propagation.ts';
 
 /** The positions of the descendants of one missing event, and whether that event counts as lost. */
 interface Orphans {
@@ -21,13 +21,13 @@ export interface Adopted {
  */
 export function adoptOrphans(
   key: readonly string[],
-  events: readonly LabelledEvent[],
-  { eventKeys, family }: { readonly eventKeys: readonly EventKeys[]; readonly family: Family },
+  events: readonly MatchedEvent[],
+  { eventKeys, family }: { readonly eventKeys: readonly EventKeys[]; readonly family: ParentIndex },
 ): Adopted {
-  const byId = new Map<string, LabelledEvent>();
+  const byId = new Map<string, MatchedEvent>();
   for (const event of events) if (event.sourced.event.id !== undefined) byId.set(event.sourced.event.id, event);
-  const isFullKey = ({ values }: LabelledEvent): boolean => key.every((name) => values.has(name));
-  const hasMatchedParent = ({ sourced: { event } }: LabelledEvent): boolean =>
+  const isFullKey = ({ values }: MatchedEvent): boolean => key.every((name) => values.has(name));
+  const hasMatchedParent = ({ sourced: { event } }: MatchedEvent): boolean =>
     nearestKnown(event.parent, byId, family) !== undefined;
   const lost = events.map(({ sourced: { event } }) => {
     const call = byId.get(event.replyTo ?? '')?.sourced.event;

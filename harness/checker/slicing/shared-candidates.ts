@@ -1,10 +1,10 @@
-import { candidatesOfEvent, type LabelledEvent, type Values } from '../matching/matcher.ts';
-import { firstMissing, nearestKnown, restrict, type Family, type PropagatedKeys } from './key-propagation.ts';
+import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
+import { firstMissing, nearestKnown, restrict, type ParentIndex, type PropagatedKeys } from './key-propagation.ts';
 
 /** An event and its descendants, with their own values, in trace order. */
 interface Exchange {
-  readonly first: LabelledEvent;
-  readonly events: LabelledEvent[];
+  readonly first: MatchedEvent;
+  readonly events: MatchedEvent[];
 }
 
 /** Exchanges whose first event carries these key parameters, by their values. */
@@ -15,7 +15,7 @@ interface ByParameters {
 
 /** `common` has the broadcast events, which are not in any slice. */
 export interface SharingInput extends PropagatedKeys {
-  readonly common: readonly LabelledEvent[];
+  readonly common: readonly MatchedEvent[];
 }
 
 /**
@@ -23,7 +23,7 @@ export interface SharingInput extends PropagatedKeys {
  * belong to other instances too: several may wait for one request, although only the first is linked to it.
  */
 export class SharedCandidates {
-  readonly #family: Family;
+  readonly #family: ParentIndex;
   /** The messages of the broadcast events. */
   readonly #common: ReadonlySet<number>;
   readonly #hasLostAny: boolean;
@@ -32,15 +32,15 @@ export class SharedCandidates {
   /** The events must have their own values, without propagated ones. */
   constructor(
     key: readonly string[],
-    carried: readonly LabelledEvent[],
+    carried: readonly MatchedEvent[],
     { eventKeys, adopted, common }: SharingInput,
-    family: Family,
+    family: ParentIndex,
   ) {
     this.#family = family;
     this.#common = new Set(common.flatMap(candidatesOfEvent));
     this.#hasLostAny = common.some((event) => this.#isOfLostEvent(event));
     const exchanges = new Map<string, Exchange>();
-    const others: LabelledEvent[] = [];
+    const others: MatchedEvent[] = [];
     carried.forEach((event, position) => {
       const own = restrict(event.values, key);
       const [first, ...more] = eventKeys[position] ?? [];
@@ -56,7 +56,7 @@ export class SharedCandidates {
    * For each message that the instance lacks: the latest shareable exchange before its own events, or else the
    * first one.
    */
-  candidatesFor(key: Values, own: readonly LabelledEvent[]): readonly LabelledEvent[] {
+  candidatesFor(key: Values, own: readonly MatchedEvent[]): readonly MatchedEvent[] {
     if (this.#byMessage.size === 0) return [];
     const had = new Set(own.flatMap(candidatesOfEvent));
     const lacking = [...this.#byMessage].filter(([message]) => !had.has(message) && !this.#common.has(message));
@@ -84,7 +84,7 @@ export class SharedCandidates {
     return exchange;
   }
 
-  #exchangeOf({ sourced }: LabelledEvent, exchanges: ReadonlyMap<string, Exchange>): Exchange | undefined {
+  #exchangeOf({ sourced }: MatchedEvent, exchanges: ReadonlyMap<string, Exchange>): Exchange | undefined {
     const { id, replyTo, parent } = sourced.event;
     for (const origin of [id, replyTo, parent]) {
       const found = nearestKnown(origin, exchanges, this.#family);
@@ -94,7 +94,7 @@ export class SharedCandidates {
   }
 
   /** Whether the event's ancestor was lost. No shared event may replace a lost one. */
-  #isOfLostEvent({ sourced }: LabelledEvent): boolean {
+  #isOfLostEvent({ sourced }: MatchedEvent): boolean {
     return firstMissing(sourced.event.parent, this.#family) !== undefined;
   }
 }

@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
-import { candidatesOfEvent, type LabelledEvent, type Values } from '../matching/matcher.ts';
-import { join, NO_FAMILY, propagateKeys, type EventKeys, type Family } from './key-propagation.ts';
+import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
+import { join, NO_FAMILY, propagateKeys, type EventKeys, type ParentIndex } from './key-propagation.ts';
 import { append, maximalKeys, valueKey } from './maximal-keys.ts';
 import { adoptOrphans } from './orphans.ts';
 import { SharedCandidates } from './shared-candidates.ts';
@@ -8,28 +8,28 @@ import { SharedCandidates } from './shared-candidates.ts';
 /** An instance: the known values of its key, and its events in trace order. */
 export interface Slice {
   readonly key: Values;
-  readonly events: readonly LabelledEvent[];
+  readonly events: readonly MatchedEvent[];
   /** Events of other instances that it may share, for messages that it lacks. */
-  readonly lent?: readonly LabelledEvent[];
+  readonly lent?: readonly MatchedEvent[];
 }
 
 /** The placeholder key of an anonymous instance: every parameter is the empty string. */
-export const keyOfNobody = ({ key }: Pick<Contract, 'key'>): Values => new Map(key.map((name) => [name, '']));
+export const anonymousKey = ({ key }: Pick<Contract, 'key'>): Values => new Map(key.map((name) => [name, '']));
 
 /** Whether the event carries every parameter of the instance's key. */
-export const hasWholeKey = ({ key }: Pick<Slice, 'key'>, { values }: Pick<LabelledEvent, 'values'>): boolean => {
+export const hasFullKey = ({ key }: Pick<Slice, 'key'>, { values }: Pick<MatchedEvent, 'values'>): boolean => {
   for (const name of key.keys()) if (!values.has(name)) return false;
   return true;
 };
 
 /** Whether the event carries any parameter of the instance's key. */
-export const showsAny = ({ key }: Pick<Slice, 'key'>, { values }: Pick<LabelledEvent, 'values'>): boolean => {
+export const hasAnyKeyValue = ({ key }: Pick<Slice, 'key'>, { values }: Pick<MatchedEvent, 'values'>): boolean => {
   for (const name of key.keys()) if (values.has(name)) return true;
   return false;
 };
 
 /** Adds events to a slice, keeping trace order. */
-export function withEvents(slice: Slice, events: readonly LabelledEvent[]): Slice {
+export function withEvents(slice: Slice, events: readonly MatchedEvent[]): Slice {
   const known = new Set(slice.events.map(({ index }) => index));
   const more = events.filter(({ index }) => known.size < known.add(index).size);
   return more.length === 0 ? slice : { ...slice, events: [...slice.events, ...more].sort((a, b) => a.index - b.index) };
@@ -38,7 +38,7 @@ export function withEvents(slice: Slice, events: readonly LabelledEvent[]): Slic
 export interface Slicing {
   readonly slices: readonly Slice[];
   /** Broadcast events in trace order, if there are too many to copy into every slice. */
-  readonly common: readonly LabelledEvent[];
+  readonly common: readonly MatchedEvent[];
   /** Anonymous instances whose first event was lost. */
   readonly nameless: readonly Slice[];
   /** Some events may descend from a lost event. */
@@ -60,7 +60,7 @@ export interface SlicingOptions {
   readonly instancesMax?: number | undefined;
   /** By default, broadcast events are copied into every slice. */
   readonly commonMax?: number | undefined;
-  readonly family?: Family;
+  readonly family?: ParentIndex;
   /** The events are totally ordered, so a reply can be paired with the call that is open. Default: true. */
   readonly isOrdered?: boolean;
   /** The trace has a begin marker, so an ID without an event means that the event was lost. Default: false. */
@@ -77,7 +77,7 @@ export interface SlicingOptions {
  */
 export function slice(
   key: readonly string[],
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
   {
     instancesMax = INSTANCES_MAX,
     family = NO_FAMILY,
@@ -115,7 +115,7 @@ export function slice(
   );
   const lent = new SharedCandidates(key, carried, { ...propagated, common }, family);
   const nameless = orphans.map((positions) => ({
-    key: keyOfNobody({ key }),
+    key: anonymousKey({ key }),
     events: positions.flatMap((position) => known[position] ?? []),
   }));
   return {
@@ -134,7 +134,7 @@ export function slice(
 const isBroadcast = (eventKeys: EventKeys | undefined): boolean => eventKeys?.some(({ size }) => size === 0) === true;
 
 /** Gives an event the values that all of its keys share. */
-function withValues(event: LabelledEvent, eventKeys: EventKeys): LabelledEvent {
+function withValues(event: MatchedEvent, eventKeys: EventKeys): MatchedEvent {
   const [first, ...others] = eventKeys;
   if (first === undefined) return event;
   const more = [...first].filter(
@@ -144,7 +144,7 @@ function withValues(event: LabelledEvent, eventKeys: EventKeys): LabelledEvent {
 }
 
 /** A call and its reply carry the same values: the request that creates a pod has no name yet, its reply has. */
-function shareInExchanges(events: readonly LabelledEvent[], isOrdered: boolean): LabelledEvent[] {
+function shareInExchanges(events: readonly MatchedEvent[], isOrdered: boolean): MatchedEvent[] {
   const calls = new Map<string, number>();
   const positions = new Map<number, number>();
   const named: [reply: number, call: number][] = [];
@@ -172,7 +172,7 @@ function shareInExchanges(events: readonly LabelledEvent[], isOrdered: boolean):
 }
 
 /** A reply that may answer several calls gets the keys of all of them. */
-function withAnswered(events: readonly LabelledEvent[], eventKeys: readonly EventKeys[]): readonly EventKeys[] {
+function withAnswered(events: readonly MatchedEvent[], eventKeys: readonly EventKeys[]): readonly EventKeys[] {
   const byIndex = new Map(events.map(({ index }, position) => [index, eventKeys[position] ?? []]));
   return events.map(({ answers = [] }, position) => {
     const own = eventKeys[position] ?? [];
@@ -186,11 +186,11 @@ function withAnswered(events: readonly LabelledEvent[], eventKeys: readonly Even
 
 function sliceAll(
   keys: readonly Values[],
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
   valuations: readonly (readonly Values[])[],
 ): Slice[] {
-  const slices = keys.map((key) => ({ key, events: [] as LabelledEvent[] }));
-  const byValue = new Map<string, { readonly key: Values; readonly events: LabelledEvent[] }[]>();
+  const slices = keys.map((key) => ({ key, events: [] as MatchedEvent[] }));
+  const byValue = new Map<string, { readonly key: Values; readonly events: MatchedEvent[] }[]>();
   for (const slice of slices) for (const entry of slice.key) append(byValue, valueKey(entry), slice);
   events.forEach((event, index) => {
     for (const valuation of valuations[index] ?? [])
@@ -217,8 +217,8 @@ export const TRACE_KEY = 'trace';
 /** Uses the trace ID as the key, if the contract has no key and every event has a trace ID. */
 export function keyedByTrace(
   contract: Contract,
-  events: readonly LabelledEvent[],
-): readonly [readonly string[], readonly LabelledEvent[]] {
+  events: readonly MatchedEvent[],
+): readonly [readonly string[], readonly MatchedEvent[]] {
   if (contract.key.length > 0 || events.some(({ sourced }) => sourced.event.traceId === undefined))
     return [contract.key, events];
   const keyed = events.map((labelled) => ({

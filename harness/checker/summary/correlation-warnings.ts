@@ -1,8 +1,8 @@
 /** Warnings about events whose instance is unknown or was guessed. */
 import type { DrawnArrow } from '../../contract/index.ts';
 import { unique } from '../automaton/step.ts';
-import { grouped } from '../base/group-by.ts';
-import { candidatesOfEvent, type LabelledEvent } from '../matching/matcher.ts';
+import { groupBy } from '../base/group-by.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { arrowsText, arrowText, NAMED_MAX } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
 
@@ -45,9 +45,9 @@ export function inheritedKeyNotes({ contract, inside, tally }: Findings, key: st
 
 /** Notes the first event of each arrow that another instance caused. */
 export function crossInstanceNotes({ contract, foreign = [] }: Findings, key: string): readonly string[] {
-  const arrowOf = (event: LabelledEvent): DrawnArrow | undefined =>
+  const arrowOf = (event: MatchedEvent): DrawnArrow | undefined =>
     contract.drawn[contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1];
-  const byArrow = grouped(foreign, ({ event }) => arrowOf(event));
+  const byArrow = groupBy(foreign, ({ event }) => arrowOf(event));
   return [...byArrow].slice(0, NAMED_MAX).flatMap(([arrow, found]) => {
     const [first] = found;
     if (first === undefined) return [];
@@ -80,7 +80,7 @@ function multiTraceSharingWarnings({ contract, shared = [] }: Findings, key: str
 /** Matching events that no instance consumed. */
 function unassignedEventWarnings({ contract, ignored = [] }: Findings, key: string): readonly string[] {
   if (ignored.length === 0) return [];
-  const byArrow = grouped(ignored, (event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1);
+  const byArrow = groupBy(ignored, (event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1);
   const named = [...byArrow].slice(0, NAMED_MAX).map(([arrow, events]) => {
     const [first] = events;
     const place = first === undefined ? '' : `${first.sourced.source}:${first.sourced.line}`;

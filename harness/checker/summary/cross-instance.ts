@@ -1,21 +1,24 @@
-import { candidatesOfEvent, type LabelledEvent, type Values } from '../matching/matcher.ts';
+import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
 
 /** An event whose cause belongs to another instance. */
-export interface ForeignCause {
-  readonly event: LabelledEvent;
-  readonly cause: LabelledEvent;
+export interface CrossInstanceCause {
+  readonly event: MatchedEvent;
+  readonly cause: MatchedEvent;
 }
 
 /**
  * Finds events caused by another instance's message, although their own instance has that message too. This is normal
  * for a controller, but a fault for a worker that finishes the wrong job. Only the binding (`inside`) can decide.
  */
-export function foreignCauses(key: readonly string[], inside: readonly LabelledEvent[]): readonly ForeignCause[] {
+export function crossInstanceCauses(
+  key: readonly string[],
+  inside: readonly MatchedEvent[],
+): readonly CrossInstanceCause[] {
   const wholeName = (values: Values): string | null =>
     key.length > 0 && key.every((name) => values.has(name))
       ? JSON.stringify(key.map((name) => values.get(name)))
       : null;
-  const byId = new Map<string, LabelledEvent>();
+  const byId = new Map<string, MatchedEvent>();
   const known = new Set<string>();
   for (const labelled of inside) {
     const { id } = labelled.sourced.event;

@@ -4,7 +4,10 @@ import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 const REPORTED_MAX = 3;
 
 /** Warns about `replyTo` and `parent` values that refer to no event, because of a typo or an unrecorded event. */
-export function danglingNames(suspects: readonly SourcedEvent[], events: readonly SourcedEvent[]): readonly string[] {
+export function danglingIdWarnings(
+  suspects: readonly SourcedEvent[],
+  events: readonly SourcedEvent[],
+): readonly string[] {
   const inOrder = [...suspects].sort((one, other) => one.line - other.line);
   return [
     ...danglingIn('replyTo', inOrder, events, ({ kind, replyTo }) => (kind === 'reply' ? replyTo : undefined)),

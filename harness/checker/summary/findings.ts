@@ -2,15 +2,15 @@ import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { FailedCalls } from '../matching/error-replies.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Counted } from './counted.ts';
-import type { ForeignCause } from './cross-instance.ts';
+import type { CrossInstanceCause } from './cross-instance.ts';
 
 /** The results of checking a trace, or several logs, before they become a verdict. */
 export interface Findings {
   readonly contract: Contract;
   readonly trace: Trace;
-  readonly inside: readonly LabelledEvent[];
+  readonly inside: readonly MatchedEvent[];
   readonly unmatched: readonly SourcedEvent[];
   readonly standing: ReadonlyMap<number, readonly number[]>;
   readonly instances: readonly InstanceVerdict[];
@@ -19,13 +19,13 @@ export interface Findings {
   /** Warnings that relate several events, and so cannot be derived from examples. */
   readonly counted?: readonly Counted[];
   /** Matched events without a full key that no instance consumed. */
-  readonly ignored?: readonly LabelledEvent[];
+  readonly ignored?: readonly MatchedEvent[];
   /** By arrow: the number of instances that shared another instance's event. */
   readonly lent?: ReadonlyMap<number, number>;
   /** In a multi-trace check, the events that any of several instances may consume. */
-  readonly shared?: readonly LabelledEvent[];
+  readonly shared?: readonly MatchedEvent[];
   /** Events caused by another instance. */
-  readonly foreign?: readonly ForeignCause[];
+  readonly foreign?: readonly CrossInstanceCause[];
   /** The number of surplus events that no arrow consumed. */
   readonly leftOut?: number;
   /** The instances of some calls were guessed, and every assignment that was tried has a violation. */

@@ -2,7 +2,7 @@ import type { Contract } from '../../contract/index.ts';
 import { receivedDomainOf } from '../../trace/index.ts';
 import type { ArrowVerdict } from '../../verdict/index.ts';
 import { unique } from '../automaton/step.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { nameArrow } from '../violations/messages.ts';
 
 /** By arrow: the milliseconds from send to receipt of each event that has both times. */
@@ -13,7 +13,7 @@ export const arrowsOf = ({ messages }: Contract, wanted: readonly number[]): rea
   unique(wanted.flatMap((message) => messages[message]?.drawn ?? []));
 
 /** Collects latencies. An event that matches several arrows is a sample for each. */
-export function latenciesOf(contract: Contract, inside: readonly LabelledEvent[]): Latencies {
+export function latenciesOf(contract: Contract, inside: readonly MatchedEvent[]): Latencies {
   const samples = new Map<number, number[]>();
   for (const { messages, sourced } of inside) {
     const { time, receivedTime } = sourced.event;

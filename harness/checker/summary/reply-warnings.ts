@@ -1,10 +1,10 @@
 /** Warnings about replies with a missing or an error status. */
 import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import { unique } from '../automaton/step.ts';
-import { grouped } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
-import { statuslessAnswersOf, errorOf, NO_CODE } from '../matching/error-replies.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import { anyStatusReplies, errorOf, NO_CODE } from '../matching/error-replies.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
@@ -19,7 +19,7 @@ export function uncheckedStatusWarnings(findings: Findings): readonly string[] {
   const named = inside.filter(({ messages }) =>
     messages.some((one) => contract.messages[one]?.match.status !== undefined),
   );
-  const hasUncheckedStatus = ({ messages, sourced }: LabelledEvent): boolean =>
+  const hasUncheckedStatus = ({ messages, sourced }: MatchedEvent): boolean =>
     !messages
       .flatMap((one) => contract.messages[one]?.match.status ?? [])
       .some((rule) => isStatusChecked(rule, sourced.event));
@@ -72,16 +72,16 @@ function solidReplyTo({ messages }: Contract, arrow: number): number | undefined
 /** Error replies that conform only because their arrow names no status. */
 function acceptedErrorNotes({ contract, inside, isWhole, tally }: Findings): string[] {
   // With `errors: violate`, these are already violations.
-  const open = contract.errors === 'violate' ? new Set<number>() : statuslessAnswersOf(contract);
+  const open = contract.errors === 'violate' ? new Set<number>() : anyStatusReplies(contract);
   if (open.size === 0) return [];
   const failed = inside.filter(
     ({ messages, sourced }) =>
       messages.length > 0 && messages.every((message) => open.has(message)) && errorOf(sourced.event) !== null,
   );
-  const byReply = grouped(failed, ({ messages: [message] }) => contract.messages[message ?? -1]?.drawn ?? -1);
+  const byReply = groupBy(failed, ({ messages: [message] }) => contract.messages[message ?? -1]?.drawn ?? -1);
   return [...byReply].map(([reply, events]) => {
     // Caller and callee may both have logged the reply, so use the log with the most.
-    const logs = isWhole === true ? [events] : [...grouped(events, ({ sourced }) => sourced.source).values()];
+    const logs = isWhole === true ? [events] : [...groupBy(events, ({ sourced }) => sourced.source).values()];
     const shown = logs.reduce((most, log) => (log.length > most.length ? log : most)).map(({ sourced }) => sourced);
     const count = countAll(shown, tally);
     const statuses = unique(shown.flatMap(({ event }) => errorOf(event) ?? []));

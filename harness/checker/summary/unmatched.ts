@@ -2,8 +2,8 @@ import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
-import { isUnanswered } from '../matching/error-replies.ts';
-import type { LabelledEvent } from '../matching/matcher.ts';
+import { lacksReplyArrow } from '../matching/error-replies.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { excerptAround, quote } from '../violations/excerpt.ts';
 import { describeViolation } from '../violations/messages.ts';
 
@@ -14,20 +14,20 @@ export const UNMATCHED_ROWS = 20;
 export function notDrawn(
   contract: Contract,
   unmatched: readonly SourcedEvent[],
-  inside: readonly LabelledEvent[] = [],
+  inside: readonly MatchedEvent[] = [],
 ): InstanceVerdict[] {
   return contract.closed ? traceWideViolations(contract, unmatched, { kind: 'not-drawn', inside }) : [];
 }
 
 /** Removes the replies to calls that have no reply arrow. `closed` allows them, and `errors` covers their status. */
-export function withoutPlainAnswers(
+export function withoutImplicitReplies(
   contract: Contract,
   unmatched: readonly SourcedEvent[],
-  { events, inside }: { readonly events: readonly SourcedEvent[]; readonly inside: readonly LabelledEvent[] },
+  { events, inside }: { readonly events: readonly SourcedEvent[]; readonly inside: readonly MatchedEvent[] },
 ): readonly SourcedEvent[] {
   if (!contract.closed || !unmatched.some(({ event }) => event.kind === 'reply')) return unmatched;
   const unanswered = new Set(
-    inside.flatMap(({ index, messages }) => (messages.some((one) => isUnanswered(contract, one)) ? [index] : [])),
+    inside.flatMap(({ index, messages }) => (messages.some((one) => lacksReplyArrow(contract, one)) ? [index] : [])),
   );
   const answers = new Set(
     [...callsByInstance(contract, events, inside)].flatMap(([reply, call]) =>
@@ -41,7 +41,7 @@ export function withoutPlainAnswers(
 export function notConnected(
   contract: Contract,
   unconnected: readonly SourcedEvent[],
-  inside: readonly LabelledEvent[] = [],
+  inside: readonly MatchedEvent[] = [],
 ): InstanceVerdict[] {
   return traceWideViolations(contract, unconnected, { kind: 'no-such-connection', inside });
 }
@@ -52,7 +52,7 @@ const REASONS = { 'not-drawn': 'closed diagram', 'no-such-connection': 'topology
 function traceWideViolations(
   contract: Contract,
   events: readonly SourcedEvent[],
-  { kind, inside }: { readonly kind: keyof typeof REASONS; readonly inside: readonly LabelledEvent[] },
+  { kind, inside }: { readonly kind: keyof typeof REASONS; readonly inside: readonly MatchedEvent[] },
 ): InstanceVerdict[] {
   if (events.length === 0) return [];
   const quoted = events.slice(0, UNMATCHED_ROWS).map((sourced) => quote(sourced));

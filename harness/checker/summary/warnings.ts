@@ -3,7 +3,7 @@ import { hasOneDomain } from '../../trace/index.ts';
 import { neverSeen, type ArrowVerdict } from '../../verdict/index.ts';
 import { arrowText } from './arrow-names.ts';
 import { exceptionNotes } from '../monitor/exceptions.ts';
-import { danglingNames } from './dangling-ids.ts';
+import { danglingIdWarnings } from './dangling-ids.ts';
 import type { Findings } from './findings.ts';
 import { isolatedClockWarnings } from './isolated-clocks.ts';
 import { correlationWarnings, inheritedKeyNotes, crossInstanceNotes } from './correlation-warnings.ts';
@@ -47,7 +47,7 @@ export function warningsOf(
   if (findings.isWhole === true && isAsked)
     remarks.push(
       ...(tally?.dangling ??
-        danglingNames([...inside.map(({ sourced }) => sourced), ...findings.unmatched], trace.events)),
+        danglingIdWarnings([...inside.map(({ sourced }) => sourced), ...findings.unmatched], trace.events)),
     );
   return [
     ...remarks,

@@ -4,7 +4,7 @@ import type { InstanceVerdict, ViolationKind } from '../../verdict/index.ts';
 export const BY_EVENTS: readonly ViolationKind[] = ['missing', 'out-of-order', 'repeated', 'unexpected'];
 
 /** A verdict that rests on a guess is inconclusive, and says `why`; unless something is wrong that is not of these `kinds`. */
-export function doubted(verdict: InstanceVerdict, why: string, kinds = BY_EVENTS): InstanceVerdict {
+export function downgradeToInconclusive(verdict: InstanceVerdict, why: string, kinds = BY_EVENTS): InstanceVerdict {
   const { outcome, violations } = verdict;
   const [first] = violations;
   if (outcome !== 'violates' || first === undefined || !violations.every(({ kind }) => kinds.includes(kind)))

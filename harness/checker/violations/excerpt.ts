@@ -1,6 +1,6 @@
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Excerpt, QuotedEvent } from '../../verdict/index.ts';
-import { statusOf, type LabelledEvent } from '../matching/matcher.ts';
+import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 
 /** Events before and after the deciding one that a verdict quotes. */
 const EXCERPT_EACH_SIDE = 5;
@@ -10,9 +10,9 @@ const EXCERPT_EACH_SIDE = 5;
  * participant belongs to no instance, and is what people look for.
  */
 export function excerptAround(
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
   blamed: QuotedEvent | null,
-  arrowOf: (labelled: LabelledEvent) => number | null,
+  arrowOf: (labelled: MatchedEvent) => number | null,
 ): Excerpt[] {
   const at = blamed === null ? -1 : events.findIndex(({ sourced }) => isQuoted(sourced, blamed));
   if (blamed === null || at >= 0) return around(events, at < 0 ? events.length - 1 : at, { blamed, arrowOf });
@@ -27,15 +27,15 @@ export function excerptAround(
 
 interface Rows {
   readonly blamed: QuotedEvent | null;
-  readonly arrowOf: (labelled: LabelledEvent) => number | null;
+  readonly arrowOf: (labelled: MatchedEvent) => number | null;
 }
 
-const around = (events: readonly LabelledEvent[], centre: number, rows: Rows): Excerpt[] =>
+const around = (events: readonly MatchedEvent[], centre: number, rows: Rows): Excerpt[] =>
   events.slice(Math.max(0, centre - EXCERPT_EACH_SIDE), centre + EXCERPT_EACH_SIDE + 1).map(excerptOf(rows));
 
 const excerptOf =
   ({ blamed, arrowOf }: Rows) =>
-  (labelled: LabelledEvent): Excerpt => {
+  (labelled: MatchedEvent): Excerpt => {
     const event = quote(labelled.sourced);
     return { event, arrow: arrowOf(labelled), violating: isQuoted(labelled.sourced, blamed) };
   };
@@ -48,7 +48,7 @@ const TIMELINE_EVENTS_MAX = 200;
 
 /** The events of a run. Of a long run: those around the violating event, or else the first ones. */
 export function timelineOf(
-  events: readonly LabelledEvent[],
+  events: readonly MatchedEvent[],
   blamed: QuotedEvent | null,
   arrowOf: Rows['arrowOf'],
 ): Excerpt[] {
