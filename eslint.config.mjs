@@ -24,6 +24,8 @@ export default tseslint.config(
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true, allowBoolean: true }],
       // An index signature that is tested for undefined is our normal way to read maps (noUncheckedIndexedAccess).
       '@typescript-eslint/no-dynamic-delete': 'off',
+      // The compiler rejects enums (erasableSyntaxOnly), and this is one of the slowest rules.
+      '@typescript-eslint/no-unsafe-enum-assignment': 'off',
       'max-params': ['error', 5],
     },
   },
