@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 import { readFileSync, writeSync } from 'node:fs';
+import Module from 'node:module';
 import { printable } from '../diagnostics/index.ts';
 import { maskText } from '../secrets/index.ts';
 import { calledAs } from './called-as.ts';
@@ -8,6 +9,10 @@ import { EXIT_AUTHOR_ERROR } from './io.ts';
 import { runProgram } from './program.ts';
 
 const EXIT_INTERNAL_ERROR = 70;
+
+// Compiling our own code is the largest cost of a small check. Node 22.8 and later can cache it between runs.
+if ('enableCompileCache' in Module && typeof Module.enableCompileCache === 'function')
+  Reflect.apply(Module.enableCompileCache, Module, []);
 
 /** Reads package.json, which is two folders up in a checkout and one up in the package. */
 function readVersion(): string {
