@@ -7,6 +7,7 @@ const config: Config = {
   // Tests that start processes can take many seconds on a busy machine.
   testTimeout: 60_000,
   testMatch: ['<rootDir>/{harness,reference-impl,specs}/**/*.test.ts'],
+  globalSetup: '<rootDir>/harness/testing/global-setup.mjs',
   setupFiles: ['<rootDir>/harness/testing/fixed-seed.ts'],
   extensionsToTreatAsEsm: ['.ts'],
   // Use Chevrotain's bundle, because importing its hundreds of modules one by one costs 200 ms per test file.

@@ -47,7 +47,7 @@ describe('the recordings of a real Kubernetes 1.20 in this repository', () => {
   if (process.env['REWRITE'] === '1' && hasTaps) [...CREATIONS, ...DELETIONS].forEach(rewriteRecording);
 
   const testWithTaps = hasTaps ? test : test.skip;
-  const absent = hasTaps ? '' : ' (not tested: what the taps recorded, ../shared/recordings/kubernetes, is absent)';
+  const absent = hasTaps ? '' : ' (needs the raw tap recordings, which are not in this repository)';
 
   testWithTaps.each([...CREATIONS, ...DELETIONS])(`%s is what its taps recorded${absent}`, (name) => {
     expect(recordingText(name)).toBe(convertRecording(name));

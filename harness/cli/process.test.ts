@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { BUILT_CLI } from '../testing/built-cli.ts';
 
 /** Two events the wrong way round: the run violates, so every exit code but 1 is a mistake of ours. */
 const VIOLATING = [
@@ -19,7 +20,7 @@ const FILES: Readonly<Record<string, string>> = {
   's.json': '{"name":"s","steps":[{"do":"pause","component":"scheduler"}]}',
   'exits.mjs': 'export const system = { name: "x", start() { process.exit(0); } };',
   'late.mjs':
-    'export const system = { name: "x", start() { setTimeout(() => { throw new Error("late"); }); return new Promise(() => {}); } };',
+    'export const system = { name: "x", start(_, { signal }) { setTimeout(() => { throw new Error("late"); }); return new Promise((end) => { signal.onabort = end; }); } };',
   'hangs.mjs': `import { writeFileSync } from 'node:fs';
     import { createServer } from 'node:net';
     createServer().listen(0, '127.0.0.1');
@@ -38,10 +39,8 @@ describe('the process itself', () => {
     rmSync(folder, { recursive: true });
   });
 
-  const MAIN = join(import.meta.dirname, 'main.ts');
-  const TSX = import.meta.resolve('tsx');
   const start = (args: readonly string[], stdout: 'pipe' | number = 'pipe') =>
-    spawn(process.execPath, ['--import', TSX, MAIN, ...args], { cwd: folder, stdio: ['ignore', stdout, 'pipe'] });
+    spawn(process.execPath, [BUILT_CLI, ...args], { cwd: folder, stdio: ['ignore', stdout, 'pipe'] });
   const codeOf = async (child: ReturnType<typeof start>): Promise<unknown> =>
     ((await once(child, 'close')) as unknown[])[0];
   const CHECK = ['check', 'd.mmd', '--trace', 't.ndjson'];
@@ -54,21 +53,21 @@ describe('the process itself', () => {
     's.json',
   ];
 
-  test('a reader that has had enough changes no verdict and loses no report', async () => {
+  test('a closed output pipe changes no verdict and loses no report', async () => {
     const child = start([...CHECK, '--junit', 'piped.xml']);
     child.stdout?.destroy();
     expect(await codeOf(child)).toBe(1);
     expect(readFileSync(join(folder, 'piped.xml'), 'utf8')).toMatch(/<\/testsuites>\s*$/);
   });
 
-  test('an error stream that nobody reads changes no exit code', async () => {
+  test('a closed error stream changes no exit code', async () => {
     const child = start(['check', 'nowhere.mmd', '--trace', 't.ndjson']);
     child.stderr?.destroy();
     expect(await codeOf(child)).toBe(2);
   });
 
   const full = existsSync('/dev/full') ? test : test.skip;
-  full('a verdict that there is no room for is not a green one', async () => {
+  full('output to a full disk exits with 2 (needs /dev/full)', async () => {
     const child = start(CHECK, openSync('/dev/full', 'w'));
     const said = child.stderr === null ? '' : await text(child.stderr);
     expect(said).toMatch(/incomplete: ENOSPC[^]*hint: /);
@@ -78,7 +77,7 @@ describe('the process itself', () => {
   test.each([
     ['exits.mjs', /exited before there was a verdict/],
     ['late.mjs', /x threw outside of any call: late/],
-  ])('a system that ends or breaks our process is told: %s', async (system, says) => {
+  ])('a system that exits or throws in our process is reported: %s', async (system, says) => {
     const child = start(conformance(system));
     const said = child.stderr === null ? '' : await text(child.stderr);
     expect(said).toMatch(says);

@@ -1,9 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { BUILT_CLI } from '../testing/built-cli.ts';
 
 const { resolve: resolveModule } = createRequire(import.meta.url);
 const BLOCK = /```sh\n([^`]*)```(?:\n\n```text\n([^`]*)```)?/g;
@@ -18,16 +19,12 @@ const blocksOf = (page: string) =>
   [...readFileSync(page, 'utf8').matchAll(BLOCK)].map(([, script = '', output = '']) => ({ script, output }));
 
 function expectAsDocumented({ script, output }: { script: string; output: string }, cwd: string) {
-  const env = { ...process.env, CLI: resolve('dist/asdrawn.js') };
+  const env = { ...process.env, CLI: BUILT_CLI };
   const { status, stdout, stderr } = spawnSync('bash', ['-c', PRELUDE + script], { cwd, env, encoding: 'utf8' });
   if (status !== Number(/# exits with (\d)/.exec(script)?.[1] ?? 0))
     throw new Error(`${script}exited with ${String(status)}:\n${stdout}${stderr}`);
   for (const line of output.split('\n')) expect(stdout).toContain(line);
 }
-
-beforeAll(() => {
-  execFileSync(process.execPath, ['harness/cli/bundle.mjs']);
-});
 
 let project: string;
 beforeEach(() => {

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
+import { BUILT_CLI } from '../testing/built-cli.ts';
 import { decodeOtlpJson } from '../spans/index.ts';
 import { createRecorder, readTraceText } from '../trace/index.ts';
 import { createMatcher } from './to-conform-to.ts';
@@ -14,7 +15,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-const matcher = createMatcher(['--import', 'tsx', join(import.meta.dirname, '../cli/main.ts')]);
+const matcher = createMatcher([BUILT_CLI]);
 const events = (...labels: string[]) =>
   labels.map((label, seq) => ({ seq: seq + 1, from: 'A', to: 'B', kind: 'async', label }));
 

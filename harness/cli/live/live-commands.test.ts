@@ -1,4 +1,5 @@
 import { afterAll, describe, expect, test } from '@jest/globals';
+import { BUILT_CLI } from '../../testing/built-cli.ts';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -32,11 +33,7 @@ async function run(...args: string[]) {
 type Launch = (args: string[], print: (text: unknown) => void) => { exited: Promise<unknown>; terminate: () => void };
 
 const asProcess: Launch = (args, print) => {
-  const child = spawn(
-    process.execPath,
-    ['--import', import.meta.resolve('tsx'), join(import.meta.dirname, '../main.ts'), ...args],
-    { cwd: folder },
-  );
+  const child = spawn(process.execPath, [BUILT_CLI, ...args], { cwd: folder });
   children.push(child);
   for (const stream of [child.stdout, child.stderr]) stream.on('data', print);
   return { exited: once(child, 'close').then(() => child.exitCode), terminate: () => child.kill('SIGTERM') };

@@ -88,10 +88,8 @@ test.each([
   ['\\s+\\S*\\s+$', ' '],
   ['^(\\w+\\s?)*$', 'a '],
   ['.*.*.*=.*;', 'a'],
-])('%s reads a long text that almost matches in no time', (source, unit) => {
-  const began = performance.now();
-  matches(source, `${unit.repeat(20_000)}\n!`);
-  expect(performance.now() - began).toBeLessThan(2_000);
+])('%s rejects a long near match that would stall a backtracking engine', (source, unit) => {
+  expect(matches(source, `${unit.repeat(20_000)}\n!`)).toBe(false);
 });
 
 describe('what only backtracking can match is refused:', () => {

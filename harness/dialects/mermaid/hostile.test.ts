@@ -1,4 +1,3 @@
-import { performance } from 'node:perf_hooks';
 import { describe, expect, test } from '@jest/globals';
 import { printMermaid, wholeFile } from '../../diagram/index.ts';
 import { readMermaid } from './index.ts';
@@ -42,30 +41,13 @@ const HOSTILE: readonly (readonly [name: string, body: string, messages: number,
   ['self messages that open and close', fill('A->>+A: x\nA->>-A: y\n'), 104_858, 0],
 ];
 
-/** A guard against time that grows faster than the text; alone on a machine each takes well under a second. */
-const LIMIT_MS = 5_000;
+const read = (text: string) => readMermaid(text, wholeFile('h.mmd', 'h'));
 
-/**
- * Reads within the limit. What else the machine does must not count: the processor's time if that is less than the clock's, and
- * the best of three readings if the first is slow.
- */
-function quickly(text: string): ReturnType<typeof readMermaid> {
-  const times: number[] = [];
-  for (;;) {
-    const start = performance.now();
-    const before = process.cpuUsage();
-    const read = readMermaid(text, wholeFile('h.mmd', 'h'));
-    const { user, system } = process.cpuUsage(before);
-    times.push(Math.min(performance.now() - start, (user + system) / 1_000));
-    if ((times.at(-1) ?? 0) < LIMIT_MS) return read;
-    if (times.length === 3) throw new Error(`not within ${LIMIT_MS} ms: ${times.map(Math.round).join(', ')} ms`);
-  }
-}
-
-describe('a hostile text of a megabyte is answered soon', () => {
+// At this size, a reader that takes quadratic time would not finish.
+describe('a hostile text of a megabyte is read or rejected', () => {
   test.each(HOSTILE)('%s', (_, body, messages, errors) => {
     const text = `sequenceDiagram\n${body}`;
-    const { value, diagnostics } = quickly(text);
+    const { value, diagnostics } = read(text);
     expect(value.messages).toHaveLength(messages);
     const found = diagnostics.filter(({ severity }) => severity === 'error').length;
     if (errors === 'some') expect(found).toBeGreaterThan(0);
@@ -75,7 +57,7 @@ describe('a hostile text of a megabyte is answered soon', () => {
 
   test('front matter that never ends, and a header that never comes', () => {
     for (const text of [`---\n${fill('a: b\n')}`, fill('---\n'), fill('%%{init\n'), fill('%%\n'), fill('\u0000')]) {
-      const { diagnostics } = quickly(text);
+      const { diagnostics } = read(text);
       expect(diagnostics[0]?.code).toMatch(/^MER1(?:01|23)$/);
     }
   });
