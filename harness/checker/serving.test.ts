@@ -36,7 +36,7 @@ describe(`instances of calls that serve each other, ${CASES} cases of seed ${SEE
       fc.property(arbitraryServedCase('lost'), (served) => {
         if (served === null) return;
         const verdict = judge(served);
-        const isSaid = verdict.remarks.some((remark) => remark.includes('taken by no instance'));
+        const isSaid = verdict.remarks.some((remark) => remark.includes('not assigned to any instance'));
         if (failing(verdict).length === 0) unnamed++;
         if (!isSaid) expect(failing(verdict)).not.toEqual([]);
       }),

@@ -41,7 +41,7 @@ describe(`instances of which some messages show nothing, ${CASES} cases of seed 
     fc.assert(
       fc.property(arbitraryUnkeyedCase({ isLost: true }), (own) => {
         const verdict = judge(own);
-        const isSaid = verdict.remarks.some((remark) => remark.includes('taken by no instance'));
+        const isSaid = verdict.remarks.some((remark) => remark.includes('not assigned to any instance'));
         if (!isSaid) expect(failing(verdict)).not.toEqual([]);
       }),
       OPTIONS,
