@@ -6,36 +6,39 @@ import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { BY_EVENTS, downgradeToInconclusive } from '../violations/downgrade.ts';
 
 export interface Refusals {
-  /** Ascending. */
+  /** The event indexes of the error replies, ascending. */
   readonly indexes: readonly number[];
-  /** Those of their calls, and of the replies to these. */
+  /** The arrows of the retried calls and their replies. */
   readonly arrows: ReadonlySet<number | null>;
 }
 
-/** Replies after which a call may have been tried again, and of which nothing says whose they are. */
-export function namelessRefusals({ key, messages }: Contract, inside: readonly MatchedEvent[]): Refusals {
+/** Finds the uncorrelated error replies after which a call may have been retried. */
+export function namelessRefusals({ key, messages }: Contract, events: readonly MatchedEvent[]): Refusals {
   if (key.length === 0 || messages.every(({ retry }) => retry === undefined)) return { indexes: [], arrows: new Set() };
-  const showsKey = ({ values }: MatchedEvent): boolean => key.every((name) => values.has(name));
-  const named = new Set(
-    inside.filter((one) => showsKey(one) || one.sourced.event.parent !== undefined).map(({ index }) => index),
+  const hasKey = ({ values }: MatchedEvent): boolean => key.every((name) => values.has(name));
+  const correlated = new Set(
+    events.filter((event) => hasKey(event) || event.sourced.event.parent !== undefined).map(({ index }) => index),
   );
-  const latest = new Map(inside.flatMap((one) => one.messages.map((message) => [message, one.index] as const)));
-  const refusedBy = (reply: MatchedEvent): readonly number[] =>
+  const latest = new Map(events.flatMap((event) => event.messages.map((message) => [message, event.index] as const)));
+  const retriedCalls = (reply: MatchedEvent): readonly number[] =>
     candidatesOfEvent(reply)
       .flatMap((message) => messages[message]?.replyOf ?? [])
       .filter((call) => messages[call]?.retry?.on.includes(statusOf(reply.sourced.event) ?? -1))
       .filter((call) => (latest.get(call) ?? -1) > reply.index);
-  const isNamed = ({ call, answers = [] }: MatchedEvent): boolean =>
-    answers.length < 2 && named.has(call ?? answers[0] ?? -1);
-  const found = inside.filter((one) => refusedBy(one).length > 0 && !showsKey(one) && !isNamed(one));
-  const calls = new Set(found.flatMap(refusedBy));
-  const exchanged = messages.filter(({ index, replyOf = index }) => calls.has(replyOf));
-  return { indexes: found.map(({ index }) => index), arrows: new Set(exchanged.map(({ drawn }) => drawn)) };
+  const hasCorrelatedCall = ({ call, answers = [] }: MatchedEvent): boolean =>
+    answers.length < 2 && correlated.has(call ?? answers[0] ?? -1);
+  const errors = events.filter(
+    (event) => retriedCalls(event).length > 0 && !hasKey(event) && !hasCorrelatedCall(event),
+  );
+  const calls = new Set(errors.flatMap(retriedCalls));
+  const affected = messages.filter(({ index, replyOf = index }) => calls.has(replyOf));
+  return { indexes: errors.map(({ index }) => index), arrows: new Set(affected.map(({ drawn }) => drawn)) };
 }
 
 /**
- * Attempts are chained before events are given to instances. Where several were under way at one of the refusals, the call after it may be
- * another one's first attempt: what is wrong with these is a guess (testdata/unkeyed.txt).
+ * Downgrades violations that depend on an ambiguous retry. Retries are linked before events are assigned. If several
+ * instances were active at the error reply, the next call may be another instance's first attempt
+ * (testdata/unkeyed.txt).
  */
 export function doubtRetried(
   instances: readonly InstanceVerdict[],
@@ -43,31 +46,34 @@ export function doubtRetried(
   { indexes, arrows }: Refusals,
 ): readonly InstanceVerdict[] {
   if (indexes.length === 0) return instances;
-  const spans = slices.map(spanOf);
-  const firsts = spans.map(({ first }) => first).sort((a, b) => a - b);
-  const lasts = spans.map(({ last }) => last).sort((a, b) => a - b);
-  const before = (all: readonly number[], index: number): number => countWhile(all, (one) => one < index);
-  const contested = indexes.filter((index) => before(firsts, index) - before(lasts, index) > 1);
+  const ranges = slices.map(activeRange);
+  const firsts = ranges.map(({ first }) => first).sort((a, b) => a - b);
+  const lasts = ranges.map(({ last }) => last).sort((a, b) => a - b);
+  const countBefore = (sorted: readonly number[], index: number): number =>
+    countWhile(sorted, (value) => value < index);
+  const ambiguous = indexes.filter((index) => countBefore(firsts, index) - countBefore(lasts, index) > 1);
   const names = new Set(
-    spans.filter(({ first, last }) => before(contested, first) < before(contested, last)).map(({ name }) => name),
+    ranges
+      .filter(({ first, last }) => countBefore(ambiguous, first) < countBefore(ambiguous, last))
+      .map(({ name }) => name),
   );
-  const why =
+  const reason =
     'a retried call could belong to several instances (record the key on the call, and "replyTo" on its reply)';
-  const isOfRetry = ({ violations: [first] }: InstanceVerdict): boolean =>
+  const concernsRetry = ({ violations: [first] }: InstanceVerdict): boolean =>
     first !== undefined && (arrows.has(first.arrow) || arrows.has(first.mustFollow));
   return instances.map((verdict) =>
-    names.has(JSON.stringify(verdict.key)) && isOfRetry(verdict)
-      ? downgradeToInconclusive(verdict, why, [...BY_EVENTS, 'wrong-status'])
+    names.has(JSON.stringify(verdict.key)) && concernsRetry(verdict)
+      ? downgradeToInconclusive(verdict, reason, [...BY_EVENTS, 'wrong-status'])
       : verdict,
   );
 }
 
-/** From the first event that shows the instance to the last that does, or that may answer such a one; by index. */
-function spanOf(slice: Slice): { readonly name: string; readonly first: number; readonly last: number } {
+/** The event indexes from the instance's first keyed event to its last one, or to the last possible reply to one. */
+function activeRange(slice: Slice): { readonly name: string; readonly first: number; readonly last: number } {
   const own = new Set(slice.events.filter((event) => hasFullKey(slice, event)).map(({ index }) => index));
   const [first = 0] = own;
   const last = slice.events.findLast(
-    ({ index, answers = [] }) => own.has(index) || answers.some((one) => own.has(one)),
+    ({ index, answers = [] }) => own.has(index) || answers.some((call) => own.has(call)),
   );
   return { name: JSON.stringify(Object.fromEntries(slice.key)), first, last: last?.index ?? first };
 }

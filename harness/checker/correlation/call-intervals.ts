@@ -2,85 +2,86 @@ import { candidatesOf, type Letter } from '../automaton/step.ts';
 import { countWhile } from '../base/binary-search.ts';
 import { groupBy } from '../base/group-by.ts';
 
-/** Events that are looked at which look alike and come soon. */
-const AHEAD = 16;
+/** The number of later events that `laterCallsEndSooner` examines. */
+const LOOKAHEAD_MAX = 16;
 
-interface Spanned {
+interface Interval {
   readonly letter: Letter;
-  /** Where the event is over. */
   readonly end: number;
 }
 
-/** What is known beforehand of the events that several instances may have: when each is over, and what answers it. */
-export class ExchangesAhead {
+/** Precomputes the interval of each shared event: from the event to its last reply or nested event. */
+export class CallIntervals {
   readonly #ends: ReadonlyMap<number, number>;
-  /** By index of an event: the letters that answer or serve it, as far as they say so; else the first that may. */
-  readonly #answers: ReadonlyMap<number, readonly Letter[]>;
-  /** By what they can be, in their order. */
-  readonly #alike: ReadonlyMap<string, readonly Spanned[]>;
+  /** By event index: the replies and nested events linked to it, or else its first possible reply. */
+  readonly #followers: ReadonlyMap<number, readonly Letter[]>;
+  /** Intervals grouped by the messages that they match, in trace order. */
+  readonly #bySignature: ReadonlyMap<string, readonly Interval[]>;
 
-  /** `letters`: in their order. */
+  /** The letters must be sorted by position. */
   constructor(letters: readonly Letter[]) {
     this.#ends = endsOf(letters);
-    this.#answers = answersOf(letters);
-    const spanned = letters.map((letter) => ({ letter, end: this.endOf(letter) }));
-    this.#alike = groupBy(spanned, ({ letter }) => lookOf(letter));
+    this.#followers = indexFollowers(letters);
+    const intervals = letters.map((letter) => ({ letter, end: this.endOf(letter) }));
+    this.#bySignature = groupBy(intervals, ({ letter }) => signatureOf(letter));
   }
 
-  /** The position at which an event is over; its own, if nothing is known to follow from it. */
+  /** The end of the event's interval. This is its own position if it has no known followers. */
   endOf({ labelled, position }: Letter): number {
     return this.#ends.get(labelled.index) ?? position;
   }
 
-  answersTo({ labelled }: Letter): readonly Letter[] {
-    return this.#answers.get(labelled.index) ?? [];
+  followersOf({ labelled }: Letter): readonly Letter[] {
+    return this.#followers.get(labelled.index) ?? [];
   }
 
-  /** Those that name it. */
-  promisedBy(letter: Letter): readonly Letter[] {
-    return this.answersTo(letter).filter(({ labelled }) => labelled.call === letter.labelled.index);
+  /** The followers that certainly belong to this call. */
+  linkedTo(letter: Letter): readonly Letter[] {
+    return this.followersOf(letter).filter(({ labelled }) => labelled.call === letter.labelled.index);
   }
 
-  /** Of the next events that look like this one: is each over sooner? */
-  areSoonerOver(letter: Letter): readonly boolean[] {
-    const own = this.endOf(letter);
-    if (own === letter.position) return [];
-    const alike = this.#alike.get(lookOf(letter)) ?? [];
-    const from = countWhile(alike, (other) => other.letter.position <= letter.position);
-    return alike.slice(from, from + AHEAD).map(({ letter: { position }, end }) => end < own && end > position);
+  /** For each of the next events that match the same messages: whether its interval ends before this one's. */
+  laterCallsEndSooner(letter: Letter): readonly boolean[] {
+    const ownEnd = this.endOf(letter);
+    if (ownEnd === letter.position) return [];
+    const similar = this.#bySignature.get(signatureOf(letter)) ?? [];
+    const from = countWhile(similar, (other) => other.letter.position <= letter.position);
+    return similar
+      .slice(from, from + LOOKAHEAD_MAX)
+      .map(({ letter: { position }, end }) => end < ownEnd && end > position);
   }
 }
 
-const lookOf = (letter: Letter): string => candidatesOf(letter).join();
+const signatureOf = (letter: Letter): string => candidatesOf(letter).join();
 
 /**
- * By index of an event, the position at which what hangs together with it is over for sure: it is answered, and what serves it is done. Of
- * calls that a reply without a name may answer, each may be the one that waits for the last of them.
+ * By event index: the position by which its reply and nested events have certainly happened. If replies have no
+ * `replyTo`, any of their candidate calls may be the one that gets the last reply.
  */
 function endsOf(letters: readonly Letter[]): ReadonlyMap<number, number> {
   const ends = new Map<number, number>();
-  // Where more calls are open than are told apart, replies do not say which they may answer.
-  let crowdedUntil = 0;
+  // When too many calls are open to track, a reply lists no candidates and may belong to any earlier call.
+  let untrackedUntil = 0;
   const extend = (index: number, end: number): void => {
     ends.set(index, Math.max(ends.get(index) ?? 0, end));
   };
   for (const { labelled, position } of letters.toReversed()) {
     const { index, call, answers = [], sourced } = labelled;
-    const end = Math.max(ends.get(index) ?? crowdedUntil, position);
+    const end = Math.max(ends.get(index) ?? untrackedUntil, position);
     extend(index, end);
     if (call !== undefined) extend(call, end);
-    else if (sourced.event.kind === 'reply' && answers.length === 0) crowdedUntil = Math.max(crowdedUntil, end);
-    else for (const one of answers) extend(one, Math.max(end, crowdedUntil));
+    else if (sourced.event.kind === 'reply' && answers.length === 0) untrackedUntil = Math.max(untrackedUntil, end);
+    else for (const candidate of answers) extend(candidate, Math.max(end, untrackedUntil));
   }
   return ends;
 }
 
-function answersOf(letters: readonly Letter[]): ReadonlyMap<number, readonly Letter[]> {
-  const found = new Map<number, Letter[]>();
+function indexFollowers(letters: readonly Letter[]): ReadonlyMap<number, readonly Letter[]> {
+  const followers = new Map<number, Letter[]>();
   for (const letter of letters) {
     const { call, answers = [] } = letter.labelled;
-    if (call !== undefined) found.set(call, [...(found.get(call) ?? []), letter]);
-    else for (const one of answers) if (!found.has(one)) found.set(one, [letter]);
+    if (call !== undefined) followers.set(call, [...(followers.get(call) ?? []), letter]);
+    else for (const candidate of answers) if (!followers.has(candidate)) followers.set(candidate, [letter]);
   }
-  return found;
+  return followers;
 }

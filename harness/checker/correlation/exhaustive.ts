@@ -1,117 +1,118 @@
-import type { InstanceVerdict } from '../../verdict/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
+import type { TraceFacts } from '../monitor/instance.ts';
 import { hasFullKey, withEvents, type Slice } from '../slicing/slices.ts';
-import type { Attempt } from './trial.ts';
+import { minimumCover, type AcceptsSubset } from './set-cover.ts';
+import { conforms, conformsSoFar, hasExceededLimit, type Trial } from './trial.ts';
 
-export interface SlicesToCover {
+export interface ExhaustiveOptions {
   readonly slices: readonly Slice[];
-  /** Of an instance that no event shows. */
-  readonly nobody: Slice;
+  /** The empty slice of an anonymous instance. */
+  readonly anonymous: Slice;
   readonly complete: boolean;
-  readonly attempt: (part: Slice, how: HowToTry) => Attempt;
+  readonly runTrial: (candidate: Slice, mode: TrialMode) => Trial;
 }
 
-export interface HowToTry {
-  readonly isOfNobody: boolean;
-  /** Only whether it goes as drawn is asked. */
-  readonly isTried: boolean;
-  /** As if nothing more came. */
-  readonly complete: boolean;
-}
+type TrialMode = Pick<TraceFacts, 'isOfNobody' | 'isTried' | 'complete'>;
 
-/** Events of all instances together, and those of them that do not show theirs: with more, not every way is tried. */
+/** Limits on the search: the events of all instances together, and the uncorrelated ones among them. */
 const EVENTS_MAX = 40;
-const UNKEYED_MAX = 7;
-/** Trials that may meet a bound before no further one is made: each takes long. */
-const CUTS_MAX = 3;
+const UNCORRELATED_MAX = 7;
+/** Trials that exceed a limit are slow, so the search stops after this many. */
+const ABORTED_TRIALS_MAX = 3;
 
-/** An event that does not show its instance, and the places of those that may have it. */
-interface Unkeyed {
+/** An uncorrelated event and its possible owners. */
+interface UncorrelatedEvent {
   readonly event: MatchedEvent;
-  readonly places: ReadonlySet<number>;
+  readonly instanceIds: ReadonlySet<number>;
 }
 
 /**
- * Each instance with some of the events that do not show whose they are, and last what is of none that an event shows, so that all go as drawn, and each
- * event is somebody's. Tries every way, so only for a few such events. Null: there is no such way, or there are too many.
- * `bound`: none was found, and of some nobody knows.
+ * Tries every assignment of a few uncorrelated events, looking for one in which each event is consumed and all
+ * instances conform. Returns a trial for each instance, followed by the anonymous runs. Returns null if there is no
+ * solution or the input is too large, and `limit` if none was found but some trials exceeded a limit.
  */
-export function coverSlices({ slices, nobody, complete, attempt }: SlicesToCover): readonly Attempt[] | 'bound' | null {
-  const unkeyed = unkeyedEvents(slices);
-  const sizes = { places: slices.length + 1, events: unkeyed.length };
-  const events = slices.reduce((sum, slice) => sum + slice.events.length, unkeyed.length);
-  if (unkeyed.length === 0 || unkeyed.length > UNKEYED_MAX || events > EVENTS_MAX) return null;
-  const rest = { ...nobody, events: surplusRepliesTo(slices) };
-  const judge = (place: number, set: number, how: Omit<HowToTry, 'isOfNobody'>): Attempt => {
-    const slice = slices[place];
-    const events = unkeyed.flatMap(({ event }, bit) => (isIn(set, bit) ? [event] : []));
-    const part = withEvents(slice === undefined ? rest : ownOf(slice), events);
-    return attempt(part, { ...how, isOfNobody: slice === undefined });
+export function assignExhaustively({
+  slices,
+  anonymous,
+  complete,
+  runTrial,
+}: ExhaustiveOptions): readonly Trial[] | 'limit' | null {
+  const uncorrelated = uncorrelatedEvents(slices);
+  const sizes = { instanceCount: slices.length + 1, eventCount: uncorrelated.length };
+  const events = slices.reduce((sum, slice) => sum + slice.events.length, uncorrelated.length);
+  if (uncorrelated.length === 0 || uncorrelated.length > UNCORRELATED_MAX || events > EVENTS_MAX) return null;
+  const anonymousBase = { ...anonymous, events: surplusRepliesTo(slices) };
+  const check = (instanceId: number, subset: number, mode: TrialMode): Trial => {
+    const slice = slices[instanceId];
+    const events = uncorrelated.flatMap(({ event }, bit) => (hasBit(subset, bit) ? [event] : []));
+    const candidate = withEvents(slice === undefined ? anonymousBase : withoutUncorrelated(slice), events);
+    return runTrial(candidate, { ...mode, isOfNobody: slice === undefined });
   };
-  let cuts = 0;
-  const known = new Map<string, boolean>();
-  const goesAsDrawn = (place: number, set: number, asComplete: boolean): boolean => {
-    const name = `${place} ${set} ${asComplete}`;
-    if (!known.has(name) && cuts < CUTS_MAX) {
-      const { verdicts, accounted } = judge(place, set, { isTried: true, complete: asComplete });
-      if (verdicts.some(isCut)) cuts++;
-      const tookAll = unkeyed.every(({ event }, bit) => !isIn(set, bit) || accounted.has(event.index));
-      known.set(name, tookAll && verdicts.every(asComplete ? isWhole : isRight));
+  let abortedTrials = 0;
+  const cache = new Map<string, boolean>();
+  const conformsWith = (instanceId: number, subset: number, asComplete: boolean): boolean => {
+    const cacheKey = `${instanceId} ${subset} ${asComplete}`;
+    if (!cache.has(cacheKey) && abortedTrials < ABORTED_TRIALS_MAX) {
+      const { verdicts, accounted } = check(instanceId, subset, { isTried: true, complete: asComplete });
+      if (verdicts.some(hasExceededLimit)) abortedTrials++;
+      const consumedAll = uncorrelated.every(({ event }, bit) => !hasBit(subset, bit) || accounted.has(event.index));
+      cache.set(cacheKey, consumedAll && verdicts.every(asComplete ? conforms : conformsSoFar));
     }
-    return known.get(name) === true;
+    return cache.get(cacheKey) === true;
   };
-  /** Each run that nothing names may be of another instance: it follows one that is whole, whatever could still come of that. */
-  const runsOfNobody = (set: number, asComplete: boolean): readonly number[] | null => {
-    if (set === 0) return [];
-    if (goesAsDrawn(slices.length, set, asComplete)) return [set];
-    for (const early of beginningsOf(set, unkeyed)) {
-      const later = goesAsDrawn(slices.length, early, true) ? runsOfNobody(set - early, asComplete) : null;
+  /** Anonymous runs may belong to different instances, so one can start even if the last could still continue. */
+  const splitAnonymousRuns = (subset: number, asComplete: boolean): readonly number[] | null => {
+    if (subset === 0) return [];
+    if (conformsWith(slices.length, subset, asComplete)) return [subset];
+    for (const early of closedPrefixes(subset, uncorrelated)) {
+      const later = conformsWith(slices.length, early, true) ? splitAnonymousRuns(subset - early, asComplete) : null;
       if (later !== null) return [early, ...later];
     }
     return null;
   };
-  const wayIn = (asComplete: boolean): readonly Attempt[] | null => {
-    const suits: Suits = (place, set) =>
-      place === slices.length
-        ? runsOfNobody(set, asComplete) !== null
-        : unkeyed.every(({ places }, bit) => !isIn(set, bit) || places.has(place)) &&
-          goesAsDrawn(place, set, asComplete);
-    const sets = cover({ ...sizes, suits })?.flatMap((set, place) =>
-      place < slices.length ? [set] : (runsOfNobody(set, asComplete) ?? []),
+  const solve = (asComplete: boolean): readonly Trial[] | null => {
+    const accepts: AcceptsSubset = (instanceId, subset) =>
+      instanceId === slices.length
+        ? splitAnonymousRuns(subset, asComplete) !== null
+        : uncorrelated.every(({ instanceIds }, bit) => !hasBit(subset, bit) || instanceIds.has(instanceId)) &&
+          conformsWith(instanceId, subset, asComplete);
+    const subsets = minimumCover({ ...sizes, accepts })?.flatMap((subset, instanceId) =>
+      instanceId < slices.length ? [subset] : (splitAnonymousRuns(subset, asComplete) ?? []),
     );
-    return sets?.map((set, place) => judge(place, set, { isTried: false, complete: asComplete })) ?? null;
+    return (
+      subsets?.map((subset, instanceId) => check(instanceId, subset, { isTried: false, complete: asComplete })) ?? null
+    );
   };
-  // What is whole as it stands needs nothing that is still to come, and there are fewer ways to read it.
-  return wayIn(true) ?? (complete ? null : wayIn(false)) ?? (cuts > 0 ? 'bound' : null);
+  // Try complete runs first: they rely on no future events and have fewer interpretations.
+  return solve(true) ?? (complete ? null : solve(false)) ?? (abortedTrials > 0 ? 'limit' : null);
 }
 
-/** The proper parts of a set of events that are over before the others begin, and of which none is answered by those. */
-function beginningsOf(set: number, unkeyed: readonly Unkeyed[]): readonly number[] {
-  const events = unkeyed.flatMap(({ event }, bit) => (isIn(set, bit) ? [{ ...event.sourced.event, bit }] : []));
+/** The proper prefixes of a subset that end before the rest starts and have no reply in the rest. */
+function closedPrefixes(subset: number, uncorrelated: readonly UncorrelatedEvent[]): readonly number[] {
+  const events = uncorrelated.flatMap(({ event }, bit) =>
+    hasBit(subset, bit) ? [{ ...event.sourced.event, bit }] : [],
+  );
   return events.flatMap(({ seq: begin }) => {
     const [early, late] = [events.filter(({ seq }) => seq < begin), events.filter(({ seq }) => seq >= begin)];
-    const isOver = early.every(
+    const isClosed = early.every(
       ({ id, seq, receivedSeq = seq }) =>
         receivedSeq < begin && (id === undefined || late.every(({ replyTo }) => replyTo !== id)),
     );
-    return early.length > 0 && isOver ? [early.reduce((sum, { bit }) => sum + 2 ** bit, 0)] : [];
+    return early.length > 0 && isClosed ? [early.reduce((sum, { bit }) => sum + 2 ** bit, 0)] : [];
   });
 }
 
-const isIn = (set: number, bit: number): boolean => ((set >> bit) & 1) === 1;
-const isCut = ({ reason }: InstanceVerdict): boolean => reason?.startsWith('limit exceeded') === true;
-const isWhole = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms';
-const isRight = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms' || outcome === 'incomplete';
+const hasBit = (subset: number, bit: number): boolean => ((subset >> bit) & 1) === 1;
 
-const ownOf = (slice: Slice): Slice => ({
+const withoutUncorrelated = (slice: Slice): Slice => ({
   ...slice,
-  events: slice.events.filter((event) => !isUnkeyed(slice, event)),
+  events: slice.events.filter((event) => !isUncorrelated(slice, event)),
 });
 
-const isUnkeyed = (slice: Slice, event: MatchedEvent): boolean =>
+const isUncorrelated = (slice: Slice, event: MatchedEvent): boolean =>
   !hasFullKey(slice, event) && candidatesOfEvent(event).length > 0;
 
-/** Second answers that show no instance are of whoever has the call. */
+/** The uncorrelated duplicate replies. Each belongs to the instance that gets its call. */
 function surplusRepliesTo(slices: readonly Slice[]): readonly MatchedEvent[] {
   const found = slices.flatMap((slice) =>
     slice.events.filter((event) => typeof event.rules?.second === 'number' && !hasFullKey(slice, event)),
@@ -119,59 +120,14 @@ function surplusRepliesTo(slices: readonly Slice[]): readonly MatchedEvent[] {
   return [...new Map(found.map((event) => [event.index, event])).values()];
 }
 
-function unkeyedEvents(slices: readonly Slice[]): readonly Unkeyed[] {
-  const found = new Map<number, { readonly event: MatchedEvent; readonly places: Set<number> }>();
-  for (const [place, slice] of slices.entries())
+function uncorrelatedEvents(slices: readonly Slice[]): readonly UncorrelatedEvent[] {
+  const found = new Map<number, { readonly event: MatchedEvent; readonly instanceIds: Set<number> }>();
+  for (const [instanceId, slice] of slices.entries())
     for (const event of slice.events) {
-      if (!isUnkeyed(slice, event)) continue;
+      if (!isUncorrelated(slice, event)) continue;
       const known = found.get(event.index);
-      if (known === undefined) found.set(event.index, { event, places: new Set([place]) });
-      else known.places.add(place);
+      if (known === undefined) found.set(event.index, { event, instanceIds: new Set([instanceId]) });
+      else known.instanceIds.add(instanceId);
     }
   return [...found.values()];
-}
-
-/** Of each place, which sets of events it can have, as bits. */
-export type Suits = (place: number, events: number) => boolean;
-
-export interface Covering {
-  readonly places: number;
-  /** How many events there are to give out. */
-  readonly events: number;
-  readonly suits: Suits;
-}
-
-/**
- * Gives each event to one place or more, so that each place has a set that suits it; those that are had twice are as few as can be. Looks at every
- * set, so only for a few events. Null: there is no such way.
- */
-export function cover({ places, events, suits }: Covering): readonly number[] | null {
-  const all = 2 ** events;
-  let covered = new Map<number, Way>([[0, { sets: [], size: 0 }]]);
-  for (let place = 0; place < places; place++) {
-    const own = Array.from({ length: all }, (_, set) => set).filter((set) => suits(place, set));
-    if (own.length === 0) return null;
-    const next = new Map<number, Way>();
-    for (const [known, { sets, size }] of covered)
-      for (const set of own) {
-        const way = { sets: [...sets, set], size: size + sizeOf(set) };
-        const other = next.get(known | set);
-        if (other === undefined || way.size < other.size) next.set(known | set, way);
-      }
-    covered = next;
-  }
-  return covered.get(all - 1)?.sets ?? null;
-}
-
-interface Way {
-  /** By place. */
-  readonly sets: readonly number[];
-  /** How many events all of them have. */
-  readonly size: number;
-}
-
-function sizeOf(set: number): number {
-  let size = 0;
-  for (let left = set; left !== 0; left &= left - 1) size++;
-  return size;
 }

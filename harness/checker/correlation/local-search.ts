@@ -1,194 +1,205 @@
 import { FAIL } from '../algebra/terms.ts';
 import type { Letter } from '../automaton/step.ts';
 import { groupBy } from '../base/group-by.ts';
-import { firstOf, type Bundle } from './event-groups.ts';
-import { inOrder, type Prospects } from './lookahead.ts';
+import { firstIndexOf, type EventGroup } from './event-groups.ts';
+import { sortByPosition, type Lookahead } from './lookahead.ts';
 
-export interface SwapsOptions {
-  readonly prospects: Prospects;
-  /** By place of the instance: the letters that it has for itself, in their order. */
+export interface LocalSearchOptions {
+  readonly lookahead: Lookahead;
+  /** Each instance's own letters, sorted by position. */
   readonly own: readonly (readonly Letter[])[];
-  readonly bundles: readonly Bundle[];
-  /** By index of an event: the place of who has it. */
-  readonly takers: ReadonlyMap<number, number>;
+  readonly groups: readonly EventGroup[];
+  /** The initial assignment, from event index to instance ID. */
+  readonly assignees: ReadonlyMap<number, number>;
 }
 
-/** Letters that are gone through, in all, to see whether instances go as drawn with other events; and the same for each pair of letters: few need few. */
+/** The budget of derivative steps. It is quadratic in the number of letters, up to this maximum. */
 const LETTERS_MAX = 2_000_000;
 const LETTERS_PER_PAIR = 20;
-/** Events that are looked at to find out who could get one. */
-const PASSED_MAX = 300;
-/** Events that change places at random, one after the other, without use. */
-const RANDOM_MAX = 100;
-/** After each of these: such as harm nobody. */
-const HARMLESS_MAX = 100;
-/** Of those that look like an event: so many before it and behind it, whose place it may take. */
-const NEAR = 50;
+/** The number of groups visited in one search for an augmenting path. */
+const PATH_NODES_MAX = 300;
+/** The search stops after this many consecutive random swaps without an improvement. */
+const PERTURBATIONS_MAX = 100;
+/** After each perturbation, this many swaps are tried that keep both instances conforming. */
+const NEUTRAL_SWAPS = 100;
+/** A group may replace those with the same signature that are at most this many before or after it. */
+const NEIGHBOR_DISTANCE = 50;
 
 /**
- * Instances that do not go as drawn give events to others, which pass on those whose place these take, until one has use for what is left: an
- * augmenting path (Berge 1957) among events that look alike, while all others stay where they are. Where there is none, two change places at
- * random. So ways are found that are far from the first one; it is never proven that there is none.
+ * Improves an assignment with augmenting paths (Berge 1957). A failing instance gives an event to another instance,
+ * which passes on the similar event that this replaces, until one reaches an instance that needs it. If there is no
+ * such path, two events are swapped at random. This finds solutions far from the initial assignment, but cannot prove
+ * that none exists.
  */
-export class Swaps {
-  readonly #prospects: Prospects;
+export class LocalSearch {
+  readonly #lookahead: Lookahead;
   readonly #own: readonly (readonly Letter[])[];
-  readonly #bundles: readonly Bundle[];
-  readonly #alike: ReadonlyMap<string, readonly Bundle[]>;
-  readonly #holders = new Map<Bundle, number>();
-  /** By place; the last one holds what no instance has. */
-  readonly #held: readonly Set<Bundle>[];
-  /** Places at which something is wrong. */
-  readonly #wrong = new Set<number>();
+  readonly #groups: readonly EventGroup[];
+  readonly #bySignature: ReadonlyMap<string, readonly EventGroup[]>;
+  readonly #owners = new Map<EventGroup, number>();
+  /** The groups of each instance. An extra last set holds the unassigned groups. */
+  readonly #assigned: readonly Set<EventGroup>[];
+  readonly #failing = new Set<number>();
   #lettersLeft: number;
-  #chances = 0;
+  #randomCounter = 0;
 
-  constructor({ prospects, own, bundles, takers }: SwapsOptions) {
-    this.#prospects = prospects;
+  constructor({ lookahead, own, groups, assignees }: LocalSearchOptions) {
+    this.#lookahead = lookahead;
     this.#own = own;
-    this.#held = [...own, []].map(() => new Set());
-    this.#bundles = bundles;
-    const count = [...own, ...bundles.map(({ letters }) => letters)].reduce((sum, letters) => sum + letters.length, 0);
+    this.#assigned = [...own, []].map(() => new Set());
+    this.#groups = groups;
+    const count = [...own, ...groups.map(({ letters }) => letters)].reduce((sum, letters) => sum + letters.length, 0);
     this.#lettersLeft = Math.min(LETTERS_MAX, LETTERS_PER_PAIR * count ** 2);
-    this.#alike = groupBy(bundles, ({ look }) => look);
-    for (const bundle of bundles) this.#give(bundle, takers.get(firstOf(bundle)) ?? own.length);
-    for (const place of this.#held.keys()) this.#look(place);
+    this.#bySignature = groupBy(groups, ({ signature }) => signature);
+    for (const group of groups) this.#assign(group, assignees.get(firstIndexOf(group)) ?? own.length);
+    for (const instanceId of this.#assigned.keys()) this.#recheck(instanceId);
   }
 
-  /** By index of an event, the place of who has it, such that fewer instances are wrong, and as few as were found; null: none was found. */
-  settle(): ReadonlyMap<number, number> | null {
-    let fewest = this.#wrong.size;
+  /** Returns the assignment with the fewest failing instances, or null if none improves on the initial one. */
+  improve(): ReadonlyMap<number, number> | null {
+    let fewest = this.#failing.size;
     let best: ReadonlyMap<number, number> | null = null;
-    for (let random = 0; fewest > 0 && random < RANDOM_MAX && this.#lettersLeft > 0; random++) {
-      while (this.#mendAny());
-      if (this.#wrong.size < fewest) {
-        [random, fewest] = [0, this.#wrong.size];
-        best = this.#takers();
+    for (
+      let perturbations = 0;
+      fewest > 0 && perturbations < PERTURBATIONS_MAX && this.#lettersLeft > 0;
+      perturbations++
+    ) {
+      while (this.#augmentAny());
+      if (this.#failing.size < fewest) {
+        [perturbations, fewest] = [0, this.#failing.size];
+        best = this.#assignees();
       }
-      const ofWrong = [...this.#wrong].flatMap((place) => [...(this.#held[place] ?? [])]);
-      this.#swapAny(ofWrong, true);
-      for (let swap = 0; swap < HARMLESS_MAX; swap++) this.#swapAny(this.#bundles, false);
+      const suspects = [...this.#failing].flatMap((instanceId) => [...(this.#assigned[instanceId] ?? [])]);
+      this.#swapAtRandom(suspects, true);
+      for (let swap = 0; swap < NEUTRAL_SWAPS; swap++) this.#swapAtRandom(this.#groups, false);
     }
     return best;
   }
 
-  #takers(): ReadonlyMap<number, number> {
-    const all = [...this.#holders].filter(([, place]) => place < this.#own.length);
+  #assignees(): ReadonlyMap<number, number> {
+    const owned = [...this.#owners].filter(([, instanceId]) => instanceId < this.#own.length);
     return new Map(
-      all.flatMap(([{ letters }, place]) => letters.map(({ labelled }) => [labelled.index, place] as const)),
+      owned.flatMap(([{ letters }, instanceId]) =>
+        letters.map(({ labelled }) => [labelled.index, instanceId] as const),
+      ),
     );
   }
 
-  #mendAny(): boolean {
-    for (const place of this.#wrong)
-      for (const bundle of this.#held[place] ?? []) if (this.#passOn(bundle)) return true;
+  #augmentAny(): boolean {
+    for (const instanceId of this.#failing)
+      for (const group of this.#assigned[instanceId] ?? []) if (this.#augment(group)) return true;
     return false;
   }
 
-  /** Looks for one that has use for it, or for what it takes the place of, and so on. */
-  #passOn(first: Bundle): boolean {
-    const from = this.#holders.get(first);
-    /** By what has to go: what takes its place. */
-    const instead = new Map<Bundle, Bundle | null>([[first, null]]);
-    for (const bundle of instead.keys()) {
-      if (this.#lettersLeft <= 0 || instead.size > PASSED_MAX) return false;
-      for (const place of this.#wrong) {
-        if ((bundle === first && place === from) || !this.#isRight(place, { without: first, more: bundle })) continue;
-        this.#passAll(instead, { last: bundle, home: place });
+  /** Searches breadth-first for an augmenting path that starts with this group, and applies it. */
+  #augment(first: EventGroup): boolean {
+    const from = this.#owners.get(first);
+    /** Maps each displaced group to the group that replaces it. */
+    const replacements = new Map<EventGroup, EventGroup | null>([[first, null]]);
+    for (const group of replacements.keys()) {
+      if (this.#lettersLeft <= 0 || replacements.size > PATH_NODES_MAX) return false;
+      for (const instanceId of this.#failing) {
+        if ((group === first && instanceId === from) || !this.#conforms(instanceId, { without: first, adding: group }))
+          continue;
+        this.#applyPath(replacements, { last: group, target: instanceId });
         return true;
       }
-      for (const other of this.#near(bundle)) {
-        const place = this.#holders.get(other);
-        if (place === undefined || place === from || instead.has(other)) continue;
-        if (this.#isRight(place, { without: other, more: bundle })) instead.set(other, bundle);
+      for (const other of this.#neighbors(group)) {
+        const instanceId = this.#owners.get(other);
+        if (instanceId === undefined || instanceId === from || replacements.has(other)) continue;
+        if (this.#conforms(instanceId, { without: other, adding: group })) replacements.set(other, group);
       }
     }
     return false;
   }
 
-  #passAll(
-    instead: ReadonlyMap<Bundle, Bundle | null>,
-    { last, home }: { readonly last: Bundle; readonly home: number },
+  #applyPath(
+    replacements: ReadonlyMap<EventGroup, EventGroup | null>,
+    { last, target }: { readonly last: EventGroup; readonly target: number },
   ): void {
-    const places = new Set([home]);
-    let to = home;
-    for (let bundle: Bundle | null = last; bundle !== null; bundle = instead.get(bundle) ?? null) {
-      const from = this.#placeOf(bundle);
-      this.#give(bundle, to);
-      places.add(from);
+    const instanceIds = new Set([target]);
+    let to = target;
+    for (let group: EventGroup | null = last; group !== null; group = replacements.get(group) ?? null) {
+      const from = this.#ownerOf(group);
+      this.#assign(group, to);
+      instanceIds.add(from);
       to = from;
     }
-    for (const place of places) this.#look(place);
+    for (const instanceId of instanceIds) this.#recheck(instanceId);
   }
 
-  #near(bundle: Bundle): readonly Bundle[] {
-    return this.#alike.get(bundle.look)?.slice(Math.max(0, bundle.number - NEAR), bundle.number + NEAR) ?? [];
+  #neighbors(group: EventGroup): readonly EventGroup[] {
+    return (
+      this.#bySignature
+        .get(group.signature)
+        ?.slice(Math.max(0, group.ordinal - NEIGHBOR_DISTANCE), group.ordinal + NEIGHBOR_DISTANCE) ?? []
+    );
   }
 
-  /** At random, one of them and another one that looks alike change places. `mayHarm`: whoever goes wrong then. */
-  #swapAny(bundles: readonly Bundle[], mayHarm: boolean): void {
-    const bundle = this.#any(bundles);
-    const other = bundle === undefined ? undefined : this.#any(this.#near(bundle));
-    if (bundle === undefined || other === undefined) return;
-    const [from, to] = [this.#placeOf(bundle), this.#placeOf(other)];
-    if (from === to || !mayGo(bundle, to) || !mayGo(other, from)) return;
-    const isHarmless = (): boolean =>
-      this.#isRight(from, { without: bundle, more: other }) && this.#isRight(to, { without: other, more: bundle });
-    if (!mayHarm && !isHarmless()) return;
-    this.#give(bundle, to);
-    this.#give(other, from);
-    this.#look(from);
-    this.#look(to);
+  /** Swaps one of the groups with a neighbor. Unless `mayWorsen` is set, both instances must conform afterwards. */
+  #swapAtRandom(groups: readonly EventGroup[], mayWorsen: boolean): void {
+    const group = this.#pick(groups);
+    const other = group === undefined ? undefined : this.#pick(this.#neighbors(group));
+    if (group === undefined || other === undefined) return;
+    const [from, to] = [this.#ownerOf(group), this.#ownerOf(other)];
+    if (from === to || !mayBelongTo(group, to) || !mayBelongTo(other, from)) return;
+    const isNeutral = (): boolean =>
+      this.#conforms(from, { without: group, adding: other }) && this.#conforms(to, { without: other, adding: group });
+    if (!mayWorsen && !isNeutral()) return;
+    this.#assign(group, to);
+    this.#assign(other, from);
+    this.#recheck(from);
+    this.#recheck(to);
   }
 
-  /** One of them by chance, the same whenever this trace is judged. */
-  #any<T>(all: readonly T[]): T | undefined {
-    const mixed = Math.imul(++this.#chances, 0x9e3779b1);
-    return all[((mixed ^ (mixed >>> 15)) >>> 0) % all.length];
+  /** Picks a pseudorandom item. The sequence is fixed, so verdicts are reproducible. */
+  #pick<T>(items: readonly T[]): T | undefined {
+    const hash = Math.imul(++this.#randomCounter, 0x9e3779b1);
+    return items[((hash ^ (hash >>> 15)) >>> 0) % items.length];
   }
 
-  #placeOf(bundle: Bundle): number {
-    return this.#holders.get(bundle) ?? this.#own.length;
+  #ownerOf(group: EventGroup): number {
+    return this.#owners.get(group) ?? this.#own.length;
   }
 
-  #give(bundle: Bundle, place: number): void {
-    this.#held[this.#holders.get(bundle) ?? place]?.delete(bundle);
-    this.#held[place]?.add(bundle);
-    this.#holders.set(bundle, place);
+  #assign(group: EventGroup, instanceId: number): void {
+    this.#assigned[this.#owners.get(group) ?? instanceId]?.delete(group);
+    this.#assigned[instanceId]?.add(group);
+    this.#owners.set(group, instanceId);
   }
 
-  #look(place: number): void {
-    if (this.#isRight(place)) this.#wrong.delete(place);
-    else this.#wrong.add(place);
+  #recheck(instanceId: number): void {
+    if (this.#conforms(instanceId)) this.#failing.delete(instanceId);
+    else this.#failing.add(instanceId);
   }
 
-  /** Does the instance go as drawn: with one more, without another one? */
-  #isRight(
-    place: number,
-    { without, more }: { readonly without?: Bundle | undefined; readonly more?: Bundle | undefined } = {},
+  /** Whether the instance conforms, optionally with one group added and one removed. */
+  #conforms(
+    instanceId: number,
+    { without, adding }: { readonly without?: EventGroup | undefined; readonly adding?: EventGroup | undefined } = {},
   ): boolean {
-    const own = this.#own[place];
-    const held = [...(this.#held[place] ?? [])].filter((bundle) => bundle !== without);
-    if (own === undefined) return held.length === 0 && more === undefined;
-    if (more !== undefined && !mayGo(more, place)) return false;
-    const bundles = more === undefined ? held : [...held, more];
-    const open = new Set<number>();
-    let { term } = this.#prospects.atFirst();
-    for (const letter of inOrder([...own, ...bundles.flatMap(({ letters }) => letters)])) {
+    const own = this.#own[instanceId];
+    const assigned = [...(this.#assigned[instanceId] ?? [])].filter((group) => group !== without);
+    if (own === undefined) return assigned.length === 0 && adding === undefined;
+    if (adding !== undefined && !mayBelongTo(adding, instanceId)) return false;
+    const groups = adding === undefined ? assigned : [...assigned, adding];
+    const openCalls = new Set<number>();
+    let { term } = this.#lookahead.initialState();
+    for (const letter of sortByPosition([...own, ...groups.flatMap(({ letters }) => letters)])) {
       this.#lettersLeft--;
-      term = this.#prospects.after(term, letter);
-      if (term === FAIL || !isAnswer(letter, open)) return false;
+      term = this.#lookahead.after(term, letter);
+      if (term === FAIL || !trackCall(letter, openCalls)) return false;
     }
-    return this.#prospects.mayEndIn(term);
+    return this.#lookahead.accepts(term);
   }
 }
 
-const mayGo = ({ places }: Bundle, to: number): boolean => places?.includes(to) !== false;
+const mayBelongTo = ({ instanceIds }: EventGroup, to: number): boolean => instanceIds?.includes(to) !== false;
 
-/** Is it no reply, or one to a call that is open? Keeps which are. */
-function isAnswer({ labelled: { index, answers, sourced } }: Letter, open: Set<number>): boolean {
-  if (sourced.event.kind === 'call') open.add(index);
+/** Updates the open calls. Returns false for a reply that has none of its candidate calls open. */
+function trackCall({ labelled: { index, answers, sourced } }: Letter, openCalls: Set<number>): boolean {
+  if (sourced.event.kind === 'call') openCalls.add(index);
   if (sourced.event.kind !== 'reply' || answers === undefined) return true;
-  const answered = answers.findLast((one) => open.has(one));
-  return answered !== undefined && open.delete(answered);
+  const answered = answers.findLast((call) => openCalls.has(call));
+  return answered !== undefined && openCalls.delete(answered);
 }

@@ -1,111 +1,116 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
 import { stepTerm, candidatesOf, type Letter, type Machine } from '../automaton/step.ts';
 
-/** How far an instance is. */
-export interface Standing {
-  /** How many of its own letters came. */
-  readonly came: number;
-  /** What remains of the drawing. */
+/** An instance's progress during the assignment search. */
+export interface InstanceState {
+  /** The number of its own letters consumed so far. */
+  readonly ownCount: number;
+  /** The residual term. */
   readonly term: Term;
-  /** By what remains: what it needs, until its next own letter comes. */
-  readonly needs: Map<Term, number>;
-  /** Letters that will be its own, too: they name a call that it took. In their order. */
-  readonly promised: readonly Letter[];
-  /** Calls that it took and that are not answered, by index. */
-  readonly open: readonly number[];
-  /** Something of its own came out of order, or is missing: what becomes of it is less sure. */
-  readonly isBroken: boolean;
+  /** Results of `blockedAt` by term. Valid until `ownCount` or `linked` changes. */
+  readonly blockedAtCache: Map<Term, number>;
+  /** Future letters that reply to, or are nested in, a call assigned to the instance. Sorted by position. */
+  readonly linked: readonly Letter[];
+  /** The event indexes of its calls that have no reply yet. */
+  readonly openCalls: readonly number[];
+  /** One of its events was out of order or missing, so predictions for it are less reliable. */
+  readonly hasFailed: boolean;
 }
 
-/** An instance on its way through the drawing. */
-export interface Waiting {
-  readonly place: number;
+/** An instance during the search. `own` has the letters that can belong to no other instance. */
+export interface Instance {
+  readonly instanceId: number;
   readonly own: readonly Letter[];
-  /** It stands for instances of which nothing else shows. */
-  readonly isNobody: boolean;
-  now: Standing;
+  /** It is a placeholder for instances whose key never appears in the trace. */
+  readonly isAnonymous: boolean;
+  state: InstanceState;
 }
 
-/** The position of its next own event. */
-export const deadlineOf = ({ own, now }: Waiting): number =>
-  Math.min(own[now.came]?.position ?? Infinity, now.promised[0]?.position ?? Infinity);
+/** The position of the next letter that the instance must consume. */
+export const deadlineOf = ({ own, state }: Instance): number =>
+  Math.min(own[state.ownCount]?.position ?? Infinity, state.linked[0]?.position ?? Infinity);
 
-/** No position of a letter: see `needOf`. */
+/** Results of `blockedAt` that sort after every real position. */
 export const AT_END = Number.MAX_VALUE;
-export const NOTHING = Infinity;
+export const NEVER = Infinity;
 
-/** Own letters that are looked at for what an instance needs. */
-const AHEAD = 16;
+/** The number of an instance's own letters that `blockedAt` examines. */
+const LOOKAHEAD_MAX = 16;
 
-/** What may become of an instance that stands somewhere in a drawing. */
-export class Prospects {
+/** Predicts how an instance can continue from a residual term. */
+export class Lookahead {
   readonly #machine: Machine;
 
   constructor(machine: Machine) {
     this.#machine = machine;
   }
 
-  /** Nothing came yet. */
-  atFirst(): Standing {
-    return { came: 0, term: this.#machine.initial, needs: new Map(), promised: [], open: [], isBroken: false };
+  initialState(): InstanceState {
+    return {
+      ownCount: 0,
+      term: this.#machine.initial,
+      blockedAtCache: new Map(),
+      linked: [],
+      openCalls: [],
+      hasFailed: false,
+    };
   }
 
-  couldBeginWith(letter: Letter): boolean {
+  canStartWith(letter: Letter): boolean {
     return this.after(this.#machine.initial, letter) !== FAIL;
   }
 
-  /** What remains after a letter; of a run that is over, after the first of a further one. */
+  /** The derivative by a letter. If the run has finished, the letter may start the next run. */
   after(term: Term, letter: Letter): Term {
     const { terms, initial } = this.#machine;
     const next = terms.alt(candidatesOf(letter).map((message) => stepTerm(this.#machine, term, message, letter)));
-    return next === FAIL && term !== initial && this.isOver(term) ? this.after(initial, letter) : next;
+    return next === FAIL && term !== initial && this.isFinished(term) ? this.after(initial, letter) : next;
   }
 
-  /** What remains after those of the letters that are possible. */
+  /** The derivative by several letters, skipping those that cannot be consumed. */
   afterAll(term: Term, letters: readonly Letter[]): Term {
-    return letters.reduce((now, letter) => {
-      const next = this.after(now, letter);
-      return next === FAIL ? now : next;
+    return letters.reduce((state, letter) => {
+      const next = this.after(state, letter);
+      return next === FAIL ? state : next;
     }, term);
   }
 
-  /** Is nothing owed? */
-  mayEndIn(term: Term): boolean {
+  accepts(term: Term): boolean {
     return this.#machine.deriver.accepts(term);
   }
 
-  /** Is nothing left that could come? */
-  isOver(term: Term): boolean {
+  /** Whether the run is complete and can consume nothing more. */
+  isFinished(term: Term): boolean {
     const { deriver } = this.#machine;
     return deriver.accepts(term) && deriver.alphabet(term).size === 0;
   }
 
   /**
-   * The position of the first of its own letters that cannot come unless something else does before; `AT_END`: something is owed when all came;
-   * `NOTHING`: it needs nothing.
+   * The position of the first own letter that the instance cannot consume without a shared event before it. Returns
+   * `AT_END` if it can consume them all but stays incomplete, and `NEVER` if it needs no shared event.
    */
-  needOf({ own, now }: Waiting, term: Term): number {
-    const { needs } = now;
-    const known = needs.get(term);
-    if (known !== undefined) return known;
-    const need = this.needWith({ own, now }, term, []);
-    needs.set(term, need);
-    return need;
+  blockedAt({ own, state }: Instance, term: Term): number {
+    const { blockedAtCache } = state;
+    const cached = blockedAtCache.get(term);
+    if (cached !== undefined) return cached;
+    const position = this.blockedAtWith({ own, state }, term, []);
+    blockedAtCache.set(term, position);
+    return position;
   }
 
-  /** The same where it has these letters, too. */
-  needWith({ own, now }: Pick<Waiting, 'own' | 'now'>, term: Term, more: readonly Letter[]): number {
-    const next = own.slice(now.came, now.came + AHEAD);
-    const promised = [...now.promised, ...more];
-    let left = term;
-    for (const letter of promised.length === 0 ? next : inOrder([...next, ...promised])) {
-      const after = this.after(left, letter);
+  /** Like `blockedAt`, assuming that the instance also gets the extra letters. */
+  blockedAtWith({ own, state }: Pick<Instance, 'own' | 'state'>, term: Term, extra: readonly Letter[]): number {
+    const next = own.slice(state.ownCount, state.ownCount + LOOKAHEAD_MAX);
+    const linked = [...state.linked, ...extra];
+    let residual = term;
+    for (const letter of linked.length === 0 ? next : sortByPosition([...next, ...linked])) {
+      const after = this.after(residual, letter);
       if (after === FAIL) return letter.position;
-      left = after;
+      residual = after;
     }
-    return next.length < AHEAD && !this.#machine.deriver.accepts(left) ? AT_END : NOTHING;
+    return next.length < LOOKAHEAD_MAX && !this.#machine.deriver.accepts(residual) ? AT_END : NEVER;
   }
 }
 
-export const inOrder = (letters: readonly Letter[]): readonly Letter[] =>
+export const sortByPosition = (letters: readonly Letter[]): readonly Letter[] =>
   letters.toSorted((one, other) => one.position - other.position);

@@ -2,7 +2,7 @@ import { holdsConcurrent, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { TraceFacts } from '../monitor/instance.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
-import { attempt, type Attempt, type Judge } from './trial.ts';
+import { commitTrial, runTrial, type Trial, type Judge } from './trial.ts';
 
 /**
  * Checks instances with a nested key, such as [replicaset, pod], when every event has at least the outer key. An event of a
@@ -12,7 +12,7 @@ import { attempt, type Attempt, type Judge } from './trial.ts';
 export function checkNestedInstances(
   contract: Contract,
   slices: readonly Slice[],
-  judge: Judge,
+  monitor: Judge,
   facts: TraceFacts,
 ): InstanceVerdict[] | null {
   const [outer, inner] = contract.key;
@@ -20,26 +20,21 @@ export function checkNestedInstances(
   if (!slices.every(({ events }) => events.every(({ values }) => values.has(outer)))) return null;
   // Concurrent loops allow the iterations for other instances, so fewer shared events could not repair a failure.
   const isFailureFinal = holdsConcurrent(contract.term);
-  const attempts: Attempt[] = [];
+  const trials: Trial[] = [];
   for (const slice of slices) {
-    const tried = attempt(slice, { judge, facts, isPassedAsked: false });
-    const [verdict, ...further] = tried.verdicts;
-    if (further.length > 0 || !consumesSharedEvents(tried)) return null;
+    const trial = runTrial(slice, { monitor, facts, recordsSkips: false });
+    const [verdict, ...further] = trial.verdicts;
+    if (further.length > 0 || !consumesSharedEvents(trial)) return null;
     if (verdict?.outcome !== 'conforms' && (!isFailureFinal || verdict?.outcome === 'inconclusive')) return null;
-    attempts.push(tried);
+    trials.push(trial);
   }
-  for (const { accounted, leftOut, failed, unfinished } of attempts) {
-    for (const index of accounted) facts.accounted?.add(index);
-    for (const index of leftOut) facts.leftOut?.add(index);
-    if (facts.failed !== undefined) failed.release(facts.failed);
-    if (facts.unfinished !== undefined) unfinished.release(facts.unfinished);
-  }
-  return attempts.flatMap(({ verdicts }) => verdicts);
+  for (const trial of trials) commitTrial(trial, facts);
+  return trials.flatMap(({ verdicts }) => verdicts);
 }
 
-function consumesSharedEvents({ part, accounted }: Attempt): boolean {
-  return part.events.every(
+function consumesSharedEvents({ slice, accounted }: Trial): boolean {
+  return slice.events.every(
     (event) =>
-      accounted.has(event.index) || hasFullKey(part, event) || event.messages.length + event.wrongStatus.length === 0,
+      accounted.has(event.index) || hasFullKey(slice, event) || event.messages.length + event.wrongStatus.length === 0,
   );
 }

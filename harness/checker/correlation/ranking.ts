@@ -1,170 +1,186 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
 import { candidatesOf, type Letter } from '../automaton/step.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import type { ExchangesAhead } from './call-intervals.ts';
-import { AT_END, deadlineOf, NOTHING, type Prospects, type Standing, type Waiting } from './lookahead.ts';
-import { Standings } from './state-groups.ts';
+import type { CallIntervals } from './call-intervals.ts';
+import { AT_END, deadlineOf, NEVER, type Lookahead, type InstanceState, type Instance } from './lookahead.ts';
+import { StateGroups } from './state-groups.ts';
 
-/** An event that several instances may have, and their places; null: it may be of any. */
+/** An event that could belong to several instances. Null `instanceIds` means every instance. */
 export interface SharedEvent {
   readonly event: MatchedEvent;
-  readonly places: readonly number[] | null;
+  readonly instanceIds: readonly number[] | null;
 }
 
-/** By index. */
+/** Shared events by event index. */
 export type SharedEvents = ReadonlyMap<number, SharedEvent>;
 
-/** When an event is over, and how many look like it that come soon. */
-interface Ahead {
+/** Guides the sampling of instances: the end of the event's interval, and how many similar events follow soon. */
+interface Sampling {
   readonly until: number;
   readonly count: number;
 }
 
-/** When an event is over, and the letters that name it. */
-interface Exchange {
+/** The end of an event's interval, and the letters linked to the event. */
+interface CallInterval {
   readonly until: number;
-  readonly promised: readonly Letter[];
+  readonly linked: readonly Letter[];
 }
 
-interface Choice {
-  readonly waiting: Waiting;
+interface Candidate {
+  readonly instance: Instance;
   readonly rank: number;
-  readonly time: number;
-  readonly isLacking: boolean;
+  readonly tieBreak: number;
+  readonly isBlocked: boolean;
 }
 
-export interface ClaimsOptions {
-  readonly prospects: Prospects;
+export interface RankingOptions {
+  readonly lookahead: Lookahead;
   readonly shared: SharedEvents;
-  readonly exchanges: ExchangesAhead;
-  readonly all: readonly Waiting[];
-  /** By index of an event: who took it; null: nobody did. */
-  readonly takers: ReadonlyMap<number, Waiting | null>;
+  readonly intervals: CallIntervals;
+  readonly instances: readonly Instance[];
+  /** The assignee of each event index; null if no instance could consume the event. */
+  readonly assignees: ReadonlyMap<number, Instance | null>;
 }
 
-/** Of 100 events, those that do not go by the rule in further ways, in turn. */
-const ELSEWHERE = [10, 25, 50];
+/** The chance that a candidate is promoted at random. Successive restarts cycle through these values. */
+const PROMOTION_PERCENTAGES = [10, 25, 50];
 
-/** Behind all others. */
-const LAST = 5;
+/** The number of base ranks. Adding a multiple of it puts a candidate after all those without that penalty. */
+const RANK_COUNT = 5;
 
-/** Instances that are all looked at; of more, some of each kind. */
-const SEEN_MAX = 16;
+/** With more instances than this, only a sample from each state is ranked. */
+const UNSAMPLED_MAX = 16;
 
 /**
- * Who can take an event, and for whom it is: for one that waits for it, else for one that can take it. Of several, for the one whose next own
- * event comes first, if what begins with the event is over before that: as jobs are given out by their deadlines (Jackson's rule), which leaves
- * those with more time to what needs more.
+ * Ranks the instances that can consume a shared event. Instances that need the event come first. Ties go to the
+ * earliest deadline (Jackson's rule), provided that the event's interval ends before it. This keeps the instances with
+ * later deadlines free for longer calls.
  */
-export class Claims {
-  /** 0: by the rule; else a few events go elsewhere, other ones in each way. */
-  way = 0;
-  readonly #prospects: Prospects;
+export class CandidateRanking {
+  /** The number of the current restart, which seeds the random promotions. 0 turns them off. */
+  restart = 0;
+  readonly #lookahead: Lookahead;
   readonly #shared: SharedEvents;
-  readonly #exchanges: ExchangesAhead;
-  readonly #all: readonly Waiting[];
-  readonly #unnamed: readonly Waiting[];
-  readonly #takers: ReadonlyMap<number, Waiting | null>;
-  /** null: there are few instances, or every event says whose it may be. */
-  readonly #standings: Standings<Waiting> | null;
+  readonly #intervals: CallIntervals;
+  readonly #instances: readonly Instance[];
+  readonly #anonymous: readonly Instance[];
+  readonly #assignees: ReadonlyMap<number, Instance | null>;
+  /** Null if there are few instances, or if every event lists its possible owners. */
+  readonly #stateGroups: StateGroups<Instance> | null;
 
-  constructor({ prospects, shared, exchanges, all, takers }: ClaimsOptions) {
-    this.#prospects = prospects;
+  constructor({ lookahead, shared, intervals, instances, assignees }: RankingOptions) {
+    this.#lookahead = lookahead;
     this.#shared = shared;
-    this.#exchanges = exchanges;
-    this.#all = all;
-    this.#unnamed = all.filter(({ isNobody }) => isNobody);
-    this.#takers = takers;
-    const areMany = all.length > SEEN_MAX && [...shared.values()].some(({ places }) => places === null);
-    this.#standings = areMany ? new Standings() : null;
-    for (const one of all) this.stand(one, one.now);
+    this.#intervals = intervals;
+    this.#instances = instances;
+    this.#anonymous = instances.filter(({ isAnonymous }) => isAnonymous);
+    this.#assignees = assignees;
+    const needsSampling =
+      instances.length > UNSAMPLED_MAX && [...shared.values()].some(({ instanceIds }) => instanceIds === null);
+    this.#stateGroups = needsSampling ? new StateGroups() : null;
+    for (const one of instances) this.setState(one, one.state);
   }
 
-  /** All instances are looked at that may have an event. */
-  get areComplete(): boolean {
-    return this.#standings === null;
+  /** Whether all possible owners of an event are considered, rather than a sample. */
+  get isExhaustive(): boolean {
+    return this.#stateGroups === null;
   }
 
-  /** The instances that can take the event now, the one first for which it is. */
-  claimsOn(letter: Letter): Waiting[] {
-    const until = this.#exchanges.endOf(letter);
-    const sooner = this.#exchanges.areSoonerOver(letter);
-    const promised = this.#exchanges.promisedBy(letter);
-    const choices = [...this.#candidates(letter, { until, count: sooner.length })]
-      .flatMap((waiting) => this.#choiceOf(waiting, letter, { until, promised }) ?? [])
-      .sort((one, other) => one.rank - other.rank || one.time - other.time);
-    const [first] = choices;
-    const alike = choices.filter(({ rank }) => rank === first?.rank).length;
-    // Of calls that all wait for, the one that is over first is for the one that can wait least; where their answers are known, that is so already.
-    const isCounted = first?.isLacking === true && first.time > -Infinity && promised.length === 0;
-    const before = isCounted ? sooner.slice(0, alike).filter(Boolean).length : 0;
-    choices.unshift(...choices.splice(Math.min(before, alike - 1), 1));
-    return choices.map(({ waiting }) => waiting);
+  /** The instances that can consume the event now, best first. */
+  rank(letter: Letter): Instance[] {
+    const until = this.#intervals.endOf(letter);
+    const endsSooner = this.#intervals.laterCallsEndSooner(letter);
+    const linked = this.#intervals.linkedTo(letter);
+    const ranked = [...this.#candidates(letter, { until, count: endsSooner.length })]
+      .flatMap((instance) => this.#evaluate(instance, letter, { until, linked }) ?? [])
+      .sort((one, other) => one.rank - other.rank || one.tieBreak - other.tieBreak);
+    const [first] = ranked;
+    const tieCount = ranked.filter(({ rank }) => rank === first?.rank).length;
+    // Leave the most urgent instances for later calls that end sooner. With linked replies, the rank covers this.
+    const yieldsToShorterCalls = first?.isBlocked === true && first.tieBreak > -Infinity && linked.length === 0;
+    const shorterCount = yieldsToShorterCalls ? endsSooner.slice(0, tieCount).filter(Boolean).length : 0;
+    ranked.unshift(...ranked.splice(Math.min(shorterCount, tieCount - 1), 1));
+    return ranked.map(({ instance }) => instance);
   }
 
-  #choiceOf(waiting: Waiting, letter: Letter, { until, promised }: Exchange): Choice | null {
-    const { own, now } = waiting;
-    const needOf = (term: Term): number => this.#prospects.needOf(waiting, term);
-    const next = this.#prospects.after(now.term, letter);
-    // One that is over begins no run by what is not its own.
-    if (next === FAIL || (now.came === own.length && this.#prospects.isOver(now.term))) return null;
-    const needed = needOf(now.term);
-    const then =
-      promised.length > 0
-        ? this.#prospects.needWith(waiting, next, promised)
-        : needOf(this.#prospects.afterAll(next, this.#exchanges.answersTo(letter)));
-    const isLacking = needed !== NOTHING;
-    // What goes on while the event is answered must not need the answer.
-    const isHarmless = then === NOTHING && needOf(next) > until;
-    // Its next own event comes before the answer.
-    const isTooLate = isLacking && until > letter.position && until > needed && needed < AT_END;
-    // One that is over, and lacked something, would take what is for those behind it.
-    const isGone = now.isBroken && now.came === own.length && promised.length === 0;
-    const rank = isTooLate ? 3 : isLacking ? (then > needed ? 0 : 1) : isHarmless ? 2 : now.isBroken ? 3 : 4;
-    // Of those for which it may be over too late, the one that can wait longest.
-    const time = isLacking ? needed : isHarmless ? deadlineOf(waiting) : -needOf(next);
-    const isOver = !isLacking && (now.came === 0 || now.came === own.length);
-    const isChosen = this.#isChosen(letter, waiting);
-    return {
-      ...{ waiting, isLacking },
-      rank:
-        isChosen && (rank < 3 || this.way % 2 === 1)
+  #evaluate(instance: Instance, letter: Letter, { until, linked }: CallInterval): Candidate | null {
+    const { own, state } = instance;
+    const blockedAt = (term: Term): number => this.#lookahead.blockedAt(instance, term);
+    const next = this.#lookahead.after(state.term, letter);
+    // A shared event does not restart a finished instance.
+    if (next === FAIL || (state.ownCount === own.length && this.#lookahead.isFinished(state.term))) return null;
+    const blockedBefore = blockedAt(state.term);
+    const blockedAfter =
+      linked.length > 0
+        ? this.#lookahead.blockedAtWith(instance, next, linked)
+        : blockedAt(this.#lookahead.afterAll(next, this.#intervals.followersOf(letter)));
+    const isBlocked = blockedBefore !== NEVER;
+    // Nothing that the instance does during the call may depend on the reply.
+    const isHarmless = blockedAfter === NEVER && blockedAt(next) > until;
+    // The instance's next event precedes the reply.
+    const isTooLate = isBlocked && until > letter.position && until > blockedBefore && blockedBefore < AT_END;
+    // A failed instance with no events left would take events that later instances need.
+    const isAbandoned = state.hasFailed && state.ownCount === own.length && linked.length === 0;
+    const rank = isTooLate
+      ? 3
+      : isBlocked
+        ? blockedAfter > blockedBefore
           ? 0
-          : rank + (isOver ? LAST : 0) + (isGone ? 2 * LAST : 0) + (waiting.isNobody ? 4 * LAST : 0),
-      time: isChosen ? -Infinity : time,
+          : 1
+        : isHarmless
+          ? 2
+          : state.hasFailed
+            ? 3
+            : 4;
+    // If the call may end too late, prefer the instance that can wait longest.
+    const tieBreak = isBlocked ? blockedBefore : isHarmless ? deadlineOf(instance) : -blockedAt(next);
+    const isInactive = !isBlocked && (state.ownCount === 0 || state.ownCount === own.length);
+    const isPromoted = this.#isPromoted(letter, instance);
+    return {
+      instance,
+      isBlocked,
+      rank:
+        isPromoted && (rank < 3 || this.restart % 2 === 1)
+          ? 0
+          : rank +
+            (isInactive ? RANK_COUNT : 0) +
+            (isAbandoned ? 2 * RANK_COUNT : 0) +
+            (instance.isAnonymous ? 4 * RANK_COUNT : 0),
+      tieBreak: isPromoted ? -Infinity : tieBreak,
     };
   }
 
-  /** By chance, in other ways than the first. */
-  #isChosen({ labelled }: Letter, { place }: Waiting): boolean {
-    if (this.way === 0) return false;
-    const mixed = Math.imul(Math.imul(labelled.index + 1, 0x9e3779b1) ^ (place + 1), 0x85ebca6b + 2 * this.way);
-    return (mixed >>> 8) % 100 < (ELSEWHERE[this.way % ELSEWHERE.length] ?? 0);
+  /** A pseudorandom choice that depends only on the event, the instance and the restart. */
+  #isPromoted({ labelled }: Letter, { instanceId }: Instance): boolean {
+    if (this.restart === 0) return false;
+    const hash = Math.imul(Math.imul(labelled.index + 1, 0x9e3779b1) ^ (instanceId + 1), 0x85ebca6b + 2 * this.restart);
+    return (hash >>> 8) % 100 < (PROMOTION_PERCENTAGES[this.restart % PROMOTION_PERCENTAGES.length] ?? 0);
   }
 
-  #candidates({ labelled }: Letter, { until, count }: Ahead): Iterable<Waiting> {
+  #candidates({ labelled }: Letter, { until, count }: Sampling): Iterable<Instance> {
     const { call, answers = [] } = labelled;
     const calls = call === undefined ? answers : [call];
-    // Who made the call gets its answer, and has what serves it.
-    if (calls.some((one) => this.#takers.has(one))) return new Set(calls.flatMap((one) => this.#takers.get(one) ?? []));
-    return this.thatMayHave(labelled.index, { until, count });
+    // Replies and nested events go to the instance that has the call.
+    if (calls.some((index) => this.#assignees.has(index)))
+      return new Set(calls.flatMap((index) => this.#assignees.get(index) ?? []));
+    return this.possibleOwners(labelled.index, { until, count });
   }
 
-  /** The instances that may have a shared event: if all may, some of each kind. */
-  thatMayHave(index: number, { until, count }: Ahead): Iterable<Waiting> {
-    const places = this.#shared.get(index)?.places ?? null;
-    if (places !== null) return places.flatMap((place) => this.#all[place] ?? []);
-    if (this.#standings === null) return this.#all;
-    return [...this.#standings.around(until, count), ...this.#unnamed];
+  /** The possible owners of a shared event. If any of many instances could own it, returns a sample. */
+  possibleOwners(index: number, { until, count }: Sampling): Iterable<Instance> {
+    const instanceIds = this.#shared.get(index)?.instanceIds ?? null;
+    if (instanceIds !== null) return instanceIds.flatMap((instanceId) => this.#instances[instanceId] ?? []);
+    if (this.#stateGroups === null) return this.#instances;
+    return [...this.#stateGroups.sample(until, count), ...this.#anonymous];
   }
 
-  /** Instances stand alike for which the same is possible now, and whose next own event is the same. */
-  stand(waiting: Waiting, now: Standing): void {
-    waiting.now = now;
-    if (this.#standings === null || waiting.isNobody) return;
-    const next = waiting.own[now.came];
-    const comes = next === undefined ? [] : [next.end, ...candidatesOf(next)];
-    const name = [now.term, now.isBroken, now.came === 0, ...comes].join(' ');
-    this.#standings.stand({ value: waiting, name, time: deadlineOf(waiting) });
+  /** Updates an instance. For sampling, instances are grouped by their residual term and next own event. */
+  setState(instance: Instance, state: InstanceState): void {
+    instance.state = state;
+    if (this.#stateGroups === null || instance.isAnonymous) return;
+    const next = instance.own[state.ownCount];
+    const nextSignature = next === undefined ? [] : [next.end, ...candidatesOf(next)];
+    const stateKey = [state.term, state.hasFailed, state.ownCount === 0, ...nextSignature].join(' ');
+    this.#stateGroups.set({ value: instance, state: stateKey, deadline: deadlineOf(instance) });
   }
 }

@@ -1,48 +1,46 @@
 import { countWhile } from '../base/binary-search.ts';
 
-/** How a value stands: like all others of this name, until its time. */
-export interface Standing<Value> {
+interface Member<Value> {
   readonly value: Value;
-  readonly name: string;
-  readonly time: number;
+  readonly state: string;
+  readonly deadline: number;
 }
 
-/** Many values that stand in few ways, and change them often. */
-export class Standings<Value> {
-  /** By name, those with the earliest time first. */
-  readonly #alike = new Map<string, Standing<Value>[]>();
-  readonly #present = new Map<Value, Standing<Value>>();
+/** Groups many values by a frequently changing state, so that a search can sample each group. */
+export class StateGroups<Value> {
+  /** The members in each state, earliest deadline first. */
+  readonly #groups = new Map<string, Member<Value>[]>();
+  readonly #members = new Map<Value, Member<Value>>();
 
-  /** From now on the value stands so, and no more as it did. */
-  stand(standing: Standing<Value>): void {
-    this.#leave(standing.value);
-    const alike = this.#alike.get(standing.name) ?? [];
-    this.#alike.set(standing.name, alike);
-    alike.splice(placeOf(alike, standing.time), 0, standing);
-    this.#present.set(standing.value, standing);
+  /** Adds the value, or moves it to its new state. */
+  set(member: Member<Value>): void {
+    this.#remove(member.value);
+    const group = this.#groups.get(member.state) ?? [];
+    this.#groups.set(member.state, group);
+    group.splice(upperBound(group, member.deadline), 0, member);
+    this.#members.set(member.value, member);
   }
 
-  /** Of those that stand alike: the earliest and so many more, the first with a later time than this one, and the latest. */
-  around(time: number, more: number): ReadonlySet<Value> {
-    const found = [...this.#alike.values()].flatMap((alike) => [
-      ...alike.slice(0, more + 1),
-      alike[placeOf(alike, time)],
-      alike.at(-1),
+  /** Samples each group: the `extra + 1` earliest members, the first one after the deadline, and the latest. */
+  sample(deadline: number, extra: number): ReadonlySet<Value> {
+    const found = [...this.#groups.values()].flatMap((group) => [
+      ...group.slice(0, extra + 1),
+      group[upperBound(group, deadline)],
+      group.at(-1),
     ]);
-    return new Set(found.flatMap((standing) => (standing === undefined ? [] : [standing.value])));
+    return new Set(found.flatMap((member) => (member === undefined ? [] : [member.value])));
   }
 
-  #leave(value: Value): void {
-    const before = this.#present.get(value);
-    const alike = before === undefined ? undefined : this.#alike.get(before.name);
-    if (before === undefined || alike === undefined) return;
-    let place = placeOf(alike, before.time) - 1;
-    while (alike[place] !== before) place--;
-    alike.splice(place, 1);
-    if (alike.length === 0) this.#alike.delete(before.name);
+  #remove(value: Value): void {
+    const previous = this.#members.get(value);
+    const group = previous === undefined ? undefined : this.#groups.get(previous.state);
+    if (previous === undefined || group === undefined) return;
+    let index = upperBound(group, previous.deadline) - 1;
+    while (group[index] !== previous) index--;
+    group.splice(index, 1);
+    if (group.length === 0) this.#groups.delete(previous.state);
   }
 }
 
-/** How many have this time or an earlier one. */
-const placeOf = (alike: readonly Standing<unknown>[], time: number): number =>
-  countWhile(alike, (standing) => standing.time <= time);
+const upperBound = (group: readonly Member<unknown>[], deadline: number): number =>
+  countWhile(group, (member) => member.deadline <= deadline);

@@ -4,51 +4,76 @@ import { SharedRuns } from '../monitor/anonymous-runs.ts';
 import type { TraceFacts, Passing, TakenEvent } from '../monitor/instance.ts';
 import type { Slice } from '../slicing/slices.ts';
 
-/** Judges one instance. `left`: how many runs may be told. */
-export type Judge = (part: Slice, facts: TraceFacts, left?: number) => InstanceVerdict[];
+/** Checks one instance, reporting at most `runsLeft` runs. */
+export type Judge = (slice: Slice, facts: TraceFacts, runsLeft?: number) => InstanceVerdict[];
 
-/** An instance judged with some events: what is said of these counts once it is accepted. All by index. */
-export interface Attempt {
-  readonly part: Slice;
+/** The result of checking an instance with a choice of events. It has no effect until it is committed. */
+export interface Trial {
+  readonly slice: Slice;
   readonly verdicts: InstanceVerdict[];
   readonly accounted: ReadonlySet<number>;
   readonly leftOut: ReadonlySet<number>;
   readonly shared: SharedRuns;
   readonly failed: HeldRuns;
   readonly unfinished: HeldRuns;
-  /** Of those that do not show the whole key. */
-  readonly passed: readonly { readonly index: number; readonly passing: Passing }[];
-  readonly taken: readonly TakenEvent[];
+  /** The uncorrelated events that the instance skipped, and those that it consumed. */
+  readonly skipped: readonly { readonly index: number; readonly passing: Passing }[];
+  readonly consumed: readonly TakenEvent[];
 }
 
-export interface Attempting {
-  readonly judge: Judge;
+export interface TrialOptions {
+  readonly monitor: Judge;
   readonly facts: TraceFacts;
-  /** Somebody asks which events the instance did not take. */
-  readonly isPassedAsked: boolean;
-  readonly left?: number | undefined;
+  /** Whether to fill `Trial.skipped`. */
+  readonly recordsSkips: boolean;
+  readonly runsLeft?: number | undefined;
 }
 
-export function attempt(part: Slice, { judge, facts, isPassedAsked, left }: Attempting): Attempt {
+/** Checks an instance without changing `facts`. */
+export function runTrial(slice: Slice, { monitor, facts, recordsSkips, runsLeft }: TrialOptions): Trial {
   const [accounted, leftOut, shared] = [new Set<number>(), new Set<number>(), new SharedRuns()];
   const [failed, unfinished] = [new HeldRuns(), new HeldRuns()];
-  const passed: { readonly index: number; readonly passing: Passing }[] = [];
-  const taken: TakenEvent[] = [];
-  const own: TraceFacts = {
+  const skipped: { readonly index: number; readonly passing: Passing }[] = [];
+  const consumed: TakenEvent[] = [];
+  const isolated: TraceFacts = {
     ...facts,
-    ...{ accounted, leftOut, shared },
+    accounted,
+    leftOut,
+    shared,
     ...(facts.failed === undefined ? {} : { failed }),
     ...(facts.unfinished === undefined ? {} : { unfinished }),
-    ...(isPassedAsked ? { onPassed: (index, passing) => passed.push({ index, passing }) } : {}),
-    onShared: (event) => taken.push(event),
+    ...(recordsSkips ? { onPassed: (index, passing) => skipped.push({ index, passing }) } : {}),
+    onShared: (event) => consumed.push(event),
   };
-  const verdicts = judge(part, own, left);
-  return { part, verdicts, accounted, leftOut, shared, failed, unfinished, passed, taken };
+  const verdicts = monitor(slice, isolated, runsLeft);
+  return { slice, verdicts, accounted, leftOut, shared, failed, unfinished, skipped, consumed };
 }
 
-/** How much is wrong with the instance's own runs; of what is undecided, nobody knows. */
-export const faultsOf = ({ verdicts, shared }: Attempt): number =>
+/** Adds a trial's events and its failed and unfinished runs to the facts of the trace. */
+export function commitTrial({ accounted, leftOut, failed, unfinished }: Trial, facts: TraceFacts): void {
+  for (const index of accounted) facts.accounted?.add(index);
+  for (const index of leftOut) facts.leftOut?.add(index);
+  if (facts.failed !== undefined) failed.release(facts.failed);
+  if (facts.unfinished !== undefined) unfinished.release(facts.unfinished);
+}
+
+/** Scores the instance's own runs; lower is better. An inconclusive run scores Infinity. */
+export const countFaults = ({ verdicts, shared }: Trial): number =>
   verdicts.reduce((sum, verdict) => {
     if (verdict.outcome === 'conforms' || shared.has(verdict)) return sum;
     return verdict.outcome === 'inconclusive' ? Infinity : sum + Math.max(1, verdict.violations.length);
   }, 0);
+
+/** The arrows that consumed an event in any of these runs. */
+export const consumedArrows = (verdicts: readonly InstanceVerdict[]): ReadonlySet<number> =>
+  new Set(verdicts.flatMap(({ taken }) => Object.keys(taken).map(Number)));
+
+export const conforms = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms';
+export const conformsSoFar = ({ outcome }: InstanceVerdict): boolean =>
+  outcome === 'conforms' || outcome === 'incomplete';
+export const violates = ({ outcome }: InstanceVerdict): boolean => outcome === 'violates';
+export const hasExceededLimit = ({ reason }: InstanceVerdict): boolean => reason?.startsWith('limit exceeded') === true;
+
+/** Whether a run is inconclusive because its events are unordered, rather than because of a limit. */
+export const isUnordered = (verdict: InstanceVerdict): boolean =>
+  verdict.outcome === 'inconclusive' && !hasExceededLimit(verdict);

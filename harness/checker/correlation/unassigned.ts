@@ -2,96 +2,102 @@ import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Passing } from '../monitor/instance.ts';
 import type { Slice } from '../slicing/slices.ts';
 
-export interface LeftEvent {
-  readonly labelled: MatchedEvent;
+export interface LeftoverEvent {
+  readonly event: MatchedEvent;
   readonly couldBegin: boolean;
 }
 
-/** What is asked of instances, by their places, and of events, by index. */
-export interface Blaming {
-  readonly isWrong: (place: number) => boolean;
-  readonly isLacking: (place: number, index: number) => boolean;
-  /** It is a reply that names no call: of those at fault only one had it. */
-  readonly isOneOfSeveral: (index: number) => boolean;
+/** Questions about instances and events that decide where a violation is attributed. */
+export interface AttributionQueries {
+  readonly violates: (instanceId: number) => boolean;
+  readonly lacks: (instanceId: number, index: number) => boolean;
+  /** The event could reply to several calls, so it is attributed to only one of the violating instances. */
+  readonly isAmbiguousReply: (index: number) => boolean;
 }
 
-interface Passed {
+interface Skips {
   couldBegin: boolean;
   isPast: boolean;
-  /** Places of instances for which it came out of order. */
+  /** The active instances for which the event was out of order. */
   readonly within: number[];
-  /** Places of instances that were not born. */
+  /** The instances that had not started yet. */
   readonly unborn: number[];
 }
 
-/** Instances that are remembered for one event: of those, some may have to answer for it. */
-export const PLACES_MAX = 100;
+/** The number of instances remembered per event as candidates for its violation. */
+export const SUSPECTS_MAX = 100;
 
 /**
- * Events that do not show the whole key, and were not taken by some instance. They came out of order, or too often, only if no instance took
- * them: then those answer for them that were under way, else those that begin next.
+ * Records the uncorrelated events that instances skipped. Such an event is out of order or repeated only if no instance
+ * consumed it. The violation then goes to an active instance, or else to the next one to start.
  */
-export class UnkeyedEvents {
+export class SkippedEvents {
   readonly #isBegun: boolean;
   readonly #isComplete: boolean;
-  /** By index. */
-  readonly #passed = new Map<number, Passed>();
+  /** By event index. */
+  readonly #skips = new Map<number, Skips>();
 
-  /** `begun`: the trace declares its beginning; else what comes first may be the end of something. */
+  /** Without a begin marker (`begun`), the first events may belong to a run that started before the trace. */
   constructor({ begun, complete }: { readonly begun: boolean; readonly complete: boolean }) {
     this.#isBegun = begun;
     this.#isComplete = complete;
   }
 
-  /** The instance at this place did not take the event. */
-  note(place: number, index: number, { stance, couldBegin }: Passing): void {
-    let passed = this.#passed.get(index);
-    if (passed === undefined)
-      this.#passed.set(index, (passed = { couldBegin: false, isPast: false, within: [], unborn: [] }));
-    passed.couldBegin ||= couldBegin;
-    if (stance === 'past' || stance === 'dropped') passed.isPast = true;
-    else if (passed[stance].length < PLACES_MAX && passed[stance].at(-1) !== place) passed[stance].push(place);
+  /** Records that the instance skipped the event. */
+  record(instanceId: number, index: number, { stance, couldBegin }: Passing): void {
+    let skips = this.#skips.get(index);
+    if (skips === undefined)
+      this.#skips.set(index, (skips = { couldBegin: false, isPast: false, within: [], unborn: [] }));
+    skips.couldBegin ||= couldBegin;
+    if (stance === 'past' || stance === 'dropped') skips.isPast = true;
+    else if (skips[stance].length < SUSPECTS_MAX && skips[stance].at(-1) !== instanceId) skips[stance].push(instanceId);
   }
 
-  /** Could a run begin with the event? */
+  /** Whether the event could start a run. */
   couldBegin(index: number): boolean {
-    return this.#passed.get(index)?.couldBegin === true;
+    return this.#skips.get(index)?.couldBegin === true;
   }
 
   /**
-   * By the place of each instance that must answer for them, the events that no instance took, and that came out of order. One wrong
-   * event is one fault, so of several instances that go as drawn without it the first answers; before it one that lacks such an event
-   * (`isLacking`), and whose beginning was lost.
+   * Attributes the events that no instance consumed, and returns their indexes by instance ID. Suspects that already
+   * violate come first, then an instance whose start was lost and that lacks such an event. Failing that, only the
+   * first suspect is chosen, so that one wrong event gives one violation.
    */
-  blame(
+  attribute(
     accounted: ReadonlySet<number>,
-    { isWrong, isLacking, isOneOfSeveral }: Blaming,
+    { violates, lacks, isAmbiguousReply }: AttributionQueries,
   ): ReadonlyMap<number, ReadonlySet<number>> {
-    const blamed = new Map<number, Set<number>>();
-    const countOf = (place: number): number => blamed.get(place)?.size ?? 0;
-    for (const [index, { isPast, within, unborn, couldBegin }] of this.#passed) {
-      // While the trace goes on, an instance may begin with it that is not born yet.
+    const attributed = new Map<number, Set<number>>();
+    const countOf = (instanceId: number): number => attributed.get(instanceId)?.size ?? 0;
+    for (const [index, { isPast, within, unborn, couldBegin }] of this.#skips) {
+      // In a partial trace, the event may start an instance whose key has not appeared yet.
       if (accounted.has(index) || (couldBegin && !this.#isComplete)) continue;
-      const places = !this.#isBegun ? [] : within.length > 0 ? within : isPast ? [] : unborn;
-      const atFault = places.filter(isWrong);
-      const wrong = isOneOfSeveral(index) ? atFault.sort((a, b) => countOf(a) - countOf(b)).slice(0, 1) : atFault;
-      const begunLater =
-        wrong.length > 0 ? undefined : unborn.find((place) => isWrong(place) && isLacking(place, index));
-      for (const place of wrong.length > 0 ? wrong : begunLater === undefined ? places.slice(0, 1) : [begunLater])
-        blamed.set(place, (blamed.get(place) ?? new Set()).add(index));
+      const suspects = !this.#isBegun ? [] : within.length > 0 ? within : isPast ? [] : unborn;
+      const violating = suspects.filter(violates);
+      const chosen = isAmbiguousReply(index)
+        ? violating.sort((a, b) => countOf(a) - countOf(b)).slice(0, 1)
+        : violating;
+      const missingStart =
+        chosen.length > 0 ? undefined : unborn.find((instanceId) => violates(instanceId) && lacks(instanceId, index));
+      for (const instanceId of chosen.length > 0
+        ? chosen
+        : missingStart === undefined
+          ? suspects.slice(0, 1)
+          : [missingStart])
+        attributed.set(instanceId, (attributed.get(instanceId) ?? new Set()).add(index));
     }
-    return blamed;
+    return attributed;
   }
 
-  /** The events that no instance took, in trace order. */
-  left(accounted: ReadonlySet<number>, slices: readonly Pick<Slice, 'events'>[]): readonly LeftEvent[] {
-    const left = [...this.#passed].filter(([index]) => !accounted.has(index)).sort(([a], [b]) => a - b);
-    if (!left.some(([, { couldBegin }]) => couldBegin)) return [];
+  /** The events that no instance consumed, in trace order. Empty if none of them could start a run. */
+  leftovers(accounted: ReadonlySet<number>, slices: readonly Pick<Slice, 'events'>[]): readonly LeftoverEvent[] {
+    const leftovers = [...this.#skips].filter(([index]) => !accounted.has(index)).sort(([a], [b]) => a - b);
+    if (!leftovers.some(([, { couldBegin }]) => couldBegin)) return [];
     const events = new Map<number, MatchedEvent>();
     for (const slice of slices) for (const event of slice.events) events.set(event.index, event);
-    return left.flatMap(([index, { couldBegin }]) => {
-      const labelled = events.get(index);
-      return labelled === undefined ? [] : [{ labelled, couldBegin }];
+    return leftovers.flatMap(([index, { couldBegin }]) => {
+      const event = events.get(index);
+      return event === undefined ? [] : [{ event, couldBegin }];
     });
   }
 }

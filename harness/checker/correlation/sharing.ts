@@ -1,0 +1,118 @@
+import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
+import { hasAnyKeyValue, withEvents, type Slice } from '../slicing/slices.ts';
+import { downgradeToInconclusive } from '../violations/downgrade.ts';
+import { filterSlice, type CorrelationContext } from './context.ts';
+import { conformsSoFar, consumedArrows, countFaults, isUnordered, violates, type Trial } from './trial.ts';
+
+/**
+ * Checks an instance with all events that no other instance has claimed. If that fails, it may also share claimed
+ * events: several pods may have waited for one request.
+ */
+export function tryWithSharing(context: CorrelationContext, instanceId: number, slice: Slice, runsLeft: number): Trial {
+  const { common, allotment } = context.input;
+  const isFree = ({ index }: MatchedEvent): boolean =>
+    !context.claimed.has(index) && (allotment?.assignees.get(index) ?? instanceId) === instanceId;
+  const nearby = common?.near(slice) ?? [];
+  const surplus = common?.surplusRepliesTo([...slice.events, ...nearby]) ?? [];
+  const free = withEvents(filterSlice(slice, isFree), [...nearby, ...surplus].filter(isFree));
+  const alone = context.runTrial(free, runsLeft);
+  if (countFaults(alone) === 0) return alone;
+  const claimed = [...[...slice.events, ...nearby].filter((event) => !isFree(event)), ...(slice.lent ?? [])];
+  const shared = claimed.length === 0 ? [] : claimed.filter(shareableWith(context, slice, alone));
+  if (shared.length === 0) return alone;
+  const withAll = context.runTrial(withEvents(free, shared), runsLeft);
+  const paired = withoutMispairedReplies(context, withAll, shared);
+  const sharing = paired.length === shared.length ? withAll : context.runTrial(withEvents(free, paired), runsLeft);
+  return chooseTrial(context, alone, sharing, shared);
+}
+
+function chooseTrial(
+  context: CorrelationContext,
+  alone: Trial,
+  sharing: Trial,
+  shared: readonly MatchedEvent[],
+): Trial {
+  // The instance is on time only with an event that another one needs too, so either of them may be late.
+  if (countFaults(sharing) === 0 && isOnlyLate(alone)) {
+    const reason = `the trace does not identify ${context.ambiguity}`;
+    const verdicts = alone.verdicts.map((verdict) => downgradeToInconclusive(verdict, reason, ['too-late']));
+    return { ...alone, verdicts };
+  }
+  // Never report a shareable event as missing, even if sharing it reveals more violations.
+  const arrows = new Set(shared.flatMap((event) => context.arrowsOf(event)));
+  const missesSharedEvent = alone.verdicts.some(({ violations }) =>
+    violations.some(({ kind, arrow }) => kind === 'missing' && arrow !== null && arrows.has(arrow)),
+  );
+  // Events of other instances must not turn an unordered run into a violation.
+  const isOrdered = context.facts.order === null || !alone.verdicts.some(isUnordered);
+  return missesSharedEvent || countFaults(sharing) < (isOrdered ? countFaults(alone) : 1) ? sharing : alone;
+}
+
+/** Whether all messages happened and the only violations are missed deadlines. */
+const isOnlyLate = ({ verdicts }: Trial): boolean =>
+  verdicts.some(violates) &&
+  verdicts.every(({ violations }) => violations.every(({ kind, event }) => kind === 'too-late' && event !== null));
+
+/** Removes the shared events that the trial consumed without the call that they belong to. */
+function withoutMispairedReplies(
+  { input }: CorrelationContext,
+  { consumed }: Trial,
+  shared: readonly MatchedEvent[],
+): readonly MatchedEvent[] {
+  const indexes = new Set(consumed.map(({ index }) => index));
+  return shared.filter(({ index }) => {
+    const call = input.allotment?.calls.get(index);
+    return call === undefined || !indexes.has(index) || indexes.has(call);
+  });
+}
+
+/**
+ * An instance may share a call or reply only if it has no event of its own for that arrow. It may share a reply or
+ * nested event only if it may share the call too.
+ */
+function shareableWith(context: CorrelationContext, slice: Slice, alone: Trial): (event: MatchedEvent) => boolean {
+  const { common, allotment } = context.input;
+  const events = [...slice.events, ...(slice.lent ?? []), ...alone.slice.events];
+  const byIndex = new Map(events.map((event) => [event.index, event]));
+  const consumed = consumedArrows(alone.verdicts);
+  return function isShareable(event): boolean {
+    const callIndex = allotment?.calls.get(event.index);
+    if (callIndex !== undefined) {
+      const call = byIndex.get(callIndex) ?? common?.at(callIndex);
+      if (call === undefined || !isShareable(call)) return false;
+    }
+    const { kind } = event.sourced.event;
+    return (kind !== 'call' && kind !== 'reply') || !context.arrowsOf(event).some((arrow) => consumed.has(arrow));
+  };
+}
+
+/**
+ * The arrows for which a conforming trial used another instance's event, and which need a warning. Events from before
+ * the instance started are exempt, because they may well concern many instances.
+ */
+export function borrowedArrows(context: CorrelationContext, slice: Slice, trial: Trial): Iterable<number> {
+  if (!trial.verdicts.every(conformsSoFar)) return [];
+  const borrowed = new Set(sharedCallsWithOwnReply(context, trial));
+  let hasStarted = false;
+  for (const { index, isBorn } of trial.consumed) {
+    const isClaimed = context.claimed.has(index);
+    hasStarted ||= isBorn || !isClaimed;
+    if (hasStarted && isClaimed) borrowed.add(index);
+  }
+  if (borrowed.size === 0) return [];
+  const uncorrelated = [...slice.events, ...(slice.lent ?? []), ...context.broadcastEvents(borrowed)].filter(
+    (event) => borrowed.has(event.index) && !hasAnyKeyValue(slice, event),
+  );
+  return new Set(uncorrelated.flatMap((event) => context.arrowsOf(event).slice(0, 1)));
+}
+
+/** A shared call with an unshared reply suggests a missing call or a duplicate reply. */
+function sharedCallsWithOwnReply({ claimed, contract }: CorrelationContext, { slice, consumed }: Trial): number[] {
+  const indexes = new Set(consumed.map(({ index }) => index));
+  const events = slice.events.filter(({ index }) => indexes.has(index));
+  const ownMessages = events.filter(({ index }) => !claimed.has(index)).flatMap(candidatesOfEvent);
+  const calls = new Set(ownMessages.map((message) => contract.messages[message]?.replyOf));
+  return events
+    .filter(({ index, messages }) => claimed.has(index) && messages.some((message) => calls.has(message)))
+    .map(({ index }) => index);
+}
