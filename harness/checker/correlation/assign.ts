@@ -37,6 +37,8 @@ const ANONYMOUS_MAX = 100;
  * deterministic. Returns null if there are no such events.
  */
 export function allot(machine: Machine, input: AssignmentInput): Assignment | null {
+  const isFullyKeyed = (slice: Slice): boolean => slice.events.every((event) => hasFullKey(slice, event));
+  if (input.common.length === 0 && input.slices.every(isFullyKeyed)) return null;
   const keyed = search(machine, input, { anonymousCount: 0, budget: BUDGET });
   if (keyed?.isConsistent === true || input.order !== null) return keyed;
   // Some events may belong to instances whose key never appears.
@@ -44,9 +46,9 @@ export function allot(machine: Machine, input: AssignmentInput): Assignment | nu
   const withAnonymous = search(machine, input, { anonymousCount, budget: ANONYMOUS_BUDGET });
   if (withAnonymous === null || withAnonymous.anonymousRuns.length === 0) return keyed;
   if (!withAnonymous.anonymousRuns.every(input.areNobodys)) return keyed;
-  return keyed?.feasible === undefined || withAnonymous.isConsistent
+  return keyed?.findFeasible === undefined || withAnonymous.isConsistent
     ? withAnonymous
-    : { ...withAnonymous, feasible: keyed.feasible };
+    : { ...withAnonymous, findFeasible: keyed.findFeasible };
 }
 
 /** One per start event that no instance needs, and at least one. With concurrent loops, one run covers them all. */
@@ -83,7 +85,7 @@ function search(
   const proposed = new LocalSearch({ ...grouped, assignees: initial.assignees }).improve();
   const improved =
     proposed === null ? initial : new BackjumpingSearch(machine, { ...problem, proposed, budget: 0 }).run();
-  return improved.isConsistent ? improved : { ...improved, feasible: feasibleInstances(grouped) };
+  return improved.isConsistent ? improved : { ...improved, findFeasible: () => feasibleInstances(grouped) };
 }
 
 /** The events that have several possible owners, counting the anonymous instances. */

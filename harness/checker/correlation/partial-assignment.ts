@@ -22,8 +22,8 @@ export interface Assignment {
   readonly unassigned: readonly UnassignedEvent[];
   /** A conflict remains, but the search was incomplete, so a consistent assignment may still exist. */
   readonly isGuessed: boolean;
-  /** For a guessed assignment: the instances that might conform under another one. */
-  readonly feasible?: ReadonlySet<number>;
+  /** For a guessed assignment: finds the instances that might conform under another one. This is expensive. */
+  readonly findFeasible?: () => ReadonlySet<number>;
   /** Every event is assigned and every instance conforms, considering only message order. */
   readonly isConsistent: boolean;
 }

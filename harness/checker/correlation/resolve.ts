@@ -157,12 +157,22 @@ export class SlicesJudge {
 
   /** A violation becomes inconclusive if the instance might conform under an assignment that was not tried. */
   #downgradeGuesses(instances: readonly InstanceVerdict[]): readonly InstanceVerdict[] {
-    const { verdicts, input, ambiguity } = this.#context;
-    const feasible = this.#isExhaustiveSearchAborted ? new Set(verdicts.keys()) : (input.allotment?.feasible ?? NONE);
+    const { verdicts, ambiguity } = this.#context;
+    const reason = `limit exceeded: too many ways to choose ${ambiguity}`;
+    // The feasibility analysis can cost more than the check itself, so run it only if it could change a verdict.
+    if (instances.every((verdict) => downgradeToInconclusive(verdict, reason) === verdict)) return instances;
+    const feasible = this.#feasibleInstances();
     if (feasible.size === 0) return instances;
     const certain = new Set(verdicts.flatMap((runs, instanceId) => (feasible.has(instanceId) ? [] : runs)));
-    const reason = `limit exceeded: too many ways to choose ${ambiguity}`;
     return instances.map((verdict) => (certain.has(verdict) ? verdict : downgradeToInconclusive(verdict, reason)));
+  }
+
+  /** A search or analysis that exceeds a limit rules out no instance. */
+  #feasibleInstances(): ReadonlySet<number> {
+    const { verdicts, input } = this.#context;
+    if (this.#isExhaustiveSearchAborted) return new Set(verdicts.keys());
+    const feasible = withinBounds(() => input.allotment?.findFeasible?.() ?? NONE);
+    return typeof feasible === 'string' ? new Set(verdicts.keys()) : feasible;
   }
 }
 
