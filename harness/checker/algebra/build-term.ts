@@ -1,120 +1,115 @@
 import { childrenOf, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
-import { holdingCriticals } from './criticals.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
+import { ConcurrentLoops, type NodeBuilder } from './concurrent-loops.ts';
+import { parallelCriticals } from './criticals.ts';
 import { Deriver } from './derivative.ts';
 import { withoutBreaks } from './desugar.ts';
-import { KeyedServices, type Stretch } from './keyed-calls.ts';
-import { inPromisedOrder, promisesOf, type Promises } from './ordered-pairs.ts';
-import {
-  betweenIterations,
-  betweenLoops,
-  messageOf,
-  receiptOf,
-  relationsOf,
-  sendOf,
-  type Relation,
-} from './ordering.ts';
-import { LimitExceeded, EMPTY, FAIL, type Term, type TermTable } from './terms.ts';
+import { messageOf, receiptOf, sendOf } from './occurrence.ts';
+import { pairConstraintsOf, sortOperands, type PairConstraints } from './ordered-pairs.ts';
+import { baseMessage, betweenIterations, betweenLoops, relationsOf, type Relation } from './ordering.ts';
+import { EMPTY, LimitExceeded, type Term, type TermTable } from './terms.ts';
 
-/** Deepest nesting of fragments that is checked; deeper is refused with this bound's name, since terms are walked by nesting. */
+/** The limit on fragment nesting. Terms are built recursively, so a deeper diagram is rejected. */
 export const NESTING_MAX = 400;
-/** Largest bound of a loop that is written out iteration by iteration. */
+/** The limit on loop bounds. A bounded loop is unrolled. */
 export const LOOP_BOUND_MAX = 1_000;
 
-/** The contract's interaction term. `holding`: the critical fragments that others wait for. */
+/** Builds the interaction term of a contract. `blockingCriticals` are the fragments that block concurrent branches. */
 export function termOf(
   contract: Contract,
   terms: TermTable,
-  promises: Promises = promisesOf(contract),
-  holding: ReadonlySet<number> = holdingCriticals(contract.term),
+  constraints: PairConstraints = pairConstraintsOf(contract),
+  blockingCriticals: ReadonlySet<number> = parallelCriticals(contract.term),
 ): Term {
   if (depthOf(contract.term) > NESTING_MAX) throw new LimitExceeded(`${NESTING_MAX} nested fragments`);
-  return new Builder(contract, terms, promises, holding).build(withoutBreaks(contract.term));
+  return new TermBuilder(contract, terms, constraints, blockingCriticals).build(withoutBreaks(contract.term));
 }
 
 type Entry = NonNullable<ContractMessage['entry']>;
 
-class Builder {
+class TermBuilder implements NodeBuilder {
   readonly #contract: Contract;
   readonly #terms: TermTable;
-  readonly #order: Relation;
-  /** Between iterations `causal` would let two iterations mix freely: `lifeline` there (docs/semantics.md, "loop"). */
   readonly #between: Relation;
-  readonly #pipeline: Relation;
-  readonly #promises: Promises;
-  /** Messages that stand in parallel operands, of which the first comes first. */
-  readonly #promised: Promises['drawn'];
-  readonly #holding: ReadonlySet<number>;
+  readonly #constraints: PairConstraints;
+  /** Pairs of messages that stay ordered even in different branches of a `par`. */
+  readonly #orderedPairs: PairConstraints['structural'];
+  readonly #blockingCriticals: ReadonlySet<number>;
   readonly #built = new Map<Node, Term>();
-  readonly #unkeyed = new Map<Node, Term>();
-  readonly #serving = new Map<Node, Term>();
-  readonly #services: KeyedServices;
-  readonly #mentions = new Map<Node, Term>();
-  readonly #mentioning = new Map<Node, boolean>();
+  readonly #concurrent: ConcurrentLoops;
   #deriver: Deriver | undefined;
 
-  constructor(contract: Contract, terms: TermTable, promises: Promises, holding: ReadonlySet<number>) {
+  constructor(
+    contract: Contract,
+    terms: TermTable,
+    constraints: PairConstraints,
+    blockingCriticals: ReadonlySet<number>,
+  ) {
     this.#contract = contract;
-    this.#services = new KeyedServices(contract);
-    this.#holding = holding;
+    this.#blockingCriticals = blockingCriticals;
     this.#terms = terms;
-    this.#order = contract.order;
-    this.#promises = promises;
-    const lived = promises.lived.map(([earlier, later]) => [messageOf(earlier), messageOf(later)] as const);
-    this.#promised = [...promises.drawn, ...lived];
-    this.#between = betweenIterations(contract, promises);
-    this.#pipeline = betweenLoops(contract, promises);
+    this.#constraints = constraints;
+    const lifetime = constraints.lifetime.map(({ earlier, later }) => [messageOf(earlier), messageOf(later)] as const);
+    this.#orderedPairs = [...constraints.structural, ...lifetime];
+    this.#between = betweenIterations(contract, constraints);
+    this.#concurrent = new ConcurrentLoops(contract, terms, this, {
+      between: this.#between,
+      pipeline: betweenLoops(contract, constraints),
+    });
   }
 
-  /** One node may stand in many places once breaks are written out: each is built once. */
+  /** Memoized, because desugaring puts one node in many places. */
   build(node: Node): Term {
-    return once(this.#built, node, () => this.#build(node));
+    return getOrCompute(this.#built, node, () =>
+      node.kind === 'concurrent'
+        ? this.#concurrent.build(node.loops)
+        : this.compose(node, (child) => this.build(child)),
+    );
   }
 
-  #build(node: Node): Term {
+  compose(node: Node, build: (child: Node) => Term): Term {
     switch (node.kind) {
       case 'message':
         return this.#message(node.message);
       case 'seq':
-        return this.#sequence(this.#partsOf(node, (item) => this.build(item)).flat(), this.#relationIn(node));
+        return this.sequence(this.partsOf(node, build).flat(), this.relationIn(node));
       case 'alt':
-        return this.#choice(
-          node.optional,
-          node.operands.map((operand) => this.build(operand)),
-        );
+        return this.#choice(node.optional, node.operands.map(build));
       case 'opt':
-        return this.#terms.opt(this.build(node.body));
+        return this.#terms.opt(build(node.body));
       case 'loop':
-        return this.#loop(this.build(node.body), node.min, node.max);
+        return this.#loop(build(node.body), node.min, node.max);
       case 'par':
-        return this.#parallel(node, (operand) => this.build(operand));
+        return this.#parallel(node, build);
       case 'concurrent':
-        return this.#concurrent(node.loops);
+        return this.sequence(node.loops.map(build), 'never');
       case 'guarded':
       case 'critical':
-        return this.#entered(node, this.build(node.body));
+        return this.#withEntry(node, build(node.body));
       case 'break':
-        return this.build(node.body);
+        return build(node.body);
     }
   }
 
   /**
-   * `body`, whose first event is a message of its own: the copy that enters this operand or fragment. So a guard is asked of
-   * the event that enters, and of no other; the choice is still made by that event and not before.
+   * Replaces the first send of each run of `body` by its entry copy. A guard then applies only to the event that enters
+   * the branch, and the choice of branch is still delayed until that event.
    */
-  #entered(node: Extract<Node, { kind: 'guarded' | 'critical' }>, body: Term): Term {
-    const deriver = this.#derive();
-    const firsts = deriver.enabled(body).map((occurrence) => {
+  #withEntry(node: Extract<Node, { kind: 'guarded' | 'critical' }>, body: Term): Term {
+    const deriver = this.#getDeriver();
+    const choices = deriver.enabled(body).map((occurrence) => {
       const entry = this.#entryOf(messageOf(occurrence), node);
       const rest = deriver.after(body, occurrence);
-      const left = node.kind === 'critical' && this.#holding.has(node.fragment) ? this.#terms.open(rest) : rest;
-      return this.#terms.seq('always', this.#terms.occurrence(sendOf(entry)), left);
+      const remainder =
+        node.kind === 'critical' && this.#blockingCriticals.has(node.fragment) ? this.#terms.open(rest) : rest;
+      return this.#terms.seq('always', this.#terms.occurrence(sendOf(entry)), remainder);
     });
-    return this.#choice(deriver.accepts(body), firsts);
+    return this.#choice(deriver.accepts(body), choices);
   }
 
-  /** Runs of `body` in which something happens. */
-  #some(body: Term): Term {
-    const deriver = this.#derive();
+  /** The non-empty runs of `body`. */
+  #nonEmpty(body: Term): Term {
+    const deriver = this.#getDeriver();
     if (!deriver.accepts(body)) return body;
     return this.#terms.alt(
       deriver
@@ -123,21 +118,20 @@ class Builder {
     );
   }
 
-  #derive(): Deriver {
-    return (this.#deriver ??= new Deriver(this.#terms, relationsOf(this.#contract, this.#promises)));
+  #getDeriver(): Deriver {
+    return (this.#deriver ??= new Deriver(this.#terms, relationsOf(this.#contract, this.#constraints)));
   }
 
   #entryOf(message: number, node: Extract<Node, { kind: 'guarded' | 'critical' }>): number {
-    const { messages } = this.#contract;
-    const of = messages[message]?.entry?.of ?? message;
-    const found = messages.find(({ entry }) => entry?.of === of && enters(entry, node));
+    const base = baseMessage(this.#contract, message);
+    const found = this.#contract.messages.find(({ entry }) => entry?.of === base && enters(entry, node));
     if (found === undefined)
-      throw new Error(`message ${message} has no copy that enters a ${node.kind}: compiling makes it`);
+      throw new Error(`message ${message} was compiled without an entry copy for its ${node.kind} node`);
     return found.index;
   }
 
   #message(message: number): Term {
-    // A receipt waits for its own send, in every order; built in here, so it never relates two iterations.
+    // Ordering the two ends here, not in the relation, keeps a receipt from waiting for another iteration's send.
     return this.#terms.seq(
       'always',
       this.#terms.occurrence(sendOf(message)),
@@ -145,8 +139,7 @@ class Builder {
     );
   }
 
-  /** The parts of each item of a sequence; of a message that may be overtaken each end by itself, where it is drawn. */
-  #partsOf(
+  partsOf(
     { items, late = [] }: Extract<Node, { kind: 'seq' }>,
     build: (item: Node, at: number) => Term,
   ): readonly (readonly Term[])[] {
@@ -159,34 +152,30 @@ class Builder {
     for (const { message, after } of late) {
       const sent = items.findIndex((item) => item.kind === 'message' && item.message === message);
       if (sent < 0 || parts[sent] === EMPTY) continue;
-      // Of a beginning of the sequence, what is received behind its end is received there.
+      // In a prefix of the sequence, a receipt beyond the end moves to the end.
       const at = Math.min(after, items.length - 1);
       arriving.set(at, [...(arriving.get(at) ?? []), this.#terms.occurrence(receiptOf(message))]);
     }
     return parts.map((part, at) => [part, ...(arriving.get(at) ?? [])]);
   }
 
-  #sequence(parts: readonly Term[], relation: Relation = this.#order): Term {
+  sequence(parts: readonly Term[], relation: Relation): Term {
     return parts.reduceRight((rest, part) => this.#terms.seq(relation, part, rest), EMPTY);
   }
 
-  #relationIn({ iterations }: Extract<Node, { kind: 'seq' }>): Relation {
-    return iterations === true ? this.#between : this.#order;
+  relationIn({ iterations }: Extract<Node, { kind: 'seq' }>): Relation {
+    return iterations === true ? this.#between : this.#contract.order;
   }
 
   #parallel({ operands, some }: Extract<Node, { kind: 'par' }>, build: (operand: Node) => Term): Term {
-    const inOrder = inPromisedOrder(operands, this.#promised);
-    const beside = this.#holding.size > 0 ? 'held' : 'never';
+    const inOrder = sortOperands(operands, this.#orderedPairs);
+    const relation = this.#blockingCriticals.size > 0 ? 'atomic' : 'never';
     const all =
-      inOrder === null ? this.#sequence(operands.map(build), beside) : this.#sequence(inOrder.map(build), 'promised');
-    // Of parts that may be left out, is there one that need not be, and in which nothing need happen?
-    const isEmptyEnough = (): boolean =>
-      operands.some((operand) => operand.kind === 'opt' && this.#derive().accepts(build(operand.body)));
-    return some === true && !isEmptyEnough() ? this.#some(all) : all;
-  }
-
-  #beside(parts: readonly Term[]): Term {
-    return this.#sequence(parts, 'never');
+      inOrder === null ? this.sequence(operands.map(build), relation) : this.sequence(inOrder.map(build), 'pairwise');
+    // `some` requires one optional branch to be chosen. If that branch is nullable, the empty run qualifies.
+    const hasNullableBranch = (): boolean =>
+      operands.some((operand) => operand.kind === 'opt' && this.#getDeriver().accepts(build(operand.body)));
+    return some === true && !hasNullableBranch() ? this.#nonEmpty(all) : all;
   }
 
   #choice(optional: boolean, operands: readonly Term[]): Term {
@@ -198,187 +187,9 @@ class Builder {
     let rest: Term = max === null ? this.#terms.loop(this.#between, body) : EMPTY;
     for (let extra = min; extra < (max ?? min); extra++)
       rest = this.#terms.opt(this.#terms.seq(this.#between, body, rest));
-    for (let owed = 0; owed < min; owed++) rest = this.#terms.seq(this.#between, body, rest);
+    for (let count = 0; count < min; count++) rest = this.#terms.seq(this.#between, body, rest);
     return rest;
   }
-
-  /**
-   * Loops that run for ever side by side, seen by one instance: conc(A, B, C) = A0* ; (A1 ; (A* beside conc(B, C)))?
-   * where A1 is an iteration that mentions this instance and A0 the unkeyed rest of one that does not, and `;` is causal,
-   * whatever the contract's order. Plain parallel loops would let the scheduler act on a pod before it is created; waiting
-   * for a complete iteration of A would reject correct systems, in which B starts while A finishes. Beside all that, each
-   * loop serves other instances.
-   */
-  #concurrent(loops: readonly Node[]): Term {
-    const bodies = loops.map((loop) => (loop.kind === 'loop' ? loop.body : loop));
-    const chain = bodies.reduceRight<Term>((later, body, index) => {
-      const any = this.#terms.loop(this.#between, this.#terms.alt([this.build(body), this.#unkeyedRest(body)]));
-      const mention = this.#mention(body);
-      // A loop that never mentions the instance cannot gate the ones after it.
-      if (mention === FAIL) return this.#beside([any, later]);
-      const others = this.#terms.loop(this.#between, this.#unkeyedRest(body));
-      const own = this.#terms.seq(this.#pipeline, mention, this.#beside([any, later]));
-      const isRequired = loops[index]?.kind === 'loop' && loops[index].required === true;
-      return this.#terms.seq(this.#pipeline, others, isRequired ? own : this.#terms.opt(own));
-    }, EMPTY);
-    // What the loops do for other instances may come at any time, also before this one exists.
-    const served = bodies.map((body) => this.#terms.loop(this.#between, this.#unkeyedRest(body)));
-    return this.#beside([chain, ...served]);
-  }
-
-  /**
-   * What is left of an iteration that serves other instances: the messages that carry no key. A notice may lead to nothing, so what
-   * serves a keyed call may be missing, all of it: that call need not have come.
-   */
-  #unkeyedRest(node: Node): Term {
-    return once(this.#unkeyed, node, () => {
-      if (this.#services.callOf(node) !== null) return this.#terms.opt(this.#servingRest(node));
-      if (node.kind === 'seq') return this.#restOfSequence(node);
-      return this.#buildUnkeyed(node, (inner) => this.#unkeyedRest(inner));
-    });
-  }
-
-  /** The same where the keyed call did come. */
-  #servingRest(node: Node): Term {
-    return once(this.#serving, node, () => this.#buildUnkeyed(node, (inner) => this.#servingRest(inner)));
-  }
-
-  #restOfSequence(node: Extract<Node, { kind: 'seq' }>): Term {
-    const relation = this.#relationIn(node);
-    const stretches = this.#services.stretchesOf(node.items);
-    const isServing = (at: number): boolean =>
-      stretches.some(({ call, first, last }) => call !== null && first <= at && at <= last);
-    const parts = this.#partsOf(node, (item, at) =>
-      isServing(at) ? this.#servingRest(item) : this.#unkeyedRest(item),
-    );
-    return this.#sequence(
-      stretches.map((stretch) => {
-        const own = this.#sequence(parts.slice(stretch.first, stretch.last + 1).flat(), relation);
-        // What is on its way into a call or out of it is no part of it alone.
-        return stretch.call === null || isCrossed(node, stretch) ? own : this.#terms.opt(own);
-      }),
-      relation,
-    );
-  }
-
-  #buildUnkeyed(node: Node, rest: (inner: Node) => Term): Term {
-    switch (node.kind) {
-      case 'message':
-        return this.#isKeyed(node.message) ? EMPTY : this.#message(node.message);
-      case 'seq':
-        return this.#sequence(this.#partsOf(node, rest).flat(), this.#relationIn(node));
-      case 'alt':
-        return this.#choice(node.optional, node.operands.map(rest));
-      case 'opt':
-        return this.#terms.opt(rest(node.body));
-      case 'loop':
-        return this.#loop(rest(node.body), node.min, node.max);
-      case 'par':
-        return this.#parallel(node, rest);
-      case 'concurrent':
-        return this.#beside(node.loops.map(rest));
-      case 'guarded':
-      case 'critical':
-        return this.#entered(node, rest(node.body));
-      case 'break':
-        return rest(node.body);
-    }
-  }
-
-  /** Runs of `node` in which a keyed message happens; FAIL if there is none. */
-  #mention(node: Node): Term {
-    return once(this.#mentions, node, () => this.#buildMention(node));
-  }
-
-  #buildMention(node: Node): Term {
-    if (this.#alwaysMentions(node)) return this.build(node);
-    switch (node.kind) {
-      case 'message':
-        return FAIL;
-      case 'seq':
-        return this.#mentionInSequence(node);
-      case 'alt':
-        return this.#terms.alt(node.operands.map((operand) => this.#mention(operand)));
-      case 'opt':
-      case 'break':
-        return this.#mention(node.body);
-      case 'guarded':
-      case 'critical': {
-        const mention = this.#mention(node.body);
-        return mention === FAIL ? FAIL : this.#entered(node, mention);
-      }
-      case 'loop':
-        return this.#sequence(
-          [
-            this.#terms.loop(this.#between, this.#unkeyedRest(node.body)),
-            this.#mention(node.body),
-            this.#terms.loop(this.#between, this.build(node.body)),
-          ],
-          this.#between,
-        );
-      case 'par':
-      case 'concurrent':
-        return node.kind === 'par' && node.operands.some((operand) => this.#mention(operand) !== FAIL)
-          ? this.build(node)
-          : FAIL;
-    }
-  }
-
-  #mentionInSequence(node: Extract<Node, { kind: 'seq' }>): Term {
-    return this.#terms.alt(
-      node.items.map((item, index) => {
-        const mention = this.#mention(item);
-        if (mention === FAIL) return FAIL;
-        const parts = this.#partsOf(node, (other, at) => (at === index ? mention : this.build(other)));
-        return this.#sequence(parts.flat(), this.#relationIn(node));
-      }),
-    );
-  }
-
-  #alwaysMentions(node: Node): boolean {
-    return once(this.#mentioning, node, () => this.#findMention(node));
-  }
-
-  #findMention(node: Node): boolean {
-    switch (node.kind) {
-      case 'message':
-        return this.#isKeyed(node.message);
-      case 'seq':
-        return node.items.some((item) => this.#alwaysMentions(item));
-      case 'alt':
-        return !node.optional && node.operands.every((operand) => this.#alwaysMentions(operand));
-      case 'opt':
-      case 'concurrent':
-      case 'break':
-        return false;
-      case 'guarded':
-      case 'critical':
-        return this.#alwaysMentions(node.body);
-      case 'loop':
-        return node.min > 0 && this.#alwaysMentions(node.body);
-      case 'par':
-        return node.operands.some((operand) => this.#alwaysMentions(operand));
-    }
-  }
-
-  #isKeyed(message: number): boolean {
-    return this.#contract.messages[message]?.keyed ?? false;
-  }
-}
-
-function once<T extends number | boolean>(known: Map<Node, T>, node: Node, make: () => T): T {
-  let found = known.get(node);
-  if (found === undefined) known.set(node, (found = make()));
-  return found;
-}
-
-/** Is something sent among these items and received elsewhere, or the other way round? */
-function isCrossed({ items, late = [] }: Extract<Node, { kind: 'seq' }>, { first, last }: Stretch): boolean {
-  const isIn = (at: number): boolean => first <= at && at <= last;
-  return late.some(({ message, after }) => {
-    const sent = items.findIndex((item) => item.kind === 'message' && item.message === message);
-    return isIn(sent) !== isIn(after);
-  });
 }
 
 function depthOf(root: Node): number {
@@ -391,7 +202,7 @@ function depthOf(root: Node): number {
   return deepest;
 }
 
-/** Of the copies of one message, the one that enters this and what stands inside of it, but nothing further out. */
+/** Whether `node` is the outermost fragment that this entry copy enters. */
 function enters(
   { outermost, guards, criticals }: Entry,
   node: Extract<Node, { kind: 'guarded' | 'critical' }>,

@@ -16,7 +16,7 @@ const nested = (open: (level: number) => readonly string[], close: readonly stri
   ...Array.from({ length: DEPTH }, () => close).flat(),
 ];
 
-describe('what is written out does not grow with the nesting of what it stands in', () => {
+describe('desugaring does not grow exponentially with nesting depth', () => {
   test('loops in loops, each with a break', () => {
     const lines = nested(
       (level) => [`loop l${level}`, 'break b', `A->>B: x${level}`, 'end', `A->>B: y${level}`],
@@ -32,7 +32,7 @@ describe('what is written out does not grow with the nesting of what it stands i
     expect(outcomeOf(lines, 'begin\nA -> B z\nend')).toBe('violates');
   });
 
-  test('guards of a whole column of options', () => {
+  test('nested opt fragments', () => {
     const lines = nested((level) => [`opt o${level}`, `A->>B: y${level}`], ['end']);
     expect(outcomeOf(lines, 'begin\nA -> B y0\nA -> B y1\nend')).toBe('conforms');
   });

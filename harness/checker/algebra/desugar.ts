@@ -1,90 +1,92 @@
 import type { Node } from '../../contract/index.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 
-const NOTHING: Node = { kind: 'seq', items: [] };
+const EMPTY_SEQUENCE: Node = { kind: 'seq', items: [] };
 
 /**
- * The same runs without `break`, and without the options of `critical`: x ; break(B) ; rest is x ; (B or rest), and
- * loop(x ; break(B) ; rest) is loop(x ; rest), or loop(x ; rest) ; x ; B. Recursion follows the nesting, which is bounded before.
+ * Rewrites a node to an equivalent one without `break` fragments or `critical` options:
+ * - x ; break(B) ; rest becomes x ; (B or rest).
+ * - loop(x ; break(B) ; rest) becomes loop(x ; rest) or (loop(x ; rest) ; x ; B).
+ *
+ * This recurses, so the caller must limit the nesting depth.
  */
 export function withoutBreaks(node: Node): Node {
-  const { normal, broken } = split(node);
-  return broken === null ? normal : oneOf([normal, broken]);
+  const { normal, breaking } = split(node);
+  return breaking === null ? normal : oneOf([normal, breaking]);
 }
 
-/** Runs in which no break is taken, and those that end with a break of something further out. */
+/** The runs of a node that finish normally, and those that break out of an enclosing fragment. */
 interface Split {
   readonly normal: Node;
-  readonly broken: Node | null;
+  readonly breaking: Node | null;
 }
 
 function split(node: Node): Split {
   switch (node.kind) {
     case 'message':
-      return { normal: node, broken: null };
+      return { normal: node, breaking: null };
     case 'seq':
       return splitSequence(node, node.items.map(split));
     case 'alt': {
       const operands = node.operands.map(split);
-      return { normal: { ...node, operands: operands.map(({ normal }) => normal) }, broken: anyOf(operands) };
+      return {
+        normal: { ...node, operands: operands.map(({ normal }) => normal) },
+        breaking: choiceOf(operands.map(({ breaking }) => breaking)),
+      };
     }
     case 'opt':
     case 'guarded':
-      return splitWrapped(node, node.kind === 'opt');
+      return splitWrapped(node);
     case 'critical':
       return splitCritical(node);
     case 'loop':
-      return { normal: endedLoop(node, split(node.body)), broken: null };
+      return { normal: desugarLoop(node, split(node.body)), breaking: null };
     case 'par':
-      return { normal: { ...node, operands: node.operands.map(withoutBreaks) }, broken: null };
+      return { normal: { ...node, operands: node.operands.map(withoutBreaks) }, breaking: null };
     case 'concurrent':
-      return { normal: { ...node, loops: node.loops.map(withoutBreaks) }, broken: null };
+      return { normal: { ...node, loops: node.loops.map(withoutBreaks) }, breaking: null };
     case 'break':
-      return { normal: NOTHING, broken: withoutBreaks(node.body) };
+      return { normal: EMPTY_SEQUENCE, breaking: withoutBreaks(node.body) };
   }
 }
 
 function splitSequence(node: Extract<Node, { kind: 'seq' }>, items: readonly Split[]): Split {
   const normals = items.map(({ normal }) => normal);
-  const broken = items.flatMap(({ broken: end }, index) =>
+  const breaking = items.flatMap(({ breaking: end }, index) =>
     end === null ? [] : [{ kind: 'seq', items: [...normals.slice(0, index), end] } as const],
   );
-  // Between messages that overtake each other stands no break.
-  return { normal: { ...node, items: normals }, broken: broken.length === 0 ? null : oneOf(broken) };
+  // The breaking runs need no `late` list, because no break lies between messages that overtake each other.
+  return { normal: { ...node, items: normals }, breaking: choiceOf(breaking) };
 }
 
-function splitWrapped(node: Extract<Node, { kind: 'opt' | 'guarded' }>, isDropped: boolean): Split {
-  const { normal, broken } = split(node.body);
-  // An option that is left by a break was taken.
-  const wrap = (body: Node): Node => (isDropped ? body : { ...node, body });
-  return { normal: { ...node, body: normal }, broken: broken === null ? null : wrap(broken) };
+function splitWrapped(node: Extract<Node, { kind: 'opt' | 'guarded' }>): Split {
+  const { normal, breaking } = split(node.body);
+  // A run that breaks out of an `opt` has entered it, so its body is no longer optional.
+  const wrap = (body: Node): Node => (node.kind === 'opt' ? body : { ...node, body });
+  return { normal: { ...node, body: normal }, breaking: breaking === null ? null : wrap(breaking) };
 }
 
 function splitCritical(node: Extract<Node, { kind: 'critical' }>): Split {
-  const { normal, broken } = split(node.body);
+  const { normal, breaking } = split(node.body);
   const options = node.options.map(withoutBreaks);
-  const begun = options.length === 0 ? null : beginningOf(broken === null ? normal : oneOf([normal, broken]));
-  const body = begun === null ? normal : oneOf([normal, { kind: 'seq', items: [begun, oneOf(options)] }]);
+  const prefix = options.length === 0 ? null : prefixesOf(breaking === null ? normal : oneOf([normal, breaking]));
+  const body = prefix === null ? normal : oneOf([normal, { kind: 'seq', items: [prefix, oneOf(options)] }]);
   const wrap = (inner: Node): Node => ({ ...node, body: inner, options: [] });
-  return { normal: wrap(body), broken: broken === null ? null : wrap(broken) };
+  return { normal: wrap(body), breaking: breaking === null ? null : wrap(breaking) };
 }
 
-function endedLoop(loop: Extract<Node, { kind: 'loop' }>, { normal, broken }: Split): Node {
-  const whole: Node = { ...loop, body: normal };
-  if (broken === null) return whole;
-  return oneOf([whole, { kind: 'seq', items: [fewer(whole), broken], iterations: true }]);
+function desugarLoop(loop: Extract<Node, { kind: 'loop' }>, { normal, breaking }: Split): Node {
+  const unbroken: Node = { ...loop, body: normal };
+  if (breaking === null) return unbroken;
+  return oneOf([unbroken, { kind: 'seq', items: [leadingIterations(unbroken), breaking], iterations: true }]);
 }
 
-/** Any number of iterations that leaves room for one more. */
-const fewer = (loop: Extract<Node, { kind: 'loop' }>): Node => ({
+/** The iterations that may precede a final, partial one. */
+const leadingIterations = (loop: Extract<Node, { kind: 'loop' }>): Node => ({
   ...loop,
   min: 0,
   max: loop.max === null ? null : Math.max(0, loop.max - 1),
 });
-
-const anyOf = (splits: readonly Split[]): Node | null => {
-  const broken = splits.flatMap(({ broken: end }) => (end === null ? [] : [end]));
-  return broken.length === 0 ? null : oneOf(broken);
-};
 
 function oneOf(operands: readonly Node[]): Node {
   const [only] = operands;
@@ -92,65 +94,62 @@ function oneOf(operands: readonly Node[]): Node {
   return { kind: 'alt', operands, optional: false, fragment: -1, keyed: false };
 }
 
-/** Made once for each node: nested fragments share what stands in them, and a beginning of a beginning is one already. */
-const beginnings = new WeakMap<Node, { readonly begun: Node | null }>();
+/** Nested fragments share nodes, and taking prefixes is idempotent. Caching both keeps the result small. */
+const prefixCache = new WeakMap<Node, Node | null>();
 
-/** Beginnings of the runs of `node`, of one message at least; null: it holds none. No break stands in it. */
-function beginningOf(node: Node): Node | null {
-  const known = beginnings.get(node);
-  if (known !== undefined) return known.begun;
-  const begun = findBeginning(node);
-  beginnings.set(node, { begun });
-  if (begun !== null) beginnings.set(begun, { begun });
-  return begun;
+/** The non-empty prefixes of the runs of a break-free node, or null if it has no messages. */
+function prefixesOf(node: Node): Node | null {
+  const prefix = getOrCompute(prefixCache, node, () => computePrefixes(node));
+  if (prefix !== null) prefixCache.set(prefix, prefix);
+  return prefix;
 }
 
-function findBeginning(node: Node): Node | null {
+function computePrefixes(node: Node): Node | null {
   switch (node.kind) {
     case 'message':
       return node;
     case 'seq':
       return choiceOf(
         node.items.map((item, index) => {
-          const begun = beginningOf(item);
-          return begun === null ? null : { ...node, items: [...node.items.slice(0, index), begun] };
+          const prefix = prefixesOf(item);
+          return prefix === null ? null : { ...node, items: [...node.items.slice(0, index), prefix] };
         }),
       );
     case 'alt':
-      return choiceOf(node.operands.map(beginningOf));
+      return choiceOf(node.operands.map(prefixesOf));
     case 'opt':
-      return beginningOf(node.body);
+      return prefixesOf(node.body);
     case 'guarded':
     case 'critical': {
-      const begun = beginningOf(node.body);
-      return begun === null ? null : { ...node, body: begun };
+      const prefix = prefixesOf(node.body);
+      return prefix === null ? null : { ...node, body: prefix };
     }
     case 'loop': {
-      const begun = beginningOf(node.body);
-      return begun === null ? null : { kind: 'seq', items: [fewer(node), begun], iterations: true };
+      const prefix = prefixesOf(node.body);
+      return prefix === null ? null : { kind: 'seq', items: [leadingIterations(node), prefix], iterations: true };
     }
     case 'par':
-      return beginningOfAny(node);
+      return parallelPrefixes(node);
     case 'concurrent':
     case 'break':
       return node;
   }
 }
 
-/** One operand has begun; the others may have. */
-function beginningOfAny(node: Extract<Node, { kind: 'par' }>): Node | null {
-  const begun = node.operands.map(beginningOf);
+/** At least one branch has started. */
+function parallelPrefixes(node: Extract<Node, { kind: 'par' }>): Node | null {
+  const prefix = node.operands.map(prefixesOf);
   return choiceOf(
-    begun.map((first, index) => {
+    prefix.map((first, index) => {
       if (first === null) return null;
-      const operands = begun.map((other, at) => (at === index ? first : optional(other)));
+      const operands = prefix.map((other, at) => (at === index ? first : optional(other)));
       return { ...node, operands };
     }),
   );
 }
 
 const optional = (body: Node | null): Node =>
-  body === null ? NOTHING : { kind: 'opt', body, fragment: -1, keyed: false };
+  body === null ? EMPTY_SEQUENCE : { kind: 'opt', body, fragment: -1, keyed: false };
 
 function choiceOf(choices: readonly (Node | null)[]): Node | null {
   const found = choices.filter((choice) => choice !== null);

@@ -1,39 +1,60 @@
-import type { Term } from './terms.ts';
+import type { Term, TermTable } from './terms.ts';
 
-/** Not computed yet: what it needs comes first. */
+/** Marks a result that has not been computed yet. */
 export const PENDING = -1;
 
-/** The result for a part, or `PENDING`. */
+/** Returns the result for a subterm, or schedules that subterm and returns `PENDING`. */
 export type Need = (part: Term) => number;
 
-/** Something computed from the parts of a term: `compute` answers `PENDING` when a part's result was not there yet. */
-export interface Demand {
+/** A memoized bottom-up computation. `compute` returns `PENDING` until the subterms it needs have results. */
+export interface Fold {
   known(term: Term): number;
   compute(term: Term, need: Need): number;
   keep(term: Term, result: number): void;
 }
 
-/** Computes by need, with a stack of its own instead of recursion: a drawing may nest deeper than the call stack. */
-export function byDemand(root: Term, demand: Demand): number {
+/** Evaluates a fold on demand. It uses an explicit stack, because a term may be deeper than the call stack allows. */
+export function byDemand(root: Term, fold: Fold): number {
   const stack: Term[] = [root];
   const need: Need = (part) => {
-    const known = demand.known(part);
-    if (known === PENDING) stack.push(part);
-    return known;
+    const cached = fold.known(part);
+    if (cached === PENDING) stack.push(part);
+    return cached;
   };
   let result = PENDING;
   for (let term = stack.at(-1); term !== undefined; term = stack.at(-1)) {
-    result = demand.known(term);
+    result = fold.known(term);
     if (result === PENDING) {
       const depth = stack.length;
-      result = demand.compute(term, need);
+      result = fold.compute(term, need);
       if (result === PENDING) {
-        if (stack.length === depth) throw new Error(`term ${term} waits for nothing: its computation cannot end`);
+        if (stack.length === depth) throw new Error(`term ${term} is pending but requested no subterm`);
         continue;
       }
-      demand.keep(term, result);
+      fold.keep(term, result);
     }
     stack.pop();
   }
   return result;
+}
+
+/** Rebuilds a term from the results for its children. Returns `PENDING` if any of those is pending. */
+export function mapChildren(terms: TermTable, term: Term, need: Need): Term {
+  const shape = terms.shape(term);
+  if (shape.kind === 'alt' || shape.kind === 'seq') {
+    const children = (shape.kind === 'alt' ? shape.choices : terms.parts(shape.relation, term)).map(need);
+    if (children.includes(PENDING)) return PENDING;
+    return shape.kind === 'alt' ? terms.alt(children) : terms.sequence(shape.relation, children);
+  }
+  if (!('body' in shape)) return term;
+  const body = need(shape.body);
+  if (body === PENDING) return PENDING;
+  switch (shape.kind) {
+    case 'loop':
+      return terms.loop(shape.relation, body, shape.headFirst);
+    case 'power':
+      return terms.power(shape.relation, body, shape.count);
+    case 'open':
+      return terms.open(body);
+  }
 }

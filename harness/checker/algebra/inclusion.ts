@@ -1,79 +1,82 @@
 import { EMPTY, type Shape, type Term } from './term-shape.ts';
 
-/** What `includes` asks of a table of terms. */
+/** The operations of `TermTable` that the inclusion test uses. */
 interface Terms {
   shape(term: Term): Shape;
   isNullable(term: Term): boolean;
 }
 
-/** Pairs of terms looked at for one answer; beyond that the answer is "not shown". */
+/** An inclusion that remains to be proved. */
+type Goal = readonly [outer: Term, inner: Term];
+
+/** The number of goals after which the test gives up and returns false. */
 const PAIRS_MAX = 64;
 
 /**
- * Is every run of `inner` a run of `outer`? Only by rules that hold for every relation (those of Kleene algebra), so a "yes"
- * is always right, and a "no" may only mean that the forms do not show it. Sequences are compared part by part.
+ * Whether every run of `inner` is a run of `outer`. It uses only the laws of Kleene algebra, which hold for every
+ * relation, and compares sequences part by part. True is always right, but false may only mean "not proved".
  */
 export function includes(terms: Terms, outer: Term, inner: Term): boolean {
   let pairs = 0;
-  const pending: (readonly [Term, Term])[] = [[outer, inner]];
+  const pending: Goal[] = [[outer, inner]];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const needed = ++pairs > PAIRS_MAX ? null : obligations(terms, ...next);
-    if (needed === null) return false;
-    pending.push(...needed);
+    const goals = ++pairs > PAIRS_MAX ? null : subgoals(terms, ...next);
+    if (goals === null) return false;
+    pending.push(...goals);
   }
   return true;
 }
 
-/** What would prove that `outer` includes `inner`; null: no rule applies. */
-function obligations(terms: Terms, outer: Term, inner: Term): (readonly [Term, Term])[] | null {
+/** The goals that together prove that `outer` includes `inner`, or null if no rule applies. */
+function subgoals(terms: Terms, outer: Term, inner: Term): Goal[] | null {
   if (outer === inner) return [];
   if (inner === EMPTY) return terms.isNullable(outer) ? [] : null;
-  const [large, small] = [terms.shape(outer), terms.shape(inner)];
-  if (small.kind === 'alt') return small.choices.map((choice) => [outer, choice] as const);
-  if (large.kind === 'alt') return large.choices.includes(inner) ? [] : null;
-  if (large.kind === 'loop') return inLoop(outer, large, inner, small);
-  if (large.kind === 'seq') return inSequence(terms, large, inner);
-  if (large.kind === 'open' && small.kind === 'open') return [[large.body, small.body]];
+  const [outerShape, innerShape] = [terms.shape(outer), terms.shape(inner)];
+  if (innerShape.kind === 'alt') return innerShape.choices.map((choice) => [outer, choice] as const);
+  if (outerShape.kind === 'alt') return outerShape.choices.includes(inner) ? [] : null;
+  if (outerShape.kind === 'loop') return loopSubgoals(outer, outerShape, inner, innerShape);
+  if (outerShape.kind === 'seq') return sequenceSubgoals(terms, outerShape, inner);
+  if (outerShape.kind === 'open' && innerShape.kind === 'open') return [[outerShape.body, innerShape.body]];
   return null;
 }
 
-function inLoop(
+function loopSubgoals(
   outer: Term,
-  large: Extract<Shape, { kind: 'loop' }>,
+  outerShape: Extract<Shape, { kind: 'loop' }>,
   inner: Term,
-  small: Shape,
-): (readonly [Term, Term])[] | null {
-  if (large.headFirst) return null;
-  if (small.kind === 'loop' && small.relation === large.relation && !small.headFirst) return [[outer, small.body]];
-  if (small.kind === 'power' && small.relation === large.relation) return [[outer, small.body]];
-  if (small.kind === 'seq' && small.relation === large.relation)
+  innerShape: Shape,
+): Goal[] | null {
+  if (outerShape.headFirst) return null;
+  if (innerShape.kind === 'loop' && innerShape.relation === outerShape.relation && !innerShape.headFirst)
+    return [[outer, innerShape.body]];
+  if (innerShape.kind === 'power' && innerShape.relation === outerShape.relation) return [[outer, innerShape.body]];
+  if (innerShape.kind === 'seq' && innerShape.relation === outerShape.relation)
     return [
-      [outer, small.first],
-      [outer, small.rest],
+      [outer, innerShape.first],
+      [outer, innerShape.rest],
     ];
-  return [[large.body, inner]];
+  return [[outerShape.body, inner]];
 }
 
-/** A part that the smaller one lacks must be one that can be left out. */
-function inSequence(
-  terms: Terms,
-  large: Extract<Shape, { kind: 'seq' }>,
-  inner: Term,
-): (readonly [Term, Term])[] | null {
-  const { relation } = large;
-  const small = terms.shape(inner);
+/** Any part that `inner` lacks must be nullable. */
+function sequenceSubgoals(terms: Terms, outerShape: Extract<Shape, { kind: 'seq' }>, inner: Term): Goal[] | null {
+  const { relation } = outerShape;
+  const innerShape = terms.shape(inner);
   const [first, rest] =
-    small.kind === 'seq' && small.relation === relation ? [small.first, small.rest] : [inner, EMPTY];
-  if (first === large.first) return [[large.rest, rest]];
-  if (terms.isNullable(large.first) && !isLoopOf(terms, large.first, first)) return [[large.rest, inner]];
+    innerShape.kind === 'seq' && innerShape.relation === relation
+      ? [innerShape.first, innerShape.rest]
+      : [inner, EMPTY];
+  if (first === outerShape.first) return [[outerShape.rest, rest]];
+  if (terms.isNullable(outerShape.first) && !isLoopOf(terms, outerShape.first, first))
+    return [[outerShape.rest, inner]];
   return [
-    [large.first, first],
-    [large.rest, rest],
+    [outerShape.first, first],
+    [outerShape.rest, rest],
   ];
 }
 
-/** Does the loop's body look like the term, so that they should be matched rather than the loop left out? */
+/** Whether to compare the loop with `term` instead of skipping the loop. */
 function isLoopOf(terms: Terms, loop: Term, term: Term): boolean {
-  const [large, small] = [terms.shape(loop), terms.shape(term)];
-  return large.kind === 'loop' && (small.kind === 'loop' || large.body === term);
+  const [outerShape, innerShape] = [terms.shape(loop), terms.shape(term)];
+  return outerShape.kind === 'loop' && (innerShape.kind === 'loop' || outerShape.body === term);
 }

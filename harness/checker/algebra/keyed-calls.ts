@@ -1,14 +1,15 @@
 import { childrenOf, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 
-/** Items of a sequence, from `first` to `last`. `call`: the keyed call that all of them serve; null: no such one. */
-export interface Stretch {
+/** An inclusive range of items in a sequence. `call` is the keyed call that they all depend on, if any. */
+export interface Segment {
   readonly call: number | null;
   readonly first: number;
   readonly last: number;
 }
 
-/** What is drawn without a key, but serves or answers a call that carries it: without that call it does not come. */
-export class KeyedServices {
+/** Finds the unkeyed messages that depend on a keyed call, because they are nested in it or reply to it. */
+export class KeyedCalls {
   readonly #contract: Contract;
   readonly #calls = new Map<Node, ReadonlySet<number | null>>();
 
@@ -16,52 +17,50 @@ export class KeyedServices {
     this.#contract = contract;
   }
 
-  /** The keyed call that all unkeyed messages in a node serve; null: there is no such one. */
+  /** The keyed call that all unkeyed messages in the node depend on, or null. */
   callOf(node: Node): number | null {
-    const [call = null, ...others] = this.#callsOf(node);
+    const [call = null, ...others] = this.#callsIn(node);
     return others.length > 0 ? null : call;
   }
 
-  /** A sequence, cut where the keyed call changes. What has only keyed messages belongs to what stands before it. */
-  stretchesOf(items: readonly Node[]): readonly Stretch[] {
-    const stretches: Stretch[] = [];
+  /** Splits a sequence wherever the keyed call changes. An item with only keyed messages joins the previous segment. */
+  segmentsOf(items: readonly Node[]): readonly Segment[] {
+    const segments: Segment[] = [];
     for (const [at, item] of items.entries()) {
-      const before = stretches.at(-1);
+      const previous = segments.at(-1);
       const call = this.callOf(item);
-      if (before !== undefined && (before.call === call || this.#callsOf(item).size === 0))
-        stretches[stretches.length - 1] = { ...before, last: at };
-      else stretches.push({ call, first: at, last: at });
+      if (previous !== undefined && (previous.call === call || this.#callsIn(item).size === 0))
+        segments[segments.length - 1] = { ...previous, last: at };
+      else segments.push({ call, first: at, last: at });
     }
-    return stretches;
+    return segments;
   }
 
-  /** Of each unkeyed message in a node the keyed call that it serves, or null. */
-  #callsOf(node: Node): ReadonlySet<number | null> {
-    let calls = this.#calls.get(node);
-    if (calls === undefined) this.#calls.set(node, (calls = this.#findCalls(node)));
-    return calls;
+  /** The keyed calls that the node's unkeyed messages depend on. Null represents messages that depend on none. */
+  #callsIn(node: Node): ReadonlySet<number | null> {
+    return getOrCompute(this.#calls, node, () => this.#findCalls(node));
   }
 
   #findCalls(node: Node): ReadonlySet<number | null> {
-    if (node.kind !== 'message') return new Set(childrenOf(node).flatMap((child) => [...this.#callsOf(child)]));
+    if (node.kind !== 'message') return new Set(childrenOf(node).flatMap((child) => [...this.#callsIn(child)]));
     const isKeyed = this.#contract.messages[node.message]?.keyed === true;
     return new Set(isKeyed ? [] : [this.#outermostCall(node.message)]);
   }
 
-  /** Calls are served inside of each other: with the outermost one all of them are missing. */
+  /** The outermost keyed call decides: without it, none of the calls nested in it happen. */
   #outermostCall(message: number): number | null {
     const { messages } = this.#contract;
-    const passed = new Set<number>();
-    let found: number | null = null;
-    for (let at = causeOf(messages[message]); at !== null && !passed.has(at); at = causeOf(messages[at])) {
-      passed.add(at);
-      if (messages[at]?.keyed === true) found = at;
+    const visited = new Set<number>();
+    let outermost: number | null = null;
+    for (let at = causeOf(messages[message]); at !== null && !visited.has(at); at = causeOf(messages[at])) {
+      visited.add(at);
+      if (messages[at]?.keyed === true) outermost = at;
     }
-    return found;
+    return outermost;
   }
 }
 
-/** The message without which this one does not come: the call that it answers or serves, or what the binding names. */
+/** The call that a message replies to or is nested in, or the message that the binding names with `inside`. */
 function causeOf(message: ContractMessage | undefined): number | null {
   if (message === undefined) return null;
   const { replyOf, match } = message;

@@ -1,6 +1,6 @@
 /**
- * An occurrence is one end of a contract message: 2m is the send of message m, 2m + 1 its receipt.
- * "e must precede f" is asked at the operator that is their common ancestor in the term, e in its earlier part.
+ * One end of a contract message: 2m is the send of message m, and 2m + 1 is its receipt. The order of two occurrences
+ * depends on the relation of their lowest common ancestor in the term.
  */
 export type Occurrence = number;
 

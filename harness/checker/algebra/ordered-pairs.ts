@@ -1,87 +1,85 @@
 import { childrenOf, messagesIn, type Contract, type Node } from '../../contract/index.ts';
-import { livedPairs, type LivedPair, type Originals } from './lifetimes.ts';
+import { lifetimePairs, type LifetimePair, type Originals } from './lifetimes.ts';
 import { messageOf } from './occurrence.ts';
 
-/** Two contract messages, of which the first is promised to come first. */
+/** Two contract messages that must happen in this order. */
 type Pair = readonly [earlier: number, later: number];
 
-/** How the pairs that a binding promises (`ordered`) are kept. */
-export interface Promises {
+/** The binding's `ordered` pairs, grouped by how they are enforced, and the pairs that lifetimes imply. */
+export interface PairConstraints {
   /**
-   * By the terms: one is drawn before the other, or beside it in another operand of a `par`. Each of one comes before each of
-   * the other, in one iteration of what holds both.
+   * Enforced by the term, because the messages are in diagram order or in different branches of a `par`. Within one
+   * iteration of their common ancestor, every event of the first precedes every event of the second.
    */
-  readonly drawn: readonly Pair[];
+  readonly structural: readonly Pair[];
   /**
-   * By counting: the first of one comes before the first of the other, the second before the second. They stand in loops that
-   * run beside each other, or the other way round than they are promised.
+   * Enforced by counting: the nth event of the first precedes the nth event of the second. The messages are in
+   * concurrent loops, or the diagram has them in the opposite order.
    */
   readonly counted: readonly Pair[];
-  /** What lifetimes order, by the terms; empty where they are not asked. */
-  readonly lived: readonly LivedPair[];
+  /** The lifetime pairs that the term enforces. */
+  readonly lifetime: readonly LifetimePair[];
 }
 
-/**
- * Tells the pairs that the composition of the drawing keeps from those that it cannot. `originals`: lifetimes are asked too; of
- * each copy of a message that was made for one value of a loop, the message.
- */
-export function promisesOf(contract: Contract, originals: Originals | null = null): Promises {
+/** Decides which ordered pairs the term can enforce. Lifetime pairs are included only if `originals` is given. */
+export function pairConstraintsOf(contract: Contract, originals: Originals | null = null): PairConstraints {
   const { ordered = [], term } = contract;
-  const drawn: Pair[] = [];
+  const structural: Pair[] = [];
   const counted: Pair[] = [];
-  const pairs = originals === null ? [] : livedPairs(contract, originals);
-  if (ordered.length + pairs.length === 0) return { drawn, counted, lived: [] };
-  const messages = [...ordered, ...pairs.map(([earlier, later]) => [messageOf(earlier), messageOf(later)])];
+  const pairs = originals === null ? [] : lifetimePairs(contract, originals);
+  if (ordered.length + pairs.length === 0) return { structural, counted, lifetime: [] };
+  const messages = [...ordered, ...pairs.map(({ earlier, later }) => [messageOf(earlier), messageOf(later)])];
   const paths = pathsTo(new Set(messages.flat()), term);
   const operands = new OperandOrder();
-  const isKept = (earlier: number, later: number): boolean => {
-    const meeting = meetingOf(paths.get(earlier) ?? [], paths.get(later) ?? []);
-    return meeting === null || isKeptByTerms(meeting, operands);
+  const isStructural = (earlier: number, later: number): boolean => {
+    const ancestor = commonAncestor(paths.get(earlier) ?? [], paths.get(later) ?? []);
+    return ancestor === null || canOrderAt(ancestor, operands);
   };
-  for (const pair of ordered) (isKept(...pair) ? drawn : counted).push(pair);
-  const lived = pairs.filter(([earlier, later]) => isKept(messageOf(earlier), messageOf(later)));
-  return { drawn, counted, lived };
+  for (const pair of ordered) (isStructural(...pair) ? structural : counted).push(pair);
+  const lifetime = pairs.filter(({ earlier, later }) => isStructural(messageOf(earlier), messageOf(later)));
+  return { structural, counted, lifetime };
 }
 
-/** The parallel operands in an order in which promised pairs are earlier first; as they stand where nothing is promised. */
-export function inPromisedOrder(operands: readonly Node[], pairs: readonly Pair[]): readonly Node[] | null {
+/** Sorts parallel branches topologically by `pairs`. Returns null if no pair links two branches. */
+export function sortOperands(operands: readonly Node[], pairs: readonly Pair[]): readonly Node[] | null {
   if (pairs.length === 0) return null;
-  const held = operands.map((operand) => new Set(messagesIn(operand)));
-  const precedes = (one: number, other: number): boolean =>
-    one !== other && pairs.some(([a, b]) => held[one]?.has(a) === true && held[other]?.has(b) === true);
+  const operandMessages = operands.map((operand) => new Set(messagesIn(operand)));
+  const precedes = (source: number, other: number): boolean =>
+    source !== other &&
+    pairs.some(([a, b]) => operandMessages[source]?.has(a) === true && operandMessages[other]?.has(b) === true);
   let rest = [...operands.keys()];
-  if (!rest.some((one) => rest.some((other) => precedes(one, other)))) return null;
+  if (!rest.some((source) => rest.some((other) => precedes(source, other)))) return null;
   const sorted: Node[] = [];
   while (rest.length > 0) {
-    const next = rest.find((one) => !rest.some((other) => precedes(other, one))) ?? rest[0];
-    rest = rest.filter((one) => one !== next);
+    const next = rest.find((source) => !rest.some((other) => precedes(other, source))) ?? rest[0];
+    rest = rest.filter((source) => source !== next);
     const operand = next === undefined ? undefined : operands[next];
     if (operand !== undefined) sorted.push(operand);
   }
   return sorted;
 }
 
-/** One node on the way to a message, and the part of it that the way goes on in. */
+/** A node on the path to a message, and the index of the child in which the path continues. */
 interface Step {
   readonly node: Node;
   readonly part: number;
 }
 
-/** Where the ways to two messages part; `loops`: whether each of them goes round by itself below. */
-interface Meeting {
+/** The node where the paths to two messages diverge. `bothRepeat`: each message is in a loop below that node. */
+interface CommonAncestor {
   readonly node: Node;
   readonly earlier: number;
   readonly later: number;
-  readonly loops: boolean;
+  readonly bothRepeat: boolean;
 }
 
-function isKeptByTerms({ node, earlier, later, loops }: Meeting, operands: OperandOrder): boolean {
+function canOrderAt({ node, earlier, later, bothRepeat }: CommonAncestor, operands: OperandOrder): boolean {
   switch (node.kind) {
     case 'seq':
     case 'critical':
       return earlier < later;
     case 'par':
-      return !loops && operands.add(node, earlier, later);
+      return !bothRepeat && operands.add(node, earlier, later);
     case 'concurrent':
       return false;
     case 'alt':
@@ -94,45 +92,50 @@ function isKeptByTerms({ node, earlier, later, loops }: Meeting, operands: Opera
   }
 }
 
-function meetingOf(one: readonly Step[], other: readonly Step[]): Meeting | null {
-  const at = one.findIndex((step, index) => step.part !== other[index]?.part);
-  const [mine, theirs] = [one[at], other[at]];
-  if (mine === undefined || theirs === undefined || mine.node !== theirs.node) return null;
-  const goesRound = (steps: readonly Step[]): boolean =>
+function commonAncestor(earlierPath: readonly Step[], laterPath: readonly Step[]): CommonAncestor | null {
+  const at = earlierPath.findIndex((step, index) => step.part !== laterPath[index]?.part);
+  const [earlierStep, laterStep] = [earlierPath[at], laterPath[at]];
+  if (earlierStep === undefined || laterStep === undefined || earlierStep.node !== laterStep.node) return null;
+  const repeats = (steps: readonly Step[]): boolean =>
     steps.slice(at + 1).some(({ node }) => node.kind === 'loop' && node.max !== 1);
-  return { node: mine.node, earlier: mine.part, later: theirs.part, loops: goesRound(one) && goesRound(other) };
+  return {
+    node: earlierStep.node,
+    earlier: earlierStep.part,
+    later: laterStep.part,
+    bothRepeat: repeats(earlierPath) && repeats(laterPath),
+  };
 }
 
-/** Which operands of a node come before which; a pair that would close a circle is not taken. */
+/** An acyclic order on the branches of each node. `add` rejects an edge that would close a cycle. */
 class OperandOrder {
-  readonly #before = new Map<Node, (readonly [number, number])[]>();
+  readonly #edges = new Map<Node, (readonly [number, number])[]>();
 
   add(node: Node, earlier: number, later: number): boolean {
-    const edges = this.#before.get(node) ?? [];
+    const edges = this.#edges.get(node) ?? [];
     const reached = new Set([later]);
-    // A set is gone through in the order in which it grows.
-    for (const operand of reached) for (const [one, other] of edges) if (one === operand) reached.add(other);
+    // The loop also visits the branches that it adds.
+    for (const operand of reached) for (const [source, other] of edges) if (source === operand) reached.add(other);
     if (reached.has(earlier)) return false;
-    this.#before.set(node, [...edges, [earlier, later]]);
+    this.#edges.set(node, [...edges, [earlier, later]]);
     return true;
   }
 }
 
-/** Of each of the messages, the way to where it is drawn. */
+/** The path from the root to each of the messages. */
 function pathsTo(messages: ReadonlySet<number>, root: Node): ReadonlyMap<number, readonly Step[]> {
-  interface Way extends Step {
-    readonly outer: Way | null;
+  interface LinkedStep extends Step {
+    readonly parent: LinkedStep | null;
   }
   const found = new Map<number, readonly Step[]>();
-  const pending: { readonly node: Node; readonly way: Way | null }[] = [{ node: root, way: null }];
+  const pending: { readonly node: Node; readonly path: LinkedStep | null }[] = [{ node: root, path: null }];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node, way } = next;
+    const { node, path } = next;
     if (node.kind === 'message' && messages.has(node.message)) {
       const steps: Step[] = [];
-      for (let at = way; at !== null; at = at.outer) steps.unshift(at);
+      for (let at = path; at !== null; at = at.parent) steps.unshift(at);
       found.set(node.message, steps);
     }
-    childrenOf(node).forEach((child, part) => pending.push({ node: child, way: { node, part, outer: way } }));
+    childrenOf(node).forEach((child, part) => pending.push({ node: child, path: { node, part, parent: path } }));
   }
   return found;
 }

@@ -1,100 +1,142 @@
 import { lateMessages, overtakenPairs, type Contract, type Order } from '../../contract/index.ts';
+import { groupBy } from '../base/group-by.ts';
 import { criticalsOf } from './criticals.ts';
-import type { LivedPair } from './lifetimes.ts';
+import type { LifetimePair } from './lifetimes.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from './occurrence.ts';
-import { promisesOf, type Promises } from './ordered-pairs.ts';
+import { pairConstraintsOf, type PairConstraints } from './ordered-pairs.ts';
 
 export { isReceipt, messageOf, receiptOf, sendOf, type Occurrence };
 
-/** Co-region: order by lifeline, but none on the lifelines named, ascending and separated by commas. */
+/** Lifeline order, except on the listed lifelines (ascending, separated by commas). */
 export type Coregion = `coregion:${string}`;
 
 /**
- * The relations that compose terms. `never` is parallel composition, and so is `held`, but while a critical fragment is open in
- * one part the others wait; `always` is strict sequencing (and a message's own "send before receipt"); `strict`, `lifeline` and
- * `causal` are the orders of a contract (docs/semantics.md); `promised` is `held`, but for what the binding promises; `again` is
- * the order of a contract between iterations, or concurrent loops, of which each has lifelines of its own.
+ * How the parts of a sequence are ordered:
+ * - `never`: parallel composition.
+ * - `atomic`: parallel, but a critical fragment that is open in one part blocks the others.
+ * - `pairwise`: like `atomic`, and also enforces `ordered` pairs and lifetimes.
+ * - `always`: unconditional sequencing, as between a message's send and its receipt.
+ * - `strict`, `lifeline`, `causal`: the ordering modes in docs/semantics.md.
+ * - `iteration`: the contract's mode, between iterations or concurrent loops that have their own participants.
  */
-export type Relation = 'never' | 'held' | 'promised' | 'always' | 'strict' | 'lifeline' | 'causal' | 'again' | Coregion;
+export type Relation =
+  'never' | 'atomic' | 'pairwise' | 'always' | 'strict' | 'lifeline' | 'causal' | 'iteration' | Coregion;
 
-/** Is no occurrence ordered by it? */
-export function isParallel(relation: Relation): relation is 'never' | 'held' {
-  return relation === 'never' || relation === 'held';
+/** Whether the relation orders no occurrences at all. */
+export function isParallel(relation: Relation): relation is 'never' | 'atomic' {
+  return relation === 'never' || relation === 'atomic';
 }
 
-/** Does each part wait while a critical fragment is open in another one? */
-export function isHolding(relation: Relation): boolean {
-  return relation === 'held' || relation === 'promised';
+/** Whether a critical fragment that is open in one part blocks the other parts. */
+export function waitsForCriticals(relation: Relation): boolean {
+  return relation === 'atomic' || relation === 'pairwise';
 }
 
+/** The relation that leaves these lifelines unordered. */
 export function coregion(lifelines: Iterable<number>): Coregion {
   return `coregion:${[...new Set(lifelines)].sort((a, b) => a - b).join()}`;
 }
 
-/** The lifelines on which the relation orders nothing; empty for all but co-regions. */
 function unorderedLifelines(relation: Coregion): ReadonlySet<number> {
   const names = relation.slice(relation.indexOf(':') + 1);
   return new Set(names === '' ? [] : names.split(',').map(Number));
 }
 
+/** The meaning of each relation for the occurrences of one contract. */
 export interface Relations {
   readonly occurrences: number;
-  /** What composes the iterations of a loop. */
+  /** The relation between the iterations of a loop. */
   readonly between: Relation;
-  /** What composes concurrent loops. */
+  /** The relation between concurrent loops. */
   readonly pipeline: Relation;
   /**
-   * Must `earlier` precede `later`, where the term draws `earlier` before `later`? `isUnseen`: nothing shows that `later` was
-   * received, so perhaps nobody did.
+   * Whether `earlier` must precede `later`, given that it comes first in the term. `isHidden` means that the receipt
+   * `later` is not recorded, so it may never have happened.
    */
-  related(relation: Relation, earlier: Occurrence, later: Occurrence, isUnseen?: boolean): boolean;
-  /** The receipt that a send waits to be followed by: of a copy of a message that enters something, that of the message. */
+  related(relation: Relation, earlier: Occurrence, later: Occurrence, isHidden?: boolean): boolean;
+  /** The receipt that follows a send. An entry copy shares the receipt of its base message. */
   receiptOf(send: Occurrence): Occurrence;
-  /** By message: of copies that enter something with a guard, the how manieth of its message it is, from 1; 0 for all others. */
-  readonly guarded: readonly number[];
-  /** Does the receipt of this send stand apart from it, behind what may overtake? */
-  isLate(send: Occurrence): boolean;
+  /** By message: its 1-based rank among the guarded entry copies of its base message, or 0 if it is not one. */
+  readonly guardedCopyRanks: readonly number[];
+  /** Whether the diagram places other messages between this send and its receipt. */
+  mayBeOvertaken(send: Occurrence): boolean;
 }
 
-/** `again` only where lifelines order what the binding lets go: nothing else tells an iteration from the next. */
-export function betweenIterations({ order, unordered }: Contract, { lived }: Promises): Relation {
+/**
+ * The relation between iterations. `causal` would let them mix freely, so `lifeline` replaces it (docs/semantics.md,
+ * "loop"). `iteration` is needed only if a per-iteration lifetime orders a pair that the binding declares `unordered`.
+ */
+export function betweenIterations({ order, unordered }: Contract, { lifetime }: PairConstraints): Relation {
   if (order === 'causal') return 'lifeline';
-  const letsGo = ([earlier, later, , isRenewed]: LivedPair): boolean =>
+  const isUnordered = ({ earlier, later, isRenewed = false }: LifetimePair): boolean =>
     isRenewed && unordered.some(([one, other]) => one === messageOf(earlier) && other === messageOf(later));
-  return lived.some(letsGo) ? 'again' : order;
+  return lifetime.some(isUnordered) ? 'iteration' : order;
 }
 
-/** Concurrent loops are composed by causality alone. */
-export const betweenLoops = ({ order }: Contract, { lived }: Promises): Relation =>
-  order === 'causal' && lived.length > 0 ? 'again' : 'causal';
+/** The relation between concurrent loops, which are ordered only by causality. */
+export const betweenLoops = ({ order }: Contract, { lifetime }: PairConstraints): Relation =>
+  order === 'causal' && lifetime.length > 0 ? 'iteration' : 'causal';
 
-/** The relations over one contract's occurrences. Directed: drawn order matters. */
-export function relationsOf(contract: Contract, promises: Promises = promisesOf(contract)): Relations {
+/** The relations of a contract. They are not symmetric: the order in the diagram matters. */
+export function relationsOf(contract: Contract, constraints: PairConstraints = pairConstraintsOf(contract)): Relations {
+  const baseOf = (occurrence: Occurrence): number => baseMessage(contract, messageOf(occurrence));
+  const isOrderedPair = pairTest(contract, constraints.structural);
+  const isLifetimePair = lifetimeOrder(contract, constraints);
+  const precedes = modeOrder(contract);
+  const criticals = criticalsOf(contract);
+  const late = lateMessages(contract);
+  // The ends of an overtaken message are separate parts of the term, so the relation must order them. Across iterations
+  // this adds nothing, because the lifeline already orders the sends.
+  const isOwnReceipt = (earlier: Occurrence, later: Occurrence): boolean =>
+    late.size > 0 &&
+    isReceipt(later) &&
+    !isReceipt(earlier) &&
+    messageOf(later) === baseOf(earlier) &&
+    late.has(messageOf(later));
+  return {
+    occurrences: 2 * contract.messages.length,
+    between: betweenIterations(contract, constraints),
+    pipeline: betweenLoops(contract, constraints),
+    receiptOf: (send) => receiptOf(baseOf(send)),
+    guardedCopyRanks: guardedCopies(contract),
+    mayBeOvertaken: (send) => late.has(messageOf(send)),
+    related(relation, earlier, later, isHidden = false) {
+      if (isParallel(relation)) return false;
+      // An `ordered` pair relates two messages, not the critical fragments around them.
+      if (relation === 'always' || isOrderedPair(messageOf(earlier), messageOf(later))) return true;
+      if (isLifetimePair(relation, earlier, later, isHidden)) return true;
+      if (relation === 'pairwise') return false;
+      if (isOwnReceipt(earlier, later)) return true;
+      if (criticals === null) return precedes(relation, earlier, later);
+      return criticals.related(relation, earlier, later, precedes);
+    },
+  };
+}
+
+/**
+ * Maps an entry copy (a message as the first event of a guarded branch or critical fragment) to the message it copies.
+ * Any other message maps to itself.
+ */
+export const baseMessage = ({ messages }: Contract, message: number): number => messages[message]?.entry?.of ?? message;
+
+/** A membership test for pairs of messages. An entry copy is ordered like its base message. */
+function pairTest(
+  contract: Contract,
+  pairs: readonly (readonly [number, number, ...unknown[]])[],
+): (a: number, b: number) => boolean {
+  const { length } = contract.messages;
+  const keys = new Set(pairs.map(([a, b]) => a * length + b));
+  return (a, b) => keys.size > 0 && keys.has(baseMessage(contract, a) * length + baseMessage(contract, b));
+}
+
+type Mode = Order | Coregion | 'iteration';
+
+/** The order that each mode requires, adjusted by the contract's `unordered` and `bridged` pairs. */
+function modeOrder(contract: Contract): (relation: Mode, earlier: Occurrence, later: Occurrence) => boolean {
   const ends = contract.messages.map((message) => [message.from, message.to] as const);
-  const pairKey = (earlier: number, later: number): number => earlier * ends.length + later;
-  const occurrenceKey = (earlier: Occurrence, later: Occurrence): number => earlier * 2 * ends.length + later;
-  // A copy of a message for the place where it enters something is ordered like the message itself.
-  const base = contract.messages.map(({ index, entry }) => entry?.of ?? index);
-  const baseOf = (message: number): number => base[message] ?? message;
-  const unordered = new Set(contract.unordered.map(([earlier, later]) => pairKey(earlier, later)));
-  const bridged = new Set(contract.bridged.map(([earlier, later]) => pairKey(earlier, later)));
-  /** Messages, and those that are sent while they are on their way. */
-  const onTheWay = new Set(overtakenPairs(contract).map(([one, other]) => pairKey(one, other)));
-  const promised = new Set(promises.drawn.map(([earlier, later]) => pairKey(earlier, later)));
-  const lived = new Set(promises.lived.map(([earlier, later]) => occurrenceKey(earlier, later)));
-  const livedAnew = new Set(
-    promises.lived.flatMap(([earlier, later, , isRenewed]) => (isRenewed ? [occurrenceKey(earlier, later)] : [])),
-  );
-  const births = new Set(
-    promises.lived.flatMap(([earlier, later, , , isBirth]) => (isBirth ? [occurrenceKey(earlier, later)] : [])),
-  );
-  // What ends a lifeline comes after all that happens on it, its birth too, whoever saw it.
-  for (const [earlier, later, , , isBirth] of promises.lived)
-    if (!isBirth) births.delete(occurrenceKey(earlier, later));
-  const between = betweenIterations(contract, promises);
-  const livedInEach = new Set(
-    promises.lived.flatMap(([earlier, later, isInEach]) => (isInEach ? [occurrenceKey(earlier, later)] : [])),
-  );
+  const isUnordered = pairTest(contract, contract.unordered);
+  const isBridged = pairTest(contract, contract.bridged);
+  const isOvertaken = pairTest(contract, overtakenPairs(contract));
   const lifelineOf = (occurrence: Occurrence): number | null => ends[messageOf(occurrence)]?.[occurrence & 1] ?? null;
   const shareLifeline = (a: Occurrence, b: Occurrence): boolean => {
     const lifeline = lifelineOf(a);
@@ -105,20 +147,20 @@ export function relationsOf(contract: Contract, promises: Promises = promisesOf(
     const [fromB, toB] = ends[b] ?? [null, null];
     return fromA !== null && toA !== null && fromA === fromB && toA === toB;
   };
-  const isCallInside = (earlier: number, later: number): boolean => {
+  const isNestedCall = (earlier: number, later: number): boolean => {
     const [call, reply] = [contract.messages[earlier], contract.messages[later]];
     if (call?.kind !== 'call' || reply?.kind !== 'reply' || reply.replyOf === undefined) return false;
-    // What was sent before the call was received is no part of answering it.
-    if (onTheWay.has(pairKey(reply.replyOf, baseOf(earlier)))) return false;
-    // The reply's own call is a receipt on this lifeline; here: the calls that its sender made between the two.
-    // By arrows, not by messages: the copies for each value of a loop are numbered behind all others.
+    // A call sent while the request was still in flight is not part of handling it.
+    if (isOvertaken(reply.replyOf, earlier)) return false;
+    // Look for calls between the request and its reply. Compare arrows, not message indexes, because the copies made
+    // for an `each` loop are numbered after all other messages.
     return call.drawn > (contract.messages[reply.replyOf]?.drawn ?? Infinity) && call.drawn < reply.drawn;
   };
-  const learnt = (earlier: Occurrence, later: Occurrence): boolean => {
+  const isCausal = (earlier: Occurrence, later: Occurrence): boolean => {
     const [a, b] = [messageOf(earlier), messageOf(later)];
     if (isReceipt(earlier) === isReceipt(later) && sameChannel(a, b)) return true;
     if (isReceipt(later) || !shareLifeline(earlier, later)) return false;
-    return isReceipt(earlier) || isCallInside(a, b);
+    return isReceipt(earlier) || isNestedCall(a, b);
   };
   const inOrder = (relation: Order | Coregion, earlier: Occurrence, later: Occurrence): boolean => {
     switch (relation) {
@@ -127,81 +169,54 @@ export function relationsOf(contract: Contract, promises: Promises = promisesOf(
       case 'lifeline':
         return shareLifeline(earlier, later);
       case 'causal':
-        return learnt(earlier, later);
+        return isCausal(earlier, later);
       default:
         return shareLifeline(earlier, later) && !unorderedLifelines(relation).has(lifelineOf(earlier) ?? -1);
     }
   };
-  const demanded = (
-    named: Exclude<Relation, 'never' | 'held' | 'promised' | 'always'>,
-    earlier: Occurrence,
-    later: Occurrence,
-  ): boolean => {
-    const relation = named === 'again' ? contract.order : named;
-    const pair = pairKey(baseOf(messageOf(earlier)), baseOf(messageOf(later)));
-    if (unordered.has(pair)) return false;
-    if (isReceipt(earlier) && !isReceipt(later) && bridged.has(pair)) return true;
-    return inOrder(relation, earlier, later);
+  return (relation, earlier, later) => {
+    const [a, b] = [messageOf(earlier), messageOf(later)];
+    if (isUnordered(a, b)) return false;
+    if (isReceipt(earlier) && !isReceipt(later) && isBridged(a, b)) return true;
+    return inOrder(relation === 'iteration' ? contract.order : relation, earlier, later);
   };
-  const criticals = criticalsOf(contract);
-  const late = lateMessages(contract);
-  // Of a message that may be overtaken the two ends stand apart in the term, and nothing else says that they are ordered. Of two
-  // iterations that relates what is ordered anyway: a lifeline sends one of them after the other.
-  const isOwnReceipt = (earlier: Occurrence, later: Occurrence): boolean =>
-    late.size > 0 &&
-    isReceipt(later) &&
-    !isReceipt(earlier) &&
-    messageOf(later) === baseOf(messageOf(earlier)) &&
-    late.has(messageOf(later));
-  // A promise is about two messages, and not about the critical fragments that hold them.
-  const isPromised = (earlier: Occurrence, later: Occurrence): boolean =>
-    promised.size > 0 && promised.has(pairKey(baseOf(messageOf(earlier)), baseOf(messageOf(later))));
-  const baseOfEnd = (end: Occurrence): Occurrence => 2 * baseOf(messageOf(end)) + (end & 1);
-  // Iterations have lifelines of their own, so nothing of this holds between them; but for what each of them ends with.
-  const isLived = (relation: Relation, earlier: Occurrence, later: Occurrence, isUnseen: boolean): boolean => {
-    if (lived.size === 0) return false;
-    const key = occurrenceKey(baseOfEnd(earlier), baseOfEnd(later));
-    if (isUnseen && births.has(key)) return false;
-    if (relation === 'promised') return lived.has(key);
-    // Of concurrent loops nothing holds between iterations but causality.
+}
+
+/** The order that lifetimes add. Between iterations, only the pairs that span iterations apply. */
+function lifetimeOrder(contract: Contract, constraints: PairConstraints): Relations['related'] {
+  if (constraints.lifetime.length === 0) return () => false;
+  const keyOf = (earlier: Occurrence, later: Occurrence): number => earlier * 2 * contract.messages.length + later;
+  const baseOf = (end: Occurrence): Occurrence => 2 * baseMessage(contract, messageOf(end)) + (end & 1);
+  const pairsByKey = groupBy(constraints.lifetime, ({ earlier, later }) => keyOf(earlier, later));
+  const between = betweenIterations(contract, constraints);
+  return (relation, earlier, later, isHidden = false) => {
+    const pairs = pairsByKey.get(keyOf(baseOf(earlier), baseOf(later)));
+    // A hidden receipt need not wait for the creation, unless it is the one that destroys the participant.
+    if (pairs === undefined || (isHidden && pairs.every((pair) => pair.isCreation === true))) return false;
+    if (relation === 'pairwise') return true;
+    const spansIterations = pairs.some((pair) => pair.spansIterations === true);
+    // Only causality orders the iterations of different concurrent loops.
     if (relation === 'causal' || contract.order === 'causal')
-      return relation === 'lifeline' ? livedInEach.has(key) : relation === contract.order && lived.has(key);
-    if (relation === 'again') return livedInEach.has(key);
+      return relation === 'lifeline' ? spansIterations : relation === contract.order;
+    if (relation === 'iteration') return spansIterations;
     if (relation !== 'lifeline' && relation !== 'strict') return false;
-    return livedInEach.has(key) || (between === 'again' && livedAnew.has(key));
-  };
-  return {
-    occurrences: 2 * ends.length,
-    between,
-    pipeline: betweenLoops(contract, promises),
-    receiptOf: (send) => receiptOf(baseOf(messageOf(send))),
-    guarded: guardedCopies(contract),
-    isLate: (send) => late.has(messageOf(send)),
-    related(relation, earlier, later, isUnseen = false) {
-      if (isParallel(relation)) return false;
-      if (relation === 'always' || isPromised(earlier, later)) return true;
-      if (isLived(relation, earlier, later, isUnseen)) return true;
-      if (relation === 'promised') return false;
-      if (isOwnReceipt(earlier, later)) return true;
-      if (criticals === null) return demanded(relation, earlier, later);
-      return criticals.related(relation, earlier, later, demanded);
-    },
+    return spansIterations || (between === 'iteration' && pairs.some((pair) => pair.isRenewed === true));
   };
 }
 
 function guardedCopies({ messages }: Contract): readonly number[] {
-  const known = new Map<number, number>();
+  const counts = new Map<number, number>();
   return messages.map(({ entry }) => {
     if (entry === undefined || entry.guards.length === 0) return 0;
-    const nth = (known.get(entry.of) ?? 0) + 1;
-    known.set(entry.of, nth);
-    return nth;
+    const rank = (counts.get(entry.of) ?? 0) + 1;
+    counts.set(entry.of, rank);
+    return rank;
   });
 }
 
 /**
- * Relations where nothing is known of an occurrence but the lifeline on which it happens, by occurrence: interactions that
- * are not drawn by a contract. `causal` is then `lifeline`.
+ * Relations for an interaction that has no contract, given the lifeline of each occurrence. `causal` is treated as
+ * `lifeline`.
  */
 export function relationsOfLifelines(lifelines: readonly number[]): Relations {
   return {
@@ -209,21 +224,21 @@ export function relationsOfLifelines(lifelines: readonly number[]): Relations {
     between: 'lifeline',
     pipeline: 'causal',
     receiptOf: (send) => receiptOf(messageOf(send)),
-    guarded: [],
-    isLate: () => false,
+    guardedCopyRanks: [],
+    mayBeOvertaken: () => false,
     related(relation, earlier, later) {
       const lifeline = lifelines[earlier];
       switch (relation) {
         case 'never':
-        case 'held':
-        case 'promised':
+        case 'atomic':
+        case 'pairwise':
           return false;
         case 'always':
         case 'strict':
           return true;
         case 'lifeline':
         case 'causal':
-        case 'again':
+        case 'iteration':
           return lifeline === lifelines[later];
         default:
           return lifeline === lifelines[later] && !unorderedLifelines(relation).has(lifeline ?? -1);

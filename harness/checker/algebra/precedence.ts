@@ -1,10 +1,11 @@
 import { PairMemo } from '../base/pair-memo.ts';
 import { NONE, type OccurrenceSet, type OccurrenceSets } from './occurrence-sets.ts';
-import { isParallel, isReceipt, receiptOf, type Occurrence, type Relation, type Relations } from './ordering.ts';
+import { isReceipt, receiptOf, type Occurrence } from './occurrence.ts';
+import { isParallel, type Relation, type Relations } from './ordering.ts';
 
 /**
- * The relations of one contract as sets: what must precede an occurrence, where both stand in one composition. A receipt
- * with a tag (`Deriver.tagged`) is ordered like the receipt itself; with the first one it is of those that nothing shows.
+ * The relations of one contract as memoized predecessor sets. A tagged receipt is ordered like the untagged one. Tag 1
+ * marks hidden receipts.
  */
 export class Precedence {
   readonly #sets: OccurrenceSets;
@@ -14,14 +15,14 @@ export class Precedence {
   #beforeSets = new PairMemo();
   #independent: PairMemo[] = [];
   #tagsUsed = 0;
-  #firstTagged: OccurrenceSet | undefined;
+  #hiddenReceipts: OccurrenceSet | undefined;
 
   constructor(sets: OccurrenceSets, relations: Relations) {
     this.#sets = sets;
     this.#relations = relations;
   }
 
-  /** Tags from 1 to this one may stand in terms from now on. What is known is of terms without the new ones. */
+  /** Allows tags up to `tags` in terms. Cached sets lack the new tags, so they are dropped. */
   useTags(tags: number): void {
     if (tags <= this.#tagsUsed) return;
     this.#tagsUsed = tags;
@@ -30,55 +31,55 @@ export class Precedence {
     this.#independent = [];
   }
 
-  /** All receipts with the first tag; none, as long as it is not used. */
-  get firstTagged(): OccurrenceSet {
+  /** All hidden receipts, or the empty set while no tags are in use. */
+  get hiddenReceipts(): OccurrenceSet {
     if (this.#tagsUsed === 0) return NONE;
     const { occurrences } = this.#relations;
     const all = (): Occurrence[] =>
       Array.from({ length: occurrences / 2 }, (_, message) => occurrences + receiptOf(message));
-    return (this.#firstTagged ??= this.#sets.of(all()));
+    return (this.#hiddenReceipts ??= this.#sets.of(all()));
   }
 
-  /** Everything that must precede `later` under the relation, if it is drawn earlier. `number` is the relation's number. */
-  before(relation: Relation, number: number, later: Occurrence): OccurrenceSet {
+  /** The occurrences that must precede `later` when they are in an earlier part of a sequence under `relation`. */
+  before(relation: Relation, relationNumber: number, later: Occurrence): OccurrenceSet {
     const { occurrences } = this.#relations;
-    const drawn = later < occurrences ? later : later % occurrences;
-    const isUnseen = later - drawn === occurrences;
-    const own = isUnseen ? later : drawn;
-    const known = this.#before.get(number, own);
-    if (known >= 0) return known;
+    const untagged = later < occurrences ? later : later % occurrences;
+    const isHidden = later - untagged === occurrences;
+    const key = isHidden ? later : untagged;
+    const cached = this.#before.get(relationNumber, key);
+    if (cached >= 0) return cached;
     const earlier: Occurrence[] = [];
     for (let occurrence = 0; occurrence < occurrences; occurrence++)
-      if (this.#relations.related(relation, occurrence, drawn, isUnseen)) {
+      if (this.#relations.related(relation, occurrence, untagged, isHidden)) {
         const tags = isReceipt(occurrence) ? this.#tagsUsed : 0;
         for (let tag = 0; tag <= tags; tag++) earlier.push(occurrence + tag * occurrences);
       }
-    const found = this.#sets.of(earlier);
-    this.#before.set(number, own, found);
-    return found;
+    const result = this.#sets.of(earlier);
+    this.#before.set(relationNumber, key, result);
+    return result;
   }
 
-  /** Everything that must precede some member of `later`. */
-  beforeAny(relation: Relation, number: number, later: OccurrenceSet): OccurrenceSet {
+  /** The occurrences that must precede some member of `later`. */
+  beforeAny(relation: Relation, relationNumber: number, later: OccurrenceSet): OccurrenceSet {
     if (later === NONE || isParallel(relation)) return NONE;
-    const known = this.#beforeSets.get(number, later);
-    if (known >= 0) return known;
-    const found = this.#sets
+    const cached = this.#beforeSets.get(relationNumber, later);
+    if (cached >= 0) return cached;
+    const result = this.#sets
       .members(later)
-      .reduce((union, occurrence) => this.#sets.union(union, this.before(relation, number, occurrence)), NONE);
-    this.#beforeSets.set(number, later, found);
-    return found;
+      .reduce((union, occurrence) => this.#sets.union(union, this.before(relation, relationNumber, occurrence)), NONE);
+    this.#beforeSets.set(relationNumber, later, result);
+    return result;
   }
 
-  /** Neither set holds an occurrence that must precede one of the other, whichever is drawn earlier. */
-  areIndependent(relation: Relation, number: number, a: OccurrenceSet, b: OccurrenceSet): boolean {
-    const memo = (this.#independent[number] ??= new PairMemo());
-    const known = memo.get(a, b);
-    if (known >= 0) return known === 1;
-    const found =
-      !this.#sets.meets(this.beforeAny(relation, number, b), a) &&
-      !this.#sets.meets(this.beforeAny(relation, number, a), b);
-    memo.set(a, b, found ? 1 : 0);
-    return found;
+  /** Whether the sets commute: no member of either must precede a member of the other. */
+  areIndependent(relation: Relation, relationNumber: number, a: OccurrenceSet, b: OccurrenceSet): boolean {
+    const memo = (this.#independent[relationNumber] ??= new PairMemo());
+    const cached = memo.get(a, b);
+    if (cached >= 0) return cached === 1;
+    const result =
+      !this.#sets.meets(this.beforeAny(relation, relationNumber, b), a) &&
+      !this.#sets.meets(this.beforeAny(relation, relationNumber, a), b);
+    memo.set(a, b, result ? 1 : 0);
+    return result;
   }
 }

@@ -1,26 +1,27 @@
-import type { Occurrence, Relation } from './ordering.ts';
+import type { Occurrence } from './occurrence.ts';
+import type { Relation } from './ordering.ts';
 
-/** A term, by its number in a `TermTable`: equal terms have equal numbers. */
+/**
+ * An interaction term, which denotes a set of runs. It is an index into a `TermTable`: equal terms have equal indexes.
+ */
 export type Term = number;
 
-/** "No run at all": never confused with the empty run. */
+/** The term with no runs. */
 export const FAIL: Term = 0;
-/** "The empty run": nothing is owed and nothing more is possible. */
+/** The term whose only run is the empty one. */
 export const EMPTY: Term = 1;
 
+/** The top-level operator of a term, and its operands. */
 export type Shape =
   | { readonly kind: 'fail' }
   | { readonly kind: 'empty' }
   | { readonly kind: 'occurrence'; readonly occurrence: Occurrence }
-  /** `first`, then `rest`, as far as `relation` says so; right-nested, so that tails are shared. */
+  /** `first` and then `rest`, ordered by `relation`. Sequences nest to the right, so that they share tails. */
   | { readonly kind: 'seq'; readonly relation: Relation; readonly first: Term; readonly rest: Term }
   | { readonly kind: 'alt'; readonly choices: readonly Term[] }
-  /**
-   * Zero or more runs of `body`, one after the other as far as `relation` says so. `headFirst`: what happens first
-   * belongs to the first run.
-   */
+  /** Zero or more runs of `body`, ordered by `relation`. With `headFirst`, the first iteration must start first. */
   | { readonly kind: 'loop'; readonly relation: Relation; readonly body: Term; readonly headFirst: boolean }
-  /** `count` runs of `body`, two or more: a queue of equal obligations is one term, however long. */
+  /** Two or more runs of `body`. This keeps a queue of equal pending messages in one term, however long it is. */
   | { readonly kind: 'power'; readonly relation: Relation; readonly body: Term; readonly count: number }
-  /** What is left of a critical fragment that was entered: until it is over, what stands beside it waits (`held`). */
+  /** The remainder of an entered critical fragment. It blocks concurrent parts (see the `atomic` relation). */
   | { readonly kind: 'open'; readonly body: Term };

@@ -1,7 +1,7 @@
 import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import { termOf } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
-import { promisesOf } from '../algebra/ordered-pairs.ts';
+import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
 import { relationsOf } from '../algebra/ordering.ts';
 import { LimitExceeded, TermTable } from '../algebra/terms.ts';
 import { NestedCalls } from '../matching/nested-calls.ts';
@@ -16,7 +16,7 @@ export function machineOf(
   originals: ReadonlyMap<number, number> = new Map(),
 ): Machine {
   const terms = new TermTable(termsMax);
-  const promises = promisesOf(contract, originals);
+  const promises = pairConstraintsOf(contract, originals);
   const relations = relationsOf(contract, promises);
   const deriver = new Deriver(terms, relations);
   const initial = termOf(contract, terms, promises);

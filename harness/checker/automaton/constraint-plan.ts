@@ -1,6 +1,6 @@
 import { messagesIn, nodesOf, type Contract, type Node, type Timing } from '../../contract/index.ts';
 import { lifetimesOf, type Originals, type WatchedLifetime } from '../algebra/lifetimes.ts';
-import { promisesOf } from '../algebra/ordered-pairs.ts';
+import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
 
 /** What is watched beside the order, since no order between drawn occurrences can say it. */
 export interface WatchPlan {
@@ -25,7 +25,7 @@ export interface WatchedCritical {
 /** Null where nothing is to be watched. */
 export function watchPlanOf(contract: Contract, originals: Originals = new Map()): WatchPlan | null {
   const plan: WatchPlan = {
-    ordered: promisesOf(contract).counted.map(([earlier, later]) => ({ earlier, later })),
+    ordered: pairConstraintsOf(contract).counted.map(([earlier, later]) => ({ earlier, later })),
     lifetimes: lifetimesOf(contract, originals),
     timings: contract.timings ?? [],
     criticals: contract.exclusive === true ? criticalsIn(contract.term) : [],

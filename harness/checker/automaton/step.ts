@@ -104,8 +104,8 @@ function shutBy(
   if (next === FAIL) return new Map();
   const [before, after] = [terms.alphabet(term), terms.alphabet(next)];
   const isEntered =
-    (contract.messages[taken]?.entry?.criticals.length ?? 0) > 0 && terms.relations.includes('promised');
-  const promised = isEntered ? deriver.beforeAny('promised', before) : NONE;
+    (contract.messages[taken]?.entry?.criticals.length ?? 0) > 0 && terms.relations.includes('pairwise');
+  const promised = isEntered ? deriver.beforeAny('pairwise', before) : NONE;
   return new Map(
     [...unsent].filter(([message]) => {
       const send = sendOf(message);

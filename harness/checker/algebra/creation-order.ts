@@ -1,0 +1,105 @@
+import { PairMemo } from '../base/pair-memo.ts';
+import { mapChildren, PENDING } from './fold.ts';
+import { NONE, type OccurrenceSet } from './occurrence-sets.ts';
+import { isReceipt, messageOf, sendOf, type Occurrence } from './occurrence.ts';
+import type { Relation } from './ordering.ts';
+import type { TermAlgebra } from './term-algebra.ts';
+import type { Term, TermTable } from './terms.ts';
+
+/** A participant that does not exist yet: the untagged occurrences that create it, and the others on its lifeline. */
+export interface Birth {
+  readonly created: readonly Occurrence[];
+  readonly ends: readonly Occurrence[];
+  /** The creating message was sent, but its receipt is unobserved and may or may not have happened. */
+  readonly isComing: boolean;
+}
+
+/** The same occurrences as they appear in a term, including tagged ones and entry copies. */
+interface CreationSets {
+  readonly creations: OccurrenceSet;
+  readonly ends: OccurrenceSet;
+  readonly isComing: boolean;
+}
+
+/** Restricts terms to the runs in which a participant is created before it is used. */
+export class CreationOrder {
+  readonly #algebra: TermAlgebra;
+  readonly #terms: TermTable;
+  readonly #cache = new PairMemo();
+  readonly #ids = new Map<string, number>();
+
+  constructor(algebra: TermAlgebra) {
+    this.#algebra = algebra;
+    this.#terms = algebra.terms;
+  }
+
+  /** Removes the runs that use the participant before its creation. The test is syntactic, so some may remain. */
+  restrict(term: Term, { created, ends, isComing }: Birth): Term {
+    const key = `${created.join()} ${ends.join()} ${isComing}`;
+    const id = this.#ids.get(key) ?? this.#ids.size;
+    this.#ids.set(key, id);
+    const cached = this.#cache.get(term, id);
+    if (cached !== PENDING) return cached;
+    const { sets } = this.#terms;
+    const alphabet = sets.members(this.#terms.alphabet(term));
+    const creations = alphabet.filter(
+      (occurrence) =>
+        created.includes(this.#baseOccurrence(occurrence)) && (!isComing || this.#algebra.isHidden(occurrence)),
+    );
+    const early = alphabet.filter(
+      (occurrence) => ends.includes(this.#baseOccurrence(occurrence)) && !this.#algebra.isHidden(occurrence),
+    );
+    const found = this.#restrict(term, { creations: sets.of(creations), ends: sets.of(early), isComing });
+    this.#cache.set(term, id, found);
+    return found;
+  }
+
+  /** Removes the tag, and maps the send of an entry copy to that of its base message. */
+  #baseOccurrence(occurrence: Occurrence): Occurrence {
+    const untagged = this.#algebra.drawn(occurrence);
+    return isReceipt(untagged) ? untagged : sendOf(messageOf(this.#algebra.relations.receiptOf(untagged)));
+  }
+
+  #restrict(term: Term, lifetime: CreationSets): Term {
+    const { sets } = this.#terms;
+    const { creations, isComing } = lifetime;
+    const ends = sets.intersection(this.#terms.alphabet(term), lifetime.ends);
+    if (ends === NONE) return term;
+    if (!sets.meets(this.#terms.alphabet(term), creations)) return isComing ? term : this.#algebra.avoid(term, ends);
+    const shape = this.#terms.shape(term);
+    switch (shape.kind) {
+      case 'fail':
+      case 'empty':
+      case 'occurrence':
+      // An end that is too early in one iteration may be valid in a later one.
+      case 'loop':
+      case 'power':
+        return term;
+      case 'open':
+      case 'alt':
+        return mapChildren(this.#terms, term, (child) => this.#restrict(child, { creations, ends, isComing }));
+      case 'seq':
+        return this.#restrictSequence(shape.relation, term, { creations, ends, isComing });
+    }
+  }
+
+  /** An end is too early if it must precede every creation in the other parts. */
+  #restrictSequence(relation: Relation, term: Term, { creations, ends, isComing }: CreationSets): Term {
+    const { sets } = this.#terms;
+    const parts = this.#terms.parts(relation, term);
+    const creationsByPart = parts.map((part) => sets.members(sets.intersection(this.#terms.alphabet(part), creations)));
+    const isEarly = (end: Occurrence, index: number): boolean =>
+      creationsByPart.every((members, at) =>
+        members.every(
+          (creation) => at === index || (at > index && sets.has(this.#algebra.before(relation, creation), end)),
+        ),
+      );
+    const kept = parts.map((part, index) => {
+      const members = sets.members(sets.intersection(this.#terms.alphabet(part), ends));
+      const early = sets.of(members.filter((end) => isEarly(end, index)));
+      if (creationsByPart[index]?.length === 0) return this.#algebra.avoid(part, early);
+      return this.#restrict(part, { creations, ends: early, isComing });
+    });
+    return this.#terms.sequence(relation, kept);
+  }
+}
