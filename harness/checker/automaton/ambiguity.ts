@@ -1,20 +1,21 @@
 import { childrenOf, overtakenPairs, type Contract, type Node } from '../../contract/index.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 
-/** A set of contract messages that an event can be, by its number in `LookAlikes`. */
-export type Look = number;
+/** The set of messages that an event matches, as an index into `Ambiguity`. */
+export type CandidateSet = number;
 
 /**
- * Which events look like each other, so that the receipt of one could be taken for that of another while both are on their
- * way; and of which of them the drawing itself says that they are received in the order in which they were sent.
+ * Decides which events are indistinguishable, so that their receipts could be swapped while both are in flight, and
+ * which of those the diagram requires to arrive in FIFO order.
  */
-export class LookAlikes {
+export class Ambiguity {
   readonly #contract: Contract;
   readonly #bases: readonly number[];
-  /** Pairs that are not received in the order in which they are sent, or need not be. */
+  /** The pairs that may or must be received out of sending order. */
   readonly #unordered: ReadonlySet<string>;
-  readonly #looks: (readonly number[])[] = [];
-  readonly #numbers = new Map<string, Look>();
-  readonly #answers = new Map<string, boolean>();
+  readonly #sets: (readonly number[])[] = [];
+  readonly #ids = new Map<string, CandidateSet>();
+  readonly #cache = new Map<string, boolean>();
   #branches: readonly ReadonlyMap<number, ReadonlySet<number>>[] | undefined;
 
   constructor(contract: Contract, bases: readonly number[]) {
@@ -25,33 +26,30 @@ export class LookAlikes {
     );
   }
 
-  look(messages: readonly number[]): Look {
+  /** Interns the base messages of a list of candidates. */
+  look(messages: readonly number[]): CandidateSet {
     const [first] = messages;
-    const own = messages.length === 1 && first !== undefined ? [this.#baseOf(first)] : this.#basesOf(messages);
-    const key = own.join();
-    let look = this.#numbers.get(key);
-    if (look === undefined) this.#numbers.set(key, (look = this.#looks.push(own) - 1));
-    return look;
+    const bases = messages.length === 1 && first !== undefined ? [this.#baseOf(first)] : this.#basesOf(messages);
+    return getOrCompute(this.#ids, bases.join(), () => this.#sets.push(bases) - 1);
   }
 
-  /** May the two be the same message? */
-  areAlike(a: Look, b: Look): boolean {
-    return a === b || this.#once(`alike ${a} ${b}`, () => this.#pairs(a, b).some(([one, other]) => one === other));
+  /** Whether the sets have a message in common. */
+  overlap(a: CandidateSet, b: CandidateSet): boolean {
+    return (
+      a === b ||
+      getOrCompute(this.#cache, `alike ${a} ${b}`, () => this.#pairs(a, b).some(([one, other]) => one === other))
+    );
   }
 
-  /** Whatever the two are: must they be received in the order in which they were sent? */
-  areQueued(a: Look, b: Look): boolean {
-    return this.#once(`queued ${a} ${b}`, () => this.#pairs(a, b).every(([one, other]) => this.#isQueue(one, other)));
+  /** Whether every message of `a` and every message of `b` must be received in sending order. */
+  areFifo(a: CandidateSet, b: CandidateSet): boolean {
+    return getOrCompute(this.#cache, `queued ${a} ${b}`, () =>
+      this.#pairs(a, b).every(([one, other]) => this.#isFifo(one, other)),
+    );
   }
 
-  #once(key: string, find: () => boolean): boolean {
-    let answer = this.#answers.get(key);
-    if (answer === undefined) this.#answers.set(key, (answer = find()));
-    return answer;
-  }
-
-  #pairs(a: Look, b: Look): readonly (readonly [number, number])[] {
-    return (this.#looks[a] ?? []).flatMap((one) => (this.#looks[b] ?? []).map((other) => [one, other] as const));
+  #pairs(a: CandidateSet, b: CandidateSet): readonly (readonly [number, number])[] {
+    return (this.#sets[a] ?? []).flatMap((one) => (this.#sets[b] ?? []).map((other) => [one, other] as const));
   }
 
   #basesOf(messages: readonly number[]): readonly number[] {
@@ -62,83 +60,83 @@ export class LookAlikes {
     return this.#bases[message] ?? message;
   }
 
-  /** Every order keeps the messages of one sender to one receiver in line, but where they are drawn beside or overtaking each other. */
-  #isQueue(a: number, b: number): boolean {
+  /** Every ordering mode keeps a channel FIFO, except for concurrent, `unordered` or overtaking messages. */
+  #isFifo(a: number, b: number): boolean {
     const [one, other] = [this.#contract.messages[a], this.#contract.messages[b]];
     if (one === undefined || other === undefined || one.from === null || one.to === null) return false;
     if (one.from !== other.from || one.to !== other.to) return false;
-    return !this.#unordered.has(`${a}-${b}`) && !this.#unordered.has(`${b}-${a}`) && !this.#areBeside(a, b);
+    return !this.#unordered.has(`${a}-${b}`) && !this.#unordered.has(`${b}-${a}`) && !this.#areConcurrent(a, b);
   }
 
-  #areBeside(a: number, b: number): boolean {
+  #areConcurrent(a: number, b: number): boolean {
     this.#branches ??= branchesOf(this.#contract);
     const [one, other] = [this.#branches[a], this.#branches[b]];
     if (one === undefined || other === undefined) return false;
     return [...one].some(([node, operands]) => {
       const all = new Set([...operands, ...(other.get(node) ?? [])]);
-      return other.has(node) && (all.size > 1 || all.has(BESIDE_ITSELF));
+      return other.has(node) && (all.size > 1 || all.has(SELF_CONCURRENT));
     });
   }
 }
 
-/** An operand of which several runs go on at the same time. */
-const BESIDE_ITSELF = -1;
+/** Marks a branch that can run concurrently with itself. */
+const SELF_CONCURRENT = -1;
 
-/** Of each message, the operands that it stands in, by the node whose operands run beside each other. */
+/** By message, then by enclosing parallel node: the branches that contain the message. */
 function branchesOf({ messages, term }: Contract): readonly ReadonlyMap<number, ReadonlySet<number>>[] {
   const branches = messages.map(() => new Map<number, Set<number>>());
-  type Around = { readonly node: number; readonly operand: number; readonly outer: Around } | null;
-  const pending: { readonly node: Node; readonly around: Around }[] = [{ node: term, around: null }];
+  type Enclosing = { readonly node: number; readonly operand: number; readonly outer: Enclosing } | null;
+  const pending: { readonly node: Node; readonly enclosing: Enclosing }[] = [{ node: term, enclosing: null }];
   let nodes = 0;
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node, around } = next;
+    const { node, enclosing } = next;
     if (node.kind === 'message')
-      for (let at = around; at !== null; at = at.outer) {
+      for (let at = enclosing; at !== null; at = at.outer) {
         const operands = branches[node.message]?.get(at.node);
         if (operands === undefined) branches[node.message]?.set(at.node, new Set([at.operand]));
         else operands.add(at.operand);
       }
-    const number = nodes++;
-    const isBesideItself = node.kind === 'concurrent' || (node.kind === 'loop' && node.each !== undefined);
-    const hasOperands = node.kind === 'par' || isBesideItself;
+    const id = nodes++;
+    const isSelfConcurrent = node.kind === 'concurrent' || (node.kind === 'loop' && node.each !== undefined);
+    const hasOperands = node.kind === 'par' || isSelfConcurrent;
     childrenOf(node).forEach((child, index) => {
-      const operand = isBesideItself ? BESIDE_ITSELF : index;
-      pending.push({ node: child, around: hasOperands ? { node: number, operand, outer: around } : around });
+      const operand = isSelfConcurrent ? SELF_CONCURRENT : index;
+      pending.push({ node: child, enclosing: hasOperands ? { node: id, operand, outer: enclosing } : enclosing });
     });
   }
   return branches;
 }
 
-/** Events that share a tag: the receipt of none can be taken for that of another. */
+/** In-flight events that can share a tag, because their receipts cannot be confused. */
 export class OnTheirWay {
-  readonly #lookAlikes: LookAlikes;
-  /** The position of the latest receipt, by look. */
-  readonly #until = new Map<Look, number>();
+  readonly #ambiguity: Ambiguity;
+  /** The position of the latest receipt for each candidate set. */
+  readonly #lastReceipts = new Map<CandidateSet, number>();
 
-  constructor(lookAlikes: LookAlikes) {
-    this.#lookAlikes = lookAlikes;
+  constructor(ambiguity: Ambiguity) {
+    this.#ambiguity = ambiguity;
   }
 
-  /** Could its receipt be taken for that of one of them, or theirs for its own? It is sent after all of them. */
-  wouldConfuse(look: Look, sent: number, received: number): boolean {
-    for (const [other, until] of this.#until)
-      if (until >= sent && this.#lookAlikes.areAlike(look, other))
-        if (until >= received || !this.#lookAlikes.areQueued(look, other)) return true;
+  /** Whether the receipt of an event, sent after all those in the group, could be confused with one of theirs. */
+  wouldConfuse(set: CandidateSet, sent: number, received: number): boolean {
+    for (const [other, lastReceipt] of this.#lastReceipts)
+      if (lastReceipt >= sent && this.#ambiguity.overlap(set, other))
+        if (lastReceipt >= received || !this.#ambiguity.areFifo(set, other)) return true;
     return false;
   }
 
-  /** Was everything received when this was? */
+  /** Whether every event of the group has been received by this position. */
   isOver(received: number): boolean {
-    return [...this.#until.values()].every((until) => until <= received);
+    return [...this.#lastReceipts.values()].every((lastReceipt) => lastReceipt <= received);
   }
 
   copy(): OnTheirWay {
-    const copy = new OnTheirWay(this.#lookAlikes);
-    for (const [look, until] of this.#until) copy.add(look, until);
+    const copy = new OnTheirWay(this.#ambiguity);
+    for (const [set, lastReceipt] of this.#lastReceipts) copy.add(set, lastReceipt);
     return copy;
   }
 
-  add(look: Look, received: number): void {
-    this.#until.set(look, Math.max(received, this.#until.get(look) ?? -Infinity));
+  add(set: CandidateSet, received: number): void {
+    this.#lastReceipts.set(set, Math.max(received, this.#lastReceipts.get(set) ?? -Infinity));
   }
 }

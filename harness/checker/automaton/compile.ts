@@ -5,21 +5,21 @@ import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
 import { relationsOf } from '../algebra/ordering.ts';
 import { LimitExceeded, TermTable } from '../algebra/terms.ts';
 import { NestedCalls } from '../matching/nested-calls.ts';
-import { LookAlikes } from './ambiguity.ts';
+import { Ambiguity } from './ambiguity.ts';
 import { watchPlanOf } from './constraint-plan.ts';
 import type { Machine } from './step.ts';
 
-/** What judging one contract needs, made once for all its instances. Throws `BoundMet`. */
+/** Compiles a contract once for all its instances. Throws `LimitExceeded`. */
 export function machineOf(
   contract: Contract,
   termsMax: number,
   originals: ReadonlyMap<number, number> = new Map(),
 ): Machine {
   const terms = new TermTable(termsMax);
-  const promises = pairConstraintsOf(contract, originals);
-  const relations = relationsOf(contract, promises);
+  const constraints = pairConstraintsOf(contract, originals);
+  const relations = relationsOf(contract, constraints);
   const deriver = new Deriver(terms, relations);
-  const initial = termOf(contract, terms, promises);
+  const initial = termOf(contract, terms, constraints);
   const bases = contract.messages.map(({ index, entry }) => entry?.of ?? index);
   return {
     contract,
@@ -27,18 +27,18 @@ export function machineOf(
     deriver,
     relations,
     initial,
-    recurring: recurringOf(contract.term),
+    recurring: messagesInLoops(contract.term),
     endless: new Set(nodesOf(contract.term).flatMap((node) => (node.kind === 'concurrent' ? messagesIn(node) : []))),
     bases,
     watch: watchPlanOf(contract, originals),
-    lookAlikes: new LookAlikes(contract, bases),
+    lookAlikes: new Ambiguity(contract, bases),
     services: new NestedCalls(contract, relations),
     originals,
   };
 }
 
-/** Messages that stand in a loop. */
-function recurringOf(root: Node): ReadonlySet<number> {
+/** The messages inside a loop that can repeat. */
+function messagesInLoops(root: Node): ReadonlySet<number> {
   const found = new Set<number>();
   const pending: { readonly node: Node; readonly inLoop: boolean }[] = [{ node: root, inLoop: false }];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
@@ -50,10 +50,10 @@ function recurringOf(root: Node): ReadonlySet<number> {
   return found;
 }
 
-/** What is made; or the bound that it met. */
-export function withinBounds<T>(make: () => T): T | string {
+/** Returns the result of `compute`, or a message that names the limit it exceeded. */
+export function withinBounds<T>(compute: () => T): T | string {
   try {
-    return make();
+    return compute();
   } catch (error) {
     if (!(error instanceof LimitExceeded)) throw error;
     return `limit exceeded: ${error.bound}`;

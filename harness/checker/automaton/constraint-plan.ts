@@ -2,7 +2,7 @@ import { messagesIn, nodesOf, type Contract, type Node, type Timing } from '../.
 import { lifetimesOf, type Originals, type WatchedLifetime } from '../algebra/lifetimes.ts';
 import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
 
-/** What is watched beside the order, since no order between drawn occurrences can say it. */
+/** The constraints that the term cannot express, which are monitored separately. */
 export interface WatchPlan {
   readonly ordered: readonly OrderedPair[];
   readonly lifetimes: readonly WatchedLifetime[];
@@ -10,19 +10,19 @@ export interface WatchPlan {
   readonly criticals: readonly WatchedCritical[];
 }
 
-/** Promised by the binding, and kept by counting: the n-th of one comes before the n-th of the other. */
+/** An `ordered` pair that is enforced by counting: the nth `earlier` precedes the nth `later`. */
 export interface OrderedPair {
   readonly earlier: number;
   readonly later: number;
 }
 
-/** A critical fragment that excludes other instances: when it is open is told. */
+/** A critical fragment that excludes other instances. The monitor records when it is open. */
 export interface WatchedCritical {
   readonly fragment: number;
   readonly members: ReadonlySet<number>;
 }
 
-/** Null where nothing is to be watched. */
+/** The contract's separately monitored constraints, or null if it has none. */
 export function watchPlanOf(contract: Contract, originals: Originals = new Map()): WatchPlan | null {
   const plan: WatchPlan = {
     ordered: pairConstraintsOf(contract).counted.map(([earlier, later]) => ({ earlier, later })),

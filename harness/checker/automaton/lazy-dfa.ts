@@ -1,4 +1,4 @@
-import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
+import { FAIL, LimitExceeded, type Term } from '../algebra/terms.ts';
 import { stepTerm, type End, type Machine } from './step.ts';
 
 /** A state of the DFA: the number of a residual term. */
@@ -6,12 +6,13 @@ export type State = number;
 /** An input symbol: the messages that an event matches, and which of its ends was recorded. */
 export type Letter = number;
 
-/** How often the messages of a letter may be nested in one call. `look` is equal for equal lists of messages. */
+/** The most times that a letter's messages may be nested in one call, and an ID that equal message lists share. */
 export interface Nesting {
   readonly most: number;
   readonly look: number;
 }
 
+/** The state after a letter that the contract does not allow. */
 export const DEAD: State = -1;
 const UNKNOWN = -2;
 
@@ -29,10 +30,10 @@ export class Automaton {
   readonly #machine: Machine;
   readonly #statesMax: number;
   readonly #terms: Term[] = [];
-  readonly #numbers = new Map<Term, State>();
+  readonly #states = new Map<Term, State>();
   /** By state and letter: the next state, and the message that is consumed. */
   #rows: Int32Array[] = [];
-  #takenRows: Int32Array[] = [];
+  #consumedRows: Int32Array[] = [];
   /** By state and letter: 1 if several messages can be consumed. */
   readonly #forkRows: (Uint8Array | undefined)[] = [];
   #accepts: (boolean | undefined)[] = [];
@@ -41,7 +42,7 @@ export class Automaton {
   readonly #letters = new Map<readonly number[], Int32Array>();
   readonly #alphabet: { readonly messages: readonly number[]; readonly end: End }[] = [];
   readonly #nestings: Nesting[] = [];
-  readonly #looks = new Map<string, number>();
+  readonly #listIds = new Map<string, number>();
   #width = 16;
 
   constructor(machine: Machine, statesMax: number = STATES_MAX) {
@@ -57,19 +58,19 @@ export class Automaton {
   letter(messages: readonly number[], end: End): Letter {
     let byEnd = this.#letters.get(messages);
     if (byEnd === undefined) this.#letters.set(messages, (byEnd = new Int32Array(ENDS.length).fill(UNKNOWN)));
-    const place = ENDS.indexOf(end);
-    const known = byEnd[place] ?? UNKNOWN;
-    if (known !== UNKNOWN) return known;
+    const endIndex = ENDS.indexOf(end);
+    const cached = byEnd[endIndex] ?? UNKNOWN;
+    if (cached !== UNKNOWN) return cached;
     const letter = this.#alphabet.push({ messages, end }) - 1;
-    byEnd[place] = letter;
+    byEnd[endIndex] = letter;
     if (letter >= this.#width) this.#widen();
     return letter;
   }
 
   /** The state after the letter, or DEAD. */
   next(state: State, letter: Letter): State {
-    const known = this.#rows[state]?.[letter] ?? UNKNOWN;
-    return known === UNKNOWN ? this.#compute(state, letter) : known;
+    const cached = this.#rows[state]?.[letter] ?? UNKNOWN;
+    return cached === UNKNOWN ? this.#compute(state, letter) : cached;
   }
 
   accepts(state: State): boolean {
@@ -83,7 +84,7 @@ export class Automaton {
 
   /** The first message of the letter that this state allows. Valid after `next` has succeeded. */
   taken(state: State, letter: Letter): number {
-    return this.#takenRows[state]?.[letter] ?? UNKNOWN;
+    return this.#consumedRows[state]?.[letter] ?? UNKNOWN;
   }
 
   /** Whether this state allows several messages of the letter. Valid after `next` has succeeded. */
@@ -92,11 +93,11 @@ export class Automaton {
   }
 
   nestingOf(letter: Letter): Nesting {
-    const known = this.#nestings[letter];
-    if (known !== undefined) return known;
+    const cached = this.#nestings[letter];
+    if (cached !== undefined) return cached;
     const messages = this.#alphabet[letter]?.messages ?? [];
-    const look = this.#looks.get(messages.join()) ?? this.#looks.size;
-    this.#looks.set(messages.join(), look);
+    const look = this.#listIds.get(messages.join()) ?? this.#listIds.size;
+    this.#listIds.set(messages.join(), look);
     return (this.#nestings[letter] = { most: this.#machine.services.most(messages), look });
   }
 
@@ -108,23 +109,24 @@ export class Automaton {
   }
 
   #compute(state: State, letter: Letter): State {
-    const shape = this.#alphabet[letter];
-    if (shape === undefined) throw new Error('a letter of another automaton was used');
+    const symbol = this.#alphabet[letter];
+    if (symbol === undefined) throw new Error('a letter of another automaton was used');
     const term = this.term(state);
-    const steps = shape.messages.map((message) => this.step(term, message, letter));
+    const steps = symbol.messages.map((message) => this.step(term, message, letter));
     const next = this.#machine.terms.alt(steps);
     const found = next === FAIL ? DEAD : this.#state(next);
-    const [nextRow, takenRow] = [this.#rows[state], this.#takenRows[state]];
+    const [nextRow, consumedRow] = [this.#rows[state], this.#consumedRows[state]];
     if (nextRow !== undefined) nextRow[letter] = found;
-    if (takenRow !== undefined) takenRow[letter] = shape.messages[steps.findIndex((step) => step !== FAIL)] ?? UNKNOWN;
-    if (steps.filter((step) => step !== FAIL).length > 1) this.#noteFork(state, letter);
+    if (consumedRow !== undefined)
+      consumedRow[letter] = symbol.messages[steps.findIndex((step) => step !== FAIL)] ?? UNKNOWN;
+    if (steps.filter((step) => step !== FAIL).length > 1) this.#markFork(state, letter);
     return found;
   }
 
-  #noteFork(state: State, letter: Letter): void {
-    const known = this.#forkRows[state];
-    const row = known !== undefined && known.length > letter ? known : new Uint8Array(this.#width);
-    if (known !== undefined && known !== row) row.set(known);
+  #markFork(state: State, letter: Letter): void {
+    const cached = this.#forkRows[state];
+    const row = cached !== undefined && cached.length > letter ? cached : new Uint8Array(this.#width);
+    if (cached !== undefined && cached !== row) row.set(cached);
     this.#forkRows[state] = row;
     row[letter] = 1;
   }
@@ -132,18 +134,18 @@ export class Automaton {
   /** The residual term of a state. */
   term(state: State): Term {
     const term = this.#terms[state];
-    if (term === undefined) throw new Error(`state ${state} is not of this automaton`);
+    if (term === undefined) throw new Error(`state ${state} does not belong to this automaton`);
     return term;
   }
 
   #state(term: Term): State {
-    const known = this.#numbers.get(term);
-    if (known !== undefined) return known;
+    const cached = this.#states.get(term);
+    if (cached !== undefined) return cached;
     if (this.#terms.length >= this.#statesMax) throw new LimitExceeded(`${this.#statesMax} states of the automaton`);
     const state = this.#terms.push(term) - 1;
-    this.#numbers.set(term, state);
+    this.#states.set(term, state);
     this.#rows.push(new Int32Array(this.#width).fill(UNKNOWN));
-    this.#takenRows.push(new Int32Array(this.#width).fill(UNKNOWN));
+    this.#consumedRows.push(new Int32Array(this.#width).fill(UNKNOWN));
     return state;
   }
 
@@ -155,6 +157,6 @@ export class Automaton {
       return copy;
     };
     this.#rows = this.#rows.map(wider);
-    this.#takenRows = this.#takenRows.map(wider);
+    this.#consumedRows = this.#consumedRows.map(wider);
   }
 }

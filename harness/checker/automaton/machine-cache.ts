@@ -6,8 +6,9 @@ import type { Machine } from './step.ts';
 const MACHINES = new WeakMap<Contract, Map<string, Machine>>();
 
 /**
- * The compiled contract for one purpose, kept across checks because its memoized derivatives are most of a check's cost.
- * It is replaced when half full, so that earlier checks cannot use up the state limit of a later one. Throws `BoundMet`.
+ * The compiled contract for one purpose, kept across checks because its memoized derivatives are most of a check's
+ * cost. It is replaced when half full, so that earlier checks cannot use up the state limit of a later one. Throws
+ * `LimitExceeded`.
  */
 export function cachedMachine(
   contract: Contract,

@@ -13,25 +13,25 @@ import { withUnsent } from './unobserved-sends.ts';
 
 const SEED = 20_261_201;
 const CASES = caseCount(500, 1_500);
-const DRAWN_CASES = caseCount(600, 4_000);
+const DIAGRAM_CASES = caseCount(600, 4_000);
 
 function lettersIn(machine: Machine, { contract, events }: Pick<JudgedCase, 'contract' | 'events'>): readonly Letter[] {
   const traceMatcher = new TraceMatcher(contract, matcherOptions({ begun: true, events }));
-  const inside = events
+  const matched = events
     .map((sourced, index) => ({ ...traceMatcher.label(sourced.event), index, sourced }))
     .filter((labelled) => candidatesOfEvent(labelled).length > 0);
-  return withUnsent(withTags(lettersOf(inside, null, contract), machine.lookAlikes), machine);
+  return withUnsent(withTags(lettersOf(matched, null, contract), machine.lookAlikes), machine);
 }
 
-/** Is this a way through the drawing? */
-function goesThrough(machine: Machine, letters: readonly Letter[], messageOf: (letter: Letter) => number): boolean {
+/** Whether the contract accepts the letters when each is attributed to `messageOf(letter)`. */
+function isAcceptedPath(machine: Machine, letters: readonly Letter[], messageOf: (letter: Letter) => number): boolean {
   let term = machine.initial;
   for (const letter of letters) term = term === FAIL ? FAIL : stepTerm(machine, term, messageOf(letter), letter);
   return term !== FAIL && machine.deriver.accepts(term);
 }
 
-/** How the first of its possible messages would be taken for each event, which may be a dead end. */
-function takenGreedily(machine: Machine, letters: readonly Letter[]): ReadonlyMap<Letter, number> {
+/** Attributes each letter to its first enabled message, which may lead to a dead end. */
+function greedyAttribution(machine: Machine, letters: readonly Letter[]): ReadonlyMap<Letter, number> {
   let term = machine.initial;
   return new Map(
     letters.map((letter) => {
@@ -46,44 +46,44 @@ function takenGreedily(machine: Machine, letters: readonly Letter[]): ReadonlyMa
   );
 }
 
-/** How a case stands: it did not go as drawn; it did; and the first of what each event can be would not have shown it. */
-type Standing = 'failed' | 'conforming' | 'corrected';
+/** `corrected`: the case conforms, but the greedy attribution is not an accepted path. */
+type CaseResult = 'failed' | 'conforming' | 'corrected';
 
-function standingOf(judged: Pick<JudgedCase, 'contract' | 'events'>): Standing {
-  const machine = machineOf(judged.contract, TERMS_MAX);
-  const letters = lettersIn(machine, judged);
+function checkAttribution(testCase: Pick<JudgedCase, 'contract' | 'events'>): CaseResult {
+  const machine = machineOf(testCase.contract, TERMS_MAX);
+  const letters = lettersIn(machine, testCase);
   const run = new Run(machine, new Recovery(machine, letters, true), { begun: true, complete: true });
   for (const letter of letters) run.take(letter, true);
   if (run.violations.length > 0 || !run.accepts) return 'failed';
   run.settle();
   const counts = [...run.taken.values()].reduce((sum, count) => sum + count, 0);
   expect(counts).toBe(letters.filter(({ end }) => end !== 'receive').length);
-  if (!goesThrough(machine, letters, ({ labelled }) => run.assigned.get(labelled.index) ?? -1))
-    throw new Error(`counted for what is not drawn:\n${describeCase(judged)}`);
-  const greedy = takenGreedily(machine, letters);
-  return goesThrough(machine, letters, (letter) => greedy.get(letter) ?? -1) ? 'conforming' : 'corrected';
+  if (!isAcceptedPath(machine, letters, ({ labelled }) => run.assigned.get(labelled.index) ?? -1))
+    throw new Error(`the attribution is not a path through the diagram:\n${describeCase(testCase)}`);
+  const greedy = greedyAttribution(machine, letters);
+  return isAcceptedPath(machine, letters, (letter) => greedy.get(letter) ?? -1) ? 'conforming' : 'corrected';
 }
 
-describe('what the events of a run count for that went as drawn is a way through the drawing', () => {
+describe('the events of a conforming run are attributed to one path through the diagram', () => {
   test(`in small contracts (seed ${SEED})`, () => {
-    const found = { failed: 0, conforming: 0, corrected: 0 };
+    const totals = { failed: 0, conforming: 0, corrected: 0 };
     fc.assert(
-      fc.property(arbitraryCase(), (judged) => {
-        found[standingOf(judged)]++;
+      fc.property(arbitraryCase(), (testCase) => {
+        totals[checkAttribution(testCase)]++;
       }),
       { seed: SEED, numRuns: CASES },
     );
-    expect(found.conforming).toBeGreaterThan(CASES / 4);
-    expect(found.corrected).toBeGreaterThan(caseCount(0, 2));
+    expect(totals.conforming).toBeGreaterThan(CASES / 4);
+    expect(totals.corrected).toBeGreaterThan(caseCount(0, 2));
   });
 
-  test(`in drawings with bindings (seed ${SEED})`, () => {
-    const found = { failed: 0, conforming: 0, corrected: 0 };
-    for (let index = 0; index < DRAWN_CASES; index++) {
+  test(`in diagrams with bindings (seed ${SEED})`, () => {
+    const totals = { failed: 0, conforming: 0, corrected: 0 };
+    for (let index = 0; index < DIAGRAM_CASES; index++) {
       const { contract, events } = judgedCase(seedOf(SEED, index));
-      if (contract.messages.every(({ entry }) => entry === undefined)) found[standingOf({ contract, events })]++;
+      if (contract.messages.every(({ entry }) => entry === undefined)) totals[checkAttribution({ contract, events })]++;
     }
-    expect(found.conforming).toBeGreaterThan(DRAWN_CASES / 10);
-    expect(found.corrected).toBeGreaterThan(caseCount(0, 4));
+    expect(totals.conforming).toBeGreaterThan(DIAGRAM_CASES / 10);
+    expect(totals.corrected).toBeGreaterThan(caseCount(0, 4));
   });
 });

@@ -1,52 +1,54 @@
-import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
+import { FAIL, LimitExceeded, type Term } from '../algebra/terms.ts';
 
-/** A way to read what a run took, and in what it differs from the way by which its events are counted for now. */
+/** One possible attribution of a run's events to messages. */
 export interface Path<T> {
-  /** What remains, read like this. */
+  /** The residual term under this attribution. */
   readonly term: Term;
-  /** null: it takes every event for the message for which that is counted. */
+  /** The differences from the run's provisional attribution, or null if there are none. */
   readonly corrections: T | null;
 }
 
-/** Ways to read one run that are kept; where there are more, the first ones are. */
+/** The limit on paths kept for one run. Later ones are dropped. */
 export const PATHS_MAX = 64;
 
-/** Of a letter that is looked at in many ways already (see `stepTerm`), far fewer. */
+/** The limit for letters whose step already searches for unobserved sends (see `stepTerm`). */
 export const COSTLY_PATHS_MAX = 8;
 
-export interface Advance<T> {
+/** How one letter extends a path. */
+export interface PathStep<T> {
   readonly step: (term: Term, message: number) => Term;
-  /** What the letter can be. */
+  /** The messages that the letter matches. */
   readonly messages: readonly number[];
-  /** The corrections of a path that goes on by taking the letter for this message. */
-  readonly correct: (known: T | null, message: number) => T | null;
+  /** The corrections of a path after the letter is attributed to `message`. */
+  readonly correct: (previous: T | null, message: number) => T | null;
   readonly pathsMax?: number;
 }
 
 /**
- * The paths after one more letter: of those that leave the same, the first. Two branches that begin alike are both alive until
- * an event tells them apart, and only the branch that survives was seen. None: a bound was met.
+ * Extends the paths by one letter, keeping the first path for each residual term. Branches with a common prefix stay
+ * alive until an event separates them, and only the survivor counts as covered. Returns no paths if a limit is
+ * exceeded.
  */
-export function advance<T>(paths: readonly Path<T>[], letter: Advance<T>): readonly Path<T>[] {
+export function advance<T>(paths: readonly Path<T>[], letter: PathStep<T>): readonly Path<T>[] {
   const { step, messages, correct, pathsMax = PATHS_MAX } = letter;
-  const known = new Map<Term, Path<T>>();
+  const pathsByTerm = new Map<Term, Path<T>>();
   try {
     for (const { term: before, corrections } of paths)
       for (const message of messages) {
         const term = step(before, message);
-        if (term === FAIL || known.has(term)) continue;
-        known.set(term, { term, corrections: correct(corrections, message) });
-        if (known.size >= pathsMax) return [...known.values()];
+        if (term === FAIL || pathsByTerm.has(term)) continue;
+        pathsByTerm.set(term, { term, corrections: correct(corrections, message) });
+        if (pathsByTerm.size >= pathsMax) return [...pathsByTerm.values()];
       }
   } catch (error) {
-    // What an event counts for is no reason to stop judging.
+    // Attribution does not affect the outcome, so the check continues without it.
     if (!(error instanceof LimitExceeded)) throw error;
     return [];
   }
-  return [...known.values()];
+  return [...pathsByTerm.values()];
 }
 
-/** The first path at whose end the run may be over; undefined: none, or a bound was met. */
+/** The first accepting path, or undefined if there is none or a limit is exceeded. */
 export function acceptingPath<T>(paths: readonly Path<T>[], accepts: (term: Term) => boolean): Path<T> | undefined {
   try {
     return paths.find(({ term }) => accepts(term));
@@ -56,12 +58,12 @@ export function acceptingPath<T>(paths: readonly Path<T>[], accepts: (term: Term
   }
 }
 
-/** An event that is taken for another message than the one that it is counted for; and the ones before it. */
+/** A linked list of events that belong to `message`, although they were provisionally attributed to `counted`. */
 export interface Correction {
   readonly index: number;
   readonly counted: number;
   readonly message: number;
-  /** It is more than a receipt, which is not counted. */
+  /** False for a separate receipt, because its event was counted at the send. */
   readonly counts: boolean;
   readonly before: Correction | null;
 }

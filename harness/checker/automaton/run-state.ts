@@ -2,23 +2,23 @@ import { FAIL, type Term } from '../algebra/terms.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { candidatesOf, stepTerm, type Letter, type Machine } from './step.ts';
 
-/** How the judgement of one order of the events ends. `begun-before`: its first event cannot begin the drawing. */
+/** The outcome of one linearization. `begun-before`: its first event cannot start the diagram. */
 export type Ending = 'conforms' | 'incomplete' | 'begun-before' | 'violates';
 
-/** Where an instance stands after some of its events, as far as nothing has gone wrong. */
+/** The state of an instance that has no violation so far. */
 export interface Stand {
   readonly term: Term;
-  /** Nothing was taken in this run. */
+  /** The current run has consumed no event. */
   readonly isFresh: boolean;
-  /** An earlier run is over. */
+  /** An earlier run has finished. */
   readonly isLaterRun: boolean;
-  /** This run took an event that carries the whole key. */
+  /** The current run has consumed an event with the full key. */
   readonly isOwn: boolean;
-  /** Messages outside loops that this run took, where somebody may ask; else empty. */
+  /** The messages consumed in this run, sorted and comma-separated. Tracked only if some event lacks the full key. */
   readonly taken: string;
 }
 
-/** What is true of an instance in whatever order its events came. */
+/** The facts about an instance that do not depend on the order of its events. */
 export interface Setting {
   readonly machine: Machine;
   readonly begun: boolean;
@@ -28,110 +28,112 @@ export interface Setting {
 }
 
 /**
- * What `Run` and `InstanceJudge` do with a letter, as a function from one state to the next, for the orders in which nothing
- * goes wrong. A property test holds the two against each other.
+ * The instance monitor as a pure transition function that stops at the first violation. A property test checks that the
+ * two agree.
  */
 export class Steps {
-  readonly #setting: Setting;
-  readonly #asksTaken: boolean;
+  readonly #context: Setting;
+  readonly #tracksConsumed: boolean;
   readonly initial: Stand;
 
-  constructor(setting: Setting, letters: readonly Letter[]) {
-    this.#setting = setting;
-    this.#asksTaken = letters.some(({ labelled }) => !setting.hasWholeKey(labelled));
-    this.initial = { term: setting.machine.initial, isFresh: true, isLaterRun: false, isOwn: false, taken: '' };
+  constructor(context: Setting, letters: readonly Letter[]) {
+    this.#context = context;
+    this.#tracksConsumed = letters.some(({ labelled }) => !context.hasWholeKey(labelled));
+    this.initial = { term: context.machine.initial, isFresh: true, isLaterRun: false, isOwn: false, taken: '' };
   }
 
-  take(stand: Stand, letter: Letter): Stand | Ending {
-    const { contract } = this.#setting.machine;
+  take(state: Stand, letter: Letter): Stand | Ending {
+    const { contract } = this.#context.machine;
     const isOnce = contract.runs === 'once';
-    const isAgain = this.#beginsAgain(stand, letter);
-    if (isOnce && isAgain) return 'violates';
-    const now = isAgain ? { ...this.initial, isLaterRun: true } : stand;
+    const startsNewRun = this.#startsNewRun(state, letter);
+    if (isOnce && startsNewRun) return 'violates';
+    const current = startsNewRun ? { ...this.initial, isLaterRun: true } : state;
     const hasCandidates = candidatesOf(letter).length > 0;
-    if (isOnce && now.isLaterRun && now.isFresh) {
-      if (!this.#setting.hasWholeKey(letter.labelled))
-        return this.after(this.initial.term, letter) === FAIL ? now : 'violates';
+    if (isOnce && current.isLaterRun && current.isFresh) {
+      if (!this.#context.hasWholeKey(letter.labelled))
+        return this.after(this.initial.term, letter) === FAIL ? current : 'violates';
       if (hasCandidates) return 'violates';
     }
     if (breaksRule(letter)) return 'violates';
-    const next = hasCandidates ? this.#takeCandidate(now, letter) : now;
+    const next = hasCandidates ? this.#consumeCandidate(current, letter) : current;
     if (typeof next === 'string') return next;
     const isEnd = letter.labelled.rules?.ends === true && letter.end !== 'send' && !next.isFresh;
     if (!isEnd) return next;
     return this.#accepts(next.term) ? { ...this.initial, isLaterRun: true } : 'violates';
   }
 
-  /** How it ends if nothing more comes. */
-  end(stand: Stand): Ending {
-    if (stand.isFresh && stand.isLaterRun) return 'conforms';
-    if (this.#accepts(stand.term)) return 'conforms';
-    return this.#setting.complete ? 'violates' : 'incomplete';
+  /** The outcome if no more events follow. */
+  end(state: Stand): Ending {
+    if (state.isFresh && state.isLaterRun) return 'conforms';
+    if (this.#accepts(state.term)) return 'conforms';
+    return this.#context.complete ? 'violates' : 'incomplete';
   }
 
-  /** What is left of a term after a letter, in all that the letter can be; FAIL if the drawing does not allow it. */
+  /** The derivative by any of the letter's candidate messages, or FAIL if none is enabled. */
   after(term: Term, letter: Letter): Term {
-    const { machine } = this.#setting;
+    const { machine } = this.#context;
     return machine.terms.alt(candidatesOf(letter).map((message) => stepTerm(machine, term, message, letter)));
   }
 
-  #takeCandidate(stand: Stand, letter: Letter): Stand | Ending {
-    const next = this.after(stand.term, letter);
-    if (next !== FAIL) return this.#accept(stand, letter, next);
-    const { hasWholeKey, begun } = this.#setting;
-    if (letter.end !== 'receive' && this.#isAgainstGuard(stand.term, letter)) return 'violates';
-    if (!hasWholeKey(letter.labelled) && candidatesOf(letter).every((message) => this.#isPast(stand, message))) {
-      const again = stand.isOwn ? FAIL : this.after(this.initial.term, letter);
-      return again === FAIL ? stand : this.#accept({ ...stand, term: this.initial.term, taken: '' }, letter, again);
+  #consumeCandidate(state: Stand, letter: Letter): Stand | Ending {
+    const next = this.after(state.term, letter);
+    if (next !== FAIL) return this.#accept(state, letter, next);
+    const { hasWholeKey, begun } = this.#context;
+    if (letter.end !== 'receive' && this.#violatesGuard(state.term, letter)) return 'violates';
+    if (!hasWholeKey(letter.labelled) && candidatesOf(letter).every((message) => this.#isExhausted(state, message))) {
+      const restarted = state.isOwn ? FAIL : this.after(this.initial.term, letter);
+      return restarted === FAIL
+        ? state
+        : this.#accept({ ...state, term: this.initial.term, taken: '' }, letter, restarted);
     }
-    return stand.isFresh && !begun ? 'begun-before' : 'violates';
+    return state.isFresh && !begun ? 'begun-before' : 'violates';
   }
 
-  #isAgainstGuard(term: Term, letter: Letter): boolean {
+  #violatesGuard(term: Term, letter: Letter): boolean {
     const denied = letter.labelled.rules?.denied ?? [];
-    return denied.some((message) => stepTerm(this.#setting.machine, term, message, letter) !== FAIL);
+    return denied.some((message) => stepTerm(this.#context.machine, term, message, letter) !== FAIL);
   }
 
-  #accept(stand: Stand, letter: Letter, next: Term): Stand | Ending {
+  #accept(state: Stand, letter: Letter, next: Term): Stand | Ending {
     const { labelled, end } = letter;
     if (end !== 'receive' && labelled.messages.length === 0) return 'violates';
-    const { hasWholeKey, machine } = this.#setting;
-    const first = candidatesOf(letter).find((message) => stepTerm(machine, stand.term, message, letter) !== FAIL);
-    const takes = end !== 'receive' && first !== undefined;
+    const { hasWholeKey, machine } = this.#context;
+    const first = candidatesOf(letter).find((message) => stepTerm(machine, state.term, message, letter) !== FAIL);
+    const consumes = end !== 'receive' && first !== undefined;
     return {
       term: next,
-      isFresh: stand.isFresh && !takes,
-      isLaterRun: stand.isLaterRun,
-      isOwn: stand.isOwn || hasWholeKey(labelled),
-      taken: takes && this.#asksTaken ? withMember(stand.taken, this.#baseOf(first)) : stand.taken,
+      isFresh: state.isFresh && !consumes,
+      isLaterRun: state.isLaterRun,
+      isOwn: state.isOwn || hasWholeKey(labelled),
+      taken: consumes && this.#tracksConsumed ? withMember(state.taken, this.#baseOf(first)) : state.taken,
     };
   }
 
-  #beginsAgain({ term, isFresh }: Stand, letter: Letter): boolean {
-    const { machine, isKeyed } = this.#setting;
+  #startsNewRun({ term, isFresh }: Stand, letter: Letter): boolean {
+    const { machine, isKeyed } = this.#context;
     if (isFresh || !this.#accepts(term)) return false;
     if (this.after(term, letter) !== FAIL || this.after(machine.initial, letter) === FAIL) return false;
     if (machine.deriver.alphabet(term).size === 0) return true;
-    const isAnew = (message: number): boolean =>
+    const canStartRun = (message: number): boolean =>
       !machine.endless.has(this.#baseOf(message)) && stepTerm(machine, machine.initial, message, letter) !== FAIL;
-    return !isKeyed && candidatesOf(letter).some(isAnew);
+    return !isKeyed && candidatesOf(letter).some(canStartRun);
   }
 
-  #isPast({ taken }: Stand, message: number): boolean {
+  #isExhausted({ taken }: Stand, message: number): boolean {
     const base = this.#baseOf(message);
-    return hasMember(taken, base) && !this.#setting.machine.recurring.has(base);
+    return hasMember(taken, base) && !this.#context.machine.recurring.has(base);
   }
 
   #baseOf(message: number): number {
-    return this.#setting.machine.bases[message] ?? message;
+    return this.#context.machine.bases[message] ?? message;
   }
 
   #accepts(term: Term): boolean {
-    return this.#setting.machine.deriver.accepts(term);
+    return this.#context.machine.deriver.accepts(term);
   }
 }
 
-/** A violation whatever came before: the binding says so. */
+/** Whether the event violates a rule of the binding, regardless of earlier events. */
 export function breaksRule({ labelled, end }: Letter): boolean {
   const { rules } = labelled;
   if (rules === undefined || end === 'receive') return false;
