@@ -5,9 +5,9 @@ import { readDocument } from '../../dialects/index.ts';
 import { caseCount, arbitraryCase } from '../../testing/index.ts';
 import { compareContracts, pairLifelines, type CompareOptions, type Comparison } from '../index.ts';
 
-function contractOf(drawing: string, order: Order = 'lifeline'): Contract {
-  const [diagram] = readDocument(drawing, 'drawing.txt').value;
-  if (diagram === undefined) throw new Error(`nothing is drawn in ${drawing}`);
+function contractOf(source: string, order: Order = 'lifeline'): Contract {
+  const [diagram] = readDocument(source, 'drawing.txt').value;
+  if (diagram === undefined) throw new Error(`no diagram in ${source}`);
   return compileContract(diagram, [], { order }).value;
 }
 
@@ -52,7 +52,7 @@ const OVERTAKEN = `
 `;
 
 describe('messages that overtake each other', () => {
-  const inLine = mermaid('A->>B: one', 'A->>B: two');
+  const inOrder = mermaid('A->>B: one', 'A->>B: two');
 
   test.each<Order>(['strict', 'lifeline', 'causal'])('are the same as themselves (%s)', (order) => {
     expect(compare(OVERTAKEN, OVERTAKEN, { order }).kind).toBe('same');
@@ -60,11 +60,11 @@ describe('messages that overtake each other', () => {
 
   test.each<Order>(['strict', 'lifeline', 'causal'])('differ from those that keep their order (%s)', (order) => {
     for (const [one, other] of [
-      [OVERTAKEN, inLine],
-      [inLine, OVERTAKEN],
+      [OVERTAKEN, inOrder],
+      [inOrder, OVERTAKEN],
     ] as const) {
       const found = compare(one, other, { order });
-      // The two ends of a message are told apart.
+      // The counterexample separates sends from receipts.
       expect(found.kind === 'different' ? found.trace.map(({ end }) => end) : []).toEqual([
         'send',
         expect.not.stringMatching('both'),
@@ -73,24 +73,24 @@ describe('messages that overtake each other', () => {
   });
 });
 
-describe('two drawings of the same order', () => {
+describe('equivalent diagrams', () => {
   test.each([
     ['the same text', mermaid(...CALL), mermaid(...CALL)],
     ['Mermaid and Unicode art', mermaid(...CALL), ASCII],
     ['other participant names', mermaid(...CALL), mermaid(...CALL).replaceAll('A', 'Client')],
-    ['texts with other case and blanks', mermaid('A->>B: Create  pod'), mermaid('A->>B: create pod')],
+    ['labels that differ in case and spacing', mermaid('A->>B: Create  pod'), mermaid('A->>B: create pod')],
     [
-      'branches the other way round',
+      'branches in reverse order',
       mermaid('alt x', 'A->>B: p', 'else y', 'A->>B: q', 'end'),
       mermaid('alt y', 'A->>B: q', 'else x', 'A->>B: p', 'end'),
     ],
     [
-      'messages that nothing orders, swapped',
+      'independent messages in reverse order',
       mermaid('A->>B: p', 'C->>D: q'),
       mermaid('C->>D: q', 'participant A', 'A->>B: p'),
     ],
     [
-      'a branch in common, drawn once',
+      'a common prefix moved out of the branches',
       mermaid('A->>B: p', 'alt x', 'A->>B: q', 'else', 'A->>B: r', 'end'),
       mermaid('alt x', 'A->>B: p', 'A->>B: q', 'else', 'A->>B: p', 'A->>B: r', 'end'),
     ],
@@ -105,16 +105,16 @@ describe('two drawings of the same order', () => {
     expect(compare(b, a)).toEqual({ kind: 'same' });
   });
 
-  test('a loop whose parts run apart without bound needs no search where both draw it alike', () => {
+  test('identical loops need no search, even with infinitely many states', () => {
     const loop = mermaid('loop for ever', 'A->>B: p', 'C->>D: q', 'end');
     expect(compare(loop, loop, { statesMax: 3 })).toEqual({ kind: 'same' });
   });
 });
 
-describe('two drawings of different orders', () => {
+describe('diagrams that allow different traces', () => {
   test.each([
     [
-      'two messages the other way round',
+      'two messages in reverse order',
       mermaid('A->>B: p', 'A->>B: q'),
       mermaid('A->>B: q', 'A->>B: p'),
       'goes-on in 0',
@@ -123,22 +123,22 @@ describe('two drawings of different orders', () => {
     ['a message missing at the end', mermaid('A->>B: p', 'A->>B: q'), mermaid('A->>B: p'), 'goes-on in 0', 2],
     ['a message missing in the middle', mermaid(...CALL), mermaid(CALL[0] ?? '', CALL[3] ?? ''), 'goes-on in 0', 2],
     [
-      'one of two, against one or none',
+      'alt versus opt',
       mermaid('A->>B: o', 'alt x', 'A->>B: p', 'else', 'A->>B: p', 'end'),
       mermaid('A->>B: o', 'opt x', 'A->>B: p', 'end'),
       'ends in 1',
       1,
     ],
-    ['a loop, against once', mermaid('loop x', 'A->>B: p', 'end'), mermaid('A->>B: p'), 'ends in 0', 0],
+    ['a loop versus once', mermaid('loop x', 'A->>B: p', 'end'), mermaid('A->>B: p'), 'ends in 0', 0],
     [
-      'a loop, against at most once',
+      'a loop versus at most once',
       mermaid('loop x', 'A->>B: p', 'end'),
       mermaid('opt x', 'A->>B: p', 'end'),
       'goes-on in 0',
       2,
     ],
     [
-      'side by side, against in sequence',
+      'parallel versus sequential',
       mermaid('par x', 'A->>B: p', 'and y', 'A->>B: q', 'end'),
       mermaid('A->>B: p', 'A->>B: q'),
       'goes-on in 0',
@@ -153,29 +153,29 @@ describe('two drawings of different orders', () => {
       2,
     ],
     [
-      'a critical fragment with an option, against without',
+      'a critical fragment with and without an option',
       mermaid('critical x', 'A->>B: p', 'A->>B: q', 'option y', 'A->>B: r', 'end'),
       mermaid('critical x', 'A->>B: p', 'A->>B: q', 'end'),
       'goes-on in 0',
       2,
     ],
     [
-      'a break, against none',
+      'a break versus none',
       mermaid('A->>B: p', 'break x', 'A->>B: r', 'end', 'A->>B: q'),
       mermaid('A->>B: p', 'A->>B: q'),
       'goes-on in 0',
       2,
     ],
-    ['another text', mermaid('A->>B: p'), mermaid('A->>B: q'), 'goes-on in 0', 1],
+    ['a different label', mermaid('A->>B: p'), mermaid('A->>B: q'), 'goes-on in 0', 1],
   ])('%s', (_, a, b, outcome, steps) => {
     const comparison = compare(a, b);
     expect(outcomeOf(comparison)).toBe(outcome);
     if (comparison.kind === 'different') expect(comparison.trace).toHaveLength(steps);
-    // Seen from the other side it is as different.
+    // The comparison is symmetric.
     expect(compare(b, a).kind).toBe('different');
   });
 
-  test('the witness names the arrows of both sides, and what the stricter side wants instead', () => {
+  test('the counterexample names the arrows of both diagrams, and those that the stricter one expects', () => {
     expect(compare(mermaid(...CALL), mermaid(CALL[0] ?? '', CALL[3] ?? ''))).toEqual({
       kind: 'different',
       allowedBy: 0,
@@ -188,29 +188,29 @@ describe('two drawings of different orders', () => {
     });
   });
 
-  test('what only the ends of messages tell apart is found too: two senders to one receiver', () => {
-    // At one instant each, both are ordered by the receiver. With two ends, only `strict` orders the sends.
-    const drawing = mermaid('A->>C: p', 'B->>C: q');
-    const [lifeline, strict] = [contractOf(drawing), contractOf(drawing, 'strict')];
+  test('a difference that needs separate sends and receipts is found: two senders to one receiver', () => {
+    // The receiver orders instantaneous messages. With separate ends, only `strict` orders the sends.
+    const source = mermaid('A->>C: p', 'B->>C: q');
+    const [lifeline, strict] = [contractOf(source), contractOf(source, 'strict')];
     const comparison = compareContracts(lifeline, strict, [0, 1, 2]);
     expect(outcomeOf(comparison)).toBe('goes-on in 0');
     if (comparison.kind === 'different') expect(comparison.trace.map(({ end }) => end)).toEqual(['send']);
   });
 
-  test('texts can be left out of account', () => {
+  test('labels can be ignored', () => {
     const [a, b] = [mermaid('A->>B: p', 'A->>C: q'), mermaid('A->>B: x', 'A->>C: y')];
     expect(compare(a, b).kind).toBe('different');
     expect(compare(a, b, { ignoreText: true })).toEqual({ kind: 'same' });
   });
 
-  test('the order counts: causal leaves two sends free, lifeline does not', () => {
+  test('the ordering mode matters: causal leaves two sends unordered, lifeline does not', () => {
     const [a, b] = [mermaid('A->>B: p', 'A->>C: q'), mermaid('participant A', 'participant B', 'A->>C: q', 'A->>B: p')];
     expect(compare(a, b, { order: 'causal' })).toEqual({ kind: 'same' });
     expect(compare(a, b, { order: 'lifeline' }).kind).toBe('different');
   });
 });
 
-test('a search that meets its bound says so, and how far it came', () => {
+test('a search that exceeds its limit reports the limit and the depth reached', () => {
   const [a, b] = [
     mermaid('loop x', 'A->>B: p', 'C->>D: q', 'end'),
     mermaid('loop x', 'C->>D: q', 'participant A', 'A->>B: p', 'end'),
@@ -223,11 +223,11 @@ test('a search that meets its bound says so, and how far it came', () => {
   }
 });
 
-test('every contract is the same as itself, searched or not', () => {
+test('every contract is equivalent to itself, with or without a search', () => {
   fc.assert(
     fc.property(arbitraryCase(), ({ contract }) => {
       const identity = contract.lifelines.map((_, index) => index);
-      // A wrapping sequence keeps the meaning, and the search from being skipped.
+      // A wrapping sequence has the same meaning but forces a search.
       const wrapped: Contract = {
         ...contract,
         term: { kind: 'seq', items: [contract.term, { kind: 'seq', items: [] }] },
@@ -245,7 +245,7 @@ describe('participants are paired', () => {
     return [counterparts, rest.byPosition, rest.alone.first, rest.alone.second, rest.unknown];
   };
 
-  test('by name, whatever their place', () => {
+  test('by name, regardless of position', () => {
     expect(pairs(mermaid('api-server->>Db: p'), mermaid('participant Db', 'ApiServer->>Db: p'))).toEqual([
       [1, 0],
       [],
@@ -255,7 +255,7 @@ describe('participants are paired', () => {
     ]);
   });
 
-  test('by position where as many are left on both sides, and that is said', () => {
+  test('by position if both sides have equally many left, which is reported', () => {
     expect(pairs(mermaid('Dev->>Db: p'), mermaid('User->>Db: p'))).toEqual([[0, 1], [['Dev', 'User']], [], [], []]);
   });
 
@@ -269,7 +269,7 @@ describe('participants are paired', () => {
     ]);
   });
 
-  test('as told, before anything else', () => {
+  test('by explicit renames first', () => {
     expect(
       pairs(mermaid('A->>B: p'), mermaid('B->>A: p'), [
         ['A', 'B'],
@@ -278,7 +278,7 @@ describe('participants are paired', () => {
     ).toEqual([[0, 1], [], [], [], []]);
   });
 
-  test('a renaming of nobody is handed back', () => {
+  test('except for renames of unknown participants, which are returned', () => {
     expect(pairs(mermaid('A->>B: p'), mermaid('A->>B: p'), [['X', 'B']])).toEqual([[0, 1], [], [], [], [['X', 'B']]]);
   });
 });

@@ -22,13 +22,13 @@ export function pairLifelines(
   renames: readonly (readonly [string, string])[] = [],
 ): LifelinePairs {
   const counterparts = first.lifelines.map((): number | null => null);
-  const taken = new Set<number>();
+  const paired = new Set<number>();
   const pair = (one: number, other: number): void => {
     counterparts[one] = other;
-    taken.add(other);
+    paired.add(other);
   };
   const isFree = (one: number, other: number): boolean =>
-    one >= 0 && other >= 0 && counterparts[one] === null && !taken.has(other);
+    one >= 0 && other >= 0 && counterparts[one] === null && !paired.has(other);
   const unknown = renames.filter(([from, to]) => {
     const [one, other] = [lifelineNamed(first, from), lifelineNamed(second, to)];
     const fits = isFree(one, other);
@@ -40,7 +40,7 @@ export function pairLifelines(
     if (other !== undefined) pair(one, other);
   }
   const left = lifelinesInUse(first).filter((one) => counterparts[one] === null);
-  const right = lifelinesInUse(second).filter((other) => !taken.has(other));
+  const right = lifelinesInUse(second).filter((other) => !paired.has(other));
   const label = (contract: Contract, lifeline: number): string => contract.lifelines[lifeline]?.label ?? '';
   if (left.length !== right.length) {
     const alone = { first: left.map((one) => label(first, one)), second: right.map((one) => label(second, one)) };
@@ -60,7 +60,7 @@ function lifelineNamed({ lifelines }: Contract, name: string): number {
   return byLabel >= 0 ? byLabel : lifelines.findIndex(({ id }) => foldName(id) === folded);
 }
 
-/** In drawn order of the columns. */
+/** The lifelines that have messages, from left to right. */
 function lifelinesInUse({ lifelines, messages }: Contract): number[] {
   const used = new Set(messages.flatMap(({ from, to }) => [from, to]));
   return [...lifelines.keys()].filter((lifeline) => used.has(lifeline));
