@@ -1,10 +1,10 @@
 import type { InstanceVerdict, ViolationKind } from '../../verdict/index.ts';
 
-/** What an instance with other events would not have. */
+/** The violation kinds that a different assignment of events to instances could remove. */
 export const BY_EVENTS: readonly ViolationKind[] = ['missing', 'out-of-order', 'repeated', 'unexpected'];
 
-/** A verdict that rests on a guess is inconclusive, and says `why`; unless something is wrong that is not of these `kinds`. */
-export function downgradeToInconclusive(verdict: InstanceVerdict, why: string, kinds = BY_EVENTS): InstanceVerdict {
+/** Makes a verdict that depends on a guess inconclusive, provided that all its violations are of these `kinds`. */
+export function downgradeToInconclusive(verdict: InstanceVerdict, reason: string, kinds = BY_EVENTS): InstanceVerdict {
   const { outcome, violations } = verdict;
   const [first] = violations;
   if (outcome !== 'violates' || first === undefined || !violations.every(({ kind }) => kinds.includes(kind)))
@@ -12,7 +12,7 @@ export function downgradeToInconclusive(verdict: InstanceVerdict, why: string, k
   return {
     ...verdict,
     outcome: 'inconclusive',
-    reason: `${why}; with the best assignment found, ${first.text}`,
+    reason: `${reason}; with the best assignment found, ${first.text}`,
     violations: [],
   };
 }

@@ -5,17 +5,17 @@ import { readShorthand } from '../../testing/index.ts';
 import type { Excerpt } from '../../verdict/index.ts';
 import { check } from '../driver/check.ts';
 
-const DRAWING = `sequenceDiagram
+const DIAGRAM = `sequenceDiagram
 A->>B: ask
 ${Array.from({ length: 9 }, (_, index) => `B->>B: step ${index}`).join('\n')}
 B->>C: order
 C->>A: done
 participant D`;
 
-/** Each event as its line, a ✗ before the blamed one. */
+/** The labels in the excerpt, with ✗ before the violating event. */
 function linesOf(trace: readonly string[]): readonly string[] {
-  const [diagram] = readDocument(DRAWING, 'drawing.mmd').value;
-  if (diagram === undefined) throw new Error('nothing was drawn');
+  const [diagram] = readDocument(DIAGRAM, 'drawing.mmd').value;
+  if (diagram === undefined) throw new Error('the test diagram did not parse');
   const { instances } = check(compileContract(diagram, []).value, readShorthand(['begin', ...trace, 'end'].join('\n')));
   const row = ({ event, violating, arrow }: Excerpt): string =>
     `${violating ? '✗ ' : ''}${event.label}${arrow === null ? ' (none)' : ''}`;
@@ -32,24 +32,24 @@ describe('the excerpt of a violation', () => {
       ['step 2', 'step 3', 'step 4', 'step 5', 'step 6', '✗ order', 'done'],
     ],
     [
-      'shows an event that went to another participant in its place, and marks it',
+      'includes and marks a misdirected event at its position',
       ['A -> B ask', ...STEPS, 'B -> D order', 'C -> A done'],
       ['step 4', 'step 5', 'step 6', 'step 7', 'step 8', '✗ order (none)', 'done'],
     ],
     [
-      'shows it behind all others where it is the last',
+      'ends with a misdirected event that came last',
       ['A -> B ask', ...STEPS, 'C -> A done', 'B -> D order'],
       ['step 5', 'step 6', 'step 7', 'step 8', 'done', '✗ order (none)'],
     ],
-    ['ends with the last events where none is to blame', ['A -> B ask'], ['ask']],
+    ['shows the last events if no event caused the violation', ['A -> B ask'], ['ask']],
   ])('%s', (_name, trace, rows) => {
     expect(linesOf(trace)).toEqual(rows);
   });
 });
 
-test('events that are one too many have no arrow, and are not counted as taken', () => {
+test('surplus events have no arrow and are not counted as consumed', () => {
   const [diagram] = readDocument('sequenceDiagram\nA->>B: pay\nB-->>A: 200\nA->>C: ship\n', 'drawing.mmd').value;
-  if (diagram === undefined) throw new Error('nothing was drawn');
+  if (diagram === undefined) throw new Error('the test diagram did not parse');
   const trace = 'begin\nA -> B pay call=1\nB -> A 200 reply=1\nA -> B pay call=2\nB -> A 200 reply=2\nA -> C ship\nend';
   const { instances, counts } = check(compileContract(diagram, []).value, readShorthand(trace));
   expect(instances[0]?.excerpt.map(({ arrow }) => arrow)).toEqual([0, 1, null, null, 2]);

@@ -10,9 +10,9 @@ import type { SourcedEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { statusOf } from '../matching/matcher.ts';
 
-/** One sentence that names the arrows by their drawn text and place. */
+/** Describes a violation in one sentence, naming arrows by label and source location. */
 export function describeViolation(violation: Violation, arrows: readonly DrawnArrow[], waiting = 0): string {
-  // What only the binding could say was said where it was found.
+  // A violation that needs details from the binding already has its text.
   if (violation.text !== '') return violation.text;
   const arrow = nameArrow(arrows, violation.arrow);
   const other = nameArrow(arrows, violation.mustFollow);
@@ -23,7 +23,7 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'missing': {
       const choices = violation.expected.map((index) => nameArrow(arrows, index));
       const missing = choices.length > 1 && violation.event === null ? `one of ${choices.join(' or ')}` : arrow;
-      // What is drawn above it waits for it in the next iteration, where it is overtaken, or by a promise of the binding.
+      // An arrow above can still be a successor: in the next iteration, by overtaking, or through an `ordered` pair.
       const isAbove = (violation.mustFollow ?? 0) < (violation.arrow ?? 0);
       const waits = isAbove ? 'which is drawn above it but must follow it here' : 'which must come after it';
       const despite = violation.mustFollow === null ? '' : `, though ${other} did, ${waits}`;
@@ -34,13 +34,13 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'repeated':
       return `${arrow} happened again, but the diagram does not repeat it`;
     case 'unexpected':
-      return `${arrow} is not possible here: ${possibleInstead(violation, arrows)}`;
+      return `${arrow} is not possible here: ${alternativesText(violation, arrows)}`;
     case 'wrong-status':
       return `${arrow} came with status ${statusText(violation.event?.status, violation.event?.label)}, which the diagram does not allow`;
     case 'not-drawn':
-      return `${ends(violation)} is not in the diagram, and the binding sets closed: true`;
+      return `${nameEvent(violation)} is not in the diagram, and the binding sets closed: true`;
     case 'no-such-connection':
-      return `${ends(violation)} has no connection in the architecture diagram`;
+      return `${nameEvent(violation)} has no connection in the architecture diagram`;
     case 'after-destruction':
       return `${arrow} happened after ${other}, which had destroyed its participant`;
     case 'too-late':
@@ -48,13 +48,13 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'wrong-branch':
       return `${arrow} happened, although the guard of its branch is not true`;
     case 'forbidden':
-      return `${ends(violation)} must never occur`;
+      return `${nameEvent(violation)} must never occur`;
     case 'wrong-participant':
-      return `${arrow} never happened; ${ends(violation)} is similar, but has other participants`;
+      return `${arrow} never happened; ${nameEvent(violation)} is similar, but has other participants`;
   }
 }
 
-/** `"bind pod" (diagram.txt:24)`; an arrow without text is named by its ends. */
+/** Formats an arrow as `"bind pod" (diagram.txt:24)`. An arrow without a label is named by its participants. */
 export function nameArrow(arrows: readonly DrawnArrow[], index: number | null): string {
   const arrow = index === null ? undefined : arrows[index];
   if (arrow === undefined) return 'a message that is not in the diagram';
@@ -63,40 +63,43 @@ export function nameArrow(arrows: readonly DrawnArrow[], index: number | null): 
   return `${text} (${arrow.file}:${arrow.line})`;
 }
 
-const ends = ({ event }: Violation): string => `${event?.from ?? ''} -> ${event?.to ?? ''}: ${event?.label ?? ''}`;
+const nameEvent = ({ event }: Violation): string => `${event?.from ?? ''} -> ${event?.to ?? ''}: ${event?.label ?? ''}`;
 
-const drawnText = ({ drawn, messages }: Contract, message: number): string =>
+const nameMessage = ({ drawn, messages }: Contract, message: number): string =>
   nameArrow(drawn, messages[message]?.drawn ?? null);
 
-/** The name that the binding gave to what must never occur. */
+/** Describes a match of a `forbid` rule. */
 export const forbiddenText = ({ forbidden }: Contract, index: number): string =>
   `"${forbidden?.[index]?.name ?? ''}" must never occur`;
 
-/** `message`: a reply that is drawn without a status, or a call that is drawn without a reply. */
+/** Describes an error reply. `message` is a reply drawn without a status, or a call drawn without a reply. */
 export const failedText = (contract: Contract, message: number, status: number | undefined): string => {
   const { kind, replyOf = message } = contract.messages[message] ?? {};
-  const why = kind === 'reply' ? `its reply ${drawnText(contract, message)} names no status` : 'no reply is drawn';
-  return `${drawnText(contract, replyOf)} got an error reply (${statusText(status)}); ${why}, and the binding sets errors: violate`;
+  const why = kind === 'reply' ? `its reply ${nameMessage(contract, message)} names no status` : 'no reply is drawn';
+  return `${nameMessage(contract, replyOf)} got an error reply (${statusText(status)}); ${why}, and the binding sets errors: violate`;
 };
 
+/** Describes a call that exceeded its retry limit. */
 export const excessText = (contract: Contract, message: number): string => {
   const max = contract.messages[message]?.retry?.max ?? 0;
-  return `${drawnText(contract, message)} was retried more than the ${max === 1 ? 'one time' : `${max} times`} that the binding allows`;
+  return `${nameMessage(contract, message)} was retried more than the ${max === 1 ? 'one time' : `${max} times`} that the binding allows`;
 };
 
+/** Describes a duplicate reply. */
 export const secondAnswerText = (contract: Contract, message: number): string =>
-  `${drawnText(contract, message)} is a second reply to the same call`;
+  `${nameMessage(contract, message)} is a second reply to the same call`;
 
-/** Why a message is none of the run in which it comes: the call that it serves or answers. */
+/** Why the call that an event is nested in, or replies to, excludes the event from the current run. */
 export type WhyNotOf = 'other-instance' | 'other-run' | 'answered' | 'served';
 
-const WHOSE: Readonly<Record<WhyNotOf, string>> = {
+const CALL_DESCRIPTIONS: Readonly<Record<WhyNotOf, string>> = {
   'other-instance': 'the call of another instance',
   'other-run': 'a call of another run',
   answered: 'a call that already has its reply',
   served: 'a call in which it already happened',
 };
 
+/** Describes an event that belongs to the wrong call. */
 export function servedText(
   contract: Contract,
   message: number,
@@ -104,33 +107,37 @@ export function servedText(
 ): string {
   const verb = contract.messages[message]?.kind === 'reply' ? 'replies to' : 'is nested in';
   const place = call === undefined ? '' : ` (${call.source}:${call.line})`;
-  return `${drawnText(contract, message)} ${verb} ${WHOSE[why]}${place}`;
+  return `${nameMessage(contract, message)} ${verb} ${CALL_DESCRIPTIONS[why]}${place}`;
 }
 
+/** Describes two events of one arrow that arrived out of sending order. */
 export const overtakingText = (contract: Contract, message: number): string =>
-  `${drawnText(contract, message)} overtook an earlier one of the same arrow, which must come first`;
+  `${nameMessage(contract, message)} overtook an earlier one of the same arrow, which must come first`;
 
-/** For an arrow that is received before what must happen while it is in flight; null where that is not what is wrong. */
+/** Describes an arrow that arrived before the one that must overtake it. Returns null for any other pair. */
 export function tooEarlyText(contract: Contract, arrow: number, mustFollow: number | null): string | null {
   const { drawn, messages } = contract;
   const drawnOf = (message: number): number | undefined => messages[message]?.drawn;
-  const isSo = overtakenPairs(contract).some(([one, other]) => drawnOf(one) === arrow && drawnOf(other) === mustFollow);
-  if (!isSo) return null;
+  const isOvertaken = overtakenPairs(contract).some(
+    ([one, other]) => drawnOf(one) === arrow && drawnOf(other) === mustFollow,
+  );
+  if (!isOvertaken) return null;
   return `${nameArrow(drawn, arrow)} was received too early: ${nameArrow(drawn, mustFollow)} must happen while it is in flight`;
 }
 
+/** Describes the receipt of a message that must be lost. */
 export const receivedText = (contract: Contract, message: number): string =>
-  `${drawnText(contract, message)} was received, though it must be lost`;
+  `${nameMessage(contract, message)} was received, though it must be lost`;
 
-/** Of the copies that enter several operands the innermost guard is named: it is the one whose operand was meant. */
+/** Describes a failed guard. If the message enters several branches, the innermost guard is the relevant one. */
 export const guardText = (contract: Contract, message: number): string => {
   const guard = contract.messages[message]?.entry?.guards.at(-1);
-  return `${drawnText(contract, message)} happened, although "${contract.guards?.[guard ?? -1]?.text ?? ''}" is not true of it`;
+  return `${nameMessage(contract, message)} happened, although "${contract.guards?.[guard ?? -1]?.text ?? ''}" is not true of it`;
 };
 
 /**
- * For what came in some iterations of a loop, and not in as many as the binding asks for; null: it is not so. Within another
- * loop nobody can say of which of its iterations one is missing.
+ * Describes an arrow that happened, but fewer times than its loop's minimum. Returns null otherwise, and for nested
+ * loops, where the total does not show which outer iteration fell short.
  */
 export function iterationsText({ term, messages, drawn }: Contract, arrow: number, count: number): string | null {
   const pending: { readonly node: Node; readonly min: number | null; readonly isNested: boolean }[] = [
@@ -149,7 +156,7 @@ export function iterationsText({ term, messages, drawn }: Contract, arrow: numbe
   return null;
 }
 
-/** `30 s`, `1.5 s`, `250 ms`: four significant digits, so that a little too late shows. */
+/** Formats a duration such as `1.5 s` or `250 ms`. Four significant digits keep a small overrun visible. */
 export function duration(ms: number): string {
   if (ms < 1_000) return `${Number(ms.toPrecision(4))} ms`;
   if (ms < 60_000) return `${Number((ms / 1_000).toPrecision(4))} s`;
@@ -158,29 +165,29 @@ export function duration(ms: number): string {
     : `${Number((ms / 3_600_000).toPrecision(4))} h`;
 }
 
-/** Why an event that is like a missing arrow is not it. */
+/** Describes a missing arrow for which a similar event was lost or had a different participant. */
 export function misdirectedText(name: string, arrow: DrawnArrow | undefined, { event, line }: SourcedEvent): string {
   if (event.kind === 'lost') return `${name} was sent (event in line ${line}), and never received`;
   return `${name} never happened; the event in line ${line} is similar, but goes from ${event.from} to ${event.to}, not from ${arrow?.from ?? ''} to ${arrow?.to ?? ''}`;
 }
 
-/** A reply is missing to this call. */
+/** Adds the location of the call to the text about its missing reply. */
 export const unansweredText = (text: string, { line }: SourcedEvent): string =>
   `${text}; the call in line ${line} waits for it`;
 
-/** Why an event that is like a missing arrow is not it: an expression of the binding is not true of it. */
+/** Describes a missing arrow for which a similar event failed the binding's `when` condition. */
 export function unmetText(name: string, unmet: string, { event, line }: SourcedEvent): string {
   const status = event.kind === 'reply' ? statusOf(event) : undefined;
-  const came = status === undefined ? 'never happened as the binding requires' : `came with status ${status}`;
-  return `${name} ${came}: "${unmet}" is not true of the event in line ${line}`;
+  const problem = status === undefined ? 'never happened as the binding requires' : `came with status ${status}`;
+  return `${name} ${problem}: "${unmet}" is not true of the event in line ${line}`;
 }
 
-/** For a reply drawn by a solid arrow, whose call was answered with another status. */
+/** Describes a wrong status for a reply that is drawn as a solid arrow. */
 export const answeredText = (call: string, reply: string, { event, line }: SourcedEvent): string =>
   `${call} got a reply with status ${statusText(statusOf(event), event.label)} (event in line ${line}), where ${reply} is drawn`;
 
-/** At most three arrows are named: more would hide the point. */
-function possibleInstead({ expected }: Violation, arrows: readonly DrawnArrow[]): string {
+/** Names at most three expected arrows, to keep the message readable. */
+function alternativesText({ expected }: Violation, arrows: readonly DrawnArrow[]): string {
   const why = 'another branch was chosen, or its fragment has ended';
   if (expected.length === 0) return why;
   const named = expected.slice(0, 3).map((index) => nameArrow(arrows, index));

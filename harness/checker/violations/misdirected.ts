@@ -14,23 +14,24 @@ import {
 import { perContract } from '../matching/per-contract.ts';
 
 /**
- * An event that would be this message, had it come from or gone to the drawn participant, had it been received, were the
- * expression `unmet` of the binding true of it, or, drawn by a solid arrow for the reply to one of these `calls`, had it another
- * status.
+ * An event that nearly matches a message. It has one wrong participant, was lost, fails the `when` condition `unmet`,
+ * or has the wrong status for a reply that is drawn as a solid arrow.
  */
 export interface Misdirected {
   readonly message: number;
-  /** Of a reply: it must answer one of them. */
+  /** For a reply: the calls that it may reply to. */
   readonly calls: readonly number[] | null;
   readonly unmet?: string;
   readonly sourced: SourcedEvent;
   readonly values: Values;
 }
 
+/** The participant selectors of each lifeline. */
+type Selectors = readonly (readonly CompiledSelector[])[];
 interface Candidate {
   readonly message: ContractMessage;
   readonly content: (event: TraceEvent) => Values | null;
-  /** The same but for what the binding asks with `when`; null: it asks nothing, or the message says nothing else. */
+  /** Matches while ignoring `when`. Null if there is no `when`, or if nothing else identifies the message. */
   readonly contentWithoutWhen: ((event: TraceEvent) => Values | null) | null;
 }
 
@@ -40,7 +41,7 @@ const compiledParts = perContract((contract) => {
   const parameters = contract.parameters.flatMap(({ name, from }) =>
     from === undefined ? [] : [{ name, read: valueOf(from) }],
   );
-  // A message that says nothing of its own is like everything.
+  // A message with no label or condition would resemble every event.
   const candidates: Candidate[] = contract.messages
     .filter(
       ({ entry, match }) =>
@@ -54,79 +55,80 @@ const compiledParts = perContract((contract) => {
   return { selectors, only, parameters, candidates };
 });
 
-/** Of the events that no arrow explains, those that differ from a drawn message in one participant or in status, or that were lost. */
+/** Finds the unmatched events that nearly match a message. */
 export function misdirectedEvents(contract: Contract, unmatched: readonly SourcedEvent[]): readonly Misdirected[] {
   const { selectors, only, parameters, candidates } = compiledParts(contract);
   return unmatched.flatMap((sourced): Misdirected[] => {
     const { event } = sourced;
     if (only !== null && !only(event)) return [];
-    const own = parameters.flatMap(({ name, read }) => {
+    const parameterValues = parameters.flatMap(({ name, read }) => {
       const value = read(event);
       return value === null ? [] : [[name, value] as const];
     });
-    return candidates.flatMap(({ message, content, contentWithoutWhen: isAsDrawn }): Misdirected[] => {
+    return candidates.flatMap(({ message, content, contentWithoutWhen: matchWithoutWhen }): Misdirected[] => {
       const { when: unmet } = message.match;
-      const known = unmet === undefined || !isBetweenBoth(message, event, selectors) ? null : isAsDrawn?.(event);
-      if (known != null && unmet !== undefined && content(event) === null) {
-        const answered = message.replyOf === undefined ? null : [message.replyOf];
-        return [{ message: message.index, calls: answered, unmet, sourced, values: new Map([...known, ...own]) }];
+      const relaxed =
+        unmet === undefined || !matchesKindAndEnds(message, event, selectors) ? null : matchWithoutWhen?.(event);
+      if (relaxed != null && unmet !== undefined && content(event) === null) {
+        const repliedCalls = message.replyOf === undefined ? null : [message.replyOf];
+        return [
+          {
+            message: message.index,
+            calls: repliedCalls,
+            unmet,
+            sourced,
+            values: new Map([...relaxed, ...parameterValues]),
+          },
+        ];
       }
-      const calls = callsAnsweredOtherwise(message, event, selectors);
-      if (calls !== null) return [{ message: message.index, calls, sourced, values: new Map(own) }];
-      if ((message.kind === 'reply') !== (event.kind === 'reply') || !isNearly(message, event, selectors)) return [];
+      const calls = callsWithWrongStatus(message, event, selectors);
+      if (calls !== null) return [{ message: message.index, calls, sourced, values: new Map(parameterValues) }];
+      if ((message.kind === 'reply') !== (event.kind === 'reply') || !isLostOrMisrouted(message, event, selectors))
+        return [];
       const captured = content(event);
       return captured === null
         ? []
-        : [{ message: message.index, calls: null, sourced, values: new Map([...captured, ...own]) }];
+        : [{ message: message.index, calls: null, sourced, values: new Map([...captured, ...parameterValues]) }];
     });
   });
 }
 
-/** A reply is told by the call that it answers, everything else by what it says. */
+/** A reply is identified by its call, and any other message by its label. */
 function contentWithoutWhen({ match, replyOf }: ContractMessage): Candidate['contentWithoutWhen'] {
   const { when, ...others } = match;
-  const isTold = replyOf !== undefined || (match.template ?? match.words ?? match.label) !== undefined;
-  return when === undefined || !isTold || match.via !== undefined ? null : contentOf(others);
+  const isIdentifiable = replyOf !== undefined || (match.template ?? match.words ?? match.label) !== undefined;
+  return when === undefined || !isIdentifiable || match.via !== undefined ? null : contentOf(others);
 }
 
-/** Is it a message of that kind, between the two that it is drawn between? */
-function isBetweenBoth(
-  message: ContractMessage,
-  event: TraceEvent,
-  selectors: readonly (readonly CompiledSelector[])[],
-): boolean {
-  const isKind = (message.kind === 'reply') === (event.kind === 'reply') && event.kind !== 'lost';
-  return isKind && endsAt(message, event, selectors).every((isAt) => isAt);
+function matchesKindAndEnds(message: ContractMessage, event: TraceEvent, selectors: Selectors): boolean {
+  const kindMatches = (message.kind === 'reply') === (event.kind === 'reply') && event.kind !== 'lost';
+  return kindMatches && matchEnds(message, event, selectors).every((matches) => matches);
 }
 
-/** The calls of which it may answer one, with a status that is not the drawn one. */
-function callsAnsweredOtherwise(
+/** The calls that the event may reply to, if only its status differs from the solid arrow. Otherwise null. */
+function callsWithWrongStatus(
   message: ContractMessage,
   event: TraceEvent,
-  selectors: readonly (readonly CompiledSelector[])[],
+  selectors: Selectors,
 ): readonly number[] | null {
   const { calls, status } = message.match.orReply ?? {};
   if (calls == null || status === undefined || event.kind !== 'reply') return null;
   if (statusOf(event) === undefined || statusFits(message.match, event)) return null;
-  const [sent, received] = endsAt(message, event, selectors);
-  return sent && received ? calls : null;
+  const [senderMatches, receiverMatches] = matchEnds(message, event, selectors);
+  return senderMatches && receiverMatches ? calls : null;
 }
 
-function isNearly(
-  message: ContractMessage,
-  event: TraceEvent,
-  selectors: readonly (readonly CompiledSelector[])[],
-): boolean {
-  const [sent, received] = endsAt(message, event, selectors);
-  return sent && received ? event.kind === 'lost' : sent || received;
+function isLostOrMisrouted(message: ContractMessage, event: TraceEvent, selectors: Selectors): boolean {
+  const [senderMatches, receiverMatches] = matchEnds(message, event, selectors);
+  return senderMatches && receiverMatches ? event.kind === 'lost' : senderMatches || receiverMatches;
 }
 
-function endsAt(
+function matchEnds(
   { from, to }: ContractMessage,
   event: TraceEvent,
-  selectors: readonly (readonly CompiledSelector[])[],
+  selectors: Selectors,
 ): readonly [boolean, boolean] {
-  const isAt = (lifeline: number | null, name: string): boolean =>
+  const matches = (lifeline: number | null, name: string): boolean =>
     lifeline === null || matchesAny(selectors[lifeline] ?? [], foldName(name), event);
-  return [isAt(from, event.from), isAt(to, event.to)];
+  return [matches(from, event.from), matches(to, event.to)];
 }
