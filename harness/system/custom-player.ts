@@ -1,8 +1,8 @@
 import type { Read } from '../diagnostics/index.ts';
 import { fetchTrace, type Trace } from '../trace/index.ts';
-import { asError, PATIENCE, within } from './patience.ts';
+import { asError, TIMEOUTS, within } from './timeouts.ts';
 import { captureSpans, type SpanCapture } from './span-capture.ts';
-import { listenForStrays } from './stray-errors.ts';
+import { watchUncaughtErrors } from './uncaught-errors.ts';
 import { fieldAt } from './user-client.ts';
 
 /** Passed to `start` and `play`. */
@@ -40,17 +40,17 @@ export type CustomPlayed = Read<Trace> & { readonly assertion?: string };
 export class CustomPlayer<Scenario> {
   readonly #system: PlayableSystem<Scenario>;
   readonly #timeoutMs: number;
-  readonly #strays = listenForStrays(process);
+  readonly #uncaught = watchUncaughtErrors(process);
   readonly #cancelled = new AbortController();
   readonly #signal: AbortSignal;
   #capture: SpanCapture | undefined;
   /** The latest call into the system. */
   #pending: unknown;
 
-  constructor(system: PlayableSystem<Scenario>, timeoutMs = PATIENCE.stepMs, signal?: AbortSignal) {
+  constructor(system: PlayableSystem<Scenario>, timeoutMs = TIMEOUTS.stepMs, signal?: AbortSignal) {
     this.#system = system;
     this.#timeoutMs = timeoutMs;
-    this.#signal = AbortSignal.any([this.#strays.signal, this.#cancelled.signal, ...(signal ? [signal] : [])]);
+    this.#signal = AbortSignal.any([this.#uncaught.signal, this.#cancelled.signal, ...(signal ? [signal] : [])]);
   }
 
   async play(scenario: Scenario): Promise<CustomPlayed> {
@@ -65,25 +65,25 @@ export class CustomPlayer<Scenario> {
         return undefined;
       }
     });
-    const read = await this.#call('reading the trace', PATIENCE.finishMs, () => this.#readEvents(result, capture));
+    const read = await this.#call('reading the trace', TIMEOUTS.finishMs, () => this.#readEvents(result, capture));
     return { ...read, ...(assertion !== undefined && { assertion }) };
   }
 
   async stop(): Promise<void> {
     try {
       // An interrupted start() must finish first, or stop() would miss what it starts.
-      await within(PATIENCE.stopMs, 'the last call', () => this.#pending).catch(() => undefined);
-      if (this.#capture !== undefined) await within(PATIENCE.stopMs, 'stop()', () => this.#system.stop?.());
+      await within(TIMEOUTS.stopMs, 'the last call', () => this.#pending).catch(() => undefined);
+      if (this.#capture !== undefined) await within(TIMEOUTS.stopMs, 'stop()', () => this.#system.stop?.());
     } finally {
       await this.#capture?.close();
-      this.#strays.end();
+      this.#uncaught.end();
     }
   }
 
   async #start(): Promise<SpanCapture> {
     const { quietMs = 300, spansMax = 100_000, otlpPort: port } = this.#system;
     const capture = (this.#capture = await captureSpans({ quietMs, spansMax, port }));
-    await this.#call('start()', Math.max(PATIENCE.startMs, this.#timeoutMs), () =>
+    await this.#call('start()', Math.max(TIMEOUTS.startMs, this.#timeoutMs), () =>
       this.#system.start?.({ otlpUrl: capture.url, signal: this.#signal }),
     );
     return capture;
@@ -103,7 +103,7 @@ export class CustomPlayer<Scenario> {
       return await within(timeoutMs, 'it', () => (this.#pending = work()), this.#signal);
     } catch (error) {
       this.#cancelled.abort();
-      throw new Error(`${what} failed: ${(this.#strays.first() ?? asError(error)).message}`, { cause: error });
+      throw new Error(`${what} failed: ${(this.#uncaught.first() ?? asError(error)).message}`, { cause: error });
     }
   }
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { COUNTER, desiredState, UPDATERS } from './desired-state.ts';
 import { checkState, type BrokenInvariant } from './invariants.ts';
-import { PATIENCE, within, type Patience } from './patience.ts';
+import { TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { Kind, Scenario, Step } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
 import { fieldAt, RejectedRequest, UserClient } from './user-client.ts';
@@ -9,7 +9,7 @@ import { fieldAt, RejectedRequest, UserClient } from './user-client.ts';
 export interface DriveOptions {
   /** The time limit of one `await` or `settle` step. Default: 20 s, or 10 virtual minutes in a simulation. */
   readonly awaitTimeoutMs?: number | undefined;
-  readonly patience?: Pick<Patience, 'stepMs' | 'requestMs'>;
+  readonly timeouts?: Pick<Timeouts, 'stepMs' | 'requestMs'>;
   readonly signal?: AbortSignal;
 }
 
@@ -39,7 +39,7 @@ type WaitingStep = Extract<Step, { do: 'await' | 'settle' }>;
 
 /** Runs the steps of a scenario as the participant User. */
 export async function drive(system: RunningSystem, { steps }: Scenario, options: DriveOptions = {}): Promise<Driven> {
-  const client = new UserClient(system, (options.patience ?? PATIENCE).requestMs, options.signal);
+  const client = new UserClient(system, (options.timeouts ?? TIMEOUTS).requestMs, options.signal);
   const timeoutMs =
     options.awaitTimeoutMs ?? (system.simulation === undefined ? AWAIT_TIMEOUT_MS : VIRTUAL_AWAIT_TIMEOUT_MS);
   const driver = { ...options, system, client, timeoutMs };
@@ -69,11 +69,11 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
 }
 
 async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history: readonly Step[]): Promise<unknown> {
-  const { system, client, signal, patience = PATIENCE } = driver;
+  const { system, client, signal, timeouts = TIMEOUTS } = driver;
   switch (step.do) {
     case 'pause':
     case 'resume':
-      return within(patience.stepMs, `${step.do}("${step.component}")`, () => system[step.do](step.component), signal);
+      return within(timeouts.stepMs, `${step.do}("${step.component}")`, () => system[step.do](step.component), signal);
     case 'create':
       return client.send('POST', client.path(step.kind), manifestOf(step, step.replicas ?? 1, client.images[0]));
     case 'scale':

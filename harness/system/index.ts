@@ -2,7 +2,7 @@ export type * from './types.ts';
 export { PLAIN_START, readScenario, STEPS_MAX, type Kind, type Scenario, type Step } from './scenario.ts';
 export { drive, type Driven, type DriveOptions } from './drive.ts';
 export { importSystem, isControlPlane, loadSystem } from './load.ts';
-export { asError, PATIENCE, type Patience } from './patience.ts';
+export { asError, TIMEOUTS, type Timeouts } from './timeouts.ts';
 export { play, type Played, type PlayOptions } from './play.ts';
 export { CHANNELS, COMPONENT_FAULTS, COMPONENTS, type Channel, type ComponentName, type Fault } from './faults.ts';
 export { INVARIANTS, type BrokenInvariant } from './invariants.ts';

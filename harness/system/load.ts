@@ -1,15 +1,15 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { asError, PATIENCE, within, type Patience } from './patience.ts';
+import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { SystemUnderTest } from './types.ts';
 import { fieldAt } from './user-client.ts';
 
 /** Loads a control plane from the module named by `--system`. A string describes what is wrong with the module. */
 export async function loadSystem(
   module: string,
-  patience: Pick<Patience, 'loadMs'> = PATIENCE,
+  timeouts: Pick<Timeouts, 'loadMs'> = TIMEOUTS,
 ): Promise<SystemUnderTest | string> {
-  const loaded = await importSystem(module, patience);
+  const loaded = await importSystem(module, timeouts);
   if (typeof loaded === 'string') return loaded;
   if (isControlPlane(loaded.system)) return loaded.system;
   if (fieldAt(loaded.system, 'scenarios') !== undefined)
@@ -20,7 +20,7 @@ export async function loadSystem(
 /** The `system` export of a JavaScript or TypeScript module, not yet validated. A string says why loading failed. */
 export async function importSystem(
   module: string,
-  { loadMs }: Pick<Patience, 'loadMs'> = PATIENCE,
+  { loadMs }: Pick<Timeouts, 'loadMs'> = TIMEOUTS,
 ): Promise<{ readonly system: unknown } | string> {
   try {
     const loaded = await within(loadMs, 'loading it', () => importModule(pathToFileURL(resolve(module)).href));

@@ -35,11 +35,11 @@ async function serve(listener: RequestListener): Promise<string> {
 
 const nothing = (): Promise<void> => Promise.resolve();
 const never = (): Promise<never> => new Promise(() => undefined);
-/** What is thrown need not be an error, nor anything that can be shown. */
-const throwsNoError = (): never => {
+/** Throws a value that cannot be converted to a string. */
+const throwUnprintable = (): never => {
   throw Object.create(null);
 };
-/** A function that does nothing but know how often it was called. */
+/** A function that counts its calls. */
 function counter(): (() => Promise<void>) & { readonly calls: () => number } {
   let calls = 0;
   const count = (): Promise<void> => {
@@ -52,7 +52,7 @@ const boom = (): never => {
   throw new Error('boom');
 };
 
-/** A system that does nothing, but for what a case changes. */
+/** A stub system with the given members replaced. */
 async function systemWith(change: Partial<RunningSystem> = {}, api?: RequestListener): Promise<SystemUnderTest> {
   const traceUrl = await serve(plain);
   const apiUrl = api === undefined ? traceUrl : await serve(api);
@@ -70,10 +70,10 @@ const CREATE = { do: 'create', kind: 'pod', name: 'a' };
 const AWAIT = { do: 'await', kind: 'pod', name: 'a', pods: 0, running: 0 };
 
 const SHORT = 30;
-const IMPATIENT = { startMs: SHORT, stepMs: SHORT, requestMs: SHORT, finishMs: SHORT, stopMs: SHORT };
+const SHORT_TIMEOUTS = { startMs: SHORT, stepMs: SHORT, requestMs: SHORT, finishMs: SHORT, stopMs: SHORT };
 
-describe('a system under test that misbehaves ends the run with one message, and never hangs it:', () => {
-  test('a well-behaved one is played, traced and stopped', async () => {
+describe('playing a scenario', () => {
+  test('a working system is played, traced and stopped', async () => {
     const counting = counter();
     const system = await systemWith({ stop: counting });
     expect(await play(system, scenario(PAUSE, CREATE, AWAIT))).toMatchObject({ kind: 'played', stuck: null });
@@ -87,42 +87,46 @@ describe('a system under test that misbehaves ends the run with one message, and
   test.each<[string, SystemUnderTest, RegExp]>([
     ['throws at once', { name: 'x', start: boom }, /did not start: boom/],
     ['never starts', { name: 'x', start: never }, /did not start: starting took longer than 0.03 s/],
-    ['starts as null', started(null), /did not start: start\(\) did not return an object/],
+    ['returns null from start()', started(null), /did not start: start\(\) did not return an object/],
     ['has no URL', started({}), /no string "apiUrl"/],
     ['cannot be stopped', started({ apiUrl: '', traceUrl: '', pause: 1 }), /no function "pause"/],
-  ])('one that %s', async (_, system, says) => {
-    const played = await play(system, scenario(), { patience: IMPATIENT });
-    expect(played).toMatchObject({ kind: 'failed', message: expect.stringMatching(says), hint: expect.anything() });
+  ])('fails if the system %s', async (_, system, message) => {
+    const played = await play(system, scenario(), { timeouts: SHORT_TIMEOUTS });
+    expect(played).toMatchObject({ kind: 'failed', message: expect.stringMatching(message), hint: expect.anything() });
   });
 
   test.each<[string, Partial<RunningSystem>, RegExp]>([
     ['pause throws', { pause: boom }, /^x: boom$/],
     ['pause hangs', { pause: never }, /pause\("scheduler"\) took longer than 0.03 s/],
-    ['finish throws what is no error', { finish: throwsNoError }, /unprintable value/],
+    ['finish throws an unprintable value', { finish: throwUnprintable }, /unprintable value/],
     ['finish hangs', { finish: never }, /finish\(\) took longer/],
     ['stop throws', { stop: boom }, /could not be stopped: boom/],
     ['stop hangs', { stop: never }, /could not be stopped: stop\(\) took longer/],
-  ])('one whose %s', async (_, change, says) => {
-    const played = await play(await systemWith(change), scenario(PAUSE), { patience: IMPATIENT });
-    expect(played).toMatchObject({ kind: 'failed', message: expect.stringMatching(says) });
+  ])('fails if %s', async (_, change, message) => {
+    const played = await play(await systemWith(change), scenario(PAUSE), { timeouts: SHORT_TIMEOUTS });
+    expect(played).toMatchObject({ kind: 'failed', message: expect.stringMatching(message) });
   });
 
   test.each<[string, RequestListener, RegExp]>([
-    ['never answers', () => undefined, /^x: POST \S+ took longer/],
+    ['never replies', () => undefined, /^x: POST \S+ took longer/],
     ['hangs up', (request) => request.socket.destroy(), /^x: POST \S+ failed/],
-    ['refuses', (_, response) => response.writeHead(409).end('no'), /step 1 of "s": POST \S+ returned 409: no/],
     [
-      'answers a page to a list',
+      'rejects a request',
+      (_, response) => response.writeHead(409).end('no'),
+      /step 1 of "s": POST \S+ returned 409: no/,
+    ],
+    [
+      'returns HTML for a list request',
       ({ method }, response) => response.end(method === 'POST' ? '{}' : '<html>'),
       /^x: GET \S+ returned a body that is not JSON$/,
     ],
-  ])('one whose API %s', async (_, api, says) => {
-    const patience = { ...IMPATIENT, requestMs: says.source.includes('longer') ? SHORT : 10_000 };
-    const played = await play(await systemWith({}, api), scenario(CREATE, AWAIT), { patience });
-    expect(played).toMatchObject({ kind: 'failed', message: expect.stringMatching(says) });
+  ])('fails if the API %s', async (_, api, message) => {
+    const timeouts = { ...SHORT_TIMEOUTS, requestMs: message.source.includes('longer') ? SHORT : 10_000 };
+    const played = await play(await systemWith({}, api), scenario(CREATE, AWAIT), { timeouts });
+    expect(played).toMatchObject({ kind: 'failed', message: expect.stringMatching(message) });
   });
 
-  test('one whose API answers without end', async () => {
+  test('fails if an API response never ends', async () => {
     const system = await systemWith({}, (_, response) => {
       const chunk = Buffer.alloc(1 << 20);
       const more = (): void => {
@@ -136,14 +140,14 @@ describe('a system under test that misbehaves ends the run with one message, and
   });
 
   test.each(['uncaughtException', 'unhandledRejection'] as const)(
-    'one that throws outside of any call (%s); it is stopped, and nobody listens any more',
+    'an %s fails the run, stops the system and removes the listener',
     async (event) => {
-      const strays = new EventEmitter();
+      const errorSource = new EventEmitter();
       const counting = counter();
-      const options: PlayOptions = { strays };
+      const options: PlayOptions = { errorSource };
       const system = await systemWith({
         finish: () => {
-          strays.emit(event, new Error('late'));
+          errorSource.emit(event, new Error('late'));
           return never();
         },
         stop: counting,
@@ -151,7 +155,7 @@ describe('a system under test that misbehaves ends the run with one message, and
       const played = await play(system, scenario(), options);
       expect(played).toMatchObject({ kind: 'failed', message: 'x threw outside of any call: late' });
       expect(counting.calls()).toBe(1);
-      expect(strays.listenerCount(event)).toBe(0);
+      expect(errorSource.listenerCount(event)).toBe(0);
     },
   );
 
@@ -184,7 +188,7 @@ describe('a system under test that misbehaves ends the run with one message, and
     expect(played).toMatchObject({ kind: 'failed', message: expect.stringContaining('does not support') });
   });
 
-  test('an interruption stops the system in the middle of what it does', async () => {
+  test('an interruption stops the system during a step', async () => {
     const controller = new AbortController();
     const counting = counter();
     const system = await systemWith({
@@ -200,6 +204,6 @@ describe('a system under test that misbehaves ends the run with one message, and
   });
 });
 
-test.each(['constructor', 'toString', 'hasOwnProperty'])('a scenario that starts with "%s" is refused', (name) => {
+test.each(['constructor', 'toString', 'hasOwnProperty'])('the start option "%s" is rejected', (name) => {
   expect(readScenario(`{"name":"s","start":{"${name}":1},"steps":[]}`)).toMatch(/^start\.\w+: not known/);
 });

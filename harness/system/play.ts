@@ -3,9 +3,9 @@ import { fetchTrace, type Trace } from '../trace/index.ts';
 import { drive } from './drive.ts';
 import type { Fault } from './faults.ts';
 import { checkHistory, type BrokenInvariant } from './invariants.ts';
-import { asError, PATIENCE, within, type Patience } from './patience.ts';
+import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
-import { listenForStrays, type StraySource } from './stray-errors.ts';
+import { watchUncaughtErrors, type ErrorSource } from './uncaught-errors.ts';
 import type { RunningSystem, SystemUnderTest } from './types.ts';
 import { fieldAt } from './user-client.ts';
 
@@ -28,9 +28,9 @@ export interface PlayOptions {
   readonly awaitTimeoutMs?: number | undefined;
   /** The steps are known to be valid, so a rejected request breaks an invariant and is not a mistake in the scenario. */
   readonly areStepsValid?: boolean;
-  readonly patience?: Partial<Patience>;
+  readonly timeouts?: Partial<Timeouts>;
   /** Reports errors that the system throws outside of any call. Default: this process. */
-  readonly strays?: StraySource;
+  readonly errorSource?: ErrorSource;
 }
 
 /** Starts the system, plays the scenario, and fetches the trace from its endpoint. Always stops the system. */
@@ -41,33 +41,33 @@ export async function play(system: SystemUnderTest, scenario: Scenario, options:
       message: `"${scenario.name}" has faults, latencies or delivery choices, which ${system.name} does not support`,
       hint: 'run it on a simulated system, or remove the `fault` steps, `latencyMs` and `choices`',
     };
-  const patience: Patience = { ...PATIENCE, ...options.patience };
-  const strays = listenForStrays(options.strays ?? process);
-  const signals = [strays.signal, ...(options.signal === undefined ? [] : [options.signal])];
+  const timeouts: Timeouts = { ...TIMEOUTS, ...options.timeouts };
+  const uncaught = watchUncaughtErrors(options.errorSource ?? process);
+  const signals = [uncaught.signal, ...(options.signal === undefined ? [] : [options.signal])];
   try {
-    const played = await playOnce(system, scenario, { ...options, patience, signal: AbortSignal.any(signals) });
-    const stray = strays.first();
-    if (stray === null) return played;
+    const played = await playOnce(system, scenario, { ...options, timeouts, signal: AbortSignal.any(signals) });
+    const error = uncaught.first();
+    if (error === null) return played;
     return {
       kind: 'failed',
-      message: `${system.name} threw outside of any call: ${stray.message}`,
+      message: `${system.name} threw outside of any call: ${error.message}`,
       hint: 'the system under test must catch the errors in its timers, sockets and promises',
     };
   } finally {
-    strays.end();
+    uncaught.end();
   }
 }
 
-interface Bounds extends PlayOptions {
-  readonly patience: Patience;
+interface RunOptions extends PlayOptions {
+  readonly timeouts: Timeouts;
   readonly signal: AbortSignal;
 }
 
-async function playOnce(system: SystemUnderTest, scenario: Scenario, bounds: Bounds): Promise<Played> {
-  const { patience } = bounds;
+async function playOnce(system: SystemUnderTest, scenario: Scenario, options: RunOptions): Promise<Played> {
+  const { timeouts } = options;
   let started: unknown;
   try {
-    started = await start(system, scenario, bounds);
+    started = await start(system, scenario, options);
   } catch (error) {
     return {
       kind: 'failed',
@@ -75,24 +75,24 @@ async function playOnce(system: SystemUnderTest, scenario: Scenario, bounds: Bou
       hint: 'check the `start` part of the scenario',
     };
   }
-  const missing = missingIn(started);
+  const missing = findMissingMember(started);
   if (missing !== null) {
-    await abandon(started, patience);
+    await abandon(started, timeouts);
     return notRunning(system, missing);
   }
-  // Its form was checked one line above; a compiler cannot follow a table of names.
+  // findMissingMember has validated the shape.
   const running = started as RunningSystem;
-  const played = await drivenAndRead(system, running, scenario, bounds);
-  const unstopped = await stop(system, running, patience);
-  return played.kind === 'failed' || unstopped === null ? played : unstopped;
+  const played = await driveAndReadTrace(system, running, scenario, options);
+  const stopFailure = await stop(system, running, timeouts);
+  return played.kind === 'failed' || stopFailure === null ? played : stopFailure;
 }
 
-async function start(system: SystemUnderTest, scenario: Scenario, { patience, signal }: Bounds): Promise<unknown> {
+async function start(system: SystemUnderTest, scenario: Scenario, { timeouts, signal }: RunOptions): Promise<unknown> {
   const cancelled = new AbortController();
   let starting: Promise<unknown> | undefined;
   try {
     return await within(
-      patience.startMs,
+      timeouts.startMs,
       'starting',
       () => (starting = system.start(scenario.start, { signal: cancelled.signal })),
       signal,
@@ -100,13 +100,13 @@ async function start(system: SystemUnderTest, scenario: Scenario, { patience, si
   } catch (error) {
     cancelled.abort();
     // start() may already have spawned processes, and only its result can stop them.
-    await abandon(starting, patience);
+    await abandon(starting, timeouts);
     throw error;
   }
 }
 
 /** Stops a system that will not be used. Errors are dropped, because the caller reports the one that came first. */
-async function abandon(starting: unknown, { stopMs }: Patience): Promise<void> {
+async function abandon(starting: unknown, { stopMs }: Timeouts): Promise<void> {
   const stopWhenStarted = async (): Promise<void> => {
     const started: unknown = await starting;
     const stopSystem = fieldAt(started, 'stop');
@@ -115,22 +115,22 @@ async function abandon(starting: unknown, { stopMs }: Patience): Promise<void> {
   await within(stopMs, 'stop()', stopWhenStarted).catch(() => undefined);
 }
 
-async function drivenAndRead(
+async function driveAndReadTrace(
   system: SystemUnderTest,
   running: RunningSystem,
   scenario: Scenario,
-  bounds: Bounds,
+  options: RunOptions,
 ): Promise<Played> {
-  const { patience, signal } = bounds;
+  const { timeouts, signal } = options;
   try {
-    const driven = await drive(running, scenario, bounds);
-    if (driven.kind === 'refused' && bounds.areStepsValid !== true)
+    const driven = await drive(running, scenario, options);
+    if (driven.kind === 'refused' && options.areStepsValid !== true)
       return {
         kind: 'failed',
         message: `step ${driven.step + 1} of "${scenario.name}": ${driven.message}`,
         hint: 'correct the scenario',
       };
-    await within(patience.finishMs, 'finish()', () => running.finish(), signal);
+    await within(timeouts.finishMs, 'finish()', () => running.finish(), signal);
     const { value: trace, diagnostics } = await (running.readTrace?.(signal) ??
       fetchTrace(running.traceUrl, { signal }));
     const stuck = driven.kind === 'done' ? null : driven;
@@ -146,9 +146,9 @@ async function drivenAndRead(
   }
 }
 
-async function stop(system: SystemUnderTest, running: RunningSystem, { stopMs }: Patience): Promise<Played | null> {
+async function stop(system: SystemUnderTest, running: RunningSystem, { stopMs }: Timeouts): Promise<Played | null> {
   try {
-    // Not ended by an interruption: it is what an interruption is for.
+    // No abort signal is passed, because the system must also be stopped after an interruption.
     await within(stopMs, 'stop()', () => running.stop());
     return null;
   } catch (error) {
@@ -163,8 +163,8 @@ async function stop(system: SystemUnderTest, running: RunningSystem, { stopMs }:
 const URLS = ['apiUrl', 'traceUrl'];
 const FUNCTIONS = ['pause', 'resume', 'finish', 'stop'];
 
-/** What a started system lacks, or null. */
-function missingIn(started: unknown): string | null {
+/** Describes the first required member that the result of start() lacks, or returns null. */
+function findMissingMember(started: unknown): string | null {
   if (typeof started !== 'object' || started === null) return 'start() did not return an object';
   const typeOf = (name: string): string => typeof Reflect.get(started, name);
   const url = URLS.find((name) => typeOf(name) !== 'string');

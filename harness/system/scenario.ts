@@ -24,7 +24,7 @@ export type Step =
   | { readonly do: 'settle' }
   | ({ readonly do: 'fault' } & Fault)
   | { readonly do: 'pause' | 'resume'; readonly component: string }
-  /** Until exactly `pods` pods of it exist and `running` of them are Running; `pods: 0` waits until they are gone. */
+  /** Waits until the object has exactly `pods` pods, of which `running` are Running. */
   | {
       readonly do: 'await';
       readonly kind: Kind;
@@ -52,7 +52,7 @@ const START_KEYS = [...Object.keys(PLAIN_START), 'latencyMs', 'choices'];
 
 export const STEPS_MAX = 1_000;
 
-/** Reads a scenario from untrusted JSON; a string says what is wrong, with the path to it. */
+/** Reads a scenario from untrusted JSON. Returns an error message with the path of the field if it is invalid. */
 export function readScenario(text: string): Scenario | string {
   let json: unknown;
   try {
@@ -168,7 +168,7 @@ export function needsSimulation({ start: { latencyMs = {}, choices = [] }, steps
   return Object.keys(latencyMs).length + choices.length > 0 || steps.some((step) => step.do === 'fault');
 }
 
-/** Kubernetes names: lower case letters, digits and `-`; so they are safe in a path. */
+/** Kubernetes names: lowercase letters, digits and `-`, which are all safe in a URL path. */
 const NAME = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>

@@ -1,4 +1,4 @@
-import { within } from './patience.ts';
+import { within } from './timeouts.ts';
 import type { Kind } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
 

@@ -7,8 +7,8 @@ const QUIET_MS = 10_000;
 const CLEARED_LINE = '\r\u001b[K';
 
 export interface FuzzProgress {
-  /** A run has ended. After the first one with `isBroken`, runs count as shrinking. */
-  readonly endRun: (isBroken: boolean) => void;
+  /** A run has ended. After the first one with `hasFailed`, runs count as shrinking. */
+  readonly endRun: (hasFailed: boolean) => void;
   /** No run follows. */
   readonly end: () => void;
 }
@@ -20,31 +20,31 @@ export function createFuzzProgress(
   now: () => number,
 ): FuzzProgress {
   const start = now();
-  const isWatched = io.isErrorTerminal === true;
-  let toldAt = start;
+  const isTerminal = io.isErrorTerminal === true;
+  let printedAt = start;
   let done = 0;
   let shrinks = 0;
-  const tell = (): void => {
+  const print = (): void => {
     const seconds = Math.round((now() - start) / 1_000);
-    const far =
+    const status =
       shrinks === 0
         ? `${done}${runs === Infinity ? '' : ` of ${runs}`} runs`
         : `failed after ${done} runs, shrunk in ${shrinks} more so far`;
-    io.err(isWatched ? `${CLEARED_LINE}fuzz: ${far}, ${seconds} s` : `fuzz: ${far}, ${seconds} s\n`);
+    io.err(isTerminal ? `${CLEARED_LINE}fuzz: ${status}, ${seconds} s` : `fuzz: ${status}, ${seconds} s\n`);
   };
-  if (isWatched) tell();
-  let wasBroken = false;
+  if (isTerminal) print();
+  let isShrinking = false;
   return {
-    endRun(isBroken) {
-      if (wasBroken) shrinks += 1;
+    endRun(hasFailed) {
+      if (isShrinking) shrinks += 1;
       else done += 1;
-      wasBroken ||= isBroken;
-      if (!isWatched && now() - toldAt < QUIET_MS) return;
-      toldAt = now();
-      tell();
+      isShrinking ||= hasFailed;
+      if (!isTerminal && now() - printedAt < QUIET_MS) return;
+      printedAt = now();
+      print();
     },
     end() {
-      if (isWatched) io.err(CLEARED_LINE);
+      if (isTerminal) io.err(CLEARED_LINE);
     },
   };
 }

@@ -1,13 +1,13 @@
-/** How long the code of others may take, in milliseconds. */
-export interface Patience {
+/** Time limits for calls into a system under test, in milliseconds. */
+export interface Timeouts {
   /** Loading the module. */
   readonly loadMs: number;
   readonly startMs: number;
   /** One `pause` or `resume`. */
   readonly stepMs: number;
-  /** One request of the User; a reply may be delayed by a minute on purpose. */
+  /** One API request. A scenario may delay its reply by up to a minute. */
   readonly requestMs: number;
-  /** Coming to rest and closing the trace. */
+  /** Becoming idle and closing the trace. */
   readonly finishMs: number;
   readonly stopMs: number;
 }
@@ -15,7 +15,7 @@ export interface Patience {
 /** Node fires a longer timer at once. */
 const TIMER_MAX_MS = 2 ** 31 - 1;
 
-export const PATIENCE: Patience = {
+export const TIMEOUTS: Timeouts = {
   loadMs: 60_000,
   startMs: 60_000,
   stepMs: 60_000,
@@ -25,12 +25,12 @@ export const PATIENCE: Patience = {
 };
 
 /**
- * Waits for code that is not ours, but not for ever, and not after an interruption. What it does when the time is up cannot
- * be stopped; it is not listened to any more.
+ * Runs `work`, and rejects after `ms` or when `signal` is aborted. The work itself cannot be cancelled, so a later result is
+ * ignored.
  */
 export function within<T>(ms: number, what: string, work: () => T | PromiseLike<T>, signal?: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
-    // Also keeps the process alive: one that has nothing left to wait for would end without a word.
+    // The timer also keeps the process alive, which would otherwise exit silently if the work never settles.
     const timer = setTimeout(
       () => {
         done(() => {
@@ -54,7 +54,7 @@ export function within<T>(ms: number, what: string, work: () => T | PromiseLike<
       return;
     }
     signal?.addEventListener('abort', aborted);
-    // Inside a promise, so that a function that throws at once is told like one that rejects.
+    // Inside a promise, so that a synchronous exception is handled like a rejection.
     Promise.resolve()
       .then(work)
       .then(
@@ -72,7 +72,7 @@ export function within<T>(ms: number, what: string, work: () => T | PromiseLike<
   });
 }
 
-/** Anything can be thrown. */
+/** Converts any thrown value to an `Error`. */
 export function asError(thrown: unknown): Error {
   if (thrown instanceof Error) return thrown;
   try {

@@ -1,22 +1,22 @@
-import { asError } from './patience.ts';
+import { asError } from './timeouts.ts';
 
 type Listener = (error: unknown) => void;
 
-/** What tells of errors that nobody caught; a Node process is one. */
-export interface StraySource {
+/** Emits uncaught errors, as `process` does. */
+export interface ErrorSource {
   on(event: 'uncaughtException' | 'unhandledRejection', listener: Listener): unknown;
   off(event: 'uncaughtException' | 'unhandledRejection', listener: Listener): unknown;
 }
 
-export interface Strays {
-  /** Fires at the first one: nothing that comes after it can be relied on. */
+export interface UncaughtErrors {
+  /** Aborted on the first error, because the state of the system is unknown after it. */
   readonly signal: AbortSignal;
   readonly first: () => Error | null;
   readonly end: () => void;
 }
 
-/** A system under test runs in our process; what it throws from a timer must end its run, not ours. */
-export function listenForStrays(source: StraySource): Strays {
+/** Records uncaught errors. A system under test shares our process, so an error in its timers would otherwise crash asdrawn. */
+export function watchUncaughtErrors(source: ErrorSource): UncaughtErrors {
   const controller = new AbortController();
   let first: Error | null = null;
   const listener: Listener = (error) => {
