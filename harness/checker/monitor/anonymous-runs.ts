@@ -1,80 +1,76 @@
 import type { InstanceVerdict } from '../../verdict/index.ts';
 
-/** A run that nothing of its own began: its events may as well be those of other instances. */
-interface Borrowed {
+/** A run in which no event has the full key, so its events may belong to other instances. */
+interface CandidateRun {
   readonly verdict: InstanceVerdict;
-  /** By their place in the trace. */
+  /** Indexes in the trace. */
   readonly events: readonly number[];
-  /** Tells it as a run that failed. */
-  readonly tell: (verdict: InstanceVerdict) => void;
+  /** Queues the run for alignment under its final verdict. */
+  readonly report: (verdict: InstanceVerdict) => void;
 }
 
 /**
- * Runs that events without the whole key began in instances that were over. An event of several instances need not begin a run
- * of each of them, but of one: where another instance took all of them, they were not meant for this one; where none did, nobody
- * knows whose run it is, and it is told once, as one of an instance without a name.
+ * Collects the runs that uncorrelated events start in finished instances. Such an event must belong to some run, but
+ * not to a run of every instance. A candidate is discarded if other instances consumed all its events. Otherwise it is
+ * reported once, as a run of an anonymous instance.
  */
 export class SharedRuns {
-  readonly #borrowed: Borrowed[] = [];
-  readonly #names = new Set<string>();
-  readonly #taken = new Set<number>();
+  readonly #candidates: CandidateRun[] = [];
+  readonly #signatures = new Set<string>();
+  readonly #consumed = new Set<number>();
 
-  get isEmpty(): boolean {
-    return this.#borrowed.length === 0;
+  /** Records uncorrelated events that an identified run consumed. */
+  markConsumed(events: Iterable<number>): void {
+    for (const event of events) this.#consumed.add(event);
   }
 
-  /** A run took these, that do not show the whole key, beside events of its own. */
-  noteTaken(events: Iterable<number>): void {
-    for (const event of events) this.#taken.add(event);
-  }
-
-  /** Returns whether it is new: else another instance would have had the same run, and it needs no verdict. */
-  noteBorrowed(borrowed: Borrowed): boolean {
-    const name = nameOf(borrowed);
-    if (this.#names.has(name)) return false;
-    this.#names.add(name);
-    this.#borrowed.push(borrowed);
+  /** Returns false if another instance has already added the same run, which then needs no second verdict. */
+  addCandidate(candidate: CandidateRun): boolean {
+    const signature = signatureOf(candidate);
+    if (this.#signatures.has(signature)) return false;
+    this.#signatures.add(signature);
+    this.#candidates.push(candidate);
     return true;
   }
 
-  /** These verdicts are given anew. */
+  /** Removes the candidates of an instance that is about to be rechecked. */
   forget(verdicts: readonly InstanceVerdict[]): void {
     for (const verdict of verdicts) {
-      const place = this.#borrowed.findIndex((one) => one.verdict === verdict);
-      const [borrowed] = place < 0 ? [] : this.#borrowed.splice(place, 1);
-      if (borrowed !== undefined) this.#names.delete(nameOf(borrowed));
+      const index = this.#candidates.findIndex((run) => run.verdict === verdict);
+      const [candidate] = index < 0 ? [] : this.#candidates.splice(index, 1);
+      if (candidate !== undefined) this.#signatures.delete(signatureOf(candidate));
     }
   }
 
-  /** Is it the verdict on such a run? */
+  /** Whether the verdict belongs to a candidate run. */
   has(verdict: InstanceVerdict): boolean {
-    return this.#borrowed.some((one) => one.verdict === verdict);
+    return this.#candidates.some((run) => run.verdict === verdict);
   }
 
-  /** Takes over what was told of one instance. Returns the verdicts on runs that another instance had before. */
+  /** Merges the results of one instance, and returns the verdicts of its duplicate candidates. */
   add(other: SharedRuns): ReadonlySet<InstanceVerdict> {
-    this.noteTaken(other.#taken);
-    return new Set(other.#borrowed.filter((one) => !this.noteBorrowed(one)).map(({ verdict }) => verdict));
+    this.markConsumed(other.#consumed);
+    return new Set(other.#candidates.filter((run) => !this.addCandidate(run)).map(({ verdict }) => verdict));
   }
 
-  /** In place of each verdict on such a run what is told of it, once all instances are judged; null: nothing. */
+  /** Maps each candidate's verdict to its final verdict, or to null if it is discarded. Call after all checks. */
   settle(): ReadonlyMap<InstanceVerdict, InstanceVerdict | null> {
-    const told = new Map<InstanceVerdict, InstanceVerdict | null>();
-    const known = new Set<number>();
+    const replacements = new Map<InstanceVerdict, InstanceVerdict | null>();
+    const reported = new Set<number>();
     let runs = 0;
-    // Where one of them goes as drawn, that is what happened.
-    const isRight = ({ verdict }: Borrowed): boolean => verdict.outcome === 'conforms';
-    const all = [...this.#borrowed.filter(isRight), ...this.#borrowed.filter((one) => !isRight(one))];
-    for (const { verdict, events, tell } of all) {
-      const isKnown = events.every((event) => this.#taken.has(event) || known.has(event));
-      const nameless = isKnown ? null : { ...verdict, key: {}, run: ++runs, isUnnamed: true as const };
-      told.set(verdict, nameless);
-      if (nameless === null) continue;
-      for (const event of events) known.add(event);
-      tell(nameless);
+    // A conforming run is the preferred explanation of its events.
+    const conforms = ({ verdict }: CandidateRun): boolean => verdict.outcome === 'conforms';
+    const ranked = [...this.#candidates.filter(conforms), ...this.#candidates.filter((run) => !conforms(run))];
+    for (const { verdict, events, report } of ranked) {
+      const isExplained = events.every((event) => this.#consumed.has(event) || reported.has(event));
+      const anonymous = isExplained ? null : { ...verdict, key: {}, run: ++runs, isUnnamed: true as const };
+      replacements.set(verdict, anonymous);
+      if (anonymous === null) continue;
+      for (const event of events) reported.add(event);
+      report(anonymous);
     }
-    return told;
+    return replacements;
   }
 }
 
-const nameOf = ({ verdict, events }: Borrowed): string => `${verdict.outcome} ${events.join()}`;
+const signatureOf = ({ verdict, events }: CandidateRun): string => `${verdict.outcome} ${events.join()}`;

@@ -6,15 +6,16 @@ import type { Machine } from '../automaton/step.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
-import { judgeInstance, unjudged, type TraceFacts } from './instance.ts';
+import { checkInstance, unjudged } from './instance.ts';
+import { trialFacts, type TraceFacts } from './trace-facts.ts';
 
 /** Checks one instance. If it does not conform as it is, the exceptions that its events trigger apply (docs/exceptions.md). */
 export function checkWithExceptions(machine: Machine, slice: Slice, facts: TraceFacts): InstanceVerdict[] {
   const { contract } = machine;
-  if (contract.exceptions === undefined) return judgeInstance(machine, slice, facts);
+  if (contract.exceptions === undefined) return checkInstance(machine, slice, facts);
   const triggered = new Set(slice.events.flatMap((event) => triggeredBy(contract, event)));
   const plain = { ...slice, events: slice.events.filter((event) => !isOnlyTrigger(event)) };
-  if (triggered.size === 0 || conforms(machine, plain, facts)) return judgeInstance(machine, plain, facts);
+  if (triggered.size === 0 || conforms(machine, plain, facts)) return checkInstance(machine, plain, facts);
 
   const { excused, used } = findExcusedEvents(machine, slice.events);
   const reduced = { ...plain, events: plain.events.filter(({ index }) => !excused.has(index)) };
@@ -35,7 +36,7 @@ export function checkWithExceptions(machine: Machine, slice: Slice, facts: Trace
     .filter(({ stop }) => stop);
   const stops = stopping.length > 0 && unanswered.size === 0 && isCleanPrefix(relaxed, reduced, facts);
   const reason = [...new Set([...used, ...omitting, ...(stops ? stopping : [])])].map(describeException).join(', ');
-  return judgeInstance(relaxed, reduced, stops ? { ...facts, complete: false } : facts).map((verdict) => {
+  return checkInstance(relaxed, reduced, stops ? { ...facts, complete: false } : facts).map((verdict) => {
     const isAllowed = verdict.outcome === 'conforms' || (stops && verdict.outcome === 'incomplete');
     return isAllowed ? { ...verdict, outcome: 'conforms', reason, expected: [], excerpt: [] } : verdict;
   });
@@ -62,13 +63,8 @@ function isOnlyTrigger({ messages, wrongStatus, rules }: MatchedEvent): boolean 
   return messages.length + wrongStatus.length + rules.forbidden.length + rules.failed.length === 0;
 }
 
-/** The facts without the collectors that a check writes to. */
-function trialFacts({ begun, complete, standing, order, latest, mayLetGo }: TraceFacts): TraceFacts {
-  return { begun, complete, standing, order, ...(latest && { latest }), ...(mayLetGo && { mayLetGo }) };
-}
-
 function conforms(machine: Machine, slice: Slice, facts: TraceFacts): boolean {
-  return judgeInstance(machine, slice, { ...trialFacts(facts), isTried: true }).every(
+  return checkInstance(machine, slice, { ...trialFacts(facts), isTried: true }).every(
     ({ outcome }) => outcome === 'conforms',
   );
 }
@@ -86,7 +82,7 @@ function unansweredCalls(contract: Contract, { events }: Slice): ReadonlySet<num
 
 /** Whether the instance is unfinished but correct so far. */
 function isCleanPrefix(machine: Machine, slice: Slice, facts: TraceFacts): boolean {
-  return judgeInstance(machine, slice, { ...trialFacts(facts), complete: false }).at(-1)?.outcome === 'incomplete';
+  return checkInstance(machine, slice, { ...trialFacts(facts), complete: false }).at(-1)?.outcome === 'incomplete';
 }
 
 const isReply = ({ sourced }: MatchedEvent): boolean => sourced.event.kind === 'reply';
@@ -105,7 +101,7 @@ function findExcusedEvents(
   const allowances: { message: number; exception: ContractException }[] = [];
   const consumeAllowance = ({ messages }: MatchedEvent): boolean => {
     const at = allowances.findIndex(({ message }) =>
-      messages.some((one) => seen.has(one) && (originals?.get(one) ?? one) === message),
+      messages.some((candidate) => seen.has(candidate) && (originals?.get(candidate) ?? candidate) === message),
     );
     if (at < 0) return false;
     for (const { exception } of allowances.splice(at, 1)) used.add(exception);

@@ -1,287 +1,203 @@
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import { FAIL, type Term } from '../algebra/terms.ts';
-import {
-  candidatesOf,
-  occurrencesOf,
-  stepTerm,
-  unique,
-  type End,
-  type Letter,
-  type Machine,
-} from '../automaton/step.ts';
-import { mayBeSentUnseen } from '../automaton/unobserved-sends.ts';
-import { callsOfReplies } from '../matching/call-pairs.ts';
+import { candidatesOf, occurrencesOf, stepTerm, unique, type Letter, type Machine } from '../automaton/step.ts';
+import { LetterIndex } from './letter-index.ts';
+import { baseOf } from './message-lookup.ts';
 
-/** How many letters are looked at to say which of two explanations is the cheaper one. */
-const AHEAD_MAX = 12;
+/** The number of following letters used to compare two recoveries. */
+const LOOKAHEAD_MAX = 12;
 
-/** Ways to send before one event what may be shown at its receipt later. */
-const UNSEEN_WAYS_MAX = 200;
-
-/** An event taken where the drawing does not allow it. Messages are contract messages, never copies of one. */
-export interface Taking {
-  /** What it is taken for; may be a copy that enters something. */
+/** A message that a letter can be consumed as, and the residual term afterwards. */
+export interface Transition {
   readonly message: number;
-  /** Messages that had to come first, and still come. */
-  readonly early: readonly number[];
-  /** Messages that had to come first, and never come: those that nothing else of the gap stands before; `ends` of each. */
-  readonly lost: readonly { readonly message: number; readonly ends: number }[];
-  /** The other messages of the gap: what is drawn between those and the event, and never comes either. */
-  readonly lostBehind: readonly number[];
-  /** An earlier event of its own message had to come first. */
-  readonly isOvertaking: boolean;
-  /** How many messages it broke with. */
-  readonly cost: number;
-  /** What remains then. What is lost is assumed to have happened, or every later event would be blamed for it again. */
   readonly next: Term;
 }
 
-/** What is known of a run where its next letter is not allowed. */
-export interface Standing {
-  readonly term: Term;
-  /** Messages that were taken already. */
-  readonly came: ReadonlySet<number>;
-  /** Events that are left out, by index. */
-  readonly leftOut: ReadonlySet<number>;
+/** The transitions that the term allows for a letter. */
+export function transitionsOf(
+  machine: Machine,
+  term: Term,
+  letter: Letter,
+  messages = candidatesOf(letter),
+): Transition[] {
+  return messages
+    .map((message) => ({ message, next: stepTerm(machine, term, message, letter) }))
+    .filter(({ next }) => next !== FAIL);
 }
 
-/** A gap in what had to come first: each end that never comes, and what of the gap it waits for itself. */
+/** The result of consuming an event where the diagram does not allow it. */
+export interface ForcedStep {
+  /** The message that the event is consumed as. Only this field may hold an entry copy. */
+  readonly message: number;
+  /** Required predecessors that come later in the trace. */
+  readonly delayed: readonly number[];
+  /** Required predecessors that never come and that start a gap, with their number of missing ends. */
+  readonly lost: readonly { readonly message: number; readonly ends: number }[];
+  /** The rest of the gap: messages between those predecessors and the event that never come either. */
+  readonly lostSuccessors: readonly number[];
+  /** If no other predecessor is listed: the event overtook an earlier event of the same message. */
+  readonly isOvertaking: boolean;
+  /** The number of messages that had to come first, and at least 1. */
+  readonly cost: number;
+  /** The residual term. Lost messages are assumed to have happened, or every later event would report them again. */
+  readonly next: Term;
+}
+
+/** The state of a run whose next letter is not allowed. */
+interface RecoveryState {
+  readonly term: Term;
+  /** The messages consumed so far. */
+  readonly consumed: ReadonlySet<number>;
+  /** The indexes of the events rejected as surplus. */
+  readonly rejected: ReadonlySet<number>;
+}
+
+/** Maps each required end that never comes to the other such ends that it waits for. */
 type Gap = ReadonlyMap<Occurrence, readonly Occurrence[]>;
 
-/**
- * How an instance goes on after an event that the drawing does not allow. It knows all letters of the instance: an
- * explanation is judged by what it makes of those that follow.
- */
+/** Error recovery: chooses how a run continues after a violation, by looking ahead at the instance's letters. */
 export class Recovery {
   readonly #machine: Machine;
   readonly #letters: readonly Letter[];
   readonly #isComplete: boolean;
-  #positions: ReadonlyMap<Occurrence, readonly number[]> | undefined;
-  #places: ReadonlyMap<Letter, number> | undefined;
-  #calls: ReadonlyMap<number, number> | undefined;
-  #lastUnreceived: ReadonlyMap<number, number> | undefined;
-  #isOfInstants: boolean | undefined;
-  #indexes: ReadonlySet<number> | undefined;
-  #lastUnsent: ReadonlyMap<number, number> | undefined;
+  readonly index: LetterIndex;
 
   constructor(machine: Machine, letters: readonly Letter[], isComplete: boolean) {
     this.#machine = machine;
     this.#letters = letters;
     this.#isComplete = isComplete;
+    this.index = new LetterIndex(machine, letters);
   }
 
-  /** Is every message shown at one instant, when it is sent and received? */
-  get isOfInstants(): boolean {
-    return (this.#isOfInstants ??= this.#letters.every(({ end }) => end === 'both'));
+  /** Returns the step that consumes the letter out of order, or null if rejecting it as surplus is cheaper. */
+  choose(letter: Letter, state: RecoveryState): ForcedStep | null {
+    const step = this.#cheapestStep(state.term, letter);
+    if (step === null || !this.#mayReject(letter, step, state)) return step;
+    const afterRejection = { ...state, rejected: new Set([...state.rejected, letter.labelled.index]) };
+    const rejectionCost = 1 + this.#lookaheadCost(letter, afterRejection);
+    return rejectionCost < step.cost + this.#lookaheadCost(letter, { ...state, term: step.next }) ? null : step;
   }
 
-  /** Is the event one of this instance? By its index. */
-  has(index: number): boolean {
-    this.#indexes ??= new Set(this.#letters.map(({ labelled }) => labelled.index));
-    return this.#indexes.has(index);
-  }
-
-  /** Does the trace show the message after this position, but nothing its receipt? */
-  isUnreceivedAfter(message: number, position: number): boolean {
-    this.#lastUnreceived ??= this.#lastOf('only-send');
-    return (this.#lastUnreceived.get(message) ?? -1) > position;
-  }
-
-  /** Does the trace show the message after this position, but nothing its send? */
-  isUnsentAfter(message: number, position: number): boolean {
-    this.#lastUnsent ??= this.#lastOf('only-receive');
-    return (this.#lastUnsent.get(message) ?? -1) > position;
-  }
-
-  /** Of messages of which only this end is seen, the last position. */
-  #lastOf(shown: End): ReadonlyMap<number, number> {
-    const letters = this.#letters.filter(({ end }) => end === shown);
-    return new Map(
-      letters.flatMap((letter) =>
-        candidatesOf(letter).map((message) => [this.#machine.bases[message] ?? message, letter.position] as const),
-      ),
-    );
-  }
-
-  /** Is the event left out, or the reply to a call that is? A question asked once too often is one fault, not two. */
-  isLeftOut({ labelled }: Letter, leftOut: ReadonlySet<number>): boolean {
-    if (leftOut.size === 0) return false;
-    return leftOut.has(labelled.index) || this.answersOneOf({ labelled }, leftOut);
-  }
-
-  /** Is it the reply to one of these calls? */
-  answersOneOf({ labelled }: Pick<Letter, 'labelled'>, calls: Pick<ReadonlySet<number>, 'has' | 'size'>): boolean {
-    if (calls.size === 0 || labelled.sourced.event.kind !== 'reply') return false;
-    const call = this.#callOf(labelled.index);
-    return call !== undefined && calls.has(call);
-  }
-
-  /** The cheapest explanation: the event taken where it stands; null: it is left out, as one too many. */
-  explain(letter: Letter, standing: Standing): Taking | null {
-    const taking = this.#cheapest(standing.term, letter);
-    if (taking === null || !this.#mayLeaveOut(letter, taking, standing)) return taking;
-    const leavingIt = { ...standing, leftOut: new Set([...standing.leftOut, letter.labelled.index]) };
-    const leaving = 1 + this.#costAhead(letter, leavingIt);
-    return leaving < taking.cost + this.#costAhead(letter, { ...standing, term: taking.next }) ? null : taking;
-  }
-
-  /**
-   * What it comes to if only such sends had to come first as later events may still show at their receipt alone; null: something else
-   * had to. Only while the trace goes on, and shows some events so already.
-   */
-  behindUnsent(term: Term, letter: Letter, messages = candidatesOf(letter)): Pick<Taking, 'message' | 'next'> | null {
-    if (this.#isComplete || letter.secondLook === undefined) return null;
-    for (const message of messages) {
-      const next = this.#afterUnsent(term, message, letter);
-      if (next !== FAIL) return { message, next };
-    }
-    return null;
-  }
-
-  /** After the fewest messages that make the letter possible, sent unseen; FAIL: none do, or too many ways would have to be tried. */
-  #afterUnsent(term: Term, message: number, letter: Letter): Term {
-    const { deriver, terms } = this.#machine;
-    const sends = this.#sentUnseen(term);
-    const known = new Set([term]);
-    for (let ways = [term]; ways.length > 0 && known.size <= UNSEEN_WAYS_MAX;) {
-      const possible = ways.map((way) => stepTerm(this.#machine, way, message, { ...letter, lastOf: [] }));
-      if (possible.some((next) => next !== FAIL)) return terms.alt(possible);
-      const more = unique(ways.flatMap((way) => sends.map((send) => deriver.after(way, send))));
-      ways = more.filter((way) => way !== FAIL && !known.has(way));
-      for (const way of ways) known.add(way);
-    }
-    return FAIL;
-  }
-
-  /** The sends in a term of what may be received later. */
-  #sentUnseen(term: Term): readonly Occurrence[] {
-    const { contract, deriver, terms } = this.#machine;
-    return contract.messages
-      .filter((message) => mayBeSentUnseen(message) && terms.sets.has(terms.alphabet(term), sendOf(message.index)))
-      .map(({ index }) => deriver.unsent(index).send);
-  }
-
-  /** What it comes to if the letter is taken for this message; null: it stands nowhere in the term. */
-  takingAs(term: Term, message: number, letter: Letter): Taking | null {
+  /** Consumes the letter as this message regardless of order. Returns null if the term does not contain the message. */
+  forceAs(term: Term, message: number, letter: Letter): ForcedStep | null {
     const forced = this.#force(term, message, letter);
-    return forced === null ? null : this.#taking({ message, ...forced }, letter.position);
+    return forced === null ? null : this.#classifyBlockers({ message, ...forced }, letter.position);
   }
 
-  /** Only what came already can be one too many, and only at its send. */
-  #mayLeaveOut({ end }: Letter, { message }: Taking, { came }: Standing): boolean {
-    return end !== 'receive' && came.has(this.#baseOf(message));
+  /** An event can be surplus only if its message was already consumed. This is decided at its send. */
+  #mayReject({ end }: Letter, { message }: ForcedStep, { consumed }: RecoveryState): boolean {
+    return end !== 'receive' && consumed.has(baseOf(this.#machine, message));
   }
 
-  /** How many faults the next letters would make, each explained as it comes. */
-  #costAhead(letter: Letter, standing: Standing): number {
+  /** Counts the violations that the following letters would cause, recovering greedily from each. */
+  #lookaheadCost(letter: Letter, state: RecoveryState): number {
     const { deriver, terms, initial } = this.#machine;
-    const [came, leftOut] = [new Set(standing.came), new Set(standing.leftOut)];
-    const from = this.#placeOf(letter) + 1;
-    let { term } = standing;
+    const [consumed, rejected] = [new Set(state.consumed), new Set(state.rejected)];
+    const from = this.index.offsetOf(letter) + 1;
+    let { term } = state;
     let cost = 0;
-    for (const next of this.#letters.slice(from, from + AHEAD_MAX)) {
-      if (candidatesOf(next).length === 0 || this.isLeftOut(next, leftOut)) continue;
-      const allowed = this.#allowed(term, next);
-      if (allowed !== null) {
-        term = terms.alt(allowed.map(({ after }) => after));
-        came.add(this.#baseOf(allowed[0]?.message ?? -1));
-      } else if (deriver.accepts(term) && this.#allowed(initial, next) !== null && next.end !== 'receive') return cost;
+    for (const next of this.#letters.slice(from, from + LOOKAHEAD_MAX)) {
+      if (candidatesOf(next).length === 0 || this.index.isOrRepliesTo(next, rejected)) continue;
+      const allowed = transitionsOf(this.#machine, term, next);
+      const startsRun = (): boolean => transitionsOf(this.#machine, initial, next).length > 0 && next.end !== 'receive';
+      if (allowed.length > 0) {
+        term = terms.alt(allowed.map((transition) => transition.next));
+        consumed.add(baseOf(this.#machine, allowed[0]?.message ?? -1));
+      } else if (deriver.accepts(term) && startsRun()) return cost;
       else {
-        const taking = this.#cheapest(term, next);
+        const step = this.#cheapestStep(term, next);
         cost += 1;
-        if (taking === null || (taking.cost > 1 && this.#mayLeaveOut(next, taking, { term, came, leftOut })))
-          leftOut.add(next.labelled.index);
+        if (step === null || (step.cost > 1 && this.#mayReject(next, step, { term, consumed, rejected })))
+          rejected.add(next.labelled.index);
         else {
-          cost += taking.cost - 1;
-          term = taking.next;
-          came.add(this.#baseOf(taking.message));
+          cost += step.cost - 1;
+          term = step.next;
+          consumed.add(baseOf(this.#machine, step.message));
         }
       }
       if (next.labelled.rules?.ends === true) return cost;
     }
-    const isAtEnd = this.#isComplete && from + AHEAD_MAX >= this.#letters.length;
+    const isAtEnd = this.#isComplete && from + LOOKAHEAD_MAX >= this.#letters.length;
     return isAtEnd && !deriver.accepts(term) ? cost + 1 : cost;
   }
 
-  #allowed(term: Term, letter: Letter): readonly { readonly message: number; readonly after: Term }[] | null {
-    const allowed = candidatesOf(letter)
-      .map((message) => ({ message, after: stepTerm(this.#machine, term, message, letter) }))
-      .filter(({ after }) => after !== FAIL);
-    return allowed.length === 0 ? null : allowed;
-  }
-
   /**
-   * The place where it breaks with the fewest messages; among equals the copy that enters something, since the message itself
-   * stands there behind another one that would have entered. Null: it stands nowhere.
+   * The step with the fewest blocking messages, or null if the term contains no candidate. An entry copy wins a tie,
+   * because the plain message would have to follow another message that enters the fragment.
    */
-  #cheapest(term: Term, letter: Letter): Taking | null {
+  #cheapestStep(term: Term, letter: Letter): ForcedStep | null {
     const options = [...candidatesOf(letter), ...(letter.labelled.rules?.denied ?? [])].flatMap((message) => {
       const forced = this.#force(term, message, letter);
       return forced === null ? [] : [{ message, ...forced }];
     });
     const costOf = ({ message, blockers }: { message: number; blockers: readonly Occurrence[] }): number =>
-      unique(blockers.map((occurrence) => this.#drawnMessage(occurrence))).length +
-      (this.#baseOf(message) === message ? 0.5 : 0);
+      unique(blockers.map((occurrence) => this.#baseMessageOf(occurrence))).length +
+      (baseOf(this.#machine, message) === message ? 0.5 : 0);
     const [best] = options.sort((a, b) => costOf(a) - costOf(b));
-    return best === undefined ? null : this.#taking(best, letter.position);
+    return best === undefined ? null : this.#classifyBlockers(best, letter.position);
   }
 
-  #taking({ message, blockers, isOvertaking, next }: Forced & { readonly message: number }, position: number): Taking {
-    const isToCome = (occurrence: Occurrence): boolean => this.#isStillToCome(occurrence, message, position);
-    const gap = this.#gap(
+  #classifyBlockers(
+    { message, blockers, isOvertaking, next }: ForcedDerivative & { readonly message: number },
+    position: number,
+  ): ForcedStep {
+    const comesLater = (occurrence: Occurrence): boolean => this.#comesLater(occurrence, message, position);
+    const gap = this.#findGap(
       next,
-      blockers.filter((occurrence) => !isToCome(occurrence)),
-      isToCome,
+      blockers.filter((occurrence) => !comesLater(occurrence)),
+      comesLater,
     );
-    const messages = unique(blockers.map((occurrence) => this.#drawnMessage(occurrence)));
-    const early = unique(blockers.filter(isToCome).map((occurrence) => this.#drawnMessage(occurrence)));
-    const { front, behind } = this.#frontOf(gap, early);
+    const messages = unique(blockers.map((occurrence) => this.#baseMessageOf(occurrence)));
+    const delayed = unique(blockers.filter(comesLater).map((occurrence) => this.#baseMessageOf(occurrence)));
+    const { roots, successors } = this.#splitGap(gap, delayed);
     return {
       message,
-      early,
-      lost: front,
-      lostBehind: behind,
+      delayed,
+      lost: roots,
+      lostSuccessors: successors,
       isOvertaking,
       cost: Math.max(1, messages.length),
       next: this.#assumeHappened(next, gap),
     };
   }
 
-  /**
-   * What never comes of all that had to come first, whatever it had to come before: the message behind a lost one is lost with
-   * it, where it does not come either.
-   */
-  #gap(term: Term, lost: readonly Occurrence[], isToCome: (occurrence: Occurrence) => boolean): Gap {
+  /** The transitive closure of the required predecessors that never come. */
+  #findGap(term: Term, lost: readonly Occurrence[], comesLater: (occurrence: Occurrence) => boolean): Gap {
     const { deriver } = this.#machine;
     const gap = new Map<Occurrence, readonly Occurrence[]>();
     const pending = [...lost];
     for (let occurrence = pending.pop(); occurrence !== undefined; occurrence = pending.pop()) {
       if (gap.has(occurrence)) continue;
       const forced = deriver.force(term, occurrence);
-      const blockers = (forced?.blockers ?? []).filter((other) => !isToCome(other));
+      const blockers = (forced?.blockers ?? []).filter((other) => !comesLater(other));
       gap.set(occurrence, blockers);
       pending.push(...blockers);
-      // A message of which no end comes any more is lost as a whole, also where only its send had to come first.
-      const receipt = receiptOf(this.#drawnMessage(occurrence));
-      if (!isReceipt(occurrence) && !isToCome(receipt)) pending.push(receipt);
+      // If neither end comes, the whole message is lost, even if only its send had to come first.
+      const receipt = receiptOf(this.#baseMessageOf(occurrence));
+      if (!isReceipt(occurrence) && !comesLater(receipt)) pending.push(receipt);
     }
     return gap;
   }
 
-  /** Messages of the gap that no other of its messages stands before; and the others. `early` ones are not lost. */
-  #frontOf(gap: Gap, early: readonly number[]): { readonly front: Taking['lost']; readonly behind: readonly number[] } {
+  /** Splits a gap into the messages that start it and their successors. Delayed messages are not lost. */
+  #splitGap(
+    gap: Gap,
+    delayed: readonly number[],
+  ): { readonly roots: ForcedStep['lost']; readonly successors: readonly number[] } {
     const ends = new Map<number, number>();
-    const waiting = new Set<number>();
+    const blocked = new Set<number>();
     for (const [occurrence, blockers] of gap) {
-      const message = this.#drawnMessage(occurrence);
-      if (early.includes(message)) continue;
+      const message = this.#baseMessageOf(occurrence);
+      if (delayed.includes(message)) continue;
       ends.set(message, (ends.get(message) ?? 0) + 1);
-      if (blockers.some((other) => ![message, ...early].includes(this.#drawnMessage(other)))) waiting.add(message);
+      if (blockers.some((other) => ![message, ...delayed].includes(this.#baseMessageOf(other)))) blocked.add(message);
     }
-    const all = [...ends].map(([message, count]) => ({ message, ends: count })).sort((a, b) => a.message - b.message);
+    const missing = [...ends]
+      .map(([message, count]) => ({ message, ends: count }))
+      .sort((a, b) => a.message - b.message);
     return {
-      front: all.filter(({ message }) => !waiting.has(message)),
-      behind: all.flatMap(({ message }) => (waiting.has(message) ? [message] : [])),
+      roots: missing.filter(({ message }) => !blocked.has(message)),
+      successors: missing.flatMap(({ message }) => (blocked.has(message) ? [message] : [])),
     };
   }
 
@@ -289,92 +205,57 @@ export class Recovery {
     const { deriver } = this.#machine;
     return [...gap.keys()]
       .sort((a, b) => a - b)
-      .reduce((now, occurrence) => deriver.force(now, occurrence)?.next ?? now, term);
+      .reduce((current, occurrence) => deriver.force(current, occurrence)?.next ?? current, term);
   }
 
-  /** It was sent before, or is now. */
+  /** The ends to force for a receipt-only event: the receipt, and the send unless it has already happened. */
   #forcedReceipt(term: Term, message: number): readonly Occurrence[] {
     const { deriver } = this.#machine;
     const { send, receipt } = deriver.unsent(message);
     return deriver.timesOwed(term, receipt) > 0 ? [receipt] : [send, receipt];
   }
 
-  #force(term: Term, message: number, { end, tag, unsent }: Letter): Forced | null {
+  #force(term: Term, message: number, { end, tag, unsent }: Letter): ForcedDerivative | null {
     const { deriver } = this.#machine;
     let next = term;
-    const found: Occurrence[] = [];
-    const base = this.#baseOf(message);
-    // A receipt that nothing shows may come later.
-    const all =
+    const allBlockers: Occurrence[] = [];
+    const base = baseOf(this.#machine, message);
+    // An unobserved receipt may happen later, so it is not forced.
+    const occurrences =
       end === 'only-send'
         ? [deriver.unreceived(sendOf(message))]
         : unsent !== undefined && end === 'only-receive'
           ? this.#forcedReceipt(term, message)
-          : occurrencesOf(message, end).map((own) => deriver.tagged(isReceipt(own) ? receiptOf(base) : own, tag));
-    for (const occurrence of all) {
+          : occurrencesOf(message, end).map((untagged) =>
+              deriver.tagged(isReceipt(untagged) ? receiptOf(base) : untagged, tag),
+            );
+    for (const occurrence of occurrences) {
       const forced = deriver.force(next, occurrence);
       if (forced === null) return null;
-      found.push(...forced.blockers);
+      allBlockers.push(...forced.blockers);
       next = forced.next;
     }
-    const blockers = unique(found.filter((occurrence) => this.#drawnMessage(occurrence) !== base));
-    return { blockers, next, isOvertaking: found.length > 0 };
+    const blockers = unique(allBlockers.filter((occurrence) => this.#baseMessageOf(occurrence) !== base));
+    return { blockers, next, isOvertaking: allBlockers.length > 0 };
   }
 
-  /** Does the occurrence still come, before the message that broke the order comes again (in a loop: in this iteration)? */
-  #isStillToCome(occurrence: Occurrence, breaking: number, position: number): boolean {
-    this.#positions ??= positionsOf(this.#letters);
-    const all = this.#positions;
-    const after = (of: Occurrence): number => all.get(of)?.find((at) => at > position) ?? Infinity;
-    // Of a copy that enters something the message itself may still come, whatever its guard says then.
-    const coming = after(2 * this.#drawnMessage(occurrence) + (occurrence & 1));
-    return coming < Infinity && coming <= after(sendOf(breaking));
+  /** Whether the occurrence comes before the forced message is sent again. In a loop, that means in this iteration. */
+  #comesLater(occurrence: Occurrence, forcedMessage: number, position: number): boolean {
+    const after = (end: Occurrence): number => this.index.nextPosition(end, position);
+    // For an entry copy, the plain message counts too, whether or not the guard holds for it.
+    const nextPosition = after(2 * this.#baseMessageOf(occurrence) + (occurrence & 1));
+    return nextPosition < Infinity && nextPosition <= after(sendOf(forcedMessage));
   }
 
-  #placeOf(letter: Letter): number {
-    this.#places ??= new Map(this.#letters.map((one, place) => [one, place]));
-    return this.#places.get(letter) ?? this.#letters.length;
-  }
-
-  /** The call that a reply answers, by the indexes of both. */
-  #callOf(reply: number): number | undefined {
-    this.#calls ??= callsAmong(this.#letters);
-    return this.#calls.get(reply);
-  }
-
-  /** The message of an occurrence as it stands in a term. */
-  #drawnMessage(occurrence: Occurrence): number {
-    return this.#baseOf(messageOf(this.#machine.deriver.drawn(occurrence)));
-  }
-
-  #baseOf(message: number): number {
-    return this.#machine.bases[message] ?? message;
+  /** The contract message of an occurrence, ignoring tags and entry copies. */
+  #baseMessageOf(occurrence: Occurrence): number {
+    return baseOf(this.#machine, messageOf(this.#machine.deriver.drawn(occurrence)));
   }
 }
 
-/** An event at the place where it breaks with the fewest messages: the ends that stand before it, but for its own. */
-interface Forced {
+/** A derivative that ignores order. `blockers` are the ends of other messages that had to come first. */
+interface ForcedDerivative {
   readonly blockers: readonly Occurrence[];
   readonly isOvertaking: boolean;
   readonly next: Term;
-}
-
-/** Where each occurrence can happen: positions of the letters that can be it, ascending. */
-function positionsOf(letters: readonly Letter[]): ReadonlyMap<Occurrence, readonly number[]> {
-  const all = new Map<Occurrence, number[]>();
-  for (const letter of letters)
-    for (const occurrence of candidatesOf(letter).flatMap((message) => occurrencesOf(message, letter.end))) {
-      const positions = all.get(occurrence);
-      if (positions === undefined) all.set(occurrence, [letter.position]);
-      else positions.push(letter.position);
-    }
-  return all;
-}
-
-function callsAmong(letters: readonly Letter[]): ReadonlyMap<number, number> {
-  const events = [...new Map(letters.map(({ labelled }) => [labelled.index, labelled.sourced]))];
-  events.sort(([a], [b]) => a - b);
-  const indexes = events.map(([index]) => index);
-  const calls = callsOfReplies(events.map(([, sourced]) => sourced));
-  return new Map([...calls].map(([reply, call]) => [indexes[reply] ?? -1, indexes[call] ?? -1]));
 }

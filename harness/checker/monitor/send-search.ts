@@ -1,74 +1,89 @@
 import type { InstanceVerdict, Outcome } from '../../verdict/index.ts';
-import { LimitExceeded } from '../algebra/terms.ts';
+import { sendOf } from '../algebra/occurrence.ts';
+import { FAIL, LimitExceeded, type Term } from '../algebra/terms.ts';
 import { withinBounds } from '../automaton/compile.ts';
-import { candidatesOf, type Letter, type Machine } from '../automaton/step.ts';
+import { candidatesOf, stepTerm, unique, type Letter, type Machine } from '../automaton/step.ts';
 import { isUnsent, mayBeSentUnseen } from '../automaton/unobserved-sends.ts';
+import type { RunContext } from './constraint-step.ts';
+import type { Transition } from './recovery.ts';
 
-export interface Looking {
+interface SendSearchOptions {
   readonly machine: Machine;
-  /** Nothing more will come. */
+  /** No more events will follow. */
   readonly complete: boolean;
-  readonly judge: (letters: readonly Letter[]) => readonly InstanceVerdict[];
+  readonly check: (letters: readonly Letter[]) => readonly InstanceVerdict[];
 }
 
-/** Of an instance with more letters, or more of them that show a receipt alone, not all ways are tried. */
+/** The search is exhaustive only up to this many letters, and this many receipt-only letters. */
 const LETTERS_MAX = 50;
-const UNSENT_MAX = 6;
+const RECEIPT_ONLY_MAX = 6;
 
-/** New derivatives that all further looks at one instance may take. */
+/** Maximum number of new derivatives for all rechecks of one instance. */
 const STEPS_MAX = 200_000;
 
-const FROM_BEST: readonly Outcome[] = ['conforms', 'incomplete', 'violates', 'inconclusive'];
+/** Maximum number of states when searching for the sends that enable one letter. */
+const SEND_STATES_MAX = 200;
+
+const BEST_FIRST: readonly Outcome[] = ['conforms', 'incomplete', 'violates', 'inconclusive'];
 
 /**
- * What is seen at its receipt alone is first taken to be sent as late as it can be. If something is wrong then, it may have been sent earlier,
- * and so may what is still to come. Returns the letters that say which. Throws `BoundMet` where a violation is neither proven nor refuted.
+ * A receipt-only event is first assumed to be sent as late as possible. If the instance then does not conform, this
+ * tries earlier sends, including those of messages that are not in the trace yet.
+ *
+ * Returns the first variant of the letters with a better outcome, or else the original letters. Throws `LimitExceeded`
+ * if a violation can be neither confirmed nor refuted.
  */
-export function afterSecondLook(letters: readonly Letter[], { machine, complete, judge }: Looking): readonly Letter[] {
-  const isSmall = letters.length <= LETTERS_MAX && letters.filter(isUnsent).length <= UNSENT_MAX;
+export function searchEarlierSends(
+  letters: readonly Letter[],
+  { machine, complete, check }: SendSearchOptions,
+): readonly Letter[] {
+  const isSmall = letters.length <= LETTERS_MAX && letters.filter(isUnsent).length <= RECEIPT_ONLY_MAX;
   if (complete && !isSmall) return letters;
-  const rankOf = (some: readonly Letter[]): number =>
-    Math.max(...judge(some).map(({ outcome }) => FROM_BEST.indexOf(outcome)));
+  const rankOf = (variant: readonly Letter[]): number =>
+    Math.max(...check(variant).map(({ outcome }) => BEST_FIRST.indexOf(outcome)));
   const rank = withinBounds(() => rankOf(letters));
   if (typeof rank === 'string' || rank === 0) return letters;
-  const again = letters.map((letter): Letter => ({ ...letter, secondLook: isSmall ? 'all' : 'some' }));
-  const isWrong = FROM_BEST[rank] === 'violates';
-  const looks = [
-    again,
-    ...(isSmall ? withBeginnings(again) : []),
-    ...(isSmall && isWrong && !complete ? withOneForeseen(again, machine) : []),
+  const relaxed = letters.map((letter): Letter => ({ ...letter, secondLook: isSmall ? 'all' : 'some' }));
+  const violates = BEST_FIRST[rank] === 'violates';
+  const variants = [
+    relaxed,
+    ...(isSmall ? runStartVariants(relaxed) : []),
+    ...(isSmall && violates && !complete ? assumedSendVariants(relaxed, machine) : []),
   ];
   machine.deriver.allowSteps(STEPS_MAX);
-  const better = withinBounds(() => looks.find((some) => rankOf(some) < rank) ?? letters);
+  const better = withinBounds(() => variants.find((variant) => rankOf(variant) < rank) ?? letters);
   machine.deriver.allowSteps(Infinity);
   if (typeof better !== 'string') return better;
-  if (isWrong) throw new LimitExceeded('too many possible send positions for receipt-only events');
+  if (violates) throw new LimitExceeded('too many possible send positions for receipt-only events');
   return letters;
 }
 
 /**
- * What was sent unseen may be of a later run. The letters, for each of them: once so that it may begin a run, once so that all up to it may.
+ * An unobserved send may belong to a later run. Each letter gives two variants: it alone may start a run, or every
+ * letter up to it may.
  */
-function withBeginnings(letters: readonly Letter[]): readonly (readonly Letter[])[] {
-  const places = [...letters.keys()].filter((place) => place > 0 && letters[place]?.end !== 'receive');
-  const marked = (some: readonly number[]): readonly Letter[] =>
-    letters.map((letter, place) => (some.includes(place) ? { ...letter, mayBeginRun: true } : letter));
-  return [...places.map((place) => [place]), ...places.slice(1).map((_, at) => places.slice(0, at + 2))].map(marked);
+function runStartVariants(letters: readonly Letter[]): readonly (readonly Letter[])[] {
+  const offsets = [...letters.keys()].filter((offset) => offset > 0 && letters[offset]?.end !== 'receive');
+  const markStarts = (starts: readonly number[]): readonly Letter[] =>
+    letters.map((letter, offset) => (starts.includes(offset) ? { ...letter, mayBeginRun: true } : letter));
+  return [...offsets.map((offset) => [offset]), ...offsets.slice(1).map((_, at) => offsets.slice(0, at + 2))].map(
+    markStarts,
+  );
 }
 
-/** The letters, once for each message that may have been sent before any of them, and be shown when the trace goes on. */
-function withOneForeseen(letters: readonly Letter[], { contract }: Machine): readonly (readonly Letter[])[] {
-  const shown = new Set(letters.flatMap(candidatesOf));
-  const unborn = (contract.lifetimes ?? []).filter(({ created }) => created !== null && !shown.has(created));
+/** One variant for each message that may already have been sent, with its receipt still to be recorded. */
+function assumedSendVariants(letters: readonly Letter[], { contract }: Machine): readonly (readonly Letter[])[] {
+  const observed = new Set(letters.flatMap(candidatesOf));
+  const uncreated = (contract.lifetimes ?? []).filter(({ created }) => created !== null && !observed.has(created));
   const messages = contract.messages.filter(
-    (message) => mayBeSentUnseen(message) && !unborn.some(({ lifeline }) => lifeline === message.from),
+    (message) => mayBeSentUnseen(message) && !uncreated.some(({ lifeline }) => lifeline === message.from),
   );
   if (messages.length > LETTERS_MAX) return [];
   return messages.map(({ index: foreseen }) => letters.map((letter) => ({ ...letter, foreseen })));
 }
 
-/** The letter as it would be, had the trace shown already what is foreseen. Where a run begins is decided without that. */
-export function knowingForeseen(letter: Letter): Letter {
+/** The letter as if the trace already had the assumed message's receipt. Run boundaries are decided without it. */
+export function withAssumedSend(letter: Letter): Letter {
   const { foreseen, unsent, lastOf } = letter;
   if (foreseen === undefined) return letter;
   return {
@@ -76,4 +91,39 @@ export function knowingForeseen(letter: Letter): Letter {
     unsent: new Map(unsent).set(foreseen, (unsent?.get(foreseen) ?? 0) + 1),
     lastOf: lastOf?.filter((message) => message !== foreseen) ?? [],
   };
+}
+
+/**
+ * Consumes a letter that waits only for unobserved sends, whose receipts may still be recorded. Applies only while
+ * rechecking a partial trace that already has receipt-only events. Returns null if anything else must come first.
+ */
+export function stepAfterUnobservedSends(
+  { machine, facts }: RunContext,
+  term: Term,
+  letter: Letter,
+  messages = candidatesOf(letter),
+): Transition | null {
+  if (facts.complete || letter.secondLook === undefined) return null;
+  for (const message of messages) {
+    const next = stepAfterFewestSends(machine, term, message, letter);
+    if (next !== FAIL) return { message, next };
+  }
+  return null;
+}
+
+/** Breadth-first search for the fewest sends that enable the letter. Returns FAIL if there are none within the limit. */
+function stepAfterFewestSends(machine: Machine, term: Term, message: number, letter: Letter): Term {
+  const { contract, deriver, terms } = machine;
+  const sends = contract.messages
+    .filter((other) => mayBeSentUnseen(other) && terms.sets.has(terms.alphabet(term), sendOf(other.index)))
+    .map(({ index }) => deriver.unsent(index).send);
+  const visited = new Set([term]);
+  for (let frontier = [term]; frontier.length > 0 && visited.size <= SEND_STATES_MAX;) {
+    const results = frontier.map((state) => stepTerm(machine, state, message, { ...letter, lastOf: [] }));
+    if (results.some((next) => next !== FAIL)) return terms.alt(results);
+    const successors = unique(frontier.flatMap((state) => sends.map((send) => deriver.after(state, send))));
+    frontier = successors.filter((state) => state !== FAIL && !visited.has(state));
+    for (const state of frontier) visited.add(state);
+  }
+  return FAIL;
 }

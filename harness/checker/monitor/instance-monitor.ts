@@ -1,0 +1,303 @@
+import type { SourcedEvent } from '../../trace/index.ts';
+import type { InstanceVerdict, Outcome, Violation } from '../../verdict/index.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
+import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
+import { breaksRule } from '../automaton/run-state.ts';
+import { candidatesOf, unique, type Letter, type Machine } from '../automaton/step.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
+import { hasFullKey } from '../slicing/slices.ts';
+import { diagnoseRun, nextArrows } from './diagnosis.ts';
+import { baseOf } from './message-lookup.ts';
+import { explainByNearMatch } from './near-match.ts';
+import { Recovery } from './recovery.ts';
+import { countByArrow, runExcerpt, runTimeline } from './run-report.ts';
+import { Run } from './run.ts';
+import { withAssumedSend } from './send-search.ts';
+import type { InstanceContext, TraceFacts } from './trace-facts.ts';
+
+/** Maximum number of violations per run. The first decides the outcome, and the others help to diagnose it. */
+export const VIOLATIONS_MAX = 50;
+
+/** Maximum number of runs over all instances of a contract, so that an endless trace cannot fill the memory with verdicts. */
+export const RUNS_MAX = 100_000;
+
+type Report = (verdict: InstanceVerdict) => void;
+
+/** Splits the letters of one instance into runs, and gives each run a verdict. */
+export class InstanceMonitor {
+  readonly #context: InstanceContext;
+  readonly #machine: Machine;
+  readonly #facts: TraceFacts;
+  readonly #letters: readonly Letter[];
+  readonly #recovery: Recovery;
+  readonly #runsOnce: boolean;
+  readonly #verdicts: InstanceVerdict[] = [];
+  readonly #usedNearMatches = new Set<SourcedEvent>();
+  /** Under `runs: once`, the letters without the full key that would start another run. */
+  readonly #surplusStarts: Letter[] = [];
+  /** Some event has carried the full key. */
+  #isIdentified = false;
+  /** A run restarted before that, so an out-of-order event may follow from the discarded start. */
+  #hasRestarted = false;
+  #lastKeyedPosition: number | undefined;
+
+  #run: Run;
+  /** The indexes of the current run's events that lack the full key. */
+  readonly #uncorrelated = new Set<number>();
+  #runHasFullKey = false;
+  /** The range of the current run in `#letters`. */
+  #runStart = 0;
+  #runEnd = 0;
+
+  constructor(context: InstanceContext, letters: readonly Letter[]) {
+    const { machine, facts } = context;
+    this.#context = context;
+    this.#machine = machine;
+    this.#facts = facts;
+    this.#letters = letters;
+    this.#runsOnce = machine.contract.runs === 'once';
+    this.#recovery = new Recovery(machine, letters, facts.complete);
+    this.#run = this.#newRun();
+  }
+
+  check(): InstanceVerdict[] {
+    for (const letter of this.#letters) {
+      if (letter.tag > TAGS_MAX) throw new LimitExceeded(`${TAGS_MAX} indistinguishable events in flight at once`);
+      if (this.#isDoneBefore(letter)) {
+        this.#reportSkipped(letter, false);
+        continue;
+      }
+      if (this.#startsNextRun(letter)) {
+        if (this.#runsOnce) this.#addSurplusStart(letter);
+        else this.#finishRun(this.#facts.complete);
+      }
+      this.#checkRunLimit();
+      this.#runEnd++;
+      const isKeyed = this.#hasFullKey(letter.labelled);
+      if (this.#isClosed && !isKeyed) {
+        if (this.#run.canStartWith(letter)) this.#addSurplusStart(letter);
+        else this.#reportSkipped(letter, false);
+        continue;
+      }
+      if (this.#isClosed && candidatesOf(letter).length > 0) {
+        this.#run.markSurplus(letter);
+        for (const { index } of this.#context.slice.events) this.#facts.accounted?.add(index);
+        break;
+      }
+      if (!this.#feed(letter, isKeyed)) return [...this.#verdicts, this.#inconclusive('begun before the trace')];
+      const { violations, isEmpty } = this.#run;
+      if (this.#facts.isTried === true && violations.length > 0) return [...this.#verdicts, this.#verdict('violates')];
+      if (violations.length >= VIOLATIONS_MAX) break;
+      // An `ends` event with two positions takes effect at its receipt.
+      if (letter.labelled.rules?.ends === true && letter.end !== 'send' && !isEmpty) this.#finishRun(true);
+    }
+    if (!this.#run.isEmpty || this.#verdicts.length === 0) this.#finishRun(this.#facts.complete);
+    for (const letter of this.#surplusStarts) this.#reportSurplusRun(letter);
+    return this.#verdicts;
+  }
+
+  /** The verdicts after a limit was exceeded. Violations found until then still count. */
+  abort(reason: string): InstanceVerdict[] {
+    this.#run.settle();
+    const violations = this.#run.isEmpty ? [] : this.#diagnose(false);
+    const last = violations.length === 0 ? this.#inconclusive(reason) : this.#violates(violations, { reason });
+    return [...this.#verdicts, last];
+  }
+
+  /** Passes the letter to the current run. Returns false if that run must have started before the trace. */
+  #feed(letter: Letter, isKeyed: boolean): boolean {
+    this.#isIdentified ||= isKeyed;
+    const violationsBefore = this.#run.violations.length;
+    const result = this.#run.take(withAssumedSend(letter), isKeyed);
+    if (result === 'declined' || (result === 'ignored' && !isKeyed)) this.#reportSkipped(letter, result === 'declined');
+    for (const index of this.#run.dropped.splice(0)) {
+      this.#hasRestarted = true;
+      this.#facts.onPassed?.(index, { stance: 'dropped', couldBegin: true });
+    }
+    if (!isKeyed) this.#uncorrelated.add(letter.labelled.index);
+    // An ignored event still belongs to the run if it breaks a rule.
+    else if (result !== 'ignored' || this.#run.violations.length > violationsBefore) this.#runHasFullKey = true;
+    return result !== 'invalid-start';
+  }
+
+  /** The only run that `runs: once` allows has ended. */
+  get #isClosed(): boolean {
+    return this.#runsOnce && this.#verdicts.length > 0 && this.#run.isEmpty;
+  }
+
+  /** The run is complete and no later event has the full key. Correlation decides where the remaining events belong. */
+  #isDoneBefore(letter: Letter): boolean {
+    if (this.#facts.onPassed === undefined || this.#runsOnce || !this.#runHasFullKey || breaksRule(letter))
+      return false;
+    this.#lastKeyedPosition ??=
+      this.#letters.findLast(({ labelled }) => this.#hasFullKey(labelled))?.position ?? Infinity;
+    return letter.position > this.#lastKeyedPosition && this.#run.residual.isExhausted && this.#run.accepts;
+  }
+
+  /** A new run starts when an accepting run meets a first message of the diagram that it cannot consume itself. */
+  #startsNextRun(letter: Letter): boolean {
+    const run = this.#run;
+    if (run.isEmpty || !run.accepts) return false;
+    const probe: Letter =
+      letter.mayBeginRun === true ? { ...letter, unsent: new Map(), overtaking: new Map() } : letter;
+    if (run.residual.allows(probe) || !run.canStartWith(letter)) return false;
+    if (run.residual.isExhausted) return true;
+    // With a key, a loop may still repeat, and its next iteration must not be mistaken for a new run.
+    if (this.#context.slice.key.size > 0) return false;
+    // Concurrent loops repeat forever, so their messages never show that a run is over.
+    const starts = candidatesOf(letter).filter((message) => !this.#machine.endless.has(baseOf(this.#machine, message)));
+    return run.canStartWith(letter, starts);
+  }
+
+  #checkRunLimit(): void {
+    const { left, max } = this.#facts.runs ?? { left: RUNS_MAX, max: RUNS_MAX };
+    if (this.#run.isEmpty && this.#verdicts.length >= left) throw new LimitExceeded(`${max} runs`);
+  }
+
+  #reportSkipped(letter: Letter, isDeclined: boolean): void {
+    // An event with two positions is reported at its send.
+    if (this.#facts.onPassed === undefined || letter.end === 'receive' || candidatesOf(letter).length === 0) return;
+    const isUnidentified = !this.#isIdentified && !this.#hasRestarted;
+    const canStart = this.#run.canStartWith(letter);
+    // A second charge of the only active order cannot belong to another order (testdata/instances.txt).
+    const isActive = this.#runHasFullKey && (isDeclined || (!canStart && !this.#run.accepts));
+    const reason = isActive ? 'within' : isDeclined && isUnidentified ? 'unborn' : 'past';
+    this.#facts.onPassed(letter.labelled.index, { stance: reason, couldBegin: canStart });
+  }
+
+  /** A letter with the full key is not recorded, because the run itself reports it as repeated. */
+  #addSurplusStart(letter: Letter): void {
+    if (this.#surplusStarts.length < VIOLATIONS_MAX && !this.#hasFullKey(letter.labelled))
+      this.#surplusStarts.push(letter);
+  }
+
+  /** Reports a run that breaks `runs: once`. The verdict is withdrawn later if another instance consumes the event. */
+  #reportSurplusRun(letter: Letter): void {
+    const { accounted, failed, shared: anonymous } = this.#facts;
+    const { contract } = this.#machine;
+    const { index } = letter.labelled;
+    this.#checkRunLimit();
+    this.#run.markSurplus(letter);
+    accounted?.add(index);
+    const verdict = this.#violates(this.#diagnose(false));
+    const report: Report = (final) =>
+      failed?.add(final, () => ({ contract, letters: [letter], isWhole: true, isRefused: true }));
+    if (anonymous === undefined) report(verdict);
+    if (anonymous?.addCandidate({ verdict, events: [index], report }) !== false) this.#verdicts.push(verdict);
+    this.#run = this.#newRun();
+  }
+
+  /** `isComplete`: the trace is complete or an `ends` event came, so pending messages are missing. */
+  #finishRun(isComplete: boolean): void {
+    const run = this.#run;
+    run.settle();
+    if (this.#facts.isTried === true && !run.accepts)
+      this.#verdicts.push(this.#verdict(isComplete || run.violations.length > 0 ? 'violates' : 'incomplete'));
+    else {
+      const verdict = this.#finalVerdict(isComplete);
+      this.#publish(verdict, this.#alignmentReport(verdict.outcome, isComplete));
+      for (const interval of run.residual.constraints?.criticalIntervals() ?? [])
+        this.#facts.openings?.push({ ...interval, verdict });
+      this.#runStart = this.#runEnd;
+      this.#uncorrelated.clear();
+      this.#runHasFullKey = false;
+    }
+    this.#run = this.#newRun();
+  }
+
+  #finalVerdict(isComplete: boolean): InstanceVerdict {
+    const run = this.#run;
+    const timing = run.residual.constraints?.checkTimeLimits(this.#facts.latest ?? new Map());
+    if (timing !== undefined) run.log.addConstraints(timing.violations);
+    const violations = this.#diagnose(isComplete);
+    if (violations.length > 0) return this.#violates(violations);
+    if (run.accepts) return timing?.unproven == null ? this.#verdict('conforms') : this.#inconclusive(timing.unproven);
+    const expected = nextArrows(this.#machine, run).arrows;
+    return this.#verdict('incomplete', { expected, excerpt: runExcerpt(this.#context, run) });
+  }
+
+  /** A later run without the full key may belong to another instance, so its report waits until all are checked. */
+  #publish(verdict: InstanceVerdict, report: Report): void {
+    const { shared: anonymous } = this.#facts;
+    const events = [...this.#run.assigned.keys()].filter((index) => this.#uncorrelated.has(index));
+    const isAnonymous = this.#facts.isOfNobody === true || (this.#verdicts.length > 0 && !this.#runHasFullKey);
+    if (isAnonymous && events.length > 0 && anonymous !== undefined) {
+      if (anonymous.addCandidate({ verdict, events, report })) this.#verdicts.push(verdict);
+      return;
+    }
+    this.#verdicts.push(verdict);
+    anonymous?.markConsumed(events);
+    let isIdentified = false;
+    for (const index of this.#run.assigned.keys()) {
+      if (this.#uncorrelated.has(index)) this.#facts.onShared?.({ index, isBorn: isIdentified });
+      else isIdentified = true;
+    }
+    report(verdict);
+  }
+
+  /** Returns the function that queues the current run for alignment. */
+  #alignmentReport(outcome: Outcome, isComplete: boolean): Report {
+    const { failed, unfinished } = this.#facts;
+    const { violations, isSurplus, assigned, rejected } = this.#run;
+    const collector = outcome === 'violates' ? failed : outcome === 'incomplete' ? unfinished : undefined;
+    const stoppedEarly = isSurplus || violations.length >= VIOLATIONS_MAX;
+    const [start, end] = [this.#runStart, stoppedEarly ? this.#letters.length : this.#runEnd];
+    // A correct prefix is only completed. It is not reinterpreted as the start of another branch.
+    const isValidPrefix = outcome === 'incomplete' || (outcome === 'violates' && violations.length === 0);
+    // Events that other instances may have consumed need no edit.
+    const belongsToRun = ({ labelled }: Letter): boolean =>
+      assigned.has(labelled.index) || rejected.has(labelled.index) || this.#hasFullKey(labelled);
+    return (verdict) =>
+      collector?.add(verdict, () => ({
+        contract: this.#machine.contract,
+        letters: this.#letters.slice(start, end).filter(belongsToRun),
+        // A run that is followed by another run is over.
+        isWhole: isComplete || isValidPrefix || end < this.#letters.length,
+        isRight: isValidPrefix,
+        isRefused: isSurplus,
+      }));
+  }
+
+  #diagnose(isComplete: boolean): Violation[] {
+    const violations = diagnoseRun(this.#context, this.#run, isComplete);
+    return violations.map((violation) => explainByNearMatch(this.#context, violation, this.#usedNearMatches));
+  }
+
+  #violates(violations: Violation[], details?: Partial<InstanceVerdict>): InstanceVerdict {
+    const excerpt = runExcerpt(this.#context, this.#run, violations[0]);
+    return this.#verdict('violates', { ...details, violations, excerpt });
+  }
+
+  #inconclusive(reason: string): InstanceVerdict {
+    return this.#verdict('inconclusive', { reason, excerpt: runExcerpt(this.#context, this.#run) });
+  }
+
+  /** Builds the verdict of the current run, and marks its events as accounted for. */
+  #verdict(outcome: Outcome, details?: Partial<InstanceVerdict>): InstanceVerdict {
+    const { assigned, rejected } = this.#run;
+    for (const index of [...assigned.keys(), ...rejected]) this.#facts.accounted?.add(index);
+    for (const index of rejected) if (!this.#uncorrelated.has(index)) this.#facts.leftOut?.add(index);
+    const verdict: InstanceVerdict = {
+      key: Object.fromEntries(this.#context.slice.key),
+      run: this.#verdicts.length + 1,
+      outcome,
+      events: assigned.size,
+      violations: [],
+      expected: [],
+      excerpt: [],
+      taken: countByArrow(this.#machine, this.#run),
+      ...details,
+    };
+    if (this.#facts.timelines !== true || this.#facts.isTried === true) return verdict;
+    const events = unique(this.#letters.slice(this.#runStart, this.#runEnd).map(({ labelled }) => labelled));
+    return { ...verdict, timeline: runTimeline(this.#context, this.#run, events, verdict.violations[0]) };
+  }
+
+  #hasFullKey(event: MatchedEvent): boolean {
+    return hasFullKey(this.#context.slice, event);
+  }
+
+  #newRun(): Run {
+    return new Run(this.#machine, this.#recovery, this.#facts);
+  }
+}

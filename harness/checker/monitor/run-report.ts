@@ -1,0 +1,47 @@
+import type { Excerpt, Violation } from '../../verdict/index.ts';
+import type { Machine } from '../automaton/step.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
+import { hasFullKey, type Slice } from '../slicing/slices.ts';
+import { excerptAround, timelineOf } from '../violations/excerpt.ts';
+import { arrowOf } from './message-lookup.ts';
+import type { Run } from './run.ts';
+import type { InstanceContext } from './trace-facts.ts';
+
+/** How often each arrow happened in the run. */
+export function countByArrow(machine: Machine, run: Run): Record<number, number> {
+  const byMessage = new Map<number, number>();
+  for (const [message, count] of run.taken) {
+    const original = machine.originals?.get(message) ?? message;
+    byMessage.set(original, (byMessage.get(original) ?? 0) + count);
+  }
+  const byArrow: Record<number, number> = {};
+  for (const [message, count] of byMessage) {
+    const arrow = arrowOf(machine, message);
+    // An arrow that stands for several messages happened as often as the most frequent of them.
+    byArrow[arrow] = Math.max(byArrow[arrow] ?? 0, count);
+  }
+  return byArrow;
+}
+
+/** The instance's events around the violation, or its last events. */
+export function runExcerpt({ machine, slice }: InstanceContext, run: Run, violation?: Violation): Excerpt[] {
+  return excerptAround(ownEvents(slice, run, slice.events), violation?.event ?? null, arrowLookup(machine, run));
+}
+
+/** The timeline of a run that spans `events`. */
+export function runTimeline(
+  { machine, slice }: InstanceContext,
+  run: Run,
+  events: readonly MatchedEvent[],
+  violation?: Violation,
+): Excerpt[] {
+  return timelineOf(ownEvents(slice, run, events), violation?.event ?? null, arrowLookup(machine, run));
+}
+
+/** Omits the events that other instances may have consumed. */
+const ownEvents = (slice: Slice, run: Run, events: readonly MatchedEvent[]): MatchedEvent[] =>
+  events.filter((event) => run.assigned.has(event.index) || hasFullKey(slice, event));
+
+function arrowLookup({ contract }: Machine, run: Run): (event: MatchedEvent) => number | null {
+  return ({ index }) => contract.messages[run.assigned.get(index) ?? -1]?.drawn ?? null;
+}
