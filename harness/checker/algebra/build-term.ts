@@ -12,7 +12,7 @@ import { EMPTY, LimitExceeded, type Term, type TermTable } from './terms.ts';
 /** The limit on fragment nesting. Terms are built recursively, so a deeper diagram is rejected. */
 export const NESTING_MAX = 400;
 /** The limit on loop bounds. A bounded loop is unrolled. */
-export const LOOP_BOUND_MAX = 1_000;
+const LOOP_BOUND_MAX = 1_000;
 
 /** Builds the interaction term of a contract. `blockingCriticals` are the fragments that block concurrent branches. */
 export function termOf(

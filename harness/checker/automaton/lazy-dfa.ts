@@ -17,7 +17,7 @@ export const DEAD: State = -1;
 const UNKNOWN = -2;
 
 /** The limit on states. Each takes eight bytes per letter. */
-export const STATES_MAX = 200_000;
+const STATES_MAX = 200_000;
 
 const ENDS: readonly End[] = ['both', 'send', 'receive', 'only-send', 'only-receive'];
 

@@ -73,7 +73,7 @@ export class PartialOrder {
     });
     this.chains = chains;
     if (letters.length * chains.length > CLOCK_ENTRIES_MAX)
-      throw new LimitExceeded(`${CLOCK_ENTRIES_MAX} pairs of an event and a domain in one instance`);
+      throw new LimitExceeded(`${CLOCK_ENTRIES_MAX} pairs of an event and a clock domain in one instance`);
     this.#vectorClocks = this.#computeVectorClocks([...chainByDomain.keys()]);
   }
 
