@@ -6,18 +6,20 @@ import type { Trace } from '../../trace/index.ts';
 import { checkLogs } from '../index.ts';
 
 /**
- * Verdicts on logs without a common clock, readable. `draw` holds a Mermaid drawing (without its first line) or, with `steps`, a list, `bind` its binding,
- * `check [cut] [align] [remarks] [arrows] [named] [states=MAX] [messages=MAX]` the logs: after a line `log A` (or `log A,B`) those events that A saw, in its order;
- * `named`: each has a name of its own.
+ * Runs the transcripts in testdata/.
+ * - `draw` takes a Mermaid diagram without its first line, or a step list with `steps`.
+ * - `bind` takes its binding.
+ * - `check [cut] [align] [remarks] [arrows] [named] [states=MAX] [messages=MAX]` takes the logs. Each starts with a
+ * line such as `log A` or `log A,B`. With `named`, each log gets its own file name.
  */
 datadriven(join(import.meta.dirname, 'testdata'), () => {
-  let drawing = '';
+  let source = '';
   let file = '';
   let binding = '';
   return (stanza: Stanza): string => {
     switch (stanza.command) {
       case 'draw':
-        drawing = stanza.args.has('steps') ? stanza.input : `sequenceDiagram\n${stanza.input}`;
+        source = stanza.args.has('steps') ? stanza.input : `sequenceDiagram\n${stanza.input}`;
         file = stanza.args.has('steps') ? 'drawing.md' : 'drawing.mmd';
         binding = '';
         return 'ok';
@@ -25,16 +27,16 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
         binding = stanza.input;
         return 'ok';
       case 'check':
-        return judge(contractOf(drawing, file, binding), stanza);
+        return runCheck(contractOf(source, file, binding), stanza);
       default:
         throw new Error(`unknown command ${stanza.command}`);
     }
   };
 });
 
-function contractOf(drawing: string, file: string, binding: string): Contract {
-  const [diagram] = readDocument(`${drawing}\n`, file).value;
-  if (diagram === undefined) throw new Error(`nothing is drawn in ${drawing}`);
+function contractOf(source: string, file: string, binding: string): Contract {
+  const [diagram] = readDocument(`${source}\n`, file).value;
+  if (diagram === undefined) throw new Error(`no diagram in ${source}`);
   const bindings = binding === '' ? null : readBinding(binding, 'drawing.bindings.yaml');
   const compiled = compileContract(diagram, bindings?.value ?? []);
   const error = [...(bindings?.diagnostics ?? []), ...compiled.diagnostics].find(
@@ -44,7 +46,7 @@ function contractOf(drawing: string, file: string, binding: string): Contract {
   return compiled.value;
 }
 
-function judge(contract: Contract, { input, args }: Stanza): string {
+function runCheck(contract: Contract, { input, args }: Stanza): string {
   const [states, messages] = [args.get('states'), args.get('messages')];
   const bounds = {
     ...(states === undefined ? {} : { statesMax: Number(states) }),
@@ -76,5 +78,5 @@ function logsOf(input: string, isNamed: boolean): ReadonlyMap<string, Trace> {
   }
   const named = (name: string, trace: Trace): Trace =>
     isNamed ? { ...trace, events: trace.events.map((sourced) => ({ ...sourced, source: `${name}.ndjson` })) } : trace;
-  return new Map([...lines].map(([name, own]) => [name, named(name, readShorthand(own.join('\n')))]));
+  return new Map([...lines].map(([name, logLines]) => [name, named(name, readShorthand(logLines.join('\n')))]));
 }

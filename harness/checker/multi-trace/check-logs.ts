@@ -12,19 +12,13 @@ import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notConnected, notDrawn } from '../summary/unmatched.ts';
-import { BY_EVENTS } from '../violations/downgrade.ts';
-import { nameArrow } from '../violations/messages.ts';
-import { lifelinesOfLog, readLogs, type ReadLog } from './events.ts';
-import {
-  InstanceJudge,
-  isOverAtItsEnd,
-  POSSIBLE,
-  POSSIBLE_RUNS,
-  wrongStatuses,
-  type CheckLogsOptions,
-} from './instance.ts';
-import { misplacedText, place } from './misplaced.ts';
-import { hiddenStanding } from './preconditions.ts';
+import { wrongStatuses } from './event-violations.ts';
+import { matchLogs, type MatchedLog, lifelinesOfLog } from './events.ts';
+import { InstanceChecker, POSSIBLE } from './instance.ts';
+import { misplacedText, separateMisplaced } from './misplaced.ts';
+import type { CheckLogsOptions } from './model.ts';
+import { unobservablePreconditions } from './preconditions.ts';
+import { runWarnings, uncheckedRules, logWarnings } from './warnings.ts';
 
 export { POSSIBLE, type CheckLogsOptions };
 
@@ -39,24 +33,19 @@ export function checkLogs(
   options: CheckLogsOptions = {},
 ): SpecVerdict {
   const errors = new ExpressionErrors();
-  const placed = errors
-    .collect(() =>
-      readLogs(
-        contract,
-        [...logs].flatMap(([name, trace]) => {
-          const lifelines = lifelinesOfLog(contract, name);
-          return lifelines === null ? [] : [{ name, lifelines, trace }];
-        }),
-        options,
-      ),
-    )
-    .map((log) => place(contract, log));
-  const read = placed.map(({ log }) => log);
-  const misplaced = placed.flatMap((log) => misplacedText(contract, log) ?? []);
-  const inside = read.flatMap((log) => log.inside);
-  const unmatched = read.flatMap((log) => log.unmatched);
-  const unconnected = read.flatMap((log) => log.unconnected);
-  const { instances, reason, shared = [] } = judgeInstances(contract, read, inside, options);
+  const named = [...logs].flatMap(([name, trace]) => {
+    const lifelines = lifelinesOfLog(contract, name);
+    return lifelines === null ? [] : [{ name, lifelines, trace }];
+  });
+  const filtered = errors
+    .collect(() => matchLogs(contract, named, options))
+    .map((log) => separateMisplaced(contract, log));
+  const matchedLogs = filtered.map(({ log }) => log);
+  const misplaced = filtered.flatMap((log) => misplacedText(contract, log) ?? []);
+  const inside = matchedLogs.flatMap((log) => log.inside);
+  const unmatched = matchedLogs.flatMap((log) => log.unmatched);
+  const unconnected = matchedLogs.flatMap((log) => log.unconnected);
+  const { instances, reason, shared = [] } = checkInstances(contract, matchedLogs, inside, options);
   const verdict = assemble(
     withExpressionErrors(
       {
@@ -68,16 +57,16 @@ export function checkLogs(
         },
         inside,
         unmatched,
-        standing: standingPositions(read),
+        standing: preconditionPositions(matchedLogs),
         instances: [
           ...instances,
-          ...wrongOfNobody(contract, shared),
+          ...anonymousViolations(contract, shared),
           ...notDrawn(contract, unmatched),
           ...notConnected(contract, unconnected),
         ],
         reason,
         shared,
-        failed: failedCalls(read),
+        failed: failedCalls(matchedLogs),
       },
       errors.remarks(),
     ),
@@ -86,14 +75,14 @@ export function checkLogs(
   const remarks = [
     ...verdict.remarks,
     ...(isVacuous ? [] : misplaced),
-    ...remarksOf(contract, logs, read),
-    ...runRemarks(contract, instances),
+    ...logWarnings(contract, logs, matchedLogs),
+    ...runWarnings(contract, instances),
   ];
   if (isVacuous) return { ...verdict, remarks, reason: misplaced.join('; ') };
   const unchecked =
     (verdict.unchecked ?? 0) +
-    (notJudged(contract).length > 0 ? 1 : 0) +
-    (hiddenStanding(contract, read).length > 0 ? 1 : 0);
+    (uncheckedRules(contract).length > 0 ? 1 : 0) +
+    (unobservablePreconditions(contract, matchedLogs).length > 0 ? 1 : 0);
   return {
     ...verdict,
     remarks,
@@ -102,7 +91,7 @@ export function checkLogs(
   };
 }
 
-/** Why logs of these names cannot be held against the contract; null: they can. */
+/** Explains why these log names do not fit the contract's participants. Returns null if they do. */
 export function problemOfLogs(contract: Contract, names: Iterable<string>): string | null {
   const owners = new Map<number, string>();
   for (const name of names) {
@@ -117,90 +106,35 @@ export function problemOfLogs(contract: Contract, names: Iterable<string>): stri
   return null;
 }
 
-/** Two logs show one message: it happened as often as the log says that shows it more often. */
-function standingPositions(read: readonly ReadLog[]): ReadonlyMap<number, readonly number[]> {
-  const most = new Map<number, readonly number[]>();
-  for (const { standing } of read)
-    for (const message of new Set(standing.map((shown) => shown.message))) {
-      const own = standing.filter((shown) => shown.message === message).map(({ index }) => index);
-      if (own.length > (most.get(message)?.length ?? 0)) most.set(message, own);
+/** Sender and receiver may both record a precondition, so use the log that has it most often. */
+function preconditionPositions(matchedLogs: readonly MatchedLog[]): ReadonlyMap<number, readonly number[]> {
+  const longest = new Map<number, readonly number[]>();
+  for (const { standing } of matchedLogs)
+    for (const message of new Set(standing.map((recorded) => recorded.message))) {
+      const positions = standing.filter((recorded) => recorded.message === message).map(({ index }) => index);
+      if (positions.length > (longest.get(message)?.length ?? 0)) longest.set(message, positions);
     }
-  return most;
+  return longest;
 }
 
-/** Caller and callee both show an error: the log counts that shows more of them. */
-function failedCalls(read: readonly ReadLog[]): FailedCalls {
-  const most = new Map<number, readonly number[]>();
-  for (const { failed } of read)
+/** Caller and callee may both record an error, so use the log that has the most. */
+function failedCalls(matchedLogs: readonly MatchedLog[]): FailedCalls {
+  const longest = new Map<number, readonly number[]>();
+  for (const { failed } of matchedLogs)
     for (const [arrow, statuses] of failed)
-      if (statuses.length > (most.get(arrow)?.length ?? 0)) most.set(arrow, statuses);
-  return most;
+      if (statuses.length > (longest.get(arrow)?.length ?? 0)) longest.set(arrow, statuses);
+  return longest;
 }
 
-/** Between logs there is no order that a domain could give. */
+/** Clock domains do not order events across logs. */
 function withoutDomain(sourced: SourcedEvent): SourcedEvent {
   const { domain, receivedDomain, ...event } = sourced.event;
   return domain === undefined && receivedDomain === undefined ? sourced : { ...sourced, event };
 }
 
-function remarksOf(contract: Contract, logs: ReadonlyMap<string, Trace>, read: readonly ReadLog[]): string[] {
-  const unknown = [...logs.keys()].filter((name) => lifelinesOfLog(contract, name) === null);
-  const logged = new Set([...logs.keys()].flatMap((name) => lifelinesOfLog(contract, name) ?? []));
-  const hidden = contract.lifelines.filter((_, index) => !logged.has(index)).map(({ id }) => id);
-  const skipped = notJudged(contract);
-  const unshown = hiddenStanding(contract, read).map((message) =>
-    nameArrow(contract.drawn, contract.messages[message]?.drawn ?? null),
-  );
-  return [
-    ...unknown.map((name) => `the log "${name}" belongs to no participant of this diagram`),
-    ...emptyRemark([...logs].flatMap(([name, { events }]) => (events.length === 0 ? [name] : []))),
-    ...(hidden.length === 0 ? [] : [`unobserved, because they have no log: ${hidden.join(', ')}`]),
-    ...(unshown.length === 0 ? [] : [`no log could record these preconditions: ${unshown.join(', ')}`]),
-    ...(skipped.length === 0 ? [] : [`not checked without a common clock: ${skipped.join(', ')}`]),
-  ];
-}
-
-/** A participant may have seen nothing; or its log was written elsewhere. */
-function emptyRemark(names: readonly string[]): string[] {
-  if (names.length === 0) return [];
-  return [names.length === 1 ? `the log of ${names.join()} is empty` : `the logs of ${names.join(', ')} are empty`];
-}
-
-/** What a binding or a drawing asks of one trace, and that logs cannot show. */
-function notJudged({ timings = [], exclusive, messages, lifetimes = [], ends }: Contract): string[] {
-  return [
-    ...(timings.length > 0 ? ['timing'] : []),
-    ...(exclusive === true || messages.some(({ entry }) => (entry?.criticals.length ?? 0) > 0)
-      ? ['atomicity of critical fragments']
-      : []),
-    ...(lifetimes.length > 0 ? ['creation and destruction of participants'] : []),
-    ...(ends === undefined ? [] : ['the event that ends an instance']),
-  ];
-}
-
-/** Says that a verdict holds for several runs, or that several were not looked for. */
-function runRemarks(contract: Contract, instances: readonly InstanceVerdict[]): string[] {
-  const several = instances.filter(({ reason }) => reason === POSSIBLE_RUNS).length;
-  const isUnsure =
-    contract.runs !== 'once' &&
-    instances.some(({ violations }) => violations.some(({ kind }) => BY_EVENTS.includes(kind)));
-  return [
-    ...(several === 0
-      ? []
-      : [
-          `the logs contain several consecutive runs of the diagram${several === 1 ? '' : `, in ${several} instances`}`,
-        ]),
-    ...(isUnsure && contract.key.length > 0 && !isOverAtItsEnd(contract)
-      ? [
-          'an instance was checked as one run, because a second run of this diagram would look like another loop iteration',
-        ]
-      : []),
-  ];
-}
-
-function judgeInstances(
+function checkInstances(
   contract: Contract,
-  logs: readonly ReadLog[],
+  logs: readonly MatchedLog[],
   inside: readonly MatchedEvent[],
   options: CheckLogsOptions,
 ): Pick<Findings, 'instances' | 'reason' | 'shared'> {
@@ -215,32 +149,33 @@ function judgeInstances(
     logs.flatMap(({ inside: own, unmatched }) => [...own.map(({ sourced }) => sourced), ...unmatched]),
   );
   const { slices, bound } = slice(key, events, { instancesMax: options.bounds?.instancesMax, family });
-  const shared = hasEach(contract) ? null : withinBounds(() => new InstanceJudge(contract, logs, options));
-  if (typeof shared === 'string') return { instances: [], reason: shared };
-  const instances = slices.map((part): InstanceVerdict => {
-    const isOnly = slices.length === 1;
-    // One instance with more values than can be looked at says nothing of the others.
+  const reusable = hasEach(contract) ? null : withinBounds(() => new InstanceChecker(contract, logs, options));
+  if (typeof reusable === 'string') return { instances: [], reason: reusable };
+  const instances = slices.map((instance): InstanceVerdict => {
+    const isOnlyInstance = slices.length === 1;
+    // An instance that exceeds a limit does not affect the others.
     const verdict = withinBounds(() => {
-      if (shared !== null) return shared.judge(part, isOnly);
-      const expanded = expandEach(contract, part.events, options.bounds?.messagesMax);
-      const own = new InstanceJudge(expanded.contract, logs, options, expanded.originals);
-      return own.judge({ key: part.key, events: expanded.events }, isOnly);
+      if (reusable !== null) return reusable.check(instance, isOnlyInstance);
+      const expanded = expandEach(contract, instance.events, options.bounds?.messagesMax);
+      const checker = new InstanceChecker(expanded.contract, logs, options, expanded.originals);
+      return checker.check({ key: instance.key, events: expanded.events }, isOnlyInstance);
     });
-    return typeof verdict === 'string' ? unjudged(part, verdict) : verdict;
+    return typeof verdict === 'string' ? unjudged(instance, verdict) : verdict;
   });
   return { instances, shared: sharedEvents(slices), reason: bound === null ? null : `limit exceeded: ${bound}` };
 }
 
-/** Drawn events that do not show of which of several instances they are. */
+/** The matched events that have no key value, if there are several instances. */
 function sharedEvents(slices: readonly Slice[]): readonly MatchedEvent[] {
   if (slices.length < 2) return [];
   const found = new Set<MatchedEvent>();
-  for (const part of slices) for (const event of part.events) if (!hasAnyKeyValue(part, event)) found.add(event);
+  for (const instance of slices)
+    for (const event of instance.events) if (!hasAnyKeyValue(instance, event)) found.add(event);
   return [...found].filter((event) => candidatesOfEvent(event).length > 0);
 }
 
-/** One wrong answer is one fault, not one of each instance that may have had it. */
-function wrongOfNobody(contract: Contract, shared: readonly MatchedEvent[]): readonly InstanceVerdict[] {
+/** Reports a wrong status on an uncorrelated event once, rather than for every possible owner. */
+function anonymousViolations(contract: Contract, shared: readonly MatchedEvent[]): readonly InstanceVerdict[] {
   const violations = wrongStatuses(contract, shared).slice(0, VIOLATIONS_MAX);
   if (violations.length === 0) return [];
   const excerpt = violations.flatMap(({ event, arrow }) => (event === null ? [] : [{ event, arrow, violating: true }]));

@@ -5,17 +5,18 @@ import type { Relation } from '../algebra/ordering.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 
-const INTO = 1;
-const OUT_OF = 2;
+const INTO_HIDDEN = 1;
+const OUT_OF_HIDDEN = 2;
 
 /**
- * Does order pass *through* hidden occurrences? Where no shown occurrence must precede a hidden one, or no hidden one a
- * shown one, it cannot, and then hidden ones can simply be erased, which is much cheaper than stepping through them.
+ * Detects ordering constraints that pass through hidden occurrences. That takes a constraint from an observed
+ * occurrence to a hidden one, and another in the opposite direction. Without both, the hidden occurrences can be
+ * erased, which is much cheaper than taking weak derivatives.
  */
 export class HiddenLinks {
   readonly #terms: TermTable;
   readonly #deriver: Deriver;
-  readonly #found = new PairMemo();
+  readonly #cache = new PairMemo();
 
   constructor(terms: TermTable, deriver: Deriver) {
     this.#terms = terms;
@@ -23,7 +24,7 @@ export class HiddenLinks {
   }
 
   canErase(term: Term, hidden: OccurrenceSet): boolean {
-    return this.#links(term, hidden) !== (INTO | OUT_OF);
+    return this.#links(term, hidden) !== (INTO_HIDDEN | OUT_OF_HIDDEN);
   }
 
   #links(term: Term, hidden: OccurrenceSet): number {
@@ -31,14 +32,14 @@ export class HiddenLinks {
       known: (part) => this.#known(part, hidden),
       compute: (part, need) => this.#compute(part, hidden, need),
       keep: (part, links) => {
-        this.#found.set(part, this.#hiddenIn(part, hidden), links);
+        this.#cache.set(part, this.#hiddenIn(part, hidden), links);
       },
     });
   }
 
   #known(term: Term, hidden: OccurrenceSet): number {
-    const inside = this.#hiddenIn(term, hidden);
-    return inside === NONE || inside === this.#terms.alphabet(term) ? 0 : this.#found.get(term, inside);
+    const relevant = this.#hiddenIn(term, hidden);
+    return relevant === NONE || relevant === this.#terms.alphabet(term) ? 0 : this.#cache.get(term, relevant);
   }
 
   #hiddenIn(term: Term, hidden: OccurrenceSet): OccurrenceSet {
@@ -77,10 +78,10 @@ export class HiddenLinks {
   #between(relation: Relation, earlier: OccurrenceSet, later: OccurrenceSet, hidden: OccurrenceSet): number {
     const { sets } = this.#terms;
     const [hiddenEarlier, hiddenLater] = [sets.intersection(earlier, hidden), sets.intersection(later, hidden)];
-    const [shownEarlier, shownLater] = [sets.without(earlier, hidden), sets.without(later, hidden)];
-    const into = sets.meets(this.#deriver.beforeAny(relation, hiddenLater), shownEarlier);
-    const outOf = sets.meets(this.#deriver.beforeAny(relation, shownLater), hiddenEarlier);
-    return (into ? INTO : 0) | (outOf ? OUT_OF : 0);
+    const [observedEarlier, observedLater] = [sets.without(earlier, hidden), sets.without(later, hidden)];
+    const into = sets.meets(this.#deriver.beforeAny(relation, hiddenLater), observedEarlier);
+    const outOf = sets.meets(this.#deriver.beforeAny(relation, observedLater), hiddenEarlier);
+    return (into ? INTO_HIDDEN : 0) | (outOf ? OUT_OF_HIDDEN : 0);
   }
 }
 

@@ -1,35 +1,36 @@
 import { nodesOf, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
 
-/** A contract in which a message may be sent and be received by nobody. */
-export interface Unreceived {
+/** A contract in which each crossed arrow is a choice between a received and a lost message. */
+export interface LossyContract {
   readonly contract: Contract;
-  /** By message whose receipt is not owed: the one that stands for it where it was lost. */
+  /** Maps each message with an optional receipt to its lost copy. */
   readonly copies: ReadonlyMap<number, number>;
-  /** Of each copy, what it counts for: its message, or what that is a copy of. */
+  /** Extends a map from copies to original messages with the lost copies. */
   readonly originals: (known: ReadonlyMap<number, number>) => ReadonlyMap<number, number>;
 }
 
 /**
- * The contract with a choice at each crossed arrow: received, or lost. Of a loop one log may show some as received, and
- * not the others: then neither all of their receipts are owed, nor none. What was lost reached nobody, so it orders nothing
- * at its receiver. Null: there is no such arrow.
+ * Adds a lost alternative to each crossed arrow. In a loop, some sends may be received and others lost, so it is not
+ * enough to require all receipts or none. A lost copy has no receiver and orders nothing there. Returns null if there
+ * are no such arrows.
  */
-export function withUnreceived(contract: Contract): Unreceived | null {
+export function withLostCopies(contract: Contract): LossyContract | null {
   const copies = new Map<number, number>();
   const messages: ContractMessage[] = [...contract.messages];
   for (const message of contract.messages)
-    if (message.receipt === 'free' && isPlain(contract, message)) {
+    if (message.receipt === 'free' && canCopy(contract, message)) {
       copies.set(message.index, messages.length);
       messages.push({ ...message, index: messages.length, to: null });
     }
   if (copies.size === 0) return null;
   const { unordered, bridged, ordered } = contract;
-  const all = (one: number): readonly number[] => [one, ...[copies.get(one) ?? []].flat()];
+  const variants = (first: number): readonly number[] => [first, ...[copies.get(first) ?? []].flat()];
   const pairs = (list: Contract['unordered']): Contract['unordered'] =>
-    list.flatMap(([one, other]) => all(one).flatMap((a) => all(other).map((b) => [a, b] as const)));
+    list.flatMap(([first, second]) => variants(first).flatMap((a) => variants(second).map((b) => [a, b] as const)));
   return {
     copies,
-    originals: (known) => new Map([...known, ...[...copies].map(([of, copy]) => [copy, known.get(of) ?? of] as const)]),
+    originals: (known) =>
+      new Map([...known, ...[...copies].map(([original, copy]) => [copy, known.get(original) ?? original] as const)]),
     contract: {
       ...contract,
       messages,
@@ -41,8 +42,11 @@ export function withUnreceived(contract: Contract): Unreceived | null {
   };
 }
 
-/** Overtaken messages have receipts of their own place, entered fragments have copies already: these are left as they are. */
-function isPlain({ messages, standing, term }: Contract, { index, entry }: ContractMessage): boolean {
+/**
+ * Excludes fragment entries, which already have copies, preconditions, and overtaken messages, whose receipts are
+ * placed separately.
+ */
+function canCopy({ messages, standing, term }: Contract, { index, entry }: ContractMessage): boolean {
   return (
     entry === undefined &&
     !messages.some((other) => other.entry?.of === index) &&
@@ -52,7 +56,7 @@ function isPlain({ messages, standing, term }: Contract, { index, entry }: Contr
 }
 
 function withChoices(node: Node, copies: ReadonlyMap<number, number>): Node {
-  const inside = (one: Node): Node => withChoices(one, copies);
+  const rewrite = (child: Node): Node => withChoices(child, copies);
   switch (node.kind) {
     case 'message': {
       const copy = copies.get(node.message);
@@ -61,18 +65,18 @@ function withChoices(node: Node, copies: ReadonlyMap<number, number>): Node {
       return { kind: 'alt', operands, optional: false, fragment: -1, keyed: false };
     }
     case 'seq':
-      return { ...node, items: node.items.map(inside) };
+      return { ...node, items: node.items.map(rewrite) };
     case 'alt':
     case 'par':
-      return { ...node, operands: node.operands.map(inside) };
+      return { ...node, operands: node.operands.map(rewrite) };
     case 'opt':
     case 'loop':
     case 'guarded':
     case 'break':
-      return { ...node, body: inside(node.body) };
+      return { ...node, body: rewrite(node.body) };
     case 'critical':
-      return { ...node, body: inside(node.body), options: node.options.map(inside) };
+      return { ...node, body: rewrite(node.body), options: node.options.map(rewrite) };
     case 'concurrent':
-      return { ...node, loops: node.loops.map(inside) };
+      return { ...node, loops: node.loops.map(rewrite) };
   }
 }

@@ -1,40 +1,71 @@
 import type { Contract } from '../../contract/index.ts';
-import { messageOf } from '../algebra/ordering.ts';
-import type { EventEntry } from './events.ts';
+import { messageOf, receiptOf, sendOf } from '../algebra/ordering.ts';
+import type { EntriesByLog, EventEntry } from './entries.ts';
 import type { LogBounds } from './search.ts';
 
-/** How often the logs of one instance are judged again to find what their events count for, and how hard each time. */
-const JUDGEMENTS_MAX = 64;
+/** Limits on the extra searches that attribute one instance's events to arrows. */
+const SEARCHES_MAX = 64;
 const ENTRIES_MAX = 1_000;
-export const CREDIT_BOUNDS: LogBounds = { statesMax: 5_000, stepsMax: 100_000 };
+export const ATTRIBUTION_LIMITS: LogBounds = { statesMax: 5_000, stepsMax: 100_000 };
 
 /**
- * Of logs that are a run of the drawing, the entries as it takes them: each that could be several arrows as the first of them with
- * which the logs still are a run. What was not found within the bounds stays as it is.
+ * Narrows each ambiguous entry of conforming logs to the first arrow with which they still conform. Entries that cannot
+ * be resolved within the limits stay unchanged.
  */
-export function asTaken(
+export function disambiguate(
   { messages }: Contract,
-  entries: readonly (readonly EventEntry[])[],
-  isRun: (entries: readonly (readonly EventEntry[])[]) => boolean,
-): readonly (readonly EventEntry[])[] {
-  if (entries.reduce((sum, own) => sum + own.length, 0) > ENTRIES_MAX) return entries;
+  entries: EntriesByLog,
+  conforms: (entries: EntriesByLog) => boolean,
+): EntriesByLog {
+  if (entries.reduce((sum, logEntries) => sum + logEntries.length, 0) > ENTRIES_MAX) return entries;
   const arrowOf = ([end]: EventEntry['options'][number]): number | undefined =>
     end === undefined ? undefined : messages[messageOf(end)]?.drawn;
-  let left = JUDGEMENTS_MAX;
-  let found = entries;
-  entries.forEach((own, log) => {
-    own.forEach((entry, place) => {
+  let searchesLeft = SEARCHES_MAX;
+  let resolved = entries;
+  entries.forEach((logEntries, log) => {
+    logEntries.forEach((entry, position) => {
       const arrows = [...new Set(entry.options.map(arrowOf))];
       if (arrows.length < 2) return;
       for (const arrow of arrows) {
-        if (left-- <= 0) return;
+        if (searchesLeft-- <= 0) return;
         const options = entry.options.filter((option) => arrowOf(option) === arrow);
-        const narrowed = found.map((all, index) => (index === log ? all.with(place, { ...entry, options }) : all));
-        if (!isRun(narrowed)) continue;
-        found = narrowed;
+        const narrowed = resolved.map((all, index) =>
+          index === log ? all.with(position, { ...entry, options }) : all,
+        );
+        if (!conforms(narrowed)) continue;
+        resolved = narrowed;
         return;
       }
     });
   });
-  return found;
+  return resolved;
+}
+
+/**
+ * Counts how often each arrow happened. A message counts as often as its more frequent end, and an arrow with several
+ * messages as often as the most frequent one. Copies made for an `each` loop are added together.
+ */
+export function countArrows(
+  contract: Contract,
+  entries: EntriesByLog,
+  originals: ReadonlyMap<number, number>,
+): Record<number, number> {
+  const seen = new Map<number, number>();
+  for (const option of entries.flat().flatMap(({ options }) => options[0] ?? [])) {
+    const message = messageOf(option);
+    const occurrence = 2 * (contract.messages[message]?.entry?.of ?? message) + (option & 1);
+    seen.set(occurrence, (seen.get(occurrence) ?? 0) + 1);
+  }
+  const counts = new Map<number, number>();
+  for (const message of new Set([...seen.keys()].map(messageOf))) {
+    const count = Math.max(seen.get(sendOf(message)) ?? 0, seen.get(receiptOf(message)) ?? 0);
+    const original = originals.get(message) ?? message;
+    counts.set(original, (counts.get(original) ?? 0) + count);
+  }
+  const taken: Record<number, number> = {};
+  for (const [message, count] of counts) {
+    const arrow = contract.messages[message]?.drawn;
+    if (arrow !== undefined) taken[arrow] = Math.max(taken[arrow] ?? 0, count);
+  }
+  return taken;
 }

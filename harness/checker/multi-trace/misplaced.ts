@@ -1,25 +1,26 @@
 import type { Contract } from '../../contract/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import { endsShown, type ReadLog } from './events.ts';
+import { observedEnds } from './entries.ts';
+import type { MatchedLog } from './events.ts';
 
-/** A log as it is looked at, and what it holds of others: no end of these events lies at its participants. */
-export interface Placed {
-  readonly log: ReadLog;
+/** A log, and the events removed from it because they involve none of its participants. */
+export interface FilteredLog {
+  readonly log: MatchedLog;
   readonly misplaced: readonly MatchedEvent[];
 }
 
-/** Sets apart what a log shows of messages between others; what only the binding speaks of has no ends. */
-export function place(contract: Contract, log: ReadLog): Placed {
-  const isOwn = (labelled: MatchedEvent): boolean =>
-    labelled.rules !== undefined || hasEndAt(contract, log.lifelines, labelled);
-  const misplaced = log.inside.filter((labelled) => !isOwn(labelled));
+/** Removes the messages between other participants. Events that match a binding rule stay, as rules have no ends. */
+export function separateMisplaced(contract: Contract, log: MatchedLog): FilteredLog {
+  const isOwn = (matched: MatchedEvent): boolean =>
+    matched.rules !== undefined || hasEndAt(contract, log.lifelines, matched);
+  const misplaced = log.inside.filter((matched) => !isOwn(matched));
   if (misplaced.length === 0) return { log, misplaced };
   const others = new Set(misplaced);
-  return { log: { ...log, inside: log.inside.filter((labelled) => !others.has(labelled)) }, misplaced };
+  return { log: { ...log, inside: log.inside.filter((matched) => !others.has(matched)) }, misplaced };
 }
 
-/** What is said of a log with events of others; null: it has none. */
-export function misplacedText(contract: Contract, { log, misplaced }: Placed): string | null {
+/** The warning about a log's misplaced events; null if it has none. */
+export function misplacedText(contract: Contract, { log, misplaced }: FilteredLog): string | null {
   const [first] = misplaced;
   if (first === undefined) return null;
   const { source } = first.sourced;
@@ -29,17 +30,17 @@ export function misplacedText(contract: Contract, { log, misplaced }: Placed): s
   return `no event of ${source} involves ${log.name}${owner === null ? '' : `: it seems to be the log of ${owner}`}`;
 }
 
-/** The participant at which all of the events have an end. */
+/** Names the participants that are involved in all of the events. */
 function likelyOwner(contract: Contract, events: readonly MatchedEvent[]): string | null {
   const owners = contract.lifelines.filter((_, index) =>
-    events.every((labelled) => hasEndAt(contract, [index], labelled)),
+    events.every((matched) => hasEndAt(contract, [index], matched)),
   );
   return owners.length === 0 ? null : owners.map(({ id }) => id).join(' or ');
 }
 
-function hasEndAt(contract: Contract, lifelines: readonly number[], labelled: MatchedEvent): boolean {
-  return candidatesOfEvent(labelled).some((message) => {
-    const { send, receipt } = endsShown(contract, lifelines, labelled, message);
+function hasEndAt(contract: Contract, lifelines: readonly number[], matched: MatchedEvent): boolean {
+  return candidatesOfEvent(matched).some((message) => {
+    const { send, receipt } = observedEnds(contract, lifelines, matched, message);
     return send !== null || receipt !== null;
   });
 }

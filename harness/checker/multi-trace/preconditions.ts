@@ -1,44 +1,57 @@
 import type { Contract } from '../../contract/index.ts';
-import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import type { ReadLog } from './events.ts';
+import type { Violation } from '../../verdict/index.ts';
+import { type MatchedEvent, candidatesOfEvent } from '../matching/matcher.ts';
+import { nameArrow } from '../violations/messages.ts';
+import type { MatchedLog } from './events.ts';
+import type { LogModel } from './model.ts';
 
-/** A standing message that no log can have shown before the message that relies on it. */
-export interface Unshown {
+/** A precondition (`standing`) and the message that depends on it. */
+interface Precondition {
   readonly message: number;
   readonly before: number | null;
 }
 
 /**
- * Standing messages that cannot have held. Such a message can have been shown in time if one log that shows an end of it does so
- * before it shows the message that relies on it; or, where logs may be cut, if one shows neither. What no log could show
- * is not judged (`hiddenStanding`).
+ * The preconditions that cannot have held. One may have held if some log records it with no dependent message before
+ * it, or if a truncated log records neither. Preconditions that no log can observe are not checked.
  */
-export function unshownStanding(
-  contract: Contract,
-  logs: readonly ReadLog[],
+function unmetPreconditions(
+  { contract, logs, isTruncated }: LogModel,
   events: readonly MatchedEvent[],
-  isCut: boolean,
-): readonly Unshown[] {
+): readonly Precondition[] {
   return contract.standing.filter(({ message, before }) => {
-    const showing = logs.filter((log) => showsEnd(contract, log, message));
-    const relying = before === null ? [] : events.filter((event) => candidatesOfEvent(event).includes(before));
-    if (showing.length === 0 || (before !== null && relying.length === 0)) return false;
-    return !showing.some((log) => {
-      const relied = relying.find(({ index }) => log.first <= index && index < log.end)?.index ?? null;
-      const shown = log.standing.find((one) => one.message === message)?.index ?? null;
-      if (shown === null) return isCut && relied === null;
-      return relied === null || shown < relied;
+    const observers = logs.filter((log) => canObserve(contract, log, message));
+    const dependents = before === null ? [] : events.filter((event) => candidatesOfEvent(event).includes(before));
+    if (observers.length === 0 || (before !== null && dependents.length === 0)) return false;
+    return !observers.some((log) => {
+      const dependentIndex = dependents.find(({ index }) => log.first <= index && index < log.end)?.index ?? null;
+      const recordedIndex = log.standing.find((recorded) => recorded.message === message)?.index ?? null;
+      if (recordedIndex === null) return isTruncated && dependentIndex === null;
+      return dependentIndex === null || recordedIndex < dependentIndex;
     });
   });
 }
 
-/** Standing messages of which no log could show an end. */
-export const hiddenStanding = (contract: Contract, logs: readonly ReadLog[]): readonly number[] =>
+/** The preconditions for which neither the sender nor the receiver has a log. */
+export const unobservablePreconditions = (contract: Contract, logs: readonly MatchedLog[]): readonly number[] =>
   contract.standing
     .map(({ message }) => message)
-    .filter((message) => !logs.some((log) => showsEnd(contract, log, message)));
+    .filter((message) => !logs.some((log) => canObserve(contract, log, message)));
 
-function showsEnd({ messages }: Contract, { lifelines }: ReadLog, message: number): boolean {
+function canObserve({ messages }: Contract, { lifelines }: MatchedLog, message: number): boolean {
   const { from = null, to = null } = messages[message] ?? {};
   return [from, to].some((end) => end !== null && lifelines.includes(end));
+}
+
+/** Reports the preconditions that no log recorded in time. */
+export function preconditionViolations(model: LogModel, events: readonly MatchedEvent[]): Violation[] {
+  const { messages, drawn } = model.contract;
+  const arrowOfMessage = (message: number | null): number | null =>
+    message === null ? null : (messages[message]?.drawn ?? null);
+  return unmetPreconditions(model, events).map(({ message, before }) => {
+    const [arrow, mustFollow] = [arrowOfMessage(message), arrowOfMessage(before)];
+    const late = mustFollow === null ? '' : ` before ${nameArrow(drawn, mustFollow)}`;
+    const text = `${nameArrow(drawn, arrow)} is missing: it is in none of the logs${late}`;
+    return { kind: 'missing', arrow, event: null, mustFollow, expected: arrow === null ? [] : [arrow], text };
+  });
 }

@@ -5,32 +5,32 @@ import type { Occurrence, Relation } from '../algebra/ordering.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 
-/** Which occurrences some run of a term may force to precede an occurrence of it: found on the term, not by running it. */
+/** A static analysis for partial-order reduction: the occurrences that a term may force to precede another. */
 export class ForcedBefore {
   readonly #terms: TermTable;
   readonly #deriver: Deriver;
-  readonly #found = new PairMemo();
+  readonly #cache = new PairMemo();
 
   constructor(terms: TermTable, deriver: Deriver) {
     this.#terms = terms;
     this.#deriver = deriver;
   }
 
-  /** Everything that stands earlier than `later` under a composition that orders the two. */
+  /** The occurrences that come before `later` under an operator that orders the two. */
   find(term: Term, later: Occurrence): OccurrenceSet {
     const known = this.#known(term, later);
     if (known !== PENDING) return known;
     return byDemand(term, {
       known: (part) => this.#known(part, later),
       compute: (part, need) => this.#compute(part, later, need),
-      keep: (part, found) => {
-        this.#found.set(part, later, found);
+      keep: (part, predecessors) => {
+        this.#cache.set(part, later, predecessors);
       },
     });
   }
 
   #known(term: Term, later: Occurrence): number {
-    return this.#terms.sets.has(this.#terms.alphabet(term), later) ? this.#found.get(term, later) : NONE;
+    return this.#terms.sets.has(this.#terms.alphabet(term), later) ? this.#cache.get(term, later) : NONE;
   }
 
   #compute(term: Term, later: Occurrence, need: Need): number {
@@ -47,7 +47,7 @@ export class ForcedBefore {
       }
       case 'loop':
       case 'power': {
-        // An earlier iteration, or an earlier one of equal parts.
+        // Predecessors may also come from an earlier iteration.
         const inner = need(shape.body);
         const earlier = this.#orderedBefore(shape.relation, this.#terms.alphabet(shape.body), later);
         return inner === PENDING ? PENDING : sets.union(inner, earlier);
@@ -61,7 +61,7 @@ export class ForcedBefore {
 
   #inSequence(relation: Relation, term: Term, later: Occurrence, need: Need): number {
     const { sets } = this.#terms;
-    let found: OccurrenceSet = NONE;
+    let predecessors: OccurrenceSet = NONE;
     let earlier: OccurrenceSet = NONE;
     let isPending = false;
     for (const part of this.#terms.parts(relation, term)) {
@@ -69,11 +69,11 @@ export class ForcedBefore {
       if (sets.has(alphabet, later)) {
         const inner = need(part);
         if (inner === PENDING) isPending = true;
-        else found = sets.union(found, sets.union(inner, this.#orderedBefore(relation, earlier, later)));
+        else predecessors = sets.union(predecessors, sets.union(inner, this.#orderedBefore(relation, earlier, later)));
       }
       earlier = sets.union(earlier, alphabet);
     }
-    return isPending ? PENDING : found;
+    return isPending ? PENDING : predecessors;
   }
 
   #orderedBefore(relation: Relation, earlier: OccurrenceSet, later: Occurrence): OccurrenceSet {

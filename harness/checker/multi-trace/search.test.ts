@@ -2,71 +2,72 @@ import { describe, expect, jest, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { caseCount } from '../../testing/case-count.ts';
 import { readInteraction, type NamedInteraction } from '../../testing/hibou/parser.ts';
-import { judgeLogs, LogJudge, type Log, type LogBounds, type LogMode } from './search.ts';
+import type { Log, LogMode } from './logs.ts';
+import { MultiTraceChecker, type LogBounds } from './search.ts';
 
-// --- Interactions as trees, and what they mean, said plainly ---------------------------------------------------------
+// Brute-force semantics of interaction trees.
 
 type Tree =
   | { readonly kind: 'action'; readonly lifeline: string; readonly sign: '!' | '?'; readonly label: string }
   | { readonly kind: 'message'; readonly from: string; readonly to: string; readonly label: string }
   | { readonly kind: 'operator'; readonly name: string; readonly parts: readonly Tree[] };
 
-interface Happening {
+interface Action {
   readonly action: string;
   readonly lifeline: string;
 }
 
-/** One execution before it is ordered: what happens, what must come before what, and which iterations begin in turn. */
-interface Resolution {
-  readonly happenings: readonly Happening[];
+/** A partially ordered execution, with all choices and iteration counts fixed. */
+interface Execution {
+  readonly events: readonly Action[];
   readonly before: readonly (readonly [number, number])[];
-  /** Of head-first loops: groups of positions; the first of each group comes before the first of the next. */
+  /** For each head-first loop, the event indexes of its iterations. Iterations must start in order. */
   readonly heads: readonly (readonly (readonly number[])[])[];
 }
 
-const NOTHING: Resolution = { happenings: [], before: [], heads: [] };
+const EMPTY: Execution = { events: [], before: [], heads: [] };
 
-/** Every way to make the choices and count the iterations, with at most so many happenings. */
-function resolve(tree: Tree, most: number): Resolution[] {
+/** Enumerates all executions with at most `eventsMax` events. */
+function enumerate(tree: Tree, eventsMax: number): Execution[] {
   switch (tree.kind) {
     case 'action':
-      return most < 1 ? [] : [leaf(`${tree.lifeline}${tree.sign}${tree.label}`, tree.lifeline)];
+      return eventsMax < 1 ? [] : [leaf(`${tree.lifeline}${tree.sign}${tree.label}`, tree.lifeline)];
     case 'message': {
       const ends = [leaf(`${tree.from}!${tree.label}`, tree.from), leaf(`${tree.to}?${tree.label}`, tree.to)];
-      return most < 2 ? [] : [compose(ends, () => true)];
+      return eventsMax < 2 ? [] : [compose(ends, () => true)];
     }
     case 'operator':
-      return resolveOperator(tree.name, tree.parts, most);
+      return enumerateOperator(tree.name, tree.parts, eventsMax);
   }
 }
 
-const leaf = (action: string, lifeline: string): Resolution => ({ ...NOTHING, happenings: [{ action, lifeline }] });
+const leaf = (action: string, lifeline: string): Execution => ({ ...EMPTY, events: [{ action, lifeline }] });
 
-function resolveOperator(name: string, parts: readonly Tree[], most: number): Resolution[] {
-  if (name === 'alt') return parts.flatMap((part) => resolve(part, most));
-  if (name === 'opt') return [NOTHING, ...sequences(parts, most, orderOf('seq'))];
-  if (!name.startsWith('loop')) return sequences(parts, most, orderOf(name));
+function enumerateOperator(name: string, parts: readonly Tree[], eventsMax: number): Execution[] {
+  if (name === 'alt') return parts.flatMap((part) => enumerate(part, eventsMax));
+  if (name === 'opt') return [EMPTY, ...sequences(parts, eventsMax, orderOf('seq'))];
+  if (!name.startsWith('loop')) return sequences(parts, eventsMax, orderOf(name));
   const order = orderOf({ loopS: 'strict', loopW: 'seq', loopH: 'seq', loopP: 'par' }[name] ?? name);
-  const bodies = sequences(parts, most, order).filter(({ happenings }) => happenings.length > 0);
-  const found: Resolution[][] = [[]];
+  const bodies = sequences(parts, eventsMax, order).filter(({ events }) => events.length > 0);
+  const found: Execution[][] = [[]];
   for (let at = 0; at < found.length; at++)
-    for (const body of bodies) if (sizeOf([...found[at]!, body]) <= most) found.push([...found[at]!, body]);
+    for (const body of bodies) if (sizeOf([...found[at]!, body]) <= eventsMax) found.push([...found[at]!, body]);
   return found.map((iterations) => {
     const composed = compose(iterations, order);
     return name === 'loopH' ? { ...composed, heads: [...composed.heads, groups(iterations)] } : composed;
   });
 }
 
-const sizeOf = (parts: readonly Resolution[]): number => parts.reduce((sum, part) => sum + part.happenings.length, 0);
+const sizeOf = (parts: readonly Execution[]): number => parts.reduce((sum, part) => sum + part.events.length, 0);
 
-function sequences(parts: readonly Tree[], most: number, order: Order): Resolution[] {
-  let found: Resolution[][] = [[]];
+function sequences(parts: readonly Tree[], eventsMax: number, order: Order): Execution[] {
+  let found: Execution[][] = [[]];
   for (const part of parts)
-    found = found.flatMap((earlier) => resolve(part, most - sizeOf(earlier)).map((next) => [...earlier, next]));
+    found = found.flatMap((earlier) => enumerate(part, eventsMax - sizeOf(earlier)).map((next) => [...earlier, next]));
   return found.map((resolved) => compose(resolved, order));
 }
 
-type Order = (earlier: Happening, later: Happening) => boolean;
+type Order = (earlier: Action, later: Action) => boolean;
 
 function orderOf(name: string): Order {
   if (name === 'strict') return () => true;
@@ -75,35 +76,35 @@ function orderOf(name: string): Order {
   return (earlier, later) => earlier.lifeline === later.lifeline && !free.includes(earlier.lifeline);
 }
 
-function groups(parts: readonly Resolution[]): number[][] {
+function groups(parts: readonly Execution[]): number[][] {
   let from = 0;
-  return parts.map(({ happenings }) => happenings.map(() => from++));
+  return parts.map(({ events }) => events.map(() => from++));
 }
 
-function compose(parts: readonly Resolution[], order: Order): Resolution {
-  const places = groups(parts);
-  const happenings = parts.flatMap((part) => part.happenings);
+function compose(parts: readonly Execution[], order: Order): Execution {
+  const indexes = groups(parts);
+  const events = parts.flatMap((part) => part.events);
   const own = parts.flatMap(({ before }, index) =>
-    before.map(([a, b]) => [places[index]![a]!, places[index]![b]!] as const),
+    before.map(([a, b]) => [indexes[index]![a]!, indexes[index]![b]!] as const),
   );
-  const between = places.flatMap((earlier, index) =>
-    places
+  const between = indexes.flatMap((earlier, index) =>
+    indexes
       .slice(index + 1)
       .flat()
-      .flatMap((b) => earlier.filter((a) => order(happenings[a]!, happenings[b]!)).map((a) => [a, b] as const)),
+      .flatMap((b) => earlier.filter((a) => order(events[a]!, events[b]!)).map((a) => [a, b] as const)),
   );
   const heads = parts.flatMap((part, index) =>
-    part.heads.map((loop) => loop.map((group) => group.map((at) => places[index]![at]!))),
+    part.heads.map((loop) => loop.map((group) => group.map((at) => indexes[index]![at]!))),
   );
-  return { happenings, before: [...own, ...between], heads };
+  return { events, before: [...own, ...between], heads };
 }
 
-/** Every order in which an execution may happen, as positions. */
-function orders({ happenings, before, heads }: Resolution): number[][] {
+/** All total orders of an execution, as event indexes. */
+function linearizations({ events, before, heads }: Execution): number[][] {
   const found: number[][] = [];
   const extend = (done: readonly number[]): void => {
-    if (done.length === happenings.length) found.push([...done]);
-    happenings.forEach((_, next) => {
+    if (done.length === events.length) found.push([...done]);
+    events.forEach((_, next) => {
       if (done.includes(next)) return;
       if (before.every(([a, b]) => b !== next || done.includes(a))) extend([...done, next]);
     });
@@ -117,14 +118,14 @@ function orders({ happenings, before, heads }: Resolution): number[][] {
   );
 }
 
-/** Logs by the lifelines that share a clock. */
+/** Each log lists the lifelines that share its clock. */
 type NamedLogs = readonly { readonly lifelines: readonly string[]; readonly actions: readonly string[] }[];
 
-function judgeNaively(resolutions: readonly Resolution[], logs: NamedLogs, mode: LogMode): boolean {
-  if (mode === 'elimination') return resolutions.some((resolution) => eliminates(resolution, logs));
-  return resolutions.some((resolution) =>
-    orders(resolution).some((order) => {
-      const word = order.map((at) => resolution.happenings[at]!);
+function conformsByBruteForce(executions: readonly Execution[], logs: NamedLogs, mode: LogMode): boolean {
+  if (mode === 'elimination') return executions.some((execution) => eliminates(execution, logs));
+  return executions.some((execution) =>
+    linearizations(execution).some((order) => {
+      const word = order.map((at) => execution.events[at]!);
       return logs.every(({ lifelines, actions }) => {
         const seen = word.filter(({ lifeline }) => lifelines.includes(lifeline)).map(({ action }) => action);
         return (mode === 'cut' ? seen.slice(0, actions.length) : seen).join() === actions.join();
@@ -133,19 +134,19 @@ function judgeNaively(resolutions: readonly Resolution[], logs: NamedLogs, mode:
   );
 }
 
-/** Can the logs be read, where what belongs to a used-up log, or to none, holds nothing back? */
-function eliminates({ happenings, before }: Resolution, logs: NamedLogs): boolean {
+/** Whether the logs can be consumed if events of finished or absent logs constrain nothing. */
+function eliminates({ events, before }: Execution, logs: NamedLogs): boolean {
   const read = (positions: readonly number[], done: readonly number[]): boolean => {
     if (logs.every(({ actions }, log) => positions[log] === actions.length)) return true;
-    const isErased = ({ lifeline }: Happening): boolean =>
+    const isErased = ({ lifeline }: Action): boolean =>
       !logs.some(({ lifelines, actions }, log) => lifelines.includes(lifeline) && positions[log]! < actions.length);
     return logs.some(({ actions }, log) => {
       const wanted = actions[positions[log]!];
-      return happenings.some(
+      return events.some(
         ({ action }, next) =>
           action === wanted &&
           !done.includes(next) &&
-          before.every(([a, b]) => b !== next || done.includes(a) || isErased(happenings[a]!)) &&
+          before.every(([a, b]) => b !== next || done.includes(a) || isErased(events[a]!)) &&
           read(
             positions.map((at, index) => (index === log ? at + 1 : at)),
             [...done, next],
@@ -159,7 +160,7 @@ function eliminates({ happenings, before }: Resolution, logs: NamedLogs): boolea
   );
 }
 
-// --- Making cases ----------------------------------------------------------------------------------------------------
+// Case generators.
 
 const LIFELINES = ['a', 'b', 'c', 'd'];
 
@@ -202,16 +203,16 @@ function arbitraryTree(depth: number, operators: readonly string[]): fc.Arbitrar
 const PLAIN = ['seq', 'seq', 'strict', 'par', 'coreg(a)', 'coreg(b,c)', 'alt', 'opt'];
 const LOOPS = ['loopS', 'loopW', 'loopP', 'loopH'];
 
-const HAPPENINGS_MAX = 6;
-const RESOLUTIONS_MAX = 300;
+const EVENTS_MAX = 6;
+const EXECUTIONS_MAX = 300;
 
 interface Case {
   readonly tree: Tree;
-  readonly resolutions: readonly Resolution[];
+  readonly executions: readonly Execution[];
   readonly logs: NamedLogs;
 }
 
-/** Happenings of the longest execution in which no loop runs more than once. */
+/** The length of the longest execution in which no loop runs more than once. */
 function lengthOf(tree: Tree): number {
   if (tree.kind !== 'operator') return tree.kind === 'message' ? 2 : 1;
   const lengths = tree.parts.map(lengthOf);
@@ -219,14 +220,14 @@ function lengthOf(tree: Tree): number {
 }
 
 interface Limits {
-  /** Of an execution in which no loop runs more than once. */
+  /** The maximum of `lengthOf`. */
   readonly treeMax: number;
   readonly logsMax: number;
   /** Some lifelines may have no log. */
   readonly withUnlogged: boolean;
 }
 
-/** Logs of an execution, cut at random, with or without a change; one or more lifelines to a log, perhaps one without. */
+/** Generates the logs of an execution, randomly truncated or mutated. Lifelines may share a log or have none. */
 function arbitraryCase(operators: readonly string[], { treeMax, logsMax, withUnlogged }: Limits): fc.Arbitrary<Case> {
   return fc
     .record({
@@ -237,72 +238,74 @@ function arbitraryCase(operators: readonly string[], { treeMax, logsMax, withUnl
         .filter((text) => withUnlogged || !text.includes('_')),
     })
     .map(({ tree, tape, partition }): Case => {
-      const resolutions = resolve(tree, HAPPENINGS_MAX).slice(0, RESOLUTIONS_MAX + 1);
-      return { tree, resolutions, logs: logsFrom(resolutions, [...tape], partition, logsMax) };
+      const executions = enumerate(tree, EVENTS_MAX).slice(0, EXECUTIONS_MAX + 1);
+      return { tree, executions, logs: logsFrom(executions, [...tape], partition, logsMax) };
     })
-    .filter(({ resolutions }) => resolutions.length > 0 && resolutions.length <= RESOLUTIONS_MAX);
+    .filter(({ executions }) => executions.length > 0 && executions.length <= EXECUTIONS_MAX);
 }
 
-/** `ab.cd`: a and b alone, c and d share a clock... each letter is a log, a dot joins its neighbours, `_` drops the one before. */
-function logsFrom(resolutions: readonly Resolution[], tape: number[], partition: string, lengthMax: number): NamedLogs {
-  const draw = (below: number): number => (below === 0 ? 0 : (tape.pop() ?? 0) % below);
+/** In `partition`, each letter is a log, a dot merges its two neighbors, and `_` drops the letter before it. */
+function logsFrom(executions: readonly Execution[], tape: number[], partition: string, lengthMax: number): NamedLogs {
+  const random = (below: number): number => (below === 0 ? 0 : (tape.pop() ?? 0) % below);
   const sharing = [...partition.replaceAll(/[a-d]_/g, '').matchAll(/[a-d](?:\.[a-d])*/g)].map(([group]) =>
     group.split('.'),
   );
-  const chosen = resolutions[draw(resolutions.length)];
-  const ordered = chosen === undefined ? [] : orders(chosen);
-  const word = (ordered[draw(ordered.length)] ?? []).map((at) => chosen!.happenings[at]!);
+  const chosen = executions[random(executions.length)];
+  const ordered = chosen === undefined ? [] : linearizations(chosen);
+  const word = (ordered[random(ordered.length)] ?? []).map((at) => chosen!.events[at]!);
   let left = lengthMax;
   return sharing.map((lifelines) => {
     const seen = word.filter(({ lifeline }) => lifelines.includes(lifeline)).map(({ action }) => action);
-    const kept = draw(3) === 0 ? seen.slice(0, draw(seen.length + 1)) : seen;
-    if (draw(4) === 0 && kept.length > 1) kept.unshift(kept.pop()!);
-    if (draw(6) === 0) kept.push(`${lifelines[0]!}!m`);
+    const kept = random(3) === 0 ? seen.slice(0, random(seen.length + 1)) : seen;
+    if (random(4) === 0 && kept.length > 1) kept.unshift(kept.pop()!);
+    if (random(6) === 0) kept.push(`${lifelines[0]!}!m`);
     const actions = kept.slice(0, left);
     left -= actions.length;
     return { lifelines, actions };
   });
 }
 
-function judge(text: string, logs: NamedLogs, mode: LogMode, bounds: LogBounds = {}): string {
+function outcomeOf(text: string, logs: NamedLogs, mode: LogMode, bounds: LogBounds = {}): string {
   const interaction = readInteraction(text);
   if (interaction === null) throw new Error(`not an interaction: ${text}`);
-  return judgeLogs(interaction, logsOf(interaction, logs), { mode, bounds }).outcome;
+  return new MultiTraceChecker(interaction).check(logsOf(interaction, logs), { mode, bounds }).outcome;
 }
 
 function logsOf({ terms, actions, lifelines, lifelineOf }: NamedInteraction, logs: NamedLogs): Log[] {
   return logs.map((log) => {
     const own = log.lifelines.map((name) => lifelines.get(name));
-    const shown = lifelineOf.flatMap((lifeline, occurrence) => (own.includes(lifeline) ? [occurrence] : []));
+    const observed = lifelineOf.flatMap((lifeline, occurrence) => (own.includes(lifeline) ? [occurrence] : []));
     const entries = log.actions.map((action) => {
       const occurrence = actions.get(action);
       return { options: occurrence === undefined ? [] : [[occurrence]] };
     });
-    return { shows: terms.sets.of(shown), entries };
+    return { observable: terms.sets.of(observed), entries };
   });
 }
 
-// --- Claims ----------------------------------------------------------------------------------------------------------
+// Tests.
 
 const SEED = 20_260_102;
-// Enumerating all executions takes its time, and more on a busy machine.
+// Enumerating all executions is slow, especially on a busy machine.
 jest.setTimeout(120_000);
 
-function holdAgainstNaive(
+function compareWithBruteForce(
   cases: fc.Arbitrary<Case>,
   mode: LogMode,
   { runs, isExact = true }: { readonly runs: number; readonly isExact?: boolean },
 ): { readonly yes: number; readonly no: number } {
   const counts = { yes: 0, no: 0, undecided: 0 };
   fc.assert(
-    fc.property(cases, ({ tree, resolutions, logs }) => {
-      const due = judgeNaively(resolutions, logs, mode);
-      const found = judge(textOf(tree), logs, mode);
+    fc.property(cases, ({ tree, executions, logs }) => {
+      const expected = conformsByBruteForce(executions, logs, mode);
+      const found = outcomeOf(textOf(tree), logs, mode);
       if (found === 'inconclusive') counts.undecided++;
-      else if (due || isExact) {
-        counts[due ? 'yes' : 'no']++;
-        if (found !== (due ? 'conforms' : 'violates'))
-          throw new Error(`${mode}: naively ${String(due)}, found ${found}\n${textOf(tree)}\n${JSON.stringify(logs)}`);
+      else if (expected || isExact) {
+        counts[expected ? 'yes' : 'no']++;
+        if (found !== (expected ? 'conforms' : 'violates'))
+          throw new Error(
+            `${mode}: naively ${String(expected)}, found ${found}\n${textOf(tree)}\n${JSON.stringify(logs)}`,
+          );
       }
     }),
     { seed: SEED, numRuns: runs },
@@ -311,112 +314,113 @@ function holdAgainstNaive(
   return counts;
 }
 
-describe('logs without a common clock, against a naive enumeration of all executions', () => {
+describe('logs without a common clock, compared with brute-force enumeration', () => {
   const all = [...PLAIN, ...LOOPS];
-  const exact = { treeMax: HAPPENINGS_MAX, logsMax: HAPPENINGS_MAX };
+  const exact = { treeMax: EVENTS_MAX, logsMax: EVENTS_MAX };
 
   test.each<[string, LogMode, fc.Arbitrary<Case>]>([
-    ['whole executions, no loops, some without a log', 'whole', arbitraryCase(PLAIN, { ...exact, withUnlogged: true })],
-    ['whole executions with loops, all logged', 'whole', arbitraryCase(all, { ...exact, withUnlogged: false })],
-    ['cut logs, no loops', 'cut', arbitraryCase(PLAIN, { ...exact, withUnlogged: true })],
+    ['complete logs, no loops, some unlogged', 'whole', arbitraryCase(PLAIN, { ...exact, withUnlogged: true })],
+    ['complete logs with loops, all logged', 'whole', arbitraryCase(all, { ...exact, withUnlogged: false })],
+    ['truncated logs, no loops', 'cut', arbitraryCase(PLAIN, { ...exact, withUnlogged: true })],
     ['elimination, no loops', 'elimination', arbitraryCase(PLAIN, { ...exact, withUnlogged: false })],
   ])('agree: %s', (_, mode, cases) => {
-    const { yes, no } = holdAgainstNaive(cases, mode, { runs: caseCount(60, 400) });
+    const { yes, no } = compareWithBruteForce(cases, mode, { runs: caseCount(60, 400) });
     expect(yes).toBeGreaterThan(caseCount(15, 120));
     expect(no).toBeGreaterThan(caseCount(3, 40));
   });
 
-  test('agree: two entries of logs that are cut, and bodies of loops so short that a short execution tells', () => {
+  test('agree: truncated logs of two entries, with loops small enough to enumerate', () => {
     const operators = [...PLAIN, 'loopS', 'loopW', 'loopP'];
     const cases = arbitraryCase(operators, { treeMax: 3, logsMax: 2, withUnlogged: true });
-    expect(holdAgainstNaive(cases, 'cut', { runs: caseCount(90, 600) }).no).toBeGreaterThan(caseCount(3, 40));
+    expect(compareWithBruteForce(cases, 'cut', { runs: caseCount(90, 600) }).no).toBeGreaterThan(caseCount(3, 40));
   });
 
   test.each<[LogMode, readonly string[], boolean]>([
     ['cut', ['loopS', 'loopW', 'loopP'], true],
     ['elimination', LOOPS, false],
     ['whole', ['loopS', 'loopW', 'loopP'], true],
-  ])('in mode %s nothing is refused that a short execution with loops explains', (mode, loops, withUnlogged) => {
-    const cases = arbitraryCase([...PLAIN, ...loops], { treeMax: 8, logsMax: HAPPENINGS_MAX, withUnlogged });
-    const { yes } = holdAgainstNaive(cases, mode, { runs: caseCount(40, 250), isExact: false });
+  ])('mode %s accepts all logs of a short execution with loops', (mode, loops, withUnlogged) => {
+    const cases = arbitraryCase([...PLAIN, ...loops], { treeMax: 8, logsMax: EVENTS_MAX, withUnlogged });
+    const { yes } = compareWithBruteForce(cases, mode, { runs: caseCount(40, 250), isExact: false });
     expect(yes).toBeGreaterThan(caseCount(10, 90));
   });
 });
 
-/**
- * A log by itself stands where no longer beginning of it can have been cut from a run; whatever it could show next makes such a
- * beginning too, and nothing else that it shows does.
- */
-test('a log stands by itself as far as the judge of cut logs takes it, and can go on as that judge says', () => {
-  let [stopped, lacking] = [0, 0];
+/** The prefix must be the longest that conforms in `cut` mode, and `next` must be exactly its valid extensions. */
+test('the progress of a single log agrees with the search on its prefixes', () => {
+  let [stopped, incomplete] = [0, 0];
   const operators = [...PLAIN, 'loopS', 'loopW', 'loopP'];
-  const cases = arbitraryCase(operators, { treeMax: 8, logsMax: HAPPENINGS_MAX, withUnlogged: true });
+  const cases = arbitraryCase(operators, { treeMax: 8, logsMax: EVENTS_MAX, withUnlogged: true });
   fc.assert(
     fc.property(cases, ({ tree, logs }) => {
       const interaction = readInteraction(textOf(tree));
       if (interaction === null) throw new Error(`not an interaction: ${textOf(tree)}`);
       for (const log of logsOf(interaction, logs)) {
         const isPossible = (entries: Log['entries'], mode: LogMode): boolean =>
-          judgeLogs(interaction, [{ ...log, entries }], { mode }).outcome === 'conforms';
-        const stand = new LogJudge(interaction).stand(log);
-        if (stand === null) throw new Error(`a bound was met: ${textOf(tree)}`);
-        const { position, next, isWhole } = stand;
+          new MultiTraceChecker(interaction).check([{ ...log, entries }], { mode }).outcome === 'conforms';
+        const progress = new MultiTraceChecker(interaction).progress(log);
+        if (progress === null) throw new Error(`limit exceeded: ${textOf(tree)}`);
+        const { position, next, isComplete } = progress;
         const done = log.entries.slice(0, position);
         expect(isPossible(done, 'cut')).toBe(true);
-        expect(isPossible(done, 'whole')).toBe(isWhole);
+        expect(isPossible(done, 'whole')).toBe(isComplete);
         if (position < log.entries.length) {
           expect(isPossible(log.entries.slice(0, position + 1), 'cut')).toBe(false);
           stopped++;
-        } else if (!isWhole) lacking++;
-        const shown = interaction.terms.sets.members(log.shows);
-        expect(shown.filter((one) => isPossible([...done, { options: [[one]] }], 'cut'))).toEqual(
+        } else if (!isComplete) incomplete++;
+        const observed = interaction.terms.sets.members(log.observable);
+        expect(observed.filter((occurrence) => isPossible([...done, { options: [[occurrence]] }], 'cut'))).toEqual(
           [...next].sort(ascending),
         );
       }
     }),
     { seed: SEED, numRuns: caseCount(40, 400) },
   );
-  expect(Math.min(stopped, lacking)).toBeGreaterThan(caseCount(5, 50));
+  expect(Math.min(stopped, incomplete)).toBeGreaterThan(caseCount(5, 50));
 });
 
 const ascending = (a: number, b: number): number => a - b;
 
-const alone = (logs: Readonly<Record<string, readonly string[]>>): NamedLogs =>
+const separateLogs = (logs: Readonly<Record<string, readonly string[]>>): NamedLogs =>
   Object.entries(logs).map(([lifeline, actions]) => ({ lifelines: [lifeline], actions }));
 
-describe('cut logs', () => {
-  // !x < ?x < !y < ?y < !w < ?w < !x goes round in a circle, through C.
-  const circle = 'par(seq(A -- x -> C, C -- y -> B), B -- w -> A)';
-  const logs = alone({ A: ['A?w', 'A!x'], B: ['B?y', 'B!w'], C: [] });
+describe('truncated logs', () => {
+  // !x < ?x < !y < ?y < !w < ?w < !x is a cycle through C.
+  const cycle = 'par(seq(A -- x -> C, C -- y -> B), B -- w -> A)';
+  const logs = separateLogs({ A: ['A?w', 'A!x'], B: ['B?y', 'B!w'], C: [] });
 
-  test('violate where only the missing entries order the others', () => {
-    expect(judge(circle, logs, 'cut')).toBe('violates');
+  test('violate an ordering constraint that passes through missing entries', () => {
+    expect(outcomeOf(cycle, logs, 'cut')).toBe('violates');
   });
 
-  test('conform by elimination, which forgets that order', () => {
-    expect(judge(circle, logs, 'elimination')).toBe('conforms');
+  test('conform by elimination, which ignores that constraint', () => {
+    expect(outcomeOf(cycle, logs, 'elimination')).toBe('conforms');
   });
 
-  test('conform when they can have happened', () => {
-    expect(judge(circle, alone({ A: ['A?w', 'A!x'], B: ['B!w', 'B?y'], C: [] }), 'cut')).toBe('conforms');
+  test('conform when there is no cycle', () => {
+    expect(outcomeOf(cycle, separateLogs({ A: ['A?w', 'A!x'], B: ['B!w', 'B?y'], C: [] }), 'cut')).toBe('conforms');
   });
 
   test('may lack their end, not their middle', () => {
-    expect(judge('seq(A -- x -> B, A -- y -> B)', alone({ A: ['A!x'], B: ['B?x', 'B?y'] }), 'cut')).toBe('conforms');
-    expect(judge('seq(A -- x -> B, A -- y -> B)', alone({ A: ['A!y'], B: [] }), 'cut')).toBe('violates');
+    expect(outcomeOf('seq(A -- x -> B, A -- y -> B)', separateLogs({ A: ['A!x'], B: ['B?x', 'B?y'] }), 'cut')).toBe(
+      'conforms',
+    );
+    expect(outcomeOf('seq(A -- x -> B, A -- y -> B)', separateLogs({ A: ['A!y'], B: [] }), 'cut')).toBe('violates');
   });
 });
 
-test('whole logs lack nothing: what a cut one may still owe is a violation', () => {
-  const logs = alone({ A: ['A!x'], B: [] });
-  expect(judge('A -- x -> B', logs, 'cut')).toBe('conforms');
-  expect(judge('A -- x -> B', logs, 'whole')).toBe('violates');
+test('a missing receipt violates unless the logs may be truncated', () => {
+  const logs = separateLogs({ A: ['A!x'], B: [] });
+  expect(outcomeOf('A -- x -> B', logs, 'cut')).toBe('conforms');
+  expect(outcomeOf('A -- x -> B', logs, 'whole')).toBe('violates');
 });
 
 test('an interaction may nest deeper than the call stack', () => {
   const depth = 6_000;
   const text = `${'opt(par(b -- n ->|, '.repeat(depth)}a -- m ->|${'))'.repeat(depth)}`;
-  expect(judge(text, alone({ a: ['a!m'], b: Array.from({ length: 2 }, () => 'b!n') }), 'cut')).toBe('conforms');
+  expect(outcomeOf(text, separateLogs({ a: ['a!m'], b: Array.from({ length: 2 }, () => 'b!n') }), 'cut')).toBe(
+    'conforms',
+  );
 });
 
 test.each([
@@ -428,38 +432,41 @@ test.each([
   'a -- m -> (b',
   'a -- m ->| b',
   'coreg(a -- m ->|)',
-])('text that is no interaction is refused: %j', (text) => {
+])('a malformed interaction is rejected: %j', (text) => {
   expect(readInteraction(text)).toBeNull();
 });
 
-// --- 3-SAT -----------------------------------------------------------------------------------------------------------
+// Reduction from 3-SAT.
 
 type Literal = number;
 
-/** Each variable is true or false and tells so to the clauses that it makes true, in any order; each clause logs one. */
+/** Each variable picks a value and may notify the clauses that it satisfies. Each clause logs one notification. */
 function satisfiability(
   variables: number,
   clauses: readonly (readonly Literal[])[],
 ): { text: string; logs: NamedLogs } {
-  const told = (literal: Literal): string => {
+  const receiptsFor = (literal: Literal): string => {
     const receipts = clauses.flatMap((clause, index) => (clause.includes(literal) ? [`opt(t -> c${index})`] : []));
     return receipts.length === 0 ? '∅' : `par(${receipts.join(', ')})`;
   };
-  const choices = Array.from({ length: variables }, (_, index) => `alt(${told(index + 1)}, ${told(-index - 1)})`);
-  const logs = alone(Object.fromEntries(clauses.map((_, index) => [`c${index}`, [`c${index}?t`]])));
+  const choices = Array.from(
+    { length: variables },
+    (_, index) => `alt(${receiptsFor(index + 1)}, ${receiptsFor(-index - 1)})`,
+  );
+  const logs = separateLogs(Object.fromEntries(clauses.map((_, index) => [`c${index}`, [`c${index}?t`]])));
   return { text: `par(${choices.join(', ')})`, logs };
 }
 
 function randomClauses(variables: number, count: number, seed: number): Literal[][] {
   let state = seed;
-  const draw = (below: number): number => {
+  const random = (below: number): number => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
     return (state >>> 16) % below;
   };
   return Array.from({ length: count }, () => {
     const chosen = new Set<number>();
-    while (chosen.size < 3) chosen.add(1 + draw(variables));
-    return [...chosen].map((variable) => (draw(2) === 0 ? variable : -variable));
+    while (chosen.size < 3) chosen.add(1 + random(variables));
+    return [...chosen].map((variable) => (random(2) === 0 ? variable : -variable));
   });
 }
 
@@ -470,28 +477,27 @@ const isSatisfiable = (variables: number, clauses: readonly (readonly Literal[])
     ),
   );
 
-describe('satisfiability, drawn', () => {
-  test('is decided as by trying all assignments', () => {
+describe('a 3-SAT formula encoded as an interaction', () => {
+  test('gets the same answer as trying all assignments', () => {
     const found = [6, 12, 18, 24, 30].map((count) => {
       const clauses = randomClauses(3, count, 76 + count);
       const { text, logs } = satisfiability(3, clauses);
-      const due = isSatisfiable(3, clauses) ? 'conforms' : 'violates';
-      for (const mode of ['whole', 'cut'] as const) expect(judge(text, logs, mode)).toBe(due);
-      return due;
+      const expected = isSatisfiable(3, clauses) ? 'conforms' : 'violates';
+      for (const mode of ['whole', 'cut'] as const) expect(outcomeOf(text, logs, mode)).toBe(expected);
+      return expected;
     });
     expect(new Set(found).size).toBe(2);
   });
 
   test.each<[LogMode]>([['whole'], ['cut'], ['elimination']])(
-    'of 20 variables and 91 clauses ends within its bounds in mode %s',
+    'of 20 variables and 91 clauses stays within the search limits in mode %s',
     (mode) => {
       const { text, logs } = satisfiability(20, randomClauses(20, 91, 4));
       const interaction = readInteraction(text)!;
       const bounds = { statesMax: 1_000, stepsMax: 200_000 };
-      const judgement = judgeLogs(interaction, logsOf(interaction, logs), { mode, bounds });
-      if (judgement.outcome === 'inconclusive')
-        expect(judgement.bound).toMatch(/^(1000 states|200000 steps) of the search$/);
-      else expect(judgement.outcome).toBe('conforms');
+      const result = new MultiTraceChecker(interaction).check(logsOf(interaction, logs), { mode, bounds });
+      if (result.outcome === 'inconclusive') expect(result.bound).toMatch(/^(1000 states|200000 steps) of the search$/);
+      else expect(result.outcome).toBe('conforms');
     },
   );
 });

@@ -5,34 +5,42 @@ import type { Occurrence, Relation } from '../algebra/ordering.ts';
 import { LimitExceeded, EMPTY, FAIL, type Shape, type Term, type TermTable } from '../algebra/terms.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 
-/** Ways through one part of a term; more of them would be a search of its own. */
-const WAYS_MAX = 2_000;
-/** Equal parts that hidden steps are looked for in, one by one. */
+/** The maximum number of paths through one subterm. */
+const PATHS_MAX = 2_000;
+/** The maximum number of repetitions that are unrolled to look for hidden steps. */
 const COUNT_MAX = 10_000;
 
-/** One way: which hidden occurrences happened silently, and what is left. */
-interface Way {
+/** One result of a weak derivative: the hidden occurrences that it executed, and the residual term. */
+interface Path {
   readonly executed: OccurrenceSet;
-  readonly left: Term;
+  readonly residual: Term;
 }
 
-const STUCK: readonly Way[] = [];
+/** A subterm and the occurrences to discharge in it. */
+interface Goal {
+  readonly term: Term;
+  readonly preceding: OccurrenceSet;
+}
 
-const OPEN_IN_LOGS = 'atomicity of critical fragments is not asked of logs';
+type Discharge = (part: Term, preceding: OccurrenceSet) => readonly Path[];
+
+const NO_PATHS: readonly Path[] = [];
+
+const CRITICAL_UNSUPPORTED = 'atomicity of critical fragments is never compiled for separate logs';
 
 /**
- * Derivatives where some occurrences are hidden: they happen, nothing shows when, and the order through them still holds
- * (weak derivatives). A hidden occurrence is executed only when a shown one needs it: what must precede an event is either
- * avoided, or hidden and executed, and then its own predecessors come first likewise. Executing one earlier than needed
- * gains nothing, since it can always be moved to the place where it is needed.
+ * Computes weak derivatives. Hidden occurrences happen at unknown times, but ordering constraints that pass through
+ * them still apply. Before an observed occurrence, each predecessor must be discharged: either avoided or, if it is
+ * hidden, executed after its own predecessors. Executing a hidden occurrence any earlier gains nothing, because it can
+ * always be delayed until it is needed.
  */
-export class HiddenSteps {
+export class WeakDeriver {
   readonly #terms: TermTable;
   readonly #deriver: Deriver;
   readonly #hidden: OccurrenceSet;
-  readonly #lists: (readonly Way[])[] = [];
-  readonly #afterLists = new PairMemo();
-  readonly #settledLists = new PairMemo();
+  readonly #lists: (readonly Path[])[] = [];
+  readonly #derivativeCache = new PairMemo();
+  readonly #dischargeCache = new PairMemo();
 
   constructor(terms: TermTable, deriver: Deriver, hidden: OccurrenceSet) {
     this.#terms = terms;
@@ -40,35 +48,35 @@ export class HiddenSteps {
     this.#hidden = hidden;
   }
 
-  /** What may be left of `term` after `occurrence` and the hidden ones that it needs. */
+  /** The possible residuals of `term` after `occurrence` and the hidden occurrences that it requires. */
   after(term: Term, occurrence: Occurrence): readonly Term[] {
-    return unique(this.#after(term, occurrence).map(({ left }) => left));
+    return unique(this.#after(term, occurrence).map(({ residual }) => residual));
   }
 
-  #after(term: Term, occurrence: Occurrence): readonly Way[] {
-    const known = (part: Term): number => this.#afterLists.get(part, occurrence);
+  #after(term: Term, occurrence: Occurrence): readonly Path[] {
+    const known = (part: Term): number => this.#derivativeCache.get(part, occurrence);
     const list = byDemand(term, {
       known,
       compute: (part, need) => {
-        const ways = this.#derive(part, occurrence, (inner) => this.#listed(need(inner)));
-        return ways === null ? PENDING : this.#list(ways);
+        const paths = this.#derive(part, occurrence, (inner) => this.#load(need(inner)));
+        return paths === null ? PENDING : this.#store(paths);
       },
       keep: (part, found) => {
-        this.#afterLists.set(part, occurrence, found);
+        this.#derivativeCache.set(part, occurrence, found);
       },
     });
-    return this.#lists[list] ?? STUCK;
+    return this.#lists[list] ?? NO_PATHS;
   }
 
-  #derive(term: Term, occurrence: Occurrence, need: (part: Term) => readonly Way[] | null): readonly Way[] | null {
-    if (!this.#terms.sets.has(this.#terms.alphabet(term), occurrence)) return STUCK;
+  #derive(term: Term, occurrence: Occurrence, need: (part: Term) => readonly Path[] | null): readonly Path[] | null {
+    if (!this.#terms.sets.has(this.#terms.alphabet(term), occurrence)) return NO_PATHS;
     const shape = this.#terms.shape(term);
     switch (shape.kind) {
       case 'fail':
       case 'empty':
-        return STUCK;
+        return NO_PATHS;
       case 'occurrence':
-        return [{ executed: NONE, left: EMPTY }];
+        return [{ executed: NONE, residual: EMPTY }];
       case 'alt':
         return allOf(shape.choices.map(need));
       case 'loop': {
@@ -80,7 +88,7 @@ export class HiddenSteps {
         return inner && this.#derivePower(shape, occurrence, inner);
       }
       case 'open':
-        throw new Error(OPEN_IN_LOGS);
+        throw new Error(CRITICAL_UNSUPPORTED);
       case 'seq':
         return this.#deriveSequence(shape.relation, term, occurrence, need);
     }
@@ -90,16 +98,21 @@ export class HiddenSteps {
     term: Term,
     { relation, headFirst, body }: Extract<Shape, { kind: 'loop' }>,
     occurrence: Occurrence,
-    inner: readonly Way[],
-  ): readonly Way[] {
+    inner: readonly Path[],
+  ): readonly Path[] {
     if (headFirst) {
-      this.#refuseHidden(body);
-      return inner.map(({ left }) => ({ executed: NONE, left: this.#terms.seq(relation, left, term) }));
+      this.#rejectHidden(body);
+      return inner.map(({ residual }) => ({ executed: NONE, residual: this.#terms.seq(relation, residual, term) }));
     }
     return distinct(
-      inner.flatMap(({ executed, left }) => {
-        const from = this.#terms.seq(relation, left, term);
-        return this.#settleBefore(relation, term, { executed, left: from }, this.#needed(relation, occurrence));
+      inner.flatMap(({ executed, residual }) => {
+        const from = this.#terms.seq(relation, residual, term);
+        return this.#dischargeBefore(
+          relation,
+          term,
+          { executed, residual: from },
+          this.#deriver.before(relation, occurrence),
+        );
       }),
     );
   }
@@ -107,22 +120,22 @@ export class HiddenSteps {
   #derivePower(
     { relation, body, count }: Extract<Shape, { kind: 'power' }>,
     occurrence: Occurrence,
-    inner: readonly Way[],
-  ): readonly Way[] {
-    this.#boundCount(count);
-    const needed = this.#needed(relation, occurrence);
-    const found: Way[] = [];
+    inner: readonly Path[],
+  ): readonly Path[] {
+    this.#limitCount(count);
+    const needed = this.#deriver.before(relation, occurrence);
+    const found: Path[] = [];
     for (let earlier = 0; earlier < count; earlier++) {
       const later = this.#terms.power(relation, body, count - 1 - earlier);
-      let ways: readonly Way[] = inner.map(({ executed, left }) => ({
+      let paths: readonly Path[] = inner.map(({ executed, residual }) => ({
         executed,
-        left: this.#terms.seq(relation, left, later),
+        residual: this.#terms.seq(relation, residual, later),
       }));
-      for (let index = 0; index < earlier && ways.length > 0; index++)
-        ways = distinct(ways.flatMap((way) => this.#settleBefore(relation, body, way, needed)));
-      if (ways.length === 0 && earlier > 0) break;
-      found.push(...ways);
-      // Parallel ones are all alike.
+      for (let index = 0; index < earlier && paths.length > 0; index++)
+        paths = distinct(paths.flatMap((path) => this.#dischargeBefore(relation, body, path, needed)));
+      if (paths.length === 0 && earlier > 0) break;
+      found.push(...paths);
+      // Parallel repetitions are interchangeable.
       if (relation === 'never') break;
     }
     return distinct(found);
@@ -132,54 +145,54 @@ export class HiddenSteps {
     relation: Relation,
     term: Term,
     occurrence: Occurrence,
-    need: (part: Term) => readonly Way[] | null,
-  ): readonly Way[] | null {
+    need: (part: Term) => readonly Path[] | null,
+  ): readonly Path[] | null {
     const parts = this.#terms.parts(relation, term);
     const inner = parts.map((part) =>
-      this.#terms.sets.has(this.#terms.alphabet(part), occurrence) ? need(part) : STUCK,
+      this.#terms.sets.has(this.#terms.alphabet(part), occurrence) ? need(part) : NO_PATHS,
     );
-    const needed = this.#needed(relation, occurrence);
-    const found: Way[] = [];
+    const needed = this.#deriver.before(relation, occurrence);
+    const found: Path[] = [];
     let tail: Term = EMPTY;
     const tails = parts.map(() => EMPTY);
     for (let index = parts.length - 1; index >= 0; index--) {
       tails[index] = tail;
       tail = this.#terms.seq(relation, parts[index] ?? EMPTY, tail);
     }
-    for (const [index, own] of inner.entries()) {
-      if (own === null) return null;
-      let ways: readonly Way[] = own.map(({ executed, left }) => ({
+    for (const [index, partPaths] of inner.entries()) {
+      if (partPaths === null) return null;
+      let paths: readonly Path[] = partPaths.map(({ executed, residual }) => ({
         executed,
-        left: this.#terms.seq(relation, left, tails[index] ?? EMPTY),
+        residual: this.#terms.seq(relation, residual, tails[index] ?? EMPTY),
       }));
-      for (let earlier = index - 1; earlier >= 0 && ways.length > 0; earlier--) {
+      for (let earlier = index - 1; earlier >= 0 && paths.length > 0; earlier--) {
         const part = parts[earlier] ?? EMPTY;
-        ways = distinct(ways.flatMap((way) => this.#settleBefore(relation, part, way, needed)));
+        paths = distinct(paths.flatMap((path) => this.#dischargeBefore(relation, part, path, needed)));
       }
-      found.push(...ways);
+      found.push(...paths);
     }
     return distinct(found);
   }
 
-  /** `part`, drawn before what `way` leaves: without what must precede, or with it executed. */
-  #settleBefore(relation: Relation, part: Term, way: Way, needed: OccurrenceSet): readonly Way[] {
+  /** Discharges the predecessors in `part`, and prepends its residual to that of the path. */
+  #dischargeBefore(relation: Relation, part: Term, path: Path, needed: OccurrenceSet): readonly Path[] {
     const { sets } = this.#terms;
-    const must = sets.union(needed, this.#deriver.beforeAny(relation, way.executed));
-    return this.#settle(part, must).map(({ executed, left }) => ({
-      executed: sets.union(executed, way.executed),
-      left: this.#terms.seq(relation, left, way.left),
+    const preceding = sets.union(needed, this.#deriver.beforeAny(relation, path.executed));
+    return this.#discharge(part, preceding).map(({ executed, residual }) => ({
+      executed: sets.union(executed, path.executed),
+      residual: this.#terms.seq(relation, residual, path.residual),
     }));
   }
 
-  /** All ways to let everything in `must` be over in `term`: avoided, or hidden and executed. */
-  #settle(term: Term, must: OccurrenceSet): readonly Way[] {
-    const direct = this.#settleDirectly(term, must);
+  /** All paths through `term` that avoid or silently execute every occurrence in `preceding`. */
+  #discharge(term: Term, preceding: OccurrenceSet): readonly Path[] {
+    const direct = this.#dischargeDirectly(term, preceding);
     if (direct !== null) return direct;
-    const root = this.#pair(term, must);
+    const root = this.#goal(term, preceding);
     const stack = [root];
     for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
-      if (this.#settledLists.get(top.term, top.must) === PENDING) {
-        const missing = this.#settleNow(top.term, top.must);
+      if (this.#dischargeCache.get(top.term, top.preceding) === PENDING) {
+        const missing = this.#tryDischarge(top.term, top.preceding);
         if (missing.length > 0) {
           stack.push(...missing);
           continue;
@@ -187,167 +200,159 @@ export class HiddenSteps {
       }
       stack.pop();
     }
-    return this.#lists[this.#settledLists.get(root.term, root.must)] ?? STUCK;
+    return this.#lists[this.#dischargeCache.get(root.term, root.preceding)] ?? NO_PATHS;
   }
 
-  /** Where nothing hidden must happen, no way is more than avoiding. */
-  #settleDirectly(term: Term, must: OccurrenceSet): readonly Way[] | null {
+  /** Handles the cases that need no recursion, and returns null for the others. */
+  #dischargeDirectly(term: Term, preceding: OccurrenceSet): readonly Path[] | null {
     const { sets } = this.#terms;
-    const affected = sets.intersection(must, this.#terms.alphabet(term));
-    if (affected === NONE) return [{ executed: NONE, left: term }];
+    const affected = sets.intersection(preceding, this.#terms.alphabet(term));
+    if (affected === NONE) return [{ executed: NONE, residual: term }];
     if (!sets.meets(affected, this.#hidden)) {
-      const left = this.#deriver.avoid(term, affected);
-      return left === FAIL ? STUCK : [{ executed: NONE, left }];
+      const residual = this.#deriver.avoid(term, affected);
+      return residual === FAIL ? NO_PATHS : [{ executed: NONE, residual }];
     }
     const shape = this.#terms.shape(term);
-    return shape.kind === 'occurrence' ? [{ executed: affected, left: EMPTY }] : null;
+    return shape.kind === 'occurrence' ? [{ executed: affected, residual: EMPTY }] : null;
   }
 
-  #pair(term: Term, must: OccurrenceSet): { readonly term: Term; readonly must: OccurrenceSet } {
-    return { term, must: this.#terms.sets.intersection(must, this.#terms.alphabet(term)) };
+  #goal(term: Term, preceding: OccurrenceSet): Goal {
+    return { term, preceding: this.#terms.sets.intersection(preceding, this.#terms.alphabet(term)) };
   }
 
-  /** Settles `term` if its parts are settled, else says which are not. */
-  #settleNow(term: Term, must: OccurrenceSet): { readonly term: Term; readonly must: OccurrenceSet }[] {
-    const missing: { readonly term: Term; readonly must: OccurrenceSet }[] = [];
-    const settle = (part: Term, needed: OccurrenceSet): readonly Way[] => {
-      const direct = this.#settleDirectly(part, needed);
+  /** Caches the result for `term` if those of its subterms are known. Otherwise returns the missing goals. */
+  #tryDischarge(term: Term, preceding: OccurrenceSet): Goal[] {
+    const missing: Goal[] = [];
+    const discharge = (part: Term, needed: OccurrenceSet): readonly Path[] => {
+      const direct = this.#dischargeDirectly(part, needed);
       if (direct !== null) return direct;
-      const pair = this.#pair(part, needed);
-      const list = this.#settledLists.get(pair.term, pair.must);
-      if (list === PENDING) missing.push(pair);
-      return this.#lists[list] ?? STUCK;
+      const goal = this.#goal(part, needed);
+      const list = this.#dischargeCache.get(goal.term, goal.preceding);
+      if (list === PENDING) missing.push(goal);
+      return this.#lists[list] ?? NO_PATHS;
     };
-    const ways = this.#settleParts(term, must, settle);
-    if (missing.length === 0) this.#settledLists.set(term, must, this.#list(ways));
+    const paths = this.#dischargeParts(term, preceding, discharge);
+    if (missing.length === 0) this.#dischargeCache.set(term, preceding, this.#store(paths));
     return missing;
   }
 
-  #settleParts(
-    term: Term,
-    must: OccurrenceSet,
-    settle: (part: Term, must: OccurrenceSet) => readonly Way[],
-  ): readonly Way[] {
+  #dischargeParts(term: Term, preceding: OccurrenceSet, discharge: Discharge): readonly Path[] {
     const shape = this.#terms.shape(term);
     switch (shape.kind) {
       case 'fail':
       case 'empty':
       case 'occurrence':
-        throw new Error(`term ${term} has no parts: it is settled directly`);
+        throw new Error(`term ${term} has no subterms and should have been discharged directly`);
       case 'alt':
-        return distinct(shape.choices.flatMap((choice) => settle(choice, must)));
+        return distinct(shape.choices.flatMap((choice) => discharge(choice, preceding)));
       case 'loop':
-        return this.#settleLoop(shape, must, settle);
+        return this.#dischargeLoop(shape, preceding, discharge);
       case 'power': {
-        this.#boundCount(shape.count);
+        this.#limitCount(shape.count);
         const parts = Array.from({ length: shape.count }, () => shape.body);
-        return this.#settleSequence(shape.relation, parts, must, settle);
+        return this.#dischargeSequence(shape.relation, parts, preceding, discharge);
       }
       case 'open':
-        throw new Error(OPEN_IN_LOGS);
+        throw new Error(CRITICAL_UNSUPPORTED);
       case 'seq':
-        return this.#settleSequence(shape.relation, this.#terms.parts(shape.relation, term), must, settle);
+        return this.#dischargeSequence(shape.relation, this.#terms.parts(shape.relation, term), preceding, discharge);
     }
   }
 
-  #settleSequence(
+  #dischargeSequence(
     relation: Relation,
     parts: readonly Term[],
-    must: OccurrenceSet,
-    settle: (part: Term, must: OccurrenceSet) => readonly Way[],
-  ): readonly Way[] {
+    preceding: OccurrenceSet,
+    discharge: Discharge,
+  ): readonly Path[] {
     const { sets } = this.#terms;
-    return parts.reduceRight<readonly Way[]>(
-      (ways, part) =>
+    return parts.reduceRight<readonly Path[]>(
+      (paths, part) =>
         distinct(
-          ways.flatMap((way) =>
-            settle(part, sets.union(must, this.#deriver.beforeAny(relation, way.executed))).map(
-              ({ executed, left }) => ({
-                executed: sets.union(executed, way.executed),
-                left: this.#terms.seq(relation, left, way.left),
+          paths.flatMap((path) =>
+            discharge(part, sets.union(preceding, this.#deriver.beforeAny(relation, path.executed))).map(
+              ({ executed, residual }) => ({
+                executed: sets.union(executed, path.executed),
+                residual: this.#terms.seq(relation, residual, path.residual),
               }),
             ),
           ),
         ),
-      [{ executed: NONE, left: EMPTY }],
+      [{ executed: NONE, residual: EMPTY }],
     );
   }
 
   /**
-   * Iterations, last to first: what they execute only grows, so a way is a finite chain `loop(r2) ; r ; loop(r1)`, where the
-   * loops are the iterations that execute nothing new.
+   * Works through the iterations from last to first. The executed set only grows, so each path is a finite chain
+   * `loop(r2) ; r ; loop(r1)`, whose loops are the iterations that execute nothing new.
    */
-  #settleLoop(
+  #dischargeLoop(
     { relation, body, headFirst }: Extract<Shape, { kind: 'loop' }>,
-    must: OccurrenceSet,
-    settle: (part: Term, must: OccurrenceSet) => readonly Way[],
-  ): readonly Way[] {
-    if (headFirst) this.#refuseHidden(body);
+    preceding: OccurrenceSet,
+    discharge: Discharge,
+  ): readonly Path[] {
+    if (headFirst) this.#rejectHidden(body);
     const { sets } = this.#terms;
-    const found: Way[] = [];
+    const found: Path[] = [];
     const seen = new PairMemo();
-    const pending: Way[] = [{ executed: NONE, left: EMPTY }];
-    for (let way = pending.pop(); way !== undefined; way = pending.pop()) {
-      const { executed, left } = way;
-      if (seen.get(executed, left) >= 0) continue;
-      seen.set(executed, left, 1);
-      this.#boundWays(seen.size);
-      const inner = settle(body, sets.union(must, this.#deriver.beforeAny(relation, executed)));
-      const isOld = (other: Way): boolean => sets.isWithin(other.executed, executed);
-      const idle = this.#terms.alt(inner.filter(isOld).map((other) => other.left));
-      const loop = this.#terms.seq(relation, this.#terms.loop(relation, idle), left);
-      found.push({ executed, left: loop });
+    const pending: Path[] = [{ executed: NONE, residual: EMPTY }];
+    for (let path = pending.pop(); path !== undefined; path = pending.pop()) {
+      const { executed, residual } = path;
+      if (seen.get(executed, residual) >= 0) continue;
+      seen.set(executed, residual, 1);
+      this.#limitPaths(seen.size);
+      const inner = discharge(body, sets.union(preceding, this.#deriver.beforeAny(relation, executed)));
+      const addsNothing = (other: Path): boolean => sets.isWithin(other.executed, executed);
+      const idle = this.#terms.alt(inner.filter(addsNothing).map((other) => other.residual));
+      const loop = this.#terms.seq(relation, this.#terms.loop(relation, idle), residual);
+      found.push({ executed, residual: loop });
       for (const other of inner)
-        if (!isOld(other))
+        if (!addsNothing(other))
           pending.push({
             executed: sets.union(executed, other.executed),
-            left: this.#terms.seq(relation, other.left, loop),
+            residual: this.#terms.seq(relation, other.residual, loop),
           });
     }
     return distinct(found);
   }
 
-  #needed(relation: Relation, occurrence: Occurrence): OccurrenceSet {
-    return this.#deriver.before(relation, occurrence);
-  }
-
-  /** Silent steps in a head-first loop decide which iteration is the first: not looked into. */
-  #refuseHidden(body: Term): void {
+  /** In a head-first loop, hidden steps would decide which iteration is first. This is not supported. */
+  #rejectHidden(body: Term): void {
     if (this.#terms.sets.meets(this.#terms.alphabet(body), this.#hidden))
       throw new LimitExceeded('unobserved events in a head-first loop');
   }
 
-  #boundCount(count: number): void {
+  #limitCount(count: number): void {
     if (count > COUNT_MAX) throw new LimitExceeded(`${COUNT_MAX} identical parts with unobserved events`);
   }
 
-  #boundWays(count: number): void {
-    if (count > WAYS_MAX) throw new LimitExceeded(`${WAYS_MAX} combinations of unobserved events`);
+  #limitPaths(count: number): void {
+    if (count > PATHS_MAX) throw new LimitExceeded(`${PATHS_MAX} combinations of unobserved events`);
   }
 
-  #list(ways: readonly Way[]): number {
-    this.#boundWays(ways.length);
-    return this.#lists.push(ways) - 1;
+  #store(paths: readonly Path[]): number {
+    this.#limitPaths(paths.length);
+    return this.#lists.push(paths) - 1;
   }
 
-  #listed(list: number): readonly Way[] | null {
-    return list === PENDING ? null : (this.#lists[list] ?? STUCK);
+  #load(list: number): readonly Path[] | null {
+    return list === PENDING ? null : (this.#lists[list] ?? NO_PATHS);
   }
 }
 
-function allOf(lists: readonly (readonly Way[] | null)[]): readonly Way[] | null {
+function allOf(lists: readonly (readonly Path[] | null)[]): readonly Path[] | null {
   const known = lists.filter((list) => list !== null);
   return known.length < lists.length ? null : distinct(known.flat());
 }
 
 const unique = (terms: readonly Term[]): readonly Term[] => (terms.length < 2 ? terms : [...new Set(terms)]);
 
-function distinct(ways: readonly Way[]): readonly Way[] {
-  if (ways.length < 2) return ways;
+function distinct(paths: readonly Path[]): readonly Path[] {
+  if (paths.length < 2) return paths;
   const seen = new PairMemo();
-  return ways.filter(({ executed, left }) => {
-    if (seen.get(executed, left) >= 0) return false;
-    seen.set(executed, left, 1);
+  return paths.filter(({ executed, residual }) => {
+    if (seen.get(executed, residual) >= 0) return false;
+    seen.set(executed, residual, 1);
     return true;
   });
 }

@@ -1,11 +1,6 @@
 import { readInteraction, type NamedInteraction } from './parser.ts';
-import {
-  LogJudge,
-  type Log,
-  type LogEntry,
-  type LogMode,
-  type LogsJudgement,
-} from '../../checker/multi-trace/search.ts';
+import type { Log, LogEntry, LogMode } from '../../checker/multi-trace/logs.ts';
+import { MultiTraceChecker, type SearchResult } from '../../checker/multi-trace/search.ts';
 
 /** One line of the corpus: interaction, kind, name, logs by lifeline, and the labels. */
 interface Line {
@@ -119,17 +114,17 @@ class Comparer implements Comparison {
 
 class CorpusJudge {
   readonly #lifelines: ReadonlyMap<string, number>;
-  readonly #judge: LogJudge;
+  readonly #judge: MultiTraceChecker;
   /** By lifeline. */
-  readonly #shows: readonly number[];
+  readonly #observable: readonly number[];
   readonly #entries: ReadonlyMap<string, LogEntry>;
 
   constructor(text: string) {
     const interaction = readInteraction(text);
     if (interaction === null) throw new Error(`the corpus holds an interaction that cannot be read: ${text}`);
     this.#lifelines = interaction.lifelines;
-    this.#judge = new LogJudge(interaction);
-    this.#shows = [...interaction.lifelines.values()].map((lifeline) => shownOn(interaction, lifeline));
+    this.#judge = new MultiTraceChecker(interaction);
+    this.#observable = [...interaction.lifelines.values()].map((lifeline) => shownOn(interaction, lifeline));
     this.#entries = new Map([...interaction.actions].map(([name, occurrence]) => [name, { options: [[occurrence]] }]));
   }
 
@@ -138,14 +133,14 @@ class CorpusJudge {
     const entries = (lifeline: string): LogEntry[] =>
       (mu[lifeline] ?? []).map((action) => this.#entries.get(action) ?? { options: [] });
     const known = [...this.#lifelines].map(([name, lifeline]): Log => {
-      return { shows: this.#shows[lifeline] ?? 0, entries: entries(name) };
+      return { observable: this.#observable[lifeline] ?? 0, entries: entries(name) };
     });
     const unknown = Object.keys(mu).filter((name) => !this.#lifelines.has(name));
-    return [...known, ...unknown.map((name): Log => ({ shows: 0, entries: entries(name) }))];
+    return [...known, ...unknown.map((name): Log => ({ observable: 0, entries: entries(name) }))];
   }
 
-  judge(logs: readonly Log[], mode: LogMode): LogsJudgement {
-    return this.#judge.judge(logs, { mode });
+  judge(logs: readonly Log[], mode: LogMode): SearchResult {
+    return this.#judge.check(logs, { mode });
   }
 }
 
