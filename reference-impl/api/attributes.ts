@@ -1,5 +1,5 @@
-import { at, isJsonArray, isJsonObject, own, textAt } from './json.ts';
-import { parseObjectPath, resourceOfKind } from './resources.ts';
+import { at, isJsonArray, own, textAt } from './json.ts';
+import { type ObjectPath, parseObjectPath, resourceOfKind } from './resources.ts';
 import type { Json } from './types.ts';
 
 /** Attributes of a trace event. */
@@ -10,16 +10,23 @@ export type ObjectAttributes = Readonly<Record<string, string>>;
  * collector's k8sattributes processor, so that an event about a pod can be found by the deployment that it belongs to.
  * Works on whatever is known: a body without a name yields its owners only.
  */
-export function attributesOf(object: unknown): ObjectAttributes {
+export function attributesOf(object: unknown): Draft {
+  return addObject({}, object);
+}
+
+/** Attributes are added in place, because this code runs for every event. */
+type Draft = Record<string, string>;
+
+function add(attributes: Draft, key: string, value: string | undefined): void {
+  if (value !== undefined && value !== '') attributes[key] = value;
+}
+
+function addObject(attributes: Draft, object: unknown): Draft {
   const kind = textAt(object, 'kind') ?? '';
-  const attributes = new Map<string, string>();
-  const set = (key: string, value: string | undefined): void => {
-    if (value !== undefined && value !== '') attributes.set(key, value);
-  };
-  set('k8s.resource', resourceOfKind(kind)?.name);
-  set('k8s.namespace.name', textAt(object, 'metadata', 'namespace'));
-  for (const [key, value] of KIND_ATTRIBUTES.get(kind)?.(object) ?? []) set(key, value);
-  return Object.fromEntries(attributes);
+  add(attributes, 'k8s.resource', resourceOfKind(kind)?.name);
+  add(attributes, 'k8s.namespace.name', textAt(object, 'metadata', 'namespace'));
+  for (const [key, value] of KIND_ATTRIBUTES.get(kind)?.(object) ?? []) add(attributes, key, value);
+  return attributes;
 }
 
 type Pairs = readonly (readonly [string, string | undefined])[];
@@ -95,15 +102,17 @@ const NAME_ATTRIBUTE: ReadonlyMap<string, string> = new Map([
 
 /** What a request's path (without query) alone says about its object. */
 export function attributesOfPath(path: string): ObjectAttributes {
-  const parsed = parseObjectPath(path);
-  if (parsed === undefined) return {};
-  const nameAttribute = NAME_ATTRIBUTE.get(parsed.resource);
-  return {
-    'k8s.resource': parsed.resource,
-    ...(parsed.namespace === undefined ? {} : { 'k8s.namespace.name': parsed.namespace }),
-    ...(parsed.name === undefined || nameAttribute === undefined ? {} : { [nameAttribute]: parsed.name }),
-    ...(parsed.subresource === undefined ? {} : { 'k8s.subresource': parsed.subresource }),
-  };
+  return addPath({}, parseObjectPath(path));
+}
+
+function addPath(attributes: Draft, path: ObjectPath | undefined): Draft {
+  if (path === undefined) return attributes;
+  const nameAttribute = NAME_ATTRIBUTE.get(path.resource);
+  add(attributes, 'k8s.resource', path.resource);
+  add(attributes, 'k8s.namespace.name', path.namespace);
+  if (nameAttribute !== undefined) add(attributes, nameAttribute, path.name);
+  add(attributes, 'k8s.subresource', path.subresource);
+  return attributes;
 }
 
 /** A request as its event describes it. */
@@ -125,27 +134,15 @@ export function describeRequest(request: RequestDescription): {
 } {
   const { method, url, userAgent, body, object } = request;
   const [path = '', query = ''] = splitOnce(url, '?');
-  return {
-    label: `${method} ${path}`,
-    attributes: {
-      'http.request.method': method,
-      'url.path': path,
-      ...(query === '' ? {} : { 'url.query': query }),
-      ...(userAgent === undefined ? {} : { 'user_agent.original': userAgent }),
-      ...attributesOf(object),
-      ...bodyAttributes(body, parseObjectPath(path)?.resource),
-      ...attributesOfPath(path),
-    },
-  };
-}
-
-/** A patch's body is no whole object, so only what it says about the phase is taken from it. */
-function bodyAttributes(body: unknown, resource: string | undefined): ObjectAttributes {
-  const phase = resource === 'pods' ? phaseIn(body) : undefined;
-  return {
-    ...(isJsonObject(body) && textAt(body, 'kind') !== undefined ? attributesOf(body) : {}),
-    ...(phase === undefined ? {} : { 'k8s.pod.phase': phase }),
-  };
+  const parsed = parseObjectPath(path);
+  const attributes: Draft = { 'http.request.method': method, 'url.path': path };
+  add(attributes, 'url.query', query);
+  add(attributes, 'user_agent.original', userAgent);
+  addObject(attributes, object);
+  // A patch is not a complete object, so it contributes only the phase.
+  if (textAt(body, 'kind') !== undefined) addObject(attributes, body);
+  if (parsed?.resource === 'pods') add(attributes, 'k8s.pod.phase', phaseIn(body));
+  return { label: `${method} ${path}`, attributes: addPath(attributes, parsed) };
 }
 
 /** The phase that a status update sets: at `status.phase`, or as an operation of a JSON patch. */

@@ -55,15 +55,10 @@ export function withValueAt(
 /** Levels of nesting that a body may have. What is deeper is refused before anything walks it. */
 export const NESTING_MAX = 64;
 
-/** Whether a value nests deeper than `NESTING_MAX`; walks with an explicit stack. */
-export function nestsTooDeep(value: unknown): boolean {
-  const pending: { readonly value: unknown; readonly depth: number }[] = [{ value, depth: 1 }];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    if (typeof next.value !== 'object' || next.value === null) continue;
-    if (next.depth > NESTING_MAX) return true;
-    for (const child of Object.values(next.value)) pending.push({ value: child, depth: next.depth + 1 });
-  }
-  return false;
+/** Whether a value nests deeper than `NESTING_MAX`. The recursion stops at that depth. */
+export function nestsTooDeep(value: unknown, depth = 1): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return depth > NESTING_MAX || Object.values(value).some((child) => nestsTooDeep(child, depth + 1));
 }
 
 /** Whether two JSON values are equal; the order of properties does not matter. For values within `NESTING_MAX`. */

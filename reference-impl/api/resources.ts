@@ -48,9 +48,9 @@ export function resourceOfKind(kind: string): Resource | undefined {
 /** What a path below `/api/v1` or `/apis/GROUP/VERSION` names. */
 export interface ObjectPath {
   readonly resource: string;
-  readonly namespace?: string;
-  readonly name?: string;
-  readonly subresource?: string;
+  readonly namespace: string | undefined;
+  readonly name: string | undefined;
+  readonly subresource: string | undefined;
 }
 
 const PREFIX = /^\/(?:api\/v1|apis\/[^/]+\/[^/]+)\//;
@@ -65,16 +65,12 @@ export function parseObjectPath(path: string): ObjectPath | undefined {
   const [resource, name, subresource] = inNamespace ? parts.slice(2) : parts;
   if (resource === undefined || resource === '') return undefined;
   const namespace = inNamespace ? parts[1] : undefined;
-  return {
-    resource,
-    ...(namespace === undefined ? {} : { namespace }),
-    ...(name === undefined || name === '' ? {} : { name }),
-    ...(subresource === undefined ? {} : { subresource }),
-  };
+  return { resource, namespace, name: name === '' ? undefined : name, subresource };
 }
 
 /** A percent-encoded segment as text; kept as it is when it is not well-formed. */
 function decoded(segment: string): string {
+  if (!segment.includes('%')) return segment;
   try {
     return decodeURIComponent(segment);
   } catch {

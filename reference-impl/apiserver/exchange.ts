@@ -2,7 +2,6 @@ import { STATUS_CODES } from 'node:http';
 import type { Request, Response } from 'express';
 import { attributesOf, describeRequest, parseObjectPath, resourceNamed } from '../api/index.ts';
 import type { Json, JsonObject, ObjectAttributes } from '../api/index.ts';
-import { pause } from '../client/index.ts';
 import { API_SERVER, participantOf, REPLY_ID_HEADER, REQUEST_ID_HEADER } from '../tracing/index.ts';
 import type { Message, Recorder } from '../tracing/index.ts';
 import type { Delays } from './delays.ts';
@@ -66,13 +65,13 @@ export class Exchange {
   }
 
   /** Sends the answer, after the delay that is its turn. `object`: what to say about it in the trace; default: the body. */
-  async reply(code: number, body: unknown, object: unknown = body): Promise<void> {
-    await this.#send(code, JSON.stringify(body), 'application/json', attributesOf(object));
+  reply(code: number, body: unknown, object: unknown = body): Promise<void> {
+    return this.#send(code, JSON.stringify(body), 'application/json', attributesOf(object));
   }
 
   /** The same for an answer that is no JSON. */
-  async replyText(code: number, text: string): Promise<void> {
-    await this.#send(code, text, 'text/plain', {});
+  replyText(code: number, text: string): Promise<void> {
+    return this.#send(code, text, 'text/plain', {});
   }
 
   async #send(code: number, payload: string, type: string, attributes: ObjectAttributes): Promise<void> {
@@ -83,23 +82,32 @@ export class Exchange {
     // Nothing goes on the wire to a client that has left.
     if (this.#response.destroyed) return;
     this.#recordReply(code, attributes);
-    this.#response.status(code).type(type).set('Cache-Control', 'no-cache, private').end(payload);
+    this.#withHead(code, type).end(payload);
   }
 
   /** Sends the head of an answer whose body is a stream. */
   beginStream(type = 'application/json'): void {
     this.#isReplied = true;
     this.#recordReply(200, {});
-    this.#response.status(200).type(type).set('Cache-Control', 'no-cache, private').flushHeaders();
+    this.#withHead(200, type).flushHeaders();
   }
 
-  /** Less long when the client leaves. */
-  async #wait(delayMs: number): Promise<void> {
-    const leaving = new AbortController();
-    this.#response.once('close', () => {
-      leaving.abort();
+  #withHead(code: number, type: string): Response {
+    return this.#response
+      .status(code)
+      .setHeader('Content-Type', `${type}; charset=utf-8`)
+      .setHeader('Cache-Control', 'no-cache, private');
+  }
+
+  /** Ends early if the client disconnects. */
+  #wait(delayMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = this.#replyDelays.clock.after(delayMs, resolve);
+      this.#response.on('close', () => {
+        timer.cancel();
+        resolve();
+      });
     });
-    await pause(this.#replyDelays.clock, delayMs, leaving.signal);
   }
 
   #recordReply(code: number, attributes: ObjectAttributes): void {
@@ -112,7 +120,7 @@ export class Exchange {
       replyTo: this.callId,
       parent: this.callId,
       status: code,
-      attributes: { ...asked, ...attributes, 'http.response.status_code': code },
+      attributes: { 'http.response.status_code': code, ...asked, ...attributes },
     };
     if (!this.#isTraced) {
       this.#recorder.sendOnly(message);

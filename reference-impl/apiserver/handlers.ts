@@ -1,7 +1,7 @@
 import type { Request, Response } from 'express';
 import { textAt } from '../api/index.ts';
 import type { Json, JsonObject, Resource, Subresource } from '../api/index.ts';
-import { parseBody, patchOf, requireObjectType } from './body.ts';
+import { patchOf, requireObjectType } from './body.ts';
 import type { Exchange } from './exchange.ts';
 import { type LogSource, serveLogs } from './kubectl/logs.ts';
 import { tableFormatOf, type ToTable } from './kubectl/table.ts';
@@ -33,6 +33,8 @@ export interface Call {
   readonly namespace: string | undefined;
   /** Undefined: the collection. */
   readonly name: string | undefined;
+  /** The decoded body. Throws a `StatusError` if it is malformed. */
+  body(): Json | undefined;
 }
 
 /** Answers a request; a refusal is thrown as a StatusError. */
@@ -71,7 +73,7 @@ async function create(call: Call): Promise<void> {
   const early = services.mutants.has('reply-before-write')
     ? (object: JsonObject): Promise<void> => exchange.reply(201, object)
     : undefined;
-  const body = parseBody(request.body);
+  const body = call.body();
   const object = await services.registry.create({ resource, namespace, body }, exchange.gate, early);
   await exchange.reply(201, object);
 }
@@ -102,20 +104,20 @@ async function getLogs(call: Call): Promise<void> {
 async function replace(call: Call): Promise<void> {
   requireObjectType(call.request);
   const { registry } = call.services;
-  await replyUpdated(call, await registry.replace(targetOf(call), parseBody(call.request.body), call.exchange.gate));
+  await replyUpdated(call, await registry.replace(targetOf(call), call.body(), call.exchange.gate));
 }
 
-async function patch(call: Call): Promise<void> {
+function patch(call: Call): Promise<void> {
   const target = targetOf(call);
   const { registry } = call.services;
-  await patchBy(call, (current, patched) => registry.toWrite(current, updatedObject(target, current, patched)));
+  return patchBy(call, (current, patched) => registry.toWrite(current, updatedObject(target, current, patched)));
 }
 
 async function replaceStatus(call: Call): Promise<void> {
   requireObjectType(call.request);
   const target = targetOf(call);
   const { registry } = call.services;
-  const desired = typedBody(parseBody(call.request.body), call.resource, call.namespace);
+  const desired = typedBody(call.body(), call.resource, call.namespace);
   const updated = await registry.update(target, call.exchange.gate, (current) => {
     registry.checkVersion(target, current, desired);
     return registry.toWrite(current, withStatusOf(current, desired));
@@ -123,16 +125,16 @@ async function replaceStatus(call: Call): Promise<void> {
   await replyUpdated(call, updated);
 }
 
-async function patchStatus(call: Call): Promise<void> {
+function patchStatus(call: Call): Promise<void> {
   const { registry } = call.services;
-  await patchBy(call, (current, patched) => registry.toWrite(current, withStatusOf(current, patched)));
+  return patchBy(call, (current, patched) => registry.toWrite(current, withStatusOf(current, patched)));
 }
 
 async function bind(call: Call): Promise<void> {
   const { services, request, exchange } = call;
   requireObjectType(request);
   const target = targetOf(call);
-  const binding = parseBody(request.body);
+  const binding = call.body();
   if (services.mutants.has('bind-without-write')) {
     await exchange.reply(201, success(target, 201));
     return;
@@ -151,12 +153,12 @@ async function getScale(call: Call): Promise<void> {
 
 async function replaceScale(call: Call): Promise<void> {
   requireObjectType(call.request);
-  const body = parseBody(call.request.body);
+  const body = call.body();
   await scaleBy(call, () => asObject(body));
 }
 
 async function patchScale(call: Call): Promise<void> {
-  const apply = patchOf(call.request, parseBody(call.request.body));
+  const apply = patchOf(call.request, call.body());
   await scaleBy(call, apply);
 }
 
@@ -174,7 +176,7 @@ async function scaleBy(call: Call, change: (scale: JsonObject) => JsonObject): P
 async function remove(call: Call): Promise<void> {
   const { services, request, exchange } = call;
   const target = targetOf(call);
-  const options = deleteOptions(parseBody(request.body), queryOf(request.originalUrl).text('gracePeriodSeconds'));
+  const options = deleteOptions(call.body(), queryOf(request.originalUrl).text('gracePeriodSeconds'));
   const { object, deleted } = await services.registry.update(target, exchange.gate, (current) =>
     deletion(target, current, options, services.registry.now()),
   );
@@ -185,7 +187,7 @@ async function remove(call: Call): Promise<void> {
 async function patchBy(call: Call, decide: (current: JsonObject, patched: JsonObject) => Wanted): Promise<void> {
   const target = targetOf(call);
   const { registry } = call.services;
-  const apply = patchOf(call.request, parseBody(call.request.body));
+  const apply = patchOf(call.request, call.body());
   const updated = await registry.update(target, call.exchange.gate, (current) => {
     const patched = apply(current);
     registry.checkVersion(target, current, patched);
@@ -194,8 +196,8 @@ async function patchBy(call: Call, decide: (current: JsonObject, patched: JsonOb
   await replyUpdated(call, updated);
 }
 
-async function replyUpdated(call: Call, { object }: Updated): Promise<void> {
-  await call.exchange.reply(200, object);
+function replyUpdated(call: Call, { object }: Updated): Promise<void> {
+  return call.exchange.reply(200, object);
 }
 
 function targetOf({ resource, namespace, name }: Call): Target {

@@ -39,6 +39,7 @@ export function queryOf(url: string): Query {
 export function selectionOf(query: Query): Selection {
   const labels = required(parseLabelSelector(query.text('labelSelector') ?? ''));
   const fields = required(parseFieldSelector(query.text('fieldSelector') ?? ''));
+  if (query.text('labelSelector') === undefined) return (object) => matchesFields(fields, object);
   return (object) => matchesLabels(labels, textsOf(at(object, 'metadata', 'labels'))) && matchesFields(fields, object);
 }
 

@@ -1,36 +1,20 @@
 import { createServer } from 'node:http';
-import type { Server } from 'node:http';
+import type { RequestListener, Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import express from 'express';
-import type { Express, NextFunction, Request, Response } from 'express';
-import { pathOf, RESOURCES, resourceNamed } from '../api/index.ts';
-import type { Json, Resource } from '../api/index.ts';
+import type { Request, Response } from 'express';
+import { resourceNamed } from '../api/index.ts';
 import { type Clock, systemClock } from '../client/index.ts';
 import type { Store } from '../store/index.ts';
-import { StoreError } from '../store/index.ts';
 import { withCause } from '../tracing/index.ts';
 import type { Recorder } from '../tracing/index.ts';
-import { parseBody } from './body.ts';
 import { Delays } from './delays.ts';
-import { DISCOVERY } from './kubectl/discovery.ts';
-import { Exchange, keyOfPath } from './exchange.ts';
-import { COLLECTION, OBJECT, SUBRESOURCES } from './handlers.ts';
-import type { Handler, Services } from './handlers.ts';
+import { Exchange } from './exchange.ts';
+import type { Services } from './handlers.ts';
 import { closeServer, HOST_SOURCES } from './host.ts';
 import { selectMutants } from './mutants.ts';
-import { OPENAPI } from './kubectl/openapi.ts';
 import { Registry } from './registry.ts';
 import type { Sources } from './registry.ts';
-import {
-  badRequest,
-  dryRunUnsupported,
-  internal,
-  methodNotAllowed,
-  noSuchPath,
-  StatusError,
-  tooLarge,
-  unavailable,
-} from './status-error.ts';
+import { requestListener } from './routes.ts';
 import { TracedStore } from './traced-store.ts';
 import { WatchCache } from './watch-cache.ts';
 import { WriteGate } from './write-gate.ts';
@@ -56,7 +40,7 @@ export interface ApiServerOptions {
 }
 
 export interface ApiServer {
-  readonly app: Express;
+  readonly app: RequestListener;
   /** Port 0 (default): any that is free. */
   listen(port?: number, host?: string): Promise<{ readonly url: string; close(): Promise<void> }>;
   /** Stops following the store and ends all watches. The store stays open. */
@@ -76,18 +60,15 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
 }
 
 class Assembly {
-  readonly app = express();
-  readonly #options: ApiServerOptions;
+  readonly app: RequestListener;
   readonly #cache: WatchCache;
   readonly #gate: WriteGate;
   readonly #services: Services;
   readonly #replyDelays: Delays;
-  readonly #exchanges = new WeakMap<Request, Exchange>();
   readonly #ready: Promise<() => void>;
   #isLost = false;
 
   constructor(options: ApiServerOptions) {
-    this.#options = options;
     const isFree = options.dispatch === 'free';
     this.#cache = new WatchCache((revision) => !isFree && this.#gate.holds(revision));
     this.#gate = new WriteGate(() => {
@@ -112,7 +93,13 @@ class Assembly {
     this.#ready = withCause(undefined, () => this.#start());
     // Whoever waits for it hears of a failure; without this, one that comes before the first request would end the process.
     this.#ready.catch(() => undefined);
-    this.#assemble();
+    this.app = requestListener({
+      services: this.#services,
+      bodyBytesMax: options.bodyBytesMax ?? BODY_BYTES_MAX,
+      ready: this.#ready,
+      hasLostStore: () => this.#isLost,
+      openExchange: (request, response) => this.#openExchange(request, response),
+    });
   }
 
   async listen(port: number, host: string): Promise<{ readonly url: string; close(): Promise<void> }> {
@@ -145,134 +132,15 @@ class Assembly {
     await this.close();
   }
 
-  #assemble(): void {
-    const { app } = this;
-    app.disable('x-powered-by').disable('etag').enable('case sensitive routing').enable('strict routing');
-    app.use((request, response, next) => {
-      this.#open(request, response);
-      next();
-    });
-    app.use(express.raw({ type: () => true, limit: this.#bodyBytesMax() }));
-    app.use((request, _response, next) => {
-      this.#arrived(request, parsedOrNothing(request.body), next);
-    });
-    app.use(async (_request, _response, next) => {
-      await this.#ready;
-      next(this.#isLost ? unavailable('the watch on the store has ended; restart the API server') : undefined);
-    });
-    this.#routeDiscovery();
-    for (const resource of RESOURCES) this.#routeResource(resource);
-    app.use(() => {
-      throw noSuchPath();
-    });
-    // Express knows an error handler by its four parameters.
-    app.use((error: unknown, request: Request, _response: Response, next: NextFunction) => {
-      this.#refuse(error, request).catch(next);
-    });
-  }
-
-  #bodyBytesMax(): number {
-    return this.#options.bodyBytesMax ?? BODY_BYTES_MAX;
-  }
-
-  #open(request: Request, response: Response): void {
+  #openExchange(request: Request, response: Response): Exchange {
     const gate = this.#gate.open();
-    // Flushed, or the client is gone: either way nobody waits for this response any more.
-    const close = (): void => {
-      gate.close();
-    };
-    response.once('finish', close).once('close', close);
-    const tools = { recorder: this.#options.recorder, replyDelays: this.#replyDelays };
-    this.#exchanges.set(request, new Exchange(request, response, gate, tools));
-  }
-
-  #arrived(request: Request, body: Json | undefined, next: () => void): void {
-    const exchange = this.#exchangeOf(request);
-    const key = keyOfPath(request.path);
-    exchange.arrived(body, key === undefined ? undefined : this.#cache.get(key)?.object);
-    withCause(exchange.callId, next);
-  }
-
-  #routeDiscovery(): void {
-    for (const [path, answer] of [...DISCOVERY, ...OPENAPI]) {
-      this.app.get(path, (request) => this.#exchangeOf(request).reply(200, answer, {}));
-    }
-    this.app.get(['/healthz', '/livez', '/readyz'], (request) => this.#exchangeOf(request).replyText(200, 'ok'));
-  }
-
-  #routeResource(resource: Resource): void {
-    const collection = pathOf(resource);
-    const inNamespace = resource.namespaced ? namespacedPath(resource) : collection;
-    this.#route(collection, resource, COLLECTION);
-    if (inNamespace !== collection) this.#route(inNamespace, resource, COLLECTION);
-    this.#route(`${inNamespace}/:name`, resource, OBJECT);
-    for (const subresource of resource.subresources) {
-      this.#route(`${inNamespace}/:name/${subresource}`, resource, SUBRESOURCES[subresource]);
-    }
-  }
-
-  #route(path: string, resource: Resource, handlers: Partial<Record<string, Handler>>): void {
-    this.app.route(path).all(async (request, response) => {
-      const handler = handlers[request.method.toLowerCase()];
-      if (handler === undefined) throw methodNotAllowed();
-      if (/[?&]dryRun=/.test(request.originalUrl)) throw dryRunUnsupported();
-      const { namespace, name } = request.params;
-      await handler({
-        services: this.#services,
-        request,
-        response,
-        exchange: this.#exchangeOf(request),
-        resource,
-        namespace: textOf(namespace),
-        name: textOf(name),
+    // The response was flushed or the client is gone, so watchers need not wait any longer.
+    for (const event of ['finish', 'close'])
+      response.on(event, () => {
+        gate.close();
       });
-    });
+    return new Exchange(request, response, gate, { recorder: this.#services.recorder, replyDelays: this.#replyDelays });
   }
-
-  async #refuse(error: unknown, request: Request): Promise<void> {
-    const exchange = this.#exchangeOf(request);
-    exchange.arrived(undefined, undefined);
-    const { status } = statusErrorOf(error, this.#bodyBytesMax());
-    await exchange.reply(status.code, status, {});
-  }
-
-  #exchangeOf(request: Request): Exchange {
-    const exchange = this.#exchanges.get(request);
-    if (exchange === undefined) throw new Error('the first middleware opens an exchange for every request');
-    return exchange;
-  }
-}
-
-function namespacedPath(resource: Resource): string {
-  return pathOf(resource, 'NAMESPACE').replace('NAMESPACE', ':namespace');
-}
-
-function textOf(parameter: string | readonly string[] | undefined): string | undefined {
-  return typeof parameter === 'string' ? parameter : undefined;
-}
-
-/** For the trace: what is wrong with a body is found again, and answered, by the handler. */
-function parsedOrNothing(bytes: unknown): Json | undefined {
-  try {
-    return parseBody(bytes);
-  } catch {
-    return undefined;
-  }
-}
-
-/** Our own refusals as they are, those of Express and its body parser by their type; anything else is a bug of ours. */
-function statusErrorOf(error: unknown, bodyBytesMax: number): StatusError {
-  if (error instanceof StatusError) return error;
-  if (error instanceof StoreError) return unavailable(`the store rejected the request: ${error.code}`);
-  if (isHttpError(error)) return error.status === 413 ? tooLarge(bodyBytesMax) : badRequest(error.message);
-  process.emitWarning(error instanceof Error ? error : String(error), 'ApiServerBug');
-  return internal();
-}
-
-/** By its shape: errors of Node itself may come from another realm. */
-function isHttpError(error: unknown): error is { readonly status: number; readonly message: string } {
-  if (typeof error !== 'object' || error === null || !('status' in error) || !('message' in error)) return false;
-  return typeof error.status === 'number' && error.status < 500 && typeof error.message === 'string';
 }
 
 function urlOf(server: Server): string {

@@ -1,4 +1,4 @@
-import { isJsonObject, own, withProperty, withValueAt } from '../api/index.ts';
+import { isJsonObject, own } from '../api/index.ts';
 import type { JsonObject } from '../api/index.ts';
 import type { KeyValue } from '../store/index.ts';
 
@@ -10,11 +10,20 @@ export interface StoredObject {
 
 /** The revision is the store's to say, so it is not part of the value. */
 export function encode(object: JsonObject): string {
-  return JSON.stringify(withValueAt(object, ['metadata', 'resourceVersion'], undefined));
+  return JSON.stringify({ ...object, metadata: { ...metadataOf(object), resourceVersion: undefined } });
 }
 
-/** The object in a value, with the revision that wrote it. */
-export function decode(kv: Pick<KeyValue, 'key' | 'value' | 'modRevision'>): StoredObject {
+/** The in-memory store returns the same immutable entry on every read, so lists need not parse it again. */
+const decoded = new WeakMap<KeyValue, StoredObject>();
+
+/** The object in a stored value, with the revision that wrote it. */
+export function decode(kv: KeyValue): StoredObject {
+  let stored = decoded.get(kv);
+  if (stored === undefined) decoded.set(kv, (stored = parse(kv)));
+  return stored;
+}
+
+function parse(kv: KeyValue): StoredObject {
   const object: unknown = JSON.parse(kv.value);
   if (!isJsonObject(object))
     throw new Error(`the value of ${kv.key} is not an object; only the API server writes there`);
@@ -23,10 +32,10 @@ export function decode(kv: Pick<KeyValue, 'key' | 'value' | 'modRevision'>): Sto
 
 /** The object as of a revision. */
 export function atRevision(object: JsonObject, revision: number): JsonObject {
+  return { ...object, metadata: { ...metadataOf(object), resourceVersion: String(revision) } };
+}
+
+function metadataOf(object: JsonObject): JsonObject {
   const metadata = own(object, 'metadata');
-  return withProperty(
-    object,
-    'metadata',
-    withProperty(isJsonObject(metadata) ? metadata : {}, 'resourceVersion', String(revision)),
-  );
+  return isJsonObject(metadata) ? metadata : {};
 }

@@ -2,7 +2,7 @@ import { attributesOf, numberAt } from '../api/index.ts';
 import type { JsonObject } from '../api/index.ts';
 import { prefixRange, StoreError } from '../store/index.ts';
 import type { KeyValue, Operation, RangeResponse, Store, StoreEvent, TxnResponse, Watcher } from '../store/index.ts';
-import { API_SERVER, currentCause, STORE, withCause } from '../tracing/index.ts';
+import { API_SERVER, currentCause, mergeAttributes, STORE, withCause } from '../tracing/index.ts';
 import type { Attributes, Recorder } from '../tracing/index.ts';
 import { resourceOfKey, ROOT } from './keys.ts';
 import { decode } from './stored-object.ts';
@@ -75,12 +75,10 @@ export class TracedStore {
   put(key: string, value: string, object: JsonObject, modRevision: number): Promise<WriteResult> {
     const replicas = numberAt(object, 'spec', 'replicas');
     const method = this.#recorder.find(currentCause() ?? '')?.attributes?.['http.request.method'];
-    const attributes = {
-      ...attributesOf(object),
-      ...(replicas === undefined ? {} : { 'k8s.replicas.desired': replicas }),
-      // A DELETE request that writes the object, instead of removing it, starts a graceful deletion.
-      ...(method === 'DELETE' ? { 'k8s.deletion.started': true } : {}),
-    };
+    const attributes: Record<string, Attributes[string]> = attributesOf(object);
+    if (replicas !== undefined) attributes['k8s.replicas.desired'] = replicas;
+    // A DELETE request that writes the object, instead of removing it, starts a graceful deletion.
+    if (method === 'DELETE') attributes['k8s.deletion.started'] = true;
     return this.#write('PUT', { kind: 'put', key, value }, attributes, modRevision);
   }
 
@@ -128,11 +126,11 @@ export class TracedStore {
     this.#writes.delete(`${key}@0`);
     const revision = { 'etcd.revision': response.revision };
     if (!response.succeeded) {
-      this.#reply(call, 'Conflict', 409, { ...attributes, ...revision });
+      this.#reply(call, 'Conflict', 409, revision);
       return { kind: 'conflict', current: valueIn(response) };
     }
     this.#remember(key, response.revision, call);
-    this.#reply(call, 'OK', 200, { ...attributes, ...revision });
+    this.#reply(call, 'OK', 200, revision);
     return { kind: 'written', revision: response.revision };
   }
 
@@ -167,7 +165,7 @@ export class TracedStore {
       replyTo: call,
       status,
       parent: call,
-      attributes: { ...asked, ...attributes },
+      attributes: mergeAttributes(asked, attributes),
     });
   }
 

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../api/index.ts';
 import { ROOT } from './keys.ts';
-import { atRevision, decode } from './stored-object.ts';
+import { decode } from './stored-object.ts';
 import type { StoredObject } from './stored-object.ts';
 import type { StoreChange, TracedStore } from './traced-store.ts';
 
@@ -113,7 +113,7 @@ export class WatchCache {
     const before = this.#objects.get(key)?.object;
     this.#seen = revision;
     if (object === undefined) this.#objects.delete(key);
-    else this.#objects.set(key, { object: atRevision(object, revision), modRevision: revision });
+    else this.#objects.set(key, { object, modRevision: revision });
     this.#held.push({ key, revision, before, after: object, eventId });
   }
 

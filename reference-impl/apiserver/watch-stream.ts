@@ -90,11 +90,11 @@ export class WatchStream {
   #write(line: Line): void {
     const id = this.#record(line);
     const { type, object } = line.event;
-    const shown = {
+    const event = {
       type,
       object: type === 'ERROR' || type === 'BOOKMARK' ? object : (this.#present?.(object) ?? object),
+      asdrawn: this.#isTraced ? id : undefined,
     };
-    const event = this.#isTraced ? { ...shown, asdrawn: id } : shown;
     this.#response.write(`${JSON.stringify(event)}\n`);
   }
 

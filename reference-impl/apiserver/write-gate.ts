@@ -21,26 +21,27 @@ export class WriteGate {
   }
 
   open(): OpenRequest {
-    const state: RequestState = { unanswered: 0, revisions: new Set() };
-    this.#requests.add(state);
+    const [requests, opened] = [this.#requests, this.#opened];
+    const state: RequestState = { unanswered: 0, revisions: [] };
+    requests.add(state);
     return {
-      writing: () => {
+      writing() {
         state.unanswered++;
       },
-      wrote: (revision) => {
+      wrote(revision) {
         state.unanswered--;
-        if (revision !== undefined) state.revisions.add(revision);
-        this.#opened();
+        if (revision !== undefined) state.revisions.push(revision);
+        opened();
       },
-      close: () => {
-        if (this.#requests.delete(state)) this.#opened();
+      close() {
+        if (requests.delete(state)) opened();
       },
     };
   }
 
   holds(revision: number): boolean {
     for (const { unanswered, revisions } of this.#requests) {
-      if (unanswered > 0 || revisions.has(revision)) return true;
+      if (unanswered > 0 || revisions.includes(revision)) return true;
     }
     return false;
   }
@@ -48,5 +49,5 @@ export class WriteGate {
 
 interface RequestState {
   unanswered: number;
-  readonly revisions: Set<number>;
+  readonly revisions: number[];
 }

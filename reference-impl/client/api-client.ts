@@ -17,6 +17,7 @@ import {
 import {
   API_SERVER,
   type Attributes,
+  mergeAttributes,
   participantOf,
   REPLY_ID_HEADER,
   REQUEST_ID_HEADER,
@@ -230,7 +231,7 @@ export class ApiClient {
       to: API_SERVER,
       kind: 'call',
       label,
-      attributes: { ...this.#attributes, ...attributes },
+      attributes: mergeAttributes(this.#attributes, attributes),
     });
   }
 

@@ -26,18 +26,19 @@ export const systemClock: Clock = {
 
 /** Waits on a clock; resolves early when the signal is aborted. */
 export function pause(clock: Clock, ms: number, signal?: AbortSignal): Promise<void> {
+  if (signal === undefined) return new Promise((resolve) => clock.after(ms, resolve));
   return new Promise((resolve) => {
-    if (signal?.aborted) {
+    if (signal.aborted) {
       resolve();
       return;
     }
     const done = (): void => {
       timer.cancel();
-      signal?.removeEventListener('abort', done);
+      signal.removeEventListener('abort', done);
       resolve();
     };
     const timer = clock.after(ms, done);
-    signal?.addEventListener('abort', done);
+    signal.addEventListener('abort', done);
   });
 }
 
@@ -48,5 +49,5 @@ export function backoffMs(failures: number, baseMs: number, maxMs: number): numb
 
 /** A time as Kubernetes writes it: RFC 3339 in whole seconds. */
 export function timestamp(ms: number): string {
-  return new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
+  return `${new Date(ms).toISOString().slice(0, -'.000Z'.length)}Z`;
 }

@@ -166,8 +166,9 @@ async function fetchAsUser(
 function traceOf(recorder: Recorder): Trace {
   const reading = recorder.read();
   const lines = reading.kind === 'lines' ? reading.lines : [];
-  const events = lines.flatMap((event, index) =>
-    'from' in event ? [{ event, source: 'simulation', line: index + 1 }] : [],
-  );
+  // Line 1 is the begin marker.
+  const events = lines
+    .filter((line) => 'from' in line)
+    .map((event, index) => ({ event, source: 'simulation', line: index + 2 }));
   return { events, begun: true, ended: recorder.isFinished() };
 }

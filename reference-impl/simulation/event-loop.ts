@@ -1,4 +1,5 @@
-import { setImmediate as drainMicrotasks } from 'node:timers/promises';
+import { nextTick } from 'node:process';
+import { setImmediate as yieldToNode } from 'node:timers/promises';
 import type { Channel, StartOptions } from '../../harness/system/index.ts';
 import type { Clock, Timer } from '../client/index.ts';
 import { currentCause, withCause } from '../tracing/index.ts';
@@ -26,6 +27,9 @@ const DELIVERY_MS = 1;
 /** Every so many deliveries the oldest message goes first. No system can settle if one message is overtaken forever. */
 const FAIRNESS_PERIOD = 50;
 
+/** Node's event loop gets a turn after this many steps, so that signals and real timeouts are handled. */
+const YIELD_PERIOD = 1000;
+
 /** Creates an empty lane. */
 export const createLane = (channel: Channel | undefined): Lane => ({ channel, messages: [] });
 
@@ -37,7 +41,7 @@ export class EventLoop implements Clock {
   /** Lanes with messages, longest waiting first. */
   readonly #lanes = new Set<Lane>();
   /** Sorted by due time. */
-  #timers: TimerTask[] = [];
+  readonly #timers: TimerTask[] = [];
   #now = START_TIME;
   #deliveries = 0;
   #isStopped = false;
@@ -57,14 +61,15 @@ export class EventLoop implements Clock {
     const timer = {
       due: this.#now + ms,
       isBackground: priority === 'background',
-      run: () => {
+      run() {
         withCause(cause, run);
       },
     };
     this.#timers.splice(this.#timers.findLastIndex(({ due }) => due <= timer.due) + 1, 0, timer);
+    const timers = this.#timers;
     return {
-      cancel: () => {
-        this.#timers = this.#timers.filter((other) => other !== timer);
+      cancel() {
+        if (timers.includes(timer)) timers.splice(timers.indexOf(timer), 1);
       },
     };
   }
@@ -89,9 +94,10 @@ export class EventLoop implements Clock {
   /** Returns false if `isDone` is still false after `timeoutMs` of virtual time. */
   async runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
     const deadline = this.#now + timeoutMs;
-    for (;;) {
-      // Components do no real I/O, so their reaction to a step is complete after one turn of Node's event loop.
-      await drainMicrotasks();
+    for (let steps = 1; ; steps++) {
+      // Components do no real I/O, so their reaction to a step is complete when the microtask queue is empty. A tick that
+      // is scheduled from a microtask runs at that point.
+      await (steps % YIELD_PERIOD === 1 ? yieldToNode() : new Promise(nextTick));
       if (isDone()) return true;
       if (this.#now >= deadline || this.#isStopped) return false;
       this.#step(deadline);

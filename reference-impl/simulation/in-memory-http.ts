@@ -1,5 +1,6 @@
-import { IncomingMessage, type RequestListener, ServerResponse } from 'node:http';
+import type { RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { ApiRequest, ApiResponse } from '../apiserver/index.ts';
 import type { WireRequest } from '../client/index.ts';
 
 export type InMemoryRequest = Pick<WireRequest, 'method' | 'url' | 'headers' | 'body'>;
@@ -12,9 +13,9 @@ export interface ResponseSink {
   end(response: ServerResponse, body: string): void;
 }
 
-/** The only part of a socket that Express and its body parser look at. */
+/** Tells the body parser that the request has already been read. */
 // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- the simulation has no real sockets
-const OPEN_SOCKET = { readable: true } as Socket;
+const DRAINED_SOCKET = { readable: false } as Socket;
 
 /**
  * Calls an Express app with Node's own request and response objects, but without a socket or HTTP parser. Returns a function
@@ -25,34 +26,36 @@ export function dispatch(
   { method, url, headers, body }: InMemoryRequest,
   sink: ResponseSink,
 ): () => void {
-  const request = new IncomingMessage(OPEN_SOCKET);
+  const request = Object.assign(new ApiRequest(DRAINED_SOCKET), { body: Buffer.from(body ?? '') });
   request.method = method;
   request.url = url.pathname + url.search;
-  request.headers = body === undefined ? headers : { ...headers, 'content-length': String(Buffer.byteLength(body)) };
+  request.headers = headers;
   request.complete = true;
-  if (body !== undefined) request.push(body);
-  request.push(null);
-  const response = new ServerResponse(request);
-  const close = (): void => {
-    if (response.destroyed) return;
-    response.destroyed = true;
-    response.emit('close');
-  };
-  const end = (text = ''): void => {
-    if (!response.destroyed) sink.end(response, text);
-    close();
-  };
-  // Own properties, because Express replaces the prototype.
+  const response = new ApiResponse(request);
+  // These are own properties, because Express would replace the prototype of a subclass.
   Object.assign(response, {
-    flushHeaders: () => {
+    flushHeaders() {
       sink.open(response);
     },
-    write: (chunk: string) => {
+    write(chunk: string) {
       sink.write(chunk);
     },
-    end,
-    destroy: end,
+    end(text = '') {
+      if (!response.destroyed) sink.end(response, text);
+      close(response);
+    },
+    destroy() {
+      response.end();
+    },
   });
   app(request, response);
-  return close;
+  return () => {
+    close(response);
+  };
+}
+
+function close(response: ServerResponse): void {
+  if (response.destroyed) return;
+  response.destroyed = true;
+  response.emit('close');
 }

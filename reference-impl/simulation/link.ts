@@ -2,6 +2,7 @@ import type { ServerResponse } from 'node:http';
 import type { ComponentName } from '../../harness/system/index.ts';
 import { textAt } from '../api/index.ts';
 import type { WireRequest, WireResponse } from '../client/index.ts';
+import { WATCH_HEADER } from '../tracing/index.ts';
 import { createLane } from './event-loop.ts';
 import { dispatch } from './in-memory-http.ts';
 import { never, type World } from './world.ts';
@@ -40,7 +41,7 @@ export class Link {
 
   request(wire: WireRequest): Promise<WireResponse> {
     if (this.#hasCrashed) return never();
-    return wire.url.searchParams.has('watch') ? this.#watch(wire) : this.#call(wire);
+    return WATCH_HEADER in wire.headers ? this.#watch(wire) : this.#call(wire);
   }
 
   /** A call to the node's container runtime. The process can crash before it sees the result. */
@@ -151,8 +152,12 @@ const connectionReset = (): Error => new Error('connection reset (injected fault
 function responseOf(response: ServerResponse, body: string, lines: WireResponse['lines']): WireResponse {
   return {
     status: response.statusCode,
-    header: (name) => response.getHeader(name),
-    text: () => Promise.resolve(body),
+    header(name) {
+      return response.getHeader(name);
+    },
+    text() {
+      return Promise.resolve(body);
+    },
     lines,
   };
 }

@@ -1,4 +1,5 @@
 import { currentCause } from './context.ts';
+import { mergeAttributes } from './merge-attributes.ts';
 import type {
   Attributes,
   Marker,
@@ -37,6 +38,29 @@ export function createRecorder(options: RecorderOptions = {}): Recorder {
 }
 
 type Shape = 'in-flight' | 'passed' | 'send' | 'receive';
+
+type Draft = { -readonly [Key in keyof TraceEvent]: TraceEvent[Key] } & { readonly id: string };
+
+/** The fields that the recorder determines. */
+interface Stamp extends Pick<Message, 'parent' | 'causes'> {
+  readonly seq: number;
+  readonly id: string;
+  readonly time: number | undefined;
+}
+
+/** An event without its receipt and attributes. Assignments are much faster here than conditional spreads. */
+function createEvent(
+  { from, to, kind, label, replyTo, status }: Message,
+  { seq, id, time, parent, causes }: Stamp,
+): Draft {
+  const event: Draft = { seq, from, to, kind, label, id };
+  if (time !== undefined) event.time = time;
+  if (parent !== undefined) event.parent = parent;
+  if (replyTo !== undefined) event.replyTo = replyTo;
+  if (status !== undefined) event.status = status;
+  if (causes !== undefined && causes.length > 0) event.causes = causes;
+  return event;
+}
 
 class MemoryRecorder implements Recorder {
   readonly #eventsMax: number;
@@ -77,17 +101,24 @@ class MemoryRecorder implements Recorder {
     return this.#record(message, 'receive');
   }
 
-  receive(id: string, attributes: Attributes = {}): boolean {
+  receive(id: string, attributes?: Attributes): boolean {
     if (this.#endSeq !== undefined || !this.#inFlight.delete(id)) return false;
     const index = this.#placeOf(id);
     const event = index === undefined ? undefined : this.#events[index];
     if (index === undefined || event === undefined) return false;
-    const received: { -readonly [Key in keyof TraceEvent]: TraceEvent[Key] } = { ...event };
-    delete received.point;
+    // Readers may hold the event as it was sent, so it is replaced and not modified.
+    const received = createEvent(event, {
+      seq: event.seq,
+      id,
+      time: event.time,
+      parent: event.parent,
+      causes: event.causes,
+    });
     received.receivedSeq = ++this.#position;
     received.receivedTime = this.#now();
     // What the sender said about its message stands.
-    received.attributes = { ...attributes, ...event.attributes };
+    received.attributes =
+      attributes === undefined ? (event.attributes ?? {}) : mergeAttributes(attributes, event.attributes);
     this.#events[index] = received;
     this.#changed();
     return true;
@@ -159,37 +190,24 @@ class MemoryRecorder implements Recorder {
     const seq = ++this.#position;
     const id = `${this.#run}-${seq}`;
     const time = this.#now();
-    this.#append({
+    const parent = message.parent ?? currentCause();
+    const causes = message.causes?.filter((cause) => cause !== parent && this.#isOfThisRun(cause));
+    const event = createEvent(message, {
       seq,
-      from: message.from,
-      to: message.to,
-      kind: message.kind,
-      label: message.label,
       id,
-      ...(message.replyTo === undefined ? {} : { replyTo: message.replyTo }),
       time,
-      ...this.#receipt(shape, time),
-      ...(message.status === undefined ? {} : { status: message.status }),
-      ...this.#causality(message),
-      ...(message.attributes === undefined ? {} : { attributes: message.attributes }),
+      parent: this.#isOfThisRun(parent ?? '') ? parent : undefined,
+      causes,
     });
+    if (shape === 'passed') {
+      event.receivedSeq = ++this.#position;
+      event.receivedTime = time;
+    } else event.point = shape === 'receive' ? 'receive' : 'send';
+    if (message.attributes !== undefined) event.attributes = message.attributes;
+    this.#append(event);
     if (shape === 'in-flight') this.#inFlight.add(id);
     this.#changed();
     return id;
-  }
-
-  #receipt(shape: Shape, time: number): Partial<TraceEvent> {
-    if (shape === 'passed') return { receivedSeq: ++this.#position, receivedTime: time };
-    return { point: shape === 'receive' ? 'receive' : 'send' };
-  }
-
-  #causality(message: Message): Partial<TraceEvent> {
-    const parent = message.parent ?? currentCause();
-    const causes = message.causes?.filter((cause) => cause !== parent && this.#isOfThisRun(cause)) ?? [];
-    return {
-      ...(parent !== undefined && this.#isOfThisRun(parent) ? { parent } : {}),
-      ...(causes.length > 0 ? { causes } : {}),
-    };
   }
 
   #isOfThisRun(id: string): boolean {

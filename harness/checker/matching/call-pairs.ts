@@ -52,9 +52,10 @@ export function callsOfReplies(
   const calls = new Map<number, number>();
   const pair = (from: string, to: string, traceId = ''): string =>
     JSON.stringify([foldName(from), foldName(to), traceId]);
+  const needsOpenCalls = events.some(({ event }) => event.kind === 'reply' && event.replyTo === undefined);
   events.forEach(({ event: { kind, id, from, to, replyTo, traceId } }, index) => {
     if (kind === 'reply') {
-      const waiting = open.get(pair(to, from, traceId)) ?? [];
+      const waiting = needsOpenCalls ? (open.get(pair(to, from, traceId)) ?? []) : [];
       const call = replyTo === undefined ? waiting.findLast((one) => mayAnswer(index, one)) : byId.get(replyTo);
       if (call === undefined) return;
       calls.set(index, call);
@@ -63,7 +64,7 @@ export function callsOfReplies(
       return;
     }
     if (id !== undefined) byId.set(id, index);
-    if (kind !== 'call') return;
+    if (kind !== 'call' || !needsOpenCalls) return;
     const key = pair(from, to, traceId);
     const waiting = open.get(key);
     if (waiting === undefined) open.set(key, [index]);

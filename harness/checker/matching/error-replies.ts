@@ -20,7 +20,7 @@ export function answers(
 ): { readonly inside: readonly MatchedEvent[]; readonly failed: FailedCalls } {
   const isAsked =
     contract.messages.some(({ retry }) => retry !== undefined) || trace.some(({ event }) => errorOf(event) !== null);
-  if (!isAsked) return { inside, failed: new Map() };
+  if (!isAsked || inside.length === 0) return { inside, failed: new Map() };
   const callOf = callsByInstance(contract, trace, inside);
   const kept = withoutRetried(contract, inside, trace, callOf);
   const labels = new Map(kept.map((labelled) => [labelled.index, labelled]));
@@ -29,7 +29,7 @@ export function answers(
   for (const [reply, call] of callOf) {
     const sourced = trace[reply];
     const called = labels.get(call);
-    const status = sourced === undefined ? null : errorOf(sourced.event);
+    const status = sourced === undefined || called === undefined ? null : errorOf(sourced.event);
     if (sourced === undefined || called === undefined || status === null || labels.get(reply)?.messages.length)
       continue;
     const messages = called.messages.filter((message) => lacksReplyArrow(contract, message));

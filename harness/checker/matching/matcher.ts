@@ -87,8 +87,16 @@ const NO_MATCH: MatchResult = { messages: NO_MESSAGES, wrongStatus: NO_MESSAGES,
 
 /** Derives the matcher's options from a trace. Only a trace with a begin marker is known to contain every call. */
 export function matcherOptions({ begun, events }: Pick<Trace, 'begun' | 'events'>): MatcherOptions {
-  const all = hasParents(events) ? { hasParents: true } : { hasParents: false, unanswered: unansweredCalls(events) };
-  return begun ? { ...all, calls: new Set(events.flatMap(({ event }) => event.id ?? [])) } : all;
+  const calls = new Set<string>();
+  let hasReplyTo = true;
+  for (const { event } of events) {
+    if (begun && event.id !== undefined) calls.add(event.id);
+    if (event.replyTo === undefined && event.kind === 'reply') hasReplyTo = false;
+  }
+  const all = hasParents(events)
+    ? { hasParents: true, hasReplyTo }
+    : { hasParents: false, unanswered: unansweredCalls(events) };
+  return begun ? { calls, ...all } : all;
 }
 
 /** Whether any event records its parent. */
@@ -275,15 +283,16 @@ export class TraceMatcher {
   }
 
   #matchAmong(possible: readonly CompiledMessage[], event: TraceEvent): MatchResult {
+    const asked = this.#isInScope(event)
+      ? possible
+      : possible.filter(({ message }) => this.#standing.has(message.index));
+    if (asked.length === 0) return this.#outside(event);
     const own = this.#ownValues(event);
     let found: number[] | null = null;
     let wrongStatus: number[] | null = null;
     let values = own;
     /** The enclosing or replied-to call. Null unless every matching message has one. */
     let within: Within | null | undefined;
-    const asked = this.#isInScope(event)
-      ? possible
-      : possible.filter(({ message }) => this.#standing.has(message.index));
     for (const compiled of this.#preferLabelledReplies(asked, event, own)) {
       const { index } = compiled.message;
       this.#within = null;

@@ -58,7 +58,7 @@ class Rules {
       exceptions.push(exception);
       captured.push(values);
     }
-    const extended = { ...label, messages, wrongStatus };
+    const extended = this.#entries.size === 0 ? label : { ...label, messages, wrongStatus };
     if (denied.length === 0 && forbidden.length === 0 && ending === null && exceptions.length === 0) return extended;
     const rules = {
       ...NO_RULES,
