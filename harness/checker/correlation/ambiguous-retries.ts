@@ -38,7 +38,7 @@ export function namelessRefusals({ key, messages }: Contract, events: readonly M
 /**
  * Downgrades violations that depend on an ambiguous retry. Retries are linked before events are assigned. If several
  * instances were active at the error reply, the next call may be another instance's first attempt
- * (testdata/unkeyed.txt).
+ * (testdata/uncorrelated-events.txt).
  */
 export function doubtRetried(
   instances: readonly InstanceVerdict[],
