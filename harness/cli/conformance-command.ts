@@ -2,8 +2,9 @@ import { check } from '../checker/index.ts';
 import { printable } from '../diagnostics/index.ts';
 import { adaptScenario } from '../kubernetes/index.ts';
 import { loadSystem, play, readScenario, type Played, type Scenario, type SystemUnderTest } from '../system/index.ts';
-import { judgeRun, onlyIfSure, type SpecVerdict } from '../verdict/index.ts';
+import { judgeRun, type SpecVerdict } from '../verdict/index.ts';
 import { outputProblem, readText, type Problem } from './files.ts';
+import { applySure } from './gate/sure.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { interruptible } from './interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
@@ -106,7 +107,7 @@ async function checkAndReport(
       : [`the scenario got stuck: ${stuck}`];
   for (const line of [...omissions, ...problems]) io.err(`${printable(line)}\n`);
   const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, problems));
-  const run = judgeRun(options.sure === true ? noted.map(onlyIfSure) : noted, replay, options.minCoverage);
+  const run = judgeRun(applySure(noted, loaded, options), replay, options.minCoverage);
   const isBroken = stuck === null && broken.length > 0;
   const code = await report(
     io,

@@ -147,7 +147,8 @@ const unwritable = (file: string, error: unknown): Problem =>
 
 /**
  * Checks output paths before any work is done. Refuses a path that is not writable, is used twice, is one of the `inputs`, or
- * contains any other spec, binding or trace. `replaces` is the kind that these outputs are, and may therefore replace.
+ * contains any other spec, document, binding or trace.
+ * `replaces` is the kind that these outputs are, and may therefore replace.
  */
 export async function outputProblem(
   outputs: readonly (string | undefined)[],
@@ -173,6 +174,7 @@ export async function outputProblem(
 async function protectedContent(file: string, replaces: InputKind | undefined): Promise<string | undefined> {
   const { inputKindOf } = await import('./input/protected-files.ts');
   const kind = await inputKindOf(file);
+  if (kind === 'document' && replaces === 'spec') return undefined;
   return kind === null || kind === replaces ? undefined : `it contains a ${kind}, which would be lost`;
 }
 

@@ -2,10 +2,12 @@ import { appendFile } from 'node:fs/promises';
 import { printable, type Diagnostic, type Read } from '../diagnostics/index.ts';
 import { reporters, reportExitCode, withoutWorkflowCommands, type ReportInput } from '../report/index.ts';
 import type { Trace } from '../trace/index.ts';
-import { judgeRun, neverSeen, onlyIfSure, type SpecVerdict } from '../verdict/index.ts';
-import { outputProblem, problem, reasonOf, writeText, type Problem } from './files.ts';
+import { judgeRun, neverSeen, type SpecVerdict } from '../verdict/index.ts';
+import { outputProblem, problem, reasonOf, type Problem } from './files.ts';
 import { FILE_REPORTS, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
 import { repositoryPath } from './gate/repository-path.ts';
+import { applySure } from './gate/sure.ts';
+import { writeOutput } from './gate/write-output.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
 import { tell } from './tell.ts';
@@ -50,11 +52,7 @@ export async function conclude(
   const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
   const gated = options.policy?.(verdicts, specErrors.length > 0) ?? { value: verdicts, diagnostics: [] };
   tell(io, gated.diagnostics, sources);
-  const run = judgeRun(
-    options.sure === true ? gated.value.map(onlyIfSure) : gated.value,
-    undefined,
-    options.minCoverage,
-  );
+  const run = judgeRun(applySure(gated.value, loaded, options), undefined, options.minCoverage);
   const errors = [...specErrors, ...otherErrors, ...gated.diagnostics];
   const code = await report(
     io,
@@ -82,7 +80,8 @@ export async function conclude(
 export async function report(io: Io, verdict: ReportInput, options: ReportFiles): Promise<number> {
   const { traceUrl } = options;
   const input = { ...verdict, repositoryPath, ...(traceUrl === undefined ? {} : { traceUrl }) };
-  const failed = (await writeFiles(input, options)) ?? (options.github === true ? await appendJobSummary(input) : null);
+  const failed =
+    (await writeFiles(io, input, options)) ?? (options.github === true ? await appendJobSummary(input) : null);
   if (failed !== null) {
     // The reports written so far would contradict the exit code.
     await removeStaleReports(reportFiles(options));
@@ -99,12 +98,12 @@ export async function report(io: Io, verdict: ReportInput, options: ReportFiles)
   return reportExitCode(input);
 }
 
-async function writeFiles(input: ReportInput, paths: ReportPaths): Promise<Problem | null> {
+async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promise<Problem | null> {
   const blocked = await outputProblem(reportFiles(paths), input.sources.keys());
   if (blocked !== null) return blocked;
   for (const name of FILE_REPORTS) {
     const file = paths[name];
-    const failed = file === undefined ? null : await writeText(file, render(name, input));
+    const failed = file === undefined ? null : await writeOutput(io, file, render(name, input));
     if (failed !== null) return failed;
   }
   return null;

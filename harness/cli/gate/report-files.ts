@@ -15,7 +15,13 @@ const SIGNATURES = [
   /^\{[^]*"driver": \{\s*"name": "asdrawn"/,
   /^<!-- asdrawn report -->/,
 ];
-const SIGNATURE_BYTES = 4096;
+const RESULT_SIGNATURE = /^\{"v":\d+,"format":"asdrawn/;
+/** How much of a file's start is needed to recognize it. */
+export const SIGNATURE_BYTES = 4096;
+
+/** Whether this is the start of a report or result file that asdrawn wrote. */
+export const isOwnOutput = (start: string): boolean =>
+  [...SIGNATURES, RESULT_SIGNATURE].some((signature) => signature.test(start.slice(0, SIGNATURE_BYTES)));
 
 /**
  * Removes the reports of an earlier run, so that a run that fails early or is killed leaves no passing report behind.

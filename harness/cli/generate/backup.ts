@@ -13,7 +13,7 @@ export async function writeWithBackup(io: Io, file: string, text: string): Promi
       await copyFile(file, backup, constants.COPYFILE_EXCL);
     } catch (error) {
       const message = `not replaced, because the backup ${backup} cannot be written: ${reasonOf(error)}`;
-      return problem('CLI502', file, message, 'move the file away, or choose another path with --out');
+      return problem('CLI502', file, message, 'move the file away, or choose another output path');
     }
     io.out(`backup: ${printable(backup)}\n`);
   }

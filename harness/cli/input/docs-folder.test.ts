@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -28,7 +28,7 @@ function write(files: Record<string, string>, below = '') {
 /** `./` stands for the test's folder. */
 async function run(command: string): Promise<string> {
   const io = captureIo();
-  const args = `${command} --trace ./t.ndjson`
+  const args = (command.startsWith('merge') ? command : `${command} --trace ./t.ndjson`)
     .split(' ')
     .map((arg) => (arg.startsWith('./') ? join(folder, arg) : arg));
   const code = await runProgram(io, args, '0.0.0');
@@ -156,4 +156,36 @@ test('reports inside the checked folder are replaced, and not read as specs', as
   expect(first).toMatch(/^exit 1/);
   expect(await run(command)).toBe(first);
   expect(await run('check ./docs')).toMatch(/^exit 1(?!.*docs\/r\.)/s);
+});
+
+test.each(['--html', '--junit', '--sarif', '--markdown', '--save-result'])(
+  '%s loses no file of the user',
+  async (flag) => {
+    write({ 'README.md': '# Shop', 'package.json': '{"name":"shop"}' });
+    expect(await run(`check ./docs ${flag} ./README.md`)).toMatch(/^exit 2.*CLI109.*a document/s);
+    expect(readFileSync(join(folder, 'README.md'), 'utf8')).toBe('# Shop');
+    expect(await run(`check ./docs ${flag} ./package.json`)).toMatch(/^exit 0\nbackup: package\.json\.bak/);
+    expect(readFileSync(join(folder, 'package.json.bak'), 'utf8')).toBe('{"name":"shop"}');
+    await run(`check ./docs ${flag} ./out.md`);
+    expect(await run(`check ./docs ${flag} ./out.md`)).toMatch(/^exit 0/);
+    expect(existsSync(join(folder, 'out.md.bak'))).toBe(false);
+  },
+);
+
+test.each([
+  ['p.puml', 'A -> B: %date()'],
+  ['a.org', page('X->>Y: z')],
+  ['z.md', '```mermaid\nzenuml\nA->B: x\n```'],
+  ['i.md', '```mermaid\n--8<-- "../book.md"\n```'],
+])('--sure counts the skipped diagram in %s', async (name, text) => {
+  write({ [name]: text }, 'docs');
+  expect(await run('check ./docs --save-result ./r.json')).toMatch(/^exit 0/);
+  for (const command of ['check ./docs', 'merge ./r.json'])
+    expect(await run(`${command} --sure`)).toMatch(new RegExp(`^exit 3.*fix or exclude docs/${name}`, 's'));
+  expect(await run('check ./docs --sure --diagram ok.md')).toMatch(/^exit 0/);
+});
+
+test('--sure accepts prose, other diagram types and an include of a checked file', async () => {
+  write({ 'a.md': '1. a\n2. b', 'f.mmd': 'flowchart\nA-->B', 'i.md': '```mermaid\n--8<-- "./ok.md"\n```' }, 'docs');
+  expect(await run('check ./docs --sure')).toMatch(/^exit 0.*DOC302/s);
 });

@@ -4,6 +4,7 @@ import type { Diagnostic } from '../../diagnostics/index.ts';
 import type { Shard } from '../../live/index.ts';
 import { maskData, maskKeepingLength } from '../../secrets/index.ts';
 import { problem, readText, type Problem } from '../files.ts';
+import { skippedDiagrams } from '../gate/sure.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 
 /** Raise it whenever `SavedResult` changes incompatibly, including the contracts and partition results in it. */
@@ -34,7 +35,10 @@ export function resultText({ specs, sources, diagnostics }: LoadedSpecs, run: Ru
     sources: [...sources]
       .filter(([file]) => files.has(file))
       .map(([file, text]) => [file, text.split('\n').map(maskKeepingLength).join('\n')]),
-    ...maskData({ ...run, diagnostics: [...specErrors, ...run.diagnostics] }),
+    ...maskData({
+      ...run,
+      diagnostics: [...specErrors, ...skippedDiagrams({ specs, diagnostics }), ...run.diagnostics],
+    }),
   };
   return `${JSON.stringify({ v: FORMAT_VERSION, format: FORMAT, sha256: checksumOf(result), result })}\n`;
 }

@@ -3,7 +3,7 @@ import { truncate } from 'node:fs/promises';
 import { emptyResult, type StreamedCheck } from '../../checker/index.ts';
 import type { Diagnostic } from '../../diagnostics/index.ts';
 import { planOfResult, specResultOf } from '../../live/index.ts';
-import { writeText } from '../files.ts';
+import { writeOutput } from '../gate/write-output.ts';
 import { readStart } from '../input/file-start.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
@@ -23,7 +23,7 @@ export async function saveResult(
   loaded: LoadedSpecs,
   run: RunResult,
 ): Promise<readonly Diagnostic[]> {
-  const failed = await writeText(file, resultText(loaded, run));
+  const failed = await writeOutput(io, file, resultText(loaded, run));
   const errors = failed === null ? [] : [failed.problem];
   tell(io, errors, loaded.sources);
   return errors;

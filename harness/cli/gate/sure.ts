@@ -1,0 +1,48 @@
+import { basename } from 'node:path';
+import type { Diagnostic } from '../../diagnostics/index.ts';
+import { onlyIfSure, type SpecVerdict } from '../../verdict/index.ts';
+import type { LoadedSpecs } from '../specs.ts';
+
+type Specs = Pick<LoadedSpecs, 'specs' | 'diagnostics'>;
+
+/** Warnings that a diagram, or a document that may contain one, was skipped. */
+const SKIPPED: ReadonlySet<string> = new Set([
+  'CLI108',
+  'CLI110',
+  'CLI111',
+  'CON105',
+  'DOC107',
+  'DOC110',
+  'DOC301',
+  'PUM103',
+  'PUM104',
+]);
+const UNFOLLOWED_INCLUDE = 'DOC302';
+
+/** With `--sure`, no diagram passes if a part of it, or another diagram that was asked for, was not checked. */
+export function applySure(
+  verdicts: readonly SpecVerdict[],
+  loaded: Specs,
+  { sure, diagram }: { readonly sure?: boolean; readonly diagram?: string },
+): readonly SpecVerdict[] {
+  if (sure !== true) return verdicts;
+  const [first, ...others] = diagram === undefined ? skippedDiagrams(loaded) : [];
+  const settled = verdicts.map(onlyIfSure);
+  if (first === undefined) return settled;
+  const more = others.length === 0 ? '' : ` and ${others.length} more`;
+  const reason = `this diagram conforms, but --sure also counts skipped diagrams: fix or exclude ${first.file}:${first.line} (${first.code})${more}`;
+  return settled.map((verdict) =>
+    verdict.outcome === 'conforms' ? { ...verdict, outcome: 'inconclusive', reason } : verdict,
+  );
+}
+
+/** The warnings about diagrams that have no verdict. An include does not count if a file of that name is checked. */
+export function skippedDiagrams({ specs, diagnostics }: Specs): readonly Diagnostic[] {
+  const namesCheckedFile = ({ hint }: Diagnostic): boolean =>
+    specs.some(({ diagram }) => hint.replaceAll('/', ' ').includes(` ${basename(diagram.file)} `));
+  return diagnostics.filter(
+    (one) =>
+      one.severity === 'warning' &&
+      (SKIPPED.has(one.code) || (one.code === UNFOLLOWED_INCLUDE && !namesCheckedFile(one))),
+  );
+}
