@@ -51,7 +51,7 @@ const workload = (kind: string, name: string, replicas: number, image = 'pause')
   return { apiVersion: 'apps/v1', kind, metadata: { name }, spec };
 };
 
-/** Follows a collection by a watch until what is in it satisfies the claim; resolves to that. */
+/** Watches a collection until its objects satisfy the predicate, and returns them. */
 async function until<T extends KubernetesObject>(
   path: string,
   claim: (objects: readonly T[]) => boolean,
@@ -94,7 +94,7 @@ async function traceOf(): Promise<readonly TraceEvent[]> {
   return lines.slice(1, -1) as TraceEvent[];
 }
 
-/** What was said about one pod, without the store and the watches of components that only look on. */
+/** The events about one pod, without the store's and without notifications to passive observers. */
 const storyOf = (events: readonly TraceEvent[], pod: string, ...participants: readonly string[]) =>
   events
     .filter(({ attributes, from, to }) => {
@@ -144,7 +144,7 @@ describe('a cluster', () => {
     expect(problems).toEqual([]);
   });
 
-  test('keeps the number of a replica set, each pod a process', async () => {
+  test('maintains the replica count, with one process for each pod', async () => {
     await start();
     await send('POST', REPLICA_SETS, workload('ReplicaSet', 'web', 3));
     await until(PODS, areRunning(3));
@@ -155,7 +155,7 @@ describe('a cluster', () => {
     expect(problems).toEqual([]);
   });
 
-  test('puts a pod in the place of one that was deleted', async () => {
+  test('replaces a deleted pod', async () => {
     await start();
     await send('POST', REPLICA_SETS, workload('ReplicaSet', 'web', 1));
     const [first] = await until(PODS, areRunning(1));
@@ -164,7 +164,7 @@ describe('a cluster', () => {
     expect(await cluster.containerPids()).toHaveLength(1);
   });
 
-  test('gives up pods without a node before those that run', async () => {
+  test('deletes unscheduled pods before running ones', async () => {
     await start();
     await send('POST', REPLICA_SETS, workload('ReplicaSet', 'web', 2));
     const running = await until(PODS, areRunning(2));
@@ -195,7 +195,7 @@ describe('a cluster', () => {
       expect([first?.label, first?.attributes?.['url.query']]).toEqual([`GET ${PODS}`, 'labelSelector=app%3Dweb']);
       expect(rest.filter(({ label }) => label === `GET ${PODS}`)).toEqual([]);
     }
-    // Each sync was handed over because of what the controller manager had been told before.
+    // Each sync is caused by an earlier notification to the controller manager.
     for (const { seq, parent, attributes } of syncs) {
       const told = events.find(({ id }) => id === parent);
       expect([told?.to, told?.attributes?.['k8s.resource']]).toEqual([
@@ -206,7 +206,7 @@ describe('a cluster', () => {
     }
   });
 
-  test('rolls a deployment out, and over to a new template', async () => {
+  test('rolls out a deployment, and then a new template', async () => {
     await start();
     await send('POST', DEPLOYMENTS, workload('Deployment', 'web', 3, 'pause:1'));
     await until(PODS, areRunning(3));
@@ -232,7 +232,7 @@ describe('a cluster', () => {
     expect(problems).toEqual([]);
   });
 
-  test('collects what a deleted deployment leaves behind, processes and all', async () => {
+  test('garbage-collects the objects and processes of a deleted deployment', async () => {
     await start();
     await send('POST', DEPLOYMENTS, workload('Deployment', 'web', 3));
     await until(PODS, areRunning(3));
@@ -242,7 +242,7 @@ describe('a cluster', () => {
     await until(REPLICA_SETS, areGone);
     expect([pids.length, pids.filter(isAlive)]).toEqual([3, []]);
     const events = await traceOf();
-    // A container is stopped and removed before its pod is forgotten, and nothing says that it runs after that.
+    // A container is stopped and removed before its pod is deleted, and is not reported as running afterwards.
     for (const pod of new Set(events.map(({ attributes }) => attributes?.['k8s.pod.name']))) {
       if (typeof pod !== 'string') continue;
       const calls = storyOf(events, pod, 'Kubelet', 'Docker', 'ApiServer').filter((one) => one.startsWith('Kubelet->'));
@@ -264,7 +264,7 @@ describe('a cluster', () => {
     expect(pod?.status?.containerStatuses?.[0]?.state?.terminated?.exitCode).toBe(phase === 'Failed' ? 1 : 0);
   });
 
-  test('runs a container that has ended again, as a new one', async () => {
+  test('replaces a container that has exited', async () => {
     await start({ restartBackoffMs: 1 });
     await createPod('job', podSpec('asdrawn/fails'));
     await until<Pod>(PODS, ([pod]) => (pod?.status?.containerStatuses?.[0]?.restartCount ?? 0) >= 2);
@@ -277,7 +277,7 @@ describe('a cluster', () => {
     expect(ids.size).toBeGreaterThan(2);
   });
 
-  test('says why a container does not start', async () => {
+  test('reports why a container does not start', async () => {
     await start();
     await createPod('web', podSpec('asdrawn/missing:1'));
     const reason = ([pod]: readonly Pod[]) => pod?.status?.containerStatuses?.[0]?.state?.waiting?.reason;
@@ -285,7 +285,7 @@ describe('a cluster', () => {
     expect(pods[0]?.status?.phase).toBe('Pending');
   });
 
-  test('says why a pod has no node', async () => {
+  test('reports why a pod is unschedulable', async () => {
     await start();
     const containers = [{ name: 'main', image: 'pause', resources: { requests: { cpu: '4000' } } }];
     await createPod('big', { containers });
@@ -297,7 +297,7 @@ describe('a cluster', () => {
     });
   });
 
-  test('a paused scheduler is told of a pod and does nothing about it', async () => {
+  test('a paused scheduler is notified of a pod but does not bind it', async () => {
     await start();
     await cluster.pause('scheduler');
     await createPod('web');
@@ -312,7 +312,7 @@ describe('a cluster', () => {
     ).toBe(true);
   });
 
-  test('a resumed component does what had to wait', async () => {
+  test('a resumed component processes its queued work', async () => {
     await start();
     await cluster.pause('kubelet');
     await createPod('web');
@@ -332,7 +332,7 @@ describe('a cluster', () => {
 });
 
 describe('the trace', () => {
-  /** Counts what Node itself says about requests on the API's port, while `run` runs. */
+  /** Counts the requests that Node reports on the API's port during `run`. */
   async function counted(run: () => Promise<void>): Promise<{ readonly sent: number; readonly served: number }> {
     const counts = { sent: 0, served: 0 };
     const port = (): string => new URL(cluster.apiUrl).port;
@@ -451,7 +451,7 @@ describe('a mutant', () => {
 });
 
 describe('the system under test', () => {
-  test('refuses an unknown mutant, and names those there are', async () => {
+  test('rejects an unknown mutant and lists the valid ones', async () => {
     const starting = system.start({ ...PLAIN_START, mutants: ['bind-twice', 'sleep-walk'] });
     await expect(starting).rejects.toThrow(/no such mutant: sleep-walk[^]*bind-twice[^]*status-before-start/);
   });
@@ -460,7 +460,7 @@ describe('the system under test', () => {
     await expect(system.start({ ...PLAIN_START, nodes: 0 })).rejects.toThrow('1 to 1000 nodes');
   });
 
-  test('keeps its trace readable after the end, and frees everything when stopped, however often', async () => {
+  test('keeps its trace readable after finishing, and can be stopped repeatedly', async () => {
     const running = await system.start(PLAIN_START);
     await running.finish();
     await running.finish();

@@ -14,7 +14,7 @@ import { createMemStore, prefixRange, type Store } from './store/index.ts';
 import { createRecorder, createTraceEndpoint, type Recorder } from './tracing/index.ts';
 
 export interface ClusterOptions extends StartOptions {
-  /** Port of the API; 0 (default): any that is free. The trace is served on another port. */
+  /** The API's port. The default, 0, picks a free one. The trace is served on another port. */
   readonly port?: number;
   readonly tracePort?: number;
   /** Default: an in-memory store. The cluster closes it when it stops. */
@@ -41,7 +41,7 @@ export interface Cluster extends RunningSystem {
 const NODES_MAX = 1000;
 const QUIET_MS = 40;
 const FINISH_WAIT_MAX_MS = 15_000;
-/** A system that does not come to rest is resumed all the same. */
+/** A component is resumed after this time even if the system is not idle. */
 const RESUME_WAIT_MAX_MS = 2_000;
 
 /** Starts everything, and resolves when the nodes are ready and the controllers and the scheduler watch. */
@@ -66,10 +66,10 @@ class RunningCluster implements Cluster {
   readonly #options: ClusterOptions;
   readonly #recorder: Recorder;
   readonly #store: Store;
-  /** What to free, in the order in which it came about. */
+  /** Cleanup functions, in order of creation. */
   readonly #open: (() => Promise<void> | void)[] = [];
   readonly #runtimes: ContainerRuntime[] = [];
-  /** By the names that `pause` knows; there is one kubelet for each node. */
+  /** By the name that `pause` takes. There is one kubelet for each node. */
   readonly #components = new Map<string, Component[]>();
   readonly #nextAddress = podAddresses();
   /** Addresses of the pods that were in the store at start-up. */
@@ -96,7 +96,7 @@ class RunningCluster implements Cluster {
         if (this.#stopped === undefined) this.#options.report?.(component, problem);
       },
     });
-    // Nodes first: the scheduler's first list shows them all, and no early pod finds none.
+    // Nodes start first, so that the scheduler's initial list has them all.
     await Promise.all(this.#nodeNumbers().map((number) => this.#startNode(environment, number)));
     await Promise.all(this.#controlPlane(environment).map((component) => component.start()));
   }
@@ -107,7 +107,7 @@ class RunningCluster implements Cluster {
     });
   }
 
-  /** First lets everything arrive that is under way: what a component was told while it was paused, it knows when it goes on. */
+  /** Waits for messages in flight first, so that the component resumes with up-to-date caches. */
   async resume(component: string): Promise<void> {
     if (this.#components.has(component)) await this.#becameQuiet(RESUME_WAIT_MAX_MS);
     await this.#each(component, (one) => {
@@ -132,7 +132,7 @@ class RunningCluster implements Cluster {
       const problem = `still busy after ${FINISH_WAIT_MAX_MS} ms, so the trace is cut short`;
       this.#options.report?.('cluster', problem);
     }
-    // The end is written before anything is torn down, so that the tearing down is no part of the trace.
+    // The end marker is written first, so that the shutdown is not traced.
     this.#recorder.finish();
     await Promise.all(this.#all().map((component) => component.stop()));
   }
@@ -148,14 +148,14 @@ class RunningCluster implements Cluster {
       recorder: this.#recorder,
       clock: systemClock,
       isBusy: () => this.#all().some((component) => component.isBusy()),
-      // A delayed message is seen by nobody while it waits.
+      // A delayed message causes no visible activity while it waits.
       quietMs: QUIET_MS + Math.max(0, ...replyDelaysMs, ...watchDelaysMs),
       waitMaxMs,
     });
   }
 
   async #free(): Promise<void> {
-    // Together: a kubelet may be waiting for a container that obeys nothing but a kill.
+    // Stop them concurrently, because a kubelet may be waiting for a container that ignores SIGTERM.
     const runtimes = this.#runtimes.map((runtime) => runtime.close());
     try {
       await Promise.all([...runtimes, ...this.#all().map((component) => component.stop())]);

@@ -27,7 +27,7 @@ function rows(
   return table.map(({ name, does }) => ({ name, component, does }));
 }
 
-/** Throws, naming the mutants there are, if one of the names is none of them. */
+/** Throws if a name is unknown. The error lists the valid names. */
 export function refuseUnknownMutants(names: readonly string[]): void {
   const unknown = names.filter((name) => !MUTANTS.some((mutant) => mutant.name === name));
   if (unknown.length === 0) return;
@@ -35,7 +35,7 @@ export function refuseUnknownMutants(names: readonly string[]): void {
   throw new Error(`no such mutant: ${unknown.join(', ')}. Available mutants:\n${known}`);
 }
 
-/** Those of the names that are bugs of this component. */
+/** The names that belong to this component. */
 export function mutantsOf(component: string, names: readonly string[]): readonly string[] {
   return names.filter((name) => MUTANTS.some((mutant) => mutant.name === name && mutant.component === component));
 }

@@ -5,15 +5,18 @@ export interface QuiescenceOptions {
   readonly recorder: Recorder;
   readonly clock: Clock;
   readonly isBusy: () => boolean;
-  /** Nothing may be recorded for so long; at least the longest delay that a message may wait unseen. */
+  /** The required time without events. It must be at least the longest message delay. */
   readonly quietMs: number;
-  /** Some systems never come to rest (a container that crashes again and again): then the wait ends here. */
+  /** The timeout. Some systems never become idle, for example during a crash loop. */
   readonly waitMaxMs: number;
 }
 
 const POLL_MS = 5;
 
-/** Waits until nothing is in flight, nobody has work, and nothing has happened for a while. False if that did not come about in time. */
+/**
+ * Waits until no message is in flight, no component is busy and no event has occurred recently. Returns false on
+ * timeout.
+ */
 export async function becameQuiet(options: QuiescenceOptions): Promise<boolean> {
   const { recorder, clock, isBusy, quietMs, waitMaxMs } = options;
   const begun = clock.now();

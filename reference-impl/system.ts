@@ -1,7 +1,7 @@
 import type { SystemUnderTest } from '../harness/system/types.ts';
 import { startCluster } from './cluster.ts';
 
-/** The reference control plane, for the harness to start, drive and judge. */
+/** The reference control plane on real HTTP, for `--system`. */
 export const system: SystemUnderTest = {
   name: 'reference control plane',
   start: startCluster,

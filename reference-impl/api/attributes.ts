@@ -6,9 +6,9 @@ import type { Json } from './types.ts';
 export type ObjectAttributes = Readonly<Record<string, string>>;
 
 /**
- * What a trace event about an object says about it: kind, names, owners, node, phase. Owner names follow the OpenTelemetry
- * collector's k8sattributes processor, so that an event about a pod can be found by the deployment that it belongs to.
- * Works on whatever is known: a body without a name yields its owners only.
+ * The trace attributes of an object: kind, names, owners, node and phase. Owner names follow the OpenTelemetry
+ * Collector's k8sattributes processor, so a pod's events can be found by its deployment. The object may be partial: a
+ * body without a name yields only its owners.
  */
 export function attributesOf(object: unknown): Draft {
   return addObject({}, object);
@@ -100,7 +100,7 @@ const NAME_ATTRIBUTE: ReadonlyMap<string, string> = new Map([
   ['namespaces', 'k8s.namespace.name'],
 ]);
 
-/** What a request's path (without query) alone says about its object. */
+/** The attributes that follow from a request's path, without its query. */
 export function attributesOfPath(path: string): ObjectAttributes {
   return addPath({}, parseObjectPath(path));
 }
@@ -115,7 +115,7 @@ function addPath(attributes: Draft, path: ObjectPath | undefined): Draft {
   return attributes;
 }
 
-/** A request as its event describes it. */
+/** The parts of a request that its trace event records. */
 export interface RequestDescription {
   readonly method: string;
   /** Path with query. */
@@ -123,11 +123,11 @@ export interface RequestDescription {
   readonly userAgent?: string | undefined;
   /** The body, as JSON. */
   readonly body?: unknown;
-  /** The object that the request is about, as far as the one who describes knows it. */
+  /** The target object, if it is known. */
   readonly object?: unknown;
 }
 
-/** Label and attributes of the event of an HTTP call; client and server describe calls by this one function. */
+/** The label and attributes of an HTTP call. Both the client and the server use this function. */
 export function describeRequest(request: RequestDescription): {
   readonly label: string;
   readonly attributes: ObjectAttributes;

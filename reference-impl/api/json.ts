@@ -10,7 +10,7 @@ export function isJsonArray(value: unknown): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** An own property; what an object inherits is no data. */
+/** Reads an own property, ignoring inherited ones. */
 export function own(value: unknown, key: string): Json | undefined {
   return isJsonObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
@@ -22,13 +22,13 @@ export function at(value: unknown, ...keys: readonly string[]): Json | undefined
   return current as Json | undefined;
 }
 
-/** The text at a chain of own properties; undefined when there is something else. */
+/** The string at a chain of own properties, or undefined for any other type. */
 export function textAt(value: unknown, ...keys: readonly string[]): string | undefined {
   const found = at(value, ...keys);
   return typeof found === 'string' ? found : undefined;
 }
 
-/** The number at a chain of own properties; undefined when there is something else. */
+/** The number at a chain of own properties, or undefined for any other type. */
 export function numberAt(value: unknown, ...keys: readonly string[]): number | undefined {
   const found = at(value, ...keys);
   return typeof found === 'number' ? found : undefined;
@@ -40,7 +40,7 @@ export function withProperty(object: JsonObject, key: string, value: Json | unde
   return Object.fromEntries(Object.entries(object).filter(([name]) => name !== key));
 }
 
-/** A copy with the value at a path set; objects on the way are made where they are missing. */
+/** A copy with the value at a path set. Missing intermediate objects are created. */
 export function withValueAt(
   object: JsonObject,
   path: readonly [string, ...string[]],
@@ -52,7 +52,7 @@ export function withValueAt(
   return withProperty(object, key, withValueAt(isJsonObject(child) ? child : {}, [next, ...rest], value));
 }
 
-/** Levels of nesting that a body may have. What is deeper is refused before anything walks it. */
+/** The maximum nesting depth of a body. Deeper bodies are rejected before they are processed. */
 export const NESTING_MAX = 64;
 
 /** Whether a value nests deeper than `NESTING_MAX`. The recursion stops at that depth. */
@@ -73,7 +73,7 @@ export function equalJson(left: unknown, right: unknown): boolean {
   return keys.length === others.length && keys.every((key) => equalJson(left[key], own(right, key)));
 }
 
-/** A text that two JSON values share exactly if they are equal. For values within `NESTING_MAX`. */
+/** Serializes with sorted keys, so that equal values give equal strings. For values within `NESTING_MAX`. */
 export function canonicalJson(value: Json): string {
   return JSON.stringify(value, (_, inner: unknown) =>
     isJsonObject(inner) ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1))) : inner,

@@ -56,7 +56,7 @@ describe('attributes of an object', () => {
     expect(attributesOf({ kind: 'Pod', metadata })['k8s.deployment.name']).toBe(deployment);
   });
 
-  test('an owner that is not the controller is no owner', () => {
+  test('an owner that is not the controller is ignored', () => {
     const metadata = { ownerReferences: [{ ...owner('ReplicaSet', 'rs'), controller: false }] };
     expect(attributesOf({ kind: 'Pod', metadata })).toEqual({ 'k8s.resource': 'pods' });
   });
@@ -83,7 +83,7 @@ describe('attributes of an object', () => {
     expect(attributesOf(object)).toEqual(expected);
   });
 
-  test.each([undefined, null, 'x', [], { kind: 7, metadata: 'x' }])('%j has none', (value) => {
+  test.each([undefined, null, 'x', [], { kind: 7, metadata: 'x' }])('%j has no attributes', (value) => {
     expect(attributesOf(value)).toEqual({});
   });
 });
@@ -91,7 +91,7 @@ describe('attributes of an object', () => {
 describe('description of a request', () => {
   const pods = '/api/v1/namespaces/default/pods';
 
-  test('a creation by prefix has owner names and no pod name', () => {
+  test('a creation with generateName has owner names and no pod name', () => {
     const body = {
       kind: 'Pod',
       metadata: {
@@ -122,7 +122,7 @@ describe('description of a request', () => {
   test.each<[string, unknown]>([
     ['a merge patch', { status: { phase: 'Running' } }],
     ['a JSON patch', [{ op: 'replace', path: '/status/phase', value: 'Running' }]],
-  ])('a status update by %s has the phase that it sets, and what is known of the pod', (_kind, body) => {
+  ])("a status update by %s has the new phase and the pod's attributes", (_kind, body) => {
     const object = { kind: 'Pod', metadata: { name: 'p', uid: 'u' }, status: { phase: 'Pending' } };
     const { attributes } = describeRequest({ method: 'PATCH', url: `${pods}/p/status`, body, object });
     expect(attributes).toMatchObject({
@@ -133,7 +133,7 @@ describe('description of a request', () => {
     });
   });
 
-  test('a phase of something else is no pod phase', () => {
+  test('the phase of another resource is not a pod phase', () => {
     const body = { status: { phase: 'Active' } };
     const { attributes } = describeRequest({ method: 'PATCH', url: '/api/v1/namespaces/x/status', body });
     expect(attributes).not.toHaveProperty('k8s.pod.phase');
@@ -161,7 +161,7 @@ describe('paths', () => {
     expect(parseObjectPath(path)).toEqual(expected);
   });
 
-  test('every resource is found again in its own path', () => {
+  test('the path of every resource parses back to it', () => {
     for (const resource of RESOURCES) {
       const path = pathOf(resource, 'd', 'x');
       const namespace = resource.namespaced ? { namespace: 'd' } : {};
@@ -187,11 +187,11 @@ describe('validation', () => {
     expect(fieldsOf('Pod', { metadata: { name }, spec: { containers: [container] } })).toEqual([]);
   });
 
-  test.each(['', 'Web', 'a_b', '-a', 'a-', 'a..b', 'a/b', 'a'.repeat(254)])('the name %j is not', (name) => {
+  test.each(['', 'Web', 'a_b', '-a', 'a-', 'a..b', 'a/b', 'a'.repeat(254)])('the name %j is invalid', (name) => {
     expect(fieldsOf('Pod', { metadata: { name }, spec: { containers: [container] } })).toEqual(['metadata.name']);
   });
 
-  test('a namespace is named by one label', () => {
+  test('a namespace name must be a single DNS label', () => {
     expect(fieldsOf('Namespace', { metadata: { name: 'a.b' } })).toEqual(['metadata.name']);
   });
 
@@ -204,7 +204,7 @@ describe('validation', () => {
     [{ ownerReferences: [{ name: 'x' }] }, 'metadata.ownerReferences'],
     [{ ownerReferences: [owner('A', 'a'), owner('B', 'b')] }, 'metadata.ownerReferences'],
     [{ finalizers: [''] }, 'metadata.finalizers'],
-  ])('metadata %j is refused at %s', (metadata, field) => {
+  ])('metadata %j is rejected at %s', (metadata, field) => {
     expect(fieldsOf('Node', { metadata: { name: 'n', ...metadata } })).toContain(field);
   });
 
@@ -216,7 +216,7 @@ describe('validation', () => {
     [{ containers: [container, container] }, 'spec.containers'],
     [{ containers: [container], restartPolicy: 'Maybe' }, 'spec.restartPolicy'],
     [{ containers: [container], terminationGracePeriodSeconds: -1 }, 'spec.terminationGracePeriodSeconds'],
-  ])('the pod spec %j is refused at %s', (spec, field) => {
+  ])('the pod spec %j is rejected at %s', (spec, field) => {
     expect(fieldsOf('Pod', { metadata: { name: 'p' }, spec })).toContain(field);
   });
 
@@ -231,7 +231,7 @@ describe('validation', () => {
     [{ selector: { matchExpressions: [{ key: 'a', operator: 'In' }] } }, 'spec.selector'],
     [{ selector: { matchExpressions: [{ key: 'a', operator: 'Like', values: ['x'] }] } }, 'spec.selector'],
     [{ template: { metadata: { labels: { app: 'w' } }, spec: {} } }, 'spec.template.spec.containers'],
-  ])('the workload %j is refused at %s', (spec, field) => {
+  ])('the workload %j is rejected at %s', (spec, field) => {
     expect(fieldsOf('ReplicaSet', workload(spec))).toContain(field);
     expect(fieldsOf('Deployment', workload(spec))).toContain(field);
   });
@@ -241,7 +241,7 @@ describe('validation', () => {
       expect(fieldsOf('Deployment', workload({ replicas }))).toEqual([]);
   });
 
-  test('what is immutable may not change', () => {
+  test('immutable fields cannot change', () => {
     const changed = { ...workload({ selector: { matchLabels: { app: 'v' } } }) };
     expect(validateChange('Deployment', workload({}), changed).map(({ field }) => field)).toEqual(['spec.selector']);
     const pod = { spec: { containers: [container] } };
@@ -252,7 +252,7 @@ describe('validation', () => {
   });
 });
 
-test('nesting is measured without recursion', () => {
+test('measuring deep nesting does not overflow the stack', () => {
   let deep: unknown = 1;
   for (let i = 0; i < 100_000; i++) deep = [deep];
   expect(nestsTooDeep(deep)).toBe(true);

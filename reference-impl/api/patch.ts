@@ -1,7 +1,7 @@
 import { equalJson, isJsonArray, isJsonObject, own, textAt } from './json.ts';
 import type { Json } from './types.ts';
 
-/** `malformed`: no patch at all; `not-applicable`: a patch, but not of this document. */
+/** `malformed`: the patch is invalid. `not-applicable`: it is valid, but cannot be applied to this document. */
 export type Patched =
   | { readonly ok: true; readonly value: Json }
   | { readonly ok: false; readonly kind: 'malformed' | 'not-applicable'; readonly message: string };
@@ -11,7 +11,7 @@ export type Patched =
  */
 export function applyMergePatch(target: Json | undefined, patch: Json): Json {
   if (!isJsonObject(patch)) return patch;
-  // A map, so that a patch of many keys costs no more than reading it.
+  // A Map keeps the cost linear in the number of keys.
   const result = new Map(isJsonObject(target) ? Object.entries(target) : []);
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) result.delete(key);
@@ -20,13 +20,13 @@ export function applyMergePatch(target: Json | undefined, patch: Json): Json {
   return Object.fromEntries(result);
 }
 
-/** Operations in one JSON patch. */
+/** The maximum number of operations in one JSON patch. */
 export const OPERATIONS_MAX = 10_000;
 
-/** Characters that the `copy` operations of one patch may add: each of a few could double the document. */
+/** The most characters that the `copy` operations of one patch may add. Each one could double the document. */
 export const COPIED_CHARS_MAX = 3 * 1024 * 1024;
 
-/** A document that is being changed; nobody else holds any part of it. */
+/** A private copy of the document, which is modified in place. */
 interface Draft {
   value: Mutable;
   copiedChars: number;
@@ -37,7 +37,7 @@ interface MutableObject {
   [key: string]: Mutable;
 }
 
-/** RFC 6902: all operations, or none. The target stays as it is; a draft of it is changed in place, which costs the least. */
+/** Applies an RFC 6902 patch atomically. The target is not modified. */
 export function applyJsonPatch(target: Json, patch: Json): Patched {
   if (!isJsonArray(patch)) return malformed('a JSON patch must be a list of operations');
   if (patch.length > OPERATIONS_MAX) return malformed(`a JSON patch holds at most ${OPERATIONS_MAX} operations`);
@@ -79,7 +79,7 @@ function applyWithValue(
   value: Json | undefined,
 ): Problem | null {
   if (value === undefined) return malformed('"value" is missing');
-  // The patch may be applied again, to a later version of the object, so its values are not handed out.
+  // Values are copied, because the patch may be applied again to a later version of the object.
   if (op === 'add') return put(draft, path, copyOf(value), 'add');
   const current = get(draft.value, path);
   if (current === undefined) return notApplicable(`${format(path)} does not exist`);
@@ -144,7 +144,7 @@ function remove(draft: Draft, path: Pointer): Problem | null {
   return null;
 }
 
-/** Sets or inserts at a place whose parent exists. */
+/** Sets or inserts a value. Its parent must exist. */
 function put(draft: Draft, path: Pointer, value: Mutable, how: 'add' | 'replace'): Problem | null {
   const last = path.at(-1);
   if (last === undefined) {
@@ -160,7 +160,7 @@ function put(draft: Draft, path: Pointer, value: Mutable, how: 'add' | 'replace'
     return null;
   }
   if (!isMutableObject(parent)) return notApplicable(`${format(path)} has no parent, or its index is out of range`);
-  // Defined, not assigned: `__proto__` is a property like any other.
+  // Assignment would treat `__proto__` specially.
   Object.defineProperty(parent, last, { value, enumerable: true, writable: true, configurable: true });
   return null;
 }

@@ -14,7 +14,7 @@ export interface Resource {
 
 export type Subresource = 'status' | 'binding' | 'scale' | 'log';
 
-/** One row per resource; nothing else is needed to serve one more. */
+/** To serve another resource, add a row. */
 export const RESOURCES: readonly Resource[] = [
   core('pods', 'Pod', ['po'], ['status', 'binding', 'log']),
   { ...core('nodes', 'Node', ['no'], ['status']), namespaced: false },
@@ -45,7 +45,7 @@ export function resourceOfKind(kind: string): Resource | undefined {
   return RESOURCES.find((resource) => resource.kind === kind);
 }
 
-/** What a path below `/api/v1` or `/apis/GROUP/VERSION` names. */
+/** The parts of a path below `/api/v1` or `/apis/GROUP/VERSION`. */
 export interface ObjectPath {
   readonly resource: string;
   readonly namespace: string | undefined;
@@ -68,7 +68,7 @@ export function parseObjectPath(path: string): ObjectPath | undefined {
   return { resource, namespace, name: name === '' ? undefined : name, subresource };
 }
 
-/** A percent-encoded segment as text; kept as it is when it is not well-formed. */
+/** Decodes a percent-encoded segment. A malformed one is returned unchanged. */
 function decoded(segment: string): string {
   if (!segment.includes('%')) return segment;
   try {

@@ -35,16 +35,16 @@ describe('label selectors', () => {
     expect(matches(text)).toBe(expected);
   });
 
-  test.each(['=x', 'a=b=c', 'app in web', 'app in (a', 'a b', 'app=we b', ',', '!'])('%j is refused', (text) => {
+  test.each(['=x', 'a=b=c', 'app in web', 'app in (a', 'a b', 'app=we b', ',', '!'])('%j is rejected', (text) => {
     expect(matches(text)).toMatch(/^unable to parse requirement/);
   });
 
-  test('inherited properties are no labels', () => {
+  test('inherited properties are not labels', () => {
     expect(matches('constructor', {})).toBe(false);
     expect(matches('!toString', {})).toBe(true);
   });
 
-  test('what is formatted is read as the same', () => {
+  test('a formatted selector parses to an equivalent one', () => {
     const selector: LabelSelector = {
       matchLabels: { app: 'web' },
       matchExpressions: [
@@ -94,7 +94,7 @@ describe('field selectors', () => {
     expect(selects(text)).toBe(expected);
   });
 
-  test.each(['name', '=x', 'a=b,', 'a b=c'])('%j is refused', (text) => {
+  test.each(['name', '=x', 'a=b,', 'a b=c'])('%j is rejected', (text) => {
     expect(selects(text)).toMatch(/^invalid field selector/);
   });
 });

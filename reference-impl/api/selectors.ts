@@ -1,7 +1,7 @@
 import { at } from './json.ts';
 import type { LabelSelector, LabelSelectorRequirement } from './types.ts';
 
-/** A selector that was read, or why it could not be. */
+/** A parsed selector, or an error message. */
 export type Parsed<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string };
 
 type Labels = Readonly<Record<string, string>>;
@@ -54,7 +54,7 @@ export function parseFieldSelector(text: string): Parsed<readonly FieldRequireme
   return { ok: true, value: requirements };
 }
 
-/** Whether an object's fields satisfy all requirements. An absent field is the empty text. */
+/** Whether an object's fields satisfy all requirements. A missing field counts as the empty string. */
 export function matchesFields(requirements: readonly FieldRequirement[], object: unknown): boolean {
   return requirements.every(({ path, value, equal }) => (fieldText(object, path) === value) === equal);
 }

@@ -2,7 +2,7 @@ import { canonicalJson, isJsonArray, isJsonObject, own, withProperty } from './j
 import type { Patched } from './patch.ts';
 import type { Json, JsonObject } from './types.ts';
 
-/** Lists that are maps in disguise: list name → the property that names an entry. All other lists are replaced as a whole. */
+/** The merge key of each list that is merged by entry. All other lists are replaced. */
 const MERGE_KEYS: ReadonlyMap<string, string> = new Map([
   ['containers', 'name'],
   ['initContainers', 'name'],
@@ -45,14 +45,14 @@ export function applyStrategicMergePatch(target: JsonObject, patch: Json): Patch
 /** Carries the reason out of the recursion; never leaves this file. */
 class BadPatch extends Error {}
 
-/** Undefined: the patch deletes the object. */
+/** Returns undefined if the patch deletes the object. */
 function mergeObjects(target: JsonObject, patch: JsonObject): JsonObject | undefined {
   const directive = own(patch, DIRECTIVE);
   if (directive === 'delete') return undefined;
   if (directive === 'replace') return withProperty(patch, DIRECTIVE, undefined);
   if (directive !== undefined && directive !== 'merge')
     throw new BadPatch(`unknown $patch: ${JSON.stringify(directive)}`);
-  // A map, so that a patch of many keys costs no more than reading it.
+  // A Map keeps the cost linear in the number of keys.
   const result = new Map(Object.entries(target));
   const set = (key: string, value: Json | undefined): void => {
     if (value === undefined) result.delete(key);
@@ -122,7 +122,7 @@ function applyListDirective(result: Map<string, Json | undefined>, key: string, 
   }
 }
 
-/** Entries that the order names come in that order; the others keep their place in front of the entry that they stood before. */
+/** Sorts the listed entries. Each unlisted entry stays in front of the entry that it preceded. */
 function inOrder(list: string, items: readonly Json[], order: readonly Json[]): readonly Json[] {
   const mergeKey = MERGE_KEYS.get(list);
   const nameOf = (item: Json): string => canonicalJson(mergeKey === undefined ? item : (own(item, mergeKey) ?? null));

@@ -1,6 +1,6 @@
 /**
- * The part of the Kubernetes object model that the control plane speaks, with the field names of the real API.
- * Objects that came over the wire may hold more fields than are named here; they are kept.
+ * The subset of the Kubernetes object model that the control plane uses, with the real API's field names. Other fields
+ * of received objects are preserved.
  */
 
 /** Any JSON value. */
@@ -28,13 +28,13 @@ export interface ObjectMeta {
   /** Absent on cluster-scoped objects (nodes, namespaces). */
   readonly namespace?: string;
   readonly uid: string;
-  /** The store's mod revision of the object, as a decimal string; opaque to clients but for equality. */
+  /** The object's mod revision in the store, as a decimal string. Clients may only compare it for equality. */
   readonly resourceVersion: string;
   /** Counts changes of the spec. */
   readonly generation?: number;
   /** RFC 3339, in whole seconds. */
   readonly creationTimestamp: string;
-  /** When present, deletion was asked for and the object will be gone soon. */
+  /** Present once deletion has been requested. */
   readonly deletionTimestamp?: string;
   readonly deletionGracePeriodSeconds?: number;
   readonly labels?: Readonly<Record<string, string>>;
@@ -43,10 +43,10 @@ export interface ObjectMeta {
   readonly finalizers?: readonly string[];
 }
 
-/** What a client may say about the metadata of an object that it creates. */
+/** The metadata that a client may set when it creates an object. */
 export type NewObjectMeta = Partial<ObjectMeta>;
 
-/** What all stored objects have in common. */
+/** The fields of every stored object. */
 export interface KubernetesObject {
   readonly apiVersion: string;
   readonly kind: string;
@@ -111,7 +111,7 @@ export interface Toleration {
 export interface PodSpec {
   readonly containers: readonly Container[];
   readonly initContainers?: readonly Container[];
-  /** Set by a binding only. Absent: not scheduled yet. */
+  /** Set only by a binding. Absent until the pod is scheduled. */
   readonly nodeName?: string;
   readonly nodeSelector?: Readonly<Record<string, string>>;
   readonly tolerations?: readonly Toleration[];
@@ -304,7 +304,7 @@ export interface ObjectReference {
   readonly fieldPath?: string;
 }
 
-/** Something worth telling a user about an object (`kubectl describe`); not to be confused with a trace event. */
+/** A Kubernetes Event, as shown by `kubectl describe`. It is unrelated to trace events. */
 export interface KubernetesEvent extends KubernetesObject {
   readonly apiVersion: 'v1';
   readonly kind: 'Event';
@@ -339,7 +339,7 @@ export interface Scale {
 export interface DeleteOptions {
   readonly apiVersion?: string;
   readonly kind?: 'DeleteOptions';
-  /** 0 deletes at once; absent: the pod's own grace period. */
+  /** 0 deletes immediately. Default: the pod's own grace period. */
   readonly gracePeriodSeconds?: number;
   readonly propagationPolicy?: 'Orphan' | 'Background' | 'Foreground';
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string };
@@ -371,7 +371,7 @@ export interface StatusCause {
   readonly field?: string;
 }
 
-/** The answer to a request that yields no object: success of a deletion or binding, or an error. */
+/** The reply to a request that returns no object: a successful deletion or binding, or an error. */
 export interface Status {
   readonly apiVersion: 'v1';
   readonly kind: 'Status';
@@ -396,7 +396,7 @@ export interface List<T> {
   /** `PodList`, `ReplicaSetList`, … */
   readonly kind: string;
   readonly metadata: {
-    /** The store's revision at which the list was read: a watch may go on from here without a gap. */
+    /** The store revision at which the list was read. A watch can resume from it without a gap. */
     readonly resourceVersion: string;
     readonly continue?: string;
     readonly remainingItemCount?: number;

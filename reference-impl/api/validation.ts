@@ -2,7 +2,7 @@ import { equalJson, isJsonArray, isJsonObject, at, own, textAt } from './json.ts
 import { matchesLabels } from './selectors.ts';
 import type { Json, JsonObject, LabelSelector, StatusCause } from './types.ts';
 
-/** What is wrong with an object: one cause per fault, with the field. Empty: valid. */
+/** Validation errors, each with its field. Empty if the object is valid. */
 export type Faults = readonly StatusCause[];
 
 const LABEL = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
@@ -16,12 +16,12 @@ const required = (field: string, message = 'Required value'): Faults => [
   { reason: 'FieldValueRequired', field, message },
 ];
 
-/** All faults of an object of a kind, as it would be stored. */
+/** Validates an object as it would be stored. */
 export function validate(kind: string, object: JsonObject): Faults {
   return [...validateMetadata(kind, object), ...(VALIDATORS.get(kind)?.(object) ?? [])];
 }
 
-/** All faults of a change: what is immutable must be the same. */
+/** Checks that an update leaves immutable fields unchanged. */
 export function validateChange(kind: string, before: JsonObject, after: JsonObject): Faults {
   if (kind === 'Pod') return validatePodChange(before, after);
   if (kind !== 'ReplicaSet' && kind !== 'Deployment') return [];
@@ -141,7 +141,7 @@ function validateWorkload(object: JsonObject): Faults {
   ];
 }
 
-/** Faults of a number of replicas; absent is valid. */
+/** Validates an optional replica count. */
 export function validateReplicas(replicas: Json | undefined): Faults {
   if (replicas === undefined || isCount(replicas)) return [];
   return invalid('spec.replicas', 'must be a non-negative integer');
@@ -183,7 +183,7 @@ function isRequirement(value: Json): boolean {
   return textAt(value, 'key') !== undefined && OPERATORS.has(operator) && isTexts && values.length > 0 === needsValues;
 }
 
-/** What may change in a pod's spec: images, grace period and tolerations. The node comes from a binding only. */
+/** Only a pod's images, grace period and tolerations may change. Its node is set by a binding. */
 const MUTABLE_POD_FIELDS: ReadonlySet<string> = new Set([
   'containers',
   'initContainers',
@@ -222,7 +222,7 @@ function keysOf(value: Json | undefined): readonly string[] {
   return isJsonObject(value) ? Object.keys(value) : [];
 }
 
-/** The text properties of an object: its labels, for one. */
+/** The string-valued properties of an object, such as a set of labels. */
 export function textsOf(value: unknown): Readonly<Record<string, string>> {
   if (!isJsonObject(value)) return {};
   return Object.fromEntries(

@@ -25,13 +25,13 @@ function parse(text: string): Json {
   try {
     return JSON.parse(text) as Json;
   } catch (error) {
-    // The parser's message quotes the text; the place is enough.
+    // The parser's message quotes the body, so only its position is reported.
     const place = error instanceof Error ? (/position \d+/.exec(error.message)?.[0] ?? 'its end') : 'an unknown place';
     throw badRequest(`the body of the request is not valid JSON: error at ${place}`);
   }
 }
 
-/** The media type of a body, without parameters. None means JSON. */
+/** The media type of a body, without parameters. Default: JSON. */
 export function mediaTypeOf(request: Request): string {
   return (request.get('content-type') ?? JSON_TYPE).split(';', 1)[0]?.trim().toLowerCase() ?? '';
 }
@@ -61,7 +61,7 @@ export function patchOf(request: Request, body: Json | undefined): ApplyPatch {
 }
 
 function jsonPatch(patch: Json): ApplyPatch {
-  // Clients whose default is this type send objects in it by mistake; they must hear of it.
+  // Clients that default to this media type often send an object by mistake.
   if (!isJsonArray(patch)) throw badRequest('a JSON patch must be a list of operations');
   return (target) => required(applyJsonPatch(target, patch));
 }

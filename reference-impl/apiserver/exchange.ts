@@ -8,10 +8,10 @@ import type { Delays } from './delays.ts';
 import { keyOf } from './keys.ts';
 import type { OpenRequest } from './write-gate.ts';
 
-/** One request and its answer, at this end of the wire: takes both down as they arrive and leave. */
+/** The server's side of one request and its reply. It records both in the trace. */
 export class Exchange {
   readonly participant: string;
-  /** The event of the call. Empty until the request has arrived as a whole. */
+  /** The ID of the call's event. Empty until the entire request has arrived. */
   callId = '';
   readonly gate: OpenRequest;
   readonly #request: Request;
@@ -40,12 +40,12 @@ export class Exchange {
     return this.#isTraced;
   }
 
-  /** Whether an answer was begun. */
+  /** Whether the reply has started. */
   get isReplied(): boolean {
     return this.#isReplied;
   }
 
-  /** The request has arrived. `object`: what it is about, as far as the server knows. */
+  /** Records the request's arrival. `object` is its target, if the server knows it. */
   arrived(body: Json | undefined, object: JsonObject | undefined): void {
     if (this.callId !== '') return;
     const { label, attributes } = this.#describe(body, object);
@@ -64,12 +64,12 @@ export class Exchange {
     });
   }
 
-  /** Sends the answer, after the delay that is its turn. `object`: what to say about it in the trace; default: the body. */
+  /** Sends the reply after the next configured delay. Its trace attributes come from `object`, by default the body. */
   reply(code: number, body: unknown, object: unknown = body): Promise<void> {
     return this.#send(code, JSON.stringify(body), 'application/json', attributesOf(object));
   }
 
-  /** The same for an answer that is no JSON. */
+  /** Sends a plain-text reply. */
   replyText(code: number, text: string): Promise<void> {
     return this.#send(code, text, 'text/plain', {});
   }
@@ -79,13 +79,13 @@ export class Exchange {
     this.#isReplied = true;
     const delayMs = this.#replyDelays.next();
     if (delayMs > 0) await this.#wait(delayMs);
-    // Nothing goes on the wire to a client that has left.
+    // The client has disconnected, so no reply is sent or recorded.
     if (this.#response.destroyed) return;
     this.#recordReply(code, attributes);
     this.#withHead(code, type).end(payload);
   }
 
-  /** Sends the head of an answer whose body is a stream. */
+  /** Sends the headers of a streamed reply. */
   beginStream(type = 'application/json'): void {
     this.#isReplied = true;
     this.#recordReply(200, {});

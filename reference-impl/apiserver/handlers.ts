@@ -16,14 +16,14 @@ import { boundPod, deleteOptions, deletion, scaledObject, scaleOf, success } fro
 import { serveWatch } from './watching.ts';
 import type { WatchTools } from './watching.ts';
 
-/** What the handlers of requests work with. */
+/** The dependencies of request handlers. */
 export interface Services extends WatchTools {
   readonly registry: Registry;
   readonly logSourceOf: ((node: string) => LogSource | undefined) | undefined;
   readonly mutants: ReadonlySet<MutantName>;
 }
 
-/** A request to be answered. */
+/** A routed request. */
 export interface Call {
   readonly services: Services;
   readonly request: Request;
@@ -31,18 +31,18 @@ export interface Call {
   readonly exchange: Exchange;
   readonly resource: Resource;
   readonly namespace: string | undefined;
-  /** Undefined: the collection. */
+  /** Undefined for a request to the collection. */
   readonly name: string | undefined;
   /** The decoded body. Throws a `StatusError` if it is malformed. */
   body(): Json | undefined;
 }
 
-/** Answers a request; a refusal is thrown as a StatusError. */
+/** Replies to a request, or throws a `StatusError` to reject it. */
 export type Handler = (call: Call) => Promise<void>;
 
 type Method = 'get' | 'post' | 'put' | 'patch' | 'delete';
 
-/** Which handler answers: one row per kind of path and method. Methods that are not there are refused. */
+/** The handlers for each kind of path, by method. Other methods are rejected. */
 export const COLLECTION: Partial<Record<Method, Handler>> = { get: listOrWatch, post: create };
 export const OBJECT: Partial<Record<Method, Handler>> = { get, put: replace, patch, delete: remove };
 export const SUBRESOURCES: Record<Subresource, Partial<Record<Method, Handler>>> = {

@@ -1,7 +1,7 @@
 import { resourceNamed } from '../api/index.ts';
 import type { Resource } from '../api/index.ts';
 
-/** All keys of the API server begin so. */
+/** The prefix of all the API server's keys. */
 export const ROOT = '/registry/';
 
 /** The key of an object; without a name, the prefix of a collection. */

@@ -40,11 +40,11 @@ export async function listObjects(
 }
 
 interface Page {
-  /** 0: the newest. */
+  /** 0 means the latest revision. */
   readonly revision: number;
-  /** The list must not be older. */
+  /** The oldest acceptable revision. */
   readonly notBefore: number;
-  /** Key to begin at. */
+  /** The first key of the page. */
   readonly from: string;
 }
 
@@ -52,7 +52,7 @@ function pageOf(query: Query, prefix: string): Page {
   const token = query.text('continue');
   if (token !== undefined) {
     const { revision, after } = readToken(token, prefix);
-    // A blank sorts before every character that a key can go on with.
+    // A space sorts before every character that a key may contain.
     return { revision, notBefore: 0, from: `${after} ` };
   }
   const wanted = query.count('resourceVersion') ?? 0;

@@ -4,7 +4,7 @@ export interface Mutant {
   readonly does: string;
 }
 
-/** One row per mutant; the name is asked for at the place that it changes. */
+/** Each name is tested where the mutant changes the behavior. */
 export const API_SERVER_MUTANTS = [
   { name: 'reply-before-write', does: 'replies 201 to a create request before the object is stored' },
   { name: 'bind-without-write', does: 'replies 201 to a binding without storing it' },
@@ -17,7 +17,7 @@ export const API_SERVER_MUTANTS = [
 
 export type MutantName = (typeof API_SERVER_MUTANTS)[number]['name'];
 
-/** The mutants of these names; an unknown name is refused with the names there are. */
+/** Validates mutant names. The error for an unknown one lists the valid names. */
 export function selectMutants(names: readonly string[]): ReadonlySet<MutantName> {
   return new Set(names.map(known));
 }

@@ -15,7 +15,7 @@ const namesIn = (list: { items: { metadata: { name: string } }[] }): readonly st
 const failure = (code: number, reason: string): object => ({ kind: 'Status', status: 'Failure', code, reason });
 
 describe('create', () => {
-  test('an object gets what only the server can give it', async () => {
+  test('a new object gets its server-assigned fields', async () => {
     const { body } = await server.post(PODS, podNamed('web-1')).expect(201);
     expect(body).toMatchObject({
       apiVersion: 'v1',
@@ -33,7 +33,7 @@ describe('create', () => {
     expect((await server.get(`${PODS}/web-1`).expect(200)).body).toEqual(body);
   });
 
-  test('what a client says about server fields and status is dropped', async () => {
+  test('server-assigned fields and status from a client are ignored', async () => {
     const forged = { uid: 'mine', creationTimestamp: null, generation: 9, deletionTimestamp: '2020-01-01T00:00:00Z' };
     const pod = { metadata: { name: 'p', ...forged }, spec: { containers: [{ name: 'a', image: 'b' }] } };
     const { body } = await server.post(PODS, { ...pod, status: { phase: 'Running' } }).expect(201);
@@ -42,7 +42,7 @@ describe('create', () => {
     expect(body.status).toEqual({ phase: 'Pending' });
   });
 
-  test('a prefix becomes a name with five more letters, each time another', async () => {
+  test('generateName adds five random characters', async () => {
     const pod = { ...podNamed(''), metadata: { generateName: 'web-' } };
     const names = new Set<string>();
     for (let i = 0; i < 5; i++)
@@ -51,12 +51,12 @@ describe('create', () => {
     for (const name of names) expect(name).toMatch(/^web-[bcdfghjklmnpqrstvwxz2456789]{5}$/);
   });
 
-  test('a generated name that is taken is tried again with another', async () => {
+  test('a generated name that is taken is replaced', async () => {
     const picks = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0.5, 0.5, 0.5, 0.5, 0.5];
     let uids = 0;
     await server.stop();
     server = await TestServer.start({ sources: { now: () => 0, random: () => pick() } });
-    // The namespace's uid and each pod's take 31 picks of their own; names take five.
+    // Each UID consumes 31 random numbers, and each name five.
     const taken = (await server.post(PODS, { ...podNamed(''), metadata: { generateName: 'a-' } }).expect(201)).body;
     const next = (await server.post(PODS, { ...podNamed(''), metadata: { generateName: 'a-' } }).expect(201)).body;
     expect([taken.metadata.name, next.metadata.name]).toEqual(['a-bbbbb', 'a-rrrrr']);
@@ -68,7 +68,7 @@ describe('create', () => {
     }
   });
 
-  test('a name that is taken is refused', async () => {
+  test('a name that is taken is rejected', async () => {
     await server.post(PODS, podNamed('web-1')).expect(201);
     const { body } = await server.post(PODS, podNamed('web-1')).expect(409);
     expect(body).toMatchObject({
@@ -90,12 +90,12 @@ describe('create', () => {
     ['no namespace', '/api/v1/pods', podNamed('p'), 400, 'BadRequest'],
     ['negative replicas', DEPLOYMENTS, deploymentNamed('d', { replicas: -1 }), 422, 'Invalid'],
     ['a list', PODS, [], 400, 'BadRequest'],
-  ])('%s is refused', async (_claim, path, body, code, reason) => {
+  ])('%s is rejected', async (_claim, path, body, code, reason) => {
     const response = await server.post(path, body).expect(code);
     expect(response.body).toMatchObject(failure(code, reason));
   });
 
-  test('all faults are named with their fields', async () => {
+  test('every validation error is reported with its field', async () => {
     const { body } = await server
       .post(PODS, { metadata: { name: 'P' }, spec: { containers: [{ name: 'a' }] } })
       .expect(422);
@@ -129,13 +129,13 @@ describe('bodies', () => {
       413,
       'RequestEntityTooLarge',
     ],
-  ])('a body %s is refused with a Status', async (_claim, type, text, code, reason) => {
+  ])('a body %s is rejected with a Status', async (_claim, type, text, code, reason) => {
     const response = await raw(type, text).expect(code);
     expect(response.body).toMatchObject(failure(code, reason));
     expect(response.text).not.toContain('kind: Pod');
   });
 
-  test('a body of no given type is JSON', async () => {
+  test('a body without a content type is read as JSON', async () => {
     const response = await fetch(`${server.url}${PODS}`, {
       method: 'POST',
       body: Buffer.from(JSON.stringify(podNamed('p'))),
@@ -172,7 +172,7 @@ describe('paths', () => {
     ['/apis', { kind: 'APIGroupList', groups: [{ name: 'apps' }] }],
     ['/api/v1', { kind: 'APIResourceList', groupVersion: 'v1' }],
     ['/apis/apps/v1', { kind: 'APIResourceList', groupVersion: 'apps/v1' }],
-  ])('%s tells clients what there is', async (path, expected) => {
+  ])('%s serves a discovery document', async (path, expected) => {
     expect((await server.get(path).expect(200)).body).toMatchObject(expected);
   });
 
@@ -193,7 +193,7 @@ describe('paths', () => {
     );
   });
 
-  test('health is asked for by GET /healthz', async () => {
+  test('GET /healthz reports health', async () => {
     await server.get('/healthz').expect(200, 'ok');
   });
 });
@@ -228,7 +228,7 @@ describe('list', () => {
     expect(await names(path)).toEqual(expected);
   });
 
-  test('a list says its kind and the revision that it shows', async () => {
+  test('a list has a kind and a revision', async () => {
     const { body } = await server.get(PODS).expect(200);
     expect(body).toMatchObject({ kind: 'PodList', apiVersion: 'v1' });
     expect(body.metadata.resourceVersion).toBe(String((await server.store.range({ key: '/' })).revision));
@@ -277,14 +277,14 @@ describe('update', () => {
     metadata: { ...pod.metadata, labels: { v }, ...metadata },
   });
 
-  test('an update from the present version is taken, from an old one refused', async () => {
+  test('an update from the current version is accepted, and a stale one is rejected', async () => {
     await server.put(`${PODS}/p`, labelled('2')).expect(200);
     const { body } = await server.put(`${PODS}/p`, labelled('3')).expect(409);
     expect(body).toMatchObject({ ...failure(409, 'Conflict'), details: { name: 'p', kind: 'pods' } });
     expect((await server.get(`${PODS}/p`)).body.metadata.labels).toEqual({ v: '2' });
   });
 
-  test('an update without a version replaces what is there', async () => {
+  test('an update without a version is unconditional', async () => {
     await server.put(`${PODS}/p`, labelled('2')).expect(200);
     const { body } = await server.put(`${PODS}/p`, labelled('3', { resourceVersion: undefined })).expect(200);
     expect(body.metadata.labels).toEqual({ v: '3' });
@@ -306,7 +306,7 @@ describe('update', () => {
     ['another name', { name: 'q' }, 400],
     ['another uid', { uid: 'other' }, 409],
     ['a bad label', { labels: { a: '!' } }, 422],
-  ])('%s is refused', async (_claim, metadata, code) => {
+  ])('%s is rejected', async (_claim, metadata, code) => {
     await server.put(`${PODS}/p`, labelled('2', metadata)).expect(code);
   });
 
@@ -318,12 +318,12 @@ describe('update', () => {
     expect(body.status.phase).toBe('Running');
   });
 
-  test('updating what is absent is refused', async () => {
+  test('updating a missing object is rejected', async () => {
     await server.put(`${PODS}/q`, { ...pod, metadata: { name: 'q' } }).expect(404);
     await server.patch(`${PODS}/q`, {}).expect(404);
   });
 
-  test('a generation counts changes of the spec, and of nothing else', async () => {
+  test('only a change to the spec increments the generation', async () => {
     await server.post(DEPLOYMENTS, deploymentNamed('d')).expect(201);
     const generation = async (): Promise<unknown> => (await server.get(`${DEPLOYMENTS}/d`)).body.metadata.generation;
     expect(await generation()).toBe(1);
@@ -334,7 +334,7 @@ describe('update', () => {
     expect(await generation()).toBe(2);
   });
 
-  test('of many patches at once none is lost', async () => {
+  test('no concurrent patch is lost', async () => {
     await Promise.all(
       Array.from({ length: 8 }, (_, i) =>
         server.patch(`${PODS}/p`, { metadata: { labels: { [`k${i}`]: 'x' } } }).expect(200),
@@ -360,7 +360,7 @@ describe('patch', () => {
       ],
     ],
     ['strategic', { metadata: { labels: { $patch: 'replace', a: '9' } } }],
-  ])('a %s patch is understood', async (kind, patch) => {
+  ])('a %s patch is applied', async (kind, patch) => {
     const { body } = await server.patch(`${PODS}/p`, patch, kind).expect(200);
     expect(body.metadata.labels).toEqual({ a: '9' });
   });
@@ -377,11 +377,11 @@ describe('patch', () => {
     ['a merge patch that is a list', 'merge', [], 400],
     ['a JSON patch whose test fails', 'json', [{ op: 'test', path: '/kind', value: 'Node' }], 422],
     ['a patch of an old version', 'merge', { metadata: { resourceVersion: '1' } }, 409],
-  ])('%s is refused', async (_claim, kind, patch, code) => {
+  ])('%s is rejected', async (_claim, kind, patch, code) => {
     await server.patch(`${PODS}/p`, patch, kind).expect(code);
   });
 
-  test('a patch of another type is refused', async () => {
+  test('a patch of another type is rejected', async () => {
     const response = await request(server.url)
       .patch(`${PODS}/p`)
       .set('Content-Type', 'application/json')
@@ -406,7 +406,7 @@ describe('binding', () => {
     expect(pod.status.conditions).toMatchObject([{ type: 'PodScheduled', status: 'True' }]);
   });
 
-  test('of two bindings at once, one wins', async () => {
+  test('only one of two concurrent bindings succeeds', async () => {
     const codes = await Promise.all(['n1', 'n2'].map(async (node) => (await server.bind('p', node)).status));
     expect(codes.sort()).toEqual([201, 409]);
   });
@@ -417,7 +417,7 @@ describe('binding', () => {
     ['the name of another pod', 'p', { metadata: { name: 'q' }, target: { name: 'n1' } }, 400],
     ['another uid', 'p', { metadata: { uid: 'x' }, target: { name: 'n1' } }, 409],
     ['a pod that is absent', 'q', { target: { name: 'n1' } }, 404],
-  ])('a binding with %s is refused', async (_claim, pod, body, code) => {
+  ])('a binding with %s is rejected', async (_claim, pod, body, code) => {
     await server.post(`${PODS}/${pod}/binding`, body).expect(code);
   });
 });
@@ -449,7 +449,7 @@ describe('scale', () => {
     await server.put(path, { ...scale, spec: { replicas: 9 } }).expect(409);
   });
 
-  test('replicas below 0 are refused', async () => {
+  test('replicas below 0 are rejected', async () => {
     await server.patch(path, { spec: { replicas: -1 } }).expect(422);
   });
 });
@@ -459,12 +459,12 @@ describe('delete', () => {
     await server.post(PODS, podNamed('p')).expect(201);
   });
 
-  test('a pod that is not bound goes at once', async () => {
+  test('an unbound pod is deleted immediately', async () => {
     await server.delete(`${PODS}/p`).expect(200);
     await server.get(`${PODS}/p`).expect(404);
   });
 
-  test('a bound pod is asked to stop first, and goes with grace 0', async () => {
+  test('a bound pod is deleted gracefully, or immediately with a grace period of 0', async () => {
     await server.bind('p', 'n1').expect(201);
     const { body } = await server.delete(`${PODS}/p`).expect(200);
     expect(body.metadata).toMatchObject({ deletionTimestamp: expect.any(String), deletionGracePeriodSeconds: 30 });
@@ -483,14 +483,14 @@ describe('delete', () => {
     expect(await grace('?gracePeriodSeconds=5')).toBe(5);
   });
 
-  test('a bound pod that has ended goes at once', async () => {
+  test('a bound pod that has finished is deleted immediately', async () => {
     await server.bind('p', 'n1').expect(201);
     await server.patch(`${PODS}/p/status`, { status: { phase: 'Succeeded' } }).expect(200);
     await server.delete(`${PODS}/p`).expect(200);
     await server.get(`${PODS}/p`).expect(404);
   });
 
-  test('anything but a pod goes at once, and a Status says so', async () => {
+  test('other resources are deleted immediately, with a Status reply', async () => {
     const { uid } = (await server.post(DEPLOYMENTS, deploymentNamed('d')).expect(201)).body.metadata;
     const { body } = await server.delete(`${DEPLOYMENTS}/d`, { propagationPolicy: 'Background' }).expect(200);
     expect(body).toMatchObject({
@@ -501,7 +501,7 @@ describe('delete', () => {
     await server.get(`${DEPLOYMENTS}/d`).expect(404);
   });
 
-  test('a finalizer keeps an object until it is taken away', async () => {
+  test('a finalizer delays deletion until it is removed', async () => {
     await server.patch(`${PODS}/p`, { metadata: { finalizers: ['example.com/wait'] } }).expect(200);
     await server.delete(`${PODS}/p`).expect(200);
     expect((await server.get(`${PODS}/p`).expect(200)).body.metadata.deletionTimestamp).toBeDefined();
@@ -514,12 +514,12 @@ describe('delete', () => {
     ['another version', { preconditions: { resourceVersion: '1' } }, 409],
     ['a negative grace period', { gracePeriodSeconds: -1 }, 400],
     ['a policy that is not supported', { propagationPolicy: 'Orphan' }, 400],
-  ])('a deletion with %s is refused', async (_claim, options, code) => {
+  ])('a deletion with %s is rejected', async (_claim, options, code) => {
     await server.delete(`${PODS}/p`, options).expect(code);
     await server.get(`${PODS}/p`).expect(200);
   });
 
-  test('a pod being deleted is not bound any more', async () => {
+  test('a terminating pod cannot be bound', async () => {
     await server.patch(`${PODS}/p`, { metadata: { finalizers: ['example.com/wait'] } }).expect(200);
     await server.delete(`${PODS}/p`).expect(200);
     await server.bind('p', 'n1').expect(409);

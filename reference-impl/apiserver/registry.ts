@@ -11,7 +11,7 @@ import type { TracedStore, WriteResult } from './traced-store.ts';
 import type { WatchCache } from './watch-cache.ts';
 import type { OpenRequest } from './write-gate.ts';
 
-/** Where names, uids and times come from; a simulation brings its own. */
+/** Randomness and time for names, UIDs and timestamps. A simulation supplies its own. */
 export interface Sources {
   /** In [0, 1). */
   readonly random: () => number;
@@ -19,20 +19,20 @@ export interface Sources {
   readonly now: () => number;
 }
 
-/** What an update wants: a new state, no object any more, or nothing. */
+/** The action that an update requires. */
 export type Wanted =
   | { readonly kind: 'put'; readonly object: JsonObject }
   | { readonly kind: 'delete'; readonly object: JsonObject }
   | { readonly kind: 'keep' };
 
-/** What an update did. */
+/** The result of an update. */
 export interface Updated {
-  /** The state after it; of a deleted object, the last one. */
+  /** The new state, or the last state of a deleted object. */
   readonly object: JsonObject;
   readonly deleted: boolean;
 }
 
-/** Times that a write is tried again when someone else wrote in between. */
+/** The maximum number of attempts of a write that keeps conflicting. */
 const ATTEMPTS_MAX = 10;
 /** Names that are tried for one object with `generateName`. */
 const NAMES_MAX = 8;
@@ -60,7 +60,7 @@ export class Registry {
     return (await this.#read(target)).object;
   }
 
-  /** `reply`: what to do between making the object and writing it; used by a mutant only. */
+  /** Only a mutant passes `replyEarly`, which runs before the object is written. */
   async create(
     { resource, namespace, body }: { resource: Resource; namespace: string | undefined; body: Json | undefined },
     request: OpenRequest,
@@ -81,7 +81,7 @@ export class Registry {
     }
   }
 
-  /** Replaces all but the status. A body without a resourceVersion replaces whatever is there. */
+  /** Replaces everything except the status. Without a resourceVersion, the update is unconditional. */
   replace(target: Target, body: Json | undefined, request: OpenRequest): Promise<Updated> {
     const desired = typedBody(body, target.resource, target.namespace);
     return this.update(target, request, (current) => {
@@ -90,13 +90,13 @@ export class Registry {
     });
   }
 
-  /** What to do about an object in a new state: write it, remove it, or nothing if it is the same. */
+  /** Decides whether a changed object is written, deleted or left alone. */
   toWrite(current: JsonObject, object: JsonObject): Wanted {
     if (equalJson(object, current)) return { kind: 'keep' };
     return isReadyToGo(object) ? { kind: 'delete', object } : { kind: 'put', object };
   }
 
-  /** Refuses a change that was made from an old version. */
+  /** Rejects a change that was made from an old version. */
   checkVersion(target: Target, current: JsonObject, desired: JsonObject): void {
     const given = textAt(desired, 'metadata', 'resourceVersion') ?? '';
     const isStale = given !== '' && given !== textAt(current, 'metadata', 'resourceVersion');
@@ -104,8 +104,8 @@ export class Registry {
   }
 
   /**
-   * Changes an object by compare-and-swap. `change` is first asked about the cached state; when it refuses, changes nothing, or lost a race, it is
-   * asked again about what the store holds, so that a lagging cache never decides.
+   * Updates an object by compare-and-swap. `change` first gets the cached state. If it throws, changes nothing or
+   * conflicts, it runs again on the stored state, so a stale cache never decides the result.
    */
   async update(target: Target, request: OpenRequest, change: (current: JsonObject) => Wanted): Promise<Updated> {
     const cached = this.#cache.get(this.#key(target));
@@ -135,7 +135,7 @@ export class Registry {
     return new Date(this.#sources.now());
   }
 
-  /** Creates the namespace that every cluster has; if it is there, the store says so and nothing changes. */
+  /** Creates the default namespace, unless it exists. */
   async createDefaultNamespace(resource: Resource): Promise<void> {
     const target: Target = { resource, namespace: undefined, name: 'default' };
     const body = { apiVersion: resource.apiVersion, kind: resource.kind, metadata: {} };
@@ -203,7 +203,7 @@ export class Registry {
   }
 }
 
-/** Undefined: refused, on a state that may be old. */
+/** Returns undefined if the change was rejected, possibly because the state is stale. */
 function attemptOf(change: (current: JsonObject) => Wanted, current: JsonObject): Wanted | undefined {
   try {
     return change(current);

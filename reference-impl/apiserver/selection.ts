@@ -5,12 +5,12 @@ import { badRequest } from './status-error.ts';
 /** Whether an object is among those that a list or watch asks for. */
 export type Selection = (object: JsonObject) => boolean;
 
-/** The query parameters of a request; one given twice is refused where it is asked for. */
+/** The query parameters of a request. Reading a repeated parameter rejects the request. */
 export interface Query {
   text(name: string): string | undefined;
-  /** `true` or `1`; absent or anything else is no. */
+  /** True only for `true` or `1`. */
   flag(name: string): boolean;
-  /** A whole number, 0 or greater. */
+  /** A non-negative integer. */
   count(name: string): number | undefined;
 }
 

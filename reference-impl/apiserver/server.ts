@@ -22,9 +22,12 @@ import { WriteGate } from './write-gate.ts';
 export interface ApiServerOptions {
   readonly store: Store;
   readonly recorder: Recorder;
-  /** `respond-first` (default): watchers hear of a revision when the response to its writer was flushed; `free`: at once. */
+  /**
+   * `respond-first` (default) notifies watchers after the writer's response is flushed. `free` notifies them
+   * immediately.
+   */
   readonly dispatch?: 'respond-first' | 'free';
-  /** Milliseconds, used in turn, before a reply (a watch line) is put on the wire. */
+  /** Delays before each reply or watch line is sent. Each list repeats. */
   readonly replyDelaysMs?: readonly number[];
   readonly watchDelaysMs?: readonly number[];
   /** Names of bugs to switch on; see API_SERVER_MUTANTS. */
@@ -41,7 +44,7 @@ export interface ApiServerOptions {
 
 export interface ApiServer {
   readonly app: RequestListener;
-  /** Port 0 (default): any that is free. */
+  /** The default port, 0, picks a free one. */
   listen(port?: number, host?: string): Promise<{ readonly url: string; close(): Promise<void> }>;
   /** Stops following the store and ends all watches. The store stays open. */
   close(): Promise<void>;
@@ -91,7 +94,7 @@ class Assembly {
     };
     this.#replyDelays = new Delays(options.replyDelaysMs ?? [], clock);
     this.#ready = withCause(undefined, () => this.#start());
-    // Whoever waits for it hears of a failure; without this, one that comes before the first request would end the process.
+    // Requests report a failed start. Without this handler, a failure before the first request would end the process.
     this.#ready.catch(() => undefined);
     this.app = requestListener({
       services: this.#services,
@@ -104,7 +107,7 @@ class Assembly {
 
   async listen(port: number, host: string): Promise<{ readonly url: string; close(): Promise<void> }> {
     await this.#ready;
-    // A watch lasts: no limit on the time of a request; the one on the time until it has arrived stays.
+    // Node limits only the time to receive a request, so watches can stay open.
     const server = createServer(this.app);
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject).listen(port, host, resolve);
@@ -117,7 +120,7 @@ class Assembly {
     (await this.#ready)();
   }
 
-  /** The namespace first: following begins with everything that is there, so nobody is told of it later. */
+  /** The namespace is created first, so that it is in the cache's initial list and causes no notification. */
   async #start(): Promise<() => void> {
     const namespaces = resourceNamed('namespaces');
     if (namespaces !== undefined) await this.#services.registry.createDefaultNamespace(namespaces);

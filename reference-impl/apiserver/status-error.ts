@@ -1,8 +1,8 @@
 import type { Faults, Status, StatusReason } from '../api/index.ts';
 
 /**
- * A refused request. It travels as an exception, as Express's own middlewares do it, to one place that turns it into the response; the
- * alternative, a union at every level of an async handler, hid the handlers' logic.
+ * A rejected request. As in Express's own middleware, it is thrown, and one error handler turns it into a response.
+ * Returning a union from every async handler would obscure their logic.
  */
 export class StatusError extends Error {
   readonly status: Status;
@@ -14,7 +14,7 @@ export class StatusError extends Error {
   }
 }
 
-/** What a request was about, for `details`. */
+/** The target of a request, for `details`. */
 export interface Subject {
   readonly name?: string | undefined;
   /** Plural for most reasons, as Kubernetes has it. */

@@ -8,7 +8,7 @@ export interface StoredObject {
   readonly modRevision: number;
 }
 
-/** The revision is the store's to say, so it is not part of the value. */
+/** Serializes an object without its resourceVersion, which the store assigns. */
 export function encode(object: JsonObject): string {
   return JSON.stringify({ ...object, metadata: { ...metadataOf(object), resourceVersion: undefined } });
 }

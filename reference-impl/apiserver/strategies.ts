@@ -21,14 +21,14 @@ export interface Target {
   readonly name: string;
 }
 
-/** What the server alone decides about a new object. */
+/** The server-assigned fields of a new object. */
 export interface Identity {
   readonly name: string;
   readonly uid: string;
   readonly now: Date;
 }
 
-/** How an error speaks of a target. */
+/** Describes a target for an error. */
 export function subjectOf(target: Target): Subject & { readonly kind: string } {
   return {
     name: target.name,
@@ -43,7 +43,7 @@ export function timestamp(date: Date): string {
   return `${date.toISOString().slice(0, 19)}Z`;
 }
 
-/** A body as an object of the resource, with the kind and namespace that the path says; refused where it says otherwise. */
+/** Adds the kind and namespace from the path to a body. Rejects a body that contradicts them. */
 export function typedBody(body: Json | undefined, resource: Resource, namespace: string | undefined): JsonObject {
   if (!isJsonObject(body)) throw badRequest('the body of the request must be an object');
   const { apiVersion, kind } = resource;
@@ -60,11 +60,11 @@ export function typedBody(body: Json | undefined, resource: Resource, namespace:
     throw badRequest('the namespace of the provided object does not match the namespace sent on the request');
   }
   const scoped = withProperty(metadata, 'namespace', resource.namespaced ? namespace : undefined);
-  // Kind first, as everyone prints it.
+  // By convention, these fields come first.
   return Object.assign({ apiVersion, kind }, body, { apiVersion, kind, metadata: scoped });
 }
 
-/** The object as it is stored first. */
+/** The initial stored state of an object. */
 export function newObject(resource: Resource, body: JsonObject, { name, uid, now }: Identity): JsonObject {
   if (textAt(body, 'metadata', 'resourceVersion') !== undefined) {
     throw badRequest('resourceVersion should not be set on objects to be created');
@@ -121,7 +121,7 @@ export function nextGeneration(object: JsonObject): JsonObject {
   return withValueAt(object, ['metadata', 'generation'], (numberAt(object, 'metadata', 'generation') ?? 0) + 1);
 }
 
-/** Whether the object is to be removed: deletion was asked for, and nothing delays it any more. */
+/** Whether deletion was requested and nothing delays it any longer. */
 export function isReadyToGo(object: JsonObject): boolean {
   const finalizers = at(object, 'metadata', 'finalizers');
   const waits = isJsonArray(finalizers) && finalizers.length > 0;
@@ -135,7 +135,10 @@ function check(resource: Resource, name: string, faults: ReturnType<typeof valid
   }
 }
 
-/** Events and namespaces have no spec that anyone reconciles; a pod's spec is the scheduler's and kubelet's business. */
+/**
+ * Only workloads count generations. Events and namespaces are not reconciled, and pods are handled by the scheduler and
+ * kubelet.
+ */
 function countsGenerations(resource: Resource): boolean {
   return resource.group === 'apps';
 }
@@ -181,7 +184,7 @@ const DEPLOYMENT_DEFAULTS: JsonObject = {
   progressDeadlineSeconds: 600,
 };
 
-/** A status that a creator sends is not the status of anything: it is dropped. */
+/** Sets defaults, and discards any status that the client sent. */
 function withPodDefaults(pod: JsonObject): JsonObject {
   const isNew = textAt(pod, 'metadata', 'resourceVersion') === undefined;
   const status = isNew ? { phase: 'Pending' } : own(pod, 'status');

@@ -16,7 +16,7 @@ import { isReadyToGo, nextGeneration, subjectOf, timestamp } from './strategies.
 import type { Target } from './strategies.ts';
 import type { Wanted } from './registry.ts';
 
-/** The pod after a binding to a node: the only way in which a pod gets one. */
+/** The pod after a binding, which is the only way to assign its node. */
 export function boundPod(target: Target, pod: JsonObject, binding: Json | undefined, now: Date): JsonObject {
   const node = textAt(binding, 'target', 'name') ?? '';
   const kind = textAt(binding, 'target', 'kind') ?? 'Node';
@@ -73,7 +73,7 @@ export function scaleOf(object: JsonObject): Scale & JsonObject {
   };
 }
 
-/** The object with the number of replicas that a scale wants. */
+/** The object with the scale's replica count. */
 export function scaledObject(target: Target, object: JsonObject, scale: JsonObject): JsonObject {
   if ((textAt(scale, 'kind') ?? 'Scale') !== 'Scale') throw badRequest('the object provided is not a Scale');
   const replicas = at(scale, 'spec', 'replicas') ?? 0;
@@ -92,7 +92,7 @@ export function deleteOptions(body: Json | undefined, graceInQuery: string | und
     throw badRequest('gracePeriodSeconds must be a non-negative integer');
   }
   const policy = own(body, 'propagationPolicy');
-  // Dependents are deleted by the garbage collector once their owner is gone; it has no way to spare or to await them.
+  // The garbage collector deletes dependents after their owner is gone. It cannot orphan them or wait for them.
   if (policy === 'Orphan') throw badRequest('propagationPolicy Orphan is not supported');
   const [uid, resourceVersion] = [
     textAt(body, 'preconditions', 'uid'),
@@ -107,7 +107,7 @@ export function deleteOptions(body: Json | undefined, graceInQuery: string | und
   };
 }
 
-/** What a deletion does to the present state: a pod that runs on a node is first asked to stop. */
+/** The effect of a delete request. A pod that runs on a node is only marked for graceful deletion. */
 export function deletion(target: Target, object: JsonObject, options: DeleteOptions, now: Date): Wanted {
   if (target.resource.name === 'namespaces' && target.name === 'default')
     throw badRequest('the default namespace cannot be deleted');
@@ -137,7 +137,7 @@ function checkPreconditions(target: Target, object: JsonObject, { preconditions 
 
 const DEFAULT_GRACE_SECONDS = 30;
 
-/** 0 for what nothing has to stop: all but pods, and pods that are not bound or have ended. */
+/** 0 unless the object is a bound pod that has not finished. */
 function graceSeconds(target: Target, object: JsonObject, options: DeleteOptions): number {
   if (target.resource.name !== 'pods') return 0;
   const phase = textAt(object, 'status', 'phase');
@@ -148,7 +148,7 @@ function graceSeconds(target: Target, object: JsonObject, options: DeleteOptions
   );
 }
 
-/** The answer to a request that worked and yields no object. */
+/** The reply to a successful request that returns no object. */
 export function success(target: Target, code: number, uid?: string): Status {
   const { resource, name } = target;
   return {

@@ -32,7 +32,7 @@ export const deploymentNamed = (name: string, spec: object = {}): object => ({
   },
 });
 
-/** An API server over real HTTP, with what a test needs to drive it and to see what happened. */
+/** An API server on real HTTP, with helpers for tests. */
 export class TestServer {
   readonly url: string;
   readonly recorder: Recorder;
@@ -54,7 +54,7 @@ export class TestServer {
     return new TestServer(listening.url, recorder, store, () => listening.close());
   }
 
-  /** Closes the server alone: the store and the watches of the test stay. */
+  /** Closes only the server, not the store or the test's watches. */
   close(): Promise<void> {
     return this.#close();
   }
@@ -101,14 +101,14 @@ export class TestServer {
     return watch;
   }
 
-  /** What was recorded so far. */
+  /** The events recorded so far. */
   events(): readonly TraceEvent[] {
     const reading = this.recorder.read();
     if (reading.kind === 'gone') throw new Error(reading.detail);
     return reading.lines.filter((line): line is TraceEvent => 'from' in line);
   }
 
-  /** The same, one text per event: `From -> To label`. */
+  /** The recorded events as `From -> To label`. */
   arrows(keep: (event: TraceEvent) => boolean = () => true): readonly string[] {
     return this.events()
       .filter(keep)

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import type { JsonObject, WatchEvent } from '../api/index.ts';
 
-/** A watch of a test: raw HTTP, line by line. */
+/** A watch client for tests, which reads raw HTTP line by line. */
 export class TestWatch {
   readonly events: (WatchEvent<JsonObject> & { readonly asdrawn?: string })[] = [];
   readonly ended: Promise<void>;
@@ -22,7 +22,7 @@ export class TestWatch {
     });
   }
 
-  /** Resolves when the head of the response is there, so that nothing that happens afterwards is missed. */
+  /** Resolves when the response headers arrive, so that no later change is missed. */
   static open(url: string, headers: Record<string, string> = {}): Promise<TestWatch> {
     return new Promise((resolve, reject) => {
       get(url, { headers }, (response) => {

@@ -38,7 +38,7 @@ const owned = {
   },
 };
 
-describe('what a creation leaves in the trace', () => {
+describe('the trace of a creation', () => {
   test('every message, in order, each with its cause', async () => {
     await start();
     const watch = await server.watch(`${PODS}?watch=true`, { 'user-agent': 'scheduler' });
@@ -72,7 +72,7 @@ describe('what a creation leaves in the trace', () => {
     expect(notice?.attributes?.['etcd.revision']).toBe(ok?.attributes?.['etcd.revision']);
   });
 
-  test('a compare-and-swap that loses is answered 409 by the store', async () => {
+  test('a failed compare-and-swap gets 409 from the store', async () => {
     await start();
     await server.post(PODS, podNamed('p')).expect(201);
     server.recorder.reset();
@@ -86,7 +86,7 @@ describe('what a creation leaves in the trace', () => {
     expect(eventOf('Conflict')).toMatchObject({ status: 409 });
   });
 
-  test('a refusal before the handler is in the trace too', async () => {
+  test('a request that is rejected before its handler is traced too', async () => {
     await start({ bodyBytesMax: 100 });
     server.recorder.reset();
     await request(server.url).post(PODS).set('Content-Type', 'application/json').send('{').expect(400);
@@ -97,7 +97,7 @@ describe('what a creation leaves in the trace', () => {
 });
 
 describe('owner names', () => {
-  test('every event about a pod carries them, also those of foreign clients', async () => {
+  test('every event about a pod carries them, even from an uninstrumented client', async () => {
     await start();
     const watch = await server.watch('/api/v1/pods?watch=true', { 'user-agent': 'kubelet/n1' });
     const { name } = (await server.post(PODS, owned).expect(201)).body.metadata as { name: string };
@@ -147,11 +147,11 @@ describe('owner names', () => {
   });
 });
 
-describe('clients that report their ends', () => {
+describe('instrumented clients', () => {
   const call = (method: string, url: string): string =>
     server.recorder.send({ from: 'Scheduler', to: 'ApiServer', kind: 'call', ...describeRequest({ method, url }) });
 
-  test('a call and its reply have both ends, and the handling is caused by the call', async () => {
+  test('a call and its reply have a send and a receipt, and the call is the parent of its handling', async () => {
     await start();
     server.recorder.reset();
     const id = call('POST', PODS);
@@ -167,7 +167,7 @@ describe('clients that report their ends', () => {
     expect(server.events().filter(({ kind }) => kind === 'call')).toHaveLength(2);
   });
 
-  test('an id that is not known counts as none', async () => {
+  test('an unknown event ID is ignored', async () => {
     await start();
     server.recorder.reset();
     const response = await server.get(PODS).set({ 'x-asdrawn-id': '7-7' }).expect(200);
@@ -175,7 +175,7 @@ describe('clients that report their ends', () => {
     expect(server.events()[0]).toMatchObject({ from: 'User', point: 'receive' });
   });
 
-  test('lines carry ids for watchers that ask, and are plain for others', async () => {
+  test('watch lines carry event IDs only on request', async () => {
     await start();
     const url = `${PODS}?watch=true`;
     const id = call('GET', url);
@@ -194,7 +194,7 @@ describe('clients that report their ends', () => {
   });
 });
 
-test('no event without an interaction: the requests that Node saw are the calls of the trace', async () => {
+test('the calls in the trace are exactly the requests that Node counted', async () => {
   await start();
   server.recorder.reset();
   const port = new URL(server.url).port;
@@ -227,20 +227,20 @@ test('no event without an interaction: the requests that Node saw are the calls 
 });
 
 describe('mutants', () => {
-  test('an unknown mutant is refused with the names there are', async () => {
+  test('an unknown mutant is rejected with a list of valid names', async () => {
     await start();
     const create = (): unknown =>
       createApiServer({ store: createMemStore(), recorder: createRecorder(), mutants: ['nope'] });
     expect(create).toThrow(/unknown mutant "nope".*reply-before-write/);
   });
 
-  test('every mutant says what it does, under a name of its own', async () => {
+  test('every mutant has a unique name and a description', async () => {
     await start();
     expect(new Set(API_SERVER_MUTANTS.map(({ name }) => name)).size).toBe(API_SERVER_MUTANTS.length);
     for (const { does } of API_SERVER_MUTANTS) expect(does.length).toBeGreaterThan(10);
   });
 
-  test.each([true, false])('reply-before-write (%j) answers before the store is asked', async (isOn) => {
+  test.each([true, false])('reply-before-write (%j) replies before writing to the store', async (isOn) => {
     await start({ mutants: isOn ? ['reply-before-write'] : [] });
     const watch = await server.watch(`${PODS}?watch=true`);
     await server.post(PODS, podNamed('p')).expect(201);
@@ -249,14 +249,14 @@ describe('mutants', () => {
     expect(eventOf('201 Created').seq < write).toBe(isOn);
   });
 
-  test.each([true, false])('bind-without-write (%j) answers and writes nothing', async (isOn) => {
+  test.each([true, false])('bind-without-write (%j) replies without writing', async (isOn) => {
     await start({ mutants: isOn ? ['bind-without-write'] : [] });
     await server.post(PODS, podNamed('p')).expect(201);
     await server.bind('p', 'n1').expect(201);
     expect((await server.get(`${PODS}/p`)).body.spec.nodeName).toBe(isOn ? undefined : 'n1');
   });
 
-  test.each([true, false])('notify-unbound (%j) tells a kubelet of pods that are not its own', async (isOn) => {
+  test.each([true, false])('notify-unbound (%j) notifies a kubelet of unbound pods', async (isOn) => {
     await start({ mutants: isOn ? ['notify-unbound'] : [] });
     const path = '/api/v1/pods?watch=true&fieldSelector=spec.nodeName%3Dn1';
     const kubelet = await server.watch(path, { 'user-agent': 'kubelet/n1' });
@@ -286,7 +286,7 @@ describe('mutants', () => {
   });
 });
 
-test('the app answers without listening, as supertest uses it', async () => {
+test('the app serves requests without listen()', async () => {
   await start();
   const api = createApiServer({ store: createMemStore(), recorder: createRecorder() });
   await request(api.app).get('/api/v1/namespaces/default').expect(200);

@@ -7,31 +7,31 @@ import type { Attributes, Recorder } from '../tracing/index.ts';
 import { resourceOfKey, ROOT } from './keys.ts';
 import { decode } from './stored-object.ts';
 
-/** One change, as the API server learnt it from the store. */
+/** A change that the store reported. */
 export interface StoreChange {
   readonly key: string;
   readonly revision: number;
-  /** Undefined: the key is gone. */
+  /** Undefined if the key was deleted. */
   readonly object: JsonObject | undefined;
   /** The event of the store's notification. */
   readonly eventId: string;
 }
 
-/** What a write did: the revision of success, or the key's present value (undefined: absent). */
+/** The revision of a successful write or, after a conflict, the key's current value if it has one. */
 export type WriteResult =
   | { readonly kind: 'written'; readonly revision: number }
   | { readonly kind: 'conflict'; readonly current: KeyValue | undefined };
 
-/** Writes whose event is kept to be named as the cause of the store's notification. */
+/** The number of recent writes that are kept as possible parents of store notifications. */
 const WRITES_MAX = 1000;
 
-/** The API server's connection to the store: every call, answer and notification on it is recorded. */
+/** The API server's connection to the store. It records every call, reply and notification. */
 export class TracedStore {
   readonly #store: Store;
   readonly #recorder: Recorder;
-  /** What the API server knows of a key's object, so that a call can say what it is about. */
+  /** Looks up a key's cached object, for the attributes of a call. */
   readonly #known: (key: string) => JsonObject | undefined;
-  /** Call events by the key and revision that they wrote; revision 0: not answered yet. */
+  /** Call event IDs by the key and revision that they wrote. A pending write has revision 0. */
   readonly #writes = new Map<string, string>();
 
   constructor(store: Store, recorder: Recorder, known: (key: string) => JsonObject | undefined) {
@@ -51,7 +51,7 @@ export class TracedStore {
     return kv;
   }
 
-  /** `from`: where in the prefix to begin; `revision` 0: now. */
+  /** `from` is the first key to read. Revision 0 means the latest. */
   async list(
     prefix: string,
     options: { from?: string; revision?: number; limit?: number } = {},
@@ -71,7 +71,7 @@ export class TracedStore {
     return response;
   }
 
-  /** Writes if the key still is at `modRevision` (0: absent). `object` is what the value holds. */
+  /** Writes if the key is still at `modRevision`, where 0 means absent. `object` is the decoded value. */
   put(key: string, value: string, object: JsonObject, modRevision: number): Promise<WriteResult> {
     const replicas = numberAt(object, 'spec', 'replicas');
     const method = this.#recorder.find(currentCause() ?? '')?.attributes?.['http.request.method'];
@@ -82,12 +82,12 @@ export class TracedStore {
     return this.#write('PUT', { kind: 'put', key, value }, attributes, modRevision);
   }
 
-  /** Deletes if the key still is at `modRevision`. `object` is what is deleted. */
+  /** Deletes `object` if its key is still at `modRevision`. */
   delete(key: string, object: JsonObject, modRevision: number): Promise<WriteResult> {
     return this.#write('DELETE', { kind: 'delete', key }, attributesOf(object), modRevision);
   }
 
-  /** Tells of all changes of objects after a revision; `lost` when the store will tell no more. */
+  /** Reports every change after a revision. Calls `lost` if the store cancels the watch. */
   watch(after: number, changed: (changes: readonly StoreChange[]) => void, lost: () => void): Watcher {
     return this.#store.watch({ ...prefixRange(ROOT), startRevision: after + 1 }, (message) => {
       if (message.kind === 'canceled') lost();
@@ -95,7 +95,7 @@ export class TracedStore {
     });
   }
 
-  /** Whether changes from this revision on can still be told. */
+  /** Whether the history from this revision on is still available. */
   async remembers(prefix: string, revision: number): Promise<boolean> {
     try {
       await this.list(prefix, { revision, limit: 1 });
@@ -144,7 +144,7 @@ export class TracedStore {
     });
   }
 
-  /** A refusal by the store is an answer too. */
+  /** Records an error from the store as a reply. */
   async #answered<T>(call: string, key: string, ask: () => Promise<T>): Promise<T> {
     try {
       return await ask();
@@ -174,7 +174,7 @@ export class TracedStore {
     const key = event.kind === 'put' ? event.kv.key : event.key;
     const revision = event.kind === 'put' ? event.kv.modRevision : event.modRevision;
     const operation = event.kind === 'put' ? 'PUT' : 'DELETE';
-    // The notification may come before the answer that tells the revision: then an open write of this key is its cause.
+    // The notification may arrive before the reply with the revision. Its parent is then the pending write of this key.
     const parent = this.#writes.get(`${key}@${revision}`) ?? this.#writes.get(`${key}@0`);
     const eventId = withCause(parent, () =>
       this.#recorder.pass({

@@ -4,13 +4,13 @@ import { decode } from './stored-object.ts';
 import type { StoredObject } from './stored-object.ts';
 import type { StoreChange, TracedStore } from './traced-store.ts';
 
-/** A change with the state before it: what a watcher with a selector needs to know. */
+/** A change with its previous state, which watchers with a selector need. */
 export interface Change {
   readonly key: string;
   readonly revision: number;
-  /** Undefined: created by this change. */
+  /** Undefined if this change created the object. */
   readonly before: JsonObject | undefined;
-  /** Undefined: deleted by this change. */
+  /** Undefined if this change deleted the object. */
   readonly after: JsonObject | undefined;
   /** The event of the store's notification. */
   readonly eventId: string;
@@ -18,20 +18,17 @@ export interface Change {
 
 /** Released changes that are kept for watchers that start in the past. */
 const WINDOW_MAX = 10_000;
-/** Changes that may wait for a response to be flushed, before watchers are told anyway. */
+/** The most changes that wait for a response to be flushed. Beyond it, watchers are notified anyway. */
 const HELD_MAX = 10_000;
 
-/**
- * The present state of all objects, and the recent changes. It has one watch on the store for all clients: one notification per change,
- * however many clients watch.
- */
+/** The current state of all objects, and the recent changes. All clients share its single watch on the store. */
 export class WatchCache {
   readonly #isHeld: (revision: number) => boolean;
   readonly #objects = new Map<string, StoredObject>();
   readonly #listeners = new Set<(change: Change) => void>();
   #held: Change[] = [];
   #window: Change[] = [];
-  /** Changes up to here are not in the window any more (or never were). */
+  /** The window holds only changes after this revision. */
   #windowStart = 0;
   #seen = 0;
   #released = 0;
@@ -41,12 +38,12 @@ export class WatchCache {
     this.#isHeld = isHeld;
   }
 
-  /** The latest revision heard of. */
+  /** The latest revision that the store has reported. */
   get revision(): number {
     return this.#seen;
   }
 
-  /** Watchers have been told of everything up to here. */
+  /** Watchers have been notified up to this revision. */
   get releasedRevision(): number {
     return this.#released;
   }
@@ -55,7 +52,7 @@ export class WatchCache {
     return this.#objects.get(key);
   }
 
-  /** Reads everything, then follows the store. Returns how to stop. */
+  /** Lists all objects, then watches the store. Returns a function that stops watching. */
   async follow(store: TracedStore, lost: () => void): Promise<() => void> {
     const { kvs, revision } = await store.list(ROOT);
     for (const kv of kvs) this.#objects.set(kv.key, decode(kv));
@@ -73,9 +70,9 @@ export class WatchCache {
     };
   }
 
-  /** Tells watchers of everything that need not wait, in order. */
+  /** Notifies watchers, in order, of the changes that are no longer held. */
   release(): void {
-    // A listener may end a request, which releases again: the outer loop goes on with it.
+    // A listener may end a request and re-enter this method. The outer loop handles those changes.
     if (this.#releasing) return;
     this.#releasing = true;
     try {
@@ -92,8 +89,8 @@ export class WatchCache {
   }
 
   /**
-   * Hears of every change after a revision: what was released before is told at once. Undefined: the window does not reach
-   * back so far.
+   * Subscribes to every change after a revision, replaying past ones immediately. Returns undefined if the revision is
+   * older than the window.
    */
   subscribe(after: number, listener: (change: Change) => void): (() => void) | undefined {
     if (after < this.#windowStart) return undefined;

@@ -8,10 +8,10 @@ import type { Delays } from './delays.ts';
 import type { Exchange } from './exchange.ts';
 import { atRevision } from './stored-object.ts';
 
-/** One line to come. */
+/** A queued watch line. */
 export interface Line {
   readonly event: WatchEvent<JsonObject>;
-  /** The revision that it tells of; the link to the store's notification. */
+  /** The revision of the change, which links the line to the store's notification. */
   readonly revision: number | undefined;
   /** The event that made the server send it. */
   readonly cause: string;
@@ -64,13 +64,13 @@ export class WatchStream {
     if (!this.#isWriting) void this.#writeAll();
   }
 
-  /** Ends the stream after the lines that wait. */
+  /** Ends the stream after the queued lines. */
   end(): void {
     if (this.#isWriting) this.#endsWhenIdle = true;
     else this.#response.end();
   }
 
-  /** Runs without a pause where no delay is due, so that without delays a line is written when it is sent. */
+  /** Writes synchronously unless a delay is due. */
   async #writeAll(): Promise<void> {
     this.#isWriting = true;
     for (let next = this.#lines[0]; next !== undefined && this.#isOpen(); next = this.#lines[0]) {
@@ -128,7 +128,7 @@ function statusOf(object: unknown): Attributes {
   return code === undefined ? {} : { 'http.response.status_code': code };
 }
 
-/** A bookmark: no change, but everything up to the revision has been told. */
+/** A bookmark, which says that all changes up to the revision have been sent. */
 export function bookmark(resource: Resource, revision: number, endsInitial: boolean): WatchEvent<JsonObject> {
   const { apiVersion, kind } = resource;
   const metadata = endsInitial ? { annotations: { 'k8s.io/initial-events-end': 'true' } } : {};

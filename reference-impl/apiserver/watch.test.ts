@@ -12,7 +12,7 @@ const create = async (name: string, labels = {}): Promise<string> =>
   (await server.post(PODS, podNamed(name, labels)).expect(201)).body.metadata.resourceVersion as string;
 
 describe('watch', () => {
-  test('without a version, a watch begins with what is there, then tells what comes', async () => {
+  test('without a version, a watch sends the existing objects and then changes', async () => {
     await start();
     const a = await create('a');
     const watch = await server.watch(`${PODS}?watch=true`);
@@ -22,7 +22,7 @@ describe('watch', () => {
     expect(await watch.lines(3)).toEqual([`ADDED a@${a}`, `ADDED b@${b}`, `DELETED a@${gone}`]);
   });
 
-  test('the head of the response comes before any line', async () => {
+  test('the response headers arrive before any line', async () => {
     await start();
     const watch = await server.watch(`${PODS}?watch=1`);
     expect(watch.statusCode).toBe(200);
@@ -30,7 +30,7 @@ describe('watch', () => {
     expect(watch.events).toEqual([]);
   });
 
-  test('from a version, a watch tells what came after it, without gap or repeat', async () => {
+  test('from a version, a watch sends later changes without gaps or duplicates', async () => {
     await start();
     const a = await create('a');
     const b = await create('b');
@@ -48,7 +48,7 @@ describe('watch', () => {
     expect(await watch.lines(1)).toEqual([`ADDED b@${b}`]);
   });
 
-  test('a watch hears of its collection and namespace only', async () => {
+  test('a watch covers only its collection and namespace', async () => {
     await start();
     await server.post('/api/v1/namespaces', { metadata: { name: 'other' } }).expect(201);
     const [mine, everywhere] = [
@@ -62,7 +62,7 @@ describe('watch', () => {
     expect(await everywhere.lines(2)).toEqual([expect.stringMatching(/^ADDED x@/), `ADDED a@${a}`]);
   });
 
-  test('entering a selection is ADDED, leaving it DELETED, whatever it is to others', async () => {
+  test('an object that enters a selection is ADDED, and one that leaves it is DELETED', async () => {
     await start();
     const unbound = await server.watch('/api/v1/pods?watch=true&fieldSelector=spec.nodeName%3D');
     const onNode = await server.watch('/api/v1/pods?watch=true&fieldSelector=spec.nodeName%3Dn1');
@@ -81,7 +81,7 @@ describe('watch', () => {
     expect(await types(all, 5)).toEqual(['ADDED', 'MODIFIED', 'MODIFIED', 'MODIFIED', 'DELETED']);
   });
 
-  test('what leaves a selection is shown as it is now, at the version of the change', async () => {
+  test('an object that leaves a selection is sent in its new state and version', async () => {
     await start();
     const watch = await server.watch('/api/v1/pods?watch=true&fieldSelector=spec.nodeName%3D');
     await create('p');
@@ -91,7 +91,7 @@ describe('watch', () => {
     expect(watch.events[1]).toMatchObject({ object: { spec: { nodeName: 'n1' } } });
   });
 
-  test('from a compacted version a watch is told to list again', async () => {
+  test('a watch from a compacted version has expired', async () => {
     await start();
     const a = Number(await create('a'));
     for (const name of ['b', 'c', 'd']) await create(name);
@@ -104,7 +104,7 @@ describe('watch', () => {
     expect(refused.events).toMatchObject([{ type: 'ERROR', object: { kind: 'Status', code: 410, reason: 'Expired' } }]);
   });
 
-  test('a version from before the server knows nothing of', async () => {
+  test('a watch from a version before the server started has expired', async () => {
     await start();
     for (const name of ['a', 'b', 'c']) await create(name);
     const second = await TestServer.start({ store: server.store, recorder: server.recorder });
@@ -114,7 +114,7 @@ describe('watch', () => {
     await second.stop();
   });
 
-  test('a watch ends when its time is over', async () => {
+  test('a watch ends at its timeout', async () => {
     await start();
     const watch = await server.watch(`${PODS}?watch=true&timeoutSeconds=1`);
     await create('a');
@@ -136,7 +136,7 @@ describe('watch', () => {
     });
   });
 
-  test('a bad selector is refused before the stream begins', async () => {
+  test('a bad selector is rejected before the stream begins', async () => {
     await start();
     const watch = await server.watch(`${PODS}?watch=true&labelSelector=%3D`);
     expect(watch.statusCode).toBe(400);
@@ -151,17 +151,17 @@ describe('watch', () => {
   });
 });
 
-describe('what watchers learn, and when', () => {
+describe('the order of notifications and replies', () => {
   const DELAYED = { replyDelaysMs: [30] };
 
-  /** Position of each message about a creation: the reply's send, and the line's. */
+  /** The positions at which a creation's reply and watch line were sent. */
   function positions(): { readonly reply: number; readonly line: number } {
     const find = (label: string): number => server.events().find((event) => event.label.startsWith(label))!.seq;
     return { reply: find('201 Created'), line: find('watch ADDED pods/default/p') };
   }
 
   test.each<['after' | 'before']>([['after'], ['before']])(
-    'respond-first: no line before the reply to its writer, also when replies are late and the store tells %s its answer',
+    'respond-first: a line follows the delayed reply to its writer when the store notifies %s replying',
     async (notify) => {
       await start({ ...DELAYED, dispatch: 'respond-first' }, { notify });
       const watch = await server.watch(`${PODS}?watch=true`);
@@ -189,7 +189,7 @@ describe('what watchers learn, and when', () => {
     expect(versions).toEqual([...versions].sort((a, b) => a - b));
   });
 
-  test('respond-first: a writer that leaves does not hold up the others', async () => {
+  test('respond-first: a writer that disconnects does not block the others', async () => {
     await start({ replyDelaysMs: [10_000, 0], dispatch: 'respond-first' });
     const watch = await server.watch(`${PODS}?watch=true`);
     const leaving = new AbortController();

@@ -16,7 +16,7 @@ import type { TracedStore } from './traced-store.ts';
 import type { Change, WatchCache } from './watch-cache.ts';
 import { bookmark, WatchStream } from './watch-stream.ts';
 
-/** What a watch needs of the server. */
+/** The dependencies of a watch. */
 export interface WatchTools {
   readonly store: TracedStore;
   readonly cache: WatchCache;
@@ -31,7 +31,7 @@ export interface WatchTools {
 export interface WatchRequest {
   readonly resource: Resource;
   readonly namespace: string | undefined;
-  /** Watches this object alone. */
+  /** Restricts the watch to one object. */
   readonly name: string | undefined;
   readonly query: Query;
   readonly exchange: Exchange;
@@ -43,8 +43,8 @@ export interface WatchRequest {
 const BOOKMARK_INTERVAL_MS = 60_000;
 
 /**
- * Serves a watch until the client leaves, `timeoutSeconds` are over, or the server closes. Without a resourceVersion, or with 0, it begins with what is
- * there; with N it tells of changes after N, or says that N is too old.
+ * Serves a watch until the client disconnects, `timeoutSeconds` elapse or the server closes. Without a resourceVersion,
+ * or with 0, it starts with the existing objects. With N, it sends the changes after N, or an error if N is too old.
  */
 export async function serveWatch(tools: WatchTools, request: WatchRequest): Promise<void> {
   const { query, exchange, response, resource } = request;
@@ -86,11 +86,11 @@ export async function serveWatch(tools: WatchTools, request: WatchRequest): Prom
     return;
   }
   endings.push(unsubscribe, ...timers(tools, request, stream, timeoutSeconds));
-  // The client may have left while the present was read.
+  // The client may have disconnected during the initial list.
   if (response.destroyed) for (const end of endings) end();
 }
 
-/** Tells of everything that is there; returns the revision of that. */
+/** Sends the existing objects, and returns the revision at which they were read. */
 async function sendPresent(
   tools: WatchTools,
   request: WatchRequest,
@@ -123,7 +123,7 @@ function selectionFor(tools: WatchTools, { query, exchange, resource }: WatchReq
   return seesUnbound ? (object) => selects(object) || at(object, 'spec', 'nodeName') === undefined : selects;
 }
 
-/** What a change is to a watcher: entering its selection is ADDED, leaving it is DELETED, whatever it was to others. */
+/** The events that a change causes for one watcher. Entering its selection is ADDED, and leaving it is DELETED. */
 function eventsOf(
   tools: WatchTools,
   change: Change,

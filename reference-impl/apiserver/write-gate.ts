@@ -1,15 +1,15 @@
 /** One request that may write. Closed when its response was flushed, or its client is gone. */
 export interface OpenRequest {
-  /** Before a write is sent to the store. */
+  /** Call before sending a write to the store. */
   writing(): void;
-  /** When the store has answered; undefined: nothing was written. */
+  /** Call when the store replies, with undefined if nothing was written. */
   wrote(revision: number | undefined): void;
   close(): void;
 }
 
 /**
- * Says which revisions must wait. A revision is held as long as the response of the request that wrote it is not flushed, and as long as some write
- * is unanswered, because it may turn out to have that revision.
+ * Holds back notifications of a revision until its writer's response is flushed. A pending write holds back all
+ * revisions, because its own is not known yet.
  */
 export class WriteGate {
   readonly #requests = new Set<RequestState>();

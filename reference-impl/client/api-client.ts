@@ -32,11 +32,11 @@ import { type Location, locate, PODS, type ResourceOf } from './resources.ts';
 export interface ApiClientOptions {
   /** Its first word decides which participant of the trace this client is. */
   readonly userAgent: string;
-  /** What the trace says of every call of this client, e.g. the node that it runs on. */
+  /** Attributes for every call of this client, such as its node. */
   readonly attributes?: Attributes;
 }
 
-/** Selectors and the like; what is undefined is left out. */
+/** Query parameters. Undefined values are omitted. */
 export type Query = Readonly<Record<string, string | undefined>>;
 
 interface Request {
@@ -45,14 +45,14 @@ interface Request {
   readonly query?: Query | undefined;
   readonly body?: unknown;
   readonly contentType?: string;
-  /** The object that the request is about, as far as the caller knows it: the trace names its owners. */
+  /** The target object, if the caller knows it, so that the trace can name its owners. */
   readonly about?: KubernetesObject | undefined;
   readonly watch?: boolean;
 }
 
 interface Answer {
   readonly body: unknown;
-  /** The event of the reply: what followed from the answer was caused by it. */
+  /** The ID of the reply's event, for use as a cause. */
   readonly replyId: string | undefined;
 }
 
@@ -61,18 +61,18 @@ export type PatchType = 'merge' | 'strategic-merge';
 export interface WatchOptions<T> {
   readonly query: Query;
   readonly signal: AbortSignal;
-  /** Called as the handling of the line: what it sends has the line as its parent. */
+  /** Messages sent from this callback have the watch line as their parent. */
   readonly onEvent: (event: WatchEvent<T>, lineId: string | undefined) => void;
 }
 
 const SILENCE_MAX_MS = 30_000;
-/** The server ends a watch by itself after a while; a link that is silent for longer than that is dead. */
+/** The server ends a watch after this time, so a connection that is silent for longer is dead. */
 const WATCH_SECONDS = 300;
 const WATCH_SILENCE_MAX_MS = (WATCH_SECONDS + 30) * 1000;
 
 /**
- * Speaks to the API server for one component, and records what it sends and what arrives, at the moment it does so.
- * Requests are rejected with `ApiError` when the server refuses them.
+ * One component's client of the API server. It records each send and receipt as it happens. An error status rejects
+ * with `ApiError`.
  */
 export class ApiClient {
   readonly participant: string;
@@ -91,7 +91,7 @@ export class ApiClient {
     this.#transport = environment.transport ?? httpTransport;
     this.#userAgent = options.userAgent;
     this.#attributes = options.attributes ?? {};
-    // Every request under way listens to it; there is no number that would mean a leak.
+    // Every pending request adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.#stop.signal);
   }
 
@@ -179,7 +179,7 @@ export class ApiClient {
     this.#recorder.pass({ from: participant, to: participant, kind: 'self', label, attributes });
   }
 
-  /** Cuts all connections; requests under way are rejected. Idempotent. */
+  /** Closes all connections and rejects pending requests. Idempotent. */
   stop(): void {
     this.#stop.abort();
     this.#agent.destroy();
@@ -223,7 +223,7 @@ export class ApiClient {
   }
 
   #recordCall({ method, about, body }: Request, url: string): string {
-    // The phase of an object that is being changed is what the change says, not what it was before.
+    // A write records the phase that it sets, not the previous one.
     const object = method === 'GET' || about === undefined ? about : { ...about, status: undefined };
     const { label, attributes } = describeRequest({ method, url, userAgent: this.#userAgent, body, object });
     return this.#recorder.send({

@@ -1,6 +1,6 @@
 import { numberAt, type StatusReason, textAt } from '../api/index.ts';
 
-/** The API server refused a request. */
+/** The API server rejected a request. */
 export class ApiError extends Error {
   /** The HTTP status code. */
   readonly status: number;
@@ -13,7 +13,7 @@ export class ApiError extends Error {
   }
 }
 
-/** Whether a request was refused for this reason. */
+/** Whether a request was rejected for this reason. */
 export function isRefused(error: unknown, reason: StatusReason): boolean {
   return error instanceof ApiError && error.reason === reason;
 }

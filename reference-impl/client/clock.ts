@@ -1,9 +1,9 @@
-/** Something that was asked to happen later and may be called off. */
+/** A scheduled callback that can be canceled. */
 export interface Timer {
   cancel(): void;
 }
 
-/** Time as the components see it. They never ask the machine, so that a simulation can run them on a virtual clock. */
+/** The components' only source of time, so that a simulation can run them on a virtual clock. */
 export interface Clock {
   /** Milliseconds since the epoch. */
   now(): number;

@@ -3,7 +3,7 @@ import type { Recorder } from '../tracing/index.ts';
 import type { Clock } from './clock.ts';
 import type { Transport } from './http-exchange.ts';
 
-/** What a component is given; it reaches the world by nothing else, so that a simulation can put another one in its place. */
+/** A component's only access to the outside world, so that a simulation can replace it. */
 export interface Environment {
   /** Base URL of the API server, e.g. `http://127.0.0.1:8001`. */
   readonly apiUrl: string;
@@ -13,7 +13,7 @@ export interface Environment {
   readonly transport?: Transport;
   /** Enabled mutants of the informer. */
   readonly mutants?: ReadonlySet<string>;
-  /** Told of what went wrong and will be tried again. */
+  /** Reports an error that will be retried. */
   report(component: string, problem: string): void;
   /** Records an event for `kubectl events`, in the background. Absent if the cluster keeps no events. */
   readonly recordEvent?: (component: string, object: KubernetesObject, reason: string, message: string) => void;
@@ -23,10 +23,10 @@ export interface Environment {
 export interface Component {
   /** Resolves when its informers have synced and it has begun to work. */
   start(): Promise<void>;
-  /** Stops taking work; connections and informers stay, so that what happens meanwhile waits in its queues. */
+  /** Stops processing work. Informers keep running, so changes accumulate in the queues. */
   pause(): void;
   resume(): void;
-  /** Whether it has work that it could do now. What waits behind a pause or a long back-off does not count. */
+  /** Whether it has work to do now. Paused work and long back-offs do not count. */
   isBusy(): boolean;
   /** Ends its watches and abandons its work. Idempotent. */
   stop(): Promise<void>;

@@ -1,7 +1,7 @@
 import { type Agent, type ClientRequest, type IncomingMessage, request } from 'node:http';
 import { StringDecoder } from 'node:string_decoder';
 
-/** A request as it goes on the wire. */
+/** A serialized request. */
 export interface WireRequest {
   readonly method: string;
   readonly url: URL;
@@ -9,7 +9,7 @@ export interface WireRequest {
   readonly body?: string | undefined;
   readonly agent: Agent;
   readonly signal: AbortSignal;
-  /** Silence on the connection for so long breaks it. */
+  /** The connection's idle timeout. */
   readonly silenceMaxMs: number;
 }
 
@@ -35,10 +35,10 @@ export const httpTransport: Transport = async (wire) => {
   };
 };
 
-/** Longer answers and watch lines than this are refused: nothing in this API comes near. */
+/** The maximum length of a reply or watch line, far above anything that this API sends. */
 const TEXT_MAX = 64 * 1024 * 1024;
 
-/** Sends a request; resolves when the head of the response is there. */
+/** Sends a request, and resolves when the response headers arrive. */
 function open(wire: WireRequest): Promise<IncomingMessage> {
   const { method, url, headers, body, agent, signal, silenceMaxMs } = wire;
   return new Promise((resolve, reject) => {
@@ -50,7 +50,7 @@ function open(wire: WireRequest): Promise<IncomingMessage> {
       headers: { ...headers, ...(body === undefined ? {} : { 'content-length': Buffer.byteLength(body) }) },
     });
     outgoing.once('response', resolve);
-    // Stays for the whole exchange: an abort during the body is told here as well.
+    // This listener must stay, because an abort during the body is also reported here.
     outgoing.on('error', reject);
     outgoing.once('timeout', () => {
       outgoing.destroy(new Error(`no data arrived for ${silenceMaxMs} ms`));
@@ -71,8 +71,8 @@ async function readText(response: IncomingMessage): Promise<string> {
 }
 
 /**
- * Hands over each line of a body as soon as it is complete; resolves when the body ends. Lines that arrive together are
- * handed over in one step, so that a queue behind them can coalesce.
+ * Calls `onLine` for each complete line, and resolves when the body ends. Lines that arrive together are delivered
+ * synchronously, so that a work queue can coalesce them.
  */
 async function readLines(response: IncomingMessage, onLine: (line: string) => void): Promise<void> {
   const decoder = new StringDecoder('utf8');

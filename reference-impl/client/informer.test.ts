@@ -16,7 +16,7 @@ afterEach(async () => {
   cleanUp = [];
 });
 
-/** A server that gives these answers, one after the other, and an informer on it. */
+/** An informer on a server that sends these replies in order. */
 async function informerOn(...answers: readonly Respond[]) {
   const asked: string[] = [];
   const server: Server = createServer((request, response) => {
@@ -78,7 +78,7 @@ test('an informer lists, then watches from the revision of the list', async () =
   expect(asked[1]).toContain('resourceVersion=7');
 });
 
-test('a line that is cut inside a letter is put together again', async () => {
+test('a line that is split inside a multi-byte character is reassembled', async () => {
   const bytes = Buffer.from(line('ADDED', pod('käse', '8')));
   const cut = bytes.indexOf(0xc3) + 1;
   const { informer, changes, changed } = await informerOn(list('7'), (response) => {
@@ -101,7 +101,7 @@ test('a watch that ends is opened again after the last change that was seen', as
   expect(asked[2]).toContain('resourceVersion=8');
 });
 
-test('when the history is gone the informer lists again, and tells what it had missed', async () => {
+test('after a compaction the informer lists again and reports the changes it missed', async () => {
   const gone = { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired' };
   const { informer, changes, changed, problems } = await informerOn(
     list('7', pod('a', '3'), pod('b', '4'), pod('c', '5', 'old')),
@@ -114,7 +114,7 @@ test('when the history is gone the informer lists again, and tells what it had m
   expect(problems).toHaveLength(1);
 });
 
-test('a refused list is tried again', async () => {
+test('a rejected list is retried', async () => {
   const { informer, changes, problems } = await informerOn(
     (response) => response.writeHead(503).end('{}'),
     list('7', pod('a', '3')),
@@ -124,7 +124,7 @@ test('a refused list is tried again', async () => {
   expect(problems).toHaveLength(1);
 });
 
-test('stopping is silent', async () => {
+test('stopping reports no error', async () => {
   const { informer, problems } = await informerOn(list('7'));
   await informer.start();
   await informer.stop();

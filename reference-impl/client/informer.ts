@@ -7,7 +7,7 @@ import type { Environment } from './environment.ts';
 import { keyOf, type ResourceOf } from './resources.ts';
 import type { Cause } from './work-queue.ts';
 
-/** What became of an object. The informer's store shows the change already. */
+/** A change to an object. The informer's cache already reflects it. */
 export type Change<T> =
   | { readonly kind: 'added'; readonly object: T; readonly cause: Cause }
   | { readonly kind: 'updated'; readonly object: T; readonly before: T; readonly cause: Cause }
@@ -25,8 +25,8 @@ const RETRY_BASE_MS = 50;
 const RETRY_MAX_MS = 30_000;
 
 /**
- * A copy of a collection, kept up to date: it lists, watches from the list's revision on, and lists again when the server no longer
- * has the history it needs. Handlers run as the handling of the watch line that told the change.
+ * A cache of a collection. It lists, watches from the list's revision, and lists again if that history was compacted.
+ * Messages sent by a handler have the watch line as their parent.
  */
 export class Informer<T extends KubernetesObject> {
   readonly #options: InformerOptions<T>;
@@ -36,7 +36,7 @@ export class Informer<T extends KubernetesObject> {
   readonly #stop = new AbortController();
   readonly #synced: Promise<void>;
   #markSynced: () => void = () => undefined;
-  /** The revision to watch from; undefined: list first. */
+  /** The revision to watch from, or undefined if a list is needed first. */
   #revision: string | undefined;
   #running: Promise<void> | undefined;
 
@@ -90,7 +90,7 @@ export class Informer<T extends KubernetesObject> {
         if (stoppedBy(signal)) return;
         this.#failed(error);
       }
-      // Also after a watch that ended in order: a server that ends them at once must not be asked in a hot loop.
+      // Pause even after a clean end, or a server that ends every watch immediately would cause a busy loop.
       await pause(environment.clock, backoffMs(failures, RETRY_BASE_MS, RETRY_MAX_MS), signal);
     }
   }
@@ -173,7 +173,7 @@ export class Informer<T extends KubernetesObject> {
   }
 
   #failed(error: unknown): void {
-    // The history since our revision is gone: only a new list can tell what is there.
+    // The history since our revision was compacted, so a new list is needed.
     if (error instanceof ApiError && error.status === 410 && !this.#hasMutant('no-relist-after-expiry'))
       this.#revision = undefined;
     const { environment, client, of } = this.#options;
@@ -182,7 +182,7 @@ export class Informer<T extends KubernetesObject> {
   }
 }
 
-/** A function, because the flag changes while the caller waits, which the type of the property does not tell. */
+/** A function, because TypeScript would narrow the property although it changes across an await. */
 function stoppedBy(signal: AbortSignal): boolean {
   return signal.aborted;
 }

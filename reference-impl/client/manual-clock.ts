@@ -1,8 +1,8 @@
 import type { Clock } from './clock.ts';
 
-/** A clock that stands still until it is told to go on. */
+/** A clock that moves only on request. */
 export interface ManualClock extends Clock {
-  /** Goes on, and runs what has become due, in order of time. */
+  /** Moves time forward and runs the due timers in order. */
   advance(ms: number): void;
 }
 
@@ -11,7 +11,7 @@ interface Planned {
   readonly run: () => void;
 }
 
-/** For tests and simulations: no time passes by itself. */
+/** Creates a manual clock for tests. */
 export function manualClock(start = 0): ManualClock {
   let now = start;
   const planned = new Set<Planned>();

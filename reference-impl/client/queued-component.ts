@@ -3,16 +3,16 @@ import type { Component, Environment } from './environment.ts';
 import type { Informer } from './informer.ts';
 import { WorkQueue, type Cause } from './work-queue.ts';
 
-/** An informer that a component owns: begun and ended with it. */
+/** An informer that starts and stops with its component. */
 type Owned = Pick<Informer<never>, 'start' | 'stop'>;
 
-/** What a component with a queue is made of. */
+/** The dependencies of a queued component. */
 export interface QueuedParts {
   readonly environment: Environment;
   readonly client: ApiClient;
   /** How many keys it works on at once; default 1. */
   readonly workers?: number;
-  /** By what name it reports what went wrong; default: its participant. */
+  /** The name in its error reports. Default: its participant. */
   readonly reportsAs?: string;
 }
 
@@ -58,16 +58,18 @@ export abstract class QueuedComponent implements Component {
     await Promise.all([...watches, this.queue.stop()]);
   }
 
-  /** Does the work of one key; rejects to be called again after a back-off. */
+  /** Processes one key. A rejection causes a retry after a back-off. */
   protected abstract work(key: string, causes: readonly Cause[]): Promise<void>;
 
-  /** An informer of its own: begun before the work, and stopped first. Shared ones are their owner's. */
+  /**
+   * Registers an informer, which starts before the queue and stops first. Shared informers are managed by their owner.
+   */
   protected own<T extends Owned>(informer: T): T {
     this.#owned.push(informer);
     return informer;
   }
 
-  /** What comes before the first key. */
+  /** Runs before the first key is processed. */
   protected async prepare(): Promise<void> {
     await Promise.all(this.#owned.map((informer) => informer.start()));
   }

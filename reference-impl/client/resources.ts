@@ -14,7 +14,7 @@ import {
 /** A served resource, tied to the type of its objects. */
 export interface ResourceOf<T extends KubernetesObject> {
   readonly row: Resource;
-  /** Never there: it carries the type. */
+  /** Never set. It only carries the type. */
   readonly object?: T;
 }
 
@@ -31,7 +31,7 @@ export const NODES: ResourceOf<Node> = resource('nodes');
 export const REPLICA_SETS: ResourceOf<ReplicaSet> = resource('replicasets');
 export const DEPLOYMENTS: ResourceOf<Deployment> = resource('deployments');
 
-/** Where an object, a collection or a part of an object is. */
+/** Identifies a collection, an object or a subresource. */
 export interface Location {
   readonly namespace?: string | undefined;
   readonly name?: string;
@@ -43,7 +43,7 @@ export function locate(of: ResourceOf<KubernetesObject>, { namespace, name, subr
   return `${pathOf(of.row, namespace, name)}${subresource === undefined ? '' : `/${subresource}`}`;
 }
 
-/** Where an object is. */
+/** The location of an object. */
 export function locationOf({ metadata }: Pick<KubernetesObject, 'metadata'>): {
   namespace: string | undefined;
   name: string;

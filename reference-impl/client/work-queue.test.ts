@@ -31,7 +31,7 @@ const cause = (id: string): Cause => ({ id, resource: 'pods' });
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe('a work queue', () => {
-  test('makes one piece of work of what arrives together, and keeps all its causes', async () => {
+  test('coalesces additions of one key, and keeps all their causes', async () => {
     const { jobs, queue } = queueWith(1);
     queue.add('a', cause('1'));
     queue.add('a', cause('2'));
@@ -39,7 +39,7 @@ describe('a work queue', () => {
     expect(jobs).toMatchObject([{ key: 'a', causes: ['1', '2'], cause: '2' }]);
   });
 
-  test('never works on one key twice at a time, and works on it again if it was added meanwhile', async () => {
+  test('never processes a key concurrently, and repeats it if it was added meanwhile', async () => {
     const { jobs, queue } = queueWith(5);
     queue.add('a', cause('1'));
     await settle();
@@ -56,7 +56,7 @@ describe('a work queue', () => {
     ]);
   });
 
-  test('has no more workers than it was given', async () => {
+  test('respects its worker limit', async () => {
     const { jobs, queue } = queueWith(2);
     for (const key of ['a', 'b', 'c']) queue.add(key);
     await settle();
@@ -66,7 +66,7 @@ describe('a work queue', () => {
     expect(jobs.map(({ key }) => key)).toEqual(['a', 'b', 'c']);
   });
 
-  test('tries a failed key again later and later, with the same causes', async () => {
+  test('retries a failed key with growing delays and the same causes', async () => {
     const { clock, jobs, failures, queue } = queueWith(1);
     queue.add('a', cause('1'));
     await settle();
@@ -89,7 +89,7 @@ describe('a work queue', () => {
     expect(failures).toEqual(['a: Error: no', 'a: Error: no']);
   });
 
-  test('keeps what is added while it is paused, and is not busy with it', async () => {
+  test('keeps keys that are added while paused, without being busy', async () => {
     const { jobs, queue } = queueWith(1);
     queue.pause();
     queue.add('a', cause('1'));
@@ -110,7 +110,7 @@ describe('a work queue', () => {
     expect(jobs).toMatchObject([{ causes: ['early'] }]);
   });
 
-  test('stops when the work under way has ended, and begins no other', async () => {
+  test('stops after the active work ends, and starts no more', async () => {
     const { jobs, failures, queue } = queueWith(1);
     queue.add('a');
     queue.add('b');

@@ -1,7 +1,7 @@
 import { withCause } from '../tracing/index.ts';
 import { backoffMs, type Clock, type Timer } from './clock.ts';
 
-/** Why a key waits: the event that put it there, and the resource (`pods`) that the event spoke of. */
+/** The event that queued a key, and the resource that it concerned, such as `pods`. */
 export interface Cause {
   /** Absent where the event was not traced. */
   readonly id: string | undefined;
@@ -10,19 +10,19 @@ export interface Cause {
 
 export interface WorkQueueOptions {
   readonly clock: Clock;
-  /** Does the work of one key. Rejects to be called again with the same causes after a back-off. */
+  /** Processes one key. A rejection causes a retry with the same causes after a back-off. */
   readonly handle: (key: string, causes: readonly Cause[]) => Promise<void>;
-  /** Told before a failed key is put back. */
+  /** Called before a failed key is requeued. */
   readonly onFailure: (key: string, error: unknown) => void;
-  /** How many keys are worked on at once; never one key twice. */
+  /** The number of distinct keys that are processed concurrently. */
   readonly workers: number;
   readonly retryBaseMs?: number;
   readonly retryMaxMs?: number;
 }
 
-/** A key remembers this many of the events that it stands for; older ones are dropped. */
+/** The most causes kept for one key. Older ones are dropped. */
 const CAUSES_MAX = 64;
-/** A delayed key that is due sooner than this counts as work at hand. */
+/** A delayed key that is due within this time makes the queue busy. */
 const IMMINENT_MS = 150;
 
 interface Delayed {
@@ -32,8 +32,8 @@ interface Delayed {
 }
 
 /**
- * Keys that need attention. A key that is added while it waits is one piece of work; added while it is worked on, it is
- * worked on once more afterwards. It carries the events that it stands for, so that coalescing loses no causality.
+ * A queue of keys to process. Adding a waiting key coalesces with it, and adding an active key processes it once more.
+ * Each key keeps the events that queued it, so coalescing loses no causality.
  */
 export class WorkQueue {
   readonly #options: WorkQueueOptions;
@@ -51,7 +51,7 @@ export class WorkQueue {
     this.#options = options;
   }
 
-  /** Puts a key in line. Taking it out happens later, so that events which arrive together are one piece of work. */
+  /** Queues a key. Processing starts asynchronously, so that events which arrive together are coalesced. */
   add(key: string, ...causes: readonly Cause[]): void {
     if (this.#stopped) return;
     const waiting = this.#dirty.get(key);
@@ -63,7 +63,7 @@ export class WorkQueue {
     this.#planPump();
   }
 
-  /** Puts a key in line after a while, unless it is planned for an earlier time already. */
+  /** Queues a key after a delay, unless it is already scheduled earlier. */
   addAfter(key: string, delayMs: number, causes: readonly Cause[]): void {
     if (this.#stopped) return;
     const due = this.#options.clock.now() + delayMs;
@@ -93,7 +93,7 @@ export class WorkQueue {
     return this.#dirty.size > 0 || [...this.#delayed.values()].some(({ due }) => due <= soon);
   }
 
-  /** Drops what waits; resolves when the work under way has ended. */
+  /** Drops the waiting keys, and resolves when the active work has ended. */
   async stop(): Promise<void> {
     this.#stopped = true;
     for (const { timer } of this.#delayed.values()) timer.cancel();
@@ -135,7 +135,7 @@ export class WorkQueue {
   }
 
   #retry(key: string, causes: readonly Cause[], error: unknown): void {
-    // After a stop, requests fail because their connections were cut; nobody wants to hear of it.
+    // Requests are expected to fail after a stop, because their connections were closed.
     if (this.#stopped) return;
     this.#options.onFailure(key, error);
     const failures = this.#failures.get(key) ?? 0;

@@ -3,7 +3,7 @@ import { GarbageCollector } from './garbage-collector.ts';
 import { ReplicaSetController } from './replica-set-controller.ts';
 import { type SharedInformers, sharedInformers } from './shared-informers.ts';
 
-/** Watches once for the controllers that live in it: replica sets and garbage collection. */
+/** Runs the ReplicaSet controller and the garbage collector on shared informers. */
 export class ControllerManager implements Component {
   readonly replicaSets: ReplicaSetController;
   readonly garbage: GarbageCollector;

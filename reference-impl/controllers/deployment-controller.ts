@@ -24,7 +24,7 @@ import {
 } from './deployment-plan.ts';
 import { templateHash } from './template-hash.ts';
 
-/** Keeps one replica set for a deployment's present template, and moves the pods from the earlier ones to it. */
+/** Maintains a ReplicaSet for each deployment's current template, and moves replicas to it from older ones. */
 export class DeploymentController extends QueuedComponent {
   readonly #environment: Environment;
   readonly #deployments: Informer<Deployment>;
@@ -75,7 +75,7 @@ export class DeploymentController extends QueuedComponent {
     const { current, old } = generations;
     if (deployment.spec.paused === true) return generations;
     if (current === undefined) return { old, current: await this.#create(deployment, old) };
-    // A roll-back makes an old generation the present one; its place in the history is the last then.
+    // A rollback makes an old generation current, so it moves to the end of the history.
     const latest = Math.max(0, ...old.map(revisionOf));
     if (revisionOf(current) >= latest) return generations;
     const patch = { metadata: { annotations: { [REVISION]: String(latest + 1) } } };
@@ -96,7 +96,10 @@ export class DeploymentController extends QueuedComponent {
     return this.#existing(deployment, `${deployment.metadata.name}-${hash}`, old);
   }
 
-  /** The name is taken: by our own replica set, which the informer does not show yet, or by another template's with an equal hash. */
+  /**
+   * Handles a name conflict: either the informer has not seen our ReplicaSet yet, or another template has the same
+   * hash.
+   */
   async #existing(deployment: Deployment, name: string, old: readonly ReplicaSet[]): Promise<ReplicaSet> {
     const { namespace, uid } = deployment.metadata;
     const existing = await this.client.get(REPLICA_SETS, { namespace, name });
@@ -125,7 +128,7 @@ export class DeploymentController extends QueuedComponent {
   async #updateStatus(deployment: Deployment, generations: Generations): Promise<void> {
     const now = timestamp(this.#environment.clock.now());
     const status = deploymentStatus(deployment, generations, now);
-    // The count of collisions is no part of what the replica sets amount to; a merge leaves it as it is.
+    // The collision count is not derived from the ReplicaSets, and a merge patch preserves it.
     if (equalJson({ ...deployment.status, collisionCount: undefined }, status)) return;
     try {
       await this.client.patch(DEPLOYMENTS, deployment, { status }, { type: 'merge', subresource: 'status' });

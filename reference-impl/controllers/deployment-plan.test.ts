@@ -38,7 +38,7 @@ function deployment(replicas: number, strategy?: DeploymentStrategy): Deployment
   };
 }
 
-/** A replica set that shall have some pods, of which some are there and available. */
+/** A ReplicaSet with desired, existing and available pod counts. */
 function generation(image: string, wanted: number, available = wanted, revision = 1): ReplicaSet {
   return {
     apiVersion: 'apps/v1',
@@ -52,7 +52,7 @@ function generation(image: string, wanted: number, available = wanted, revision 
 const scalings = (of: Deployment, current: ReplicaSet, ...old: readonly ReplicaSet[]) =>
   planScaling(of, { current, old }).map(({ replicaSet, replicas }) => `${replicaSet.metadata.name}=${replicas}`);
 
-describe('the present generation', () => {
+describe('the current generation', () => {
   test('is the one with an equal template, whatever the hash and the order of fields', () => {
     const reordered = { ...generation('new', 1), metadata: meta('web-x') };
     const { current, old } = generationsOf(deployment(1), [generation('old', 1), reordered]);
@@ -68,7 +68,7 @@ describe('the present generation', () => {
     expect(made.spec.template.metadata?.labels).toEqual({ app: 'web', [HASH_LABEL]: 'h1' });
   });
 
-  test('begins with all pods when it is the first, with the surge when it is not', () => {
+  test('starts with all replicas if it is the first, and otherwise with the surge', () => {
     expect(replicaSetOf(deployment(4), 'h', []).spec.replicas).toBe(4);
     expect(replicaSetOf(deployment(4), 'h', [generation('old', 4)]).spec.replicas).toBe(1);
     expect(replicaSetOf(deployment(4, { type: 'Recreate' }), 'h', [generation('old', 4)]).spec.replicas).toBe(0);
@@ -108,12 +108,12 @@ describe('a rolling update', () => {
     expect(scalings(of, current, ...old)).toEqual(expected);
   });
 
-  test('moves also when neither surge nor absence is allowed', () => {
+  test('progresses even if maxSurge and maxUnavailable are both 0', () => {
     const strict = deployment(2, { rollingUpdate: { maxSurge: 0, maxUnavailable: 0 } });
     expect(scalings(strict, generation('new', 0, 0), generation('old', 2))).toEqual(['web-old=1']);
   });
 
-  test('ends, within bounds at every step', () => {
+  test('finishes, and respects the limits at every step', () => {
     for (const wanted of [1, 2, 3, 10]) {
       const of = deployment(wanted);
       let [current, old] = [generation('new', 0, 0), generation('old', wanted)];

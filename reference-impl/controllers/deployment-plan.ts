@@ -12,19 +12,19 @@ import { controllerReference } from '../client/index.ts';
 export const HASH_LABEL = 'pod-template-hash';
 export const REVISION = 'deployment.kubernetes.io/revision';
 
-/** A replica set and the number of pods that it shall have from now on. */
+/** A ReplicaSet and its new replica count. */
 export interface Scaling {
   readonly replicaSet: ReplicaSet;
   readonly replicas: number;
 }
 
-/** A deployment's replica sets: the one of its present template, if it exists, and those of earlier ones, oldest first. */
+/** A deployment's ReplicaSets: the one for its current template, if any, and the others, oldest first. */
 export interface Generations {
   readonly current: ReplicaSet | undefined;
   readonly old: readonly ReplicaSet[];
 }
 
-/** Tells the replica set of the present template from the others. */
+/** Separates the current template's ReplicaSet from the others. */
 export function generationsOf({ spec }: Deployment, owned: readonly ReplicaSet[]): Generations {
   const byAge = owned.toSorted((left, right) => age(left) - age(right));
   const current = byAge.find((replicaSet) =>
@@ -37,7 +37,7 @@ function age({ metadata }: ReplicaSet): number {
   return Date.parse(metadata.creationTimestamp) || 0;
 }
 
-/** The hash is put into the template of a replica set; it is no part of what the user wrote. */
+/** Removes the hash label, which the controller added to the user's template. */
 function withoutHash(template: PodTemplateSpec): PodTemplateSpec {
   const labels = Object.entries(template.metadata?.labels ?? {}).filter(([key]) => key !== HASH_LABEL);
   return { ...template, metadata: { ...template.metadata, labels: Object.fromEntries(labels) } };
@@ -93,7 +93,7 @@ function planRecreate(deployment: Deployment, current: ReplicaSet, old: readonly
   return [{ replicaSet: current, replicas: wanted(deployment) }];
 }
 
-/** Grows the present generation as far as the surge allows, or shrinks it to what is wanted. */
+/** Scales the current generation up as far as the surge allows, or down to the desired count. */
 function scaleCurrent(deployment: Deployment, current: ReplicaSet, old: readonly ReplicaSet[]): Scaling | undefined {
   const has = current.spec.replicas ?? 0;
   const wants = wanted(deployment);
@@ -103,7 +103,7 @@ function scaleCurrent(deployment: Deployment, current: ReplicaSet, old: readonly
   return grown > has ? { replicaSet: current, replicas: grown } : undefined;
 }
 
-/** Shrinks the old generations: first by pods that are of no use, then by as many as the minimum of available pods allows. */
+/** Scales old generations down: first unavailable pods, then as many as the minimum availability allows. */
 function scaleOld(deployment: Deployment, current: ReplicaSet, old: readonly ReplicaSet[]): readonly Scaling[] {
   const minimum = wanted(deployment) - fenceposts(deployment).unavailable;
   const currentUnavailable = (current.spec.replicas ?? 0) - available(current);
@@ -148,7 +148,7 @@ function available({ status }: ReplicaSet): number {
   return status?.availableReplicas ?? 0;
 }
 
-/** How many pods may be there beyond the wanted number, and how many of it may be missing. Never both none: nothing could move. */
+/** Resolves maxSurge and maxUnavailable. They are never both 0, which would block the rollout. */
 function fenceposts(deployment: Deployment): { readonly surge: number; readonly unavailable: number } {
   const { maxSurge = '25%', maxUnavailable = '25%' } = deployment.spec.strategy?.rollingUpdate ?? {};
   if (isRecreate(deployment)) return { surge: 0, unavailable: wanted(deployment) };
@@ -163,7 +163,7 @@ function share(value: number | string, of: number, round: (value: number) => num
   return percent === undefined ? Number(value) || 0 : round((Number(percent) * of) / 100);
 }
 
-/** What the replica sets amount to. Conditions keep their times unless they change, so that an unchanged status stays equal. */
+/** Sums the status of the ReplicaSets. Unchanged conditions keep their times, so an unchanged status compares equal. */
 export function deploymentStatus(deployment: Deployment, { current, old }: Generations, now: string): DeploymentStatus {
   const all = current === undefined ? old : [...old, current];
   const replicas = podsOf(all);

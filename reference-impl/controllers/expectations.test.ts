@@ -12,7 +12,7 @@ test('creations are met when each was seen or has failed', () => {
   expect(expectations.areMet('web')).toBe(true);
 });
 
-test('a deletion is met by that of the same pod only', () => {
+test('an expected deletion is met only by the same pod', () => {
   const expectations = new Expectations(manualClock());
   expectations.expectDeletions('web', ['a', 'b']);
   expectations.deletionSettled('web', 'a');
@@ -22,7 +22,7 @@ test('a deletion is met by that of the same pod only', () => {
   expect(expectations.areMet('web')).toBe(true);
 });
 
-test('keys do not meet', () => {
+test('keys are independent', () => {
   const expectations = new Expectations(manualClock());
   expectations.expectCreations('web', 1);
   expectations.creationSettled('other');

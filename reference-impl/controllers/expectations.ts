@@ -6,12 +6,12 @@ interface Expectation {
   readonly since: number;
 }
 
-/** After so long, the events are taken to be lost, and the controller looks for itself. */
+/** After this time the events are assumed lost, and the controller stops waiting. */
 const LIFETIME_MS = 5 * 60_000;
 
 /**
- * What a controller has done and not yet seen in its informer. While something is outstanding it must not act again on what the
- * informer shows, or it would do the same work twice.
+ * Writes that a controller has made but not yet seen in its informer. Acting on the stale cache meanwhile would repeat
+ * them.
  */
 export class Expectations {
   readonly #clock: Clock;

@@ -24,8 +24,8 @@ interface Watched {
 }
 
 /**
- * Deletes what has lost its owners. An owner that the informers do not show may only be late, so it is asked for before anything is
- * deleted. The informers are the controller manager's; it starts this controller when they have synced.
+ * Deletes objects whose owners are gone. An informer may lag, so a missing owner is confirmed with the API server
+ * first. The controller manager owns the informers and starts this controller after they sync.
  */
 export class GarbageCollector extends QueuedComponent {
   readonly #environment: Environment;
@@ -105,7 +105,7 @@ export class GarbageCollector extends QueuedComponent {
 
   async #exists(dependent: KubernetesObject, { kind, name, uid }: OwnerReference): Promise<boolean> {
     const watched = this.#watched.get(kind);
-    // Of a kind that we know nothing of, we cannot say that it is gone.
+    // An owner of an unwatched kind is assumed to exist.
     if (watched === undefined) return true;
     if (this.#mutants.has('trust-owner-cache')) return !this.#seemsOrphaned(dependent);
     const { namespace } = dependent.metadata;
@@ -123,7 +123,7 @@ function ownersOf({ metadata }: KubernetesObject): readonly OwnerReference[] {
   return metadata.ownerReferences ?? [];
 }
 
-/** Owners live in the namespace of what they own. */
+/** An owner is in the same namespace as its dependents. */
 function ownerKey({ metadata }: KubernetesObject, { name }: OwnerReference): string {
   return keyOf({ metadata: { ...metadata, name } });
 }

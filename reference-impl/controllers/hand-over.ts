@@ -6,7 +6,7 @@ export interface HandOver {
   readonly to: string;
   readonly label: string;
   readonly causes: readonly Cause[];
-  /** Most telling first: the first of them that is among the causes is what the hand-over is about. */
+  /** In order of priority. The first one among the causes becomes the event's `k8s.resource`. */
   readonly resources: readonly string[];
   readonly attributes: Attributes;
 }

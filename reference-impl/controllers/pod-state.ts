@@ -1,6 +1,6 @@
 import type { Pod } from '../api/index.ts';
 
-/** Whether the pod counts towards the replicas of its owner: it is neither over nor on its way out. */
+/** Whether the pod counts towards its owner's replicas: it is neither finished nor terminating. */
 export function isActive(pod: Pod): boolean {
   return !hasEnded(pod) && pod.metadata.deletionTimestamp === undefined;
 }

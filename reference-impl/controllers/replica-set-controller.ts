@@ -34,14 +34,13 @@ export interface ReplicaSetControllerOptions {
 }
 
 /**
- * Keeps the number of a replica set's pods. It reads the pods live before it acts, and makes one request after the other, so
- * that a burst of creations is a sequence. The informers are the controller manager's; it starts this controller when they have
- * synced.
+ * Maintains each ReplicaSet's pod count. It lists pods from the API server before acting, and sends its requests
+ * sequentially. The controller manager owns the informers and starts this controller after they sync.
  */
 export class ReplicaSetController extends QueuedComponent {
   readonly #options: ReplicaSetControllerOptions;
   readonly #expectations: Expectations;
-  /** Deleted replica sets whose key still waits: the last look at their pods needs their selector. */
+  /** Deleted ReplicaSets that are still queued. Their final sync needs the selector. */
   readonly #deleted = new Map<string, ReplicaSet>();
 
   constructor(options: ReplicaSetControllerOptions) {
@@ -106,10 +105,7 @@ export class ReplicaSetController extends QueuedComponent {
     }
   }
 
-  /**
-   * The controller manager hands the key over. The state is read in the same instant, so that the causes of this key are all
-   * that the state shows.
-   */
+  /** The state is read synchronously with the hand-over, so the key's causes account for every change in it. */
   protected async work(key: string, causes: readonly Cause[]): Promise<void> {
     const current = this.#options.informers.replicaSets.get(key);
     const replicaSet = current ?? this.#deleted.get(key);
@@ -119,7 +115,7 @@ export class ReplicaSetController extends QueuedComponent {
       to: this.client.participant,
       label: `ReplicaSet ${key}`,
       causes,
-      // What a changed replica set asks for is what the sync is about, whoever else woke it.
+      // A change to the ReplicaSet takes priority over other causes of the sync.
       resources: ['replicasets', 'pods'],
       attributes: attributesOf({ ...replicaSet, status: undefined }),
     });
@@ -140,7 +136,7 @@ export class ReplicaSetController extends QueuedComponent {
       query: { labelSelector: formatLabelSelector(replicaSet.spec.selector) },
       about: replicaSet,
     });
-    // What a deleted replica set leaves behind is the garbage collector's.
+    // The garbage collector deletes the pods of a deleted ReplicaSet.
     if (!exists || replicaSet.metadata.deletionTimestamp !== undefined) return;
     const active = await this.#claim(replicaSet, list.items.filter(isActive));
     if (this.#options.mutants.has('count-from-cache')) await this.#manage(replicaSet, this.#cachedPods(replicaSet));
@@ -154,7 +150,7 @@ export class ReplicaSetController extends QueuedComponent {
       .filter((pod) => isActive(pod) && controllerOf(pod)?.uid === metadata.uid);
   }
 
-  /** The pods that are the replica set's own; matching pods that nobody manages are adopted. */
+  /** Returns the ReplicaSet's pods, after adopting matching pods that have no controller. */
   async #claim(replicaSet: ReplicaSet, pods: readonly Pod[]): Promise<readonly Pod[]> {
     const claimed: Pod[] = [];
     for (const pod of pods) {
@@ -168,7 +164,7 @@ export class ReplicaSetController extends QueuedComponent {
   async #adopt(replicaSet: ReplicaSet, pod: Pod): Promise<readonly Pod[]> {
     const { uid, name, ownerReferences = [] } = pod.metadata;
     const { namespace } = replicaSet.metadata;
-    // The informer may be late: whoever was deleted meanwhile must not adopt.
+    // The informer may lag, and a deleted ReplicaSet must not adopt pods.
     const live = await this.client.get(REPLICA_SETS, { namespace, name: replicaSet.metadata.name }, replicaSet);
     if (live.metadata.uid !== replicaSet.metadata.uid || live.metadata.deletionTimestamp !== undefined) return [];
     const reference = { ...controllerReference(replicaSet) };
@@ -214,7 +210,7 @@ export class ReplicaSetController extends QueuedComponent {
           continue;
         }
         if (this.#options.mutants.has('leak-expectations')) throw error;
-        // No event will come for this one, nor for those that are not tried now.
+        // No event will arrive for this creation or the remaining ones.
         for (let left = created; left < wanted; left++) this.#expectations.creationSettled(key);
         throw error;
       }
@@ -242,7 +238,7 @@ export class ReplicaSetController extends QueuedComponent {
 
   async #updateStatus(replicaSet: ReplicaSet, active: readonly Pod[], causes: readonly Cause[]): Promise<void> {
     const status = statusOf(replicaSet, active, this.#options.environment.clock.now());
-    // A ready pod becomes available by time alone; no event will tell.
+    // A ready pod becomes available after a delay, without any event.
     const ripensLater = (status.readyReplicas ?? 0) > (status.availableReplicas ?? 0);
     if (ripensLater) {
       this.queue.addAfter(keyOf(replicaSet), (replicaSet.spec.minReadySeconds ?? 0) * 1000, causes);
@@ -256,7 +252,7 @@ export class ReplicaSetController extends QueuedComponent {
   }
 }
 
-/** Whether a pod's change can change what its owner does or says: a binding, for one, cannot. */
+/** Whether a pod's change can affect its owner's actions or status. A binding, for example, cannot. */
 function matters(before: Pod, after: Pod): boolean {
   return (
     before.status?.phase !== after.status?.phase ||

@@ -48,19 +48,19 @@ function pod(name: string, traits: PodTraits = {}): Pod {
 }
 
 describe('planReplicas', () => {
-  test('asks for the pods that are missing', () => {
+  test('creates the missing pods', () => {
     expect(planReplicas(replicaSet(3), [pod('a')])).toEqual({ kind: 'create', count: 2 });
   });
 
-  test('asks for nothing when the number is right', () => {
+  test('does nothing when the count is right', () => {
     expect(planReplicas(replicaSet(1), [pod('a')])).toEqual({ kind: 'none' });
   });
 
-  test('asks for a bounded number of pods at once', () => {
+  test('limits the size of a burst', () => {
     expect(planReplicas(replicaSet(100_000), [])).toEqual({ kind: 'create', count: 500 });
   });
 
-  test('gives up what is worth least first', () => {
+  test('deletes the least valuable pods first', () => {
     const ready = { node: 'n', phase: 'Running', readyAt: '2026-01-01T00:00:00Z' } as const;
     const pods = [
       pod('ready-old', { ...ready, created: '2026-01-01T00:00:00Z' }),
@@ -79,7 +79,7 @@ describe('planReplicas', () => {
     ]);
   });
 
-  test('of pods created within one second it gives up the later one', () => {
+  test('deletes the later of two pods created in the same second', () => {
     const plan = planReplicas(replicaSet(1), [pod('first', { revision: '9' }), pod('second', { revision: '10' })]);
     expect(plan).toMatchObject({ kind: 'delete', pods: [{ metadata: { name: 'second' } }] });
   });
@@ -107,13 +107,13 @@ describe('statusOf', () => {
   const at = (time: string): number => Date.parse(time);
   const pods = [pod('a', { readyAt: '2026-01-01T00:00:00Z' }), pod('b')];
 
-  test('counts pods, those that are ready, and those that have been for long enough', () => {
+  test('counts existing, ready and available pods', () => {
     const counted = { replicas: 2, fullyLabeledReplicas: 2, readyReplicas: 1, observedGeneration: 4 };
     expect(statusOf(replicaSet(2, 10), pods, at('2026-01-01T00:00:09Z'))).toEqual({ ...counted, availableReplicas: 0 });
     expect(statusOf(replicaSet(2, 10), pods, at('2026-01-01T00:00:10Z'))).toEqual({ ...counted, availableReplicas: 1 });
   });
 
-  test('a number that the API server left out is none', () => {
+  test('an omitted count equals 0', () => {
     const status = statusOf(replicaSet(0), [], 0);
     expect(isSameStatus({ replicas: 0, observedGeneration: 4 }, status)).toBe(true);
     expect(isSameStatus({ replicas: 0, observedGeneration: 3 }, status)).toBe(false);

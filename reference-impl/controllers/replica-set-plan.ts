@@ -2,13 +2,13 @@ import type { NewObject, Pod, ReplicaSet, ReplicaSetStatus } from '../api/index.
 import { controllerReference } from '../client/index.ts';
 import { isReady, readySince } from './pod-state.ts';
 
-/** What to do about the number of pods. */
+/** The pods to create or delete. */
 export type ReplicaPlan =
   | { readonly kind: 'none' }
   | { readonly kind: 'create'; readonly count: number }
   | { readonly kind: 'delete'; readonly pods: readonly Pod[] };
 
-/** A replica set's controller creates or deletes no more than this in one go. */
+/** The most pods that one sync creates or deletes. */
 const BURST_MAX = 500;
 
 /** Compares the active pods with the wanted number. */
@@ -24,7 +24,7 @@ export function wantedReplicas({ spec }: ReplicaSet): number {
   return spec.replicas ?? 1;
 }
 
-/** Least loss first: unassigned before assigned, pending before running, not ready before ready, younger before older. */
+/** Deletion order: unassigned before assigned, pending before running, not ready before ready, newer before older. */
 function byWorth(left: Pod, right: Pod): number {
   for (const worth of WORTHS) {
     const difference = worth(left) - worth(right);
@@ -44,7 +44,7 @@ const WORTHS: readonly ((pod: Pod) => number)[] = [
   (pod) => PHASE_WORTH.get(pod.status?.phase) ?? 0,
   (pod) => (isReady(pod) ? 1 : 0),
   (pod) => -Date.parse(pod.metadata.creationTimestamp),
-  // Timestamps have whole seconds; within one, the store's order tells the younger.
+  // Timestamps have one-second resolution, so the revision breaks ties.
   (pod) => -Number(pod.metadata.resourceVersion),
 ];
 
@@ -66,7 +66,7 @@ export function podOf(replicaSet: ReplicaSet): NewObject<Pod> {
   };
 }
 
-/** The status that the active pods amount to at this time. */
+/** Computes the status from the active pods. */
 export function statusOf(replicaSet: ReplicaSet, active: readonly Pod[], now: number): ReplicaSetStatus {
   const { generation } = replicaSet.metadata;
   const readyMs = (replicaSet.spec.minReadySeconds ?? 0) * 1000;

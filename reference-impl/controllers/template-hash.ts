@@ -1,6 +1,6 @@
 import { type Json, isJsonArray, isJsonObject, type PodTemplateSpec } from '../api/index.ts';
 
-/** Letters that cannot form words: no vowels, nothing that looks like another. */
+/** No vowels, so that hashes do not spell words, and no easily confused characters. */
 const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 /** A short name for a pod template: equal templates have equal hashes, whatever the order of their fields. */
@@ -16,7 +16,7 @@ function fnv32a(text: string): number {
   return hash >>> 0;
 }
 
-/** JSON with sorted keys. The API server has refused what nests too deep. */
+/** JSON with sorted keys. The API server has already limited the nesting depth. */
 function canonicalText(value: unknown): string {
   return JSON.stringify(value, (_key, inner: Json) => {
     if (!isJsonObject(inner) || isJsonArray(inner)) return inner;

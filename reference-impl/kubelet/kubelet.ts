@@ -17,7 +17,7 @@ export interface KubeletOptions {
   readonly environment: Environment;
   readonly node: string;
   readonly runtime: ContainerRuntime;
-  /** Hands out an address that no other pod has. */
+  /** Allocates a unique pod address. */
   readonly nextPodIp: () => string;
   readonly mutants: ReadonlySet<string>;
   readonly heartbeatMs?: number;
@@ -32,13 +32,13 @@ const RESTART_BACKOFF_MS = 10_000;
 const PODS_MAX = 110;
 const HOST_IP = '127.0.0.1';
 
-/** Runs the pods that are bound to its node. One worker for each pod; it never works on one pod twice at a time. */
+/** Runs the pods that are bound to its node, with one sequential worker for each pod. */
 export class Kubelet extends QueuedComponent {
   readonly #options: KubeletOptions;
   readonly #identity: NodeIdentity;
   readonly #runtime: TracedRuntime;
   readonly #pods: Informer<Pod>;
-  /** By pod uid: a pod that is deleted and made anew under its name is another pod. */
+  /** By UID, because a pod that is recreated under the same name is a different pod. */
   readonly #workers = new Map<string, PodWorker>();
   /** Containers of an earlier kubelet on this node, by pod uid, until their pod is known. */
   readonly #adoptable = new Map<string, ContainerStatus[]>();
@@ -175,7 +175,7 @@ export class Kubelet extends QueuedComponent {
   }
 }
 
-/** What is known of a container whose pod is not. */
+/** The trace attributes of a container whose pod is unknown. */
 function subjectOf({ config }: ContainerStatus): Record<string, string> {
   return {
     ...attributesOf({

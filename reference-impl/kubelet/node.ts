@@ -9,7 +9,7 @@ export interface NodeIdentity {
   readonly capacity?: { readonly cpu: string; readonly memory: string } | undefined;
 }
 
-/** Makes the node known to the API server, and says that it is ready. */
+/** Registers the node and reports it as ready. */
 export async function registerNode(environment: Environment, client: ApiClient, node: NodeIdentity): Promise<Node> {
   const labels = { 'kubernetes.io/hostname': node.name, 'kubernetes.io/os': 'linux' };
   let known: Node;
@@ -28,7 +28,7 @@ export async function registerNode(environment: Environment, client: ApiClient, 
   return client.patch(NODES, known, { status }, { type: 'strategic-merge', subresource: 'status' });
 }
 
-/** Says that the node is still alive. */
+/** Sends a heartbeat. */
 export async function beat(environment: Environment, client: ApiClient, node: Node): Promise<void> {
   const heartbeat = { type: 'Ready', status: 'True', lastHeartbeatTime: timestamp(environment.clock.now()) };
   const patch = { status: { conditions: [heartbeat] } };

@@ -48,7 +48,7 @@ describe('the status', () => {
   const statusOf = (containers: readonly ContainerRecord[], now: number, before = {}) =>
     podStatus({ pod: pod('Always'), containers, hostIp: '127.0.0.1', podIp: '127.1.0.1', startedAt: 0, now, before });
 
-  test('says nothing that has not changed', () => {
+  test('omits unchanged fields', () => {
     const before = statusOf([container()], 0);
     expect(changedStatus(before, statusOf([container()], 60_000, before))).toBeUndefined();
   });
@@ -81,7 +81,7 @@ describe('the status', () => {
     expect(ready).toEqual({ type: 'Ready', status: 'True', lastTransitionTime: '1970-01-01T00:01:00Z' });
   });
 
-  test('a container that crashes again and again says so', () => {
+  test('reports a crash loop', () => {
     expect(statusOf([container(exited(1))], 0).containerStatuses?.[0]).toMatchObject({
       state: { waiting: { reason: 'CrashLoopBackOff' } },
       lastState: { terminated: { exitCode: 1 } },

@@ -22,12 +22,12 @@ export type KnownState =
 /** A container as its kubelet knows it. */
 export interface ContainerRecord {
   readonly spec: Container;
-  /** What the runtime has of it now. */
+  /** The current container in the runtime. */
   readonly instance: ContainerInstance<KnownState> | undefined;
-  /** Why there is none yet. */
+  /** The reason why there is no container yet. */
   readonly waiting: { readonly reason: string; readonly message?: string };
   readonly restarts: number;
-  /** How the one before ended. */
+  /** The previous container, which has exited. */
   readonly last?: ContainerInstance<Exited>;
   /** Failures in a row, and when to try next, in milliseconds since the epoch. */
   readonly failures: number;
@@ -40,7 +40,7 @@ export interface ContainerInstance<State> {
   readonly state: State;
 }
 
-/** Whether the pod's policy asks for a container that has ended to be run again. */
+/** Whether the pod's restart policy applies to this exit code. */
 export function restarts(pod: Pod, exitCode: number): boolean {
   switch (pod.spec.restartPolicy ?? 'Always') {
     case 'Always':
@@ -52,7 +52,7 @@ export function restarts(pod: Pod, exitCode: number): boolean {
   }
 }
 
-/** The phase that the containers amount to. */
+/** Derives the pod's phase from its containers. */
 export function phaseOf(pod: Pod, containers: readonly ContainerRecord[]): PodPhase {
   if (containers.some((one) => !hasStarted(one))) return 'Pending';
   const codes = containers.map(({ instance }) =>
@@ -74,7 +74,7 @@ export interface StatusInput {
   readonly startedAt: number;
   /** Milliseconds since the epoch. */
   readonly now: number;
-  /** The status told before: conditions that have not changed keep their times. */
+  /** The previously reported status. Unchanged conditions keep their times. */
   readonly before: PodStatus;
 }
 
@@ -153,7 +153,7 @@ function containerId(id: string): string {
   return `process://${id}`;
 }
 
-/** The fields of the status that are not as they were told before; undefined when nothing has changed. */
+/** The status fields that differ from the last report, or undefined if none do. */
 export function changedStatus(before: PodStatus, after: PodStatus): object | undefined {
   const known = new Map<string, unknown>(Object.entries(before));
   const changed = Object.entries(after).filter(([key, value]) => !equalJson(known.get(key), value));

@@ -4,7 +4,7 @@ import { type ContainerConfig, type ContainerStatus, RuntimeError, type TracedRu
 import type { Attributes } from '../tracing/index.ts';
 import { changedStatus, type ContainerRecord, podStatus, restarts } from './pod-status.ts';
 
-/** What a worker is given by its kubelet. */
+/** The dependencies that the kubelet supplies. */
 export interface PodWorkerOptions {
   readonly environment: Environment;
   readonly client: ApiClient;
@@ -15,7 +15,7 @@ export interface PodWorkerOptions {
   readonly mutants: ReadonlySet<string>;
   /** Containers of this pod that an earlier kubelet of this node has left running. */
   readonly adopted: readonly ContainerStatus[];
-  /** Asks for another sync after a while. */
+  /** Schedules another sync. */
   readonly syncAfter: (delayMs: number) => void;
 }
 
@@ -34,7 +34,7 @@ export class PodWorker {
   #isFinished = false;
   /** A read found the pod deleted. Watch events from before the deletion may still arrive, and need no work. */
   #wasReadAsDeleted = false;
-  /** What the API server was told. */
+  /** The status last reported to the API server. */
   #reported: PodStatus;
 
   constructor(pod: Pod, options: PodWorkerOptions) {
@@ -55,14 +55,14 @@ export class PodWorker {
     else this.#pod = pod;
   }
 
-  /** A container has ended. False if it is none that this pod has now. */
+  /** Handles a container's exit. Returns false if it is not one of this pod's current containers. */
   containerDied({ id, config, state }: ContainerStatus): boolean {
     if (this.#containers.get(config.name)?.instance?.id !== id) return false;
     this.#update(config.name, { instance: { id, state } });
     return true;
   }
 
-  /** What the trace says of a call or event about one of the containers. */
+  /** The trace attributes of one container. */
   subject(name: string): Attributes {
     return {
       ...attributesOf({ ...this.#pod, status: undefined }),
@@ -81,12 +81,12 @@ export class PodWorker {
       await this.#terminate();
       return;
     }
-    // A phase that is final stays, whatever becomes of the containers.
+    // A terminal phase never changes.
     if (isFinal(this.#pod.status?.phase) || isFinal(this.#reported.phase)) return;
     if (!this.#hasBegun && !(await this.#begin())) return;
     if (this.#options.mutants.has('status-before-start')) await this.#tell({ ...this.#reported, phase: 'Running' });
     for (const name of this.#containers.keys()) {
-      // Another sync is in line already: whoever told of the deletion has asked for it.
+      // The notification of the deletion has already queued another sync.
       if (this.#isLeaving()) return;
       await this.#ensureRunning(name);
     }
@@ -97,7 +97,7 @@ export class PodWorker {
     return this.#isGone || this.#pod.metadata.deletionTimestamp !== undefined;
   }
 
-  /** Reads the pod, and says that it was taken on. False if there is nothing to take on. */
+  /** Reads the pod and reports its initial status. Returns false if there is no pod to run. */
   async #begin(): Promise<boolean> {
     if (this.#wasReadAsDeleted) return false;
     const pod = await this.#read();
@@ -157,7 +157,7 @@ export class PodWorker {
     }
     const id = await runtime.createContainer(this.#config(name), subject);
     const startedAt = this.#options.environment.clock.now();
-    // Set before the call: a container that ends at once is told of before the call is over, and that must stand.
+    // Set before the call, because an immediate exit is reported during the call and must not be overwritten.
     this.#update(name, { instance: { id, state: { kind: 'running', startedAt } } });
     try {
       await runtime.startContainer(id, subject);
@@ -210,7 +210,7 @@ export class PodWorker {
     await this.#tell(status);
   }
 
-  /** Tells the API server what has changed since the last time. */
+  /** Reports the changed status fields to the API server. */
   async #tell(status: PodStatus): Promise<void> {
     if (this.#options.mutants.has('never-reports-running') && status.phase === 'Running') return;
     const changed = changedStatus(this.#reported, status);
@@ -221,13 +221,13 @@ export class PodWorker {
       const options = { type: 'strategic-merge', subresource: 'status' } as const;
       await this.#options.client.patch(PODS, this.#pod, patch, options);
     } catch (error) {
-      // The pod is gone, or another has its name: the informer will say so.
+      // The pod was deleted or replaced. The informer will report that.
       if (!isRefused(error, 'NotFound') && !isRefused(error, 'Conflict')) throw error;
     }
     this.#reported = { ...this.#reported, ...status };
   }
 
-  /** Stops and removes the containers, and then lets the API server forget the pod. */
+  /** Stops and removes the containers, then deletes the pod. */
   async #terminate(): Promise<void> {
     if (this.#isFinished) return;
     if (!this.#hasBegun && this.#options.mutants.has('keep-unstarted-pod')) return;

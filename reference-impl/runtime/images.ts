@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 
-/** What runs when a container of this image is started: a program and its arguments, never a shell line. */
+/** The program and arguments that a container runs. No shell is involved. */
 export interface Image {
   readonly argv: readonly [string, ...string[]];
 }
@@ -9,8 +9,7 @@ export interface Image {
 export type ImageRegistry = (name: string) => Image | undefined;
 
 /**
- * `cat` waits on its standard input, a pipe that the runtime holds: it costs almost nothing, obeys SIGTERM, and ends by
- * itself when the runtime dies in whatever way, which `sleep` would not.
+ * `cat` blocks on a pipe from the runtime. It is cheap, obeys SIGTERM and, unlike `sleep`, exits if the runtime dies.
  */
 function waitingProgram(): Image {
   const cat = ['/bin/cat', '/usr/bin/cat'].find((path) => existsSync(path));
@@ -30,7 +29,7 @@ const HELLO =
 const builtIn: ReadonlyMap<string, Image | undefined> = new Map<string, Image | undefined>([
   ['asdrawn/pause', pause],
   ['asdrawn/hello', { argv: [process.execPath, '-e', HELLO] }],
-  // For trying out a job that succeeds, a container that crashes, one that ignores SIGTERM, an image that is not there.
+  // Test images: one succeeds, one crashes, one ignores SIGTERM, and one does not exist.
   ['asdrawn/succeeds', exitsWith(0)],
   ['asdrawn/fails', exitsWith(1)],
   ['asdrawn/stubborn', { argv: [process.execPath, '-e', "process.on('SIGTERM', () => {}); process.stdin.resume()"] }],
@@ -38,8 +37,8 @@ const builtIn: ReadonlyMap<string, Image | undefined> = new Map<string, Image | 
 ]);
 
 /**
- * The images of this machine. No registry is asked and no file is unpacked: any name that is not built in stands for a
- * program that waits. A pod's `command` is not run either, because the API is open to whoever reaches the port.
+ * Resolves images without a registry: any name that is not built in runs an idle program. A pod's `command` is ignored,
+ * because the API has no authentication.
  */
 export const localImages: ImageRegistry = (name) => {
   const repository = withoutTag(name);

@@ -47,7 +47,7 @@ const nextEvent = (): Promise<ContainerEvent> =>
     });
   });
 
-test('a started container is a process of its own group', async () => {
+test('a container runs in its own process group', async () => {
   const pid = await pidOf(await started('nginx:1.27'));
   expect(isAlive(pid)).toBe(true);
   expect(isAlive(-pid)).toBe(true);
@@ -72,7 +72,7 @@ test('a container that ignores SIGTERM is killed when its grace period is over',
 test.each([
   ['asdrawn/succeeds', 0],
   ['asdrawn/fails:v2', 1],
-])('the end of %s is told with exit code %i', async (image, exitCode) => {
+])('the exit of %s is reported with code %i', async (image, exitCode) => {
   const event = nextEvent();
   const id = await started(image);
   expect(await event).toMatchObject({ kind: 'died', container: { id, state: { kind: 'exited', exitCode } } });
@@ -87,7 +87,7 @@ test('a removed container is killed and forgotten', async () => {
   await expect(runtime.containerStatus(id)).rejects.toMatchObject({ code: 'no-such-container' });
 });
 
-test('an image that is not there cannot be pulled', async () => {
+test('a missing image cannot be pulled', async () => {
   await expect(runtime.pullImage('asdrawn/missing:1')).rejects.toMatchObject({ code: 'image-not-found' });
 });
 
@@ -97,7 +97,7 @@ test('a container cannot be created before its image was pulled, nor started twi
   await expect(runtime.startContainer(id)).rejects.toMatchObject({ code: 'wrong-state' });
 });
 
-test('a program that is not there fails to start', async () => {
+test('a missing program fails to start', async () => {
   const broken = new ProcessRuntime({ images: () => ({ argv: ['/no/such/program'] }) });
   await broken.pullImage('x');
   const id = await broken.createContainer(config('x'));

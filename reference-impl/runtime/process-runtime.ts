@@ -35,7 +35,7 @@ const signalNumbers: ReadonlyMap<string, number> = new Map(Object.entries(consta
 
 const openRuntimes = new Set<ProcessRuntime>();
 
-/** The last chance when the program ends without `close`; an exit handler may only do what takes no time. */
+/** Cleans up if the process exits without `close`. An exit handler must be synchronous. */
 function killEverything(): void {
   for (const runtime of openRuntimes) runtime.killAll();
 }
@@ -81,7 +81,7 @@ export class ProcessRuntime implements ContainerRuntime {
       throw new RuntimeError('wrong-state', `container ${id} is ${container.state.kind}`);
     }
     const [program, ...args] = container.image.argv;
-    // Standard input is a pipe that nobody writes to; it closes when this process dies, and the container with it.
+    // Standard input is an unused pipe. It closes when this process dies, which ends the container.
     const child = spawn(program, args, {
       detached: true,
       env: { PATH: process.env['PATH'] ?? '', ...container.config.env },
@@ -155,7 +155,7 @@ export class ProcessRuntime implements ContainerRuntime {
     this.#listeners.clear();
   }
 
-  /** Sends SIGKILL to whatever runs, without waiting. */
+  /** Sends SIGKILL to all running containers, without waiting. */
   killAll(): void {
     for (const container of this.#containers.values()) signalGroup(container, 'SIGKILL');
   }
@@ -192,14 +192,14 @@ function statusOf({ id, config, state }: Container): ContainerStatus {
   return { id, config, state };
 }
 
-/** The whole group, so that what the container started goes with it. */
+/** Signals the process group, so that the container's children end too. */
 function signalGroup(container: Container, signal: NodeJS.Signals): void {
   const pid = container.process?.pid;
   if (pid === undefined || container.state.kind === 'exited') return;
   try {
     process.kill(-pid, signal);
   } catch (error) {
-    // It ended before we looked; its exit is on the way.
+    // The process has already ended, and its exit event will follow.
     if (!(error instanceof Error && 'code' in error && error.code === 'ESRCH')) throw error;
   }
 }

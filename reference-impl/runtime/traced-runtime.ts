@@ -2,7 +2,7 @@ import type { Attributes, Message, Recorder } from '../tracing/index.ts';
 import { withCause } from '../tracing/index.ts';
 import type { ContainerConfig, ContainerEvent, ContainerRuntime, ContainerStatus } from './types.ts';
 
-/** Who calls the runtime, as the trace shows it. */
+/** The caller's identity in the trace. */
 export interface RuntimeCaller {
   readonly recorder: Pick<Recorder, 'pass'>;
   readonly participant: string;
@@ -12,9 +12,8 @@ export interface RuntimeCaller {
 const RUNTIME = 'Docker';
 
 /**
- * A runtime whose calls and events are recorded at its boundary: a call when it is made, a reply when the call has ended. The
- * boundary lies within one process, so a message is sent and received in one step. A call's `subject` is the pod and container that it is
- * for; the runtime's own ids are added as they are learnt.
+ * Records a runtime's calls, replies and events. They stay within one process, so each is sent and received in one
+ * step. A call's `subject` names its pod and container, and runtime IDs are added once they are known.
  */
 export class TracedRuntime {
   readonly #runtime: ContainerRuntime;
@@ -60,14 +59,14 @@ export class TracedRuntime {
     return this.#call('ContainerStatus', withId(subject, id), () => this.#runtime.containerStatus(id));
   }
 
-  /** The listener gets the id of the event's own message, and runs as its handling. */
+  /** The listener gets the ID of the trace event, which is also the parent of any message that it sends. */
   events(
     subjectOf: (container: ContainerStatus) => Attributes,
     listener: (event: ContainerEvent, messageId: string) => void,
   ): () => void {
     return this.#runtime.events((event) => {
       const { id, state } = event.container;
-      // The context here is the call that started the process, which did not make it end.
+      // The current context is the call that started the process, which is not the cause of its exit.
       const messageId = withCause(undefined, () =>
         this.#pass({
           from: RUNTIME,

@@ -1,4 +1,4 @@
-/** What a container is made from. The pod's identity travels with it, as the `io.kubernetes.*` labels do in CRI. */
+/** A container's configuration. It includes the pod's identity, like the `io.kubernetes.*` labels in CRI. */
 export interface ContainerConfig {
   readonly name: string;
   readonly image: string;
@@ -16,7 +16,7 @@ export type ContainerState =
   | { readonly kind: 'running'; readonly pid: number; readonly startedAt: number }
   | {
       readonly kind: 'exited';
-      /** As a shell tells it: 128 + n after signal n. */
+      /** 128 + n after signal n, as in a shell. */
       readonly exitCode: number;
       readonly startedAt: number;
       readonly finishedAt: number;
@@ -54,7 +54,7 @@ export interface ContainerRuntime {
   startContainer(id: string): Promise<void>;
   /** Asks the container to end, and kills it when the grace period is over. Resolves when its process is gone. */
   stopContainer(id: string, graceMs: number): Promise<void>;
-  /** Forgets a container; kills it first if it still runs. */
+  /** Removes a container, killing it first if necessary. */
   removeContainer(id: string): Promise<void>;
   listContainers(): Promise<readonly ContainerStatus[]>;
   containerStatus(id: string): Promise<ContainerStatus>;
@@ -62,11 +62,11 @@ export interface ContainerRuntime {
   containerLogs?(id: string): Promise<readonly LogLine[]>;
   /** Hands every event to `listener` until the returned function is called. */
   events(listener: (event: ContainerEvent) => void): () => void;
-  /** Kills whatever still runs, and waits until it is gone. Idempotent. */
+  /** Kills all running containers and waits for them to exit. Idempotent. */
   close(): Promise<void>;
 }
 
-/** A call to the runtime that failed for a reason that the kubelet can meet in operation. */
+/** An expected failure of a runtime call, which the kubelet handles. */
 export class RuntimeError extends Error {
   readonly code: 'image-not-found' | 'no-such-container' | 'wrong-state' | 'start-failed';
   constructor(code: RuntimeError['code'], message: string) {

@@ -41,7 +41,7 @@ const pod = (cpu?: string, spec: Partial<PodSpec> = {}): Pod => ({
   },
 });
 
-describe('a pod goes to', () => {
+describe('a pod is placed on', () => {
   test.each([
     ['the emptier node', pod(), [node('a', { pods: [pod()] }), node('b')], 'b'],
     [
@@ -77,7 +77,7 @@ describe('a pod goes to', () => {
   });
 });
 
-describe('a pod goes nowhere', () => {
+describe('a pod is unschedulable', () => {
   test.each([
     ['when there are no nodes', pod(), [], '0/0 nodes are available.'],
     [

@@ -7,7 +7,7 @@ export interface Candidate {
   readonly pods: readonly Pod[];
 }
 
-/** Where a pod shall run; or why no node will do, with the number of nodes for each reason. */
+/** The chosen node, or the reasons why none fits, with the number of nodes for each. */
 export type Placement =
   { readonly kind: 'node'; readonly node: string } | { readonly kind: 'unschedulable'; readonly message: string };
 
@@ -41,10 +41,10 @@ const FILTERS: readonly Filter[] = [
   })),
 ];
 
-/** What a container that asks for nothing is taken to need when nodes are compared; else such pods would all go to one node. */
+/** Default requests for scoring. Without them, pods with no requests would all go to one node. */
 const ASSUMED_NEED = { cpu: 0.1, memory: 200 * 2 ** 20 } as const;
 
-/** Picks the node with the most left of what it can give; equals are told apart by the number of pods, then by name. */
+/** Picks the node with the most free resources. Ties are broken by pod count, then by name. */
 export function place(pod: Pod, candidates: readonly Candidate[]): Placement {
   const reasons = new Map<string, number>();
   const feasible = candidates.filter((candidate) => {
@@ -80,7 +80,7 @@ function isReady({ status }: Node): boolean {
   return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
 }
 
-/** A node that does not say how much it can give has no limit. */
+/** A node that reports no allocatable amount is unlimited. */
 function allocatable({ status }: Node, name: string): number {
   return parseQuantity(status?.allocatable?.[name] ?? '') ?? Infinity;
 }

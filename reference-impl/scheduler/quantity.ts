@@ -15,7 +15,7 @@ const SUFFIXES: ReadonlyMap<string, number> = new Map([
   ['Ei', 2 ** 60],
 ]);
 
-/** A Kubernetes quantity (`250m`, `64Mi`, `1e3`) as a number; undefined if it is none. */
+/** Parses a Kubernetes quantity (`250m`, `64Mi`, `1e3`). Returns undefined if it is invalid. */
 export function parseQuantity(text: string): number | undefined {
   const match = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)([a-zA-Z]*)$/.exec(text.trim());
   const factor = SUFFIXES.get(match?.[2] ?? '');

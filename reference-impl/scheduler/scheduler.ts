@@ -15,7 +15,7 @@ import {
 } from '../client/index.ts';
 import { type Candidate, place } from './placement.ts';
 
-/** How the scheduler misbehaves; see the table of mutants. */
+/** The scheduler's environment and enabled mutants. */
 export interface SchedulerOptions {
   readonly environment: Environment;
   readonly mutants: ReadonlySet<string>;
@@ -29,7 +29,7 @@ export class Scheduler extends QueuedComponent {
   readonly #mutants: ReadonlySet<string>;
   readonly #pods: Informer<Pod>;
   readonly #nodes: Informer<Node>;
-  /** Pods whose binding was sent and is not seen yet, by uid, with their node: they take room there already. */
+  /** By UID, the pods whose binding was sent but not yet observed. They already count against their node. */
   readonly #assumed = new Map<string, Pod>();
   /** Keys of pods that no node could take; they wait for a change that could help. */
   readonly #unschedulable = new Set<string>();
@@ -57,7 +57,7 @@ export class Scheduler extends QueuedComponent {
     const pod = change.object;
     if (change.kind === 'deleted' || pod.spec.nodeName !== undefined) this.#assumed.delete(pod.metadata.uid);
     const isSkipped = !this.#hasListed && this.#mutants.has('skip-pending-at-start');
-    // An unassigned pod that changes was changed by a status, mostly our own: it is not new work.
+    // Updates to an unassigned pod are status changes, usually our own, and need no scheduling.
     if (change.kind === 'added' && isWaiting(pod) && !isSkipped) this.queue.add(keyOf(pod), change.cause);
     if (change.kind === 'deleted') this.#unschedulable.delete(keyOf(pod));
     if (change.kind === 'deleted' || hasEnded(pod)) this.#retryUnschedulable(change.cause);
@@ -84,7 +84,7 @@ export class Scheduler extends QueuedComponent {
     if (this.#mutants.has('bind-twice')) await this.#assign(pod);
   }
 
-  /** The pod as it is now; undefined if it is gone or another one has its name. */
+  /** Reads the current pod. Returns undefined if it was deleted or replaced. */
   async #read(known: Pod): Promise<Pod | undefined> {
     try {
       const pod = await this.client.get(PODS, locationOf(known), known);
@@ -109,11 +109,11 @@ export class Scheduler extends QueuedComponent {
       await this.client.bind(pod, placement.node);
       this.#environment.recordEvent?.(NAME, pod, 'Scheduled', `Assigned ${keyOf(pod)} to ${placement.node}`);
     } catch (error) {
-      // The room is free again, whatever becomes of the pod.
+      // Release the reserved capacity.
       this.#assumed.delete(uid);
       if (!isRefused(error, 'NotFound') && !isRefused(error, 'Conflict')) throw error;
     }
-    // The informer may have told of the binding before the reply came; then nobody would end the assumption.
+    // If the informer reported the binding before the reply arrived, nothing else would remove the assumed pod.
     if (this.#pods.get(keyOf(pod))?.spec.nodeName !== undefined) this.#assumed.delete(uid);
   }
 
@@ -160,7 +160,7 @@ function hasEnded({ status }: Pod): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }
 
-/** What decides whether a pod may go to a node; heartbeats change other things. */
+/** The node fields that affect scheduling. Heartbeats change none of them. */
 function offer({ metadata, spec, status }: Node): unknown {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   return { labels: metadata.labels, spec, allocatable: status?.allocatable, ready };

@@ -2,14 +2,14 @@ import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { prefixRange } from './mvcc.ts';
 import type { Compare, Operation, Store, WatchMessage, WatchRequest, Watcher } from './types.ts';
 
-/** Opens an empty store; `release` frees what it needed. */
+/** Opens an empty store. `release` frees its resources. */
 export type OpenStore = () => Promise<{ readonly store: Store; readonly release: () => Promise<void> }>;
 
 const put = (key: string, value = 'v'): Operation => ({ kind: 'put', key, value });
 const remove = (key: string): Operation => ({ kind: 'delete', key });
 const all = prefixRange('');
 
-/** What every store promises: etcd's semantics as tests. Run it against each implementation. */
+/** Tests of etcd's semantics, which every store implementation must pass. */
 export function storeContract(name: string, openStore: OpenStore): void {
   describe(`${name} implements the store contract`, () => {
     let store: Store;
@@ -106,7 +106,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         });
       });
 
-      test('of two swaps from one version, one wins', async () => {
+      test('only one of two swaps from the same version succeeds', async () => {
         const swap = (value: string): Promise<{ succeeded: boolean }> =>
           store.txn({
             compare: [{ key: 'a', target: 'mod', result: '=', operand: 3 }],
@@ -120,12 +120,12 @@ export function storeContract(name: string, openStore: OpenStore): void {
         ['two puts of a key', [put('k'), put('k')]],
         ['a put and a deletion of a key', [put('k'), remove('k')]],
         ['a put and a deletion of a range around it', [{ kind: 'delete', ...prefixRange('k') }, put('k1')]],
-      ])('%s in one branch are refused, and nothing is written', async (_claim, success) => {
+      ])('%s in one branch are rejected, and nothing is written', async (_claim, success) => {
         await expect(store.txn({ success })).rejects.toMatchObject({ code: 'duplicate-key' });
         expect((await store.range(all)).revision).toBe(3);
       });
 
-      test('a deletion says what it deleted', async () => {
+      test('a deletion reports the deleted keys', async () => {
         await write(put('a1'), put('a2'));
         const { responses } = await store.txn({ success: [{ kind: 'delete', ...prefixRange('a') }] });
         expect(responses).toMatchObject([{ kind: 'delete', deleted: [{ key: 'a' }, { key: 'a1' }, { key: 'a2' }] }]);
@@ -136,7 +136,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(responses[1]).toMatchObject({ kvs: [{ key: 'a' }, { key: 'b', value: 'new', modRevision: 4 }] });
       });
 
-      test.each(['', 'ü', 'a\nb'])('the key %j is refused', async (key) => {
+      test.each(['', 'ü', 'a\nb'])('the key %j is rejected', async (key) => {
         await expect(store.txn({ success: [put(key)] })).rejects.toMatchObject({ code: 'invalid-argument' });
       });
     });
@@ -153,7 +153,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(count).toBe(2);
       });
 
-      test('a range ends before its end', async () => {
+      test('a range excludes its end', async () => {
         const { kvs } = await store.range({ key: '/p/1', rangeEnd: '/p/2' });
         expect(kvs.map((kv) => kv.key)).toEqual(['/p/1']);
       });
@@ -163,14 +163,14 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(await store.range({ ...all, limit: 4 })).toMatchObject({ count: 4, more: false });
       });
 
-      test('a past revision shows what was there', async () => {
+      test('a read at a past revision returns the old values', async () => {
         await write(remove('/p/2'));
         expect(await values(2)).toEqual({ '/p/2': 'v' });
         expect(Object.keys(await values(3))).toContain('/p/2');
         expect(Object.keys(await values())).not.toContain('/p/2');
       });
 
-      test('a future revision is refused', async () => {
+      test('a future revision is rejected', async () => {
         await expect(store.range({ ...all, revision: 4 })).rejects.toMatchObject({ code: 'future-revision' });
       });
     });
@@ -195,7 +195,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         await expect(store.compact(revision)).rejects.toMatchObject({ code });
       });
 
-      test('a deleted key is forgotten, and can come again', async () => {
+      test('a deleted key is compacted away and can be recreated', async () => {
         await write(remove('a'));
         await store.compact(6);
         expect(await values()).toEqual({});
@@ -280,7 +280,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         expect(heard.lines()).toEqual(['2 put a', '3 put a', '4 put a', '5 put a']);
       });
 
-      test('previous values come when asked for, and as long as they are kept', async () => {
+      test('previous values are sent on request, until they are compacted', async () => {
         for (const value of ['1', '2']) await write(put('a', value));
         await write(remove('a'));
         await store.compact(3);
@@ -297,7 +297,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
         ]);
       });
 
-      test('without being asked for, previous values do not come', async () => {
+      test('previous values are omitted by default', async () => {
         await write(put('a', '1'));
         const heard = watch();
         await write(put('a', '2'));
@@ -365,7 +365,7 @@ export function storeContract(name: string, openStore: OpenStore): void {
   });
 }
 
-/** What a watcher was told; `until` waits for a number of messages. */
+/** Collects a watcher's messages. `until` waits for a number of them. */
 class Heard {
   readonly messages: WatchMessage[] = [];
   #waiting: (() => void) | undefined;

@@ -10,8 +10,8 @@ import type { Store } from './types.ts';
 const LOCK = 'store.lock';
 
 /**
- * A store that keeps its data in a folder: an append-only log, written and synced before a write is answered or told. Refuses a folder
- * that a living process has open.
+ * A store backed by an append-only log in a folder. Each write is synced before its reply and notifications. Rejects a
+ * folder that a running process has open.
  */
 export async function openDurableStore(dir: string, options: EngineOptions & JournalOptions = {}): Promise<Store> {
   await mkdir(dir, { recursive: true });
@@ -47,7 +47,7 @@ function withUnlock(journal: Journal, unlock: () => Promise<void>): Journal {
 /** Locks that this process holds: after a restart in a container, a dead owner may have had the same process id. */
 const held = new Set<string>();
 
-/** Takes the lock, also from a process that died with it. */
+/** Acquires the lock, taking over a stale one from a dead process. */
 async function lock(path: string): Promise<() => Promise<void>> {
   if (!(await createLock(path))) {
     const owner = Number(await readFile(path, 'utf8').catch(() => ''));
@@ -77,11 +77,11 @@ async function createLock(path: string): Promise<boolean> {
 function isAlive(pid: number): boolean {
   if (!Number.isInteger(pid) || pid < 1) return false;
   try {
-    // Signal 0 only asks.
+    // Signal 0 only tests whether the process exists.
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // It lives, but belongs to someone else.
+    // EPERM means that the process exists but belongs to another user.
     return codeOf(error) === 'EPERM';
   }
 }

@@ -14,22 +14,22 @@ import type {
 } from './types.ts';
 
 export interface EngineOptions {
-  /** When watchers are told of a write, relative to the writer's answer. Default `after`. A real etcd promises neither. */
+  /** Whether watchers are notified before or after the writer's reply. Default: `after`. etcd guarantees neither. */
   readonly notify?: 'after' | 'before';
-  /** Runs a step later, in the order asked for. Default: setImmediate. A simulation brings its own. */
+  /** Runs steps asynchronously, in order. Default: setImmediate. A simulation supplies its own. */
   readonly schedule?: (step: () => void) => void;
-  /** Revisions kept before a compaction happens by itself. Default 100 000; 0: never. */
+  /** The revisions that automatic compaction keeps. Default: 100,000. 0 disables it. */
   readonly revisionsKept?: number;
 }
 
 /** Where commits are made durable. */
 export interface Journal {
-  /** Throws when an earlier write failed: what is on the disk is then unknown, and nothing more is promised. */
+  /** Throws if an earlier write failed, because the state on disk is then unknown. */
   check(): void;
   append(commit: Commit): void;
-  /** The state was compacted: what the journal holds may be shortened. */
+  /** Called after a compaction, so that the journal can shrink. */
   compacted(): void;
-  /** Resolves when everything appended so far is safe; rejects when it never will be. */
+  /** Resolves when all appended records are durable, and rejects if writing failed. */
   flushed(): Promise<void>;
   close(): Promise<void>;
 }
@@ -39,11 +39,13 @@ const REVISIONS_KEPT = 100_000;
 interface LiveWatcher {
   readonly request: WatchRequest;
   readonly handler: (message: WatchMessage) => void;
-  /** The next revision to tell of. */
+  /** The next revision to deliver. */
   next: number;
 }
 
-/** A store over the multi-version state; with a journal, a write is answered and told only when it is safe. */
+/**
+ * A store on top of the multi-version state. With a journal, replies and notifications wait until the write is durable.
+ */
 export class StoreEngine implements Store {
   readonly #state: Mvcc;
   readonly #journal: Journal | undefined;
@@ -51,7 +53,7 @@ export class StoreEngine implements Store {
   readonly #schedule: (step: () => void) => void;
   readonly #revisionsKept: number;
   readonly #watchers = new Set<LiveWatcher>();
-  /** The last revision that watchers may be told of. */
+  /** The latest revision that may be delivered to watchers. */
   #announced: number;
   #closing: Promise<void> | undefined;
 
@@ -68,7 +70,7 @@ export class StoreEngine implements Store {
     this.#checkOpen();
     checkKey(request.key);
     const response = this.#state.range(request);
-    // A read must not show what a crash could still undo.
+    // A read must not return data that a crash could still undo.
     await this.#journal?.flushed();
     return response;
   }
@@ -110,7 +112,7 @@ export class StoreEngine implements Store {
   async compact(revision: number): Promise<void> {
     this.#checkOpen();
     await this.#journal?.flushed();
-    // Who is up to date must not lose its watch because a compaction came between a write and its telling.
+    // An up-to-date watcher must survive a compaction between a write and its notification.
     if (revision <= this.#state.revision) this.#announceThrough(this.#state.revision);
     this.#state.compact(revision);
     this.#journal?.compacted();
@@ -132,7 +134,7 @@ export class StoreEngine implements Store {
     this.#journal?.check();
   }
 
-  /** Delivery is a scheduled step; with `before`, the writer's answer waits for it. */
+  /** Schedules delivery. With `before`, the writer's reply waits for it. */
   #announce(revision: number): Promise<void> | undefined {
     const step = (): void => {
       this.#announceThrough(revision);
@@ -179,7 +181,7 @@ export class StoreEngine implements Store {
   #compactByItself(): void {
     const kept = this.#revisionsKept;
     const excess = this.#state.revision - this.#state.compactRevision - kept;
-    // Not at each write: forgetting walks all keys.
+    // Compact in batches, because a compaction visits every key.
     if (kept === 0 || excess <= kept / 10 || this.#state.revision - kept > this.#announced) return;
     this.#state.compact(this.#state.revision - kept);
     this.#journal?.compacted();

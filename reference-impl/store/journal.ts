@@ -16,7 +16,7 @@ const FORMAT_VERSION = 1;
 
 const LOG = 'store.log';
 const NEW_LOG = 'store.log.new';
-/** Lines that are put together for one write when the log is written anew. */
+/** The batch size for rewriting the log. */
 const LINES_PER_WRITE = 500;
 
 /** How a log is written. */
@@ -25,7 +25,7 @@ export interface JournalOptions {
   readonly fsync?: boolean;
 }
 
-/** Reads the log of a folder into a state, and goes on with it. */
+/** Restores the state from a folder's log, and opens the log for appending. */
 export async function openJournal(
   dir: string,
   options: JournalOptions,
@@ -40,7 +40,7 @@ export async function openJournal(
     await rm(join(dir, NEW_LOG), { force: true });
     await file.truncate(goodBytes);
     const journal = new FileJournal(dir, file, state, options.fsync ?? true);
-    // The rest of what a crash left is gone for good, and a new log is there, before anything is answered.
+    // Remove any torn tail and make sure that the log exists before serving requests.
     if (goodBytes === 0) journal.compacted();
     await journal.flushed();
     return { state, journal };
@@ -51,8 +51,8 @@ export async function openJournal(
 }
 
 /**
- * Replays a log. A last line that is not whole is what a crash leaves: it was never answered, so it is dropped. A line before that which
- * is not whole means that the disk or someone else changed the file; nothing is guessed then.
+ * Replays a log. An incomplete last line comes from a crash and was never acknowledged, so it is dropped. A damaged
+ * earlier line means corruption, and is an error.
  */
 async function recover(path: string): Promise<{ readonly state: Mvcc; readonly goodBytes: number }> {
   const state = new Mvcc();
@@ -80,7 +80,7 @@ function damage(path: string, line: number): StoreError {
   return new StoreError('corrupt', `${path}: line ${line} is damaged or out of sequence`);
 }
 
-/** Lines that end; what follows the last end of line is torn. */
+/** Yields the complete lines. Anything after the last newline is a torn write. */
 async function* wholeLines(path: string): AsyncGenerator<string> {
   const rest: string[] = [];
   for await (const chunk of createReadStream(path, 'utf8')) {
@@ -105,7 +105,7 @@ function encodeLine(entry: Entry): string {
   return `${checksum(json)} ${json}\n`;
 }
 
-/** Undefined: not what was written. */
+/** Returns undefined if the line is damaged. */
 function decodeLine(line: string): Entry | undefined {
   const json = line.slice(9);
   if (line.charAt(8) !== ' ' || line.slice(0, 8) !== checksum(json)) return undefined;
@@ -147,7 +147,7 @@ class FileJournal implements Journal {
     this.#queueFlush();
   }
 
-  /** What was compacted has to be forgotten on disk too, or it would come back. */
+  /** Compacted history must be removed from disk too, or a restart would restore it. */
   compacted(): void {
     this.#mustRewrite = true;
     this.#queueFlush();
@@ -160,7 +160,7 @@ class FileJournal implements Journal {
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    // A failure was told to the writers that it concerned.
+    // The affected writers have already received any failure.
     await this.#flushing.catch(() => undefined);
     await this.#file.close();
   }
@@ -169,7 +169,7 @@ class FileJournal implements Journal {
     if (this.#isFlushQueued) return;
     this.#isFlushQueued = true;
     this.#flushing = this.#flushing.then(() => this.#flush());
-    // Writers and readers await the same promise; where there are none, a failure is not an unhandled one.
+    // Avoid an unhandled rejection when no reader or writer is waiting.
     this.#flushing.catch(() => undefined);
   }
 
@@ -178,7 +178,7 @@ class FileJournal implements Journal {
     const batch = this.#pending;
     this.#pending = [];
     try {
-      // The state holds the batch already, so a log that is written anew has it too.
+      // The state already includes the batch, so a rewritten log does too.
       if (this.#mustRewrite) await this.#rewrite();
       else await this.#write(this.#file, batch);
     } catch (error) {
@@ -194,7 +194,7 @@ class FileJournal implements Journal {
     if (this.#fsync) await file.datasync();
   }
 
-  /** A new file, which then takes the place of the old one in one step. */
+  /** Writes a new file and atomically replaces the old one. */
   async #rewrite(): Promise<void> {
     this.#mustRewrite = false;
     const lines = [
@@ -210,7 +210,7 @@ class FileJournal implements Journal {
     this.#file = file;
   }
 
-  /** A rename is safe only when the folder is. */
+  /** A rename is durable only after its folder is synced. */
   async #syncDirectory(): Promise<void> {
     if (!this.#fsync) return;
     const dir = await open(this.#dir, 'r');

@@ -3,7 +3,7 @@ import type { EngineOptions } from './engine.ts';
 import { Mvcc } from './mvcc.ts';
 import type { Store } from './types.ts';
 
-/** A store that is gone with the process. */
+/** Creates an in-memory store. */
 export function createMemStore(options: EngineOptions = {}): Store {
   return new StoreEngine(new Mvcc(), options);
 }

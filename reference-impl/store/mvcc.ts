@@ -12,19 +12,19 @@ import type {
   TxnResponse,
 } from './types.ts';
 
-/** What one revision did, as watchers are told of it. */
+/** The events of one revision. */
 export interface Commit {
   readonly revision: number;
   readonly events: readonly StoreEvent[];
 }
 
-/** The same as it is written down: the rest follows from replaying changes in order. A null value is a deletion. */
+/** A commit as stored in the log. Replaying the changes restores the other fields. A null value is a deletion. */
 export interface ChangeRecord {
   readonly revision: number;
   readonly changes: readonly (readonly [key: string, value: string | null])[];
 }
 
-/** The live keys at the last compaction: with the records from there on, everything is known again. */
+/** The live keys at the last compaction. With the later records, it restores the entire state. */
 export interface Snapshot {
   readonly revision: number;
   readonly compactRevision: number;
@@ -69,7 +69,7 @@ export class Mvcc {
     };
   }
 
-  /** The answer, and what to persist and tell watchers when something was written. */
+  /** Returns the response and, if anything was written, the commit to persist and deliver. */
   txn(request: TxnRequest): { readonly response: TxnResponse; readonly commit?: Commit } {
     checkTxn(request);
     const succeeded = (request.compare ?? []).every((compare) => this.#holds(compare));
@@ -83,7 +83,7 @@ export class Mvcc {
     return { response: { revision: this.#revision, succeeded, responses }, commit };
   }
 
-  /** Does again what a log says was done. False when the record does not follow on the state. */
+  /** Applies a log record. Returns false if it does not follow from the current state. */
   replay(record: ChangeRecord): boolean {
     if (record.revision === this.#compactRevision && this.#revision === record.revision) return this.#tellAgain(record);
     if (record.revision !== this.#revision + 1) return false;
@@ -112,10 +112,10 @@ export class Mvcc {
     this.#keys = this.#keys.filter((key) => this.#histories.has(key));
   }
 
-  /** Commits from one revision up to and with another; undefined when the first is compacted. */
+  /** The commits in an inclusive range of revisions, or undefined if the first was compacted. */
   commits(from: number, through: number): readonly Commit[] | undefined {
     if (from < this.#compactRevision) return undefined;
-    // Every revision has one commit, so its place follows from its number.
+    // Every revision has one commit, so its index follows from its number.
     const first = this.#commits[0]?.revision ?? 0;
     return this.#commits.slice(Math.max(0, from - first), Math.max(0, through - first + 1));
   }
@@ -126,12 +126,12 @@ export class Mvcc {
     return { revision, compactRevision: this.#compactRevision, kvs };
   }
 
-  /** What follows on the snapshot. */
+  /** The records after the snapshot. */
   records(): readonly ChangeRecord[] {
     return this.#commits.map(recordOf);
   }
 
-  /** Takes over a snapshot; only for a state that is still empty. */
+  /** Loads a snapshot into an empty state. */
   restore(snapshot: Snapshot): void {
     this.#compactRevision = snapshot.compactRevision;
     this.#revision = snapshot.revision;
@@ -146,7 +146,7 @@ export class Mvcc {
     return this.#keysIn(range).flatMap((key) => this.current(key) ?? []);
   }
 
-  /** What happened at the compaction itself is in the values already; it is kept for watchers that start there. */
+  /** The snapshot already includes the compacted revision. Its events are restored for watchers that start there. */
   #tellAgain({ revision, changes }: ChangeRecord): boolean {
     const events = changes.map(([key]): StoreEvent => {
       const kv = this.current(key);
@@ -175,7 +175,7 @@ export class Mvcc {
     this.#keys.splice(lowerBound(this.#keys, key), 0, key);
   }
 
-  /** Keeps the value that holds at the revision, and what comes after. */
+  /** Keeps the value at the revision, and all later ones. */
   #forget(key: string, history: History, revision: number): void {
     const holding = history.findLastIndex((entry) => entry.revision <= revision);
     if (holding < 0) return;
@@ -203,7 +203,7 @@ export class Mvcc {
   }
 }
 
-/** One branch being done: sees its own writes, all at one revision. */
+/** Executes one branch at one revision. It sees its own writes. */
 class Transaction {
   readonly #state: Mvcc;
   readonly #revision: number;
@@ -285,13 +285,13 @@ export function prefixRange(prefix: string): Required<KeyRange> {
   return { key: prefix, rangeEnd: prefix.slice(0, last) + String.fromCharCode(prefix.charCodeAt(last) + 1) };
 }
 
-/** An event without the value before. */
+/** An event without its previous value. */
 export function withoutPrevious(event: StoreEvent): StoreEvent {
   if (event.kind === 'put') return { kind: 'put', kv: event.kv };
   return { kind: 'delete', key: event.key, modRevision: event.modRevision };
 }
 
-/** A commit as it is written down. */
+/** Converts a commit to a log record. */
 export function recordOf({ revision, events }: Commit): ChangeRecord {
   return {
     revision,
@@ -324,7 +324,7 @@ export function checkTxn({ compare = [], success, failure = [] }: TxnRequest): v
   checkDuplicates(failure);
 }
 
-/** Printable ASCII, so that order by code and order by byte are one. */
+/** Keys must be printable ASCII, so that string order equals byte order. */
 export function checkKey(key: string): void {
   if (key === '\0' || /^[\x20-\x7e]+$/.test(key)) return;
   throw new StoreError('invalid-argument', 'a key must be one or more printable ASCII characters');

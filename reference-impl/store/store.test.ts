@@ -24,7 +24,7 @@ storeContract('the durable store', async () => {
 });
 
 describe('watchers and writers', () => {
-  test.each(['after', 'before'] as const)('a watcher is told %s the answer, as chosen', async (notify) => {
+  test.each(['after', 'before'] as const)('a watcher is notified %s the reply, as configured', async (notify) => {
     const store = createMemStore({ notify });
     const order: string[] = [];
     const told = new Promise<void>((resolve) => {
@@ -39,7 +39,7 @@ describe('watchers and writers', () => {
     expect(order).toEqual(notify === 'after' ? ['answer', 'watch'] : ['watch', 'answer']);
   });
 
-  test('telling is a step that the owner of the store schedules', async () => {
+  test('notifications use the supplied scheduler', async () => {
     const steps: (() => void)[] = [];
     const store = createMemStore({ schedule: (step) => steps.push(step) });
     const heard: number[] = [];
@@ -47,12 +47,12 @@ describe('watchers and writers', () => {
     await store.txn({ success: [put('a')] });
     await store.txn({ success: [put('b')] });
     expect(heard).toEqual([]);
-    // In whatever order the steps run, revisions come in theirs.
+    // Revisions arrive in order even if the steps do not run in order.
     for (const step of steps.toReversed()) step();
     expect(heard).toEqual([2, 3]);
   });
 
-  test('old revisions are compacted by themselves', async () => {
+  test('old revisions are compacted automatically', async () => {
     const store = createMemStore({ revisionsKept: 10 });
     for (let i = 0; i < 40; i++) {
       await store.txn({ success: [put('a', String(i))] });
@@ -63,7 +63,7 @@ describe('watchers and writers', () => {
   });
 });
 
-describe('what is on disk', () => {
+describe('the durable store', () => {
   let dir: string;
   const log = (): string => join(dir, 'store.log');
   const open = (): Promise<Store> => openDurableStore(dir);
@@ -75,7 +75,7 @@ describe('what is on disk', () => {
     await rm(dir, { recursive: true });
   });
 
-  /** Everything that can be asked, so that two stores can be compared. */
+  /** All readable content, for comparing two stores. */
   async function contentOf(store: Store): Promise<unknown> {
     const range = await store.range(all);
     const past = await Promise.all(
@@ -99,7 +99,7 @@ describe('what is on disk', () => {
     return store;
   }
 
-  test('a store opened again holds what it held, with its history', async () => {
+  test('a reopened store has the same data and history', async () => {
     const first = await filled();
     const content = await contentOf(first);
     await first.close();
@@ -109,7 +109,7 @@ describe('what is on disk', () => {
     await second.close();
   });
 
-  test('what was compacted stays forgotten, and the log is shorter', async () => {
+  test('compaction is durable and shortens the log', async () => {
     const first = await filled();
     for (let i = 0; i < 50; i++) await first.txn({ success: [put('a', String(i))] });
     const before = (await stat(log())).size;
@@ -123,7 +123,7 @@ describe('what is on disk', () => {
     await second.close();
   });
 
-  test('a watch may start at the compacted revision also after opening again', async () => {
+  test('a watch may start at the compacted revision after reopening', async () => {
     const first = await filled();
     await first.compact(4);
     await first.close();
@@ -143,7 +143,7 @@ describe('what is on disk', () => {
     ['without its end', (line: string) => line.slice(0, -10)],
     ['with a wrong byte', (line: string) => line.replace('"revision"', '"revisiom"')],
     ['of zeros', (line: string) => '\0'.repeat(line.length)],
-  ])('a last line %s is dropped, and writing goes on in its place', async (_claim, tear) => {
+  ])('a last line %s is dropped and overwritten', async (_claim, tear) => {
     const first = await filled();
     await first.close();
     const text = await readFile(log(), 'utf8');
@@ -158,7 +158,7 @@ describe('what is on disk', () => {
     await third.close();
   });
 
-  test('damage before the last line is refused, with its place', async () => {
+  test('damage before the last line is rejected with its location', async () => {
     await (await filled()).close();
     const text = await readFile(log(), 'utf8');
     await writeFile(log(), text.replace('"2"', '"9"'));
@@ -197,14 +197,14 @@ describe('what is on disk', () => {
     expect(await readFile(log(), 'utf8')).toBe(text);
   });
 
-  test('a line twice is refused', async () => {
+  test('a duplicated line is rejected', async () => {
     await (await filled()).close();
     const text = await readFile(log(), 'utf8');
     await appendFile(log(), text.slice(text.lastIndexOf('\n', text.length - 2) + 1));
     await expect(open()).rejects.toMatchObject({ code: 'corrupt' });
   });
 
-  test('a crash while the log was written anew leaves the old one', async () => {
+  test('a crash during a rewrite leaves the old log intact', async () => {
     const first = await filled();
     const content = await contentOf(first);
     await first.close();
@@ -214,7 +214,7 @@ describe('what is on disk', () => {
     await second.close();
   });
 
-  test('many writes at once are all there, each at its revision', async () => {
+  test('concurrent writes are all persisted at their revisions', async () => {
     const first = await open();
     const revisions = await Promise.all(
       Array.from({ length: 50 }, async (_, i) => (await first.txn({ success: [put(`k${i}`)] })).revision),
@@ -226,14 +226,14 @@ describe('what is on disk', () => {
     await second.close();
   });
 
-  test('a folder is open once', async () => {
+  test('a folder cannot be opened twice', async () => {
     const first = await open();
     await expect(open()).rejects.toMatchObject({ code: 'locked' });
     await first.close();
     await (await open()).close();
   });
 
-  test('a lock of a process that is gone does not count', async () => {
+  test('a stale lock is ignored', async () => {
     await writeFile(join(dir, 'store.lock'), String(2 ** 30));
     await (await open()).close();
   });

@@ -1,48 +1,48 @@
 /**
- * etcd's data model. Keys are printable ASCII and are compared by code; values are text. Semantics that are not said here are those
- * of etcd v3; the suite in contract-suite.ts states them as tests that every implementation passes.
+ * etcd's data model. Keys are printable ASCII in byte order, and values are strings. The semantics are those of etcd
+ * v3, as tested by contract-suite.ts.
  */
 export interface Store {
   /** Reads keys, now or at a past revision. */
   range(request: RangeRequest): Promise<RangeResponse>;
-  /** Compares, then does all of one branch at one revision. A branch that writes nothing takes no revision. */
+  /** Compares, then executes one branch atomically. A branch without writes creates no revision. */
   txn(request: TxnRequest): Promise<TxnResponse>;
   /**
-   * Tells of every revision from `startRevision` on, in order, each once, all events of a revision together. The handler is never called
-   * before `watch` has returned. Delivery is a step of its own: it may come before or after the writer's answer.
+   * Delivers each revision from `startRevision` on exactly once, in order, with all its events together. The handler is
+   * never called before `watch` returns. Delivery may precede or follow the writer's reply.
    */
   watch(request: WatchRequest, handler: (message: WatchMessage) => void): Watcher;
-  /** Forgets what was superseded before `revision`; reads and watches below it fail from then on. */
+  /** Discards values superseded before `revision`. Reads and watches of earlier revisions then fail. */
   compact(revision: number): Promise<void>;
-  /** Waits for open writes, then refuses everything and cancels watches. Idempotent. */
+  /** Waits for pending writes, then cancels watches and rejects further requests. Idempotent. */
   close(): Promise<void>;
 }
 
 export interface KeyValue {
   readonly key: string;
   readonly value: string;
-  /** Revision that created the key (anew after a deletion), and the one that last changed it. */
+  /** The revisions that most recently created and modified the key. */
   readonly createRevision: number;
   readonly modRevision: number;
   /** 1 at creation, counts the changes. */
   readonly version: number;
 }
 
-/** `key` alone, or all keys from `key` up to but without `rangeEnd`. */
+/** A single key, or the keys from `key` up to but excluding `rangeEnd`. */
 export interface KeyRange {
   readonly key: string;
   readonly rangeEnd?: string;
 }
 
 export interface RangeRequest extends KeyRange {
-  /** At most this many keys; 0 or absent: all. */
+  /** The maximum number of keys. The default, 0, means no limit. */
   readonly limit?: number;
-  /** Absent or 0: now. */
+  /** The default, 0, means the latest revision. */
   readonly revision?: number;
 }
 
 export interface RangeResponse {
-  /** The store's revision when the answer was made. */
+  /** The store's revision at the time of the reply. */
   readonly revision: number;
   /** In key order. */
   readonly kvs: readonly KeyValue[];
@@ -63,7 +63,7 @@ export type Operation =
   | ({ readonly kind: 'range' } & RangeRequest);
 
 export interface TxnRequest {
-  /** All must hold; none: the success branch. */
+  /** The success branch runs if all comparisons hold, or if there are none. */
   readonly compare?: readonly Compare[];
   readonly success: readonly Operation[];
   readonly failure?: readonly Operation[];
@@ -82,9 +82,9 @@ export interface TxnResponse {
 }
 
 export interface WatchRequest extends KeyRange {
-  /** First revision told of. Absent or 0: the next one. */
+  /** The first revision to deliver. The default, 0, means the next one. */
   readonly startRevision?: number;
-  /** Whether events carry the value before. */
+  /** Whether events carry the previous value. */
   readonly prevKv?: boolean;
 }
 
@@ -95,9 +95,9 @@ export type StoreEvent =
 
 export type WatchMessage =
   | { readonly kind: 'events'; readonly revision: number; readonly events: readonly StoreEvent[] }
-  /** Everything up to `revision` has been told. */
+  /** All events up to `revision` have been delivered. */
   | { readonly kind: 'progress'; readonly revision: number }
-  /** The last message. `compactRevision`: the wanted start is compacted; the earliest that can be watched. */
+  /** The last message. If the start was compacted, `compactRevision` is the earliest revision that can be watched. */
   | { readonly kind: 'canceled'; readonly compactRevision?: number };
 
 export interface Watcher {
@@ -118,7 +118,7 @@ export type StoreErrorCode =
   | 'unsupported-version'
   | 'locked';
 
-/** Why a store refuses: the rejection of every method above. */
+/** The error with which store methods reject. */
 export class StoreError extends Error {
   readonly code: StoreErrorCode;
 

@@ -3,8 +3,8 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 const causes = new AsyncLocalStorage<string | undefined>();
 
 /**
- * Runs `handle` as the handling of the event `eventId`: every message sent in it, also after an await, has that event as parent.
- * `undefined` cuts the connection, for work that nothing in the trace caused (a timer).
+ * Runs `handle` so that every message it sends, even after an await, has `eventId` as its parent. Pass `undefined` for
+ * work that no event caused, such as a timer.
  */
 export function withCause<T>(eventId: string | undefined, handle: () => T): T {
   return causes.run(eventId, handle);

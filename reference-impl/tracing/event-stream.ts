@@ -2,9 +2,9 @@ import type { Response } from 'express';
 import type { Recorder } from './types.ts';
 
 const HEARTBEAT_MS = 15_000;
-/** A message in flight is looked at again after so long: that it has aged changes what may be served, and nobody tells. */
+/** The polling interval while a message is in flight, because reaching `settleMs` triggers no notification. */
 const LOOK_AGAIN_MS = 250;
-/** Lines taken at a time, so that a slow reader does not make the whole trace wait in memory. */
+/** The batch size, so that a slow reader does not cause the entire trace to be buffered. */
 const LINES_PER_READ = 500;
 
 /** One reader that follows the trace by server-sent events. Ends after the end marker, and when a new run begins. */
@@ -46,7 +46,7 @@ export class EventStream {
     for (const timer of this.#timers) clearInterval(timer);
   }
 
-  /** Many changes in one turn are told together. */
+  /** Batches the changes of one event loop turn. */
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;

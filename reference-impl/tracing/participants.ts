@@ -1,4 +1,4 @@
-/** First word of a user agent (before `/` or a blank) and the participant that it stands for. */
+/** The participant for the first word of a user agent, up to `/` or a space. */
 const PARTICIPANTS: ReadonlyMap<string, string> = new Map([
   ['scheduler', 'Scheduler'],
   ['kubelet', 'Kubelet'],
@@ -8,13 +8,13 @@ const PARTICIPANTS: ReadonlyMap<string, string> = new Map([
   ['garbage-collector', 'GarbageCollector'],
 ]);
 
-/** The names of the two participants on either side of the store. */
+/** The participant names of the API server and the store. */
 export const API_SERVER = 'ApiServer';
 export const STORE = 'Etcd';
-/** Whoever is no component of the control plane: people, kubectl, a test driver. */
+/** Any client outside the control plane, such as kubectl or a test driver. */
 export const USER = 'User';
 
-/** The participant that sends with this user agent: `kubelet/node1` is Kubelet; whoever is unknown is User. */
+/** The participant for a user agent: `kubelet/node1` is Kubelet, and any unknown agent is User. */
 export function participantOf(userAgent: string | undefined): string {
   const product = /^[^\s/]+/.exec(userAgent ?? '')?.[0] ?? '';
   return PARTICIPANTS.get(product) ?? USER;

@@ -44,7 +44,7 @@ describe('recorder', () => {
     expect(recorder.inFlight()).toBe(0);
   });
 
-  test('what is in flight shows its send only, and stays so when it is lost', () => {
+  test('a message in flight has only a send, even if it never arrives', () => {
     const recorder = createRecorder();
     recorder.send(call);
     expect(recorder.inFlight()).toBe(1);
@@ -53,7 +53,7 @@ describe('recorder', () => {
     expect(eventsOf(recorder)).toMatchObject([{ point: 'send' }]);
   });
 
-  test('a message is received once, and only one that was sent', () => {
+  test('only a sent message can be received, and only once', () => {
     const recorder = createRecorder();
     const id = recorder.send(call);
     expect([recorder.receive(id), recorder.receive(id), recorder.receive('1-99'), recorder.receive('')]).toEqual([
@@ -64,14 +64,14 @@ describe('recorder', () => {
     ]);
   });
 
-  test('the receiver may add what the sender did not know, not change what it said', () => {
+  test("the receiver may add attributes, but not change the sender's", () => {
     const recorder = createRecorder();
     const id = recorder.send({ ...call, attributes: { a: 'sender' } });
     recorder.receive(id, { a: 'receiver', b: 'receiver' });
     expect(recorder.find(id)?.attributes).toEqual({ a: 'sender', b: 'receiver' });
   });
 
-  test('the event being handled is the parent of what is sent, also after an await', async () => {
+  test('the event being handled is the parent of sent messages, even after an await', async () => {
     const recorder = createRecorder();
     const cause = recorder.pass(call);
     const explicit = recorder.pass(call);
@@ -98,7 +98,7 @@ describe('recorder', () => {
     expect(linesOf(recorder)).toMatchObject([{ kind: 'begin' }, { seq: 1, point: 'send' }, { kind: 'end', seq: 2 }]);
   });
 
-  test('a new run knows nothing of the one before', () => {
+  test('a new run discards the previous one', () => {
     const recorder = createRecorder();
     const id = recorder.send(call);
     recorder.finish();
@@ -113,7 +113,7 @@ describe('recorder', () => {
     expect(eventsOf(recorder)[0]).not.toHaveProperty('parent');
   });
 
-  test('a cursor goes on without gap or repeat', () => {
+  test('a cursor resumes without gaps or duplicates', () => {
     const recorder = createRecorder();
     for (let i = 0; i < 10; i++) recorder.pass({ ...call, label: String(i) });
     recorder.finish();
@@ -123,7 +123,7 @@ describe('recorder', () => {
     expect(linesOf(recorder, { after: read.at(-1)!.seq })).toEqual([]);
   });
 
-  test('a reader of settled lines waits for what is in flight, but not for ever', () => {
+  test('a reader of settled lines waits a limited time for messages in flight', () => {
     let now = 0;
     const recorder = createRecorder({ now: () => now, settleMs: 100 });
     recorder.pass(call);
@@ -137,7 +137,7 @@ describe('recorder', () => {
     expect(recorder.find(lost)).toMatchObject({ seq: 3, receivedSeq: 6 });
   });
 
-  test('beyond its bound the oldest go, the trace says so, and older cursors are gone', () => {
+  test('beyond the limit, the oldest events are dropped, the loss is reported and older cursors expire', () => {
     const recorder = createRecorder({ eventsMax: 10 });
     for (let i = 0; i < 25; i++) recorder.receiveOnly({ ...call, label: String(i + 1) });
     const lines = linesOf(recorder);
@@ -150,7 +150,7 @@ describe('recorder', () => {
     expect(recorder.find('1-3')).toBeUndefined();
   });
 
-  test('listeners hear of every change until they leave', () => {
+  test('listeners are notified of every change until they unsubscribe', () => {
     const recorder = createRecorder();
     let heard = 0;
     const leave = recorder.onChange(() => heard++);

@@ -12,7 +12,7 @@ import type {
 } from './types.ts';
 
 export interface RecorderOptions {
-  /** Events kept in memory; beyond it the oldest are dropped and the trace says so. Default 200 000. */
+  /** The most events kept in memory. Older ones are dropped, and the trace reports the loss. Default: 200,000. */
   readonly eventsMax?: number;
   /** How long a reader of settled lines waits for the receipt of a message before it is shown without. Default 1000. */
   readonly settleMs?: number;
@@ -25,7 +25,7 @@ const SETTLE_MS = 1000;
 /** Share of the events that is dropped at once, so that dropping costs little for each event. */
 const DROPPED_SHARE = 0.1;
 
-/** Wall-clock time that never goes back and tells messages within one millisecond apart. */
+/** Monotonic wall-clock time with sub-millisecond resolution. */
 const preciseNow = (): number => performance.timeOrigin + performance.now();
 
 /** A recorder that keeps its events in memory. */
@@ -71,7 +71,9 @@ class MemoryRecorder implements Recorder {
   #version = 0;
   /** The last position given; sends and receipts share the counter. */
   #position = 0;
-  /** In seq order. `#indexOf` holds an event's place plus `#dropped`, which does not change when older events go. */
+  /**
+   * In seq order. `#indexOf` holds each event's index plus `#dropped`, which stays valid when older events are dropped.
+   */
   #events: TraceEvent[] = [];
   #indexOf = new Map<string, number>();
   #inFlight = new Set<string>();
@@ -116,7 +118,7 @@ class MemoryRecorder implements Recorder {
     });
     received.receivedSeq = ++this.#position;
     received.receivedTime = this.#now();
-    // What the sender said about its message stands.
+    // The sender's attributes take precedence.
     received.attributes =
       attributes === undefined ? (event.attributes ?? {}) : mergeAttributes(attributes, event.attributes);
     this.#events[index] = received;
@@ -184,7 +186,7 @@ class MemoryRecorder implements Recorder {
   }
 
   #record(message: Message, shape: Shape): string {
-    // A reply to a call of an earlier run would be a reply to nothing in this one.
+    // A reply to a call from an earlier run would have a dangling `replyTo`.
     const outside = message.replyTo !== undefined && !this.#isOfThisRun(message.replyTo);
     if (this.#endSeq !== undefined || outside) return '';
     const seq = ++this.#position;
@@ -236,7 +238,7 @@ class MemoryRecorder implements Recorder {
     return index === undefined ? undefined : index - this.#dropped;
   }
 
-  /** The first line: a trace that lost its beginning must not declare one. */
+  /** The first line. A truncated trace must not have a begin marker. */
   #opening(): Marker {
     if (this.#dropped === 0) return { kind: 'begin', seq: 0 };
     return {

@@ -21,7 +21,7 @@ describe('trace endpoint', () => {
     app = express().use(traceRouter(recorder));
   });
 
-  test('the trace is lines of JSON in the order of seq, with its markers', async () => {
+  test('the trace is NDJSON in seq order, with markers', async () => {
     recorder.pass(message);
     recorder.receiveOnly(message);
     recorder.finish();
@@ -37,7 +37,7 @@ describe('trace endpoint', () => {
     ]);
   });
 
-  test('a cursor goes on after its position', async () => {
+  test('a cursor resumes after its position', async () => {
     for (let i = 0; i < 5; i++) recorder.receiveOnly(message);
     const response = await request(app).get('/trace?after=3').expect(200);
     expect(parse(response.text).map(({ seq }) => seq)).toEqual([4, 5]);
@@ -55,7 +55,7 @@ describe('trace endpoint', () => {
     await request(app).get('/trace?after=1').set('If-None-Match', etag).expect(200);
   });
 
-  test('the tag of one run is not that of the next', async () => {
+  test('each run has a different ETag', async () => {
     recorder.pass(message);
     const first = await request(app).get('/trace').expect(200);
     recorder.reset();
@@ -75,7 +75,7 @@ describe('trace endpoint', () => {
     expect(parse(text)).toMatchObject([{ kind: 'begin' }, { seq: 1, id: '2-1' }]);
   });
 
-  test('a line in flight is held back until it cannot change, and everything after it', async () => {
+  test('a message in flight is held back, with all later lines, until it is final', async () => {
     recorder.pass(message);
     const id = recorder.send(message);
     recorder.pass(message);
@@ -93,7 +93,7 @@ describe('trace endpoint', () => {
     ['/trace?after=1&after=2', 400, 'bad-parameter'],
     ['/trace?since=1', 400, 'bad-parameter'],
     ['/trace?after=99', 410, 'cursor-gone'],
-  ])('GET %s is refused with %i %s', async (path, status, type) => {
+  ])('GET %s is rejected with %i %s', async (path, status, type) => {
     recorder.pass(message);
     const response = await request(app)
       .get(path)
@@ -106,7 +106,7 @@ describe('trace endpoint', () => {
     });
   });
 
-  test('a cursor before what is kept is gone', async () => {
+  test('a cursor before the retained events has expired', async () => {
     recorder = createRecorder({ eventsMax: 3 });
     app = express().use(traceRouter(recorder));
     for (let i = 0; i < 9; i++) recorder.receiveOnly(message);
@@ -115,11 +115,11 @@ describe('trace endpoint', () => {
     expect(parse(text)[0]).toMatchObject({ kind: 'problem' });
   });
 
-  test('other methods are refused', async () => {
+  test('other methods are rejected', async () => {
     await request(app).post('/trace').expect(405).expect('Allow', 'GET, HEAD, DELETE');
   });
 
-  test('HEAD has the tag and no lines', async () => {
+  test('HEAD returns the ETag and no body', async () => {
     const response = await request(app).head('/trace').expect(200);
     expect(response.headers['etag']).toBeDefined();
   });
@@ -140,7 +140,7 @@ describe('trace as server-sent events', () => {
   const follow = (headers: Record<string, string> = {}, path = '/trace'): Promise<Response> =>
     fetch(endpoint.url + path, { headers: { Accept: 'text/event-stream', ...headers } });
 
-  test('what is recorded is told at once, and the stream ends with the trace', async () => {
+  test('events are streamed immediately, and the stream ends with the trace', async () => {
     recorder.pass(message);
     const response = await follow();
     expect(response.headers.get('content-type')).toMatch(/text\/event-stream/);
@@ -152,7 +152,7 @@ describe('trace as server-sent events', () => {
     expect(blocks.at(-1)).toBe('id: 5\ndata: {"kind":"end","seq":5}');
   });
 
-  test('a reader that comes again goes on where it was', async () => {
+  test('a reconnecting reader resumes at its last event', async () => {
     for (let i = 0; i < 3; i++) recorder.receiveOnly(message);
     recorder.finish();
     const byHeader = await (await follow({ 'Last-Event-ID': '2' })).text();
@@ -161,7 +161,7 @@ describe('trace as server-sent events', () => {
     expect(byQuery).toBe(byHeader);
   });
 
-  test('after the end there is nothing to come again for', async () => {
+  test('a reader is told not to reconnect after the end', async () => {
     recorder.finish();
     expect((await follow({ 'Last-Event-ID': '1' })).status).toBe(204);
   });
@@ -178,7 +178,7 @@ describe('trace as server-sent events', () => {
     expect(text.match(/^id: .*$/gm)).toEqual(['id: 0', 'id: 1']);
   });
 
-  test('a long trace comes whole', async () => {
+  test('a long trace arrives completely', async () => {
     for (let i = 0; i < 3000; i++) recorder.receiveOnly(message);
     recorder.finish();
     const text = await (await follow()).text();

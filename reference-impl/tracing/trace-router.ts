@@ -9,15 +9,15 @@ import type { Recorder, TraceLine, TraceReading } from './types.ts';
 
 const NDJSON = 'application/x-ndjson';
 const EVENT_STREAM = 'text/event-stream';
-/** Lines that are put together for one write. */
+/** The number of lines in one write. */
 const LINES_PER_CHUNK = 500;
-/** Open event streams at one time. */
+/** The maximum number of open event streams. */
 const STREAMS_MAX = 64;
 
 /**
- * The trace endpoint: `GET /trace` (lines of JSON in seq order; `?after=<seq>`, ETag), the same as server-sent events with
- * `Accept: text/event-stream`, and `DELETE /trace`, which starts a new run. A line that was served does not change later: what is in flight is held back
- * until it has arrived, or has not for a while (`settleMs`).
+ * The trace endpoint. `GET /trace` returns NDJSON in seq order and supports `?after=<seq>`, ETags and server-sent
+ * events (`Accept: text/event-stream`). `DELETE /trace` starts a new run. Served lines never change, so a message in
+ * flight is held back until it arrives or `settleMs` elapse.
  */
 export function traceRouter(recorder: Recorder): Router {
   const router = express.Router();
@@ -36,9 +36,9 @@ export function traceRouter(recorder: Recorder): Router {
   return router;
 }
 
-/** A server of its own for the trace. */
+/** A separate HTTP server for the trace. */
 export function createTraceEndpoint(recorder: Recorder): {
-  /** Port 0 (default): any that is free. `url` is what `/trace` is appended to. */
+  /** The default port, 0, picks a free one. `url` is the base URL, without `/trace`. */
   listen(port?: number, host?: string): Promise<{ readonly url: string; close(): Promise<void> }>;
 } {
   return {
@@ -94,7 +94,7 @@ async function serveTrace(
   else await serveLines(reading, cursor.after, request, response);
 }
 
-/** `after`, or what a reconnecting event source says it has seen last. */
+/** The `after` parameter, or the last event ID of a reconnecting event source. */
 function cursorOf(request: Request): Cursor {
   const parameters = new URL(request.originalUrl, 'http://trace.invalid').searchParams;
   const unknown = [...parameters.keys()].find((key) => key !== 'after');
@@ -115,7 +115,7 @@ async function serveLines(
   response: Response,
 ): Promise<void> {
   const { run, lines } = reading;
-  // Beside what was recorded, the passing of time lets further lines out: where they end is part of it.
+  // Lines also become available as time passes, so the ETag includes where they end.
   response.set('ETag', `"${run}.${reading.version}.${after ?? 'all'}.${lines.at(-1)?.seq ?? 'none'}"`);
   response.status(200).type(NDJSON);
   if (request.fresh) {
@@ -129,7 +129,7 @@ async function serveLines(
   try {
     await pipeline(Readable.from(chunksOf(lines)), response);
   } catch (error) {
-    // A reader that leaves early is no fault.
+    // A reader that disconnects early is not an error.
     if (!response.destroyed) throw error;
   }
 }
@@ -153,7 +153,7 @@ function serveStream(
   }
   const seenAll = recorder.read({ settledOnly: true, ...(after === undefined ? {} : { after }) });
   if (recorder.isFinished() && seenAll.kind === 'lines' && seenAll.lines.length === 0) {
-    // This tells an event source not to come again.
+    // 204 tells an event source not to reconnect.
     response.status(204).end();
     return;
   }

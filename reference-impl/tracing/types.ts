@@ -5,7 +5,7 @@ export type { Attribute, EventKind, TraceEvent };
 /** Attributes of an event; names follow OpenTelemetry where it has one. */
 export type Attributes = Readonly<Record<string, Attribute>>;
 
-/** A message as its sender (or, for a foreign sender, its receiver) describes it. */
+/** A message as described by its sender, or by its receiver if the sender is not instrumented. */
 export interface Message {
   readonly from: string;
   readonly to: string;
@@ -14,40 +14,40 @@ export interface Message {
   /** For a reply: the id of its call. */
   readonly replyTo?: string | undefined;
   readonly status?: number | undefined;
-  /** The event during whose handling this one was sent. Absent: the current cause (see `withCause`), if there is one. */
+  /** The event that was being handled when this one was sent. Default: the current cause (see `withCause`). */
   readonly parent?: string | undefined;
-  /** Further events that happened before: the other changes that one coalesced work item stands for. */
+  /** Further causes, such as the other changes that were coalesced into one work item. */
   readonly causes?: readonly string[] | undefined;
   readonly attributes?: Attributes | undefined;
 }
 
-/** Takes down what happens. All positions come from one counter, so the trace has one domain. */
+/** Records a trace. All positions come from one counter, so it has one clock domain. */
 export interface Recorder {
   /** Records that a message was put on the wire now; returns its id. Call `receive` with that id when it arrives. */
   send(message: Message): string;
   /**
-   * Records that the message with this id arrived now; `attributes` are added where the sender did not know them.
-   * False, and nothing is recorded, when the id is unknown (a foreign id, an earlier run) or was received before.
+   * Records a message's receipt, and adds any `attributes` that the sender did not set. Returns false, and records
+   * nothing, if the ID is unknown in this run or was already received.
    */
   receive(id: string, attributes?: Attributes): boolean;
   /** A message that is sent and received in one step of this process (a store call, a local hand-over). Both points are recorded. */
   pass(message: Message): string;
-  /** A message to a receiver that does not report receipts (a foreign client): only the send is recorded, and is final. */
+  /** Records only the send of a message to an uninstrumented receiver. */
   sendOnly(message: Message): string;
-  /** A message from a sender that does not report sends: only the receipt is recorded, and is final. */
+  /** Records only the receipt of a message from an uninstrumented sender. */
   receiveOnly(message: Message): string;
   /** Records that a one-way message in flight will never arrive. */
   lose(id: string): void;
   /** The event with this id as known now, or undefined. */
   find(id: string): TraceEvent | undefined;
-  /** Messages sent to a receiver that reports, and not yet received: what is in flight. */
+  /** The number of messages that instrumented receivers have not received yet. */
   inFlight(): number;
   /** Closes the trace: an end marker is appended, later messages are not recorded. Idempotent. */
   finish(): void;
   isFinished(): boolean;
-  /** Starts a new run: forgets everything, counts from 0 again. Ids of earlier runs are unknown from then on. */
+  /** Starts a new run at position 0, discarding all events and their IDs. */
   reset(): void;
-  /** What a reader of the trace sees. */
+  /** Reads lines of the trace. */
   read(options?: ReadOptions): TraceReading;
   /** Calls `listener` after each change, until the returned function is called. */
   onChange(listener: () => void): () => void;
@@ -59,13 +59,13 @@ export interface ReadOptions {
   /** At most this many lines. */
   readonly linesMax?: number;
   /**
-   * Stop before the first event that is still in flight, unless it has been so for longer than the recorder's `settleMs`: a line
-   * that was read then does not change any more. Default false: events in flight are shown with their send only.
+   * Stops before the first event that has been in flight for less than `settleMs`, so that returned lines are final. By
+   * default, events in flight are returned with only their send.
    */
   readonly settledOnly?: boolean;
 }
 
-/** A line that is no event. `problem`: what is lost, as in RFC 9457. */
+/** A line that is not an event. `problem` reports lost data, as in RFC 9457. */
 export type Marker =
   | { readonly kind: 'begin'; readonly seq: 0 }
   | { readonly kind: 'end'; readonly seq: number }
@@ -79,7 +79,7 @@ export type Marker =
 
 export type TraceLine = TraceEvent | Marker;
 
-/** `gone`: the cursor points before what is kept, or beyond this run. */
+/** `gone` means that the cursor is before the retained events or beyond this run. */
 export type TraceReading =
   | { readonly kind: 'lines'; readonly run: number; readonly version: number; readonly lines: readonly TraceLine[] }
   | { readonly kind: 'gone'; readonly detail: string };

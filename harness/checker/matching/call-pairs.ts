@@ -6,7 +6,7 @@ import type { Values } from './value-sets.ts';
 
 /**
  * Messages without a reply arrow. Such a call closes immediately if the trace has no reply either. Otherwise
- * everything that its receiver sends later would seem nested in it (testdata/serving.txt). Calls to a participant
+ * everything that its receiver sends later would seem nested in it (testdata/nested-calls.txt). Calls to a participant
  * whose messages are tied to them with `inside` are excluded.
  */
 export function oneWayMessages(contract: Contract): ReadonlySet<number> {
