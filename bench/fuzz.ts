@@ -1,4 +1,5 @@
-// Scenarios per CPU second of `asdrawn fuzz`, checking included, against an earlier release on the same scenarios.
+// Scenarios per CPU second of `asdrawn fuzz`, checking included, against an earlier release on scenarios from that
+// release's generator. The default counts give both versions a similar CPU time, so start-up weighs about equally.
 // Usage: npm run bench:fuzz -- BASELINE [BASELINE_RUNS] [RUNS], where BASELINE is a built checkout of c7d40ab.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -7,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import fc from 'fast-check';
 import { saveFailure } from '../harness/cli/fuzz/saved-failures.ts';
-import type { Scenario } from '../harness/system/index.ts';
+import { desiredState, type Scenario } from '../harness/system/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';
 
 interface BaselinePlans {
@@ -19,7 +20,7 @@ const ROOT = join(import.meta.dirname, '..');
 /** The specs that both versions have. */
 const SPECS = ['specs/create-pod', 'specs/k8s-diagram-collection', 'specs/pod-scheduling'];
 
-const [baseline, baselineRuns = '20', runs = '400'] = process.argv.slice(2);
+const [baseline, baselineRuns = '40', runs = '1000'] = process.argv.slice(2);
 if (baseline === undefined) {
   console.error('usage: npm run bench:fuzz -- BASELINE [BASELINE_RUNS] [RUNS]');
   process.exit(2);
@@ -29,10 +30,14 @@ try {
   const { anyPlan, scenarioOf } = (await import(
     pathToFileURL(resolve(baseline, 'harness/fuzz/plan.ts')).href
   )) as BaselinePlans;
-  const plans = fc.sample(anyPlan, { seed: 1, numRuns: Number(baselineRuns) });
-  // The current version repeats the baseline's scenarios, as saved ones, so that both run for a similar time.
-  for (let index = 0; index < Number(runs); index++)
-    await saveFailure(out, system, { ...scenarioOf(plans[index % plans.length], {}), name: `run ${index}` });
+  // The baseline generates the first of these itself. The current version plays them all as saved scenarios. None is
+  // repeated, because that would favor its caches.
+  const scenarios = fc.sample(anyPlan, { seed: 1, numRuns: Number(runs) }).map((plan) => scenarioOf(plan, {}));
+  for (const [index, scenario] of scenarios.entries())
+    await saveFailure(out, system, { ...scenario, name: `run ${index}` });
+  console.log(
+    `pods per scenario: baseline ${meanPods(scenarios.slice(0, Number(baselineRuns)))}, current ${meanPods(scenarios)}`,
+  );
   const before = Number(baselineRuns) / cpuSeconds(baseline, 'reference-impl/system.ts', baselineRuns);
   const after = Number(runs) / cpuSeconds(ROOT, 'reference-impl/simulation/index.ts', '0');
   console.log(
@@ -40,6 +45,11 @@ try {
   );
 } finally {
   rmSync(out, { recursive: true });
+}
+
+function meanPods(scenarios: readonly Scenario[]): string {
+  const workloads = scenarios.flatMap(({ steps }) => desiredState(steps));
+  return (workloads.reduce((sum, { creationsMax }) => sum + creationsMax, 0) / scenarios.length).toFixed(1);
 }
 
 /** User and system time of the built CLI and its child processes. */
