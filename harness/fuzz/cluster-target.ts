@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import {
   desiredState,
   INVARIANTS,
@@ -9,7 +10,7 @@ import {
 } from '../system/index.ts';
 import { clusterScenarios } from './cluster-scenarios.ts';
 import { simplerScenarios, sizeOf } from './simplify.ts';
-import { FuzzError, sampleOne, type Target } from './target.ts';
+import { FuzzError, type Target } from './target.ts';
 import type { FuzzOptions, Sample } from './types.ts';
 
 /** A kubelet's default limit of 110, halved to leave room for surge and terminating pods. */
@@ -31,10 +32,14 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     const nodes = Math.max(scenario.start.nodes, isSimulated || isExternal ? 1 : nodesNeeded(scenario));
     return { ...scenario, start: { ...scenario.start, nodes, ...options.start } };
   };
+  const unchecked = [
+    ...(isSimulated ? [] : ['settles', 'accepts-requests']),
+    ...(isExternal ? ['containers-match'] : []),
+  ];
   return {
-    invariants: INVARIANTS,
+    invariants: INVARIANTS.filter((name) => !unchecked.includes(name)),
     isDeterministic: isSimulated,
-    generate: (seed) => sampleOne(scenarios, seed),
+    generate: (seed) => fc.sample(scenarios, { seed, numRuns: 1, unbiased: true })[0],
     play: async (value) => {
       const scenario = prepare(value);
       // Elsewhere a rejection is more likely a missing permission or feature than a bug.
@@ -43,7 +48,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
         awaitTimeoutMs: waitTimeoutMs,
         ...(signal && { signal }),
       });
-      if (played.kind === 'failed') throw new FuzzError(played.message, played.hint);
+      if (played.kind === 'failed') throw new FuzzError(played.message, played.hint, played.isDuringSteps && scenario);
       // A real system that timed out may only be slow. An idle simulation is certain to do nothing more.
       const isComplete = played.trace.ended && (isSimulated || played.stuck === null);
       const samples = describeScenario(scenario, played.firedFaults).filter(

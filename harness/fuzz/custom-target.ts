@@ -1,7 +1,9 @@
 import fc from 'fast-check';
+import { hasErrors } from '../diagnostics/index.ts';
 import { isSecretName, MASK } from '../secrets/index.ts';
-import { asError, CustomPlayer, fieldAt } from '../system/index.ts';
-import { FuzzError, sampleOne, singleRun, type Target } from './target.ts';
+import { asError, CustomPlayer, fieldAt, TimeoutError } from '../system/index.ts';
+import { IsolationCheck } from './isolation.ts';
+import { FuzzError, type Target } from './target.ts';
 import type { CustomSystem, FuzzOptions, Sample } from './types.ts';
 
 /** Whether the value has the shape of a `CustomSystem`. */
@@ -14,26 +16,29 @@ export function isCustomSystem(value: unknown): value is CustomSystem {
 }
 
 /** Fuzzes a system that has its own arbitrary. fast-check does the shrinking. */
-export function customTarget(system: CustomSystem, { waitTimeoutMs, signal }: FuzzOptions): Target {
+export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, signal }: FuzzOptions): Target {
   const scenarios = generating(() => {
     const arbitrary = typeof system.scenarios === 'function' ? system.scenarios(fc) : system.scenarios;
     if (typeof fieldAt(arbitrary, 'generate') !== 'function') throw new Error('`scenarios` is not an arbitrary');
     return arbitrary;
   });
   const player = new CustomPlayer(system, waitTimeoutMs, signal);
-  const rethrow = (error: unknown): never => {
-    throw new FuzzError(
-      `${system.name}: ${asError(error).message}`,
-      'fix the system module, or raise --wait-timeout if it needs more time',
-    );
+  const rethrow = (error: unknown, scenario?: unknown): never => {
+    throw new FuzzError(`${system.name}: ${asError(error).message}`, hintFor(error), scenario);
   };
+  // A copy, so that play() cannot change what is saved.
+  const play = (scenario: unknown): ReturnType<typeof player.play> =>
+    player.play(copyAsJson(scenario)).catch((error: unknown) => rethrow(error, scenario));
+  const isolation = new IsolationCheck(contracts, async (scenario) => (await play(scenario)).value);
   return {
     invariants: ['assertions'],
     isDeterministic: false,
-    generate: (seed) => generating(() => copyAsJson(sampleOne(scenarios, seed))),
+    generate: (seed) => generating(() => copyAsJson(fc.sample(scenarios, singleRun(seed))[0])),
     play: async (scenario) => {
-      // A copy, so that play() cannot change what is saved.
-      const { value: trace, diagnostics, assertion } = await player.play(copyAsJson(scenario)).catch(rethrow);
+      await player.start().catch(rethrow);
+      const { value: trace, diagnostics, assertion } = await play(scenario);
+      if (assertion === undefined && !hasErrors(diagnostics) && trace.losses === undefined)
+        await isolation.verify(scenario, trace);
       const broken = assertion === undefined ? [] : [{ invariant: 'assertions', message: assertion }];
       // A failed assertion cuts the scenario short.
       return {
@@ -48,11 +53,26 @@ export function customTarget(system: CustomSystem, { waitTimeoutMs, signal }: Fu
     shrink: async ({ scenario, seed }, fails) => {
       // The first value is the one that is known to fail.
       let calls = 0;
-      const property = fc.asyncProperty(scenarios, async (value) => calls++ > 0 && !(await fails(value)));
+      const property = fc.asyncProperty(scenarios, async (value) => calls++ > 0 && !(await fails(value ?? null)));
       await fc.check(property, seed === undefined ? { ...singleRun(0), examples: [[scenario]] } : singleRun(seed));
     },
     stop: () => player.stop().catch(rethrow),
   };
+}
+
+/** The parameters that generate one value. Half of the seeds keep fast-check's bias toward small and boundary values. */
+const singleRun = (seed: number): { seed: number; numRuns: 1; unbiased: boolean } => ({
+  seed,
+  numRuns: 1,
+  unbiased: seed % 2 === 0,
+});
+
+function hintFor(error: unknown): string {
+  if (fieldAt(error, 'cause') instanceof TimeoutError)
+    return 'check whether the system hangs; --wait-timeout gives start() and play() more time';
+  if (fc.PreconditionFailure.isFailure(fieldAt(error, 'cause', 'cause')))
+    return 'fc.pre() is not supported in play(); use .filter() on the arbitrary';
+  return 'fix the system or its module; see docs/fuzzing.md';
 }
 
 function generating<T>(generate: () => T): T {

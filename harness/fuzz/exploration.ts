@@ -15,6 +15,7 @@ export class ExplorationCounter {
   readonly #counts = new Map<string, Map<string, number>>();
   readonly #totals = { runs: 0, events: 0, vacuousRuns: 0 };
   #specs: readonly SpecExploration[];
+  #firstVacuous: Exploration['firstVacuous'];
   #firstInconclusive: Exploration['firstInconclusive'];
 
   constructor(contracts: readonly Contract[]) {
@@ -22,10 +23,13 @@ export class ExplorationCounter {
     this.#specs = contracts.map(({ spec }) => ({ name: specName(spec), instances: 0, inconclusive: 0, paths: [] }));
   }
 
-  add({ scenario, verdicts, samples }: FuzzRun): void {
+  add({ scenario, verdicts, findings, samples }: FuzzRun): void {
     this.#totals.runs++;
     this.#totals.events += verdicts[0]?.counts.events ?? 0;
-    if (verdicts.every(({ outcome }) => outcome === 'vacuous')) this.#totals.vacuousRuns++;
+    if (findings.length === 0 && verdicts.every(({ outcome }) => outcome === 'vacuous')) {
+      this.#totals.vacuousRuns++;
+      this.#firstVacuous ??= { scenario };
+    }
     for (const sample of samples) this.#addSample(sample);
     this.#specs = this.#specs.map((total, index) => {
       const [contract, verdict] = [this.#contracts[index], verdicts[index]];
@@ -51,6 +55,7 @@ export class ExplorationCounter {
       instances: specs.reduce((sum, { instances }) => sum + instances, 0),
       inconclusive: specs.reduce((sum, { inconclusive }) => sum + inconclusive, 0),
       ...(this.#firstInconclusive && { firstInconclusive: this.#firstInconclusive }),
+      ...(this.#firstVacuous && { firstVacuous: this.#firstVacuous }),
       ranges: Object.fromEntries(this.#ranges),
       counts: Object.fromEntries([...this.#counts].map(([name, values]) => [name, Object.fromEntries(values)])),
       specs,

@@ -19,7 +19,7 @@ const GOOD = readShorthand('begin\nA -> B first\nA -> B second\nend');
 const BAD = readShorthand('begin\nA -> B second\nA -> B first\nend');
 
 /** By default the system misbehaves from 42 on. */
-function search(system: Partial<CustomSystem<number>>, options: Partial<FuzzOptions> = {}) {
+function search(system: Partial<CustomSystem<number>>, options: Partial<FuzzOptions<number>> = {}) {
   const play = (size: number) => ({ trace: size >= 42 ? BAD : GOOD });
   return fuzz({ contracts, system: { name: 'test', quietMs: 1, scenarios: fc.nat(100), play, ...system }, ...options });
 }
@@ -66,7 +66,10 @@ test('a failure that does not recur is still reported', async () => {
 test('a breakdown during shrinking does not lose the failure', async () => {
   let calls = 0;
   const play = () => (calls++ === 0 ? { trace: BAD } : Promise.reject(new Error('down')));
-  expect(await search({ play })).toMatchObject({ outcome: 'violates', failure: { isMinimal: false } });
+  expect(await search({ play }, { examples: [77] })).toMatchObject({
+    outcome: 'violates',
+    failure: { isMinimal: false, shrinkError: expect.stringContaining('down') },
+  });
 });
 
 test('a failed assertion is a finding', async () => {
@@ -128,9 +131,83 @@ test.each<[string, Partial<CustomSystem<number>>]>([
   ['play() failed: it took longer', { play: (_, { signal }) => once(signal, 'abort') }],
   ['start() failed: boom', { start: () => Promise.reject(new Error('boom')) }],
   ['cannot be saved as JSON', { scenarios: fc.constant(NaN) }],
+  ['`system.quietMs` must be a number', { quietMs: '1s' as never }],
+  ['`system.scenarios` must be', { scenarios: undefined as never }],
+  ['`trace` must be an array', { play: () => ({ trace: { events: [{ from: 'A' }] } }) }],
+  ['<trace returned by play()>:1 TRC', { play: () => ({ trace: [{ from: 'A' }] }) }],
   ['is not an arbitrary', { scenarios: [] as never }],
 ])('a broken system module is an error, not a finding: %s', async (message, system) => {
   await expect(search(system, { waitTimeoutMs: 20 })).rejects.toThrow(message);
+});
+
+const messages = (...labels: string[]) => labels.map((label) => ({ from: 'A', to: 'B', kind: 'call', label }));
+
+test.each<[string, (size: number) => unknown]>([
+  ['false', (size) => size < 42 && { trace: GOOD }],
+  ['NDJSON text', (size) => ({ trace: toNdjson(size < 42 ? GOOD : BAD) })],
+  ['a complete list of events', (size) => ({ trace: size < 42 ? messages('first', 'second') : messages('first') })],
+  ['no events for some scenarios', (size) => ({ trace: size < 42 ? [] : BAD })],
+])('play() can return %s', async (_, play) => {
+  expect(await search({ play })).toMatchObject({ outcome: 'violates', failure: { scenario: 42 } });
+});
+
+test('a system that goes silent does not pass', async () => {
+  let calls = 0;
+  await expect(search({ play: () => ({ trace: calls++ < 2 ? GOOD : [] }) })).rejects.toThrow('stopped sending events');
+});
+
+test('background traffic that stops is not mistaken for a silent system', async () => {
+  const traces = [[{ from: 'Probe', to: 'C', kind: 'call', label: 'health' }], [], []];
+  expect((await search({ play: () => ({ trace: traces.shift() ?? GOOD }) })).outcome).toBe('conforms');
+});
+
+test('a trace that is never cleared is an error', async () => {
+  let trace: object[] = [];
+  const play = () => ({ trace: (trace = [...trace, ...messages('first', 'second')]) });
+  await expect(search({ play })).rejects.toThrow('events of earlier scenarios');
+});
+
+test('spans that arrive after the last scenario was checked are an error', async () => {
+  const send = (digit: string) => {
+    const span = {
+      traceId: 'a'.repeat(32),
+      spanId: digit.repeat(16),
+      name: 'x',
+      startTimeUnixNano: '1',
+      endTimeUnixNano: '2',
+    };
+    return fetch(`${process.env['OTEL_EXPORTER_OTLP_ENDPOINT']!}/v1/traces`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ resourceSpans: [{ scopeSpans: [{ spans: [span] }] }] }),
+    });
+  };
+  await expect(search({ play: () => send('1'), stop: () => send('2') }, { runs: 1 })).rejects.toThrow(
+    'raise `quietMs`',
+  );
+});
+
+test('a scenario that fails reliably is preferred to a smaller one that fails sometimes', async () => {
+  let calls = 0;
+  const { failure } = await search({
+    play: (size) => ({ trace: size > 42 || (size === 42 && calls++ < 2) ? BAD : GOOD }),
+  });
+  expect(failure).toMatchObject({ isReproduced: true, isMinimal: false });
+  expect(failure?.scenario).toBeGreaterThan(42);
+});
+
+test('a violation does not shrink to an incomplete run', async () => {
+  const play = (size: number) => ({ trace: size < 42 ? readShorthand('begin\nA -> B first') : BAD });
+  expect(await search({ play }, { examples: [77] })).toMatchObject({ outcome: 'violates', failure: { scenario: 42 } });
+});
+
+test('the boundaries of a wide range are generated', async () => {
+  const play = (size: number) => ({ trace: size > 999_950 ? BAD : GOOD });
+  expect((await search({ scenarios: fc.nat(1_000_000), play }, { runs: 100 })).outcome).toBe('violates');
+});
+
+test('an invalid option is rejected by name', async () => {
+  await expect(search({}, { inconclusivePercentMax: NaN })).rejects.toThrow('`inconclusivePercentMax` must be');
 });
 
 test('control plane scenarios are valid, mostly small, and span the documented ranges', () => {

@@ -1,27 +1,34 @@
+import { asError } from '../system/index.ts';
 import { worstOf, type Outcome } from '../verdict/index.ts';
 import { ExplorationCounter } from './exploration.ts';
-import { createTarget, explainRun, runScenario } from './run.ts';
-import { FuzzError, type Candidate, type Target } from './target.ts';
+import { createTarget, runScenario } from './run.ts';
+import { shrink, type CandidateRun } from './shrink.ts';
+import type { Candidate, Target } from './target.ts';
 import type { Exploration, FuzzFailure, FuzzOptions, FuzzResult, FuzzRun } from './types.ts';
+import { validateOptions } from './validate.ts';
 
 /** Runs scenarios, in this process or in others. */
 export interface Executor {
   /** How many scenarios may be submitted before the first one's result is needed. */
   readonly lookahead: number;
   run(scenario: unknown): Promise<FuzzRun>;
-  /** Drops the submitted scenarios that have not started. */
-  clear?(): void;
+  /** Drops the submitted scenarios that have not started, and returns their number. */
+  clear?(): number;
+  /** Stops the systems that the executor started. */
+  stop?(): Promise<void>;
 }
 
 export const DEFAULT_RUNS = 20;
-const SHRINK_RUNS = { deterministic: 2000, real: 60 };
 
 /**
  * Searches for a scenario that violates a contract or an invariant, and shrinks it. The same seed generates the same scenarios.
  * Rejects with `FuzzError` if the system cannot be run. The system is always stopped.
  */
-export function fuzz(options: FuzzOptions): Promise<FuzzResult> {
-  return fuzzWith(options);
+export async function fuzz<Scenario = unknown>(options: FuzzOptions<Scenario>): Promise<FuzzResult<Scenario>> {
+  // The search treats scenarios as opaque JSON, and returns only those that the arbitrary or `examples` supplied.
+  const untyped = options as FuzzOptions;
+  validateOptions(untyped);
+  return (await fuzzWith(untyped)) as FuzzResult<Scenario>;
 }
 
 /** Like `fuzz`, on a pool of workers. Results are read in the order of the scenarios, so the pool's size does not affect them. */
@@ -30,25 +37,30 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   const target = createTarget(options);
   const executor = pool ?? { lookahead: 1, run: (scenario) => runScenario(target, contracts, scenario) };
   const counter = new ExplorationCounter(contracts);
+  const deadline = performance.now() + (options.timeMs ?? Infinity);
+  const isTimeUp = (): boolean => performance.now() >= deadline;
+  const stop = (): Promise<void> => target.stop().then(() => executor.stop?.());
+  let stopError: string | undefined;
   let failure: FuzzFailure | undefined;
   try {
-    for await (const { candidate, run } of runInOrder(candidates(target, options), executor)) {
+    for await (const { candidate, run } of runInOrder(candidates(target, options, isTimeUp), executor, isTimeUp)) {
       counter.add(run);
       await options.onRun?.(run, 'search');
       if (run.findings.length === 0) continue;
       executor.clear?.();
-      failure = await shrink({ candidate, run }, target, executor, options);
+      failure = await shrink({ candidate, run }, target, (scenario) => executor.run(scenario), options);
       break;
     }
   } catch (error) {
     if (options.signal?.aborted !== true) {
       // After a failed start(), stop() often fails too. The first error is the useful one.
-      await target.stop().catch(() => undefined);
+      await stop().catch(() => undefined);
       throw error;
     }
   }
-  await target.stop().catch((error: unknown) => {
-    if (failure === undefined) throw error;
+  await stop().catch((error: unknown) => {
+    if (failure === undefined && options.signal?.aborted !== true) throw error;
+    stopError = asError(error).message;
   });
   const explored = counter.summarize();
   const outcome = failure
@@ -62,6 +74,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
     invariants: target.invariants,
     explored,
     ...(failure && { failure }),
+    ...(stopError !== undefined && { stopError }),
   };
 }
 
@@ -77,11 +90,11 @@ function outcomeWithoutFailure(
 function* candidates(
   target: Target,
   { examples = [], seed = 1, timeMs, runs, signal }: FuzzOptions,
+  isTimeUp: () => boolean,
 ): Generator<Candidate> {
-  const deadline = performance.now() + (timeMs ?? Infinity);
   const count = runs ?? (timeMs === undefined ? DEFAULT_RUNS : Infinity);
   for (const scenario of examples) yield { scenario };
-  for (let index = 0; index < count && performance.now() < deadline && signal?.aborted !== true; index++) {
+  for (let index = 0; index < count && !isTimeUp() && signal?.aborted !== true; index++) {
     const own = scramble(scramble(seed) + index);
     yield { scenario: target.generate(own), seed: own };
   }
@@ -94,14 +107,15 @@ function scramble(value: number): number {
   return second ^ (second >>> 16);
 }
 
-interface Tried {
-  readonly candidate: Candidate;
-  readonly run: FuzzRun;
-}
-
-async function* runInOrder(all: Iterable<Candidate>, executor: Executor): AsyncGenerator<Tried> {
-  const pending: Promise<Tried>[] = [];
+async function* runInOrder(
+  all: Iterable<Candidate>,
+  executor: Executor,
+  isTimeUp: () => boolean,
+): AsyncGenerator<CandidateRun> {
+  const pending: Promise<CandidateRun>[] = [];
+  let generated = 0;
   for (const candidate of all) {
+    if (candidate.seed !== undefined) generated++;
     const tried = executor.run(candidate.scenario).then((run) => ({ candidate, run }));
     // A rejection is reported when its turn comes, or not at all if the search ends first.
     tried.catch(() => undefined);
@@ -109,40 +123,9 @@ async function* runInOrder(all: Iterable<Candidate>, executor: Executor): AsyncG
     const oldest = pending.length >= executor.lookahead ? pending.shift() : undefined;
     if (oldest !== undefined) yield await oldest;
   }
-  for (const tried of pending) yield await tried;
-}
-
-async function shrink(
-  { candidate, run }: Tried,
-  target: Target,
-  executor: Executor,
-  options: FuzzOptions,
-): Promise<FuzzFailure> {
-  const { contracts, shrinkRunsMax = SHRINK_RUNS[target.isDeterministic ? 'deterministic' : 'real'] } = options;
-  const state = { smallest: run, shrinkRuns: 0, isMinimal: true };
-  // An interruption or a breakdown of the system must not lose the failure that was already found.
-  const attempt = (scenario: unknown): Promise<FuzzRun | undefined> =>
-    executor.run(scenario).catch((error: unknown) => {
-      if (error instanceof FuzzError) return undefined;
-      throw error;
-    });
-  await target.shrink(candidate, async (scenario) => {
-    const tried = state.isMinimal && state.shrinkRuns < shrinkRunsMax ? await attempt(scenario) : undefined;
-    if (tried === undefined) {
-      state.isMinimal = false;
-      return false;
-    }
-    state.shrinkRuns++;
-    await options.onRun?.(tried, 'shrink');
-    if (tried.findings.length > 0) state.smallest = tried;
-    return tried.findings.length > 0;
-  });
-  const { smallest, shrinkRuns, isMinimal } = state;
-  const repeated = target.isDeterministic ? smallest : await attempt(smallest.scenario);
-  return {
-    ...explainRun(smallest, contracts),
-    shrinkRuns,
-    isMinimal,
-    isReproduced: (repeated?.findings.length ?? 0) > 0,
-  };
+  for (let oldest = pending.shift(); oldest !== undefined; oldest = pending.shift()) {
+    yield await oldest;
+    // Queued scenarios would overrun the time limit. Examples come first and always run.
+    if (isTimeUp() && pending.length <= generated) pending.length -= executor.clear?.() ?? 0;
+  }
 }

@@ -3,4 +3,5 @@ export { isCustomSystem } from './custom-target.ts';
 export { DEFAULT_RUNS, fuzz, fuzzWith, type Executor } from './fuzz.ts';
 export { checkAfresh, createTarget, runScenario } from './run.ts';
 export { simplerScenarios, sizeOf } from './simplify.ts';
+export { assertSystem } from './validate.ts';
 export { FuzzError } from './target.ts';

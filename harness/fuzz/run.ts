@@ -20,7 +20,7 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
   const { scenario, trace, diagnostics, isComplete, broken, samples } = await target.play(input);
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined)
-    throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint);
+    throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint, scenario);
   // Alignments only explain a failure, and most failing runs are discarded while shrinking.
   const verdicts = contracts.map((contract) =>
     check(contract, trace, { complete: isComplete, alignment: NO_ALIGNMENT }),

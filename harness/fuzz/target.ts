@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import type { Diagnostic } from '../diagnostics/index.ts';
 import type { Trace } from '../trace/index.ts';
 import type { Sample } from './types.ts';
@@ -7,10 +6,13 @@ import type { Sample } from './types.ts';
 export class FuzzError extends Error {
   override readonly name = 'FuzzError';
   readonly hint: string;
+  /** The scenario that was being played, if any. */
+  readonly scenario: unknown;
 
-  constructor(message: string, hint: string) {
+  constructor(message: string, hint: string, scenario?: unknown) {
     super(message);
     this.hint = hint;
+    this.scenario = scenario;
   }
 }
 
@@ -41,14 +43,3 @@ export interface Target {
   shrink(failing: Candidate, fails: (scenario: unknown) => Promise<boolean>): Promise<void>;
   stop(): Promise<void>;
 }
-
-/** The fast-check parameters that generate exactly one value from a seed. */
-export const singleRun = (seed: number): { seed: number; numRuns: 1; unbiased: boolean } => ({
-  seed,
-  numRuns: 1,
-  unbiased: true,
-});
-
-/** The value that a seed generates. */
-export const sampleOne = (arbitrary: fc.Arbitrary<unknown>, seed: number): unknown =>
-  fc.sample(arbitrary, singleRun(seed))[0];

@@ -11,9 +11,9 @@ export interface CustomSystem<Scenario = unknown> extends PlayableSystem<Scenari
 }
 
 /** Options for `fuzz`. */
-export interface FuzzOptions {
+export interface FuzzOptions<Scenario = unknown> {
   readonly contracts: readonly Contract[];
-  readonly system: SystemUnderTest | CustomSystem;
+  readonly system: SystemUnderTest | CustomSystem<Scenario>;
   /** Default: 1. */
   readonly seed?: number | undefined;
   /** The number of generated scenarios. Default: 20, or no limit with `timeMs`. */
@@ -21,7 +21,7 @@ export interface FuzzOptions {
   /** No scenario is generated after this time. Shrinking may take longer. */
   readonly timeMs?: number | undefined;
   /** Scenarios that run before the generated ones, such as earlier failures. */
-  readonly examples?: readonly unknown[] | undefined;
+  readonly examples?: readonly Scenario[] | undefined;
   /** The most runs spent on shrinking. Default: 2,000 for a simulation, otherwise 60. */
   readonly shrinkRunsMax?: number | undefined;
   /** The time limit for a cluster to settle, or for one call of `play`. */
@@ -39,7 +39,7 @@ export interface FuzzOptions {
   /** Ends the search and stops the system. The result covers the runs so far. */
   readonly signal?: AbortSignal | undefined;
   /** Called after each run, in the order of the scenarios. */
-  readonly onRun?: ((run: FuzzRun, phase: 'search' | 'shrink') => unknown) | undefined;
+  readonly onRun?: ((run: FuzzRun<Scenario>, phase: 'search' | 'shrink') => unknown) | undefined;
 }
 
 /** A property that does not hold in a run. */
@@ -52,8 +52,8 @@ export interface FuzzFinding {
 }
 
 /** One scenario, played and checked. */
-export interface FuzzRun {
-  readonly scenario: unknown;
+export interface FuzzRun<Scenario = unknown> {
+  readonly scenario: Scenario;
   readonly trace: Trace;
   /** Whether the trace was checked as complete. */
   readonly isComplete: boolean;
@@ -67,12 +67,14 @@ export interface FuzzRun {
 export type Sample = readonly [name: string, value: number | string];
 
 /** The smallest failing run that was found. */
-export interface FuzzFailure extends FuzzRun {
+export interface FuzzFailure<Scenario = unknown> extends FuzzRun<Scenario> {
   readonly shrinkRuns: number;
-  /** False if shrinking ended early, so a smaller scenario may exist. */
+  /** False if shrinking ended early, or if a smaller scenario failed only sometimes. */
   readonly isMinimal: boolean;
   /** Whether the scenario failed again when it was repeated. */
   readonly isReproduced: boolean;
+  /** The error or interruption that ended shrinking or repeating. */
+  readonly shrinkError?: string;
 }
 
 /** What all runs together exercised of one spec. */
@@ -95,15 +97,16 @@ export interface Exploration {
   readonly instances: number;
   readonly inconclusive: number;
   readonly firstInconclusive?: { readonly reason: string; readonly scenario: unknown };
-  /** Runs in which no event matched any diagram. */
+  /** Runs without a finding in which no event matched any diagram. */
   readonly vacuousRuns: number;
+  readonly firstVacuous?: { readonly scenario: unknown };
   readonly ranges: Readonly<Record<string, { readonly min: number; readonly max: number }>>;
   readonly counts: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly specs: readonly SpecExploration[];
 }
 
 /** The result of `fuzz`. */
-export interface FuzzResult {
+export interface FuzzResult<Scenario = unknown> {
   readonly v: 1;
   /** `vacuous`: nothing failed, but some spec had no instance in any run. */
   readonly outcome: Outcome;
@@ -112,5 +115,7 @@ export interface FuzzResult {
   /** The invariants that were checked in addition to the specs. */
   readonly invariants: readonly string[];
   readonly explored: Exploration;
-  readonly failure?: FuzzFailure;
+  readonly failure?: FuzzFailure<Scenario>;
+  /** An error from stopping the system after a failure or an interruption. */
+  readonly stopError?: string;
 }

@@ -1,8 +1,8 @@
 export type * from './types.ts';
 export { PLAIN_START, readScenario, STEPS_MAX, type Kind, type Scenario, type Step } from './scenario.ts';
 export { drive, type Driven, type DriveOptions } from './drive.ts';
-export { importSystem, isControlPlane, loadSystem } from './load.ts';
-export { asError, TIMEOUTS, type Timeouts } from './timeouts.ts';
+export { importSystem, loadSystem } from './load.ts';
+export { asError, TimeoutError, TIMEOUTS, type Timeouts } from './timeouts.ts';
 export { play, type Played, type PlayOptions } from './play.ts';
 export { CHANNELS, COMPONENT_FAULTS, COMPONENTS, type Channel, type ComponentName, type Fault } from './faults.ts';
 export { INVARIANTS, type BrokenInvariant } from './invariants.ts';

@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { SystemUnderTest } from './types.ts';
 import { fieldAt } from './user-client.ts';
@@ -17,7 +19,7 @@ export async function loadSystem(
   return `${module} has no export "system" with a name and a start function`;
 }
 
-/** The `system` export of a JavaScript or TypeScript module, not yet validated. A string says why loading failed. */
+/** The `system` or default export of a JavaScript or TypeScript module, not yet validated. A string says why loading failed. */
 export async function importSystem(
   module: string,
   { loadMs }: Pick<Timeouts, 'loadMs'> = TIMEOUTS,
@@ -25,14 +27,19 @@ export async function importSystem(
   try {
     const loaded = await within(loadMs, 'loading it', () => importModule(pathToFileURL(resolve(module)).href));
     // The exports of a CommonJS module may only be found under `default`.
-    return { system: fieldAt(loaded, 'system') ?? fieldAt(loaded, 'default', 'system') };
+    const named = fieldAt(loaded, 'system') ?? fieldAt(loaded, 'default', 'system');
+    const defaults = [fieldAt(loaded, 'default', 'default'), fieldAt(loaded, 'default')];
+    return {
+      system: named ?? defaults.find((value) => (fieldAt(value, 'play') ?? fieldAt(value, 'start')) !== undefined),
+    };
   } catch (error) {
+    if (!existsSync(module)) return `cannot load ${module}: there is no such file`;
     return `cannot load ${module}: ${asError(error).message.split('\n', 2).join(' ')}`;
   }
 }
 
 /** Whether the value has the shape of a `SystemUnderTest`. */
-export function isControlPlane(value: unknown): value is SystemUnderTest {
+function isControlPlane(value: unknown): value is SystemUnderTest {
   return (
     typeof fieldAt(value, 'name') === 'string' &&
     typeof fieldAt(value, 'start') === 'function' &&
@@ -45,6 +52,8 @@ async function importModule(url: string): Promise<unknown> {
   if (/\.[cm]?tsx?$/.test(url) && !import.meta.url.endsWith('.ts')) {
     (await import('tsx/esm/api')).register();
     (await import('tsx/cjs/api')).register();
+    // With import(), the modules that a .cts file requires would not be compiled.
+    if (url.endsWith('.cts')) return createRequire(url)(fileURLToPath(url));
   }
   return import(url);
 }

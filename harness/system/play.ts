@@ -19,7 +19,13 @@ export type Played =
       readonly broken: readonly BrokenInvariant[];
       readonly firedFaults: readonly Fault[];
     }
-  | { readonly kind: 'failed'; readonly message: string; readonly hint: string };
+  | {
+      readonly kind: 'failed';
+      readonly message: string;
+      readonly hint: string;
+      /** The system had started, so the steps may have caused the failure. */
+      readonly isDuringSteps?: true;
+    };
 
 export interface PlayOptions {
   /** Aborts the run. The system is still stopped. */
@@ -52,6 +58,7 @@ export async function play(system: SystemUnderTest, scenario: Scenario, options:
       kind: 'failed',
       message: `${system.name} threw outside of any call: ${error.message}`,
       hint: 'the system under test must catch the errors in its timers, sockets and promises',
+      isDuringSteps: true,
     };
   } finally {
     uncaught.end();
@@ -129,6 +136,7 @@ async function driveAndReadTrace(
         kind: 'failed',
         message: `step ${driven.step + 1} of "${scenario.name}": ${driven.message}`,
         hint: 'correct the scenario',
+        isDuringSteps: true,
       };
     await within(timeouts.finishMs, 'finish()', () => running.finish(), signal);
     const { value: trace, diagnostics } = await (running.readTrace?.(signal) ??
@@ -142,6 +150,7 @@ async function driveAndReadTrace(
       kind: 'failed',
       message: `${system.name}: ${asError(error).message}`,
       hint: 'the system under test failed; see its output for the cause',
+      isDuringSteps: true,
     };
   }
 }

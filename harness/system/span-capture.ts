@@ -8,6 +8,8 @@ export interface SpanCapture {
   readonly url: string;
   /** Waits for late spans, then returns those that arrived since the previous call. */
   collect(): Promise<Trace>;
+  /** Describes spans that were late or rejected since the last `collect`, if there were any. */
+  unreportedLoss(): string | undefined;
   close(): Promise<void>;
 }
 
@@ -20,6 +22,8 @@ export interface CaptureOptions {
 
 /** The number of quiet periods to wait while spans are evidently missing. */
 const QUIET_PERIODS_MAX = 10;
+/** How many trace IDs of earlier scenarios are kept to recognize late spans. */
+const CHECKED_TRACES_MAX = 100_000;
 
 /** Starts a receiver on loopback, and points the `OTEL_*` variables of this process at it until `close`. */
 export async function captureSpans({ quietMs, spansMax, port = 0 }: CaptureOptions): Promise<SpanCapture> {
@@ -29,9 +33,9 @@ export async function captureSpans({ quietMs, spansMax, port = 0 }: CaptureOptio
   ]);
   const spans: Span[] = [];
   const losses = new Set<string>();
-  let previousTraces = new Set<string>();
+  const checkedTraces = new Set<string>();
   const add = (span: Span): void => {
-    if (previousTraces.has(span.traceId))
+    if (checkedTraces.has(span.traceId))
       losses.add('spans arrived after their scenario was checked; raise `quietMs` in the system module');
     else if (spans.length >= spansMax)
       losses.add(`a scenario sent more than ${spansMax} spans; raise \`spansMax\` in the system module`);
@@ -50,11 +54,16 @@ export async function captureSpans({ quietMs, spansMax, port = 0 }: CaptureOptio
     collect: async () => {
       for (let period = 0; period < QUIET_PERIODS_MAX && !hasAllParents(spans); period++) await sleep(quietMs);
       if (!(await receiver.settle({ quietMs }))) losses.add('spans were still arriving when the scenario was checked');
-      previousTraces = new Set(spans.map(({ traceId }) => traceId));
+      for (const { traceId } of spans) checkedTraces.add(traceId);
+      for (const oldest of checkedTraces) {
+        if (checkedTraces.size <= CHECKED_TRACES_MAX) break;
+        checkedTraces.delete(oldest);
+      }
       const trace = traceOfSpans(spans.splice(0), [...losses]);
       losses.clear();
       return trace;
     },
+    unreportedLoss: () => [...losses][0],
     close: () => {
       setEnvironment(previousEnvironment);
       return receiver.close();

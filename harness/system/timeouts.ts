@@ -24,6 +24,9 @@ export const TIMEOUTS: Timeouts = {
   stopMs: 20_000,
 };
 
+/** The error of `within` when the time is up. */
+export class TimeoutError extends Error {}
+
 /**
  * Runs `work`, and rejects after `ms` or when `signal` is aborted. The work itself cannot be cancelled, so a later result is
  * ignored.
@@ -34,7 +37,7 @@ export function within<T>(ms: number, what: string, work: () => T | PromiseLike<
     const timer = setTimeout(
       () => {
         done(() => {
-          reject(new Error(`${what} took longer than ${ms / 1000} s`));
+          reject(new TimeoutError(`${what} took longer than ${ms / 1000} s`));
         });
       },
       Math.min(ms, TIMER_MAX_MS),

@@ -37,7 +37,8 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
     .option('--out <folder>', 'folder for failing scenarios', 'reports/fuzz')
     .option('--keep-traces', "write every scenario's trace to the traces folder in --out")
     .option('--json', 'print the result as JSON')
-    .option('--html <file>', 'write an HTML summary', once)
+    // The last value wins, so that an argument can override the one in an npm script.
+    .option('--html <file>', 'write an HTML summary')
     .option('--junit <file>', 'write a JUnit XML summary', once);
   addTargetOptions(command)
     .addHelpText(

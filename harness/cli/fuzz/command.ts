@@ -25,7 +25,7 @@ import { createFuzzProgress } from './progress.ts';
 import { formatJson, readSavedFailures, readScenarioFile, saveFailure, writeOrThrow } from './saved-failures.ts';
 import { loadFuzzSpecs, replayCommand, toFuzzError, toFuzzOptions, type Invocation } from './setup.ts';
 import { failureHtml, summaryHtml, summaryJunit } from './summary-files.ts';
-import { summaryText, type FailureSummary, type Summary } from './summary.ts';
+import { maskedJson, summaryText, type FailureSummary, type Summary } from './summary.ts';
 
 interface Context {
   readonly io: Io;
@@ -41,12 +41,12 @@ export async function fuzzCommand(io: Io, invocation: Invocation): Promise<numbe
   const loaded = await loadFuzzSpecs(invocation);
   if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   try {
-    const search = await toFuzzOptions(io, loaded, options);
+    const search = await withCleanStdout(invocation, () => toFuzzOptions(io, loaded, options));
     // Checked first, so that a failure is never found and then lost.
     await checkOutputs(invocation, loaded);
     const context = { io, invocation, loaded, search };
     return await interruptible(async ({ signal, code }) => {
-      const result = await runSearch(context, signal);
+      const result = await withCleanStdout(invocation, () => runSearch(context, signal));
       if (signal.aborted) io.err('asdrawn: interrupted; the system was stopped\n');
       return publish(context, result, code());
     });
@@ -54,6 +54,18 @@ export async function fuzzCommand(io: Io, invocation: Invocation): Promise<numbe
     if (!(error instanceof FuzzError)) throw error;
     io.err(printableLines(`asdrawn: ${error.message}\nhint: ${error.hint}\n`));
     return EXIT_AUTHOR_ERROR;
+  }
+}
+
+/** With --json, sends anything that the system module prints to standard error. */
+async function withCleanStdout<T>({ options }: Invocation, work: () => Promise<T>): Promise<T> {
+  if (options.json !== true) return work();
+  const write = process.stdout.write.bind(process.stdout);
+  process.stdout.write = process.stderr.write.bind(process.stderr);
+  try {
+    return await work();
+  } finally {
+    process.stdout.write = write;
   }
 }
 
@@ -73,15 +85,19 @@ async function checkOutputs({ options }: Invocation, { sources }: LoadedSpecs): 
   if (blocked !== null) throw toFuzzError(blocked);
 }
 
-async function readExamples({ invocation: { options }, search: { system } }: Context): Promise<readonly unknown[]> {
-  if (options.replay !== undefined) return [await readScenarioFile(options.replay, system)];
-  return options.saved ? readSavedFailures(options.out, system) : [];
+async function readExamples({
+  invocation: { options },
+  search: { system },
+}: Context): Promise<ReadonlyMap<string, unknown>> {
+  if (options.replay !== undefined) return new Map([[options.replay, await readScenarioFile(options.replay, system)]]);
+  return options.saved ? readSavedFailures(options.out, system) : new Map();
 }
 
 async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzResult> {
   const { io, invocation, search } = context;
   const { jobs, json, keepTraces, out } = invocation.options;
-  const examples = await readExamples(context);
+  const saved = await readExamples(context);
+  const examples = [...saved.values()];
   const runs = search.runs ?? (search.timeMs === undefined ? DEFAULT_RUNS : Infinity);
   if (json !== true) io.out(heading(context, runs, examples.length));
   const progress = createFuzzProgress(io, runs + examples.length, () => performance.now());
@@ -94,10 +110,30 @@ async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzRes
   const pool = jobs > 1 ? new WorkerPool(invocation, signal) : undefined;
   try {
     return await fuzzWith({ ...search, examples, signal, onRun }, pool);
+  } catch (error) {
+    throw error instanceof FuzzError && error.scenario !== undefined ? await withReplay(context, error, saved) : error;
   } finally {
     progress.end();
-    await pool?.close();
+    // The search stops the pool and reports its errors, unless it failed before the first scenario.
+    await pool?.stop().catch(() => undefined);
   }
+}
+
+/** Adds the scenario and a replay command to an error, because a crash or a hang is often a bug that the scenario exposed. */
+async function withReplay(
+  { io, invocation }: Context,
+  { message, hint, scenario }: FuzzError,
+  saved: ReadonlyMap<string, unknown>,
+): Promise<FuzzError> {
+  const text = formatJson(scenario);
+  const [savedFile] = [...saved].find(([, example]) => formatJson(example) === text) ?? [];
+  const file = savedFile ?? join(invocation.options.out, 'error-scenario.json');
+  if (savedFile === undefined) await writeOrThrow(file, text);
+  const isSavedFailure = savedFile !== undefined && invocation.options.replay === undefined;
+  return new FuzzError(
+    `${message}\nscenario: ${maskedJson(scenario)}\nreplay: ${replayCommand(io.command, invocation, file)}`,
+    isSavedFailure ? `${hint}. If the saved failure ${file} is out of date, delete it` : hint,
+  );
 }
 
 function heading(
@@ -150,7 +186,7 @@ async function writeFailure(
   { io, invocation, loaded, search }: Context,
   failure: FuzzFailure,
 ): Promise<{ summary: FailureSummary; text: string }> {
-  const { scenario, findings, shrinkRuns, isMinimal, isReproduced, isComplete } = failure;
+  const { scenario, findings, shrinkRuns, isMinimal, isReproduced, shrinkError, isComplete } = failure;
   const files = failureFiles(invocation.options.out);
   const replay = replayCommand(
     io.command,
@@ -167,7 +203,17 @@ async function writeFailure(
   );
   const run = judgeRun(failing.map(({ contract }) => checkAfresh(contract, trace, isComplete)));
   const input = { run, diagrams: failing.map(({ diagram }) => diagram), sources: loaded.sources };
-  const summary = { scenario, findings, shrinkRuns, isMinimal, isReproduced, replay, files, verdicts: run.specs };
+  const summary = {
+    scenario,
+    findings,
+    shrinkRuns,
+    isMinimal,
+    isReproduced,
+    ...(shrinkError !== undefined && { shrinkError }),
+    replay,
+    files,
+    verdicts: run.specs,
+  };
   // If only an invariant failed, the report of the diagrams would look like a pass.
   await writeOrThrow(
     files.report,

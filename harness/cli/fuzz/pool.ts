@@ -6,6 +6,7 @@ import type { WorkerReply, WorkerRequest } from './worker.ts';
 
 /** Scenarios queued for each worker, so that one slow scenario does not leave the others idle. */
 const QUEUED_PER_WORKER = 4;
+const HINT = 'see its output above, or run again with --jobs 1';
 
 interface Job {
   readonly scenario: unknown;
@@ -20,7 +21,7 @@ export class WorkerPool implements Executor {
   /** Each worker, with the job that it is running. */
   readonly #workers = new Map<ChildProcess, Job | undefined>();
   readonly #exits: Promise<unknown>[] = [];
-  #queue: Job[] = [];
+  readonly #queue: Job[] = [];
   #error: FuzzError | undefined;
 
   constructor(invocation: Invocation, signal: AbortSignal) {
@@ -40,15 +41,18 @@ export class WorkerPool implements Executor {
     });
   }
 
-  clear(): void {
-    this.#queue = [];
+  clear(): number {
+    return this.#queue.splice(0).length;
   }
 
-  /** Resolves when every worker has stopped its system and exited. */
-  async close(): Promise<void> {
+  /** Resolves when every worker has stopped its system and exited. Rejects if one of them failed. */
+  async stop(): Promise<void> {
     this.clear();
     for (const worker of this.#workers.keys()) if (worker.connected) worker.disconnect();
     await Promise.all(this.#exits);
+    // Ctrl-C kills a worker that is still loading. It has no exit code then, and no system to stop.
+    if ([...this.#workers.keys()].some(({ exitCode }) => (exitCode ?? 0) !== 0))
+      throw new FuzzError('a job ended with an error', HINT);
   }
 
   #spawn(number: number): void {
@@ -64,7 +68,7 @@ export class WorkerPool implements Executor {
     worker.on('message', (reply: WorkerReply) => {
       const job = this.#workers.get(worker);
       if ('run' in reply) job?.resolve(reply.run);
-      else job?.reject(new FuzzError(reply.message, reply.hint));
+      else job?.reject(new FuzzError(reply.message, reply.hint, reply.scenario));
       this.#workers.set(worker, undefined);
       this.#assignJobs();
     });
@@ -90,7 +94,7 @@ export class WorkerPool implements Executor {
   }
 
   #fail(message: string): void {
-    this.#error ??= new FuzzError(message, 'see its output above, or run again with --jobs 1');
+    this.#error ??= new FuzzError(message, HINT);
     for (const job of [...this.#workers.values(), ...this.#queue.splice(0)]) job?.reject(this.#error);
   }
 }

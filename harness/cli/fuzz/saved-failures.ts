@@ -19,16 +19,16 @@ const folderOf = (out: string, { name }: System): string =>
       .slice(0, 60),
   );
 
-/** The scenarios that failed in earlier searches, in the order of their file names. */
-export async function readSavedFailures(out: string, system: System): Promise<readonly unknown[]> {
+/** The scenarios that failed in earlier searches, by file, in the order of the file names. */
+export async function readSavedFailures(out: string, system: System): Promise<ReadonlyMap<string, unknown>> {
   const folder = folderOf(out, system);
-  if (!(await exists(folder))) return [];
+  if (!(await exists(folder))) return new Map();
   const names = await readdir(folder).catch((error: unknown) => {
     throw new FuzzError(`cannot read ${folder}: ${reasonOf(error)}`, 'choose another --out folder');
   });
-  const scenarios: unknown[] = [];
+  const scenarios = new Map<string, unknown>();
   for (const name of names.filter((one) => one.endsWith('.json')).sort())
-    scenarios.push(await readScenarioFile(join(folder, name), system));
+    scenarios.set(join(folder, name), await readScenarioFile(join(folder, name), system));
   return scenarios;
 }
 

@@ -1,5 +1,5 @@
-import { FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzz/index.ts';
-import { importSystem, isControlPlane } from '../../system/index.ts';
+import { assertSystem, FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzz/index.ts';
+import { importSystem } from '../../system/index.ts';
 import { judgementFlags } from '../conformance-command.ts';
 import type { Problem } from '../files.ts';
 import type { Io } from '../io.ts';
@@ -72,12 +72,14 @@ async function loadFuzzSystem(
   contracts: FuzzOptions['contracts'],
 ): Promise<FuzzOptions['system']> {
   if (options.system === undefined) return loadTarget(io, options, contracts);
-  const hint =
-    'export `system` as { name, scenarios, play }, or as { name, start } for a control plane; see docs/fuzzing.md';
   const loaded = await importSystem(options.system);
-  if (typeof loaded === 'string') throw new FuzzError(loaded, hint);
-  if (isCustomSystem(loaded.system) || isControlPlane(loaded.system)) return loaded.system;
-  throw new FuzzError(`${options.system} has no valid export "system"`, hint);
+  if (typeof loaded === 'string')
+    throw new FuzzError(loaded, 'check the path, and that the module runs with node or tsx');
+  const { system } = loaded;
+  assertSystem(system, options.system);
+  if (options.jobs > 1 && isCustomSystem(system) && (system.otlpPort ?? 0) !== 0)
+    throw new FuzzError('parallel jobs cannot share one `otlpPort`', 'remove --jobs or `otlpPort`');
+  return system;
 }
 
 async function loadTarget(

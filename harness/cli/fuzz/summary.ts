@@ -32,7 +32,8 @@ export function summaryText(summary: Summary, { replay, html, junit }: FuzzComma
   return lines.map((line) => `${printable(line)}\n`).join('');
 }
 
-const maskedJson = (scenario: unknown): string =>
+/** A scenario on one line, with its secrets masked. */
+export const maskedJson = (scenario: unknown): string =>
   JSON.stringify(scenario, (key, value: unknown) => (isSecretName(key) ? MASK : value));
 const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
@@ -43,15 +44,30 @@ export function headline({ outcome, explored: { runs, events, instances, inconcl
   return `${outcome}: ${plural(runs, 'run')}, ${plural(events, 'event')}, ${plural(instances, 'instance')}, ${inconclusive} inconclusive (${percent}%)`;
 }
 
+const NO_EVENTS = [
+  'no events were received',
+  'hint: start the services or the OpenTelemetry SDK in start(), not on import, or return { endpoint } or { trace } from play()',
+];
+
 /** What the search did not check. */
 export function warningLines({
   outcome,
-  explored: { specs, vacuousRuns, firstInconclusive: first },
+  stopError,
+  explored: { runs, events, specs, vacuousRuns, firstVacuous, firstInconclusive: first },
 }: Summary): string[] {
   const unused = outcome === 'vacuous' ? specs.filter(({ instances }) => instances === 0) : [];
+  const isSilent = outcome === 'vacuous' && runs > 0 && events === 0;
   return [
-    ...unused.map(({ name }) => `no run had an instance of ${name}; raise --runs, or check its binding`),
-    ...(vacuousRuns > 0 ? [`warning: in ${plural(vacuousRuns, 'run')}, no event matched any diagram`] : []),
+    ...(isSilent
+      ? NO_EVENTS
+      : unused.map(({ name }) => `no run had an instance of ${name}; raise --runs, or check its binding`)),
+    ...(firstVacuous === undefined || isSilent
+      ? []
+      : [
+          `warning: in ${plural(vacuousRuns, 'run')}, no event matched any diagram`,
+          `  first in scenario ${maskedJson(firstVacuous.scenario)}`,
+        ]),
+    ...(stopError === undefined ? [] : [`warning: ${stopError}`]),
     ...(first === undefined
       ? []
       : [`first inconclusive instance: ${first.reason}`, `  in scenario ${maskedJson(first.scenario)}`]),
@@ -88,16 +104,24 @@ export function specLine({ name, instances, paths }: SpecExploration): string {
 }
 
 function shrinkLine({ shrinkRuns, isMinimal }: FailureSummary): string {
-  return `shrunk in ${plural(shrinkRuns, 'more run')}${isMinimal ? '' : '; shrinking ended early, so a smaller scenario may exist (see --max-shrink-runs)'}`;
+  return `shrunk in ${plural(shrinkRuns, 'more run')}${isMinimal ? '' : '; a smaller scenario may also fail (see --max-shrink-runs)'}`;
 }
 
 /** What failed, in which scenario, and how to run it again. */
-export function failureLines({ findings, scenario, isReproduced, files, replay }: FailureSummary): string[] {
+export function failureLines({
+  findings,
+  scenario,
+  isReproduced,
+  shrinkError,
+  files,
+  replay,
+}: FailureSummary): string[] {
   return [
     ...findings.flatMap(({ kind, name, message }) => `failed ${kind} ${name}: ${message}`.trimEnd().split('\n')),
     'scenario:',
     ...indent(scenarioLines(scenario)),
-    ...(isReproduced
+    ...(shrinkError === undefined ? [] : [`warning: shrinking ended early: ${shrinkError}`]),
+    ...(isReproduced || shrinkError !== undefined
       ? []
       : ['warning: the failure did not recur when the scenario was repeated; it may depend on real timing']),
     `trace: ${files.trace}`,

@@ -9,7 +9,8 @@ export interface WorkerRequest {
   readonly scenario: unknown;
 }
 
-export type WorkerReply = { readonly run: FuzzRun } | { readonly message: string; readonly hint: string };
+export type WorkerReply =
+  { readonly run: FuzzRun } | { readonly message: string; readonly hint: string; readonly scenario: unknown };
 
 /** Runs the scenarios that the parent process sends. Stops its system when the parent disconnects or dies. */
 export async function workerCommand(io: Io): Promise<number> {
@@ -62,7 +63,7 @@ async function openSession(io: Io, invocation: Invocation, signal: AbortSignal):
         return { run: needsTrace ? run : { ...run, trace: { ...run.trace, events: [] } } };
       } catch (error) {
         if (!(error instanceof FuzzError)) throw error;
-        return { message: error.message, hint: error.hint };
+        return { message: error.message, hint: error.hint, scenario: error.scenario };
       }
     },
     stop: () => target.stop(),
