@@ -1,192 +1,198 @@
-import { holdsConcurrent } from '../../contract/index.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
-import type { Relation, Relations } from '../algebra/ordering.ts';
 import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
 import { candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
 import { BucketQueue } from '../base/bucket-queue.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
-import { AlignmentEstimate } from './heuristic.ts';
-import { Flights, type Flying, type OnTheWay } from './in-flight.ts';
+import { Dependencies } from './dependencies.ts';
+import { AlignmentHeuristic } from './heuristic.ts';
+import { InFlightTable, type InFlightMessage, type InFlightSet } from './in-flight.ts';
 
-/** One run of one instance, to be aligned with its drawing. */
+/** One run of an instance, to be aligned with the diagram. */
 export interface RunToAlign {
   readonly machine: Machine;
-  /** Its own letters, in order. */
   readonly letters: readonly Letter[];
-  /** They must be a whole execution; else the beginning of one is enough. */
-  readonly isWhole: boolean;
-  /** They are right as they stand, and only what is behind them is missing: nothing else is edited. */
-  readonly isRight?: boolean;
-  /** The event shows the whole key of the instance: it belongs to no other. */
-  readonly isOwn: (letter: Letter) => boolean;
+  /** The letters must form a complete run. Otherwise a prefix of one is enough. */
+  readonly mustComplete: boolean;
+  /** The letters are correct so far, so the only edits are additions at the end. */
+  readonly isValidPrefix?: boolean;
+  /** Whether the event carries the full key, so that it cannot belong to another instance. */
+  readonly hasFullKey: (letter: Letter) => boolean;
 }
 
 /**
- * One step of an alignment. `place`: the letter that is taken or left out; of a message that is added, the letter before which it
- * is added. `pass` costs nothing: the event is another instance's, or the receipt of one that was left out.
+ * One step of an alignment. `offset` is the letter that is matched or skipped, or before which a message is added.
+ * `ignore` is free: the event belongs to another instance, or is the receipt of a skipped event.
  */
 export type AlignmentStep =
-  | { readonly kind: 'take' | 'wrong-status' | 'wrong-guard'; readonly place: number; readonly message: number }
-  | { readonly kind: 'skip' | 'pass' | 'begin-again'; readonly place: number }
-  | { readonly kind: 'add'; readonly place: number; readonly message: number; readonly tag: number }
-  | { readonly kind: 'receive-added'; readonly place: number; readonly message: number; readonly tag: number };
+  | { readonly kind: 'match' | 'wrong-status' | 'wrong-guard'; readonly offset: number; readonly message: number }
+  | { readonly kind: 'skip' | 'ignore' | 'restart'; readonly offset: number }
+  | { readonly kind: 'add'; readonly offset: number; readonly message: number; readonly tag: number }
+  | { readonly kind: 'receive-added'; readonly offset: number; readonly message: number; readonly tag: number };
 
-/** What the edits of some of the messages cost at least, all together, whatever becomes of the others. */
-export interface Floor {
+/** The minimum total cost of the edits to a subset of the messages, regardless of all other edits. */
+export interface LowerBound {
   readonly cost: number;
-  /** Is the message one of them? An event can be such messages only, or none. */
-  readonly counts: (message: number) => boolean;
+  /** Whether the message is in the subset. The candidates of an event are either all inside it or all outside. */
+  readonly covers: (message: number) => boolean;
 }
 
-const NO_FLOOR: Floor = { cost: 0, counts: () => true };
+const NO_LOWER_BOUND: LowerBound = { cost: 0, covers: () => true };
 
-/** How many states may still be reached; shared by all searches of one check. */
+/** The number of states that the searches for one run may still visit. */
 export interface SearchBudget {
   statesLeft: number;
 }
 
-/** Alignments of more edits than this tell nobody anything. */
+/** An alignment with more edits would not help anyone. */
 export const EDITS_MAX = 1_000;
 
-/** What was taken so far, as far as it decides which events other instances may share: see `Run` on events without the whole key. */
-interface Memory {
-  readonly number: number;
-  readonly past: readonly number[];
-  /** An event with the whole key was taken. */
-  readonly isBorn: boolean;
+/** The part of a run's history that decides whether a shared event is ignored or restarts the run, as in `Run`. */
+interface History {
+  readonly id: number;
+  readonly consumed: readonly number[];
+  /** An event with the full key was consumed. */
+  readonly isIdentified: boolean;
 }
 
 interface State {
-  readonly place: number;
+  readonly offset: number;
   readonly term: Term;
-  /** The occurrence that was added last, if nothing was taken since; else -1. */
+  /** The occurrence added last, or `NOTHING_ADDED` if a letter was consumed since. */
   readonly lastAdded: Occurrence;
-  readonly onTheWay: OnTheWay;
-  readonly memory: Memory;
+  readonly inFlight: InFlightSet;
+  readonly history: History;
   readonly cost: number;
-  /** How many of the edits leave an event out. */
+  /** The number of edits that skip an event. */
   readonly skips: number;
-  /** How many of the edits are of messages that the floor does not count. */
-  readonly beside: number;
-  /** Of an alignment through this state. */
+  /** The number of edits to messages that the lower bound does not cover. */
+  readonly uncoveredCost: number;
+  /** The minimum cost of an alignment through this state: the f-value of A*. */
   readonly costMin: number;
   readonly from: State | null;
   readonly step: AlignmentStep | null;
 }
 
-type Successor = Partial<Pick<State, 'place' | 'term' | 'lastAdded' | 'onTheWay' | 'memory'>>;
+type Successor = Partial<Pick<State, 'offset' | 'term' | 'lastAdded' | 'inFlight' | 'history'>>;
 
 const NOTHING_ADDED = -1;
 
-/** What is added: messages that no letter can be; or, later, those that one can be: all, those that the floor counts, or the others. */
-type Additions = 'due' | 'late' | 'late counted' | 'late beside';
+/**
+ * The messages to add. `required` ones match no remaining letter. The others are deferred, and tried either together or
+ * split by whether the lower bound covers them.
+ */
+type AdditionGroup = 'required' | 'deferred' | 'deferred-covered' | 'deferred-uncovered';
 
 /**
- * The cheapest edits that make the letters an execution of the drawing (A*). An edit leaves an event out, adds a message, or
- * takes an event although its status or its guard is wrong; each costs 1. The order of edits that do not touch each other is
- * fixed, or every permutation of them would be searched: what is added is added as late as it can be, so right before the
- * letter that waits for it; of two that are independent of each other, the lower occurrence first.
+ * A* search for the fewest edits that turn the letters into a run of the diagram. An edit costs 1 and skips an event,
+ * adds a message, or matches an event despite its status or guard.
+ *
+ * Independent edits have a fixed order, to avoid searching their permutations. A message is added as late as possible,
+ * just before the letter that waits for it. Of two independent additions, the lower occurrence comes first.
  */
 export class AlignmentSearch {
   readonly #run: RunToAlign;
   readonly #budget: SearchBudget;
-  readonly #floor: Floor;
-  readonly #estimate: AlignmentEstimate;
-  readonly #flights = new Flights();
-  readonly #memories = new Map<string, Memory>();
-  readonly #shared: ReadonlySet<number>;
+  readonly #lowerBound: LowerBound;
+  readonly #heuristic: AlignmentHeuristic;
+  readonly #inFlightTable = new InFlightTable();
+  readonly #histories = new Map<string, History>();
+  readonly #sharedMessages: ReadonlySet<number>;
   readonly #lastShared: number;
-  readonly #relations: Relations;
-  readonly #composed: readonly Relation[] | null;
-  readonly #before = new Map<Occurrence, OccurrenceSet>();
+  readonly #dependencies: Dependencies;
   readonly #sends = new Map<OccurrenceSet, readonly Occurrence[]>();
-  readonly #queue = new BucketQueue<{ readonly state: State; readonly additions: Additions | null }>();
-  readonly #reached = new Map<string, number>();
+  readonly #queue = new BucketQueue<{ readonly state: State; readonly additions: AdditionGroup | null }>();
+  readonly #bestRanks = new Map<string, number>();
 
-  constructor(run: RunToAlign, budget: SearchBudget, floor: Floor = NO_FLOOR) {
-    const { machine, letters, isOwn } = run;
+  constructor(run: RunToAlign, budget: SearchBudget, lowerBound: LowerBound = NO_LOWER_BOUND) {
+    const { machine, letters, hasFullKey } = run;
     this.#run = run;
     this.#budget = budget;
-    this.#floor = floor;
-    this.#estimate = new AlignmentEstimate(machine, letters, isOwn);
-    const shared = letters.filter((letter) => !isOwn(letter));
-    this.#lastShared = letters.findLastIndex((letter) => !isOwn(letter));
-    const kept = shared.flatMap(candidatesOf).map((message) => this.#baseOf(message));
-    this.#shared = new Set(kept.filter((message) => !machine.recurring.has(message)));
-    this.#relations = machine.relations;
-    this.#composed = composedRelations(machine);
+    this.#lowerBound = lowerBound;
+    this.#heuristic = new AlignmentHeuristic(machine, letters, hasFullKey);
+    const shared = letters.filter((letter) => !hasFullKey(letter));
+    this.#lastShared = letters.findLastIndex((letter) => !hasFullKey(letter));
+    const messages = shared.flatMap(candidatesOf).map((message) => this.#baseOf(message));
+    this.#sharedMessages = new Set(messages.filter((message) => !machine.recurring.has(message)));
+    this.#dependencies = new Dependencies(machine);
   }
 
-  /** The steps from the first letter to the last; throws `BoundMet`. */
+  /** Returns the steps of an optimal alignment. Throws `LimitExceeded`. */
   find(): readonly AlignmentStep[] {
-    const { machine, letters, isWhole } = this.#run;
-    this.#reach({
-      place: 0,
+    const { machine, letters, mustComplete } = this.#run;
+    this.#enqueue({
+      offset: 0,
       term: machine.initial,
       lastAdded: NOTHING_ADDED,
-      onTheWay: this.#flights.none,
-      memory: this.#memory([], false),
+      inFlight: this.#inFlightTable.none,
+      history: this.#internHistory([], false),
       cost: 0,
       skips: 0,
-      beside: 0,
+      uncoveredCost: 0,
       costMin: 0,
       from: null,
       step: null,
     });
     for (let next = this.#queue.take(); next !== undefined; next = this.#queue.take()) {
       const { state, additions } = next;
-      if (rankOf(state) > (this.#reached.get(keyOf(state)) ?? Infinity)) continue;
-      if (state.place === letters.length && (!isWhole || machine.deriver.accepts(state.term))) return stepsTo(state);
+      if (rankOf(state) > (this.#bestRanks.get(keyOf(state)) ?? Infinity)) continue;
+      if (state.offset === letters.length && (!mustComplete || machine.deriver.accepts(state.term)))
+        return stepsTo(state);
       if (additions !== null) this.#addMessages(state, additions);
       else this.#expand(state);
     }
     throw new LimitExceeded(`${EDITS_MAX} edits`);
   }
 
-  /** What is tried first is reached last: the queue gives back the latest of equals. */
+  /** The preferred successor is queued last, because the queue breaks ties in LIFO order. */
   #expand(state: State): void {
     const { letters } = this.#run;
-    const letter = letters[state.place];
-    if (letter !== undefined && state.lastAdded === NOTHING_ADDED) this.#leaveOut(state, letter);
-    if (letter === undefined ? this.#run.isWhole : !this.#isRight && this.#waitsFor(state, letter) !== NONE) {
-      this.#queueLateAdditions(state);
-      this.#addMessages(state, 'due');
-      for (const flying of state.onTheWay.added)
-        this.#receiveAdded(state, flying, this.#flights.withoutAdded(state.onTheWay, flying));
+    const letter = letters[state.offset];
+    if (letter !== undefined && state.lastAdded === NOTHING_ADDED) this.#skipOrIgnore(state, letter);
+    if (
+      letter === undefined ? this.#run.mustComplete : !this.#isValidPrefix && this.#blockersOf(state, letter) !== NONE
+    ) {
+      this.#deferAdditions(state);
+      this.#addMessages(state, 'required');
+      for (const pending of state.inFlight.added)
+        this.#receiveAdded(state, pending, this.#inFlightTable.withoutAdded(state.inFlight, pending));
     }
-    if (letter === undefined) this.#receiveTheRest(state);
+    if (letter === undefined) this.#receiveRemaining(state);
     else if (letter.end === 'receive') this.#receive(state, letter);
-    else this.#take(state, letter);
+    else this.#match(state, letter);
   }
 
   // --- Letters -----------------------------------------------------------------------------------------------------
 
-  #take(state: State, letter: Letter): void {
+  #match(state: State, letter: Letter): void {
     const { messages, wrongStatus, rules } = letter.labelled;
-    if (!this.#isRight) {
-      for (const message of rules?.denied ?? []) this.#takeAs(state, letter, 'wrong-guard', message);
-      // Also where its status fits another message: the branch that it tells of may be the one that was not meant.
-      for (const message of wrongStatus.toReversed()) this.#takeAs(state, letter, 'wrong-status', message);
+    if (!this.#isValidPrefix) {
+      for (const message of rules?.denied ?? []) this.#matchAs(state, letter, 'wrong-guard', message);
+      // Tried even if the status matches another message, because that message's branch may be the wrong one.
+      for (const message of wrongStatus.toReversed()) this.#matchAs(state, letter, 'wrong-status', message);
     }
-    for (const message of messages.toReversed()) this.#takeAs(state, letter, 'take', message);
+    for (const message of messages.toReversed()) this.#matchAs(state, letter, 'match', message);
   }
 
-  #takeAs(state: State, letter: Letter, kind: 'take' | 'wrong-status' | 'wrong-guard', message: number): void {
+  #matchAs(state: State, letter: Letter, kind: 'match' | 'wrong-status' | 'wrong-guard', message: number): void {
     const base = this.#baseOf(message);
-    const tag = this.#flights.freeTag(state.onTheWay, base);
-    if (!this.#isDue(state, sendOf(message)) && (letter.end === 'send' || !this.#isDue(state, receiptOf(base)))) return;
+    const tag = this.#inFlightTable.freeTag(state.inFlight, base);
+    if (
+      !this.#dependsOnLastAdded(state, sendOf(message)) &&
+      (letter.end === 'send' || !this.#dependsOnLastAdded(state, receiptOf(base)))
+    )
+      return;
     const term = this.#step(state.term, letter, message, tag);
-    const { place, onTheWay } = state;
-    this.#move(state, { kind, place, message }, kind === 'take' ? 0 : 1, {
-      place: place + 1,
+    const { offset, inFlight } = state;
+    this.#move(state, { kind, offset, message }, kind === 'match' ? 0 : 1, {
+      offset: offset + 1,
       term,
       lastAdded: NOTHING_ADDED,
-      onTheWay:
+      inFlight:
         letter.end === 'send'
-          ? this.#flights.withEvent(onTheWay, letter.labelled.index, { message: base, tag })
-          : onTheWay,
-      memory: this.#remember(state.memory, base, this.#run.isOwn(letter)),
+          ? this.#inFlightTable.withEvent(inFlight, letter.labelled.index, { message: base, tag })
+          : inFlight,
+      history: this.#extendHistory(state.history, base, this.#run.hasFullKey(letter)),
     });
   }
 
@@ -195,109 +201,110 @@ export class AlignmentSearch {
   }
 
   #receive(state: State, letter: Letter): void {
-    const { place, onTheWay, term } = state;
+    const { offset, inFlight, term } = state;
     const { index } = letter.labelled;
-    const flying = onTheWay.events.get(index);
-    if (flying === undefined || flying === null || !this.#isDue(state, receiptOf(flying.message))) return;
-    const { message, tag } = flying;
-    this.#move(state, { kind: 'take', place, message }, 0, {
-      place: place + 1,
+    const pending = inFlight.events.get(index);
+    if (pending === undefined || pending === null || !this.#dependsOnLastAdded(state, receiptOf(pending.message)))
+      return;
+    const { message, tag } = pending;
+    this.#move(state, { kind: 'match', offset, message }, 0, {
+      offset: offset + 1,
       term: this.#step(term, letter, message, tag),
       lastAdded: NOTHING_ADDED,
-      onTheWay: this.#flights.withoutEvent(onTheWay, index),
+      inFlight: this.#inFlightTable.withoutEvent(inFlight, index),
     });
   }
 
-  #leaveOut(state: State, letter: Letter): void {
-    const { place, onTheWay } = state;
+  #skipOrIgnore(state: State, letter: Letter): void {
+    const { offset, inFlight } = state;
     const { index } = letter.labelled;
     if (letter.end === 'receive') {
-      const flying = onTheWay.events.get(index);
-      if (flying === null)
-        this.#move(state, { kind: 'pass', place }, 0, {
-          place: place + 1,
-          onTheWay: this.#flights.withoutEvent(onTheWay, index),
+      const pending = inFlight.events.get(index);
+      if (pending === null)
+        this.#move(state, { kind: 'ignore', offset }, 0, {
+          offset: offset + 1,
+          inFlight: this.#inFlightTable.withoutEvent(inFlight, index),
         });
       // Its send belongs to an earlier run.
-      if (flying === undefined) this.#skip(state, { place: place + 1 });
+      if (pending === undefined) this.#skip(state, { offset: offset + 1 });
       return;
     }
-    const without = {
-      place: place + 1,
-      onTheWay: letter.end === 'send' ? this.#flights.withEvent(onTheWay, index, null) : onTheWay,
+    const successor = {
+      offset: offset + 1,
+      inFlight: letter.end === 'send' ? this.#inFlightTable.withEvent(inFlight, index, null) : inFlight,
     };
-    if (!this.#isPast(state, letter)) this.#skip(state, without);
+    if (!this.#hasPassed(state, letter)) this.#skip(state, successor);
     else {
-      this.#move(state, { kind: 'pass', place }, 0, without);
-      if (!state.memory.isBorn) this.#beginAgain(state, letter);
+      this.#move(state, { kind: 'ignore', offset }, 0, successor);
+      if (!state.history.isIdentified) this.#restart(state, letter);
     }
   }
 
-  #skip(state: State, without: Successor): void {
-    if (!this.#isRight) this.#move(state, { kind: 'skip', place: state.place }, 1, without);
+  #skip(state: State, successor: Successor): void {
+    if (!this.#isValidPrefix) this.#move(state, { kind: 'skip', offset: state.offset }, 1, successor);
   }
 
-  get #isRight(): boolean {
-    return this.#run.isRight === true;
+  get #isValidPrefix(): boolean {
+    return this.#run.isValidPrefix === true;
   }
 
   // --- Messages that are added -------------------------------------------------------------------------------------
 
   /**
-   * A message that some later letter can be is not one of those that must be added at least: to add it all the same costs one edit
-   * more than the estimate says, so it is not even tried before that.
+   * The heuristic does not count a message that a later letter matches. Adding one costs an edit more than the
+   * estimate, so it is deferred until the search reaches that cost.
    */
-  #queueLateAdditions(state: State): void {
-    const costMin = Math.max(state.costMin, state.cost + this.#estimateOf(state) + 1);
-    // One more of what the floor does not count costs what that does, and one edit more.
-    const besideMin = Math.max(costMin, this.#floor.cost + state.beside + 1);
-    this.#queueAdditions(state, costMin, besideMin === costMin ? 'late' : 'late counted');
-    if (besideMin > costMin) this.#queueAdditions(state, besideMin, 'late beside');
+  #deferAdditions(state: State): void {
+    const costMin = Math.max(state.costMin, state.cost + this.#estimate(state) + 1);
+    // An uncovered addition costs one edit on top of the lower bound.
+    const uncoveredMin = Math.max(costMin, this.#lowerBound.cost + state.uncoveredCost + 1);
+    this.#queueAdditions(state, costMin, uncoveredMin === costMin ? 'deferred' : 'deferred-covered');
+    if (uncoveredMin > costMin) this.#queueAdditions(state, uncoveredMin, 'deferred-uncovered');
   }
 
-  #queueAdditions(state: State, costMin: number, additions: Additions): void {
-    // As far on as a state in which the letter is left out, and tried before it.
-    if (costMin <= EDITS_MAX) this.#queue.add(costMin, 2 * (state.place + 1), { state, additions });
+  #queueAdditions(state: State, costMin: number, additions: AdditionGroup): void {
+    // Ranks with the state that skips the letter, and is tried before it.
+    if (costMin <= EDITS_MAX) this.#queue.add(costMin, 2 * (state.offset + 1), { state, additions });
   }
 
-  #isAmong(message: number, additions: Additions, place: number): boolean {
-    const canWait = !this.#run.isWhole || this.#estimate.isProvided(message, place);
-    if (additions === 'due' || !canWait) return (additions === 'due') !== canWait;
-    return additions === 'late' || this.#floor.counts(message) === (additions === 'late counted');
+  #isInGroup(message: number, additions: AdditionGroup, offset: number): boolean {
+    const isDeferred = !this.#run.mustComplete || this.#heuristic.isMatchable(message, offset);
+    if (additions === 'required' || !isDeferred) return (additions === 'required') !== isDeferred;
+    return additions === 'deferred' || this.#lowerBound.covers(message) === (additions === 'deferred-covered');
   }
 
-  #addMessages(state: State, additions: Additions): void {
-    const { place, term, onTheWay, memory } = state;
+  #addMessages(state: State, additions: AdditionGroup): void {
+    const { offset, term, inFlight, history } = state;
     const { deriver } = this.#run.machine;
     for (const send of this.#sendsIn(term)) {
       const message = messageOf(send);
-      if (!this.#isAmong(message, additions, place) || !this.#mayBeAddedNow(state, send)) continue;
+      if (!this.#isInGroup(message, additions, offset) || !this.#mayBeAddedNow(state, send)) continue;
       const base = this.#baseOf(message);
-      const tag = this.#flights.freeTag(onTheWay, base);
+      const tag = this.#inFlightTable.freeTag(inFlight, base);
       const sent = deriver.after(term, deriver.tagged(send, tag));
       if (sent === FAIL) continue;
-      const isLost = this.#isLost(message);
-      this.#move(state, { kind: 'add', place, message, tag }, 1, {
+      const isLost = this.#dependencies.mayBeLost(message);
+      this.#move(state, { kind: 'add', offset, message, tag }, 1, {
         term: isLost ? deriver.anywhere(sent, deriver.tagged(receiptOf(base), tag)) : sent,
-        lastAdded: this.#asLastAdded(place, send),
-        onTheWay: isLost ? onTheWay : this.#flights.withAdded(onTheWay, { message: base, tag }),
-        memory: this.#remember(memory, base, true),
+        lastAdded: this.#asLastAdded(offset, send),
+        inFlight: isLost ? inFlight : this.#inFlightTable.withAdded(inFlight, { message: base, tag }),
+        history: this.#extendHistory(history, base, true),
       });
     }
   }
 
-  #receiveAdded(state: State, { message, tag }: Flying, onTheWay: OnTheWay): void {
+  #receiveAdded(state: State, { message, tag }: InFlightMessage, inFlight: InFlightSet): void {
     const receipt = receiptOf(message);
     if (!this.#mayBeAddedNow(state, receipt)) return;
     const { deriver } = this.#run.machine;
-    this.#move(state, { kind: 'receive-added', place: state.place, message, tag }, 0, {
+    this.#move(state, { kind: 'receive-added', offset: state.offset, message, tag }, 0, {
       term: deriver.after(state.term, deriver.tagged(receipt, tag)),
-      lastAdded: this.#asLastAdded(state.place, receipt),
-      onTheWay,
+      lastAdded: this.#asLastAdded(state.offset, receipt),
+      inFlight,
     });
   }
 
-  /** The last first. */
+  /** The sends of a term, in descending order. */
   #sendsIn(term: Term): readonly Occurrence[] {
     const { terms } = this.#run.machine;
     const alphabet = terms.alphabet(term);
@@ -312,157 +319,129 @@ export class AlignmentSearch {
     return sends;
   }
 
-  /** Behind the last letter nothing is left that could wait for it, and the estimate is exact: any order will do. */
-  #asLastAdded(place: number, occurrence: Occurrence): Occurrence {
-    return place < this.#run.letters.length ? occurrence : NOTHING_ADDED;
+  /** After the last letter nothing waits for an addition and the heuristic is exact, so any order will do. */
+  #asLastAdded(offset: number, occurrence: Occurrence): Occurrence {
+    return offset < this.#run.letters.length ? occurrence : NOTHING_ADDED;
   }
 
-  /** Events whose receipt belongs to the next run, or was never shown. */
-  #receiveTheRest(state: State): void {
-    for (const [index, flying] of state.onTheWay.events)
-      if (flying !== null) this.#receiveAdded(state, flying, this.#flights.withoutEvent(state.onTheWay, index));
+  /** Adds the receipts that belong to the next run or were never recorded. */
+  #receiveRemaining(state: State): void {
+    for (const [index, pending] of state.inFlight.events)
+      if (pending !== null) this.#receiveAdded(state, pending, this.#inFlightTable.withoutEvent(state.inFlight, index));
   }
 
-  /** Must what was added last come before this? */
-  #isDue({ lastAdded }: State, later: Occurrence): boolean {
-    return lastAdded === NOTHING_ADDED || this.#dependsOn(lastAdded, later);
+  /** False if the last addition could have been postponed until after this occurrence. */
+  #dependsOnLastAdded({ lastAdded }: State, later: Occurrence): boolean {
+    return lastAdded === NOTHING_ADDED || this.#dependencies.mayPrecede(lastAdded, later);
   }
 
   #mayBeAddedNow(state: State, occurrence: Occurrence): boolean {
-    const letter = this.#run.letters[state.place];
-    if (letter !== undefined && !this.#run.machine.terms.sets.has(this.#waitsFor(state, letter), occurrence))
+    const letter = this.#run.letters[state.offset];
+    if (letter !== undefined && !this.#run.machine.terms.sets.has(this.#blockersOf(state, letter), occurrence))
       return false;
-    return occurrence > state.lastAdded || this.#dependsOn(state.lastAdded, occurrence);
+    return occurrence > state.lastAdded || this.#dependencies.mayPrecede(state.lastAdded, occurrence);
   }
 
-  /** All that can be in the way of the letter: what is drawn before what it can be, and before that. */
-  #waitsFor({ term, onTheWay }: State, { labelled, end }: Letter): OccurrenceSet {
+  /** The occurrences that may block the letter: the transitive predecessors of its candidates. */
+  #blockersOf({ term, inFlight }: State, { labelled, end }: Letter): OccurrenceSet {
     const { terms } = this.#run.machine;
     const { sets } = terms;
     if (end === 'receive') {
-      const flying = onTheWay.events.get(labelled.index);
-      return flying === undefined || flying === null ? NONE : this.#allBefore(receiptOf(flying.message));
+      const pending = inFlight.events.get(labelled.index);
+      return pending === undefined || pending === null
+        ? NONE
+        : this.#dependencies.predecessors(receiptOf(pending.message));
     }
     const alphabet = terms.alphabet(term);
     return alignmentCandidates(labelled)
       .filter((message) => sets.has(alphabet, sendOf(message)))
-      .map((message) => this.#allBefore(end === 'send' ? sendOf(message) : receiptOf(this.#baseOf(message))))
+      .map((message) =>
+        this.#dependencies.predecessors(end === 'send' ? sendOf(message) : receiptOf(this.#baseOf(message))),
+      )
       .reduce((all, before) => sets.union(all, before), NONE);
-  }
-
-  #allBefore(occurrence: Occurrence): OccurrenceSet {
-    let known = this.#before.get(occurrence);
-    if (known === undefined) this.#before.set(occurrence, (known = this.#findAllBefore(occurrence)));
-    return known;
-  }
-
-  /** With the occurrence itself. */
-  #findAllBefore(occurrence: Occurrence): OccurrenceSet {
-    const { contract, deriver, terms } = this.#run.machine;
-    const { sets } = terms;
-    if (this.#composed === null)
-      return sets.of(contract.messages.flatMap(({ index }) => [sendOf(index), receiptOf(index)]));
-    const withSends = (set: OccurrenceSet): OccurrenceSet =>
-      sets.of(sets.members(set).flatMap((own) => [own, sendOf(messageOf(deriver.drawn(own)))]));
-    let [found, last] = [withSends(sets.only(occurrence)), NONE];
-    while (found !== last) {
-      last = found;
-      const earlier = this.#composed.map((relation) => deriver.beforeAny(relation, found));
-      found = withSends(earlier.reduce((all, before) => sets.union(all, before), found));
-    }
-    return found;
-  }
-
-  /** May the order of the drawing put what was added before `later`, wherever the two stand? */
-  #dependsOn(added: Occurrence, later: Occurrence): boolean {
-    if (this.#composed === null || messageOf(added) === messageOf(later)) return true;
-    // What is added as lost was taken out of the way with both its ends.
-    const ends = this.#isLost(messageOf(added)) ? [added, receiptOf(messageOf(added))] : [added];
-    return this.#composed.some((relation) => ends.some((end) => this.#relations.related(relation, end, later)));
-  }
-
-  /** One that may be lost is added as a lost one: nothing waits for its receipt. */
-  #isLost(message: number): boolean {
-    return this.#run.machine.contract.messages[this.#baseOf(message)]?.receipt !== undefined;
   }
 
   // --- Events that several instances share -------------------------------------------------------------------------
 
-  #isPast({ memory }: State, letter: Letter): boolean {
-    if (this.#run.isOwn(letter)) return false;
-    return candidatesOf(letter).every((message) => memory.past.includes(this.#baseOf(message)));
+  #hasPassed({ history }: State, letter: Letter): boolean {
+    if (this.#run.hasFullKey(letter)) return false;
+    return candidatesOf(letter).every((message) => history.consumed.includes(this.#baseOf(message)));
   }
 
-  /** An instance that was not born yet follows the latest beginning. */
-  #beginAgain(state: State, letter: Letter): void {
+  /** An instance that no event has identified yet restarts at the latest possible start. */
+  #restart(state: State, letter: Letter): void {
     const { initial } = this.#run.machine;
-    const { place } = state;
-    const left = this.#flights.allLeftOut(state.onTheWay);
+    const { offset } = state;
+    const abandoned = this.#inFlightTable.abandonAll(state.inFlight);
     for (const message of candidatesOf(letter).toReversed()) {
       const base = this.#baseOf(message);
-      this.#move(state, { kind: 'begin-again', place }, 0, {
-        place: place + 1,
+      this.#move(state, { kind: 'restart', offset }, 0, {
+        offset: offset + 1,
         term: this.#step(initial, letter, message, 0),
-        onTheWay:
+        inFlight:
           letter.end === 'send'
-            ? this.#flights.withEvent(left, letter.labelled.index, { message: base, tag: 0 })
-            : left,
-        memory: this.#remember(this.#memory([], false), base, false),
+            ? this.#inFlightTable.withEvent(abandoned, letter.labelled.index, { message: base, tag: 0 })
+            : abandoned,
+        history: this.#extendHistory(this.#internHistory([], false), base, false),
       });
     }
   }
 
-  #remember(memory: Memory, message: number, isOwn: boolean): Memory {
-    if (this.#lastShared < 0) return memory;
-    const isNew = this.#shared.has(message) && !memory.past.includes(message);
-    if (!isNew && (memory.isBorn || !isOwn)) return memory;
-    return this.#memory(isNew ? [...memory.past, message] : memory.past, memory.isBorn || isOwn);
+  #extendHistory(history: History, message: number, hasFullKey: boolean): History {
+    if (this.#lastShared < 0) return history;
+    const isNew = this.#sharedMessages.has(message) && !history.consumed.includes(message);
+    if (!isNew && (history.isIdentified || !hasFullKey)) return history;
+    return this.#internHistory(
+      isNew ? [...history.consumed, message] : history.consumed,
+      history.isIdentified || hasFullKey,
+    );
   }
 
-  #memory(past: readonly number[], isBorn: boolean): Memory {
-    const sorted = [...past].sort((a, b) => a - b);
-    const key = `${isBorn ? 1 : 0}:${sorted.join()}`;
-    let known = this.#memories.get(key);
-    if (known === undefined) this.#memories.set(key, (known = { number: this.#memories.size, past: sorted, isBorn }));
-    return known;
+  #internHistory(consumed: readonly number[], isIdentified: boolean): History {
+    const sorted = [...consumed].sort((a, b) => a - b);
+    const key = `${isIdentified ? 1 : 0}:${sorted.join()}`;
+    let interned = this.#histories.get(key);
+    if (interned === undefined)
+      this.#histories.set(key, (interned = { id: this.#histories.size, consumed: sorted, isIdentified }));
+    return interned;
   }
 
   // --- States ------------------------------------------------------------------------------------------------------
 
-  #move(from: State, step: AlignmentStep, price: number, to: Successor): void {
+  #move(from: State, step: AlignmentStep, cost: number, to: Successor): void {
     if (to.term === FAIL) return;
     const skips = from.skips + (step.kind === 'skip' ? 1 : 0);
-    const beside = from.beside + (price > 0 && !this.#isCounted(step) ? price : 0);
-    this.#reach({ ...from, ...to, cost: from.cost + price, skips, beside, from, step });
+    const uncoveredCost = from.uncoveredCost + (cost > 0 && !this.#isCovered(step) ? cost : 0);
+    this.#enqueue({ ...from, ...to, cost: from.cost + cost, skips, uncoveredCost, from, step });
   }
 
-  /** Is the edit about a message that the floor counts? */
-  #isCounted(edit: AlignmentStep): boolean {
-    if ('message' in edit) return this.#floor.counts(edit.message);
-    const letter = this.#run.letters[edit.place];
-    return letter === undefined || alignmentCandidates(letter.labelled).every(this.#floor.counts);
+  #isCovered(edit: AlignmentStep): boolean {
+    if ('message' in edit) return this.#lowerBound.covers(edit.message);
+    const letter = this.#run.letters[edit.offset];
+    return letter === undefined || alignmentCandidates(letter.labelled).every(this.#lowerBound.covers);
   }
 
-  #reach(state: State): void {
+  #enqueue(state: State): void {
     const key = keyOf(state);
-    if (rankOf(state) >= (this.#reached.get(key) ?? Infinity)) return;
-    this.#reached.set(key, rankOf(state));
-    // Never less than before: the estimate of the state that it was reached from holds for this one too.
-    const atLeast = Math.max(state.costMin, this.#floor.cost + state.beside);
-    const costMin = Math.max(atLeast, state.cost + this.#estimateOf(state));
+    if (rankOf(state) >= (this.#bestRanks.get(key) ?? Infinity)) return;
+    this.#bestRanks.set(key, rankOf(state));
+    // The parent's estimate also holds for this state (pathmax).
+    const atLeast = Math.max(state.costMin, this.#lowerBound.cost + state.uncoveredCost);
+    const costMin = Math.max(atLeast, state.cost + this.#estimate(state));
     if (costMin > EDITS_MAX) return;
     if (--this.#budget.statesLeft < 0) throw new LimitExceeded('states of the search');
-    const position = state.lastAdded === NOTHING_ADDED ? state.place : state.place + 1;
-    // Of two that are as far on, the one whose edits are still to come: that is where the fault shows.
-    const isLater = state.cost < costMin ? 1 : 0;
-    this.#queue.add(costMin, 2 * position + isLater, { state: { ...state, costMin }, additions: null });
+    const position = state.lastAdded === NOTHING_ADDED ? state.offset : state.offset + 1;
+    // At equal depth, prefer the state whose edits are still ahead, so that they are placed where the fault appears.
+    const tieBreak = state.cost < costMin ? 1 : 0;
+    this.#queue.add(costMin, 2 * position + tieBreak, { state: { ...state, costMin }, additions: null });
   }
 
-  #estimateOf({ term, place, memory }: State): number {
-    const missing = (of: Term): number => (this.#run.isWhole ? this.#estimate.missing(of, place) : 0);
-    const found = missing(term) + this.#estimate.useless(term, place);
-    const mayBeginAgain = !memory.isBorn && place <= this.#lastShared;
-    return mayBeginAgain ? Math.min(found, missing(this.#run.machine.initial)) : found;
+  #estimate({ term, offset, history }: State): number {
+    const missing = (residual: Term): number =>
+      this.#run.mustComplete ? this.#heuristic.missing(residual, offset) : 0;
+    const estimate = missing(term) + this.#heuristic.surplus(term, offset);
+    const mayRestart = !history.isIdentified && offset <= this.#lastShared;
+    return mayRestart ? Math.min(estimate, missing(this.#run.machine.initial)) : estimate;
   }
 
   #baseOf(message: number): number {
@@ -470,25 +449,14 @@ export class AlignmentSearch {
   }
 }
 
-/** The cost; of two that cost the same, rather a message is missing than an event is one too many. */
+/** Orders by cost. At equal cost, a missing message is preferred to a surplus event. */
 const rankOf = ({ cost, skips }: State): number => cost * (EDITS_MAX + 1) + skips;
 
-const keyOf = ({ place, term, lastAdded, onTheWay, memory }: State): string =>
-  `${place},${term},${lastAdded},${onTheWay.number},${memory.number}`;
+const keyOf = ({ offset, term, lastAdded, inFlight, history }: State): string =>
+  `${offset},${term},${lastAdded},${inFlight.id},${history.id}`;
 
 function stepsTo(state: State): readonly AlignmentStep[] {
   const steps: AlignmentStep[] = [];
   for (let at: State | null = state; at !== null; at = at.from) if (at.step !== null) steps.push(at.step);
   return steps.reverse();
-}
-
-/**
- * The relations by which parts of the contract are composed; null: what enters a guarded operand or a critical fragment comes before
- * all of it, so nothing is known to be independent.
- */
-function composedRelations({ contract, relations }: Machine): readonly Relation[] | null {
-  if (contract.messages.some(({ entry }) => entry !== undefined)) return null;
-  const { order } = contract;
-  const pipelines: readonly Relation[] = holdsConcurrent(contract.term) ? [relations.pipeline] : [];
-  return [...new Set([order, relations.between, ...pipelines])];
 }

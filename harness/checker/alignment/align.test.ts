@@ -20,35 +20,40 @@ import { check } from '../driver/check.ts';
 import { alignmentCandidates, TraceMatcher, matcherOptions, type MatchedEvent } from '../matching/matcher.ts';
 import { NO_RULES } from '../matching/rule-match.ts';
 import { slice } from '../slicing/slices.ts';
-import { EDITS_MAX as EDITS_OF_SEARCH, type AlignmentStep } from './a-star.ts';
+import { EDITS_MAX as SEARCH_EDITS_MAX, type AlignmentStep } from './a-star.ts';
 import { ALIGNMENT_BOUNDS, type AlignmentBounds } from './align.ts';
 import { cheapestAlignment } from './lower-bound.ts';
 
-// A gate must not turn red by chance, so its seed is fixed; ALIGN_SEED and ALIGN_CASES look further.
+// The seed is fixed so that CI is deterministic. Set ALIGN_SEED and ALIGN_CASES to explore more cases.
 const SEED = Number(process.env['ALIGN_SEED'] ?? 20_260_101);
 const CASES = Number(process.env['ALIGN_CASES'] ?? caseCount(250, 5000));
-const APART_CASES = Math.ceil(CASES / 5);
+const PROJECTION_CASES = Math.ceil(CASES / 5);
 const EDITS_MAX = 3;
 const SMALL = { messagesMax: 4, eventsMax: 4 };
 
 describe('the cheapest alignment', () => {
   test(
-    `costs as much as the fewest edits that trying all finds, in ${CASES} cases of seed ${SEED}`,
+    `has the same cost as brute-force search, in ${CASES} cases of seed ${SEED}`,
     () => {
       const costs = new Map<string, number>();
       fc.assert(
-        fc.property(arbitraryCase(SMALL), (judged) => {
-          if (!hasKnownEdits(judged.contract)) return;
-          const contract = withCrosses(judged);
-          for (const letters of lettersByInstance({ ...judged, contract }).map((own) => withPrices(judged, own)))
-            for (const isWhole of [true, false]) {
-              const { cost, steps } = found(align(contract, letters, isWhole));
-              const due = fewestEdits(contract, letters.map(showingOf), { isWhole, editsMax: EDITS_MAX });
-              const kind = `${isWhole ? 'whole' : 'begun'} ${due ?? 'more'}`;
+        fc.property(arbitraryCase(SMALL), (testCase) => {
+          if (!hasKnownEdits(testCase.contract)) return;
+          const contract = withLossyMessages(testCase);
+          for (const letters of lettersByInstance({ ...testCase, contract }).map((own) =>
+            withCostlyMatches(testCase, own),
+          ))
+            for (const mustComplete of [true, false]) {
+              const { cost, steps } = requireAlignment(align(contract, letters, mustComplete));
+              const expected = fewestEdits(contract, letters.map(showingOf), {
+                isWhole: mustComplete,
+                editsMax: EDITS_MAX,
+              });
+              const kind = `${mustComplete ? 'whole' : 'begun'} ${expected ?? 'more'}`;
               costs.set(kind, (costs.get(kind) ?? 0) + 1);
-              if (due === null ? cost <= EDITS_MAX : cost !== due)
+              if (expected === null ? cost <= EDITS_MAX : cost !== expected)
                 throw new Error(
-                  `${kind} edits are due, not ${cost}:\n${describeCase(judged)}\n${JSON.stringify(steps)}`,
+                  `${kind} edits are expected, not ${cost}:\n${describeCase(testCase)}\n${JSON.stringify(steps)}`,
                 );
             }
         }),
@@ -62,26 +67,29 @@ describe('the cheapest alignment', () => {
   );
 
   test(
-    `of what is still to come is as many messages as trying all finds, in ${CASES} cases of seed ${SEED}`,
+    `completes a prefix with as many messages as brute-force search, in ${CASES} cases of seed ${SEED}`,
     () => {
       const costs = new Map<string, number>();
       fc.assert(
-        fc.property(arbitraryCase(SMALL), fc.nat(), (judged, cut) => {
-          if (!hasKnownEdits(judged.contract)) return;
-          const contract = withCrosses(judged);
-          for (const all of lettersByInstance({ ...judged, contract }).map((own) => withPrices(judged, own))) {
+        fc.property(arbitraryCase(SMALL), fc.nat(), (testCase, cut) => {
+          if (!hasKnownEdits(testCase.contract)) return;
+          const contract = withLossyMessages(testCase);
+          for (const all of lettersByInstance({ ...testCase, contract }).map((own) =>
+            withCostlyMatches(testCase, own),
+          )) {
             const letters = all.slice(0, cut % (all.length + 1));
             const question = { isWhole: true, isRight: true, editsMax: SMALL.messagesMax };
-            const due = fewestEdits(contract, letters.map(showingOf), question);
-            const told = align(contract, letters, true, true);
-            costs.set(`${due ?? 'never'}`, (costs.get(`${due ?? 'never'}`) ?? 0) + 1);
-            if (told !== null && told.steps.some(({ kind, place }) => COSTLY.has(kind) && place < letters.length))
+            const expected = fewestEdits(contract, letters.map(showingOf), question);
+            const actual = align(contract, letters, true, true);
+            costs.set(`${expected ?? 'never'}`, (costs.get(`${expected ?? 'never'}`) ?? 0) + 1);
+            if (
+              actual !== null &&
+              actual.steps.some(({ kind, offset }) => EDIT_KINDS.has(kind) && offset < letters.length)
+            )
+              throw new Error(`the prefix was edited:\n${describeCase(testCase)}\n${JSON.stringify(actual.steps)}`);
+            if (expected === null ? (actual?.cost ?? Infinity) <= SMALL.messagesMax : actual?.cost !== expected)
               throw new Error(
-                `not all of it is still to come:\n${describeCase(judged)}\n${JSON.stringify(told.steps)}`,
-              );
-            if (due === null ? (told?.cost ?? Infinity) <= SMALL.messagesMax : told?.cost !== due)
-              throw new Error(
-                `${due ?? 'no number of'} messages are due, not ${told?.cost ?? 'none'}:\n${describeCase(judged)}\n${JSON.stringify(letters.map(showingOf))}`,
+                `${expected ?? 'no number of'} messages are expected, not ${actual?.cost ?? 'none'}:\n${describeCase(testCase)}\n${JSON.stringify(letters.map(showingOf))}`,
               );
           }
         }),
@@ -94,51 +102,54 @@ describe('the cheapest alignment', () => {
   );
 
   test(
-    `costs no less and no more where messages are aligned by themselves first, in ${APART_CASES} cases of seed ${SEED}`,
+    `has the same cost with a lower bound from projections, in ${PROJECTION_CASES} cases of seed ${SEED}`,
     () => {
       const shares = new Map<string, number>();
       fc.assert(
-        fc.property(arbitraryCase(SMALL), fc.nat(255), fc.nat(255), (judged, some, more) => {
-          if (!hasKnownEdits(judged.contract)) return;
-          const contract = withCrosses(judged);
-          const chosen = chosenOf(contract, some);
-          const apart = [chosenOf(contract, some & more), chosen];
-          for (const letters of lettersByInstance({ ...judged, contract }).map((own) => withPrices(judged, own)))
-            for (const isWhole of [true, false]) {
-              const plain = found(align(contract, letters, isWhole));
-              const { cost, steps } = found(align(contract, letters, isWhole, false, apart));
-              const edits = steps.filter(({ kind }) => COSTLY.has(kind));
-              const ofChosen = edits.filter((edit) => chosen.has(messageOfEdit(edit, letters)));
-              const share = ofChosen.length === 0 ? 'none' : ofChosen.length === cost ? 'all' : 'some';
+        fc.property(arbitraryCase(SMALL), fc.nat(255), fc.nat(255), (testCase, some, more) => {
+          if (!hasKnownEdits(testCase.contract)) return;
+          const contract = withLossyMessages(testCase);
+          const chosen = subsetOf(contract, some);
+          const subsets = [subsetOf(contract, some & more), chosen];
+          for (const letters of lettersByInstance({ ...testCase, contract }).map((own) =>
+            withCostlyMatches(testCase, own),
+          ))
+            for (const mustComplete of [true, false]) {
+              const plain = requireAlignment(align(contract, letters, mustComplete));
+              const { cost, steps } = requireAlignment(align(contract, letters, mustComplete, false, subsets));
+              const edits = steps.filter(({ kind }) => EDIT_KINDS.has(kind));
+              const coveredEdits = edits.filter((edit) => chosen.has(messageOfEdit(edit, letters)));
+              const share = coveredEdits.length === 0 ? 'none' : coveredEdits.length === cost ? 'all' : 'some';
               if (cost > 0) shares.set(share, (shares.get(share) ?? 0) + 1);
               if (cost !== plain.cost)
                 throw new Error(
-                  `${plain.cost} edits are due, not ${cost}, with ${JSON.stringify(apart.map((messages) => [...messages]))} apart:\n${describeCase(judged)}\n${JSON.stringify(steps)}`,
+                  `${plain.cost} edits are expected, not ${cost}, with ${JSON.stringify(subsets.map((messages) => [...messages]))} apart:\n${describeCase(testCase)}\n${JSON.stringify(steps)}`,
                 );
             }
         }),
-        { seed: SEED, numRuns: APART_CASES },
+        { seed: SEED, numRuns: PROJECTION_CASES },
       );
-      for (const share of ['none', 'some', 'all']) expect(shares.get(share) ?? 0).toBeGreaterThan(APART_CASES / 50);
+      for (const share of ['none', 'some', 'all'])
+        expect(shares.get(share) ?? 0).toBeGreaterThan(PROJECTION_CASES / 50);
     },
     60_000 + CASES * 20,
   );
 
-  test('made, gives a trace that conforms as the naive oracle judges it', () => {
-    const judgedAt = new Map<number, number>();
-    for (const judged of fc.sample(arbitraryCase(SMALL), { seed: SEED, numRuns: caseCount(150, 1500) })) {
-      const { contract } = judged;
-      // A call that is left out or added would change which call a reply answers.
+  test('gives a trace that the oracle accepts when it is applied', () => {
+    const casesByCost = new Map<number, number>();
+    for (const testCase of fc.sample(arbitraryCase(SMALL), { seed: SEED, numRuns: caseCount(150, 1500) })) {
+      const { contract } = testCase;
+      // Skipping or adding a call would change how replies are paired.
       if (!hasKnownEdits(contract) || contract.messages.some(({ kind }) => kind === 'reply')) continue;
-      for (const letters of lettersByInstance(judged)) {
-        const { cost, steps } = found(align(contract, letters, true));
-        judgedAt.set(cost, (judgedAt.get(cost) ?? 0) + 1);
+      for (const letters of lettersByInstance(testCase)) {
+        const { cost, steps } = requireAlignment(align(contract, letters, true));
+        casesByCost.set(cost, (casesByCost.get(cost) ?? 0) + 1);
         const edited = editedTrace(contract, letters, steps);
         if (!judgeNaively(contract, edited).conforms)
-          throw new Error(`does not conform:\n${describeCase(judged)}\n${JSON.stringify(steps)}`);
+          throw new Error(`does not conform:\n${describeCase(testCase)}\n${JSON.stringify(steps)}`);
       }
     }
-    for (const cost of [1, 2, 3]) expect(judgedAt.get(cost)).toBeGreaterThan(caseCount(5, 50));
+    for (const cost of [1, 2, 3]) expect(casesByCost.get(cost)).toBeGreaterThan(caseCount(5, 50));
   });
 });
 
@@ -146,7 +157,7 @@ describe('the alignment of a verdict', () => {
   const cases = fc.sample(arbitraryCase(), { seed: SEED, numRuns: caseCount(40, 400) });
   const kinds = new Set(['out-of-order', 'missing', 'repeated', 'unexpected']);
 
-  test('is there exactly where the drawing was violated, costs 1 or more, and lists as many edits', () => {
+  test('exists exactly for order violations, and lists one edit per unit of cost', () => {
     let aligned = 0;
     for (const { contract, events } of cases)
       for (const ended of [true, false])
@@ -162,16 +173,16 @@ describe('the alignment of a verdict', () => {
     expect(aligned).toBeGreaterThan(caseCount(20, 200));
   });
 
-  test('is there of what is incomplete, if that is asked, and adds only at the end', () => {
+  test('completes an incomplete run on request, adding messages only at the end', () => {
     let finished = 0;
     for (const { contract, events } of cases) {
       const trace = { events, begun: true, ended: false };
-      const asked = check(contract, trace, { finish: true }).instances;
+      const completed = check(contract, trace, { finish: true }).instances;
       const plain = check(contract, trace).instances;
-      asked.forEach((told, index) => {
-        const { outcome, alignment } = told;
+      completed.forEach((actual, index) => {
+        const { outcome, alignment } = actual;
         const other = plain[index]?.alignment;
-        expect({ ...told, alignment: null }).toEqual({ ...plain[index], alignment: null });
+        expect({ ...actual, alignment: null }).toEqual({ ...plain[index], alignment: null });
         if (outcome !== 'incomplete') {
           expect(alignment).toEqual(other);
           return;
@@ -186,7 +197,7 @@ describe('the alignment of a verdict', () => {
     expect(finished).toBeGreaterThan(caseCount(5, 50));
   });
 
-  test('is the same each time', () => {
+  test('is deterministic', () => {
     for (const { contract, events } of cases.slice(0, 100)) {
       const trace = { events, begun: true, ended: true };
       expect(check(contract, trace)).toEqual(check(structuredClone(contract), structuredClone(trace)));
@@ -194,29 +205,29 @@ describe('the alignment of a verdict', () => {
   });
 
   const line = Array.from({ length: 30 }, (_, index) => `A->>B: m${index}`);
-  const inLine = drawn(`sequenceDiagram\n${line.join('\n')}\n`, 'strict');
+  const sequential = contractOf(`sequenceDiagram\n${line.join('\n')}\n`, 'strict');
 
   test.each<[string, Partial<AlignmentBounds>, string]>([
     ['states', { statesMax: 50 }, 'limit exceeded: 50 states of the search'],
     ['derivatives', { stepsMax: 50 }, 'limit exceeded: steps of the search'],
     ['events', { lettersMax: 20 }, 'limit exceeded: 20 events of one instance'],
     ['instances', { instancesMax: 0 }, 'limit exceeded: 0 failing instances of one diagram are aligned'],
-  ])('names the bound that was met: %s; the verdict is the same', (_name, bound, reason) => {
+  ])('names the exceeded limit and leaves the verdict unchanged: %s', (_name, bound, reason) => {
     const trace = traceOf(line.map((_text, index) => `m${index}`).reverse());
     const alignment = { ...ALIGNMENT_BOUNDS, ...bound };
-    const [bounded] = check(inLine, trace, { alignment }).instances;
-    const [free] = check(inLine, trace).instances;
+    const [bounded] = check(sequential, trace, { alignment }).instances;
+    const [free] = check(sequential, trace).instances;
     expect(bounded?.alignment).toEqual({ kind: 'not-computed', reason });
     expect(free?.alignment).toMatchObject({ kind: 'found', cost: 58 });
     expect({ ...bounded, alignment: null }).toEqual({ ...free, alignment: null });
   });
 
-  test('of many instances that fail, costs no more than two searches that meet their bound', () => {
+  test('uses at most two search budgets for all failing instances', () => {
     const bounds = { ...ALIGNMENT_BOUNDS, statesMax: 60 };
     const labels = line.map((_text, index) => `m${index}`).reverse();
     const traces = ['a', 'b', 'c', 'd'].flatMap((traceId) => traceOf(labels, traceId).events);
     const events = traces.map(({ event, ...rest }, index) => ({ ...rest, event: { ...event, seq: index + 1 } }));
-    const { instances } = check(inLine, { events, begun: true, ended: true }, { alignment: bounds });
+    const { instances } = check(sequential, { events, begun: true, ended: true }, { alignment: bounds });
     expect(instances.map(({ alignment }) => (alignment?.kind === 'not-computed' ? alignment.reason : null))).toEqual([
       'limit exceeded: 60 states of the search',
       'limit exceeded: 60 states of the search',
@@ -225,12 +236,12 @@ describe('the alignment of a verdict', () => {
     ]);
   });
 
-  test('no choice of many makes the search run away', () => {
+  test('stops at its limit in a diagram with many alternatives', () => {
     const either = Array.from(
       { length: 14 },
       (_, i) => `alt\nA->>B: a${i}\nB->>C: b${i}\nelse\nA->>B: c${i}\nC->>B: d${i}\nend`,
     );
-    const contract = drawn(`sequenceDiagram\n${either.join('\n')}\n`, 'lifeline');
+    const contract = contractOf(`sequenceDiagram\n${either.join('\n')}\n`, 'lifeline');
     const events = Array.from({ length: 14 }, (_, i) => [
       event(2 * i, 'A', 'B', `a${i}`),
       event(2 * i + 1, 'C', 'B', `d${i}`),
@@ -240,15 +251,15 @@ describe('the alignment of a verdict', () => {
   });
 });
 
-function drawn(text: string, order: Order): Contract {
+function contractOf(text: string, order: Order): Contract {
   const [diagram] = readDocument(text, 'drawing.mmd').value;
-  if (diagram === undefined) throw new Error('nothing was drawn');
+  if (diagram === undefined) throw new Error('no diagram');
   return compileContract(diagram, [], { order }).value;
 }
 
 function event(seq: number, from: string, to: string, label: string, traceId?: string): SourcedEvent {
-  const shown = { seq, from, to, kind: 'async', label, ...(traceId === undefined ? {} : { traceId }) } as const;
-  return { event: shown, source: 'trace', line: seq + 1 };
+  const recorded = { seq, from, to, kind: 'async', label, ...(traceId === undefined ? {} : { traceId }) } as const;
+  return { event: recorded, source: 'trace', line: seq + 1 };
 }
 
 function traceOf(labels: readonly string[], traceId?: string): Trace {
@@ -256,8 +267,8 @@ function traceOf(labels: readonly string[], traceId?: string): Trace {
   return { events, begun: true, ended: true };
 }
 
-/** The contract, in every other case with messages that may be lost. */
-function withCrosses({ contract, events }: JudgedCase): Contract {
+/** In half of the cases, lets some messages be lost. */
+function withLossyMessages({ contract, events }: JudgedCase): Contract {
   const isCrossed = (index: number): boolean => events.length % 2 === 0 && (events.length + index) % 3 === 0;
   const messages = contract.messages.map((message) =>
     isCrossed(message.index) ? { ...message, receipt: 'free' as const } : message,
@@ -266,25 +277,25 @@ function withCrosses({ contract, events }: JudgedCase): Contract {
 }
 
 /**
- * The letters, in two of three cases with readings that cost an edit: some of the messages that an event can be are told by another status
- * or against a guard, and so are some that have the same ends.
+ * In two of three cases, adds matches that cost an edit (wrong status or false guard). They are chosen from an event's
+ * candidates and from other messages between the same participants.
  */
-function withPrices({ contract, events: all }: JudgedCase, letters: readonly Letter[]): readonly Letter[] {
+function withCostlyMatches({ contract, events: all }: JudgedCase, letters: readonly Letter[]): readonly Letter[] {
   if (all.length % 3 === 0) return letters;
   const priced = new Map<number, MatchedEvent>();
   for (const { labelled } of letters) {
     const roll = (message: number): number => (7 * labelled.index + 3 * message + all.length) % 5;
     const ends = labelled.messages.map((message) => contract.messages[message]);
-    const like = contract.messages.filter(
+    const similar = contract.messages.filter(
       ({ index, from, to }) =>
         !labelled.messages.includes(index) && ends.some((own) => own?.from === from && own.to === to),
     );
-    const dear = [...labelled.messages, ...like.map(({ index }) => index)].filter((message) => roll(message) < 3);
+    const costly = [...labelled.messages, ...similar.map(({ index }) => index)].filter((message) => roll(message) < 3);
     priced.set(labelled.index, {
       ...labelled,
-      messages: labelled.messages.filter((message) => !dear.includes(message)),
-      wrongStatus: dear.filter((message) => roll(message) > 0),
-      rules: { ...NO_RULES, denied: dear.filter((message) => roll(message) === 0) },
+      messages: labelled.messages.filter((message) => !costly.includes(message)),
+      wrongStatus: costly.filter((message) => roll(message) > 0),
+      rules: { ...NO_RULES, denied: costly.filter((message) => roll(message) === 0) },
     });
   }
   return letters.map((letter) => ({ ...letter, labelled: priced.get(letter.labelled.index) ?? letter.labelled }));
@@ -294,13 +305,15 @@ function withPrices({ contract, events: all }: JudgedCase, letters: readonly Let
 function lettersByInstance({ contract, events }: JudgedCase): readonly (readonly Letter[])[] {
   const traceMatcher = new TraceMatcher(contract, matcherOptions({ begun: true, events }));
   const labelled = events.map((sourced, index) => ({ ...traceMatcher.label(sourced.event), index, sourced }));
-  const inside = labelled.filter((event) => event.messages.length > 0);
+  const matches = labelled.filter((event) => event.messages.length > 0);
   const isCrossed = ({ messages }: MatchedEvent): boolean =>
     messages.every((message) => contract.messages[message]?.receipt === 'free');
-  return slice(contract.key, inside).slices.map(({ events: own }) =>
+  return slice(contract.key, matches).slices.map(({ events: own }) =>
     // One in three of the events that may be lost is lost.
-    lettersOf(own).map((letter, place) =>
-      place % 3 === 0 && letter.end === 'both' && isCrossed(letter.labelled) ? { ...letter, end: 'only-send' } : letter,
+    lettersOf(own).map((letter, offset) =>
+      offset % 3 === 0 && letter.end === 'both' && isCrossed(letter.labelled)
+        ? { ...letter, end: 'only-send' }
+        : letter,
     ),
   );
 }
@@ -327,49 +340,49 @@ function showingOf(letter: Letter): Showing {
   };
 }
 
-const COSTLY = new Set<AlignmentStep['kind']>(['skip', 'add', 'wrong-status', 'wrong-guard']);
+const EDIT_KINDS = new Set<AlignmentStep['kind']>(['skip', 'add', 'wrong-status', 'wrong-guard']);
 
 interface Aligned {
   readonly cost: number;
   readonly steps: readonly AlignmentStep[];
 }
 
-/** Null: there is none. */
+/** Returns null if no alignment exists. */
 function align(
   contract: Contract,
   letters: readonly Letter[],
-  isWhole: boolean,
-  isRight = false,
-  apart: readonly ReadonlySet<number>[] = [],
+  mustComplete: boolean,
+  isValidPrefix = false,
+  subsets: readonly ReadonlySet<number>[] = [],
 ): Aligned | null {
   const machine = machineOf(contract, TERMS_MAX);
-  const run = { machine, letters, isWhole, isRight, isOwn: () => true };
+  const run = { machine, letters, mustComplete, isValidPrefix, hasFullKey: () => true };
   try {
-    const steps = cheapestAlignment(run, { statesLeft: 100_000 }, apart);
-    return { cost: steps.filter(({ kind }) => COSTLY.has(kind)).length, steps };
+    const steps = cheapestAlignment(run, { statesLeft: 100_000 }, subsets);
+    return { cost: steps.filter(({ kind }) => EDIT_KINDS.has(kind)).length, steps };
   } catch (error) {
-    if (isRight && error instanceof LimitExceeded && error.bound === `${EDITS_OF_SEARCH} edits`) return null;
+    if (isValidPrefix && error instanceof LimitExceeded && error.bound === `${SEARCH_EDITS_MAX} edits`) return null;
     throw error;
   }
 }
 
-/** Messages by the bits of a number; copies of one go together. */
-function chosenOf({ messages }: Contract, bits: number): ReadonlySet<number> {
+/** Selects messages by a bit mask. Entry copies follow their message. */
+function subsetOf({ messages }: Contract, bits: number): ReadonlySet<number> {
   const isChosen = (message: number): boolean => ((bits >> (message % 8)) & 1) === 1;
   return new Set(messages.filter(({ index, entry }) => isChosen(entry?.of ?? index)).map(({ index }) => index));
 }
 
 /** The message that an edit is about. */
 function messageOfEdit(edit: AlignmentStep, letters: readonly Letter[]): number {
-  return 'message' in edit ? edit.message : (letters[edit.place]?.labelled.messages[0] ?? -1);
+  return 'message' in edit ? edit.message : (letters[edit.offset]?.labelled.messages[0] ?? -1);
 }
 
-function found(aligned: Aligned | null): Aligned {
-  if (aligned === null) throw new Error('Everything can be aligned by leaving out and adding.');
+function requireAlignment(aligned: Aligned | null): Aligned {
+  if (aligned === null) throw new Error('Skipping and adding can align any run.');
   return aligned;
 }
 
-/** The trace that the steps make of the letters; every step is a moment of its own. */
+/** Applies the steps to the letters. Each step gets its own position. */
 function editedTrace(
   { messages, lifelines, key }: Contract,
   letters: readonly Letter[],
@@ -380,8 +393,8 @@ function editedTrace(
   const traced = (lifeline: number | null | undefined): string => lifelines[lifeline ?? -1]?.traced[0]?.name ?? '';
   const events = new Map<string, TraceEvent>();
   steps.forEach((step, seq) => {
-    const letter = letters[step.place];
-    if (step.kind === 'take' && letter !== undefined) {
+    const letter = letters[step.offset];
+    if (step.kind === 'match' && letter !== undefined) {
       const { event } = letter.labelled.sourced;
       const name = `event ${letter.labelled.index}`;
       const known = events.get(name);
@@ -393,7 +406,7 @@ function editedTrace(
       const kind = message?.kind === 'call' ? 'call' : 'async';
       events.set(`added ${seq}`, { seq, from, to, kind, label: message?.match.label ?? '', ...instance });
     } else if (step.kind === 'receive-added') {
-      const name = `added ${placeOfSend(steps, step)}`;
+      const name = `added ${indexOfSend(steps, step)}`;
       const sent = events.get(name);
       if (sent !== undefined) events.set(name, { ...sent, receivedSeq: seq });
     }
@@ -401,12 +414,12 @@ function editedTrace(
   return [...events.values()].sort((a, b) => a.seq - b.seq);
 }
 
-/** Where the message was added that is received here: the latest one with its tag. */
-function placeOfSend(
+/** The step that added the received message: the latest one with the same tag. */
+function indexOfSend(
   steps: readonly AlignmentStep[],
   received: Extract<AlignmentStep, { kind: 'receive-added' }>,
 ): number {
-  const isIts = (step: AlignmentStep): boolean =>
+  const isItsSend = (step: AlignmentStep): boolean =>
     step.kind === 'add' && step.message === received.message && step.tag === received.tag;
-  return steps.slice(0, steps.indexOf(received)).findLastIndex(isIts);
+  return steps.slice(0, steps.indexOf(received)).findLastIndex(isItsSend);
 }

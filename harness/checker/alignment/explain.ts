@@ -2,10 +2,10 @@ import type { DrawnArrow } from '../../contract/index.ts';
 import type { Alignment, AlignmentEdit, InstanceVerdict, QuotedEvent, Violation } from '../../verdict/index.ts';
 import { describeViolation } from '../violations/messages.ts';
 
-type Found = Extract<Alignment, { readonly kind: 'found' }>;
+type FoundAlignment = Extract<Alignment, { readonly kind: 'found' }>;
 
-/** Faults of the order: what an alignment explains. What only a rule of the binding says stays as it is. */
-const OF_THE_ORDER: ReadonlySet<Violation['kind']> = new Set([
+/** The violations that an alignment can replace. Violations of the binding's rules are kept. */
+const ORDER_KINDS: ReadonlySet<Violation['kind']> = new Set([
   'out-of-order',
   'missing',
   'repeated',
@@ -14,36 +14,37 @@ const OF_THE_ORDER: ReadonlySet<Violation['kind']> = new Set([
 ]);
 
 /**
- * The verdict, its faults told by the alignment where that is a better account of what was lost. A run goes on after a fault as
- * best it can by what comes next; where it took the wrong way there, one lost message is followed by a dozen faults that are
- * none, or another message is blamed. The alignment has looked at the whole run. What came at the wrong place stays with the
- * run, which knows both arrows of a broken pair.
+ * Attaches the alignment, and rewrites the violations from it if it explains lost messages better.
+ *
+ * Error recovery looks only a few events ahead. After a wrong choice, one lost message causes many false violations, or
+ * the wrong message is reported. The alignment covers the whole run. Misplaced events keep the monitor's violations,
+ * which name both arrows of a broken pair.
  */
 export function toldByAlignment(
   verdict: InstanceVerdict,
   alignment: Alignment,
-  drawn: readonly DrawnArrow[],
+  arrows: readonly DrawnArrow[],
 ): InstanceVerdict {
-  const told = { ...verdict, alignment };
-  if (alignment.kind !== 'found' || !isOnlyLoss(alignment)) return told;
+  const aligned = { ...verdict, alignment };
+  if (alignment.kind !== 'found' || !hasOnlyMissing(alignment)) return aligned;
   const missing = new Set(alignment.edits.map(({ arrow }) => arrow));
-  // What came in its place, between others or with another status, says more than that it is missing; but not where the alignment misses none of it.
-  const isMisdirected = ({ kind, arrow }: Violation): boolean =>
+  // A wrong participant or status is more informative than "missing", if the alignment lacks the same arrow.
+  const isNearMatch = ({ kind, arrow }: Violation): boolean =>
     (kind === 'wrong-participant' || kind === 'wrong-status') && (arrow === null || missing.has(arrow));
-  if (verdict.violations.some(isMisdirected)) return told;
-  const ofTheOrder = verdict.violations.filter(({ kind }) => OF_THE_ORDER.has(kind));
-  const explained = faultsOf(alignment.edits);
-  if (explained.length >= ofTheOrder.length && !blameOthers(ofTheOrder, missing)) return told;
-  const rest = verdict.violations.filter(({ kind }) => !OF_THE_ORDER.has(kind));
-  return { ...told, violations: [...explained.map((fault) => violationOf(fault, verdict, drawn)), ...rest] };
+  if (verdict.violations.some(isNearMatch)) return aligned;
+  const orderViolations = verdict.violations.filter(({ kind }) => ORDER_KINDS.has(kind));
+  const gaps = gapsOf(alignment.edits);
+  if (gaps.length >= orderViolations.length && !reportOtherArrows(orderViolations, missing)) return aligned;
+  const rest = verdict.violations.filter(({ kind }) => !ORDER_KINDS.has(kind));
+  return { ...aligned, violations: [...gaps.map((gap) => violationOf(gap, verdict, arrows)), ...rest] };
 }
 
-/** Nothing came that should not have, and all that is missing is listed. */
-const isOnlyLoss = ({ cost, edits }: Found): boolean =>
+/** Every edit is listed and adds a missing message. */
+const hasOnlyMissing = ({ cost, edits }: FoundAlignment): boolean =>
   cost === edits.length && edits.every(({ kind }) => kind === 'missing');
 
-/** They too tell only what is missing, before an event that came, but of other arrows. */
-function blameOthers(violations: readonly Violation[], missing: ReadonlySet<number>): boolean {
+/** Whether every violation reports an arrow as missing before an event, although the alignment does not add it. */
+function reportOtherArrows(violations: readonly Violation[], missing: ReadonlySet<number>): boolean {
   return (
     violations.length > 0 &&
     violations.every(
@@ -52,23 +53,23 @@ function blameOthers(violations: readonly Violation[], missing: ReadonlySet<numb
   );
 }
 
-/** A gap: an arrow that is missing, and how many others are missing behind it at the same place. */
-interface Fault {
+/** A missing arrow, and the number of further arrows that are missing before the same event. */
+interface Gap {
   readonly arrow: number;
   readonly before: QuotedEvent | null;
   readonly further: number;
 }
 
-function faultsOf(edits: readonly AlignmentEdit[]): readonly Fault[] {
-  const faults: Fault[] = [];
+function gapsOf(edits: readonly AlignmentEdit[]): readonly Gap[] {
+  const gaps: Gap[] = [];
   for (const edit of edits) {
     if (edit.kind !== 'missing') continue;
-    const last = faults.at(-1);
+    const last = gaps.at(-1);
     if (last !== undefined && isSameEvent(last.before, edit.before))
-      faults[faults.length - 1] = { ...last, further: last.further + 1 };
-    else faults.push({ arrow: edit.arrow, before: edit.before, further: 0 });
+      gaps[gaps.length - 1] = { ...last, further: last.further + 1 };
+    else gaps.push({ arrow: edit.arrow, before: edit.before, further: 0 });
   }
-  return faults;
+  return gaps;
 }
 
 function isSameEvent(one: QuotedEvent | null, other: QuotedEvent | null): boolean {
@@ -76,18 +77,18 @@ function isSameEvent(one: QuotedEvent | null, other: QuotedEvent | null): boolea
 }
 
 function violationOf(
-  { arrow, before, further }: Fault,
+  { arrow, before, further }: Gap,
   verdict: InstanceVerdict,
-  drawn: readonly DrawnArrow[],
+  arrows: readonly DrawnArrow[],
 ): Violation {
   const mustFollow = arrowOf(before, verdict);
   const violation: Violation = { kind: 'missing', arrow, event: before, mustFollow, expected: [arrow], text: '' };
-  return { ...violation, text: describeViolation(violation, drawn, further) };
+  return { ...violation, text: describeViolation(violation, arrows, further) };
 }
 
-/** What the run took the event for, where it quotes that. */
+/** The arrow that the event was consumed as, if the verdict quotes the event. */
 function arrowOf(event: QuotedEvent | null, { violations, excerpt }: InstanceVerdict): number | null {
   if (event === null) return null;
-  const told = violations.find((violation) => violation.event !== null && isSameEvent(violation.event, event));
-  return excerpt.find((row) => isSameEvent(row.event, event))?.arrow ?? told?.arrow ?? null;
+  const reported = violations.find((violation) => violation.event !== null && isSameEvent(violation.event, event));
+  return excerpt.find((row) => isSameEvent(row.event, event))?.arrow ?? reported?.arrow ?? null;
 }

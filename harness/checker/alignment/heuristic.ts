@@ -6,91 +6,99 @@ import type { Letter, Machine } from '../automaton/step.ts';
 import { countWhile } from '../base/binary-search.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
 
-/** Letters that can be the same messages. */
-interface LettersAlike {
+/** Letters with the same candidate messages. */
+interface LetterGroup {
   readonly messages: readonly number[];
-  /** Their places among the letters, ascending. */
-  readonly places: number[];
+  /** In ascending order. */
+  readonly offsets: number[];
 }
 
-/** Letters of which only so many can be taken. */
-interface Scarce {
-  readonly places: readonly number[];
-  readonly usable: number;
+/** A group with more letters than the term can consume. */
+interface OverfullGroup {
+  readonly offsets: readonly number[];
+  readonly capacity: number;
 }
 
 /**
- * How many edits the letters from a place on need at least, whatever is chosen: messages that every way on holds and no letter
- * can be, and events that can be none of the messages that may still come.
+ * The admissible A* heuristic. It counts the required messages that no remaining letter matches, and the remaining
+ * events that the term cannot consume.
  */
-export class AlignmentEstimate {
+export class AlignmentHeuristic {
   readonly #terms: TermTable;
-  readonly #alike: readonly LettersAlike[];
-  /** By place: a number for the messages that the letters from there on can be. */
-  readonly #provisions: Int32Array;
-  readonly #provided: ReadonlySet<number>[] = [];
-  readonly #missing: Map<Term, number>[] = [];
-  readonly #scarce = new Map<OccurrenceSet, readonly Scarce[]>();
+  readonly #groups: readonly LetterGroup[];
+  /** For each offset, the ID of the set of messages that the letters from there on match. */
+  readonly #suffixIds: Int32Array;
+  readonly #matchable: ReadonlySet<number>[] = [];
+  readonly #missingCosts: Map<Term, number>[] = [];
+  readonly #overfull = new Map<OccurrenceSet, readonly OverfullGroup[]>();
   readonly #recurring: ReadonlySet<number>;
   readonly #bases: readonly number[];
 
-  /** `mustGo`: the letters that cost an edit where they are not taken. */
-  constructor({ terms, recurring, bases }: Machine, letters: readonly Letter[], mustGo: (letter: Letter) => boolean) {
+  /** `costsToSkip` selects the letters that cost an edit unless they are matched. */
+  constructor(
+    { terms, recurring, bases }: Machine,
+    letters: readonly Letter[],
+    costsToSkip: (letter: Letter) => boolean,
+  ) {
     this.#terms = terms;
     this.#recurring = recurring;
     this.#bases = bases;
-    this.#alike = alike(letters.map((letter) => (mustGo(letter) ? letter : null)));
-    this.#provisions = new Int32Array(letters.length + 1);
-    this.#collectProvisions(letters);
+    this.#groups = groupByCandidates(letters.map((letter) => (costsToSkip(letter) ? letter : null)));
+    this.#suffixIds = new Int32Array(letters.length + 1);
+    this.#indexSuffixes(letters);
   }
 
-  /** Messages to add, at least, until the term accepts: those that no letter from the place on can be. */
-  missing(term: Term, place: number): number {
-    const provision = this.#provisions[place] ?? 0;
-    const [costs, provided] = [this.#missing[provision], this.#provided[provision]];
-    if (costs === undefined || provided === undefined) throw new Error('a place behind the last letter was asked for');
+  /** The minimum number of messages to add before the term accepts. */
+  missing(term: Term, offset: number): number {
+    const suffixId = this.#suffixIds[offset] ?? 0;
+    const [costs, matchable] = [this.#missingCosts[suffixId], this.#matchable[suffixId]];
+    if (costs === undefined || matchable === undefined)
+      throw new Error('An offset is never past the end of the letters.');
     return byDemand(term, {
       known: (part) => costs.get(part) ?? PENDING,
-      compute: (part, need) => this.#fewestMissing(part, provided, need),
+      compute: (part, need) => this.#fewestMissing(part, matchable, need),
       keep: (part, cost) => void costs.set(part, cost),
     });
   }
 
-  /** Can a letter from the place on be the message? */
-  isProvided(message: number, place: number): boolean {
-    return this.#provided[this.#provisions[place] ?? 0]?.has(message) ?? false;
+  /** Whether a letter at or after the offset matches the message. */
+  isMatchable(message: number, offset: number): boolean {
+    return this.#matchable[this.#suffixIds[offset] ?? 0]?.has(message) ?? false;
   }
 
-  /** Events to leave out, at least: more of one kind from the place on than the messages that they can be may still come. */
-  useless(term: Term, place: number): number {
+  /** The minimum number of events to skip. */
+  surplus(term: Term, offset: number): number {
     const alphabet = this.#terms.alphabet(term);
-    let scarce = this.#scarce.get(alphabet);
-    if (scarce === undefined) this.#scarce.set(alphabet, (scarce = this.#findScarce(alphabet)));
-    return scarce.reduce((sum, { places, usable }) => sum + Math.max(0, remaining(places, place) - usable), 0);
+    let overfull = this.#overfull.get(alphabet);
+    if (overfull === undefined) this.#overfull.set(alphabet, (overfull = this.#findOverfull(alphabet)));
+    return overfull.reduce((sum, { offsets, capacity }) => sum + Math.max(0, countFrom(offsets, offset) - capacity), 0);
   }
 
-  #findScarce(alphabet: OccurrenceSet): readonly Scarce[] {
+  #findOverfull(alphabet: OccurrenceSet): readonly OverfullGroup[] {
     const { sets } = this.#terms;
-    const usableAs = (message: number): number => {
+    const capacityOf = (message: number): number => {
       if (!sets.has(alphabet, sendOf(message))) return 0;
       return this.#recurring.has(this.#bases[message] ?? message) ? Infinity : 1;
     };
-    return this.#alike
-      .map(({ messages, places }) => ({ places, usable: messages.reduce((sum, own) => sum + usableAs(own), 0) }))
-      .filter(({ places, usable }) => usable < places.length);
+    return this.#groups
+      .map(({ messages, offsets }) => ({
+        offsets,
+        capacity: messages.reduce((sum, message) => sum + capacityOf(message), 0),
+      }))
+      .filter(({ offsets, capacity }) => capacity < offsets.length);
   }
 
-  #fewestMissing(term: Term, provided: ReadonlySet<number>, need: Need): number {
+  #fewestMissing(term: Term, matchable: ReadonlySet<number>, need: Need): number {
     const shape = this.#terms.shape(term);
     switch (shape.kind) {
       case 'fail':
-        throw new Error('no term in normal form holds FAIL');
+        throw new Error('A term in normal form never contains FAIL.');
       case 'empty':
       case 'loop':
         return 0;
       case 'occurrence':
-        // A message is added as a whole: its receipt costs nothing more.
-        return isReceipt(shape.occurrence) || provided.has(messageOf(shape.occurrence)) ? 0 : 1;
+        // Adding a message includes its receipt.
+        return isReceipt(shape.occurrence) || matchable.has(messageOf(shape.occurrence)) ? 0 : 1;
       case 'power': {
         const once = need(shape.body);
         return once === PENDING ? PENDING : once * shape.count;
@@ -108,40 +116,40 @@ export class AlignmentEstimate {
     }
   }
 
-  #collectProvisions(letters: readonly Letter[]): void {
-    let provided = new Set<number>();
-    const addProvision = (): number => {
-      this.#missing.push(new Map());
-      return this.#provided.push(provided) - 1;
+  #indexSuffixes(letters: readonly Letter[]): void {
+    let matchable = new Set<number>();
+    const addSuffix = (): number => {
+      this.#missingCosts.push(new Map());
+      return this.#matchable.push(matchable) - 1;
     };
-    this.#provisions[letters.length] = addProvision();
-    for (let place = letters.length - 1; place >= 0; place--) {
-      const more = messagesOf(letters[place]).filter((message) => !provided.has(message));
-      if (more.length > 0) provided = new Set([...provided, ...more]);
-      this.#provisions[place] = more.length > 0 ? addProvision() : (this.#provisions[place + 1] ?? 0);
+    this.#suffixIds[letters.length] = addSuffix();
+    for (let offset = letters.length - 1; offset >= 0; offset--) {
+      const added = messagesOf(letters[offset]).filter((message) => !matchable.has(message));
+      if (added.length > 0) matchable = new Set([...matchable, ...added]);
+      this.#suffixIds[offset] = added.length > 0 ? addSuffix() : (this.#suffixIds[offset + 1] ?? 0);
     }
   }
 }
 
-/** Every message that an event can be taken for, also where that is an edit itself; a receipt goes with its send. */
+/** The candidates of a letter, including those that cost an edit. An event is counted at its send only. */
 function messagesOf(letter: Letter | undefined | null): readonly number[] {
   if (letter === undefined || letter === null || letter.end === 'receive') return [];
   return alignmentCandidates(letter.labelled);
 }
 
-function alike(letters: readonly (Letter | null)[]): LettersAlike[] {
-  const found = new Map<string, LettersAlike>();
-  letters.forEach((letter, place) => {
+function groupByCandidates(letters: readonly (Letter | null)[]): LetterGroup[] {
+  const groups = new Map<string, LetterGroup>();
+  letters.forEach((letter, offset) => {
     const messages = messagesOf(letter);
     if (messages.length === 0) return;
     const key = messages.join();
-    const known = found.get(key);
-    if (known === undefined) found.set(key, { messages, places: [place] });
-    else known.places.push(place);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, { messages, offsets: [offset] });
+    else group.offsets.push(offset);
   });
-  return [...found.values()];
+  return [...groups.values()];
 }
 
-/** How many of the places, ascending, lie at or behind one. */
-const remaining = (places: readonly number[], from: number): number =>
-  places.length - countWhile(places, (place) => place < from);
+/** The number of sorted offsets that are at least `from`. */
+const countFrom = (offsets: readonly number[], from: number): number =>
+  offsets.length - countWhile(offsets, (offset) => offset < from);

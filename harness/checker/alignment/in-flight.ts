@@ -1,66 +1,67 @@
 import { LimitExceeded } from '../algebra/terms.ts';
 import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
 
-/** A message that was sent and not received yet; the tag tells it from others that look like it (`Deriver.tagged`). */
-export interface Flying {
+/** A message that was sent but not yet received. The tag separates indistinguishable messages. */
+export interface InFlightMessage {
   readonly message: number;
   readonly tag: number;
 }
 
-/** What is on its way at one moment: events by their index (null: an event that was left out), and messages that were added. */
-export interface OnTheWay {
-  /** Equal contents have equal numbers. */
-  readonly number: number;
-  readonly events: ReadonlyMap<number, Flying | null>;
-  readonly added: readonly Flying[];
+/** The messages in flight: events by index (null for a skipped event), and added messages. */
+export interface InFlightSet {
+  /** Equal sets have the same ID. */
+  readonly id: number;
+  readonly events: ReadonlyMap<number, InFlightMessage | null>;
+  readonly added: readonly InFlightMessage[];
 }
 
-/** Interned, so that equal states of a search are found equal. */
-export class Flights {
-  readonly #known = new Map<string, OnTheWay>();
-  readonly none: OnTheWay = this.#intern(new Map(), []);
+/** Interns in-flight sets, so that search states can be compared by ID. */
+export class InFlightTable {
+  readonly #interned = new Map<string, InFlightSet>();
+  readonly none: InFlightSet = this.#intern(new Map(), []);
 
-  /** The least tag that no message of this number has, which is on its way. */
-  freeTag({ events, added }: OnTheWay, message: number): number {
+  /** The lowest tag that no in-flight copy of the message uses. */
+  freeTag({ events, added }: InFlightSet, message: number): number {
     const used = new Set<number>();
-    for (const flying of [...events.values(), ...added]) if (flying?.message === message) used.add(flying.tag);
+    for (const pending of [...events.values(), ...added]) if (pending?.message === message) used.add(pending.tag);
     let tag = 0;
     while (used.has(tag)) tag++;
     if (tag > TAGS_MAX) throw new LimitExceeded(`${TAGS_MAX} indistinguishable messages in flight at once`);
     return tag;
   }
 
-  withEvent({ events, added }: OnTheWay, index: number, flying: Flying | null): OnTheWay {
-    return this.#intern(new Map([...events, [index, flying]]), added);
+  withEvent({ events, added }: InFlightSet, index: number, pending: InFlightMessage | null): InFlightSet {
+    return this.#intern(new Map([...events, [index, pending]]), added);
   }
 
-  withoutEvent({ events, added }: OnTheWay, index: number): OnTheWay {
+  withoutEvent({ events, added }: InFlightSet, index: number): InFlightSet {
     return this.#intern(new Map([...events].filter(([other]) => other !== index)), added);
   }
 
-  /** Of what was sent nothing is waited for any more. */
-  allLeftOut({ events }: OnTheWay): OnTheWay {
+  /** Stops waiting for all messages in flight. */
+  abandonAll({ events }: InFlightSet): InFlightSet {
     return this.#intern(new Map([...events.keys()].map((index) => [index, null])), []);
   }
 
-  withAdded({ events, added }: OnTheWay, flying: Flying): OnTheWay {
-    const all = [...added, flying].sort((a, b) => a.message - b.message || a.tag - b.tag);
-    return this.#intern(events, all);
+  withAdded({ events, added }: InFlightSet, pending: InFlightMessage): InFlightSet {
+    const sorted = [...added, pending].sort((a, b) => a.message - b.message || a.tag - b.tag);
+    return this.#intern(events, sorted);
   }
 
-  withoutAdded({ events, added }: OnTheWay, received: Flying): OnTheWay {
+  withoutAdded({ events, added }: InFlightSet, received: InFlightMessage): InFlightSet {
     return this.#intern(
       events,
-      added.filter((flying) => flying !== received),
+      added.filter((pending) => pending !== received),
     );
   }
 
-  #intern(events: OnTheWay['events'], added: readonly Flying[]): OnTheWay {
-    const name = (flying: Flying | null): string => (flying === null ? '-' : `${flying.message}.${flying.tag}`);
-    const flying = [...events].map(([index, event]) => `${index}:${name(event)}`);
-    const key = `${flying.sort().join()}/${added.map(name).join()}`;
-    let known = this.#known.get(key);
-    if (known === undefined) this.#known.set(key, (known = { number: this.#known.size, events, added }));
-    return known;
+  #intern(events: InFlightSet['events'], added: readonly InFlightMessage[]): InFlightSet {
+    const keyOf = (pending: InFlightMessage | null): string =>
+      pending === null ? '-' : `${pending.message}.${pending.tag}`;
+    const entries = [...events].map(([index, event]) => `${index}:${keyOf(event)}`);
+    const key = `${entries.sort().join()}/${added.map(keyOf).join()}`;
+    let interned = this.#interned.get(key);
+    if (interned === undefined) this.#interned.set(key, (interned = { id: this.#interned.size, events, added }));
+    return interned;
   }
 }

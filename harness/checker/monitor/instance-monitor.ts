@@ -181,7 +181,7 @@ export class InstanceMonitor {
     accounted?.add(index);
     const verdict = this.#violates(this.#diagnose(false));
     const report: Report = (final) =>
-      failed?.add(final, () => ({ contract, letters: [letter], isWhole: true, isRefused: true }));
+      failed?.add(final, () => ({ contract, letters: [letter], mustComplete: true, isSurplus: true }));
     if (anonymous === undefined) report(verdict);
     if (anonymous?.addCandidate({ verdict, events: [index], report }) !== false) this.#verdicts.push(verdict);
     this.#run = this.#newRun();
@@ -252,9 +252,9 @@ export class InstanceMonitor {
         contract: this.#machine.contract,
         letters: this.#letters.slice(start, end).filter(belongsToRun),
         // A run that is followed by another run is over.
-        isWhole: isComplete || isValidPrefix || end < this.#letters.length,
-        isRight: isValidPrefix,
-        isRefused: isSurplus,
+        mustComplete: isComplete || isValidPrefix || end < this.#letters.length,
+        isValidPrefix,
+        isSurplus,
       }));
   }
 

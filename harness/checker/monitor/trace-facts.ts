@@ -1,5 +1,5 @@
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { RunTaker } from '../alignment/align.ts';
+import type { RunTaker } from '../alignment/failed-runs.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { TraceOrder } from '../partial-order/decide.ts';
 import type { Slice } from '../slicing/slices.ts';
