@@ -1,7 +1,7 @@
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
-import { openOrder, undecided, type PartlyOrdered } from '../partial-order/decide.ts';
+import { findOrderAmbiguity, ambiguousVerdict, type PartiallyOrderedInstance } from '../partial-order/decide.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { excerptAround } from '../violations/excerpt.ts';
 import { taggedLetters } from './instance-letters.ts';
@@ -80,7 +80,7 @@ function checkOrderDependence(
     slice,
     facts: { begun, complete, standing, order, ...(latest && { latest }) },
   };
-  const instance: PartlyOrdered = {
+  const instance: PartiallyOrderedInstance = {
     machine,
     slice,
     begun,
@@ -90,8 +90,8 @@ function checkOrderDependence(
     letters,
     isKeyed: slice.key.size > 0,
     hasWholeKey: (event) => hasFullKey(slice, event),
-    judge: (linearization) => new InstanceMonitor(trial, linearization).check(),
+    check: (linearization) => new InstanceMonitor(trial, linearization).check(),
   };
-  const ambiguity = openOrder(instance);
-  return ambiguity === null ? null : [undecided(instance, ambiguity)];
+  const ambiguity = findOrderAmbiguity(instance);
+  return ambiguity === null ? null : [ambiguousVerdict(instance, ambiguity)];
 }

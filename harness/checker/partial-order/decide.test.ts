@@ -10,17 +10,17 @@ import { check } from '../index.ts';
 
 const CASES = Number(process.env['PARTIAL_ORDER_CASES'] ?? caseCount(120, 1_200));
 const SEED = process.env['PARTIAL_ORDER_SEED'] === 'random' ? Math.floor(Math.random() * 2 ** 31) : 20_261_130;
-/** Orders that are tried one by one. */
+/** Maximum number of linearizations to enumerate. */
 const ORDERS_MAX = 60;
 
 /** Nothing is aligned: only outcomes are compared. */
-const ALONE = { alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
+const NO_ALIGNMENT = { alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
 
-/** What is proven of a trace beside the order on each participant. */
+/** How to spread a trace over clock domains, and which causal links to add. */
 interface Clocks {
-  /** For events with one position: on whose clock it is. */
+  /** Whether each single-position event uses its sender's clock. */
   readonly sides: readonly boolean[];
-  /** Which events name an earlier one, and how. */
+  /** The link from each event to an earlier one. */
   readonly edges: readonly { readonly kind: 'causes' | 'parent' | null; readonly back: number }[];
   readonly points: readonly boolean[];
   readonly begun: boolean;
@@ -41,8 +41,8 @@ const arbitraryClocks: fc.Arbitrary<Clocks> = fc.record({
   complete: fc.nat(3).map((roll) => roll > 0),
 });
 
-/** The trace as participants that count for themselves would write it: a domain for each, nothing of the common order. */
-function onClocksOfTheirOwn(events: readonly SourcedEvent[], clocks: Clocks): SourcedEvent[] {
+/** Rewrites the trace with one clock domain per participant and no global order. */
+function withSeparateClocks(events: readonly SourcedEvent[], clocks: Clocks): SourcedEvent[] {
   const counters = new Map<string, number>();
   const count = (domain: string): number => {
     counters.set(domain, (counters.get(domain) ?? 0) + 1);
@@ -57,24 +57,24 @@ function onClocksOfTheirOwn(events: readonly SourcedEvent[], clocks: Clocks): So
     (a, b) => a.at - b.at || Number(a.end === 'send') - Number(b.end === 'send'),
   )) {
     const event = events[index]!.event;
-    const isSenders = event.receivedSeq === undefined ? clocks.sides[index] === true : end === 'send';
-    positions.set(`${index} ${end}`, count(isSenders ? event.from : event.to));
+    const usesSenderClock = event.receivedSeq === undefined ? clocks.sides[index] === true : end === 'send';
+    positions.set(`${index} ${end}`, count(usesSenderClock ? event.from : event.to));
   }
   return events.map((sourced, index): SourcedEvent => {
     const { receivedSeq, ...event } = sourced.event;
     const { kind, back } = clocks.edges[index] ?? { kind: null, back: 0 };
     const cause = events[index - 1 - back];
     const isTwoEnded = receivedSeq !== undefined;
-    const isSenders = isTwoEnded || clocks.sides[index] === true;
+    const usesSenderClock = isTwoEnded || clocks.sides[index] === true;
     const isEdge = kind !== null && cause !== undefined && (cause.event.receivedSeq ?? cause.event.seq) < event.seq;
     const ids = { id: event.id ?? `x${index}` };
     const own: TraceEvent = {
       ...event,
       ...ids,
       seq: positions.get(`${index} send`) ?? 0,
-      domain: isSenders ? event.from : event.to,
+      domain: usesSenderClock ? event.from : event.to,
       ...(isTwoEnded ? { receivedSeq: positions.get(`${index} receive`) ?? 0, receivedDomain: event.to } : {}),
-      ...(isTwoEnded || clocks.points[index] !== true ? {} : { point: isSenders ? 'send' : 'receive' }),
+      ...(isTwoEnded || clocks.points[index] !== true ? {} : { point: usesSenderClock ? 'send' : 'receive' }),
       ...(isEdge && kind === 'causes' ? { causes: [cause.event.id ?? `x${index - 1 - back}`] } : {}),
       ...(isEdge && kind === 'parent' ? { parent: cause.event.id ?? `x${index - 1 - back}` } : {}),
     };
@@ -82,23 +82,23 @@ function onClocksOfTheirOwn(events: readonly SourcedEvent[], clocks: Clocks): So
   });
 }
 
-/** In one of the orders that it allows, as readers hand over a trace. */
+/** Sorts the events into a valid linearization, as the trace readers do. */
 const read = (events: readonly SourcedEvent[]): readonly SourcedEvent[] =>
   readTraceText(toNdjson({ events, begun: false, ended: false }), 'trace').value.events;
 
-interface ShownEnd {
+interface ObservedEnd {
   readonly event: number;
   readonly end: number;
   readonly isReceipt: boolean;
 }
 
-/** Every order of the shown ends that the trace allows, each as a trace of one domain; null: too many, or none. */
+/** Every linearization, each as a single-domain trace. Null if there are none or too many. */
 function allOrders(events: readonly SourcedEvent[]): readonly (readonly SourcedEvent[])[] | null {
   const proof = proveOrder(events);
   // A reply that came before its call.
   if (proof.kind !== 'order') return null;
   const { order } = proof;
-  const shown = events.flatMap(({ event }, index): ShownEnd[] => {
+  const observed = events.flatMap(({ event }, index): ObservedEnd[] => {
     const first = {
       event: index,
       end: 2 * index + (event.point === 'receive' && event.receivedSeq === undefined ? 1 : 0),
@@ -107,7 +107,7 @@ function allOrders(events: readonly SourcedEvent[]): readonly (readonly SourcedE
     return event.receivedSeq === undefined ? [first] : [first, { event: index, end: 2 * index + 1, isReceipt: true }];
   });
   const found: SourcedEvent[][] = [];
-  const extend = (taken: readonly ShownEnd[], left: readonly ShownEnd[]): boolean => {
+  const extend = (taken: readonly ObservedEnd[], left: readonly ObservedEnd[]): boolean => {
     if (left.length === 0) return found.push(inOneDomain(events, taken)) <= ORDERS_MAX;
     return left.every((next) => {
       if (left.some((other) => order.isBefore(other.end, next.end))) return true;
@@ -117,10 +117,10 @@ function allOrders(events: readonly SourcedEvent[]): readonly (readonly SourcedE
       );
     });
   };
-  return extend([], shown) ? found : null;
+  return extend([], observed) ? found : null;
 }
 
-function inOneDomain(events: readonly SourcedEvent[], order: readonly ShownEnd[]): SourcedEvent[] {
+function inOneDomain(events: readonly SourcedEvent[], order: readonly ObservedEnd[]): SourcedEvent[] {
   const [sent, received] = [new Map<number, number>(), new Map<number, number>()];
   order.forEach(({ event, isReceipt }, index) => (isReceipt ? received : sent).set(event, index + 1));
   return events
@@ -139,7 +139,7 @@ function inOneDomain(events: readonly SourcedEvent[], order: readonly ShownEnd[]
     .sort((a, b) => a.event.seq - b.event.seq);
 }
 
-/** The outcome of each instance over all runs that may be its own: in another order one without a name may have one. */
+/** The worst outcome of each instance. Anonymous runs count for all, since another order may assign them to any. */
 function outcomes({ instances }: SpecVerdict): ReadonlyMap<string, Outcome> {
   const byKey = new Map<string, Outcome[]>();
   const unnamed = instances.filter(({ isUnnamed }) => isUnnamed === true).map(({ outcome }) => outcome);
@@ -150,7 +150,7 @@ function outcomes({ instances }: SpecVerdict): ReadonlyMap<string, Outcome> {
   return new Map([...byKey].map(([name, all]) => [name, worstOf(all)]));
 }
 
-class Tally {
+class Counters {
   readonly #counts = new Map<string, number>();
   add(name: string): void {
     this.#counts.set(name, this.count(name) + 1);
@@ -163,55 +163,63 @@ class Tally {
   }
 }
 
-const isOpenLabel = (reason: string | undefined): boolean => /names no (call|cause)/u.test(reason ?? '');
+const isAmbiguousMatch = (reason: string | undefined): boolean => /it has no "(replyTo|parent)"/u.test(reason ?? '');
 
-/** The verdict on a trace of several domains is what all its orders have in common. */
-function compare(contract: Contract, events: readonly SourcedEvent[], clocks: Clocks, seen: Tally): void {
+/** Asserts that the verdict is the common outcome of all linearizations, or inconclusive if they differ. */
+function compare(contract: Contract, events: readonly SourcedEvent[], clocks: Clocks, counters: Counters): void {
   const orders = allOrders(events);
   fc.pre(orders !== null);
   const { begun, complete } = clocks;
-  const verdict = check(contract, { events, begun, ended: complete }, ALONE);
-  const each = orders.map((order) => outcomes(check(contract, { events: order, begun, ended: complete }, ALONE)));
+  const verdict = check(contract, { events, begun, ended: complete }, NO_ALIGNMENT);
+  const each = orders.map((order) =>
+    outcomes(check(contract, { events: order, begun, ended: complete }, NO_ALIGNMENT)),
+  );
   for (const { key, outcome, reason } of verdict.instances) {
     const name = JSON.stringify(key);
     const all = [...new Set(each.map((one) => one.get(name) ?? 'vacuous'))];
-    const due = all.length === 1 ? all[0] : 'inconclusive';
+    const expected = all.length === 1 ? all[0] : 'inconclusive';
     const got = outcomes(verdict).get(name);
-    seen.add(isOpenLabel(reason) ? 'open label' : `${orders.length === 1 ? 'one order' : 'orders'} ${outcome}`);
-    if (got === 'inconclusive' && isOpenLabel(reason)) continue;
-    const told = `${contract.order}; ${orders.length} orders: ${all.join()}; told ${got}: ${reason ?? ''}`;
-    if (got !== due) throw new Error(`${told}\n${JSON.stringify(events.map(({ event }) => event))}`);
-    if (all.length > 1 && !/^nothing orders .* and .*: /u.test(reason ?? '')) throw new Error(told);
+    counters.add(
+      isAmbiguousMatch(reason) ? 'ambiguous match' : `${orders.length === 1 ? 'one order' : 'orders'} ${outcome}`,
+    );
+    if (got === 'inconclusive' && isAmbiguousMatch(reason)) continue;
+    const summary = `${contract.order}; ${orders.length} orders: ${all.join()}; got ${got}: ${reason ?? ''}`;
+    if (got !== expected) throw new Error(`${summary}\n${JSON.stringify(events.map(({ event }) => event))}`);
+    if (all.length > 1 && !/^nothing orders .* and .*: /u.test(reason ?? '')) throw new Error(summary);
   }
 }
 
 describe('the verdict on a partial order', () => {
   test(
-    `is what all its orders have in common, in ${CASES} cases of seed ${SEED}`,
+    `is the common outcome of all linearizations, in ${CASES} cases of seed ${SEED}`,
     () => {
-      const seen = new Tally();
+      const counters = new Counters();
       fc.assert(
-        fc.property(arbitraryCase({ messagesMax: 5, eventsMax: 5 }), arbitraryClocks, (judged: JudgedCase, clocks) => {
-          const events = read(onClocksOfTheirOwn(judged.events, clocks));
-          try {
-            compare(judged.contract, events, clocks, seen);
-          } catch (error) {
-            if (error instanceof Error && error.message !== '')
-              error.message = `${error.message}\n${describeCase(judged)}`;
-            throw error;
-          }
-        }),
+        fc.property(
+          arbitraryCase({ messagesMax: 5, eventsMax: 5 }),
+          arbitraryClocks,
+          (testCase: JudgedCase, clocks) => {
+            const events = read(withSeparateClocks(testCase.events, clocks));
+            try {
+              compare(testCase.contract, events, clocks, counters);
+            } catch (error) {
+              if (error instanceof Error && error.message !== '')
+                error.message = `${error.message}\n${describeCase(testCase)}`;
+              throw error;
+            }
+          },
+        ),
         { seed: SEED, numRuns: CASES, maxSkipsPerRun: 20 },
       );
-      if (process.env['PARTIAL_ORDER_TALLY'] !== undefined) console.log(seen.all());
+      if (process.env['PARTIAL_ORDER_TALLY'] !== undefined) console.log(counters.all());
       for (const outcome of ['conforms', 'violates', 'inconclusive', 'incomplete'])
-        expect(seen.count(`orders ${outcome}`)).toBeGreaterThan(CASES / 60);
+        expect(counters.count(`orders ${outcome}`)).toBeGreaterThan(CASES / 60);
     },
     60_000 + CASES * 40,
   );
 
   test(`does not depend on how the file interleaves unrelated events, in ${CASES / 3} cases of seed ${SEED}`, () => {
-    const seen = new Tally();
+    const counters = new Counters();
     fc.assert(
       fc.property(
         arbitraryCase(),
@@ -219,103 +227,106 @@ describe('the verdict on a partial order', () => {
         fc.array(fc.nat(1_000), { minLength: 8, maxLength: 8 }),
         ({ contract, events }, clocks, places) => {
           const { begun, complete } = clocks;
-          const onClocks = onClocksOfTheirOwn(events, clocks);
+          const onClocks = withSeparateClocks(events, clocks);
           const shuffled = onClocks
             .map((sourced, index) => ({ sourced, place: places[index] ?? 0 }))
             .sort((a, b) => a.place - b.place)
             .map(({ sourced }) => sourced);
           const [here, there] = [read(onClocks), read(shuffled)];
           fc.pre(proveOrder(here).kind === 'order');
-          const one = outcomes(check(contract, { events: here, begun, ended: complete }, ALONE));
-          const other = outcomes(check(contract, { events: there, begun, ended: complete }, ALONE));
+          const one = outcomes(check(contract, { events: here, begun, ended: complete }, NO_ALIGNMENT));
+          const other = outcomes(check(contract, { events: there, begun, ended: complete }, NO_ALIGNMENT));
           expect([...other].sort()).toEqual([...one].sort());
           const idsOf = (trace: readonly SourcedEvent[]): string => trace.map(({ event }) => event.id).join();
-          if (idsOf(here) !== idsOf(there)) seen.add('moved');
-          if (idsOf(here) !== idsOf(there)) seen.add(contract.order);
+          if (idsOf(here) !== idsOf(there)) counters.add('moved');
+          if (idsOf(here) !== idsOf(there)) counters.add(contract.order);
         },
       ),
       { seed: SEED, numRuns: CASES / 3, maxSkipsPerRun: 20 },
     );
-    expect(seen.count('moved')).toBeGreaterThan(CASES / 6);
-    expect(seen.count('strict')).toBeGreaterThan(CASES / 30);
+    expect(counters.count('moved')).toBeGreaterThan(CASES / 6);
+    expect(counters.count('strict')).toBeGreaterThan(CASES / 30);
   });
 });
 
-/** Drawings and bindings whose rules ask which event came first. */
-const WITH_RULES: readonly { readonly name: string; readonly drawing: string; readonly binding: string }[] = [
+/** Diagrams and bindings with rules that depend on which event comes first. */
+const WITH_RULES: readonly { readonly name: string; readonly source: string; readonly binding: string }[] = [
   {
     name: 'guards',
-    drawing: 'A->>B: m0\nalt big\nB->>C: m1\nC->>D: m2\nelse small\nC->>D: m2\nB->>C: m3\nend\nA->>D: m4',
+    source: 'A->>B: m0\nalt big\nB->>C: m1\nC->>D: m2\nelse small\nC->>D: m2\nB->>C: m3\nend\nA->>D: m4',
     binding: 'guards:\n  big: k == "x"\n  small: k == "y"',
   },
   {
     name: 'a critical fragment',
-    drawing: 'par\ncritical\nA->>B: m0\nB->>C: m1\nend\nand\nC->>D: m2\nD->>A: m3\nend',
+    source: 'par\ncritical\nA->>B: m0\nB->>C: m1\nend\nand\nC->>D: m2\nD->>A: m3\nend',
     binding: '',
   },
   {
     name: 'breaks',
-    drawing: 'loop all\nA->>B: m0\nbreak enough\nC->>D: m1\nend\nB->>C: m2\nend\nD->>A: m3',
+    source: 'loop all\nA->>B: m0\nbreak enough\nC->>D: m1\nend\nB->>C: m2\nend\nD->>A: m3',
     binding: '',
   },
   {
     name: 'creation and destruction',
-    drawing: 'create participant E\nA->>E: m0\nB->>C: m1\nC->>E: m2\ndestroy E\nE-xA: m3',
+    source: 'create participant E\nA->>E: m0\nB->>C: m1\nC->>E: m2\ndestroy E\nE-xA: m3',
     binding: '',
   },
-  { name: 'an end', drawing: 'A->>B: m0\nloop all\nC->>D: m1\nend\nA->>B: m2', binding: 'ends: label == "m2"' },
-  { name: 'one run', drawing: 'opt maybe\nA->>B: m0\nend\nC->>D: m1', binding: 'runs: once\nends: label == "m1"' },
-  { name: 'forbidden messages', drawing: 'A->>B: m0\nC->>D: m1', binding: 'forbid:\n  never: label == "m2"' },
+  { name: 'an end', source: 'A->>B: m0\nloop all\nC->>D: m1\nend\nA->>B: m2', binding: 'ends: label == "m2"' },
+  { name: 'one run', source: 'opt maybe\nA->>B: m0\nend\nC->>D: m1', binding: 'runs: once\nends: label == "m1"' },
+  { name: 'forbidden messages', source: 'A->>B: m0\nC->>D: m1', binding: 'forbid:\n  never: label == "m2"' },
   {
-    name: 'events that say only whose they are in part',
-    drawing: 'A->>B: m0\nC->>D: m1\nA->>C: m2',
+    name: 'uncorrelated events',
+    source: 'A->>B: m0\nC->>D: m1\nA->>C: m2',
     binding: 'parameters:\n  k: k',
   },
   {
     name: 'a fragment that excludes other instances',
-    drawing: 'critical\nA->>B: m0\nB->>A: m1\nend\nA->>C: m2',
+    source: 'critical\nA->>B: m0\nB->>A: m1\nend\nA->>C: m2',
     binding: 'parameters:\n  k: k\nexclusive: true',
   },
   {
     name: 'concurrent loops',
-    drawing: 'loop one\nA->>B: m0\nB->>C: m1\nend\nloop two\nC->>D: m2\nD->>A: m3\nend',
+    source: 'loop one\nA->>B: m0\nB->>C: m1\nend\nloop two\nC->>D: m2\nD->>A: m3\nend',
     binding: 'parameters:\n  k: k\nconcurrent: [one, two]',
   },
 ];
 
-describe('with rules that ask which event came first, the verdict on a partial order', () => {
-  test.each(WITH_RULES)('is never another one than that of all orders: $name', ({ drawing, binding }) => {
-    const contract = contractOf(drawing, binding, { order: 'lifeline' });
-    const seen = new Tally();
+describe('with order-dependent rules, the verdict on a partial order', () => {
+  test.each(WITH_RULES)('is inconclusive or agrees with every linearization: $name', ({ source, binding }) => {
+    const contract = contractOf(source, binding, { order: 'lifeline' });
+    const counters = new Counters();
     fc.assert(
       fc.property(arbitraryEvents(contract), arbitraryClocks, (drafts, clocks) => {
-        const events = read(onClocksOfTheirOwn(drafts, clocks));
+        const events = read(withSeparateClocks(drafts, clocks));
         const orders = allOrders(events);
         fc.pre(orders !== null);
         const { begun, complete } = clocks;
-        const each = orders.map((order) => outcomes(check(contract, { events: order, begun, ended: complete }, ALONE)));
-        const verdict = check(contract, { events, begun, ended: complete }, ALONE);
+        const each = orders.map((order) =>
+          outcomes(check(contract, { events: order, begun, ended: complete }, NO_ALIGNMENT)),
+        );
+        const verdict = check(contract, { events, begun, ended: complete }, NO_ALIGNMENT);
         for (const [key, outcome] of outcomes(verdict)) {
           const all = [...new Set(each.map((one) => one.get(key) ?? 'vacuous'))];
-          seen.add(outcome);
+          counters.add(outcome);
           if (outcome !== 'inconclusive') expect([outcome, all]).toEqual([outcome, [outcome]]);
-          const isDue = all.length > 1 || all[0] === 'inconclusive';
+          const mustBeInconclusive = all.length > 1 || all[0] === 'inconclusive';
           const { reason = '' } = verdict.instances.find((one) => JSON.stringify(one.key) === key) ?? {};
-          // What shows no instance is another one's in each of the orders, but nobody asks whose it is in all of them.
-          const isOfAll = contract.key.length > 0 && events.some(({ event }) => event.attributes?.['k'] === undefined);
-          const why = isOfAll ? /^nothing orders /u : /^nothing orders .*, (and|which) /u;
-          if (outcome === 'inconclusive' && !isDue)
+          // An uncorrelated event may belong to another instance in every order, but the search does not prove that.
+          const hasUncorrelated =
+            contract.key.length > 0 && events.some(({ event }) => event.attributes?.['k'] === undefined);
+          const why = hasUncorrelated ? /^nothing orders /u : /^nothing orders .*, (and|which) /u;
+          if (outcome === 'inconclusive' && !mustBeInconclusive)
             expect(reason).toMatch(new RegExp(`${why.source}|in an exclusive critical fragment at once$`, 'u'));
         }
       }),
       { seed: SEED, numRuns: Math.max(20, CASES / 24), maxSkipsPerRun: 20 },
     );
-    expect(seen.count('violates')).toBeGreaterThan(0);
-    expect(seen.count('conforms') + seen.count('incomplete')).toBeGreaterThan(0);
+    expect(counters.count('violates')).toBeGreaterThan(0);
+    expect(counters.count('conforms') + counters.count('incomplete')).toBeGreaterThan(0);
   });
 });
 
-/** Up to five events that look like messages of the contract, in any order; some say by an attribute whose they are. */
+/** Up to five events that match messages of the contract, in any order. Some carry a key. */
 function arbitraryEvents({ messages, lifelines }: Contract): fc.Arbitrary<readonly SourcedEvent[]> {
   const drawn = messages.filter(({ entry }) => entry === undefined);
   const draft = fc.record({
@@ -342,11 +353,11 @@ function arbitraryEvents({ messages, lifelines }: Contract): fc.Arbitrary<readon
   );
 }
 
-/** One caller asks several services at the same time; each counts for itself. */
+/** One caller calls several services concurrently. Each has its own clock. */
 function fanOut(services: number): { readonly contract: Contract; readonly lines: readonly string[] } {
   const names = Array.from({ length: services }, (_, index) => `S${index}`);
-  const drawing = ['A->>S: go', ...names.map((name) => `S->>${name}: ask ${name}\n${name}->>S: answer ${name}`)];
-  const contract = contractOf(`A->>S: go\npar\n${drawing.slice(1).join('\nand\n')}\nend\nS->>A: done`);
+  const source = ['A->>S: go', ...names.map((name) => `S->>${name}: ask ${name}\n${name}->>S: answer ${name}`)];
+  const contract = contractOf(`A->>S: go\npar\n${source.slice(1).join('\nand\n')}\nend\nS->>A: done`);
   const lines = [
     'A -> S go at=1..1 domain=A receivedDomain=S',
     ...names.map((name, index) => `S -> ${name} ask ${name} at=${index + 2}..1 domain=S receivedDomain=${name}`),
@@ -358,9 +369,9 @@ function fanOut(services: number): { readonly contract: Contract; readonly lines
   return { contract, lines };
 }
 
-function contractOf(drawing: string, binding = '', options: CompileOptions = {}): Contract {
-  const [diagram] = readDocument(`sequenceDiagram\n${drawing}\n`, 'drawing.mmd').value;
-  if (diagram === undefined) throw new Error('no drawing');
+function contractOf(source: string, binding = '', options: CompileOptions = {}): Contract {
+  const [diagram] = readDocument(`sequenceDiagram\n${source}\n`, 'drawing.mmd').value;
+  if (diagram === undefined) throw new Error('no diagram');
   const bindings = binding === '' ? { value: [], diagnostics: [] } : readBinding(binding, 'bindings.yaml');
   const compiled = compileContract(diagram, bindings.value, options);
   const errors = [...bindings.diagnostics, ...compiled.diagnostics].filter(({ severity }) => severity === 'error');
@@ -374,17 +385,17 @@ const verdictOf = (contract: Contract, lines: readonly string[], orderStatesMax?
   });
 
 describe('the search', () => {
-  test('does not try the orders of events that nothing in the drawing relates', () => {
+  test('does not permute independent events', () => {
     const { contract, lines } = fanOut(40);
     expect(verdictOf(contract, lines, 200).outcome).toBe('conforms');
-    // Nor where something is missing, or out of order, in all of them.
+    // The same holds if a message is missing or out of order in every linearization.
     expect(verdictOf(contract, lines.toSpliced(3, 1), 200).outcome).toBe('violates');
     expect(
       verdictOf(contract, [...lines.slice(0, -1), 'S -> A done at=3..2 domain=S receivedDomain=A'], 200),
     ).toMatchObject({ outcome: 'violates' });
   });
 
-  test('finds the pair that decides among many events that decide nothing', () => {
+  test('finds the deciding pair among many irrelevant events', () => {
     const { contract, lines } = fanOut(20);
     const last = lines.length - 2;
     const unproven = lines[last]?.replace(/at=3.*$/u, 'at=3 domain=S19') ?? '';
@@ -396,7 +407,7 @@ describe('the search', () => {
     expect(instance?.excerpt.map(({ event }) => event.line)).toEqual(expect.arrayContaining([42, 43]));
   });
 
-  test('is bounded, and says so', () => {
+  test('reports when it exceeds its state limit', () => {
     const contract = contractOf(['par', 'A->>A: a', 'and', 'B->>B: b', 'and', 'A->>B: c', 'end'].join('\n'));
     const strict: Contract = { ...contract, order: 'strict' };
     const lines = ['A -> A a at=1 domain=a', 'B -> B b at=1 domain=b', 'A -> B c at=1 domain=c'];
@@ -408,7 +419,7 @@ describe('the search', () => {
   });
 });
 
-test('a trace that contradicts itself is not judged', () => {
+test('a trace that contradicts itself is inconclusive', () => {
   const contract = contractOf('A->>B: one\nB->>A: two');
   const lines = ['A -> B one id=1 causes=2 at=1 domain=a', 'B -> A two id=2 causes=1 at=1 domain=b'];
   expect(verdictOf(contract, lines)).toMatchObject({
@@ -417,7 +428,7 @@ test('a trace that contradicts itself is not judged', () => {
   });
 });
 
-describe('what holds from before the run', () => {
+describe('a precondition', () => {
   const drawn = contractOf('A->>B: watch\nA->>B: ask\nB->>C: use');
   const { messages } = drawn;
   const contract: Contract = {
@@ -426,21 +437,24 @@ describe('what holds from before the run', () => {
     standing: [{ message: 0, before: 2 }],
   };
   test.each([
-    ['must be proven to have been shown in time', 'A -> B watch at=1 domain=x', 'inconclusive'],
-    ['may be proven by a cause', 'A -> B watch at=1 domain=x id=w', 'conforms'],
-    ['violates where it is proven to have been shown too late', 'A -> B watch at=3 domain=a', 'violates'],
-  ])('%s', (_, shown, outcome) => {
+    ['is inconclusive if it is unordered', 'A -> B watch at=1 domain=x', 'inconclusive'],
+    ['can be ordered by a causal link', 'A -> B watch at=1 domain=x id=w', 'conforms'],
+    ['is violated if it is known to come too late', 'A -> B watch at=3 domain=a', 'violates'],
+  ])('%s', (_, observed, outcome) => {
     expect(messages).toHaveLength(3);
-    const lines = ['A -> B ask at=1 domain=a', `B -> C use at=2 domain=a${shown.includes('id=w') ? ' causes=w' : ''}`];
-    expect(verdictOf(contract, [shown, ...lines]).instances).toMatchObject([{ outcome }]);
+    const lines = [
+      'A -> B ask at=1 domain=a',
+      `B -> C use at=2 domain=a${observed.includes('id=w') ? ' causes=w' : ''}`,
+    ];
+    expect(verdictOf(contract, [observed, ...lines]).instances).toMatchObject([{ outcome }]);
   });
 });
 
-describe('what an event is', () => {
+describe('the match of an event', () => {
   const binding = ['parameters:', '  pod: pod'].join('\n');
   const nested = contractOf('A->>B: go\nB->>C: use\nC-->>B: used\nB-->>A: gone\nA->>B: stop\nB-->>A: stopped', binding);
 
-  test('may depend on the calls that its sender serves, which nothing orders without parents', () => {
+  test('is ambiguous if it has no parent and the enclosing calls are unordered', () => {
     const lines = [
       'A -> B go call=1 at=1 domain=a pod=p',
       'B -> C use call=2 at=1 domain=b pod=p',
@@ -454,7 +468,7 @@ describe('what an event is', () => {
     expect(instances[0]?.reason).toMatch(/has no "parent"|nothing orders/u);
   });
 
-  test('is the same in every order where each reply names its call, and each call its cause', () => {
+  test('is unambiguous if replies have replyTo and nested calls have a parent', () => {
     const lines = [
       'A -> B go call=1 at=1 domain=a pod=p',
       'B -> C use call=2 parent=1 at=1 domain=b pod=p',
