@@ -7,7 +7,7 @@ import { check } from './index.ts';
 const SEED = 20_260_102;
 const CASES = caseCount(30, 300);
 
-/** The contract with a guard on every operand, option and loop that it draws. */
+/** Adds the guard `when` to every branch of an alt or par, and to every opt and loop. */
 function guardAll(contract: Contract, when: string): Contract {
   const guards: Guard[] = [];
   const guarded = (body: Node): Node => {
@@ -36,7 +36,7 @@ function guardAll(contract: Contract, when: string): Contract {
   return { ...contract, term, messages: withEntries(contract.messages, term), guards };
 }
 
-function mentionsChoice(contract: Contract): boolean {
+function hasFragment(contract: Contract): boolean {
   return /"kind":"(alt|opt|loop|par)"/u.test(JSON.stringify(contract.term));
 }
 
@@ -44,15 +44,15 @@ describe('a guard', () => {
   test(`that is always true changes no verdict (seed ${SEED})`, () => {
     let guarded = 0;
     fc.assert(
-      fc.property(arbitraryCase(), (judged) => {
-        const { contract, events } = judged;
-        if (mentionsChoice(contract)) guarded += 1;
+      fc.property(arbitraryCase(), (testCase) => {
+        const { contract, events } = testCase;
+        if (hasFragment(contract)) guarded += 1;
         for (const complete of [true, false]) {
           const trace = { events, begun: true, ended: complete };
-          const plain = check(contract, trace, { complete });
-          const other = check(guardAll(contract, 'seq >= 0'), trace, { complete });
-          if (plain.outcome !== other.outcome)
-            throw new Error(`${plain.outcome} becomes ${other.outcome}:\n${describeCase(judged)}`);
+          const withoutGuards = check(contract, trace, { complete });
+          const withGuards = check(guardAll(contract, 'seq >= 0'), trace, { complete });
+          if (withoutGuards.outcome !== withGuards.outcome)
+            throw new Error(`${withoutGuards.outcome} becomes ${withGuards.outcome}:\n${describeCase(testCase)}`);
         }
       }),
       { seed: SEED, numRuns: CASES },
@@ -60,23 +60,23 @@ describe('a guard', () => {
     expect(guarded).toBeGreaterThan(CASES / 2);
   });
 
-  test(`that is never true lets no message of its operands conform (seed ${SEED})`, () => {
-    let refused = 0;
+  test(`that is always false allows no message of its branch (seed ${SEED})`, () => {
+    let wrongBranchCount = 0;
     fc.assert(
       fc.property(arbitraryCase(), ({ contract, events }) => {
         const verdict = check(guardAll(contract, 'seq < 0'), { events, begun: true, ended: true });
-        const inside = new Set(
+        const guardedArrows = new Set(
           guardAll(contract, 'seq < 0').messages.flatMap(({ entry, drawn }) => (entry === undefined ? [] : [drawn])),
         );
         const wrong = verdict.instances.filter(
-          ({ outcome, taken }) => outcome === 'conforms' && [...inside].some((arrow) => (taken[arrow] ?? 0) > 0),
+          ({ outcome, taken }) => outcome === 'conforms' && [...guardedArrows].some((arrow) => (taken[arrow] ?? 0) > 0),
         );
         expect(wrong).toEqual([]);
         if (verdict.instances.some(({ violations }) => violations.some(({ kind }) => kind === 'wrong-branch')))
-          refused += 1;
+          wrongBranchCount += 1;
       }),
       { seed: SEED, numRuns: CASES },
     );
-    expect(refused).toBeGreaterThan(CASES / 20);
+    expect(wrongBranchCount).toBeGreaterThan(CASES / 20);
   });
 });

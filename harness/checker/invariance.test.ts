@@ -8,7 +8,7 @@ import { check } from './index.ts';
 const CASES = Number(process.env['INVARIANCE_CASES'] ?? caseCount(30, 300));
 const SEED = 20_261_130;
 
-/** One end of an event, or both at one instant. */
+/** The send or the receipt of an event, or both if the event is instantaneous. */
 interface End {
   readonly event: number;
   readonly lifelines: readonly string[];
@@ -28,7 +28,10 @@ function endsOf(events: readonly SourcedEvent[]): End[] {
     .map(({ end }) => end);
 }
 
-/** Swaps neighbours that share neither a lifeline nor the message: each participant's own order, and send before receipt, stay. */
+/**
+ * Swaps adjacent ends of different events on different lifelines. This keeps each lifeline's order, and sends before
+ * receipts.
+ */
 function shuffled(ends: readonly End[], swaps: readonly number[]): End[] {
   const order = [...ends];
   for (const swap of swaps) {
@@ -53,22 +56,22 @@ function traceOf(events: readonly SourcedEvent[], order: readonly End[]): Source
     .sort((a, b) => a.event.seq - b.event.seq);
 }
 
-/** Which call a reply answers must not depend on who came last: the pairing is then a matter of the trace's order, not of the system's. */
-const namesItsCalls = (events: readonly SourcedEvent[]): boolean =>
+/** Without `replyTo`, a reply pairs with the latest call, so reordering could change the pairing. */
+const hasExplicitReplies = (events: readonly SourcedEvent[]): boolean =>
   events.every(({ event }) => event.kind !== 'reply' || event.replyTo !== undefined);
 
-/** A trace that goes through a drawing several times is cut into runs where the next one begins: in the order of the trace. */
+/** Runs are split by trace order, so reordering could change the verdict of a trace with several runs. */
 const runsOnce = (contract: Contract, events: readonly SourcedEvent[]): boolean =>
   check(contract, { events, begun: true, ended: true }).instances.every(({ run }) => run === 1);
 
-test(`no reordering that keeps each participant's own order changes a verdict, in ${CASES} cases of seed ${SEED}`, () => {
+test(`a reordering that keeps each participant's order does not change the outcome (${CASES} cases, seed ${SEED})`, () => {
   let [moved, violating] = [0, 0];
   fc.assert(
     fc.property(
       arbitraryCase(),
       fc.array(fc.nat(20), { minLength: 4, maxLength: 20 }),
       ({ contract, events }, swaps) => {
-        fc.pre(contract.order !== 'strict' && namesItsCalls(events) && runsOnce(contract, events));
+        fc.pre(contract.order !== 'strict' && hasExplicitReplies(events) && runsOnce(contract, events));
         const order = shuffled(endsOf(events), swaps);
         const reordered = traceOf(events, order);
         fc.pre(runsOnce(contract, reordered));

@@ -5,32 +5,28 @@ import type { SourcedEvent } from '../trace/index.ts';
 
 const SEED = 20_260_101;
 
-describe('the cases by which checker and naive oracle are compared', () => {
-  test('tell each rule from its neighbours: a checker that misread the contract would differ', () => {
-    const told = new Tally();
+describe('the random cases of the oracle comparison', () => {
+  test('detect every mutation of the ordering rules', () => {
+    const detected = new Tally();
     const cases = caseCount(600, 4000);
     for (let index = 0; index < cases; index++) {
       const { contract, events } = judgedCase(seedOf(SEED, index));
-      const found = judge(contract, events);
-      for (const [name, misread] of Object.entries(misreadings(contract)))
-        if (judge({ ...contract, ...misread }, events) !== found) told.add(name);
+      const original = oracleOutcome(contract, events);
+      for (const [name, mutant] of Object.entries(mutantsOf(contract)))
+        if (oracleOutcome({ ...contract, ...mutant }, events) !== original) detected.add(name);
     }
     const orders = ['strict as lifeline', 'strict as causal', 'lifeline as strict', 'lifeline as causal'];
-    const needed = [
-      ...orders,
-      'causal as strict',
-      'causal as lifeline',
-      'unordered as ordered',
-      'overtaken as in line',
-    ];
-    expect(told.rare(Object.fromEntries(needed.map((name) => [name, isDeepRun ? 0.002 : 0.001])), cases)).toEqual([]);
+    const needed = [...orders, 'causal as strict', 'causal as lifeline', 'unordered as ordered', 'overtaking removed'];
+    expect(detected.rare(Object.fromEntries(needed.map((name) => [name, isDeepRun ? 0.002 : 0.001])), cases)).toEqual(
+      [],
+    );
     // These two are too rare for a small sample.
-    if (isDeepRun) expect(told.rare({ 'calls as sends': 0.0002, 'replies of no call': 0.0002 }, cases)).toEqual([]);
+    if (isDeepRun) expect(detected.rare({ 'calls as sends': 0.0002, 'replies unpaired': 0.0002 }, cases)).toEqual([]);
   });
 });
 
-/** The contract, read wrongly in one respect at a time. */
-function misreadings(contract: Contract): Readonly<Record<string, Partial<Contract>>> {
+/** Mutants of the contract, each with one rule changed. */
+function mutantsOf(contract: Contract): Readonly<Record<string, Partial<Contract>>> {
   const { order, unordered, messages } = contract;
   const orders: readonly Order[] = ['strict', 'lifeline', 'causal'];
   return {
@@ -38,18 +34,18 @@ function misreadings(contract: Contract): Readonly<Record<string, Partial<Contra
       orders.filter((other) => other !== order).map((other) => [`${order} as ${other}`, { order: other }]),
     ),
     ...(unordered.length === 0 ? {} : { 'unordered as ordered': { unordered: [] } }),
-    ...(lateMessages(contract).size === 0 ? {} : { 'overtaken as in line': { term: inLine(contract.term) } }),
+    ...(lateMessages(contract).size === 0 ? {} : { 'overtaking removed': { term: withoutOvertaking(contract.term) } }),
     ...(order === 'causal'
       ? {
           'calls as sends': { messages: messages.map((message) => ({ ...message, kind: asSend(message.kind) })) },
-          'replies of no call': { messages: messages.map(withoutCall) },
+          'replies unpaired': { messages: messages.map(withoutCall) },
         }
       : {}),
   };
 }
 
-/** Every message received where it is sent. */
-function inLine(term: Node): Node {
+/** Removes drawn overtaking from a term. */
+function withoutOvertaking(term: Node): Node {
   return JSON.parse(JSON.stringify(term, (key, value: unknown) => (key === 'late' ? undefined : value))) as Node;
 }
 
@@ -61,8 +57,8 @@ function asSend(kind: ContractMessage['kind']): ContractMessage['kind'] {
   return kind === 'call' ? 'send' : kind;
 }
 
-/** Too many executions count as one more verdict: then no misreading is told. */
-function judge(contract: Contract, events: readonly SourcedEvent[]): string {
+/** The oracle's outcome. Exceeding its search limit counts as a separate outcome. */
+function oracleOutcome(contract: Contract, events: readonly SourcedEvent[]): string {
   try {
     const { conforms, viable }: NaiveVerdict = judgeNaively(
       contract,
@@ -70,6 +66,6 @@ function judge(contract: Contract, events: readonly SourcedEvent[]): string {
     );
     return conforms ? 'conforms' : viable ? 'viable' : 'violates';
   } catch {
-    return 'too intricate';
+    return 'oracle limit exceeded';
   }
 }

@@ -31,17 +31,17 @@ async function verdictOn(trace: string) {
   return check(compileContract(value[0]!, []).value, readShorthand(trace), { complete: true });
 }
 
-test('a message that takes a connection of the topology conforms, drawn or not', async () => {
+test('a message between connected participants conforms, even if it has no arrow', async () => {
   expect((await verdictOn('begin\nWeb -> Api order\nApi -> Db save\nApi -> Web push')).outcome).toBe('conforms');
 });
 
-test('a message between participants that the topology does not connect violates, and is named', async () => {
+test('a message between unconnected participants is reported as a violation', async () => {
   const verdict = await verdictOn('begin\nWeb -> Api order\nApi -> Db save\nWeb -> Db peek');
   expect(verdict.outcome).toBe('violates');
-  const told = verdict.instances.flatMap(({ violations }) => violations.map(({ kind, text }) => [kind, text]));
-  expect(told).toEqual([['no-such-connection', 'Web -> Db: peek has no connection in the architecture diagram']]);
+  const reported = verdict.instances.flatMap(({ violations }) => violations.map(({ kind, text }) => [kind, text]));
+  expect(reported).toEqual([['no-such-connection', 'Web -> Db: peek has no connection in the architecture diagram']]);
 });
 
-test('others, which the drawing does not know, may talk as they like', async () => {
+test('a message from a participant outside the diagram is ignored', async () => {
   expect((await verdictOn('begin\nWeb -> Api order\nApi -> Db save\nCron -> Db sweep')).outcome).toBe('conforms');
 });

@@ -16,8 +16,18 @@ import type { InstanceVerdict, Outcome, SpecVerdict } from '../verdict/index.ts'
 import { check } from './index.ts';
 
 /**
- * The readable specification of what a verdict means. `draw` holds a Mermaid drawing (without its first line), or
- * with `art` one of characters, `bind` its binding, `explain` prints what holds beside the order, `check [order=…] [partial] [remarks] [bare] [runs=…] [messages=…] [common=…] [finish] [coverage] [arrows] [align] [oracle]` a trace in the shorthand of harness/testing; `bare`: without errata; `oracle`: the naive oracle must say the same.
+ * Runs the transcripts in testdata/, which specify the checker by example.
+ *
+ * - `draw`: a Mermaid diagram without its header line, or a text diagram with `art`. Resets the binding.
+ * - `bind`: the binding for the current diagram.
+ * - `explain`: prints the contract's rules other than ordering.
+ * - `check`: checks a trace written in the format of testing/shorthand.ts.
+ *
+ * Arguments of `check`:
+ * - `order=MODE`, `partial` and `finish` set those options, and `bare` disables errata.
+ * - `runs=N`, `messages=N` and `common=N` set limits.
+ * - `remarks`, `coverage`, `arrows` and `align` print more of the verdict.
+ * - `oracle` asserts that the naive oracle gives the same outcome.
  */
 datadriven(join(import.meta.dirname, 'testdata'), () => {
   let diagram: Diagram | undefined;
@@ -57,13 +67,13 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
           ...(stanza.args.has('remarks') ? verdict.remarks : []),
           ...(stanza.args.has('coverage') ? coverageLines(verdict) : []),
           ...(stanza.args.has('arrows') ? [arrowsLine(verdict)] : []),
-          ...(stanza.args.has('align') ? verdict.instances.flatMap((own) => alignmentLines(verdict, own)) : []),
+          ...(stanza.args.has('align') ? verdict.instances.flatMap((result) => alignmentLines(verdict, result)) : []),
         ].join('\n');
       }
       case 'explain': {
         if (diagram === undefined) throw new Error('draw something first');
         const contract = compile(diagram, binding, {});
-        return typeof contract === 'string' ? contract : besideTheOrder(explainContract(contract));
+        return typeof contract === 'string' ? contract : otherRulesOf(explainContract(contract));
       }
       default:
         throw new Error(`unknown command ${stanza.command}`);
@@ -80,7 +90,7 @@ function naiveOutcome(contract: Contract, { events }: Trace, { args }: Stanza): 
   return viable && args.has('partial') ? 'incomplete' : 'violates';
 }
 
-/** The cheapest edits of an instance, each with the line of the trace. */
+/** Formats the alignment of an instance, with the trace line of each edit. */
 function alignmentLines({ arrows }: SpecVerdict, { key, run, alignment }: InstanceVerdict): string[] {
   const name = [...Object.values(key), ...(run > 1 ? [`run ${run}`] : [])].map((word) => ` of ${word}`).join('');
   if (alignment === undefined) return [];
@@ -93,7 +103,7 @@ function alignmentLines({ arrows }: SpecVerdict, { key, run, alignment }: Instan
   return [`alignment${name}: ${alignment.cost}`, ...edits];
 }
 
-/** The sum, then a line for each fragment: what of it was seen, in how many instances. */
+/** Formats the total coverage, then for each fragment how many instances covered each choice. */
 const coverageLines = ({ coverage: { seen, possible, percent, fragments } }: SpecVerdict): string[] => [
   `coverage ${seen} of ${possible} (${percent} %)`,
   ...fragments.map(({ kind, line, text, choices }) => {
@@ -106,13 +116,13 @@ const coverageLines = ({ coverage: { seen, possible, percent, fragments } }: Spe
   }),
 ];
 
-/** By the line of each arrow: how many events it took. */
+/** Formats the line number and event count of each arrow. */
 const arrowsLine = ({ arrows }: SpecVerdict): string =>
   `arrows ${arrows.map(({ line, events }) => `${line}: ${events}`).join(', ')}`;
 
-/** Of an explanation, the part that says what holds beside the order. */
-const besideTheOrder = (explained: string): string =>
-  explained.split('\n\n').find((section) => section.startsWith('other rules:')) ?? 'nothing';
+/** Extracts the "other rules" section of an explanation. */
+const otherRulesOf = (explanation: string): string =>
+  explanation.split('\n\n').find((section) => section.startsWith('other rules:')) ?? 'nothing';
 
 const orderOf = (order: string | undefined): CompileOptions => (order === undefined ? {} : { order: order as Order });
 

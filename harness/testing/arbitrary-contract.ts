@@ -2,21 +2,21 @@ import * as fc from 'fast-check';
 import type { Contract, ContractMessage, Node, Order } from '../contract/index.ts';
 import type { EventKind, SourcedEvent, TraceEvent } from '../trace/index.ts';
 import { linearExtension, type Drawn } from './linear-extension.ts';
-import { DrawnOrder, placeIn, relationOfIterations, type Place } from './oracle-order.ts';
+import { DrawnOrder, childScope, relationOfIterations, type Scope } from './oracle-order.ts';
 
-/** A small contract with a trace to judge it by. */
+/** A small contract and a trace to check against it. */
 export interface JudgedCase {
   readonly contract: Contract;
   readonly events: readonly SourcedEvent[];
-  /** How the trace was made: one execution for each key, one or two of them, the same with changes, or at random. */
+  /** How the trace was generated: one execution per key, up to two per key, mutated executions, or random events. */
   readonly origin: 'drawn' | 'repeated' | 'mutated' | 'random';
-  /** The trace is one whole execution for each key, and each reply names the call that it answers. */
+  /** True if the trace is one complete execution per key and every reply has `replyTo`. */
   readonly conformsByConstruction: boolean;
-  /** What fast-check prints of a counterexample. */
+  /** Formats a counterexample for fast-check. */
   readonly [fc.toStringMethod]: () => string;
 }
 
-/** What may be generated; every limit is inclusive. */
+/** Inclusive limits on the size of a generated case. */
 export interface CaseLimits {
   readonly messagesMax: number;
   readonly eventsMax: number;
@@ -25,7 +25,7 @@ export interface CaseLimits {
 const LIFELINES = ['A', 'B', 'C', 'D', 'E'];
 const DEFAULT_LIMITS: CaseLimits = { messagesMax: 6, eventsMax: 7 };
 
-/** Small contracts and traces, conforming, nearly conforming and arbitrary ones, for comparing judges. */
+/** Generates small contracts with conforming, nearly conforming and random traces, for differential tests. */
 export function arbitraryCase(limits: CaseLimits = DEFAULT_LIMITS): fc.Arbitrary<JudgedCase> {
   return fc
     .record({
@@ -42,12 +42,12 @@ export function arbitraryCase(limits: CaseLimits = DEFAULT_LIMITS): fc.Arbitrary
     })
     .map(({ shape, tape, origin, ...rest }) => {
       const contract = buildContract(shape, rest, limits);
-      const made = { contract, origin, ...traceOf(contract, origin, new Choices(tape), limits) };
-      return { ...made, [fc.toStringMethod]: () => describeCase(made) };
+      const generated = { contract, origin, ...traceOf(contract, origin, new Choices(tape), limits) };
+      return { ...generated, [fc.toStringMethod]: () => describeCase(generated) };
     });
 }
 
-/** A case in a few lines, as people would write it down: the order, the term, and one line for each event. */
+/** Formats a case: the ordering mode, the term, and one line per event. */
 export function describeCase({ contract, events }: Pick<JudgedCase, 'contract' | 'events'>): string {
   const { order, key, unordered } = contract;
   const unorderedText = unordered.map(([a, b]) => `${a} and ${b}`).join(', ');
@@ -90,7 +90,7 @@ function describeMessage(message: ContractMessage | undefined): string {
   return `${index}: ${nameAt(from)}->${nameAt(to)} ${match.label ?? ''} [${role}]`;
 }
 
-/** In the shorthand of transcripts. */
+/** Formats an event in the transcript shorthand. */
 function describeEvent({ seq, receivedSeq, from, to, label, kind, id, replyTo, attributes }: TraceEvent): string {
   const at = receivedSeq === undefined ? `at=${seq}` : `at=${seq}..${receivedSeq}`;
   const pairing = [id === undefined ? '' : ` id=${id}`, replyTo === undefined ? '' : ` reply=${replyTo}`].join('');
@@ -100,26 +100,26 @@ function describeEvent({ seq, receivedSeq, from, to, label, kind, id, replyTo, a
 
 // --- Contracts -----------------------------------------------------------------------------------------------------
 
-/** What is drawn, before its messages are numbered and its replies are paired. */
+/** The structure of a diagram, before messages are numbered and replies are paired. */
 type Shape =
   | {
       readonly kind: 'message';
-      /** `answer`: the reply to a call that is open here. */
+      /** `answer` is a reply to a call that is open at this point. `reply` has arbitrary endpoints. */
       readonly as: 'call' | 'send' | 'reply' | 'answer';
-      /** `follows`: sent by whom the message drawn before it reaches, as most drawn messages are; else by `from`. */
+      /** If true, the sender is the previous message's receiver, as is usual in diagrams. Otherwise it is `from`. */
       readonly follows: boolean;
       readonly from: number;
-      readonly away: number;
-      /** null: a label of its own; else the label, or the whole message, of an earlier one. */
-      readonly like: { readonly earlier: number; readonly whole: boolean } | null;
+      readonly receiverOffset: number;
+      /** Copies the label of an earlier message, or the entire message. Null gives a unique label. */
+      readonly copyOf: { readonly earlier: number; readonly whole: boolean } | null;
     }
   | { readonly kind: 'seq' | 'par'; readonly parts: readonly Shape[] }
   | { readonly kind: 'alt'; readonly parts: readonly Shape[]; readonly optional: boolean }
   | { readonly kind: 'opt'; readonly body: Shape }
-  | { readonly kind: 'loop'; readonly body: Shape; readonly min: number; readonly more: number | null };
+  | { readonly kind: 'loop'; readonly body: Shape; readonly min: number; readonly extraIterations: number | null };
 
 function arbitraryShape(): fc.Arbitrary<Shape> {
-  // Deeper loops multiply the executions of the oracle and show nothing that two do not.
+  // Nesting loops more than two deep multiplies the oracle's executions without covering new behaviour.
   return fc.array(arbitraryPart(3, 2), { minLength: 1, maxLength: 5 }).map((parts): Shape => ({ kind: 'seq', parts }));
 }
 
@@ -143,9 +143,13 @@ function arbitraryPart(depth: number, loops: number): fc.Arbitrary<Shape> {
   );
 }
 
-/** A call, what its receiver does, and a reply: the drawing that `causal` has a rule of its own for. */
+/** A call, nested messages and a reply. Causal ordering has a special rule for this pattern. */
 function arbitraryExchange(inner: fc.Arbitrary<Shape>): fc.Arbitrary<Shape> {
-  const onward = arbitraryMessage('call', 'send').map((message): Shape => ({ ...message, follows: true, like: null }));
+  const onward = arbitraryMessage('call', 'send').map((message): Shape => ({
+    ...message,
+    follows: true,
+    copyOf: null,
+  }));
   const parts = fc.array(fc.oneof(inner, onward), { minLength: 1, maxLength: 2 });
   return fc
     .tuple(arbitraryMessage('call'), parts, arbitraryMessage('answer'))
@@ -159,7 +163,7 @@ function arbitraryLoop(depth: number, loops: number): fc.Arbitrary<Shape> {
       .array(arbitraryPart(depth - 1, loops - 1), { minLength: 1, maxLength: 3 })
       .map((parts): Shape => ({ kind: 'seq', parts })),
     min: fc.constantFrom(0, 0, 0, 1, 2),
-    more: fc.constantFrom(null, null, null, 0, 1, 2),
+    extraIterations: fc.constantFrom(null, null, null, 0, 1, 2),
   });
 }
 
@@ -171,9 +175,9 @@ function arbitraryMessage(...as: readonly MessageShape['as'][]): fc.Arbitrary<Me
     as: fc.constantFrom(...as),
     follows: fc.boolean(),
     from: fc.nat(LIFELINES.length - 1),
-    // Mostly to another lifeline, sometimes to oneself; few distances, so that messages share their lifelines often.
-    away: fc.constantFrom(1, 1, 1, 2, 2, 3, 0),
-    like: fc.oneof(
+    // An offset of 0 is a self-message. There are few offsets, so that messages often share lifelines.
+    receiverOffset: fc.constantFrom(1, 1, 1, 2, 2, 3, 0),
+    copyOf: fc.oneof(
       { weight: 6, arbitrary: fc.constant(null) },
       { weight: 1, arbitrary: fc.record({ earlier: fc.nat(5), whole: fc.boolean() }) },
     ),
@@ -185,7 +189,7 @@ const ARBITRARY_MESSAGE = arbitraryMessage('call', 'call', 'send', 'answer', 'an
 interface Build {
   readonly messages: ContractMessage[];
   readonly messagesMax: number;
-  /** Fragments are numbered as they are drawn. */
+  /** The next fragment number, in diagram order. */
   fragments: number;
 }
 
@@ -196,7 +200,7 @@ function buildContract(
 ): Contract {
   const build: Build = { messages: [], messagesMax: limits.messagesMax, fragments: 0 };
   const { node } = buildNode(build, shape, []);
-  // A drawing needs an arrow: one is added where the shape holds none.
+  // A diagram needs at least one arrow.
   const whole = build.messages.length > 0 ? node : buildMessage(build, FIRST_MESSAGE, []).node;
   const term = options.keepsEmpty ? whole : withoutEmpty(whole);
   const { messages } = build;
@@ -229,9 +233,16 @@ function buildContract(
   };
 }
 
-const FIRST_MESSAGE = { kind: 'message', as: 'call', follows: false, from: 0, away: 1, like: null } as const;
+const FIRST_MESSAGE = {
+  kind: 'message',
+  as: 'call',
+  follows: false,
+  from: 0,
+  receiverOffset: 1,
+  copyOf: null,
+} as const;
 
-/** A term, and the calls that are open on some path behind it, in drawn order. */
+/** A term, and the calls that are still open after it on some path, in diagram order. */
 interface Built {
   readonly node: Node;
   readonly open: readonly number[];
@@ -275,7 +286,7 @@ function buildNode(build: Build, shape: Shape, open: readonly number[]): Built {
     case 'loop': {
       const fragment = build.fragments++;
       const built = buildNode(build, shape.body, open);
-      const max = shape.more === null ? null : Math.max(1, shape.min + shape.more);
+      const max = shape.extraIterations === null ? null : Math.max(1, shape.min + shape.extraIterations);
       return {
         node: { kind: 'loop', body: built.node, min: shape.min, max, fragment, keyed: true },
         open: union([built], open),
@@ -284,7 +295,7 @@ function buildNode(build: Build, shape: Shape, open: readonly number[]): Built {
   }
 }
 
-/** Fragments in which nothing is drawn are rare in real drawings, but the cut at `messagesMax` leaves many. */
+/** Removes empty fragments. They are rare in real diagrams, but truncating at `messagesMax` leaves many. */
 function withoutEmpty(node: Node): Node {
   const inner = (nodes: readonly Node[]): Node[] => nodes.map(withoutEmpty).filter((part) => !isEmpty(part));
   switch (node.kind) {
@@ -297,26 +308,26 @@ function withoutEmpty(node: Node): Node {
     case 'seq':
       return { ...node, items: inner(node.items) };
     case 'par':
-      return orNothing(inner(node.operands), (operands) => ({ ...node, operands }));
+      return orEmpty(inner(node.operands), (operands) => ({ ...node, operands }));
     case 'alt': {
       const operands = inner(node.operands);
       const hadEmpty = operands.length < node.operands.length;
-      return orNothing(operands, () => ({ ...node, operands, optional: node.optional || hadEmpty }));
+      return orEmpty(operands, () => ({ ...node, operands, optional: node.optional || hadEmpty }));
     }
     case 'opt':
     case 'loop':
-      return orNothing(inner([node.body]), ([body = NOTHING]) => ({ ...node, body }));
+      return orEmpty(inner([node.body]), ([body = EMPTY]) => ({ ...node, body }));
   }
 }
 
-const NOTHING: Node = { kind: 'seq', items: [] };
+const EMPTY: Node = { kind: 'seq', items: [] };
 
 function isEmpty(node: Node): boolean {
   return node.kind === 'seq' && node.items.length === 0;
 }
 
-function orNothing(nodes: readonly Node[], make: (nodes: readonly Node[]) => Node): Node {
-  return nodes.length === 0 ? NOTHING : make(nodes);
+function orEmpty(nodes: readonly Node[], make: (nodes: readonly Node[]) => Node): Node {
+  return nodes.length === 0 ? EMPTY : make(nodes);
 }
 
 function union(built: readonly Built[], open: readonly number[]): readonly number[] {
@@ -325,13 +336,14 @@ function union(built: readonly Built[], open: readonly number[]): readonly numbe
 
 function buildMessage(build: Build, shape: MessageShape, open: readonly number[]): Built {
   const index = build.messages.length;
-  const { like } = shape;
-  const model = like === null || index === 0 ? undefined : build.messages[like.earlier % index];
-  const ends = endsOf(build, shape, open, model !== undefined && like?.whole === true ? model : undefined);
+  const { copyOf } = shape;
+  const model = copyOf === null || index === 0 ? undefined : build.messages[copyOf.earlier % index];
+  const ends = endsOf(build, shape, open, model !== undefined && copyOf?.whole === true ? model : undefined);
   const label = model?.match.label ?? `m${index}`;
-  const twin = build.messages.find((earlier) => isAlike(earlier, ends) && earlier.match.label === label);
-  // One text between the same two is of one kind: which of a call and a send an event is, is not the oracle's matter.
-  const kind = twin?.kind ?? ends.kind;
+  const identical = build.messages.find((earlier) => hasSameEnds(earlier, ends) && earlier.match.label === label);
+  // Messages with the same label and endpoints get the same kind, because the oracle does not distinguish calls from
+  // sends.
+  const kind = identical?.kind ?? ends.kind;
   const answered = kind === 'reply' ? latestOpen(build, open, ends) : undefined;
   build.messages.push({
     index,
@@ -356,7 +368,7 @@ interface Ends {
 function endsOf(build: Build, shape: MessageShape, open: readonly number[], model: ContractMessage | undefined): Ends {
   const sender = (shape.follows ? build.messages.at(-1)?.to : undefined) ?? shape.from;
   const from = model?.from ?? sender;
-  const to = model?.to ?? (sender + shape.away) % LIFELINES.length;
+  const to = model?.to ?? (sender + shape.receiverOffset) % LIFELINES.length;
   if (model !== undefined) return { from, to, kind: model.kind };
   if (shape.as !== 'answer') return { from, to, kind: shape.as === 'reply' && from === to ? 'send' : shape.as };
   const call = build.messages[open.at(-1 - (shape.from % Math.max(1, open.length))) ?? -1];
@@ -364,7 +376,7 @@ function endsOf(build: Build, shape: MessageShape, open: readonly number[], mode
   return { from: call.to ?? 0, to: call.from ?? 0, kind: 'reply' };
 }
 
-function isAlike(message: ContractMessage, ends: Ends): boolean {
+function hasSameEnds(message: ContractMessage, ends: Ends): boolean {
   return message.from === ends.from && message.to === ends.to && (message.kind === 'reply') === (ends.kind === 'reply');
 }
 
@@ -378,7 +390,10 @@ function nameAt(lifeline: number | null): string {
 
 // --- Traces --------------------------------------------------------------------------------------------------------
 
-/** Decisions read from a tape of numbers, so that a shorter or smaller tape is a simpler case. At its end: always 0. */
+/**
+ * Reads decisions from a list of numbers, so that shrinking the list simplifies the case. Past its end, every decision
+ * is 0.
+ */
 class Choices {
   readonly #tape: readonly number[];
   #next = 0;
@@ -387,25 +402,25 @@ class Choices {
     this.#tape = tape;
   }
 
-  /** A number below `count`. */
+  /** Returns an integer in [0, count). */
   below(count: number): number {
     return (this.#tape[this.#next++] ?? 0) % Math.max(1, count);
   }
 
-  /** One of the items; undefined where there is none. */
+  /** Picks an item, or returns undefined if there is none. */
   of<T>(items: readonly T[]): T | undefined {
     return items[this.below(items.length)];
   }
 }
 
-/** An event before it has its place. `answers`: the call of this reply, as far as the execution knows. */
+/** An event without a position. For a reply, `repliesTo` is its call, if the execution has one. */
 interface Draft {
   readonly event: Omit<TraceEvent, 'seq' | 'receivedSeq' | 'id' | 'replyTo'>;
-  readonly answers?: Draft;
+  readonly repliesTo?: Draft;
 }
 
-/** One position of the trace being made. Marks that share a draft are the two ends of one event. */
-interface Mark {
+/** One position in the generated trace. Slots that share a draft are the send and receipt of one event. */
+interface Slot {
   readonly draft: Draft;
   readonly end: 'both' | 'send' | 'receipt';
 }
@@ -418,66 +433,66 @@ function traceOf(
 ): Pick<JudgedCase, 'events' | 'conformsByConstruction'> {
   const keys = contract.key.length === 0 || choices.below(3) === 0 ? ['x'] : ['x', 'y'];
   const isPaired = choices.below(3) < 2;
-  const finish = (marks: readonly Mark[]): readonly SourcedEvent[] => numbered(withNoise(marks, choices), isPaired);
+  const finish = (slots: readonly Slot[]): readonly SourcedEvent[] => toEvents(withNoise(slots, choices), isPaired);
   if (origin === 'random')
-    return { events: finish(randomMarks(contract, keys, choices, limits)), conformsByConstruction: false };
-  const drawn = drawnMarks(contract, keys, origin === 'drawn' ? 1 : 2, { choices, limits });
+    return { events: finish(randomSlots(contract, keys, choices, limits)), conformsByConstruction: false };
+  const drawn = executionSlots(contract, keys, origin === 'drawn' ? 1 : 2, { choices, limits });
   if (origin === 'mutated')
     return { events: finish(mutate(contract, drawn, choices, limits)), conformsByConstruction: false };
   const first = firstEvents(drawn, limits.eventsMax);
-  const isEachPaired = drawn.every(({ draft }) => draft.event.kind !== 'reply' || (isPaired && draft.answers));
+  const isEachPaired = drawn.every(({ draft }) => draft.event.kind !== 'reply' || (isPaired && draft.repliesTo));
   return {
     events: finish(first),
     conformsByConstruction: origin === 'drawn' && first.length === drawn.length && isEachPaired,
   };
 }
 
-/** For each key up to `runsMax` executions, one after the other; those of different keys interleave. */
-function drawnMarks(
+/** Generates up to `runsMax` consecutive executions per key, and interleaves the keys. */
+function executionSlots(
   contract: Contract,
   keys: readonly string[],
   runsMax: number,
   { choices, limits }: { readonly choices: Choices; readonly limits: CaseLimits },
-): readonly Mark[] {
+): readonly Slot[] {
   const size = Math.floor(limits.eventsMax / keys.length / runsMax);
   const runs = 1 + choices.below(runsMax);
-  const track = (key: string): readonly Mark[] =>
+  const track = (key: string): readonly Slot[] =>
     Array.from({ length: runs }, () =>
-      linearise(contract, drawExecution(contract, size, choices), key, choices),
+      linearise(contract, randomExecution(contract, size, choices), key, choices),
     ).flat();
   return interleave(keys.map(track), choices);
 }
 
-/** A random execution of about `size` messages: once they are reached, whatever may be left out is. */
-function drawExecution(contract: Contract, size: number, choices: Choices): readonly Drawn[] {
-  let left = size;
+/** Generates an execution of about `size` messages. After that many, optional parts are skipped. */
+function randomExecution(contract: Contract, size: number, choices: Choices): readonly Drawn[] {
+  let remaining = size;
   const drawn: Drawn[] = [];
-  const drawAll = (nodes: readonly Node[], place: Place): void => {
-    for (const node of nodes) draw(node, place);
+  const visitAll = (nodes: readonly Node[], scope: Scope): void => {
+    for (const node of nodes) visit(node, scope);
   };
-  const draw = (node: Node, place: Place): void => {
+  const visit = (node: Node, scope: Scope): void => {
     switch (node.kind) {
       case 'message':
-        left -= 1;
-        drawn.push({ message: node.message, place });
+        remaining -= 1;
+        drawn.push({ message: node.message, scope });
         return;
       case 'seq':
-        drawAll(node.items, placeIn(place, contract.order));
+        visitAll(node.items, childScope(scope, contract.order));
         return;
       case 'par':
-        drawAll(node.operands, placeIn(place, 'none'));
+        visitAll(node.operands, childScope(scope, 'none'));
         return;
       case 'opt':
-        drawOneOf([node.body], true, place);
+        visitOneOf([node.body], true, scope);
         return;
       case 'alt':
-        drawOneOf(node.operands, node.optional, place);
+        visitOneOf(node.operands, node.optional, scope);
         return;
       case 'loop': {
-        const iterations = placeIn(place, relationOfIterations(contract.order), { kind: 'iterations' });
+        const iterations = childScope(scope, relationOfIterations(contract.order), { kind: 'iterations' });
         const max = node.max ?? size;
-        for (let count = 0; count < node.min || (count < max && left > 0 && choices.below(4) > 0); count++)
-          draw(node.body, iterations);
+        for (let count = 0; count < node.min || (count < max && remaining > 0 && choices.below(4) > 0); count++)
+          visit(node.body, iterations);
         return;
       }
       case 'concurrent':
@@ -487,24 +502,24 @@ function drawExecution(contract: Contract, size: number, choices: Choices): read
         throw new Error(`No ${node.kind} is generated.`);
     }
   };
-  const drawOneOf = (operands: readonly Node[], isOptional: boolean, place: Place): void => {
-    const skipped = isOptional && (left <= 0 || choices.below(4) === 0);
+  const visitOneOf = (operands: readonly Node[], isOptional: boolean, scope: Scope): void => {
+    const skipped = isOptional && (remaining <= 0 || choices.below(4) === 0);
     const operand = skipped ? undefined : choices.of(operands);
-    if (operand !== undefined) draw(operand, place);
+    if (operand !== undefined) visit(operand, scope);
   };
-  draw(contract.term, placeIn(null, contract.order));
+  visit(contract.term, childScope(null, contract.order));
   return drawn;
 }
 
-/** A random linear extension of an execution; about half of the messages are seen at one instant, the others at both ends. */
-function linearise(contract: Contract, drawn: readonly Drawn[], key: string, choices: Choices): readonly Mark[] {
+/** A random linear extension of an execution. About half of the messages are instantaneous. */
+function linearise(contract: Contract, drawn: readonly Drawn[], key: string, choices: Choices): readonly Slot[] {
   const isInstant = drawn.map(() => choices.below(2) === 0);
   const drafts: Draft[] = [];
   for (const { message: index } of drawn) {
     const message = contract.messages[index];
     if (message === undefined) throw new Error(`The term names message ${index}, which was not built.`);
     const call = drawn.findLastIndex((earlier, at) => at < drafts.length && earlier.message === message.replyOf);
-    drafts.push(draftOf(contract, message, { key, choices, answers: drafts[call] }));
+    drafts.push(draftOf(contract, message, { key, choices, repliesTo: drafts[call] }));
   }
   const steps = linearExtension(new DrawnOrder(contract), drawn, { isInstant, choices }) ?? [];
   return steps.flatMap(({ position, end }) => {
@@ -516,7 +531,11 @@ function linearise(contract: Contract, drawn: readonly Drawn[], key: string, cho
 function draftOf(
   contract: Contract,
   message: ContractMessage,
-  { key, choices, answers }: { readonly key: string; readonly choices: Choices; readonly answers?: Draft | undefined },
+  {
+    key,
+    choices,
+    repliesTo,
+  }: { readonly key: string; readonly choices: Choices; readonly repliesTo?: Draft | undefined },
 ): Draft {
   return {
     event: {
@@ -526,7 +545,7 @@ function draftOf(
       label: message.match.label ?? '',
       ...(contract.key.length === 0 ? {} : { attributes: { k: key } }),
     },
-    ...(answers === undefined ? {} : { answers }),
+    ...(repliesTo === undefined ? {} : { repliesTo }),
   };
 }
 
@@ -535,26 +554,26 @@ function eventKindOf(message: ContractMessage, choices: Choices): EventKind {
   return choices.below(2) === 0 ? 'async' : 'call';
 }
 
-function interleave(tracks: readonly (readonly Mark[])[], choices: Choices): readonly Mark[] {
+function interleave(tracks: readonly (readonly Slot[])[], choices: Choices): readonly Slot[] {
   const rest = tracks.map((track) => [...track]);
-  const marks: Mark[] = [];
+  const slots: Slot[] = [];
   for (;;) {
     const next = choices.of(rest.filter((track) => track.length > 0))?.shift();
-    if (next === undefined) return marks;
-    marks.push(next);
+    if (next === undefined) return slots;
+    slots.push(next);
   }
 }
 
-function randomMarks(
+function randomSlots(
   contract: Contract,
   keys: readonly string[],
   choices: Choices,
   limits: CaseLimits,
-): readonly Mark[] {
-  let marks: readonly Mark[] = [];
+): readonly Slot[] {
+  let slots: readonly Slot[] = [];
   const count = 1 + choices.below(limits.eventsMax);
-  for (let event = 0; event < count; event++) marks = insert(marks, randomDraft(contract, keys, choices), choices);
-  return marks;
+  for (let event = 0; event < count; event++) slots = insert(slots, randomDraft(contract, keys, choices), choices);
+  return slots;
 }
 
 function randomDraft(contract: Contract, keys: readonly string[], choices: Choices): Draft {
@@ -563,118 +582,118 @@ function randomDraft(contract: Contract, keys: readonly string[], choices: Choic
   return draftOf(contract, message, { key: choices.of(keys) ?? 'x', choices });
 }
 
-/** Puts an event somewhere into the trace, at one instant or with its two ends apart. */
-function insert(marks: readonly Mark[], draft: Draft, choices: Choices): readonly Mark[] {
-  const at = choices.below(marks.length + 1);
-  if (choices.below(2) === 0) return marks.toSpliced(at, 0, { draft, end: 'both' });
-  const later = at + choices.below(marks.length - at + 1);
-  return marks.toSpliced(later, 0, { draft, end: 'receipt' }).toSpliced(at, 0, { draft, end: 'send' });
+/** Inserts an event at a random position, either instantaneous or with a later receipt. */
+function insert(slots: readonly Slot[], draft: Draft, choices: Choices): readonly Slot[] {
+  const at = choices.below(slots.length + 1);
+  if (choices.below(2) === 0) return slots.toSpliced(at, 0, { draft, end: 'both' });
+  const later = at + choices.below(slots.length - at + 1);
+  return slots.toSpliced(later, 0, { draft, end: 'receipt' }).toSpliced(at, 0, { draft, end: 'send' });
 }
 
 // --- Mutations of a trace ------------------------------------------------------------------------------------------
 
-type Mutation = (contract: Contract, marks: readonly Mark[], choices: Choices) => readonly Mark[];
+type Mutation = (contract: Contract, slots: readonly Slot[], choices: Choices) => readonly Slot[];
 
-const MUTATIONS: readonly Mutation[] = [swap, drop, duplicate, relabel, move, hurry, split, cut];
+const MUTATIONS: readonly Mutation[] = [swap, drop, duplicate, relabel, move, moveEarlier, delayReceipt, truncate];
 
-function mutate(contract: Contract, marks: readonly Mark[], choices: Choices, limits: CaseLimits): readonly Mark[] {
-  let mutated = marks;
+function mutate(contract: Contract, slots: readonly Slot[], choices: Choices, limits: CaseLimits): readonly Slot[] {
+  let mutated = slots;
   const count = 1 + choices.below(2);
   for (let done = 0; done < count; done++) {
     const mutation = choices.of(MUTATIONS) ?? swap;
     const changed = mutation(contract, mutated, choices);
-    // A receipt never comes before its own send: that is no trace.
-    if (changed.every((mark, index) => mark.end !== 'receipt' || isSentBefore(changed, index))) mutated = changed;
+    // Discard a mutation that puts a receipt before its send.
+    if (changed.every((slot, index) => slot.end !== 'receipt' || isSentBefore(changed, index))) mutated = changed;
   }
   return firstEvents(mutated, limits.eventsMax);
 }
 
-function isSentBefore(marks: readonly Mark[], receipt: number): boolean {
-  return marks.slice(0, receipt).some((mark) => mark.end === 'send' && mark.draft === marks[receipt]?.draft);
+function isSentBefore(slots: readonly Slot[], receipt: number): boolean {
+  return slots.slice(0, receipt).some((slot) => slot.end === 'send' && slot.draft === slots[receipt]?.draft);
 }
 
-function swap(_contract: Contract, marks: readonly Mark[], choices: Choices): readonly Mark[] {
-  const at = choices.below(marks.length - 1);
-  return [...marks.slice(0, at), ...marks.slice(at, at + 2).reverse(), ...marks.slice(at + 2)];
+function swap(_contract: Contract, slots: readonly Slot[], choices: Choices): readonly Slot[] {
+  const at = choices.below(slots.length - 1);
+  return [...slots.slice(0, at), ...slots.slice(at, at + 2).reverse(), ...slots.slice(at + 2)];
 }
 
-function drop(_contract: Contract, marks: readonly Mark[], choices: Choices): readonly Mark[] {
-  const dropped = choices.of(marks)?.draft;
-  return marks.filter(({ draft }) => draft !== dropped);
+function drop(_contract: Contract, slots: readonly Slot[], choices: Choices): readonly Slot[] {
+  const dropped = choices.of(slots)?.draft;
+  return slots.filter(({ draft }) => draft !== dropped);
 }
 
-function duplicate(_contract: Contract, marks: readonly Mark[], choices: Choices): readonly Mark[] {
-  const twice = choices.of(marks);
-  return twice === undefined ? marks : insert(marks, { ...twice.draft }, choices);
+function duplicate(_contract: Contract, slots: readonly Slot[], choices: Choices): readonly Slot[] {
+  const twice = choices.of(slots);
+  return twice === undefined ? slots : insert(slots, { ...twice.draft }, choices);
 }
 
-function relabel(contract: Contract, marks: readonly Mark[], choices: Choices): readonly Mark[] {
-  const old = choices.of(marks)?.draft;
-  if (old === undefined) return marks;
+function relabel(contract: Contract, slots: readonly Slot[], choices: Choices): readonly Slot[] {
+  const old = choices.of(slots)?.draft;
+  if (old === undefined) return slots;
   const other = randomDraft(contract, [String(old.event.attributes?.['k'] ?? 'x')], choices);
-  return marks.map((mark) => (mark.draft === old ? { ...mark, draft: other } : mark));
+  return slots.map((slot) => (slot.draft === old ? { ...slot, draft: other } : slot));
 }
 
-function move(_contract: Contract, marks: readonly Mark[], choices: Choices): readonly Mark[] {
-  const at = choices.below(marks.length);
-  const moved = marks.slice(at, at + 1);
-  const others = marks.toSpliced(at, 1);
+function move(_contract: Contract, slots: readonly Slot[], choices: Choices): readonly Slot[] {
+  const at = choices.below(slots.length);
+  const moved = slots.slice(at, at + 1);
+  const others = slots.toSpliced(at, 1);
   return others.toSpliced(choices.below(others.length + 1), 0, ...moved);
 }
 
-/** An event happens earlier, at one instant: a reply before what was done for it, for example. */
-function hurry(_contract: Contract, marks: readonly Mark[], choices: Choices): readonly Mark[] {
-  const replies = marks.filter(({ draft }) => draft.event.kind === 'reply');
-  const draft = choices.of(replies.length === 0 ? marks : replies)?.draft;
-  if (draft === undefined) return marks;
-  const at = marks.findIndex((mark) => mark.draft === draft);
-  const others = marks.filter((mark) => mark.draft !== draft);
+/** Moves an event earlier and makes it instantaneous. Prefers replies, which may then precede their nested calls. */
+function moveEarlier(_contract: Contract, slots: readonly Slot[], choices: Choices): readonly Slot[] {
+  const replies = slots.filter(({ draft }) => draft.event.kind === 'reply');
+  const draft = choices.of(replies.length === 0 ? slots : replies)?.draft;
+  if (draft === undefined) return slots;
+  const at = slots.findIndex((slot) => slot.draft === draft);
+  const others = slots.filter((slot) => slot.draft !== draft);
   return others.toSpliced(Math.max(0, at - 1 - choices.below(3)), 0, { draft, end: 'both' });
 }
 
-/** An event of one instant is now received later than it was sent. */
-function split(_contract: Contract, marks: readonly Mark[], choices: Choices): readonly Mark[] {
-  const at = choices.below(marks.length);
-  const mark = marks[at];
-  if (mark?.end !== 'both') return marks;
-  const later = at + 1 + choices.below(marks.length - at);
-  return marks.toSpliced(later, 0, { ...mark, end: 'receipt' }).toSpliced(at, 1, { ...mark, end: 'send' });
+/** Delays the receipt of an instantaneous event. */
+function delayReceipt(_contract: Contract, slots: readonly Slot[], choices: Choices): readonly Slot[] {
+  const at = choices.below(slots.length);
+  const slot = slots[at];
+  if (slot?.end !== 'both') return slots;
+  const later = at + 1 + choices.below(slots.length - at);
+  return slots.toSpliced(later, 0, { ...slot, end: 'receipt' }).toSpliced(at, 1, { ...slot, end: 'send' });
 }
 
-function cut(_contract: Contract, marks: readonly Mark[], choices: Choices): readonly Mark[] {
-  return firstEvents(marks, choices.below(marks.length));
+function truncate(_contract: Contract, slots: readonly Slot[], choices: Choices): readonly Slot[] {
+  return firstEvents(slots, choices.below(slots.length));
 }
 
-/** The first events by their sends, each with its receipt. */
-function firstEvents(marks: readonly Mark[], eventsMax: number): readonly Mark[] {
-  const kept = new Set([...new Set(marks.map(({ draft }) => draft))].slice(0, eventsMax));
-  return marks.filter(({ draft }) => kept.has(draft));
+/** Keeps the first `eventsMax` events in send order, with their receipts. */
+function firstEvents(slots: readonly Slot[], eventsMax: number): readonly Slot[] {
+  const kept = new Set([...new Set(slots.map(({ draft }) => draft))].slice(0, eventsMax));
+  return slots.filter(({ draft }) => kept.has(draft));
 }
 
 // --- Numbering -----------------------------------------------------------------------------------------------------
 
-/** Now and then, traffic that the contract does not mention. */
-function withNoise(marks: readonly Mark[], choices: Choices): readonly Mark[] {
-  if (choices.below(4) < 3) return marks;
+/** Sometimes inserts an event that matches no arrow. */
+function withNoise(slots: readonly Slot[], choices: Choices): readonly Slot[] {
+  if (choices.below(4) < 3) return slots;
   const [from, to] = [nameAt(choices.below(4)), nameAt(choices.below(4))];
-  return insert(marks, { event: { from, to, kind: 'async', label: 'noise' } }, choices);
+  return insert(slots, { event: { from, to, kind: 'async', label: 'noise' } }, choices);
 }
 
-/** Gives each event its place; with `isPaired` calls have an id and replies name the call that they answer. */
-function numbered(marks: readonly Mark[], isPaired: boolean): readonly SourcedEvent[] {
-  const placeOf = (draft: Draft, end: Mark['end']): number =>
-    marks.findIndex((mark) => mark.draft === draft && mark.end === end) + 1;
-  const sends = marks.filter(({ end }) => end !== 'receipt').map(({ draft }) => draft);
+/** Assigns sequence numbers. With `isPaired`, events get an `id` and replies a `replyTo`. */
+function toEvents(slots: readonly Slot[], isPaired: boolean): readonly SourcedEvent[] {
+  const seqOf = (draft: Draft, end: Slot['end']): number =>
+    slots.findIndex((slot) => slot.draft === draft && slot.end === end) + 1;
+  const sends = slots.filter(({ end }) => end !== 'receipt').map(({ draft }) => draft);
   const pairing = (draft: Draft): Pick<TraceEvent, 'id' | 'replyTo'> => {
-    const call = draft.answers === undefined ? -1 : sends.indexOf(draft.answers);
+    const call = draft.repliesTo === undefined ? -1 : sends.indexOf(draft.repliesTo);
     return { id: `e${sends.indexOf(draft)}`, ...(call < 0 ? {} : { replyTo: `e${call}` }) };
   };
   return sends.map((draft, index) => {
-    const received = placeOf(draft, 'receipt');
+    const received = seqOf(draft, 'receipt');
     const event: TraceEvent = {
       ...draft.event,
       ...(isPaired ? pairing(draft) : {}),
-      seq: placeOf(draft, received > 0 ? 'send' : 'both'),
+      seq: seqOf(draft, received > 0 ? 'send' : 'both'),
       ...(received > 0 ? { receivedSeq: received } : {}),
     };
     return { event, source: 'generated', line: index + 1 };

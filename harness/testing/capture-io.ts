@@ -1,6 +1,6 @@
 import type { Io } from '../cli/index.ts';
 
-/** An outside world for commands under test: it keeps what is printed, and standard input is given. */
+/** An `Io` for tests, with fixed standard input. `printed` returns standard output, and `complained` standard error. */
 export function captureIo(stdin = ''): Io & { readonly printed: () => string; readonly complained: () => string } {
   const printed: string[] = [];
   const complained: string[] = [];

@@ -18,7 +18,7 @@ const isRewriting = process.env['REWRITE'] === '1';
 
 /**
  * Registers one test per stanza of every `.txt` file in `dir`; stanzas of a file run in order. `REWRITE=1` accepts the
- * actual output instead, and that diff is read as code.
+ * actual output instead, so review the resulting diff.
  */
 export function datadriven(dir: string, begin: () => (stanza: Stanza) => string): void {
   for (const name of readdirSync(dir)

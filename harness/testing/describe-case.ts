@@ -4,11 +4,11 @@ import { cellsOf } from '../dialects/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
 import type { JudgedCase } from './judged-case.ts';
 
-/** A case as the stanzas of a transcript: the drawing, its binding, the trace in the shorthand. */
+/** Formats a case as transcript stanzas: diagram, binding and trace. */
 export function describeCase({ drawn, events }: Pick<JudgedCase, 'drawn' | 'events'>): string {
   const check = events.map(({ event }) => describeEvent(event));
   return [
-    [...drawingOf(drawn.diagram), '----', 'ok'],
+    [...diagramStanza(drawn.diagram), '----', 'ok'],
     ['bind', stringify(drawn.content).trimEnd(), '----', 'ok'],
     ['check', 'begin', ...check, '----'],
   ]
@@ -16,11 +16,10 @@ export function describeCase({ drawn, events }: Pick<JudgedCase, 'drawn' | 'even
     .join('\n\n');
 }
 
-/** What overtakes can only be drawn, and so what comes from nowhere: Mermaid has a participant for that. */
-function drawingOf(diagram: Diagram): readonly string[] {
-  const isHalfDrawn = diagram.messages.some(({ from, to }) => from === null || to === null);
-  if (isHalfDrawn || overtakings(diagram).length > 0)
-    return ['draw art', ...rowsOf(printAscii(diagram, cellsOf) ?? '')];
+/** Prints a text diagram if the case has overtaking, or found or lost messages, which Mermaid cannot express. */
+function diagramStanza(diagram: Diagram): readonly string[] {
+  const hasOpenEnd = diagram.messages.some(({ from, to }) => from === null || to === null);
+  if (hasOpenEnd || overtakings(diagram).length > 0) return ['draw art', ...rowsOf(printAscii(diagram, cellsOf) ?? '')];
   const rows = printMermaid(diagram).split('\n').slice(1);
   return ['draw', ...rowsOf(rows.map((row) => row.slice(2)).join('\n'))];
 }
@@ -29,7 +28,7 @@ const rowsOf = (text: string): readonly string[] => text.split('\n').filter((row
 
 function describeEvent(event: TraceEvent): string {
   const { seq, receivedSeq, from, to, label, kind, id, replyTo, point, status, parent, attributes = {} } = event;
-  const said = {
+  const fields = {
     kind,
     at: receivedSeq === undefined ? seq : `${seq}..${receivedSeq}`,
     point,
@@ -39,6 +38,6 @@ function describeEvent(event: TraceEvent): string {
     parent,
     ...attributes,
   };
-  const words = Object.entries(said).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
+  const words = Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
   return [from, '->', to, label, ...words].join(' ');
 }

@@ -1,54 +1,57 @@
 import { childrenOf, type Contract, type ContractMessage, type Node, type Order } from '../contract/index.ts';
 
 /**
- * One end of an event, or both at one instant, in the order of the trace; `candidates`: the messages that the event can be; `atACost`:
- * those that it can be for one edit.
+ * An observed send or receipt, or both for an instantaneous event. `candidates` are the messages that the event
+ * matches, and `atACost` those that it matches after one edit.
  */
 export interface Showing {
   readonly event: number;
   readonly ends: readonly End[];
   readonly candidates: readonly number[];
   readonly atACost?: readonly number[];
-  /** It shows its send, and is never received. */
+  /** The event is sent but never received. */
   readonly isLost?: boolean;
 }
 
-/** Parts of one execution, composed by one relation; each iteration has parts of its own. */
-interface Parts {
+/** A group of parts composed by one ordering relation. Each iteration has its own groups. */
+interface Group {
   readonly relation: Order | 'none';
 }
 
-/** A message of an execution, and what stands for it: an event; `added`, for one edit; `owed`: it comes after the trace. */
+/**
+ * A message of an execution. It is filled by an event, inserted for one edit (`added`), or comes after the trace
+ * (`pending`).
+ */
 interface Filled {
   readonly message: ContractMessage;
-  readonly by: number | 'added' | 'owed';
-  /** What it is a part of, from the outside in. */
-  readonly partOf: readonly Parts[];
-  /** It is never received: its receipt is over once it is sent, whatever had to come first. */
+  readonly by: number | 'added' | 'pending';
+  /** The enclosing groups, outermost first. */
+  readonly groups: readonly Group[];
+  /** A lost message's receipt depends only on its send. */
   readonly isLost: boolean;
-  /** When its ends are shown: places in the trace; null: that is free. */
+  /** The trace positions of the send and the receipt, or null if they are unconstrained. */
   readonly at: Readonly<Record<End, number>> | null;
 }
 
-interface Question {
+interface Problem {
   readonly contract: Contract;
-  readonly showings: readonly Showing[];
-  /** By event: the edits that each message that it can be costs, and where its ends are shown. */
-  readonly prices: ReadonlyMap<number, ReadonlyMap<number, 0 | 1>>;
+  readonly observations: readonly Showing[];
+  /** For each event, the cost of matching it to each candidate message. */
+  readonly costs: ReadonlyMap<number, ReadonlyMap<number, 0 | 1>>;
   readonly at: ReadonlyMap<number, Readonly<Record<End, number>>>;
   readonly lost: ReadonlySet<number>;
   readonly isWhole: boolean;
   readonly isRight: boolean;
 }
 
-/** An execution as far as it is resolved, the events that fill none of its messages yet, and the edits that are left. */
-interface Resolved {
+/** A partial execution, the events not yet used, and the remaining edit budget. */
+interface SearchState {
   readonly execution: readonly Filled[];
-  readonly left: ReadonlySet<number>;
+  readonly unused: ReadonlySet<number>;
   readonly edits: number;
 }
 
-/** Whether a contract holds only what `fewestEdits` knows. */
+/** Whether `fewestEdits` supports every construct of the contract. */
 export function hasKnownEdits(contract: Contract): boolean {
   const pending: Node[] = [contract.term];
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
@@ -64,168 +67,171 @@ export function hasKnownEdits(contract: Contract): boolean {
 }
 
 /**
- * The fewest edits that make the showings a whole execution of the contract (or, not `isWhole`, the beginning of one), said as
- * plainly as we can: leave some events out, resolve every choice, fill every message of the execution by an event or by an
- * added message, and ask whether one order fits both drawing and trace. `isRight`: all events are right as they stand, and messages are
- * added behind the last one only. More than `editsMax`, or none: null. For a few messages and events.
+ * Finds by brute force the fewest edits that turn the observations into a complete execution, or into a prefix if
+ * `isWhole` is false. It skips some events, resolves every choice, fills each message with an event or an insertion,
+ * and tests whether one order satisfies both diagram and trace. Only practical for a few messages and events.
+ *
+ * With `isRight`, the only edits are messages appended after the last event. Returns null if `editsMax` edits are not
+ * enough.
  */
 export function fewestEdits(
   contract: Contract,
-  showings: readonly Showing[],
+  observations: readonly Showing[],
   {
     isWhole,
     isRight = false,
     editsMax,
   }: { readonly isWhole: boolean; readonly isRight?: boolean; readonly editsMax: number },
 ): number | null {
-  const asShown = isRight ? showings.map((showing) => ({ ...showing, atACost: [] })) : showings;
-  const prices = new Map(asShown.map((showing) => [showing.event, pricesOf(showing)]));
-  const placeOf = (event: number, end: End): number =>
-    showings.findIndex((showing) => showing.event === event && showing.ends.includes(end));
-  const lost = new Set(showings.filter(({ isLost }) => isLost === true).map(({ event }) => event));
-  // A receipt that is not shown, of what is not lost, comes after the trace.
+  const matchable = isRight ? observations.map((observation) => ({ ...observation, atACost: [] })) : observations;
+  const costs = new Map(matchable.map((observation) => [observation.event, costsOf(observation)]));
+  const indexOfEnd = (event: number, end: End): number =>
+    observations.findIndex((observation) => observation.event === event && observation.ends.includes(end));
+  const lost = new Set(observations.filter(({ isLost }) => isLost === true).map(({ event }) => event));
+  // Unless the message is lost, an unobserved receipt happens after the trace.
   const receiptOf = (event: number): number => {
-    const place = placeOf(event, 'receipt');
-    return place < 0 && !lost.has(event) ? Infinity : place;
+    const found = indexOfEnd(event, 'receipt');
+    return found < 0 && !lost.has(event) ? Infinity : found;
   };
   const at = new Map(
-    [...prices.keys()].map((event) => [event, { send: placeOf(event, 'send'), receipt: receiptOf(event) }]),
+    [...costs.keys()].map((event) => [event, { send: indexOfEnd(event, 'send'), receipt: receiptOf(event) }]),
   );
   for (let edits = 0; edits <= editsMax; edits++)
-    for (const kept of subsetsOf([...prices.keys()], isRight ? 0 : edits)) {
-      const own = showings.filter(({ event }) => kept.has(event));
-      const question = { contract, showings: own, prices, at, lost, isWhole, isRight };
-      if (hasExecution(question, kept, edits - (prices.size - kept.size))) return edits;
+    for (const kept of subsetsOf([...costs.keys()], isRight ? 0 : edits)) {
+      const keptObservations = observations.filter(({ event }) => kept.has(event));
+      const problem = { contract, observations: keptObservations, costs, at, lost, isWhole, isRight };
+      if (hasExecution(problem, kept, edits - (costs.size - kept.size))) return edits;
     }
   return null;
 }
 
-const pricesOf = ({ candidates, atACost = [] }: Showing): ReadonlyMap<number, 0 | 1> =>
+const costsOf = ({ candidates, atACost = [] }: Showing): ReadonlyMap<number, 0 | 1> =>
   new Map([...atACost.map((message) => [message, 1] as const), ...candidates.map((message) => [message, 0] as const)]);
 
-/** All that leave out at most so many. */
-function* subsetsOf(events: readonly number[], outMax: number): Generator<ReadonlySet<number>> {
+/** Yields every subset that omits at most `omittedMax` events. */
+function* subsetsOf(events: readonly number[], omittedMax: number): Generator<ReadonlySet<number>> {
   const [first, ...rest] = events;
   if (first === undefined) yield new Set();
   else {
-    for (const others of subsetsOf(rest, outMax)) yield new Set([first, ...others]);
-    if (outMax > 0) yield* subsetsOf(rest, outMax - 1);
+    for (const others of subsetsOf(rest, omittedMax)) yield new Set([first, ...others]);
+    if (omittedMax > 0) yield* subsetsOf(rest, omittedMax - 1);
   }
 }
 
-function hasExecution(question: Question, kept: ReadonlySet<number>, edits: number): boolean {
-  const from = { execution: [], left: kept, edits };
-  for (const { execution, left } of resolve(question, question.contract.term, [], from))
-    if (left.size === 0 && fits(question, execution)) return true;
+function hasExecution(problem: Problem, kept: ReadonlySet<number>, edits: number): boolean {
+  const from = { execution: [], unused: kept, edits };
+  for (const { execution, unused } of resolve(problem, problem.contract.term, [], from))
+    if (unused.size === 0 && hasConsistentOrder(problem, execution)) return true;
   return false;
 }
 
-/** Every way to resolve the node and fill its messages with what is left. */
-function resolve(question: Question, node: Node, partOf: readonly Parts[], from: Resolved): Generator<Resolved> {
-  const { order } = question.contract;
+/** Yields every way to resolve the node's choices and fill its messages. */
+function resolve(problem: Problem, node: Node, groups: readonly Group[], from: SearchState): Generator<SearchState> {
+  const { order } = problem.contract;
   switch (node.kind) {
     case 'message':
-      return resolveMessage(question, node.message, partOf, from);
+      return resolveMessage(problem, node.message, groups, from);
     case 'seq':
-      return resolveAll(question, node.items, [...partOf, { relation: order }], from);
+      return resolveAll(problem, node.items, [...groups, { relation: order }], from);
     case 'par':
-      return resolveAll(question, node.operands, [...partOf, { relation: 'none' }], from);
+      return resolveAll(problem, node.operands, [...groups, { relation: 'none' }], from);
     case 'opt':
-      return resolveChoice(question, [node.body], { isOptional: true, partOf }, from);
+      return resolveChoice(problem, [node.body], { isOptional: true, groups }, from);
     case 'alt':
-      return resolveChoice(question, node.operands, { isOptional: node.optional, partOf }, from);
+      return resolveChoice(problem, node.operands, { isOptional: node.optional, groups }, from);
     case 'loop': {
-      const iterations = [...partOf, { relation: order === 'causal' ? 'lifeline' : order } as const];
-      return resolveLoop(question, node, { done: 0, partOf: iterations }, from);
+      const iterations = [...groups, { relation: order === 'causal' ? 'lifeline' : order } as const];
+      return resolveLoop(problem, node, { done: 0, groups: iterations }, from);
     }
     case 'concurrent':
     case 'guarded':
     case 'critical':
     case 'break':
-      throw new Error(`Edits of ${node.kind} are not known.`);
+      throw new Error(`fewestEdits does not support ${node.kind}.`);
   }
 }
 
 function* resolveMessage(
-  { contract, prices, at, lost, isWhole, isRight }: Question,
+  { contract, costs, at, lost, isWhole, isRight }: Problem,
   index: number,
-  partOf: readonly Parts[],
-  { execution, left, edits }: Resolved,
-): Generator<Resolved> {
+  groups: readonly Group[],
+  { execution, unused, edits }: SearchState,
+): Generator<SearchState> {
   const message = contract.messages[index];
   if (message === undefined) throw new Error(`The term names message ${index}, which the contract does not hold.`);
-  // What may be lost is added as a lost message: that asks less.
-  const unshown = { message, partOf, isLost: message.receipt !== undefined };
-  for (const event of left) {
-    const price = prices.get(event)?.get(index);
-    if (price !== undefined && price <= edits) {
-      const next = { message, by: event, partOf, isLost: lost.has(event), at: at.get(event) ?? null };
-      const others = new Set([...left].filter((other) => other !== event));
+  // A message that may be lost is inserted as lost, which adds the fewest constraints.
+  const unobserved = { message, groups, isLost: message.receipt !== undefined };
+  for (const event of unused) {
+    const cost = costs.get(event)?.get(index);
+    if (cost !== undefined && cost <= edits) {
+      const next = { message, by: event, groups, isLost: lost.has(event), at: at.get(event) ?? null };
+      const others = new Set([...unused].filter((other) => other !== event));
       if (execution.every((earlier) => canFollow(contract, earlier, next)))
-        yield { execution: [...execution, next], left: others, edits: edits - price };
+        yield { execution: [...execution, next], unused: others, edits: edits - cost };
     }
   }
-  const owed = (isLost: boolean): Filled => ({ ...unshown, by: 'owed', isLost, at: AFTERWARDS });
-  if (!isWhole) yield { execution: [...execution, owed(false)], left, edits };
-  if (edits > 0 && isRight) yield { execution: [...execution, owed(unshown.isLost)], left, edits: edits - 1 };
+  const pendingMessage = (isLost: boolean): Filled => ({ ...unobserved, by: 'pending', isLost, at: AFTER_TRACE });
+  if (!isWhole) yield { execution: [...execution, pendingMessage(false)], unused, edits };
+  if (edits > 0 && isRight)
+    yield { execution: [...execution, pendingMessage(unobserved.isLost)], unused, edits: edits - 1 };
   if (edits > 0 && !isRight)
-    yield { execution: [...execution, { ...unshown, by: 'added', at: null }], left, edits: edits - 1 };
+    yield { execution: [...execution, { ...unobserved, by: 'added', at: null }], unused, edits: edits - 1 };
 }
 
 function* resolveAll(
-  question: Question,
+  problem: Problem,
   nodes: readonly Node[],
-  partOf: readonly Parts[],
-  from: Resolved,
-): Generator<Resolved> {
+  groups: readonly Group[],
+  from: SearchState,
+): Generator<SearchState> {
   const [node, ...rest] = nodes;
   if (node === undefined) yield from;
-  else for (const next of resolve(question, node, partOf, from)) yield* resolveAll(question, rest, partOf, next);
+  else for (const next of resolve(problem, node, groups, from)) yield* resolveAll(problem, rest, groups, next);
 }
 
-/** What is filled by no event could be left out, which only takes demands away. */
+/** An optional branch that uses no event is not tried, because skipping it only removes constraints. */
 function* resolveChoice(
-  question: Question,
+  problem: Problem,
   operands: readonly Node[],
-  { isOptional, partOf }: { readonly isOptional: boolean; readonly partOf: readonly Parts[] },
-  from: Resolved,
-): Generator<Resolved> {
+  { isOptional, groups }: { readonly isOptional: boolean; readonly groups: readonly Group[] },
+  from: SearchState,
+): Generator<SearchState> {
   if (isOptional) yield from;
   for (const operand of operands)
-    for (const resolved of resolve(question, operand, partOf, from))
-      if (!isOptional || resolved.left.size < from.left.size) yield resolved;
+    for (const resolved of resolve(problem, operand, groups, from))
+      if (!isOptional || resolved.unused.size < from.unused.size) yield resolved;
 }
 
 function* resolveLoop(
-  question: Question,
+  problem: Problem,
   loop: Extract<Node, { kind: 'loop' }>,
-  { done, partOf }: { readonly done: number; readonly partOf: readonly Parts[] },
-  from: Resolved,
-): Generator<Resolved> {
-  const isEnough = done >= loop.min;
-  if (isEnough) yield from;
-  if (done === loop.max || (isEnough && from.left.size === 0)) return;
-  for (const next of resolve(question, loop.body, partOf, from))
-    if (!isEnough || next.left.size < from.left.size)
-      yield* resolveLoop(question, loop, { done: done + 1, partOf }, next);
+  { done, groups }: { readonly done: number; readonly groups: readonly Group[] },
+  from: SearchState,
+): Generator<SearchState> {
+  const hasMinimum = done >= loop.min;
+  if (hasMinimum) yield from;
+  if (done === loop.max || (hasMinimum && from.unused.size === 0)) return;
+  for (const next of resolve(problem, loop.body, groups, from))
+    if (!hasMinimum || next.unused.size < from.unused.size)
+      yield* resolveLoop(problem, loop, { done: done + 1, groups }, next);
 }
 
-/** Is there one order of all occurrences that the drawing allows, and in which the shown ones stand as in the trace? */
-function fits({ contract, showings }: Question, execution: readonly Filled[]): boolean {
-  const waitsFor = demandsOf(contract, execution);
+/** Whether some order of all occurrences satisfies the diagram and keeps the observed ones in trace order. */
+function hasConsistentOrder({ contract, observations }: Problem, execution: readonly Filled[]): boolean {
+  const predecessors = predecessorsOf(contract, execution);
   const filled = execution.map(({ by }) => by);
-  const shown = showings.flatMap(({ event, ends }) => ends.map((end) => occurrence(filled.indexOf(event), end)));
-  shown.forEach((later, index) => {
-    const earlier = shown[index - 1];
-    if (earlier !== undefined) waitsFor[later]?.push(earlier);
+  const observed = observations.flatMap(({ event, ends }) => ends.map((end) => occurrence(filled.indexOf(event), end)));
+  observed.forEach((later, index) => {
+    const earlier = observed[index - 1];
+    if (earlier !== undefined) predecessors[later]?.push(earlier);
   });
-  const last = shown.at(-1);
+  const last = observed.at(-1);
   execution.forEach(({ by, at }, position) => {
     if (last === undefined) return;
-    if (by === 'owed') waitsFor[occurrence(position, 'send')]?.push(last);
-    else if (at?.receipt === Infinity) waitsFor[occurrence(position, 'receipt')]?.push(last);
+    if (by === 'pending') predecessors[occurrence(position, 'send')]?.push(last);
+    else if (at?.receipt === Infinity) predecessors[occurrence(position, 'receipt')]?.push(last);
   });
-  return isAcyclic(waitsFor);
+  return isAcyclic(predecessors);
 }
 
 type End = 'send' | 'receipt';
@@ -235,43 +241,44 @@ const PAIRS_OF_ENDS: readonly (readonly [End, End])[] = [
   ['receipt', 'send'],
   ['receipt', 'receipt'],
 ];
-/** Behind all that is shown. */
-const AFTERWARDS = { send: Infinity, receipt: Infinity };
+/** A position after every observed event. */
+const AFTER_TRACE = { send: Infinity, receipt: Infinity };
 
-/** An end of the message at a position of an execution. */
+/** The occurrence number of one end of the message at `position`. */
 const occurrence = (position: number, end: End): number => 2 * position + (end === 'send' ? 0 : 1);
 
-/** For each occurrence those that it waits for: each pair is decided where the two part. */
-function demandsOf(contract: Contract, execution: readonly Filled[]): number[][] {
-  const waitsFor = execution.flatMap((_filled, position): number[][] => [[], [occurrence(position, 'send')]]);
+/** Lists the predecessors of each occurrence. The innermost common group orders each pair of messages. */
+function predecessorsOf(contract: Contract, execution: readonly Filled[]): number[][] {
+  const predecessors = execution.flatMap((_filled, position): number[][] => [[], [occurrence(position, 'send')]]);
   execution.forEach((later, b) => {
     execution.slice(0, b).forEach((earlier, a) => {
-      for (const [x, y] of demandsBetween(contract, earlier, later)) waitsFor[occurrence(b, y)]?.push(occurrence(a, x));
+      for (const [x, y] of constraintsBetween(contract, earlier, later))
+        predecessors[occurrence(b, y)]?.push(occurrence(a, x));
     });
   });
-  return waitsFor;
+  return predecessors;
 }
 
-/** Which ends of the one must precede which ends of the one that is drawn later. */
-function demandsBetween(contract: Contract, earlier: Filled, later: Filled): readonly (readonly [End, End])[] {
+/** The pairs of ends for which `earlier` must precede `later`. */
+function constraintsBetween(contract: Contract, earlier: Filled, later: Filled): readonly (readonly [End, End])[] {
   if (contract.unordered.some(([x, y]) => x === earlier.message.index && y === later.message.index)) return [];
   let relation: Order | 'none' = contract.order;
-  for (let depth = 0; earlier.partOf[depth] !== undefined && earlier.partOf[depth] === later.partOf[depth]; depth++)
-    relation = earlier.partOf[depth]?.relation ?? relation;
+  for (let depth = 0; earlier.groups[depth] !== undefined && earlier.groups[depth] === later.groups[depth]; depth++)
+    relation = earlier.groups[depth]?.relation ?? relation;
   return PAIRS_OF_ENDS.filter(
     ([x, y]) => !(later.isLost && y === 'receipt') && mustPrecede(relation, [earlier.message, x], [later.message, y]),
   );
 }
 
-/** False where the trace shows the two in the wrong order: only to save time. */
+/** Prunes the search: false if the trace has the two messages in the wrong order. */
 function canFollow(contract: Contract, earlier: Filled, later: Filled): boolean {
   const [before, after] = [earlier.at, later.at];
   if (before === null || after === null) return true;
   if (Math.max(before.send, before.receipt) <= Math.min(after.send, after.receipt)) return true;
-  return demandsBetween(contract, earlier, later).every(([x, y]) => before[x] <= after[y]);
+  return constraintsBetween(contract, earlier, later).every(([x, y]) => before[x] <= after[y]);
 }
 
-/** See docs/semantics.md, "Occurrences and orders". */
+/** See docs/semantics.md, "Ordering". */
 function mustPrecede(
   relation: Order | 'none',
   [a, x]: readonly [ContractMessage, End],
@@ -285,13 +292,13 @@ function mustPrecede(
   return x === 'receipt' || (a.kind === 'call' && b.kind === 'reply' && b.replyOf !== undefined && a.index > b.replyOf);
 }
 
-function isAcyclic(waitsFor: readonly (readonly number[])[]): boolean {
+function isAcyclic(predecessors: readonly (readonly number[])[]): boolean {
   const done = new Set<number>();
   for (let before = -1; done.size > before;) {
     before = done.size;
-    waitsFor.forEach((earlier, index) => {
+    predecessors.forEach((earlier, index) => {
       if (earlier.every((other) => done.has(other))) done.add(index);
     });
   }
-  return done.size === waitsFor.length;
+  return done.size === predecessors.length;
 }

@@ -1,17 +1,17 @@
 import type { SourcedEvent, TraceEvent } from '../trace/index.ts';
 
-/** The events of one instance, in their order. */
+/** The events of one instance, in order. */
 export type Run = readonly TraceEvent[];
 
-/** The runs beside each other, each in its own order. `picks`: whose turn it is, over and over. */
+/** Interleaves runs, keeping the order within each. `picks` selects the next run and is reused cyclically. */
 export function interleaved(runs: readonly Run[], picks: readonly number[]): readonly SourcedEvent[] {
-  const left = runs.map((events) => [...events]);
-  const found: SourcedEvent[] = [];
-  for (let turn = 0; left.some((events) => events.length > 0); turn++) {
-    const open = left.filter((events) => events.length > 0);
-    const next = open[(picks[turn % picks.length] ?? 0) % open.length]?.shift();
+  const queues = runs.map((events) => [...events]);
+  const merged: SourcedEvent[] = [];
+  for (let turn = 0; queues.some((events) => events.length > 0); turn++) {
+    const unfinished = queues.filter((events) => events.length > 0);
+    const next = unfinished[(picks[turn % picks.length] ?? 0) % unfinished.length]?.shift();
     if (next !== undefined)
-      found.push({ event: { ...next, seq: found.length + 1 }, source: 'trace', line: found.length + 1 });
+      merged.push({ event: { ...next, seq: merged.length + 1 }, source: 'trace', line: merged.length + 1 });
   }
-  return found;
+  return merged;
 }

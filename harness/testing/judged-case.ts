@@ -4,33 +4,33 @@ import { randomDrawing, type DrawnCase } from './random-drawing.ts';
 import { randomTrace, type Origin } from './random-trace.ts';
 import { Random } from './random.ts';
 
-/** A small drawing with its binding, the contract that the compiler makes of them, and a trace to judge it by. */
+/** A small diagram with its binding, the compiled contract, and a trace to check. */
 export interface JudgedCase {
   readonly drawn: DrawnCase;
   readonly contract: Contract;
   readonly events: readonly SourcedEvent[];
   readonly origin: Origin;
-  /** The trace is one whole execution for each key, and each reply names the call that it answers. */
+  /** True if the trace is one complete execution per key and every reply has `replyTo`. */
   readonly conformsByConstruction: boolean;
 }
 
-/** Drawings that the compiler refuses are drawn anew; more of them in a row than this would be a mistake of the generator. */
-const REFUSED_MAX = 200;
+/** A diagram that does not compile is regenerated. This many failures in a row indicate a generator bug. */
+const ATTEMPTS_MAX = 200;
 
-/** The case of a number: the same number gives the same case. */
+/** Generates a case deterministically from a seed. */
 export function judgedCase(seed: number): JudgedCase {
   const [random, overtaking] = [new Random(seed), new Random(~seed)];
-  for (let refused = 0; refused < REFUSED_MAX; refused++) {
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     const drawn = randomDrawing(random, overtaking);
     const contract = compiled(drawn);
     if (contract === null) continue;
     const origin = random.of<Origin>(['drawn', 'repeated', 'mutated', 'mutated', 'mutated', 'random']) ?? 'random';
     return { drawn, contract, origin, ...randomTrace(contract, origin, random) };
   }
-  throw new Error(`No drawing of seed ${seed} compiles.`);
+  throw new Error(`No diagram generated from seed ${seed} compiles.`);
 }
 
-/** Null where the compiler finds an error. */
+/** Compiles a case. Returns null if it has an error or no messages. */
 export function compiled({ diagram, content }: DrawnCase): Contract | null {
   const binding: Binding = { file: 'generated.bindings.yaml', at: { line: 1, column: 1 }, content, spots: new Map() };
   const { value, diagnostics } = compileContract(diagram, [binding]);
@@ -38,7 +38,7 @@ export function compiled({ diagram, content }: DrawnCase): Contract | null {
   return value.messages.length === 0 ? null : value;
 }
 
-/** The numbers of the cases of a run: far apart, so that two runs share none by chance. */
+/** Derives the seed of one case. Seeds are spread out so that different runs are unlikely to share cases. */
 export function seedOf(run: number, index: number): number {
   return (Math.imul(run, 0x9e3779b1) + Math.imul(index, 0x85ebca6b)) | 0;
 }

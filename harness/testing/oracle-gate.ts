@@ -3,13 +3,16 @@ import { compareJudges } from './compare-judges.ts';
 import { judgedCase, seedOf } from './judged-case.ts';
 import { Tally } from './tally.ts';
 
-// A gate must not turn red by chance, so its seed is fixed. `npm run oracle:naive` looks further.
+// The seed is fixed to keep the test deterministic. Use `npm run oracle:naive` to try other seeds.
 const SEED = 20_260_101;
 
-/** How many cases each part of the gate compares. */
+/** The number of cases in each half of the oracle test. */
 export const GATE_CASES = Math.ceil(Number(process.env['ORACLE_CASES'] ?? caseCount(600, 20_000)) / 2);
 
-/** What is wrong with one part of the gate: the first case on which the judges differ, else what was seen too rarely, or too often. */
+/**
+ * Runs one half of the oracle test. Returns the first disagreement, or else the traits that are too rare or too
+ * frequent.
+ */
 export function gateFaults(part: 1 | 2): readonly string[] {
   const seen = new Tally();
   for (let index = 0; index < GATE_CASES; index++) {
@@ -23,9 +26,9 @@ export function gateFaults(part: 1 | 2): readonly string[] {
   return [...seen.rare(SHARES_MIN, GATE_CASES), ...seen.frequent(SHARES_MAX, GATE_CASES)];
 }
 
-/** The least share of the cases in which each is seen. */
+/** The minimum fraction of cases with each trait. */
 const SHARES_MIN: Readonly<Record<string, number>> = {
-  'one of the constructs': 0.5,
+  'core construct': 0.5,
   'four lifelines': 0.6,
   ...Object.fromEntries(
     ['strict', 'lifeline', 'causal'].flatMap((order) =>
@@ -39,7 +42,7 @@ const SHARES_MIN: Readonly<Record<string, number>> = {
   'reply of a call': 0.05,
   'bounded loop': 0.05,
   'unbounded loop': 0.05,
-  'loop with a least number': 0.05,
+  'loop with a minimum': 0.05,
   'nested loop': 0.05,
   each: 0.05,
   critical: 0.05,
@@ -60,21 +63,21 @@ const SHARES_MIN: Readonly<Record<string, number>> = {
   'two-ended': 0.05,
   overtaking: 0.05,
   'drawn overtaking': 0.03,
-  'twin messages': 0.05,
-  'hidden end': 0.05,
+  'indistinguishable messages': 0.05,
+  'unobserved end': 0.05,
   'lost event': 0.05,
   'found or lost end': 0.05,
   'crossed or lost': 0.05,
   bridged: 0.001,
 };
 
-/** The greatest share of the cases in which each is seen. */
+/** The maximum fraction of cases with each trait. */
 const SHARES_MAX: Readonly<Record<string, number>> = {
-  'nothing to judge': 0.08,
-  'an answer before its call': 0.025,
-  'an event of nobody, remarked': 0.001,
+  'no matching event': 0.08,
+  'reply before its call': 0.025,
+  'unassigned event with a warning': 0.001,
   inconclusive: 0.005,
-  'unknown to the oracle': 0.0005,
-  'too intricate': 0.01,
-  'inconclusive while the trace goes on': 0.0005,
+  'unsupported by the oracle': 0.0005,
+  'oracle limit exceeded': 0.01,
+  'inconclusive as a partial trace': 0.0005,
 };

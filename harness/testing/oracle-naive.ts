@@ -6,9 +6,10 @@ import { shrinkCase } from './shrink-case.ts';
 import { Tally } from './tally.ts';
 
 /**
- * `npm run oracle:naive -- --cases N --seed S [--from N] [--shard i/n] [--only N]`: compares checker and naive oracle on N random cases and
- * prints what was seen, and every case on which they differ; `--only` judges one case, and makes it small, which can take minutes. Exits with 1
- * if there is a difference.
+ * `npm run oracle:naive -- --cases N --seed S [--from N] [--shard i/n] [--only N]`
+ *
+ * Compares the checker with the naive oracle on random cases, and prints the disagreements and trait statistics.
+ * `--only` runs one case and shrinks it, which can take minutes. Exits with 1 if there is a disagreement.
  */
 const { values } = parseArgs({
   options: {
@@ -19,8 +20,8 @@ const { values } = parseArgs({
     only: { type: 'string' },
   },
 });
-const CHUNK = 10_000;
-const TOLD_MAX = 20;
+const PROGRESS_INTERVAL = 10_000;
+const PRINTED_MAX = 20;
 
 function run(): number {
   const [cases, seed, from] = [values.cases, values.seed, values.from].map(Number) as [number, number, number];
@@ -28,38 +29,38 @@ function run(): number {
   if (![cases, seed, from, shard, shards].every(Number.isInteger) || shard < 1 || shard > shards)
     throw new Error('usage: npm run oracle:naive -- --cases N --seed S [--from N] [--shard i/n]');
   const tally = new Tally();
-  const begun = performance.now();
+  const startMs = performance.now();
   let [done, differing] = [0, 0];
   const wanted = values.only === undefined ? null : Number(values.only);
   for (let index = wanted ?? from + shard - 1; index < cases; index += wanted === null ? shards : cases) {
-    if (tellDifference(seedOf(seed, index), index, tally, differing < TOLD_MAX)) differing += 1;
+    if (compareAndReport(seedOf(seed, index), index, tally, differing < PRINTED_MAX)) differing += 1;
     done += 1;
-    if (done % CHUNK === 0) console.log(progress(done, differing, begun));
+    if (done % PROGRESS_INTERVAL === 0) console.log(progress(done, differing, startMs));
   }
-  console.log(`${progress(done, differing, begun)}\nof seed ${seed}, shard ${values.shard}:\n${tally.print(done)}`);
+  console.log(`${progress(done, differing, startMs)}\nof seed ${seed}, shard ${values.shard}:\n${tally.print(done)}`);
   return differing === 0 ? 0 : 1;
 }
 
-function progress(done: number, differing: number, begun: number): string {
-  const rate = Math.round(done / ((performance.now() - begun) / 1000));
+function progress(done: number, differing: number, startMs: number): string {
+  const rate = Math.round(done / ((performance.now() - startMs) / 1000));
   return `${done} cases, ${differing} differences, ${rate} cases/s`;
 }
 
-function tellDifference(seed: number, index: number, tally: Tally, isTold: boolean): boolean {
-  const judged = judgedCase(seed);
-  const { traits, difference } = compareJudges(judged);
+function compareAndReport(seed: number, index: number, tally: Tally, shouldPrint: boolean): boolean {
+  const testCase = judgedCase(seed);
+  const { traits, difference } = compareJudges(testCase);
   for (const trait of traits) tally.add(trait);
   if (difference === null) return false;
-  if (!isTold) return true;
+  if (!shouldPrint) return true;
   console.log(`\ncase ${index}: ${difference}\n`);
   if (values.only === undefined) return true;
-  const kind = headOf(difference);
-  const small = shrinkCase(judged, (smaller) => headOf(differenceOf(smaller)) === kind);
+  const kind = firstLineOf(difference);
+  const small = shrinkCase(testCase, (smaller) => firstLineOf(differenceOf(smaller)) === kind);
   console.log(`small:\n${describeCase(small)}\n`);
   return true;
 }
 
-/** A smaller case may be one of which a judge knows too little. */
+/** Shrinking may produce an unsupported case, which does not count as a disagreement. */
 function differenceOf(...compared: Parameters<typeof compareJudges>): string | null {
   try {
     return compareJudges(...compared).difference;
@@ -68,7 +69,7 @@ function differenceOf(...compared: Parameters<typeof compareJudges>): string | n
   }
 }
 
-function headOf(difference: string | null): string | null {
+function firstLineOf(difference: string | null): string | null {
   return difference?.split('\n')[0] ?? null;
 }
 

@@ -1,15 +1,15 @@
 import { childrenOf, type Contract, type ContractMessage, type Node, type Order } from '../contract/index.ts';
 
-/** How the parts of one place are composed; `none`: beside each other. */
+/** How the parts of a scope are ordered. `none` means parallel. */
 export type Relation = Order | 'none';
 export type End = 'send' | 'receipt';
 
 /**
- * Where something of an execution stands: inside of what, and how the parts there are composed. One is made for each time a
- * part of the drawing is gone through, so each iteration of a loop has places of its own.
+ * A node in the tree of an execution. Each visit to a part of the diagram creates a scope, so each loop iteration has
+ * its own.
  */
-export interface Place {
-  readonly around: Place | null;
+export interface Scope {
+  readonly enclosing: Scope | null;
   readonly depth: number;
   readonly relation: Relation;
   readonly role: Role;
@@ -21,84 +21,84 @@ export type Role =
   | { readonly kind: 'critical'; readonly unit: number }
   /** The first iteration of a concurrent loop that mentions the instance. */
   | { readonly kind: 'first' }
-  /** Everything here is about this value of the parameter. */
+  /** All messages in this scope have this value of the parameter. */
   | { readonly kind: 'value'; readonly parameter: string; readonly value: string };
 
 const PARTS: Role = { kind: 'parts' };
 
-/** A place inside of another one. */
-export function placeIn(around: Place | null, relation: Relation, role: Role = PARTS): Place {
-  return { around, depth: around === null ? 0 : around.depth + 1, relation, role };
+/** Creates a scope inside `enclosing`. */
+export function childScope(enclosing: Scope | null, relation: Relation, role: Role = PARTS): Scope {
+  return { enclosing, depth: enclosing === null ? 0 : enclosing.depth + 1, relation, role };
 }
 
-/** The innermost place that holds both. */
-export function commonPlace(one: Place, other: Place): Place {
-  let [a, b]: [Place | null, Place | null] = [one, other];
+/** The lowest common ancestor of two scopes. */
+export function commonScope(one: Scope, other: Scope): Scope {
+  let [a, b]: [Scope | null, Scope | null] = [one, other];
   while (a !== null && b !== null && a !== b)
-    if (a.depth > b.depth) a = a.around;
-    else if (b.depth > a.depth) b = b.around;
-    else [a, b] = [a.around, b.around];
-  if (a === null || b === null) throw new Error('Two places of one execution have the whole drawing in common.');
+    if (a.depth > b.depth) a = a.enclosing;
+    else if (b.depth > a.depth) b = b.enclosing;
+    else [a, b] = [a.enclosing, b.enclosing];
+  if (a === null || b === null) throw new Error('Two scopes of one execution must share the root scope.');
   return a;
 }
 
-/** Whether a place is another one, or inside of it. */
-export function isInside(place: Place, outer: Place): boolean {
-  for (let at: Place | null = place; at !== null; at = at.around) if (at === outer) return true;
+/** Whether `scope` is `outer` or a descendant of it. */
+export function isInside(scope: Scope, outer: Scope): boolean {
+  for (let at: Scope | null = scope; at !== null; at = at.enclosing) if (at === outer) return true;
   return false;
 }
 
-/** The places of one kind that something of an execution stands in. */
-export function placesOf(drawn: readonly Placed[], kind: Role['kind']): ReadonlySet<Place> {
-  const found = new Set<Place>();
-  for (const { place } of drawn)
-    for (let at: Place | null = place; at !== null; at = at.around) if (at.role.kind === kind) found.add(at);
+/** The scopes of one kind that enclose any of the messages. */
+export function scopesOf(drawn: readonly ScopedMessage[], kind: Role['kind']): ReadonlySet<Scope> {
+  const found = new Set<Scope>();
+  for (const { scope } of drawn)
+    for (let at: Scope | null = scope; at !== null; at = at.enclosing) if (at.role.kind === kind) found.add(at);
   return found;
 }
 
-/** Iterations under `causal` are composed by `lifeline` (section 4.2). */
+/** Under causal ordering, iterations are sequenced by lifeline (docs/semantics.md, "loop"). */
 export function relationOfIterations(order: Order): Relation {
   return order === 'causal' ? 'lifeline' : order;
 }
 
-/** A message of an execution and where it stands. */
-export interface Placed {
+/** A message of an execution, with its scope. */
+export interface ScopedMessage {
   readonly message: number;
-  readonly place: Place;
+  readonly scope: Scope;
 }
 
 /** Which ends of an earlier message precede which ends of a later one: one bit for each pair, see `pairBit`. */
-export type Demands = number;
-export const NO_DEMANDS: Demands = 0;
-export const ALL_DEMANDS: Demands = 0b1111;
+export type Constraints = number;
+export const NO_CONSTRAINTS: Constraints = 0;
+export const ALL_CONSTRAINTS: Constraints = 0b1111;
 
 /** The bit for "this end of the earlier message precedes that end of the later one". */
-export function pairBit(earlier: End, later: End): Demands {
+export function pairBit(earlier: End, later: End): Constraints {
   return 1 << ((earlier === 'receipt' ? 2 : 0) + (later === 'receipt' ? 1 : 0));
 }
 
-/** What a binding promises of two messages. */
-export interface Promised {
+/** An `ordered` pair from the binding. */
+export interface OrderedPair {
   readonly earlier: number;
   readonly later: number;
-  /** They go round beside each other: the first of one comes before the first of the other, and so on. */
-  readonly isCounted: boolean;
+  /** The messages repeat independently, so the nth `earlier` must precede the nth `later`. */
+  readonly isPairwise: boolean;
 }
 
-/** How far down the ends of a message are drawn, among the messages that are drawn as overtaking each other. */
+/** The vertical positions of a message's ends within a group of overtaking messages. */
 interface Heights {
   readonly group: Node;
   readonly send: number;
   readonly receipt: number;
 }
 
-/** What a contract demands of two messages of an execution. */
+/** Computes the ordering constraints between two messages of an execution. */
 export class DrawnOrder {
-  readonly promises: readonly Promised[];
+  readonly orderedPairs: readonly OrderedPair[];
   readonly #messages: readonly ContractMessage[];
   readonly #unordered: ReadonlySet<number>;
   readonly #bridged: ReadonlySet<number>;
-  /** Messages and, behind them, critical fragments: what is one thing, seen from outside. By unit, the messages in it. */
+  /** The messages of each unit. A unit is ordered as a whole: single messages come first, then critical fragments. */
   readonly #units: (readonly number[])[];
   readonly #unitOf = new Map<Node, number>();
   readonly #tables = new Map<Relation, Int8Array>();
@@ -109,8 +109,8 @@ export class DrawnOrder {
     this.#heights = heightsIn(term);
     this.#units = this.#messages.map(({ index }) => [index]);
     for (const critical of criticalNodes(term)) this.#unitOf.set(critical, this.#units.push(messagesIn(critical)) - 1);
-    this.promises = ordered.map(([earlier, later]) => {
-      return { earlier, later, isCounted: goRoundBeside(term, earlier, later) };
+    this.orderedPairs = ordered.map(([earlier, later]) => {
+      return { earlier, later, isPairwise: repeatIndependently(term, earlier, later) };
     });
     this.#unordered = new Set(unordered.map((pair) => this.#cell(...pair)));
     this.#bridged = new Set(
@@ -120,9 +120,11 @@ export class DrawnOrder {
     );
   }
 
-  /** Whether one message is promised before the other, by each of them. */
-  isPromised(one: number, other: number): boolean {
-    return this.promises.some(({ earlier, later, isCounted }) => earlier === one && later === other && !isCounted);
+  /** Whether an `ordered` pair puts every `one` before every `other`. */
+  isOrderedPair(one: number, other: number): boolean {
+    return this.orderedPairs.some(
+      ({ earlier, later, isPairwise }) => earlier === one && later === other && !isPairwise,
+    );
   }
 
   get hasCriticals(): boolean {
@@ -137,7 +139,7 @@ export class DrawnOrder {
     return this.#bridged.size > 0;
   }
 
-  /** The number by which places know a critical fragment. */
+  /** The unit number of a critical fragment. */
   unitOf(critical: Node): number {
     return this.#unitOf.get(critical) ?? 0;
   }
@@ -146,40 +148,43 @@ export class DrawnOrder {
     return earlier * this.#units.length + later;
   }
 
-  /** `one` is drawn before `other`, or in an earlier iteration. Decided where the two part: at their common place. */
-  between(one: Placed, other: Placed): Demands {
-    if (this.#areOvertaking(one, other)) return this.#downwards(one, other);
-    const common = commonPlace(one.place, other.place);
+  /**
+   * The constraints from `one` to `other`, which is drawn later or is in a later iteration. Their common scope decides.
+   */
+  between(one: ScopedMessage, other: ScopedMessage): Constraints {
+    if (this.#areOvertaking(one, other)) return this.#constraintsByHeight(one, other);
+    const common = commonScope(one.scope, other.scope);
     const cell = this.#cell(unitBelow(one, common), unitBelow(other, common));
-    if (common.relation === 'none') return NO_DEMANDS;
-    // Also of two iterations: what was taken out is sure to happen with one of the two, and so still stands between them.
-    if (this.#bridged.has(cell)) return ALL_DEMANDS;
-    return this.#tableOf(common.relation)[cell] ?? NO_DEMANDS;
+    if (common.relation === 'none') return NO_CONSTRAINTS;
+    // This also applies across iterations: the removed unobservable message always occurs with one of the two, so it
+    // still orders them.
+    if (this.#bridged.has(cell)) return ALL_CONSTRAINTS;
+    return this.#tableOf(common.relation)[cell] ?? NO_CONSTRAINTS;
   }
 
-  /** What the later one must precede of the earlier one: where they overtake each other, the end that is drawn further up. */
-  against(one: Placed, other: Placed): Demands {
-    return this.#areOvertaking(one, other) ? this.#downwards(other, one) : NO_DEMANDS;
+  /** The reverse constraints, from `other` to `one`. Only drawn overtaking creates them. */
+  against(one: ScopedMessage, other: ScopedMessage): Constraints {
+    return this.#areOvertaking(one, other) ? this.#constraintsByHeight(other, one) : NO_CONSTRAINTS;
   }
 
-  /** Drawn in one group, and gone through at one time. */
-  #areOvertaking(one: Placed, other: Placed): boolean {
+  /** Whether both messages belong to the same visit of one overtaking group. */
+  #areOvertaking(one: ScopedMessage, other: ScopedMessage): boolean {
     const group = this.#heights.get(one.message)?.group;
-    return group !== undefined && one.place === other.place && this.#heights.get(other.message)?.group === group;
+    return group !== undefined && one.scope === other.scope && this.#heights.get(other.message)?.group === group;
   }
 
-  /** Of two ends the order speaks as of any two, the one drawn further up first. */
-  #downwards(one: Placed, other: Placed): Demands {
+  /** Applies the ordering mode to each pair of ends in which the end of `one` is drawn higher. */
+  #constraintsByHeight(one: ScopedMessage, other: ScopedMessage): Constraints {
     const [above, below] = [this.#heights.get(one.message), this.#heights.get(other.message)];
-    const isLetGo = this.#unordered.has(this.#cell(one.message, other.message));
-    if (above === undefined || below === undefined || isLetGo) return NO_DEMANDS;
-    if (this.#bridged.has(this.#cell(one.message, other.message))) return ALL_DEMANDS;
+    const isUnordered = this.#unordered.has(this.#cell(one.message, other.message));
+    if (above === undefined || below === undefined || isUnordered) return NO_CONSTRAINTS;
+    if (this.#bridged.has(this.#cell(one.message, other.message))) return ALL_CONSTRAINTS;
     return PAIRS_OF_ENDS.reduce(
       (all, [x, y]) =>
-        above[x] < below[y] && this.#mustPrecede(one.place.relation, one.message, x, other.message, y)
+        above[x] < below[y] && this.#mustPrecede(one.scope.relation, one.message, x, other.message, y)
           ? all | pairBit(x, y)
           : all,
-      NO_DEMANDS,
+      NO_CONSTRAINTS,
     );
   }
 
@@ -193,53 +198,51 @@ export class DrawnOrder {
     const table = new Int8Array(this.#units.length ** 2);
     for (const earlier of this.#units.keys())
       for (const later of this.#units.keys())
-        table[this.#cell(earlier, later)] = this.#demandsBetween(relation, earlier, later);
+        table[this.#cell(earlier, later)] = this.#constraintsBetween(relation, earlier, later);
     this.#tables.set(relation, table);
     return table;
   }
 
-  /**
-   * A critical fragment is one thing, seen from outside: what must precede something in it precedes all of it, and what
-   * something in it must precede waits for all of it.
-   */
-  #demandsBetween(relation: Relation, before: number, after: number): Demands {
-    let all = NO_DEMANDS;
+  /** A critical fragment is atomic: a constraint to or from any of its messages applies to the entire fragment. */
+  #constraintsBetween(relation: Relation, before: number, after: number): Constraints {
+    let all = NO_CONSTRAINTS;
     for (const earlier of this.#units[before] ?? [])
       for (const later of this.#units[after] ?? [])
         if (!this.#unordered.has(this.#cell(earlier, later)))
           for (const [x, y] of PAIRS_OF_ENDS)
             if (this.#mustPrecede(relation, earlier, x, later, y)) all |= pairBit(x, y);
-    let demands = NO_DEMANDS;
+    let constraints = NO_CONSTRAINTS;
     for (const [x, y] of PAIRS_OF_ENDS)
       if (
         PAIRS_OF_ENDS.some(
-          ([u, v]) => (all & pairBit(u, v)) !== 0 && this.#isSame(before, x, u) && this.#isSame(after, y, v),
+          ([u, v]) =>
+            (all & pairBit(u, v)) !== 0 && this.#appliesToEnd(before, x, u) && this.#appliesToEnd(after, y, v),
         )
       )
-        demands |= pairBit(x, y);
-    return demands;
+        constraints |= pairBit(x, y);
+    return constraints;
   }
 
-  /** Of a message its own end counts, of a critical fragment any. */
-  #isSame(unit: number, end: End, other: End): boolean {
+  /** A constraint applies to one end of a single message, but to both ends in a critical fragment. */
+  #appliesToEnd(unit: number, end: End, other: End): boolean {
     return unit >= this.#messages.length || end === other;
   }
 
   #mustPrecede(relation: Relation, earlier: number, x: End, later: number, y: End): boolean {
     const [a, b] = [this.#messages[earlier], this.#messages[later]];
     if (a === undefined || b === undefined) return false;
-    const answer: ContractMessage = this.#isSentBeforeCall(a, b) ? { ...b, kind: 'send' } : b;
-    return mustPrecede(relation, { message: a, end: x }, { message: answer, end: y });
+    const effective: ContractMessage = this.#isSentBeforeCall(a, b) ? { ...b, kind: 'send' } : b;
+    return mustPrecede(relation, { message: a, end: x }, { message: effective, end: y });
   }
 
-  /** Is it drawn as sent before the call to which the other one is a reply is received? Then it is no part of answering it. */
+  /** Whether a message is sent before the reply's call is received. If so, it is not part of handling that call. */
   #isSentBeforeCall({ index }: ContractMessage, { replyOf }: ContractMessage): boolean {
     const [sent, call] = [this.#heights.get(index), this.#heights.get(replyOf ?? -1)];
     return sent !== undefined && sent.group === call?.group && sent.send < call.receipt;
   }
 }
 
-/** The heights of all messages that stand in a sequence in which something is received late. */
+/** The vertical positions of all messages in sequences with overtaking. */
 function heightsIn(root: Node): ReadonlyMap<number, Heights> {
   const found = new Map<number, Heights>();
   const pending = [root];
@@ -247,22 +250,22 @@ function heightsIn(root: Node): ReadonlyMap<number, Heights> {
     pending.push(...childrenOf(node));
     if (node.kind !== 'seq' || node.late === undefined) continue;
     const { items, late } = node;
-    // Between two items there is room for everything that is received there.
-    const room = late.length + 2;
+    // Leave enough space between two items for all delayed receipts.
+    const spacing = late.length + 2;
     for (const [index, item] of items.entries()) {
       if (item.kind !== 'message') continue;
       const nth = late.findIndex(({ message }) => message === item.message);
-      const receipt = nth < 0 ? index * room + 1 : (late[nth]?.after ?? index) * room + 2 + nth;
-      found.set(item.message, { group: node, send: index * room, receipt });
+      const receipt = nth < 0 ? index * spacing + 1 : (late[nth]?.after ?? index) * spacing + 2 + nth;
+      found.set(item.message, { group: node, send: index * spacing, receipt });
     }
   }
   return found;
 }
 
-/** A message, or the outermost critical fragment around it and below a place. */
-function unitBelow({ message, place }: Placed, below: Place): number {
+/** The unit of the outermost critical fragment around the message and inside `below`, or else the message itself. */
+function unitBelow({ message, scope }: ScopedMessage, below: Scope): number {
   let unit = message;
-  for (let at: Place | null = place; at !== null && at !== below; at = at.around)
+  for (let at: Scope | null = scope; at !== null && at !== below; at = at.enclosing)
     if (at.role.kind === 'critical') unit = at.role.unit;
   return unit;
 }
@@ -277,8 +280,8 @@ function criticalNodes(root: Node): readonly Node[] {
   return found;
 }
 
-/** Whether two messages stand in loops that run beside each other, or the second is drawn before the first. */
-function goRoundBeside(root: Node, one: number, other: number): boolean {
+/** Whether two messages are in parallel loops, or the second is drawn before the first. */
+function repeatIndependently(root: Node, one: number, other: number): boolean {
   const pathTo = (message: number, from: Node): readonly Node[] => {
     const path = [from];
     for (;;) {
@@ -287,20 +290,20 @@ function goRoundBeside(root: Node, one: number, other: number): boolean {
       path.push(next);
     }
   };
-  const [mine, theirs] = [pathTo(one, root), pathTo(other, root)];
-  const at = mine.findIndex((node, index) => node !== theirs[index]);
-  const around = mine[at - 1];
-  const goesRound = (path: readonly Node[]): boolean =>
-    // Bounds hold for each value.
+  const [onePath, otherPath] = [pathTo(one, root), pathTo(other, root)];
+  const at = onePath.findIndex((node, index) => node !== otherPath[index]);
+  const enclosing = onePath[at - 1];
+  const repeats = (path: readonly Node[]): boolean =>
+    // The bounds of an `each` loop apply per value, so it repeats even with a maximum of 1.
     path.slice(at).some((node) => node.kind === 'loop' && (node.max !== 1 || node.each !== undefined));
-  if (around?.kind === 'concurrent') return true;
-  if (around?.kind === 'par') return goesRound(mine) && goesRound(theirs);
-  if (around?.kind !== 'seq' && around?.kind !== 'critical') return false;
-  const parts = childrenOf(around);
-  return parts.findIndex((part) => part === mine[at]) > parts.findIndex((part) => part === theirs[at]);
+  if (enclosing?.kind === 'concurrent') return true;
+  if (enclosing?.kind === 'par') return repeats(onePath) && repeats(otherPath);
+  if (enclosing?.kind !== 'seq' && enclosing?.kind !== 'critical') return false;
+  const parts = childrenOf(enclosing);
+  return parts.findIndex((part) => part === onePath[at]) > parts.findIndex((part) => part === otherPath[at]);
 }
 
-/** The messages that are drawn in a node. */
+/** All messages under a node. */
 function messagesIn(root: Node): readonly number[] {
   const messages: number[] = [];
   const pending = [root];
@@ -324,7 +327,7 @@ interface Occurrence {
   readonly end: End;
 }
 
-/** The three orders of section 4.1; `a` is drawn earlier than `b`. */
+/** The three modes of docs/semantics.md, "Ordering". `a` is drawn before `b`. */
 function mustPrecede(relation: Relation, a: Occurrence, b: Occurrence): boolean {
   switch (relation) {
     case 'none':
@@ -334,7 +337,7 @@ function mustPrecede(relation: Relation, a: Occurrence, b: Occurrence): boolean 
     case 'lifeline':
       return isOnOneLifeline(a, b);
     case 'causal':
-      return isLearntBefore(a, b) || isAskedBeforeReply(a, b) || isOnOneChannel(a, b);
+      return isReceiptBeforeSend(a, b) || isNestedCallBeforeReply(a, b) || isOnOneChannel(a, b);
   }
 }
 
@@ -344,17 +347,17 @@ function isOnOneLifeline(a: Occurrence, b: Occurrence): boolean {
   return lifelineOf(a) !== null && lifelineOf(a) === lifelineOf(b);
 }
 
-function isLearntBefore(a: Occurrence, b: Occurrence): boolean {
+function isReceiptBeforeSend(a: Occurrence, b: Occurrence): boolean {
   return a.end === 'receipt' && b.end === 'send' && isOnOneLifeline(a, b);
 }
 
-function isAskedBeforeReply(a: Occurrence, b: Occurrence): boolean {
+function isNestedCallBeforeReply(a: Occurrence, b: Occurrence): boolean {
   const { kind, replyOf } = b.message;
   if (kind !== 'reply' || replyOf === undefined || a.message.kind !== 'call') return false;
   return a.end === 'send' && b.end === 'send' && isOnOneLifeline(a, b) && a.message.index > replyOf;
 }
 
-/** A found or lost end is nobody's, so what comes from two of them comes over no channel. */
+/** Found and lost messages lack an endpoint, so they belong to no FIFO channel. */
 function isOnOneChannel({ message: a, end }: Occurrence, { message: b, end: later }: Occurrence): boolean {
   return end === later && a.from !== null && a.to !== null && a.from === b.from && a.to === b.to;
 }

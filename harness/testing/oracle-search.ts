@@ -1,628 +1,648 @@
 import { childrenOf, type Contract, type Lifetime, type Node } from '../contract/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
 import {
-  commonPlace,
+  commonScope,
   DrawnOrder,
   ENDS,
   isInside,
-  NO_DEMANDS,
+  NO_CONSTRAINTS,
   pairBit,
   PAIRS_OF_ENDS,
-  placeIn,
-  placesOf,
+  childScope,
+  scopesOf,
   relationOfIterations,
-  type Demands,
+  type Constraints,
   type End,
-  type Place,
-  type Placed,
+  type Scope,
+  type ScopedMessage,
 } from './oracle-order.ts';
 
-/** An event of one run, with the moments at which its ends are seen. */
-export interface Sighting {
-  /** Missing: any event that can be the message, whatever it says. */
+/** An event of one run, with the positions of its send and receipt. */
+export interface Observation {
+  /** Omitted for a hypothetical event, which may have any attributes. */
   readonly event?: TraceEvent;
-  /** The contract messages that it can be, as bits. */
+  /** A bit mask of the contract messages that the event matches. */
   readonly candidates: number;
   readonly at: Readonly<Record<End, number>>;
 }
 
-/** Not seen yet: it happens after the run as we know it. */
+/** The position of an end that happens after all observed events. */
 export const LATER = Infinity;
-/** It happens, and nothing shows when. */
-export const HIDDEN = -1;
+/** The position of an unobserved end, which may happen at any time. */
+export const UNOBSERVED = -1;
 
 /**
- * What is asked of a run. `mayOwe`: whether the run may be only the beginning of an execution. `mayHide`: what is owed may be seen
- * at its receipt alone, so that it was sent at any time.
+ * A run to search for. With `allowsPending`, it may be a prefix of an execution. With `allowsUnobservedSends`, pending
+ * messages may be recorded only on receipt, so they may have been sent at any time.
  */
-export interface Question {
-  readonly sightings: readonly Sighting[];
-  readonly mayOwe: boolean;
-  readonly mayHide?: boolean;
+export interface Query {
+  readonly observations: readonly Observation[];
+  readonly allowsPending: boolean;
+  readonly allowsUnobservedSends?: boolean;
 }
 
-/** It is owed, and will be seen at its receipt alone. */
-const SENT_UNSEEN: Sighting = { candidates: 0, at: { send: HIDDEN, receipt: LATER } };
+/** A pending message that will be recorded only on receipt. */
+const UNOBSERVED_SEND: Observation = { candidates: 0, at: { send: UNOBSERVED, receipt: LATER } };
 
-/** How the parts of a node matter to the search; worked out once for a contract. */
-interface Outlook {
-  /** The messages in it, as bits. */
+/** Precomputed message sets of a node, used to prune the search. */
+interface MessageSets {
+  /** A bit mask of the messages under the node. */
   readonly messages: number;
-  /** Of each part, the messages in the parts behind it. */
-  readonly behind: readonly number[];
+  /** For each child, a bit mask of the messages in later children. */
+  readonly following: readonly number[];
 }
 
 type Continue = () => boolean;
 
-/** Some cases have more executions than anybody wants to wait for. */
-export class TooIntricate extends Error {}
+/** Thrown when a case is too expensive for exhaustive search. */
+export class OracleLimitError extends Error {}
 const STEPS_MAX = 6_000;
 
-/** How many messages an execution can have. */
+/** The maximum number of messages in an execution. */
 const MESSAGES_MAX = 300;
 
 /**
- * The executions of a contract, tried one after the other: every choice is made in every way, every message is given every
- * event that it can be, or is still owed, and each pair of occurrences is looked at where it is decided: at their common place.
+ * A backtracking search over the executions of a contract. It tries every choice, and matches each message to every
+ * candidate event or leaves it pending. Each pair of occurrences is ordered by its common scope.
  */
 export class Executions {
   readonly contract: Contract;
   readonly order: DrawnOrder;
-  readonly #outlooks = new Map<Node, Outlook>();
-  /** Of each call with the key that stands in no other one: all that stands in it, as bits. */
+  readonly #messageSets = new Map<Node, MessageSets>();
+  /** For each outermost keyed call, a bit mask of the messages nested in it. */
   readonly #calls: readonly number[];
-  /** Whether more than pairs of seen occurrences must be looked at. */
-  readonly #isIntricate: boolean;
+  /** True if checking pairs of observed occurrences is not enough. */
+  readonly #needsExtensionSearch: boolean;
 
-  #question: Question = { sightings: [], mayOwe: false };
-  #claimed = 0;
+  #query: Query = { observations: [], allowsPending: false };
+  #consumed = 0;
   #steps = 0;
-  #all = 0;
-  /** How many messages happened that other instances see. */
-  #elsewhere = 0;
-  readonly #drawn: Drawn[] = [];
+  #allEvents = 0;
+  /** The number of messages attributed to other instances. */
+  #otherInstanceCount = 0;
+  readonly #execution: ExecutedMessage[] = [];
 
   constructor(contract: Contract) {
     this.contract = contract;
     this.order = new DrawnOrder(contract);
-    this.#survey(contract.term);
+    this.#computeSets(contract.term);
     this.#calls = callsWithKey(contract);
     const { guards = [], lifetimes = [] } = contract;
-    const isOrderAll = guards.length + lifetimes.length === 0;
-    this.#isIntricate = !isOrderAll || this.order.hasBridges || this.order.hasCriticals;
+    const hasOnlyOrdering = guards.length + lifetimes.length === 0;
+    this.#needsExtensionSearch = !hasOnlyOrdering || this.order.hasBridges || this.order.hasCriticals;
   }
 
-  /** Whether the run is, or begins, a linear extension of some execution. */
-  some(question: Question): boolean {
+  /** Whether the run is a linear extension of some execution, or a prefix of one if the query allows that. */
+  some(query: Query): boolean {
     this.#steps = 0;
-    this.#question = question;
-    this.#claimed = 0;
-    this.#elsewhere = 0;
-    this.#all = (1 << question.sightings.length) - 1;
-    const whole = placeIn(null, this.contract.order);
-    const end = this.#fit;
-    return this.#visit(this.contract.term, whole, { future: 0, then: end, leave: end, cut: null });
+    this.#query = query;
+    this.#consumed = 0;
+    this.#otherInstanceCount = 0;
+    this.#allEvents = (1 << query.observations.length) - 1;
+    const root = childScope(null, this.contract.order);
+    const end = this.#finish;
+    return this.#visit(this.contract.term, root, { future: 0, then: end, leave: end, cut: null });
   }
 
-  #survey(node: Node): Outlook {
-    const parts = childrenOf(node).map((part) => this.#survey(part));
+  #computeSets(node: Node): MessageSets {
+    const parts = childrenOf(node).map((part) => this.#computeSets(part));
     const own = node.kind === 'message' ? 1 << node.message : 0;
-    const behind: number[] = [];
+    const following: number[] = [];
     for (let index = parts.length - 1, after = 0; index >= 0; index--) {
-      behind[index] = after;
+      following[index] = after;
       after |= parts[index]?.messages ?? 0;
     }
-    const outlook = {
+    const sets = {
       messages: parts.reduce((all, { messages }) => all | messages, own),
-      behind,
+      following,
     };
-    this.#outlooks.set(node, outlook);
-    return outlook;
+    this.#messageSets.set(node, sets);
+    return sets;
   }
 
-  #outlook(node: Node): Outlook {
-    const outlook = this.#outlooks.get(node);
-    if (outlook === undefined) throw new Error('Every node was surveyed.');
-    return outlook;
+  #setsOf(node: Node): MessageSets {
+    const sets = this.#messageSets.get(node);
+    if (sets === undefined) throw new Error('Message sets are computed for every node in the constructor.');
+    return sets;
   }
 
   // --- Choices ------------------------------------------------------------------------------------------------------
 
-  #visit(node: Node, place: Place, path: Path): boolean {
-    if (++this.#steps > STEPS_MAX) throw new TooIntricate();
-    if (!this.#canClaimAll(this.#outlook(node).messages | path.future)) return false;
-    if (this.#mayBeUncalled(path) && this.#callAround(node) !== undefined)
-      return this.#happensElsewhere(path.then) || this.#visit(node, place, { ...path, isCalled: true });
+  #visit(node: Node, scope: Scope, path: Path): boolean {
+    if (++this.#steps > STEPS_MAX) throw new OracleLimitError();
+    if (!this.#canConsumeAll(this.#setsOf(node).messages | path.future)) return false;
+    if (this.#maySkipKeyedCall(path) && this.#callAround(node) !== undefined)
+      return this.#attributeToOtherInstance(path.then) || this.#visit(node, scope, { ...path, isCalled: true });
     switch (node.kind) {
       case 'message':
-        return this.#message(node.message, place, path);
+        return this.#message(node.message, scope, path);
       case 'seq':
-        return this.#mayBeUncalled(path)
-          ? this.#sequenceOfRest(node, placeIn(place, this.contract.order), path, 0)
-          : this.#sequence(node, placeIn(place, this.contract.order), path, 0);
+        return this.#maySkipKeyedCall(path)
+          ? this.#sequenceForOtherInstance(node, childScope(scope, this.contract.order), path, 0)
+          : this.#sequence(node, childScope(scope, this.contract.order), path, 0);
       case 'par':
-        return this.#parallel(node, placeIn(place, 'none'), path, 0);
+        return this.#parallel(node, childScope(scope, 'none'), path, 0);
       case 'opt':
-        return this.#choice([node.body], true, place, path);
+        return this.#choice([node.body], true, scope, path);
       case 'alt':
-        return this.#choice(node.operands, node.optional, place, path);
+        return this.#choice(node.operands, node.optional, scope, path);
       case 'loop':
         return node.each === undefined
-          ? this.#loop(node, placeIn(place, relationOfIterations(this.contract.order), ITERATIONS), path, 0)
-          : this.#loopForEach(node, node.each, placeIn(place, 'none', { kind: 'values' }), path);
+          ? this.#loop(node, childScope(scope, relationOfIterations(this.contract.order), ITERATIONS), path, 0)
+          : this.#loopForEach(node, node.each, childScope(scope, 'none', { kind: 'values' }), path);
       case 'guarded':
         return this.#visit(
           node.body,
-          placeIn(place, this.contract.order, { kind: 'guarded', guard: node.guard }),
+          childScope(scope, this.contract.order, { kind: 'guarded', guard: node.guard }),
           path,
         );
       case 'break':
-        return this.#break(node, place, path);
+        return this.#break(node, scope, path);
       case 'critical':
-        return this.#critical(node, place, path);
+        return this.#critical(node, scope, path);
       case 'concurrent':
-        return this.#concurrent(node, placeIn(place, 'none', CONCURRENT), path);
+        return this.#concurrent(node, childScope(scope, 'none', CONCURRENT), path);
     }
   }
 
-  /** Events that nothing still to come can claim: this way leads nowhere. */
-  #canClaimAll(future: number): boolean {
-    return this.#question.sightings.every(
-      ({ candidates }, index) => (this.#claimed & (1 << index)) !== 0 || (candidates & future) !== 0,
+  /** Prunes the search: every unconsumed event must match a message that can still occur. */
+  #canConsumeAll(future: number): boolean {
+    return this.#query.observations.every(
+      ({ candidates }, index) => (this.#consumed & (1 << index)) !== 0 || (candidates & future) !== 0,
     );
   }
 
-  #message(message: number, place: Place, { then, cut, isRest }: Path): boolean {
-    if (isRest === true && this.#isKeyed(message)) return this.#happensElsewhere(then);
-    const { sightings, mayOwe, mayHide } = this.#question;
-    for (const [index, sighting] of sightings.entries()) {
-      if ((this.#claimed & (1 << index)) !== 0 || (sighting.candidates & (1 << message)) === 0) continue;
-      if (!isAbout(sighting, place)) continue;
-      this.#claimed |= 1 << index;
-      const found = this.#happens({ message, place, sighting, cut: null }, this.#canOweRest(place) ? this.#fit : then);
-      this.#claimed &= ~(1 << index);
+  #message(message: number, scope: Scope, { then, cut, isForOtherInstance }: Path): boolean {
+    if (isForOtherInstance === true && this.#isKeyed(message)) return this.#attributeToOtherInstance(then);
+    const { observations, allowsPending, allowsUnobservedSends } = this.#query;
+    for (const [index, observation] of observations.entries()) {
+      if ((this.#consumed & (1 << index)) !== 0 || (observation.candidates & (1 << message)) === 0) continue;
+      if (!matchesValues(observation, scope)) continue;
+      this.#consumed |= 1 << index;
+      const found = this.#tryAppend(
+        { message, scope, observation, cut: null },
+        this.#canLeaveRestPending(scope) ? this.#finish : then,
+      );
+      this.#consumed &= ~(1 << index);
       if (found) return true;
     }
     const isReceived = this.contract.messages[message]?.receipt !== 'never';
-    const owed = mayHide === true && isReceived ? SENT_UNSEEN : null;
-    if (mayOwe && this.#happens({ message, place, sighting: owed, cut: null }, then)) return true;
+    const pending = allowsUnobservedSends === true && isReceived ? UNOBSERVED_SEND : null;
+    if (allowsPending && this.#tryAppend({ message, scope, observation: pending, cut: null }, then)) return true;
     if (cut === null) return false;
-    this.#drawn.push({ message, place, sighting: null, cut });
+    this.#execution.push({ message, scope, observation: null, cut });
     const found = then();
-    this.#drawn.pop();
+    this.#execution.pop();
     return found;
   }
 
-  /** It is another instance's. */
-  #happensElsewhere(then: Continue): boolean {
-    this.#elsewhere += 1;
+  /** Attributes a message to another instance and continues. */
+  #attributeToOtherInstance(then: Continue): boolean {
+    this.#otherInstanceCount += 1;
     const found = then();
-    this.#elsewhere -= 1;
+    this.#otherInstanceCount -= 1;
     return found;
   }
 
-  /** Whether all is seen, and what is drawn behind can come later without a further thought. */
-  #canOweRest(place: Place): boolean {
-    const { mayOwe, mayHide } = this.#question;
-    if (!mayOwe || mayHide === true || this.#claimed !== this.#all) return false;
+  /** Whether all events are consumed and the rest of the diagram can stay pending without further checks. */
+  #canLeaveRestPending(scope: Scope): boolean {
+    const { allowsPending, allowsUnobservedSends } = this.#query;
+    if (!allowsPending || allowsUnobservedSends === true || this.#consumed !== this.#allEvents) return false;
     if (this.order.hasBridges || this.order.hasOvertaking) return false;
     const { ordered = [], lifetimes = [] } = this.contract;
     if (ordered.length + lifetimes.length > 0) return false;
-    for (let at: Place | null = place; at !== null; at = at.around)
+    for (let at: Scope | null = scope; at !== null; at = at.enclosing)
       if (at.role.kind === 'critical' || at.role.kind === 'first') return false;
     return true;
   }
 
-  readonly #fit: Continue = () => this.#isFit();
+  readonly #finish: Continue = () => this.#isValidExecution();
 
-  #sequence(node: Sequence, place: Place, path: Path, index: number, end = node.items.length): boolean {
+  #sequence(node: Sequence, scope: Scope, path: Path, index: number, end = node.items.length): boolean {
     const item = node.items[index];
     if (item === undefined || index === end) return path.then();
-    const future = path.future | (this.#outlook(node).behind[index] ?? 0);
-    const first = this.#drawn.length;
+    const future = path.future | (this.#setsOf(node).following[index] ?? 0);
+    const first = this.#execution.length;
     const then = (): boolean =>
-      this.#isCutSince(first, path) ? path.then() : this.#sequence(node, place, path, index + 1, end);
-    return this.#visit(item, place, { ...path, future, then });
+      this.#isCutSince(first, path) ? path.then() : this.#sequence(node, scope, path, index + 1, end);
+    return this.#visit(item, scope, { ...path, future, then });
   }
 
-  /** In an iteration for others, what stands inside of a call with the key comes all together, or not at all. */
-  #sequenceOfRest(node: Sequence, place: Place, path: Path, index: number): boolean {
+  /** In an iteration for another instance, the messages nested in a keyed call happen together or not at all. */
+  #sequenceForOtherInstance(node: Sequence, scope: Scope, path: Path, index: number): boolean {
     const item = node.items[index];
     if (item === undefined) return path.then();
     const call = this.#callAround(item);
-    const isOutside = (other: Node): boolean => call === undefined || (this.#keyless(other) & ~call) !== 0;
-    const behind = node.items.findIndex((other, at) => at > index && isOutside(other));
-    const end = behind < 0 ? node.items.length : behind;
-    const first = this.#drawn.length;
+    const isOutside = (other: Node): boolean => call === undefined || (this.#withoutKey(other) & ~call) !== 0;
+    const following = node.items.findIndex((other, at) => at > index && isOutside(other));
+    const end = following < 0 ? node.items.length : following;
+    const first = this.#execution.length;
     const then = (): boolean =>
-      this.#isCutSince(first, path) ? path.then() : this.#sequenceOfRest(node, place, path, end);
-    if (call !== undefined && this.#happensElsewhere(then)) return true;
-    return this.#sequence(node, place, { ...path, isCalled: call !== undefined, then }, index, end);
+      this.#isCutSince(first, path) ? path.then() : this.#sequenceForOtherInstance(node, scope, path, end);
+    if (call !== undefined && this.#attributeToOtherInstance(then)) return true;
+    return this.#sequence(node, scope, { ...path, isCalled: call !== undefined, then }, index, end);
   }
 
-  #mayBeUncalled({ isRest, isCalled }: Path): boolean {
-    return isRest === true && isCalled !== true;
+  #maySkipKeyedCall({ isForOtherInstance, isCalled }: Path): boolean {
+    return isForOtherInstance === true && isCalled !== true;
   }
 
-  /** Of the call with the key inside of which all stands that a node has without the key: what stands in that call, as bits. */
+  /** Finds the keyed call that contains all of the node's messages without a key, and returns its bit mask. */
   #callAround(node: Node): number | undefined {
-    const keyless = this.#keyless(node);
-    return keyless === 0 ? undefined : this.#calls.find((inside) => (keyless & ~inside) === 0);
+    const withoutKey = this.#withoutKey(node);
+    return withoutKey === 0 ? undefined : this.#calls.find((inside) => (withoutKey & ~inside) === 0);
   }
 
-  #keyless(node: Node): number {
+  #withoutKey(node: Node): number {
     return this.contract.messages.reduce(
       (left, { index }) => (this.#isKeyed(index) ? left & ~(1 << index) : left),
-      this.#outlook(node).messages,
+      this.#setsOf(node).messages,
     );
   }
 
-  #parallel(node: Extract<Node, { kind: 'par' }>, place: Place, path: Path, index: number): boolean {
+  #parallel(node: Extract<Node, { kind: 'par' }>, scope: Scope, path: Path, index: number): boolean {
     const operand = node.operands[index];
     if (operand === undefined) return path.then();
-    const future = path.future | (this.#outlook(node).behind[index] ?? 0);
-    const then = (): boolean => this.#parallel(node, place, path, index + 1);
-    return this.#visit(operand, place, { ...path, future, then, leave: then });
+    const future = path.future | (this.#setsOf(node).following[index] ?? 0);
+    const then = (): boolean => this.#parallel(node, scope, path, index + 1);
+    return this.#visit(operand, scope, { ...path, future, then, leave: then });
   }
 
-  /** Its content, and then what is around it is over; what of it is broken off by an option of a critical fragment is not. */
-  #break(node: Extract<Node, { kind: 'break' }>, place: Place, path: Path): boolean {
-    const first = this.#drawn.length;
+  /**
+   * Skips the break, or runs its body and leaves the enclosing fragment. A body interrupted by a critical option does
+   * not leave.
+   */
+  #break(node: Extract<Node, { kind: 'break' }>, scope: Scope, path: Path): boolean {
+    const first = this.#execution.length;
     const then = (): boolean => (this.#isCutSince(first, path) ? path.then() : path.leave());
-    return path.then() || this.#visit(node.body, place, { ...path, then });
+    return path.then() || this.#visit(node.body, scope, { ...path, then });
   }
 
-  /** An optional part that claims no event could be left out, which only takes demands away. */
-  #choice(operands: readonly Node[], isOptional: boolean, place: Place, path: Path): boolean {
-    const matters = this.#matters(path);
+  /** An optional branch without any effect is not tried, because skipping it only removes constraints. */
+  #choice(operands: readonly Node[], isOptional: boolean, scope: Scope, path: Path): boolean {
+    const hasEffect = this.#trackEffect(path);
     for (const operand of operands) {
-      const then = (): boolean => (!isOptional || matters()) && path.then();
-      if (this.#visit(operand, place, { ...path, then })) return true;
+      const then = (): boolean => (!isOptional || hasEffect()) && path.then();
+      if (this.#visit(operand, scope, { ...path, then })) return true;
     }
     return isOptional && path.then();
   }
 
   /**
-   * Tells later whether what happened since then matters: it claimed an event, or an option of a critical fragment needs
-   * something of its body, which may still be owed, or be another instance's; or what is owed on a lifeline needs its creation.
+   * Returns a function that tests whether the messages added since this call have an effect. They do if they consume an
+   * event, if they may be a pending creation, or if a critical option needs them as the start of its body (pending, or
+   * in another instance).
    */
-  #matters({ cut }: Path): () => boolean {
-    const [claimed, elsewhere, first] = [this.#claimed, this.#elsewhere, this.#drawn.length];
+  #trackEffect({ cut }: Path): () => boolean {
+    const [consumed, otherInstanceCount, first] = [this.#consumed, this.#otherInstanceCount, this.#execution.length];
     return () =>
-      this.#claimed !== claimed ||
-      (cut !== null && (this.#question.mayOwe || this.#elsewhere !== elsewhere)) ||
-      this.#drawn.slice(first).some(({ message }) => this.#mayOweCreation(1 << message));
+      this.#consumed !== consumed ||
+      (cut !== null && (this.#query.allowsPending || this.#otherInstanceCount !== otherInstanceCount)) ||
+      this.#execution.slice(first).some(({ message }) => this.#mayHavePendingCreation(1 << message));
   }
 
-  /** Is it owed that one of these messages, which are bits, creates a lifeline? */
-  #mayOweCreation(messages: number): boolean {
+  /** Whether the bit mask contains a creation message that may be left pending. */
+  #mayHavePendingCreation(messages: number): boolean {
     const { lifetimes = [] } = this.contract;
     return (
-      this.#question.mayOwe && lifetimes.some(({ created }) => created !== null && (messages & (1 << created)) !== 0)
+      this.#query.allowsPending &&
+      lifetimes.some(({ created }) => created !== null && (messages & (1 << created)) !== 0)
     );
   }
 
-  /** Something unseen may matter to an option of a critical fragment. */
-  #mayNeedUnseen({ cut, isRest }: Path): boolean {
-    return cut !== null && (this.#question.mayOwe || isRest === true);
+  /** Whether a critical option may need an unobserved message as the start of its body. */
+  #mayNeedUnobserved({ cut, isForOtherInstance }: Path): boolean {
+    return cut !== null && (this.#query.allowsPending || isForOtherInstance === true);
   }
 
-  #loop(node: Loop, place: Place, path: Path, count: number, isUnseen = false): boolean {
-    const isEnough = count >= node.min;
-    if (isEnough && path.then()) return true;
-    const mayCreate = this.#mayOweCreation(this.#outlook(node.body).messages);
-    const mayNeedUnseen = !isUnseen && (mayCreate || (count === 0 && this.#mayNeedUnseen(path)));
-    const isDone = isEnough && this.#claimed === this.#all && !mayNeedUnseen;
+  #loop(node: Loop, scope: Scope, path: Path, count: number, wasUnobserved = false): boolean {
+    const hasMinimum = count >= node.min;
+    if (hasMinimum && path.then()) return true;
+    const mayCreate = this.#mayHavePendingCreation(this.#setsOf(node.body).messages);
+    const mayNeedUnobserved = !wasUnobserved && (mayCreate || (count === 0 && this.#mayNeedUnobserved(path)));
+    const isDone = hasMinimum && this.#consumed === this.#allEvents && !mayNeedUnobserved;
     if (count === node.max || isDone) return false;
-    const before = this.#claimed;
-    const matters = this.#matters(path);
-    const isWorthIt = (): boolean => !isEnough || (count === 0 || mayNeedUnseen ? matters() : this.#claimed !== before);
-    const first = this.#drawn.length;
+    const before = this.#consumed;
+    const hasEffect = this.#trackEffect(path);
+    const madeProgress = (): boolean =>
+      !hasMinimum || (count === 0 || mayNeedUnobserved ? hasEffect() : this.#consumed !== before);
+    const first = this.#execution.length;
     const again = (): boolean =>
       this.#isCutSince(first, path)
         ? path.then()
-        : isWorthIt() && this.#loop(node, place, path, count + 1, this.#claimed === before);
-    const future = path.future | this.#outlook(node.body).messages;
-    return this.#visit(node.body, place, { ...path, future, then: again, leave: path.then });
+        : madeProgress() && this.#loop(node, scope, path, count + 1, this.#consumed === before);
+    const future = path.future | this.#setsOf(node.body).messages;
+    return this.#visit(node.body, scope, { ...path, future, then: again, leave: path.then });
   }
 
-  /** Each value has iterations of its own, which run beside those of the others. */
-  #loopForEach(node: Loop, parameter: string, place: Place, path: Path): boolean {
-    const { messages } = this.#outlook(node.body);
-    // In an iteration for one value there is no other one.
-    if (isForOneValue(place, parameter))
-      return this.#loop(node, placeIn(place, relationOfIterations(this.contract.order), ITERATIONS), path, 0);
-    const about = this.#question.sightings.filter(({ candidates }) => (candidates & messages) !== 0);
-    const values = [...new Set(about.map(({ event }) => valueOf(event, parameter)))];
+  /** Each value has its own iterations, concurrent with those of other values. */
+  #loopForEach(node: Loop, parameter: string, scope: Scope, path: Path): boolean {
+    const { messages } = this.#setsOf(node.body);
+    // An enclosing `each` loop has already fixed the value.
+    if (isForOneValue(scope, parameter))
+      return this.#loop(node, childScope(scope, relationOfIterations(this.contract.order), ITERATIONS), path, 0);
+    const relevant = this.#query.observations.filter(({ candidates }) => (candidates & messages) !== 0);
+    const values = [...new Set(relevant.map(({ event }) => valueOf(event, parameter)))];
     const future = path.future | messages;
-    const goRound = (value: string, then: Continue): boolean => {
+    const iterateValue = (value: string, then: Continue): boolean => {
       const { order } = this.contract;
-      const own = placeIn(
-        placeIn(place, order, { kind: 'value', parameter, value }),
+      const own = childScope(
+        childScope(scope, order, { kind: 'value', parameter, value }),
         relationOfIterations(order),
         ITERATIONS,
       );
       return this.#loop(node, own, { ...path, future, then }, 0);
     };
-    // A least number is due of each value that goes round here at all; and some value must.
+    // Every value that enters the loop must reach the minimum. With a minimum above 0, at least one value must enter.
     const next = (index: number, isDone: boolean): boolean => {
       const value = values[index];
       if (value === undefined) {
         const isPassed = isDone && path.then();
-        const mayNeedUnseen = this.#mayNeedUnseen(path) || this.#mayOweCreation(messages);
-        return isPassed || ((!isDone || mayNeedUnseen) && goRound(ANY, path.then));
+        const mayNeedUnobserved = this.#mayNeedUnobserved(path) || this.#mayHavePendingCreation(messages);
+        return isPassed || ((!isDone || mayNeedUnobserved) && iterateValue(FRESH_VALUE, path.then));
       }
-      const before = this.#claimed;
-      return next(index + 1, isDone) || goRound(value, () => this.#claimed !== before && next(index + 1, true));
+      const before = this.#consumed;
+      return next(index + 1, isDone) || iterateValue(value, () => this.#consumed !== before && next(index + 1, true));
     };
     return next(0, node.min === 0);
   }
 
   /**
-   * `conc(A, B, C) = A0* ; (A1 ; (A* beside conc(B, C)))?` with causal `;`, and beside all that the unkeyed rests of iterations
-   * that serve other instances. Such loops have no bounds, and no value has iterations of its own.
+   * Implements `conc(A, B, C) = A0* ; (A1 ; (A* || conc(B, C)))?` with causal `;`, in parallel with the uncorrelated
+   * parts of iterations for other instances. Concurrent loops have no bounds and no `each`.
    */
-  #concurrent({ loops }: Concurrent, beside: Place, path: Path): boolean {
+  #concurrent({ loops }: Concurrent, parallel: Scope, path: Path): boolean {
     const future = path.future | this.#messagesOf(loops);
-    const rests = (index: number): boolean => {
+    const forOtherInstances = (index: number): boolean => {
       const loop = loops[index];
-      if (loop === undefined) return this.#pipeline(loops, placeIn(beside, 'causal'), path);
-      return this.#iterate(loop, beside, { ...path, future, then: () => rests(index + 1) }, [true]);
+      if (loop === undefined) return this.#pipeline(loops, childScope(parallel, 'causal'), path);
+      return this.#iterate(loop, parallel, { ...path, future, then: () => forOtherInstances(index + 1) }, [true]);
     };
-    return rests(0);
+    return forOtherInstances(0);
   }
 
-  #pipeline(loops: readonly Node[], place: Place, path: Path): boolean {
+  #pipeline(loops: readonly Node[], scope: Scope, path: Path): boolean {
     const [loop, ...rest] = loops;
     if (loop?.kind !== 'loop') return path.then();
     const future = path.future | this.#messagesOf(rest);
     const withAll = path.future | this.#messagesOf(loops);
     const first = (): boolean => {
       if (path.then()) return true;
-      const [claimed, drawn] = [this.#claimed, this.#drawn.length];
-      // What is left out takes only demands away, but for a lifeline that it creates.
+      const [consumed, executed] = [this.#consumed, this.#execution.length];
+      // Skipping an iteration only removes constraints, unless it creates a participant.
       const then = (): boolean =>
-        (this.#claimed !== claimed ||
-          this.#drawn.slice(drawn).some(({ message }) => this.#mayOweCreation(1 << message))) &&
+        (this.#consumed !== consumed ||
+          this.#execution.slice(executed).some(({ message }) => this.#mayHavePendingCreation(1 << message))) &&
         path.then();
-      const parts = placeIn(place, 'none', CONCURRENT);
-      const others = (): boolean => this.#pipeline(rest, placeIn(parts, 'causal'), { ...path, then });
+      const parts = childScope(scope, 'none', CONCURRENT);
+      const others = (): boolean => this.#pipeline(rest, childScope(parts, 'causal'), { ...path, then });
       const more = (): boolean =>
-        this.#mentionsInstance(drawn) && this.#iterate(loop, parts, { ...path, future, then: others }, [false, true]);
-      const own = placeIn(place, this.contract.order, { kind: 'first' });
+        this.#mentionsInstance(executed) &&
+        this.#iterate(loop, parts, { ...path, future, then: others }, [false, true]);
+      const own = childScope(scope, this.contract.order, { kind: 'first' });
       return this.#visit(loop.body, own, { ...path, future: withAll, then: more });
     };
-    return this.#iterate(loop, place, { ...path, future: withAll, then: first }, [true]);
+    return this.#iterate(loop, scope, { ...path, future: withAll, then: first }, [true]);
   }
 
-  /** Any number of iterations; each may be the whole body or the rest of it, as `rests` says. */
-  #iterate(loop: Node, around: Place, path: Path, rests: readonly boolean[]): boolean {
+  /** Tries any number of iterations. `variants` lists the values of `isForOtherInstance` to try for each. */
+  #iterate(loop: Node, enclosing: Scope, path: Path, variants: readonly boolean[]): boolean {
     if (loop.kind !== 'loop') return path.then();
-    const place = placeIn(around, relationOfIterations(this.contract.order), ITERATIONS);
-    const future = path.future | this.#outlook(loop.body).messages;
-    const mayCreate = this.#mayOweCreation(this.#outlook(loop.body).messages);
-    const next = (isUnseen: boolean): boolean => {
+    const scope = childScope(enclosing, relationOfIterations(this.contract.order), ITERATIONS);
+    const future = path.future | this.#setsOf(loop.body).messages;
+    const mayCreate = this.#mayHavePendingCreation(this.#setsOf(loop.body).messages);
+    const next = (wasUnobserved: boolean): boolean => {
       if (path.then()) return true;
-      const before = this.#claimed;
-      const mayNeedUnseen = mayCreate && !isUnseen;
-      if (before === this.#all && !mayNeedUnseen) return false;
-      const then = (): boolean => (mayNeedUnseen || this.#claimed !== before) && next(this.#claimed === before);
-      return rests.some((isRest) => this.#visit(loop.body, place, { ...path, future, isRest, then }));
+      const before = this.#consumed;
+      const mayNeedUnobserved = mayCreate && !wasUnobserved;
+      if (before === this.#allEvents && !mayNeedUnobserved) return false;
+      const then = (): boolean => (mayNeedUnobserved || this.#consumed !== before) && next(this.#consumed === before);
+      return variants.some((isForOtherInstance) =>
+        this.#visit(loop.body, scope, { ...path, future, isForOtherInstance, then }),
+      );
     };
     return next(false);
   }
 
   #messagesOf(nodes: readonly Node[]): number {
-    return nodes.reduce((all, node) => all | this.#outlook(node).messages, 0);
+    return nodes.reduce((all, node) => all | this.#setsOf(node).messages, 0);
   }
 
-  /** Where no key tells instances apart, all is about the one that there is. */
+  /** Without a key, every message belongs to the only instance. */
   #isKeyed(message: number): boolean {
     return this.contract.key.length === 0 || this.contract.messages[message]?.keyed === true;
   }
 
   #mentionsInstance(since: number): boolean {
-    return this.#drawn.slice(since).some(({ message }) => this.#isKeyed(message));
+    return this.#execution.slice(since).some(({ message }) => this.#isKeyed(message));
   }
 
-  /** Whether the body of a critical fragment was broken off since then. */
+  /** Whether the body of the critical fragment was interrupted at or after index `first`. */
   #isCutSince(first: number, { cut }: Path): boolean {
-    return cut !== null && this.#drawn.slice(first).some((drawn) => drawn.cut === cut);
+    return cut !== null && this.#execution.slice(first).some((executed) => executed.cut === cut);
   }
 
-  /** The body; or a part of it from its beginning, of at least one message, and then one option. */
-  #critical(node: Extract<Node, { kind: 'critical' }>, around: Place, path: Path): boolean {
-    const place = placeIn(around, this.contract.order, { kind: 'critical', unit: this.order.unitOf(node) });
-    const { behind } = this.#outlook(node);
-    if (this.#visit(node.body, place, path)) return true;
+  /** Tries the body alone, then every non-empty prefix of the body followed by one option. */
+  #critical(node: Extract<Node, { kind: 'critical' }>, enclosing: Scope, path: Path): boolean {
+    const scope = childScope(enclosing, this.contract.order, { kind: 'critical', unit: this.order.unitOf(node) });
+    const { following } = this.#setsOf(node);
+    if (this.#visit(node.body, scope, path)) return true;
     if (node.options.length === 0) return false;
-    const first = this.#drawn.length;
-    const elsewhere = this.#elsewhere;
+    const first = this.#execution.length;
+    const otherInstanceCount = this.#otherInstanceCount;
     const options = (): boolean =>
-      (this.#elsewhere > elsewhere || this.#drawn.slice(first).some(({ cut }) => cut === null)) &&
-      node.options.some((option) => this.#visit(option, place, { ...path, leave: path.then }));
-    const future = path.future | (behind[0] ?? 0);
-    // Where its body is left by a break, all that stands before the option is there.
-    return this.#visit(node.body, place, { ...path, future, then: options, leave: options, cut: place });
+      (this.#otherInstanceCount > otherInstanceCount || this.#execution.slice(first).some(({ cut }) => cut === null)) &&
+      node.options.some((option) => this.#visit(option, scope, { ...path, leave: path.then }));
+    const future = path.future | (following[0] ?? 0);
+    // A break completes the body, so an option may follow it too.
+    return this.#visit(node.body, scope, { ...path, future, then: options, leave: options, cut: scope });
   }
 
   // --- Order --------------------------------------------------------------------------------------------------------
 
-  /** Adds a message to the execution if nothing that is there already forbids it, and goes on. */
-  #happens(added: Drawn, then: Continue): boolean {
-    if (this.#drawn.length >= MESSAGES_MAX) throw new Error('An execution has too many messages for the naive oracle.');
-    for (const earlier of this.#drawn) {
-      if (!mayStand(earlier, added, this.order.between(earlier, added))) return false;
-      if (!mayStand(added, earlier, this.order.against(earlier, added))) return false;
+  /** Adds a message to the execution and continues, unless it conflicts with an earlier message. */
+  #tryAppend(added: ExecutedMessage, then: Continue): boolean {
+    if (this.#execution.length >= MESSAGES_MAX)
+      throw new Error('An execution has too many messages for the naive oracle.');
+    for (const earlier of this.#execution) {
+      if (!satisfiesConstraints(earlier, added, this.order.between(earlier, added))) return false;
+      if (!satisfiesConstraints(added, earlier, this.order.against(earlier, added))) return false;
     }
-    this.#drawn.push(added);
+    this.#execution.push(added);
     const found = then();
-    this.#drawn.pop();
+    this.#execution.pop();
     return found;
   }
 
-  /** At the end of an execution. */
-  #isFit(): boolean {
-    if (this.#claimed !== this.#all) return false;
-    const { sightings, mayOwe } = this.#question;
-    if (!mayOwe && sightings.some(({ at }) => at.receipt === LATER)) return false;
-    if (!this.#areKept()) return false;
+  /** Runs the checks that need the finished execution. */
+  #isValidExecution(): boolean {
+    if (this.#consumed !== this.#allEvents) return false;
+    const { observations, allowsPending } = this.#query;
+    if (!allowsPending && observations.some(({ at }) => at.receipt === LATER)) return false;
+    if (!this.#satisfiesOrderedPairs()) return false;
     const isHidden =
-      this.#question.mayHide === true || sightings.some(({ at }) => at.send === HIDDEN || at.receipt === HIDDEN);
-    const isSearched = this.#isIntricate || isHidden;
+      this.#query.allowsUnobservedSends === true ||
+      observations.some(({ at }) => at.send === UNOBSERVED || at.receipt === UNOBSERVED);
+    const isSearched = this.#needsExtensionSearch || isHidden;
     const lifetimes = (this.contract.lifetimes ?? []).map((lifetime) =>
-      this.#isLivedInEach(lifetime) ? { ...lifetime, renewed: true } : lifetime,
+      this.#isRecreatedEachIteration(lifetime) ? { ...lifetime, renewed: true } : lifetime,
     );
-    // What nothing shows, or waits for a critical fragment, must find its place with all others.
-    const placed = isSearched ? lifetimes.filter((lifetime) => this.#isLivedOnce(lifetime)) : [];
-    if (!lifetimes.every((lifetime) => placed.includes(lifetime) || this.#isAlive(lifetime))) return false;
+    // With unobserved ends or critical fragments, lifetimes must be checked within the search for a linear extension.
+    const placed = isSearched ? lifetimes.filter((lifetime) => this.#hasSingleLifetime(lifetime)) : [];
+    if (!lifetimes.every((lifetime) => placed.includes(lifetime) || this.#respectsLifetime(lifetime))) return false;
     return !isSearched || this.#hasExtension(placed);
   }
 
-  #isTrue({ role }: Place, event: TraceEvent): boolean {
+  #isTrue({ role }: Scope, event: TraceEvent): boolean {
     return role.kind !== 'guarded' || isTrue(this.contract.guards?.[role.guard]?.when, event);
   }
 
-  /** Whether what is promised is kept by what is seen, and can be kept by what is owed, which comes last. */
-  #areKept(): boolean {
-    const drawn = this.#drawn.filter(({ cut }) => cut === null);
-    return this.order.promises.every(({ earlier, later, isCounted }) => {
-      const [ones, others] = [earlier, later].map((message) => drawn.filter((one) => one.message === message));
+  /** Whether the `ordered` pairs hold, with pending messages placed after all observed ones. */
+  #satisfiesOrderedPairs(): boolean {
+    const executed = this.#execution.filter(({ cut }) => cut === null);
+    return this.order.orderedPairs.every(({ earlier, later, isPairwise }) => {
+      const [ones, others] = [earlier, later].map((message) => executed.filter((one) => one.message === message));
       if (ones === undefined || others === undefined) return true;
-      if (isCounted) return areInTurn(ones, others);
+      if (isPairwise) return arePairwiseOrdered(ones, others);
       return ones.every((one) =>
-        others.every((other) => !this.#isPromised(one, other, drawn) || lastMoment(one) <= firstMomentOf(other)),
+        others.every(
+          (other) => !this.#orderedPairApplies(one, other, executed) || lastMoment(one) <= firstMomentOf(other),
+        ),
       );
     });
   }
 
   /**
-   * Each of one comes before each of the other where they are drawn so, or beside each other in one run of what holds both.
-   * Nothing is promised of different values.
+   * An `ordered` pair applies to messages in execution order, or in parallel branches of the same visit to a par. It
+   * does not apply across `each` values.
    */
-  #isPromised(one: Drawn, other: Drawn, drawn: readonly Drawn[]): boolean {
-    if (!areAgreed(one.place, other.place)) return false;
-    const { relation, role } = commonPlace(one.place, other.place);
-    return relation === 'none' ? role.kind === 'parts' : drawn.indexOf(one) < drawn.indexOf(other);
+  #orderedPairApplies(one: ExecutedMessage, other: ExecutedMessage, executed: readonly ExecutedMessage[]): boolean {
+    if (!haveCompatibleValues(one.scope, other.scope)) return false;
+    const { relation, role } = commonScope(one.scope, other.scope);
+    return relation === 'none' ? role.kind === 'parts' : executed.indexOf(one) < executed.indexOf(other);
   }
 
-  /** Does each iteration create and destroy it, one after the other? */
-  #isLivedInEach({ lifeline, created, destroyed, renewed }: Lifetime): boolean {
+  /** Whether each sequential iteration creates and destroys the participant exactly once. */
+  #isRecreatedEachIteration({ lifeline, created, destroyed, renewed }: Lifetime): boolean {
     if (renewed || created === null || destroyed === null) return false;
-    const on = this.#drawn.filter(
+    const onLifeline = this.#execution.filter(
       ({ message, cut }) => cut === null && ENDS.some((end) => this.#lifelineOf(message, end) === lifeline),
     );
-    const isBeside = ({ place }: Drawn): boolean => {
-      for (let at: Place | null = place; at !== null; at = at.around)
+    const isConcurrent = ({ scope }: ExecutedMessage): boolean => {
+      for (let at: Scope | null = scope; at !== null; at = at.enclosing)
         if (at.role.kind === 'value' || at.role.kind === 'concurrent') return true;
       return false;
     };
-    if (on.some(isBeside)) return false;
-    return on.every((drawn) => {
-      const scope = iterationOf(drawn);
-      const own = on.filter((other) => iterationOf(other) === scope).map(({ message }) => message);
+    if (onLifeline.some(isConcurrent)) return false;
+    return onLifeline.every((executed) => {
+      const incarnation = iterationOf(executed);
+      const own = onLifeline.filter((other) => iterationOf(other) === incarnation).map(({ message }) => message);
       return [created, destroyed].every((once) => own.filter((message) => message === once).length === 1);
     });
   }
 
-  /** Is it created and destroyed no more than once where it has a life of its own? */
-  #isLivedOnce({ created, destroyed, renewed }: Lifetime): boolean {
-    const begins = new Set<Scope>();
-    const ends = new Set<Scope>();
-    for (const drawn of this.#drawn) {
-      const scope = scopeOf(drawn, renewed);
+  /** Whether the participant is created and destroyed at most once per lifetime scope. */
+  #hasSingleLifetime({ created, destroyed, renewed }: Lifetime): boolean {
+    const begins = new Set<LifetimeScope>();
+    const ends = new Set<LifetimeScope>();
+    for (const executed of this.#execution) {
+      const incarnation = lifetimeScopeOf(executed, renewed);
       for (const [message, known] of [
         [created, begins],
         [destroyed, ends],
       ] as const) {
-        if (drawn.message !== message || drawn.cut !== null) continue;
-        if (known.has(scope)) return false;
-        known.add(scope);
+        if (executed.message !== message || executed.cut !== null) continue;
+        if (known.has(incarnation)) return false;
+        known.add(incarnation);
       }
     }
     return true;
   }
 
   /**
-   * What happens on a lifeline that is lived once comes after its creation and before its destruction: of each of these
-   * occurrences, those that it waits for, as bits. Null: something happens on one that is never created.
+   * Returns a predecessor mask for each occurrence, which keeps a participant's messages between its creation and
+   * destruction. Returns null if the participant is used but never created.
    */
-  #waitsOfLife(lifetime: Lifetime, occurrences: readonly Occurring[]): readonly bigint[] | null {
+  #lifetimePredecessors(lifetime: Lifetime, occurrences: readonly Occurrence[]): readonly bigint[] | null {
     const { lifeline, created, destroyed, renewed } = lifetime;
-    const waits = occurrences.map(() => 0n);
-    const isLastOn = (occurring: Occurring | undefined): boolean =>
-      isEndOf(occurring, destroyed, 'receipt') ||
-      (isEndOf(occurring, destroyed, 'send') &&
-        this.#lifelineOf(occurring?.placed.message ?? -1, 'receipt') !== lifeline);
-    // Of loops that go round for ever nobody knows which life a message ends that nobody is seen to receive.
-    const isOfAny = (index: number): boolean =>
+    const predecessors = occurrences.map(() => 0n);
+    const isLastOn = (candidate: Occurrence | undefined): boolean =>
+      isEndOf(candidate, destroyed, 'receipt') ||
+      (isEndOf(candidate, destroyed, 'send') &&
+        this.#lifelineOf(candidate?.placed.message ?? -1, 'receipt') !== lifeline);
+    // In concurrent loops, a destroying message with an unobserved receipt may end any incarnation of the participant.
+    const mayEndAnyIncarnation = (index: number): boolean =>
       created !== null &&
-      placesOf(
+      scopesOf(
         occurrences.slice(index, index + 1).map(({ placed }) => placed),
         'concurrent',
       ).size > 0;
-    const scopes = new Map<Scope, number[]>();
+    const incarnations = new Map<LifetimeScope, number[]>();
     for (const [index, { placed, end }] of occurrences.entries()) {
       if (this.#lifelineOf(placed.message, end) !== lifeline) continue;
-      const scope = scopeOf(placed, renewed);
-      const known = scopes.get(scope);
-      if (known === undefined) scopes.set(scope, [index]);
+      const incarnation = lifetimeScopeOf(placed, renewed);
+      const known = incarnations.get(incarnation);
+      if (known === undefined) incarnations.set(incarnation, [index]);
       else known.push(index);
     }
-    for (const on of scopes.values()) {
-      const birth = on.find((index) => isEndOf(occurrences[index], created, 'receipt'));
-      const needsBirth = (index: number): boolean => {
-        const occurring = occurrences[index];
-        return occurring !== undefined && !this.#isMissed(occurring.placed, occurring.end, created);
+    for (const onLifeline of incarnations.values()) {
+      const creation = onLifeline.find((index) => isEndOf(occurrences[index], created, 'receipt'));
+      const needsCreation = (index: number): boolean => {
+        const candidate = occurrences[index];
+        return candidate !== undefined && !this.#mayBeLost(candidate.placed, candidate.end, created);
       };
-      if (created !== null && birth === undefined && on.some(needsBirth)) return null;
-      const last = on.findLast((index) => isLastOn(occurrences[index]) && (needsBirth(index) || !isOfAny(index)));
-      for (const index of on) {
-        if (birth !== undefined && index !== birth && needsBirth(index))
-          waits[index] = (waits[index] ?? 0n) | (1n << BigInt(birth));
-        if (last !== undefined && index !== last) waits[last] = (waits[last] ?? 0n) | (1n << BigInt(index));
+      if (created !== null && creation === undefined && onLifeline.some(needsCreation)) return null;
+      const last = onLifeline.findLast(
+        (index) => isLastOn(occurrences[index]) && (needsCreation(index) || !mayEndAnyIncarnation(index)),
+      );
+      for (const index of onLifeline) {
+        if (creation !== undefined && index !== creation && needsCreation(index))
+          predecessors[index] = (predecessors[index] ?? 0n) | (1n << BigInt(creation));
+        if (last !== undefined && index !== last)
+          predecessors[last] = (predecessors[last] ?? 0n) | (1n << BigInt(index));
       }
     }
-    return waits;
+    return predecessors;
   }
 
-  /** Nothing happens on a lifeline before its creation, and nothing after its destruction. */
-  #isAlive({ lifeline, created, destroyed, renewed }: Lifetime): boolean {
-    const occurrences = this.#drawn
+  /** Whether the participant has no messages before its creation or after its destruction. */
+  #respectsLifetime({ lifeline, created, destroyed, renewed }: Lifetime): boolean {
+    const occurrences = this.#execution
       .filter(({ cut }) => cut === null)
-      .flatMap((drawn) => ENDS.map((end) => ({ drawn, end, at: shownMoment(drawn, end) })))
-      .filter(({ drawn, end, at }) => at >= 0 && this.#lifelineOf(drawn.message, end) === lifeline)
+      .flatMap((executed) => ENDS.map((end) => ({ executed, end, at: observedMoment(executed, end) })))
+      .filter(({ executed, end, at }) => at >= 0 && this.#lifelineOf(executed.message, end) === lifeline)
       .sort((a, b) => a.at - b.at);
-    const begins = ({ drawn, end }: Ending): boolean => drawn.message === created && end === 'receipt';
-    // What is owed happens after all that is seen, in any order that the drawing allows.
-    const isBegunLater = (one: Ending): boolean =>
+    const begins = ({ executed, end }: MessageEnd): boolean => executed.message === created && end === 'receipt';
+    // Pending messages follow all observed ones, in any order that the diagram allows.
+    const isCreatedLater = (one: MessageEnd): boolean =>
       occurrences.some(
         (other) =>
           other.at === LATER &&
           begins(other) &&
           !(
-            this.#drawn.indexOf(one.drawn) < this.#drawn.indexOf(other.drawn) &&
-            (this.order.between(one.drawn, other.drawn) & pairBit(one.end, other.end)) !== 0
+            this.#execution.indexOf(one.executed) < this.#execution.indexOf(other.executed) &&
+            (this.order.between(one.executed, other.executed) & pairBit(one.end, other.end)) !== 0
           ),
       );
-    const alive = new Map<Scope, boolean>();
+    const alive = new Map<LifetimeScope, boolean>();
     for (const occurrence of occurrences) {
-      const { drawn, end, at } = occurrence;
-      const scope = scopeOf(drawn, renewed);
-      if (this.#isMissed(drawn, end, created) && !alive.has(scope) && created !== null) continue;
-      if (begins(occurrence)) alive.set(scope, true);
-      else if (!(alive.get(scope) ?? created === null) && !(at === LATER && isBegunLater(occurrence))) return false;
-      const isLast = end === 'receipt' || this.#lifelineOf(drawn.message, 'receipt') !== lifeline;
-      // A receipt that nothing shows may come at any time.
-      const isHidden = end === 'receipt' && momentOf(drawn, end) === HIDDEN;
-      if (drawn.message === destroyed && isLast && at !== LATER && !isHidden) alive.set(scope, false);
+      const { executed, end, at } = occurrence;
+      const incarnation = lifetimeScopeOf(executed, renewed);
+      if (this.#mayBeLost(executed, end, created) && !alive.has(incarnation) && created !== null) continue;
+      if (begins(occurrence)) alive.set(incarnation, true);
+      else if (!(alive.get(incarnation) ?? created === null) && !(at === LATER && isCreatedLater(occurrence)))
+        return false;
+      const isLast = end === 'receipt' || this.#lifelineOf(executed.message, 'receipt') !== lifeline;
+      // An unobserved receipt may happen at any time.
+      const isHidden = end === 'receipt' && momentOf(executed, end) === UNOBSERVED;
+      if (executed.message === destroyed && isLast && at !== LATER && !isHidden) alive.set(incarnation, false);
     }
     return true;
   }
 
-  /** What nothing shows to be received may be received by nobody: its receiver need not be there yet. */
-  #isMissed(drawn: Drawn, end: End, created: number | null): boolean {
-    return end === 'receipt' && momentOf(drawn, end) === HIDDEN && drawn.message !== created;
+  /** A message with an unobserved receipt may be lost, so its receiver need not exist yet. */
+  #mayBeLost(executed: ExecutedMessage, end: End, created: number | null): boolean {
+    return end === 'receipt' && momentOf(executed, end) === UNOBSERVED && executed.message !== created;
   }
 
   #lifelineOf(message: number, end: End): number | null | undefined {
@@ -632,137 +652,149 @@ export class Executions {
 
   // --- Linear extensions ----------------------------------------------------------------------------------------------
 
-  /** Whether the hidden and the owed occurrences find their places among those that are seen. */
+  /** Whether the unobserved and pending occurrences can be ordered consistently with the observed ones. */
   #hasExtension(lifetimes: readonly Lifetime[]): boolean {
-    const drawn = this.#drawn.filter(({ cut }) => cut === null);
-    const occurrences = drawn.flatMap((placed, position): Occurring[] =>
+    const executed = this.#execution.filter(({ cut }) => cut === null);
+    const occurrences = executed.flatMap((placed, position): Occurrence[] =>
       ENDS.map((end) => ({ placed, position, end, at: momentOf(placed, end) })),
     );
-    const lived = lifetimes.map((lifetime) => this.#waitsOfLife(lifetime, occurrences));
-    if (lived.includes(null)) return false;
-    const seen = occurrences.filter(({ at }) => at >= 0 && at !== LATER).sort((a, b) => a.at - b.at);
-    const waits = occurrences.map(({ placed, position, end }, own) => {
-      let mask = lived.reduce((all, one) => all | (one?.[own] ?? 0n), 0n);
+    const lifetimeMasks = lifetimes.map((lifetime) => this.#lifetimePredecessors(lifetime, occurrences));
+    if (lifetimeMasks.includes(null)) return false;
+    const observed = occurrences.filter(({ at }) => at >= 0 && at !== LATER).sort((a, b) => a.at - b.at);
+    const predecessors = occurrences.map(({ placed, position, end }, own) => {
+      let mask = lifetimeMasks.reduce((all, one) => all | (one?.[own] ?? 0n), 0n);
       for (const [index, other] of occurrences.entries()) {
         if (other.position === position) {
           if (other.end === 'send' && end === 'receipt') mask |= 1n << BigInt(index);
           continue;
         }
-        if (this.order.isPromised(other.placed.message, placed.message))
-          if (this.#isPromised(other.placed, placed, drawn)) mask |= 1n << BigInt(index);
+        if (this.order.isOrderedPair(other.placed.message, placed.message))
+          if (this.#orderedPairApplies(other.placed, placed, executed)) mask |= 1n << BigInt(index);
         const isBefore = other.position < position;
-        const demands = isBefore ? this.order.between(other.placed, placed) : this.order.against(placed, other.placed);
-        if ((demands & pairBit(other.end, end)) !== 0) mask |= 1n << BigInt(index);
+        const constraints = isBefore
+          ? this.order.between(other.placed, placed)
+          : this.order.against(placed, other.placed);
+        if ((constraints & pairBit(other.end, end)) !== 0) mask |= 1n << BigInt(index);
       }
       return mask;
     });
-    const criticals = placesOf(drawn, 'critical');
-    const maskOf = (outer: Place): bigint =>
+    const criticals = scopesOf(executed, 'critical');
+    const maskOf = (outer: Scope): bigint =>
       occurrences.reduce(
-        (mask, { placed }, index) => (isInside(placed.place, outer) ? mask | (1n << BigInt(index)) : mask),
+        (mask, { placed }, index) => (isInside(placed.scope, outer) ? mask | (1n << BigInt(index)) : mask),
         0n,
       );
     const members = [...criticals].map((critical) => ({ critical, mask: maskOf(critical) }));
-    const isShut = (index: number, done: bigint): boolean =>
+    const isBlocked = (index: number, done: bigint): boolean =>
       members.some(({ critical, mask }) => {
         const isOpen = (done & mask) !== 0n && (done & mask) !== mask;
-        const place = occurrences[index]?.placed.place;
-        if (!isOpen || place === undefined || isInside(place, critical)) return false;
-        const { relation, role } = commonPlace(place, critical);
-        // Between concurrent loops only causality orders.
+        const scope = occurrences[index]?.placed.scope;
+        if (!isOpen || scope === undefined || isInside(scope, critical)) return false;
+        const { relation, role } = commonScope(scope, critical);
+        // A critical fragment does not block other concurrent loops.
         return relation === 'none' && role.kind !== 'concurrent';
       });
-    // A guard is asked of the event that enters its operand: the first of it.
-    const guarded = [...placesOf(drawn, 'guarded')].map((place) => ({ place, mask: maskOf(place) }));
-    const isAgainstGuard = (index: number, done: bigint, isSeenDue: boolean): boolean => {
-      const sighting = occurrences[index]?.placed.sighting;
-      const event = sighting?.event;
+    // A guard is evaluated on the first event of its branch.
+    const guarded = [...scopesOf(executed, 'guarded')].map((scope) => ({ scope, mask: maskOf(scope) }));
+    const violatesGuard = (index: number, done: bigint, hasObservedLeft: boolean): boolean => {
+      const observation = occurrences[index]?.placed.observation;
+      const event = observation?.event;
       const isEntered = (mask: bigint): boolean => (mask & done) === 0n && (mask & (1n << BigInt(index))) !== 0n;
-      // What is not seen yet enters nothing before what is.
-      if (sighting === SENT_UNSEEN && isSeenDue) return guarded.some(({ mask }) => isEntered(mask));
-      return event !== undefined && guarded.some(({ place, mask }) => isEntered(mask) && !this.#isTrue(place, event));
+      // The unobserved send of a pending message never enters a guarded branch ahead of an observed event.
+      if (observation === UNOBSERVED_SEND && hasObservedLeft) return guarded.some(({ mask }) => isEntered(mask));
+      return event !== undefined && guarded.some(({ scope, mask }) => isEntered(mask) && !this.#isTrue(scope, event));
     };
     const indexOf = new Map(occurrences.map((occurrence, index) => [occurrence, index]));
     const all = (1n << BigInt(occurrences.length)) - 1n;
-    const dead = new Set<bigint>();
+    const deadEnds = new Set<bigint>();
     const extend = (done: bigint, next: number): boolean => {
       if (done === all) return true;
-      if (dead.has(done)) return false;
-      const due = seen[next];
+      if (deadEnds.has(done)) return false;
+      const nextObserved = observed[next];
       const mayHappen = (index: number): boolean =>
         (done & (1n << BigInt(index))) === 0n &&
-        ((waits[index] ?? 0n) & ~done) === 0n &&
-        !isShut(index, done) &&
-        !isAgainstGuard(index, done, due !== undefined);
-      const isAtOnce = due !== undefined && seen[next - 1]?.position === due.position && seen[next - 1]?.at === due.at;
+        ((predecessors[index] ?? 0n) & ~done) === 0n &&
+        !isBlocked(index, done) &&
+        !violatesGuard(index, done, nextObserved !== undefined);
+      const isInstantaneous =
+        nextObserved !== undefined &&
+        observed[next - 1]?.position === nextObserved.position &&
+        observed[next - 1]?.at === nextObserved.at;
       for (const [index, { at }] of occurrences.entries()) {
-        const isNext = due !== undefined && indexOf.get(due) === index;
-        // What is shown at one instant was received when it was sent.
-        if (isAtOnce && !isNext) continue;
-        // What is owed happens after all that is seen.
-        if (!isNext && !(at === HIDDEN || (at === LATER && due === undefined))) continue;
+        const isNext = nextObserved !== undefined && indexOf.get(nextObserved) === index;
+        // Nothing can happen between the send and receipt of an instantaneous event.
+        if (isInstantaneous && !isNext) continue;
+        // Pending occurrences follow all observed ones.
+        if (!isNext && !(at === UNOBSERVED || (at === LATER && nextObserved === undefined))) continue;
         if (mayHappen(index) && extend(done | (1n << BigInt(index)), next + (isNext ? 1 : 0))) return true;
       }
-      dead.add(done);
+      deadEnds.add(done);
       return false;
     };
     return extend(0n, 0);
   }
 }
 
-/** `sighting`: null where it is owed and nothing of it happened. `cut`: it does not happen, for only a part of that critical fragment does. */
-interface Drawn extends Placed {
-  readonly sighting: Sighting | null;
-  readonly cut: Place | null;
+/**
+ * A message of an execution. `observation` is null if it is pending. `cut` is the interrupted critical fragment that
+ * omits it, if any.
+ */
+interface ExecutedMessage extends ScopedMessage {
+  readonly observation: Observation | null;
+  readonly cut: Scope | null;
 }
 
-interface Ending {
-  readonly drawn: Drawn;
+interface MessageEnd {
+  readonly executed: ExecutedMessage;
   readonly end: End;
 }
 
-/** An end of a message of an execution: the how manieth of its messages, and when the end is seen. */
-interface Occurring {
-  readonly placed: Drawn;
+/** A send or receipt. `position` is the message's index in the execution, and `at` is the position in the trace. */
+interface Occurrence {
+  readonly placed: ExecutedMessage;
   readonly position: number;
   readonly end: End;
   readonly at: number;
 }
 
-/** Where a lifeline has a life of its own: an iteration, or all. */
-type Scope = Place | Drawn | null;
+/** The extent of one incarnation of a participant: an iteration, or null for the entire run. */
+type LifetimeScope = Scope | ExecutedMessage | null;
 
-const scopeOf = (drawn: Drawn, renewed: boolean): Scope => (renewed ? iterationOf(drawn) : null);
+const lifetimeScopeOf = (executed: ExecutedMessage, renewed: boolean): LifetimeScope =>
+  renewed ? iterationOf(executed) : null;
 
-const isEndOf = (occurring: Occurring | undefined, message: number | null, end: End): boolean =>
-  occurring?.placed.message === message && occurring.end === end;
+const isEndOf = (candidate: Occurrence | undefined, message: number | null, end: End): boolean =>
+  candidate?.placed.message === message && candidate.end === end;
 
 type Sequence = Extract<Node, { kind: 'seq' }>;
 type Loop = Extract<Node, { kind: 'loop' }>;
 type Concurrent = Extract<Node, { kind: 'concurrent' }>;
 
-/** Where a path through the drawing goes on. `leave`: after a break. `future`: the messages that may still come, as bits. */
+/**
+ * The continuations of the search: `then` normally, and `leave` after a break. `future` is a bit mask of the messages
+ * that can still occur.
+ */
 interface Path {
   readonly future: number;
   readonly then: Continue;
   readonly leave: Continue;
-  /** The critical fragment of whose body only the beginning happens. */
-  readonly cut: Place | null;
-  /** Only what does not carry the key: the iteration is about another instance. */
-  readonly isRest?: boolean;
-  /** Of such an iteration: all this stands inside of a call with the key, and that one came. */
+  /** The critical fragment whose body may be interrupted by an option. */
+  readonly cut: Scope | null;
+  /** The iteration belongs to another instance, so only its messages without a key are visible. */
+  readonly isForOtherInstance?: boolean;
+  /** In such an iteration, the current node is nested in a keyed call that did happen. */
   readonly isCalled?: boolean;
 }
 
-/** Calls with the key that stand in no other one, each with all that is drawn inside of it, as bits. */
+/** For each outermost keyed call, a bit mask of the call and the messages nested in it. */
 function callsWithKey({ messages }: Contract): readonly number[] {
-  const standIn = (calls: number): number =>
+  const addNested = (calls: number): number =>
     messages.reduce((inside, { index, replyOf, match }) => {
       const call = replyOf ?? (match.inside.kind === 'caller' ? match.inside.call : null);
       return call !== null && (calls & (1 << call)) !== 0 ? inside | (1 << index) : inside;
     }, calls);
-  const allIn = (calls: number): number => (standIn(calls) === calls ? calls : allIn(standIn(calls)));
-  const all = messages.filter(({ keyed }) => keyed).map(({ index }) => ({ index, inside: allIn(1 << index) }));
+  const closureOf = (calls: number): number => (addNested(calls) === calls ? calls : closureOf(addNested(calls)));
+  const all = messages.filter(({ keyed }) => keyed).map(({ index }) => ({ index, inside: closureOf(1 << index) }));
   const isInOther = (own: number): boolean =>
     all.some(({ index, inside }) => index !== own && (inside & (1 << own)) !== 0);
   return all.filter(({ index }) => !isInOther(index)).map(({ inside }) => inside);
@@ -771,53 +803,53 @@ function callsWithKey({ messages }: Contract): readonly number[] {
 const ITERATIONS = { kind: 'iterations' } as const;
 const CONCURRENT = { kind: 'concurrent' } as const;
 
-function momentOf({ sighting }: { readonly sighting: Sighting | null }, end: End): number {
-  return sighting === null ? LATER : sighting.at[end];
+function momentOf({ observation }: { readonly observation: Observation | null }, end: End): number {
+  return observation === null ? LATER : observation.at[end];
 }
 
-/** Whether what is known of two messages agrees with what is demanded of them. */
-function mayStand(earlier: Drawn, later: Drawn, demands: Demands): boolean {
-  if (demands === NO_DEMANDS) return true;
+/** Whether the known positions of two messages satisfy the constraints between them. */
+function satisfiesConstraints(earlier: ExecutedMessage, later: ExecutedMessage, constraints: Constraints): boolean {
+  if (constraints === NO_CONSTRAINTS) return true;
   if (earlier.cut !== null || later.cut !== null) return true;
   return PAIRS_OF_ENDS.every(([x, y]) => {
-    if ((demands & pairBit(x, y)) === 0) return true;
+    if ((constraints & pairBit(x, y)) === 0) return true;
     const [a, b] = [momentOf(earlier, x), momentOf(later, y)];
     return a < 0 || b < 0 || a <= b;
   });
 }
 
-/** An end that is hidden shows with the other one. */
-function shownMoment(drawn: Drawn, end: End): number {
-  const at = momentOf(drawn, end);
-  return at === HIDDEN ? momentOf(drawn, end === 'send' ? 'receipt' : 'send') : at;
+/** The position of an end. If it is unobserved, the position of the other end is used. */
+function observedMoment(executed: ExecutedMessage, end: End): number {
+  const at = momentOf(executed, end);
+  return at === UNOBSERVED ? momentOf(executed, end === 'send' ? 'receipt' : 'send') : at;
 }
 
-/** Infinite where it is owed. */
-function firstMomentOf({ sighting }: Drawn): number {
-  return sighting === null ? LATER : firstMoment(sighting);
+/** The first observed position of a message, or infinity if it is pending. */
+function firstMomentOf({ observation }: ExecutedMessage): number {
+  return observation === null ? LATER : firstMoment(observation);
 }
 
-function lastMoment(drawn: Drawn): number {
-  return Math.max(...ENDS.map((end) => momentOf(drawn, end)));
+function lastMoment(executed: ExecutedMessage): number {
+  return Math.max(...ENDS.map((end) => momentOf(executed, end)));
 }
 
-/** The n-th of each end of one comes before the n-th of the other, for the values of loops with `each` that they share. */
-function areInTurn(ones: readonly Drawn[], others: readonly Drawn[]): boolean {
-  const places = (all: readonly Drawn[]): readonly Place[] => {
-    const distinct = new Map(all.map(({ place }) => [JSON.stringify(valuesOf(place)), place]));
+/** Whether the nth message of `ones` precedes the nth of `others`, for each compatible set of `each` values. */
+function arePairwiseOrdered(ones: readonly ExecutedMessage[], others: readonly ExecutedMessage[]): boolean {
+  const distinctScopes = (all: readonly ExecutedMessage[]): readonly Scope[] => {
+    const distinct = new Map(all.map(({ scope }) => [JSON.stringify(valuesOf(scope)), scope]));
     return [...distinct.values()];
   };
-  const at = (all: readonly Drawn[], place: Place): readonly Drawn[] =>
-    all.filter((drawn) => JSON.stringify(valuesOf(drawn.place)) === JSON.stringify(valuesOf(place)));
-  return places(ones).every((one) =>
-    places(others).every((other) => {
-      if (!areAgreed(one, other)) return true;
+  const at = (all: readonly ExecutedMessage[], scope: Scope): readonly ExecutedMessage[] =>
+    all.filter((executed) => JSON.stringify(valuesOf(executed.scope)) === JSON.stringify(valuesOf(scope)));
+  return distinctScopes(ones).every((one) =>
+    distinctScopes(others).every((other) => {
+      if (!haveCompatibleValues(one, other)) return true;
       const firsts = at(others, other)
         .map(firstMomentOf)
         .sort((a, b) => a - b);
       return ENDS.every((end) => {
         const moments = at(ones, one)
-          .map((drawn) => shownMoment(drawn, end))
+          .map((executed) => observedMoment(executed, end))
           .sort((a, b) => a - b);
         return moments.every((moment, index) => moment <= (firsts[index] ?? LATER));
       });
@@ -825,54 +857,59 @@ function areInTurn(ones: readonly Drawn[], others: readonly Drawn[]): boolean {
   );
 }
 
-/** Whether no parameter has one value here and another there. */
-const areAgreed = (one: Place, other: Place): boolean =>
+/** Whether two scopes agree on every `each` parameter that they share. */
+const haveCompatibleValues = (one: Scope, other: Scope): boolean =>
   valuesOf(one).every(([name, value]) =>
     valuesOf(other).every(([otherName, otherValue]) => name !== otherName || value === otherValue),
   );
 
-/** The values that everything at a place is about, by parameter. */
-function valuesOf(place: Place): readonly (readonly [string, string])[] {
+/** The parameter values fixed by the enclosing `each` loops. */
+function valuesOf(scope: Scope): readonly (readonly [string, string])[] {
   const values: (readonly [string, string])[] = [];
-  for (let at: Place | null = place; at !== null; at = at.around)
+  for (let at: Scope | null = scope; at !== null; at = at.enclosing)
     if (at.role.kind === 'value') values.push([at.role.parameter, at.role.value]);
   return values;
 }
 
-function firstMoment({ at }: Sighting): number {
+function firstMoment({ at }: Observation): number {
   return at.send < 0 ? at.receipt : at.send;
 }
 
-/** An event that may still come may be about any value, also one that was seen. */
-function isAbout({ event }: Sighting, place: Place): boolean {
+/**
+ * Whether an event has the scope's `each` values. A hypothetical event may have any value, including one already seen.
+ */
+function matchesValues({ event }: Observation, scope: Scope): boolean {
   if (event === undefined) return true;
-  for (let at: Place | null = place; at !== null; at = at.around)
+  for (let at: Scope | null = scope; at !== null; at = at.enclosing)
     if (at.role.kind === 'value' && valueOf(event, at.role.parameter) !== at.role.value) return false;
   return true;
 }
 
-/** Whether everything at a place is about one value of the parameter. */
-function isForOneValue(place: Place, parameter: string): boolean {
-  return valuesOf(place).some(([name]) => name === parameter);
+/** Whether an enclosing `each` loop fixes the parameter. */
+function isForOneValue(scope: Scope, parameter: string): boolean {
+  return valuesOf(scope).some(([name]) => name === parameter);
 }
 
-/** Any event may be about a value that no other one is about. */
+/** The event's value for a parameter. A hypothetical event gets a fresh value. */
 function valueOf(event: TraceEvent | undefined, parameter: string): string {
-  return event === undefined ? ANY : String(event.attributes?.[parameter]);
+  return event === undefined ? FRESH_VALUE : String(event.attributes?.[parameter]);
 }
-const ANY = 'a value of its own';
+const FRESH_VALUE = 'a value of its own';
 
-/** The iteration of the innermost loop, which may be one message alone; null: outside of all. */
-function iterationOf(drawn: Drawn): Place | Drawn | null {
-  if (drawn.place.role.kind === 'iterations') return drawn;
-  for (let at: Place | null = drawn.place; at !== null; at = at.around)
-    if (at.role.kind === 'first' || at.around?.role.kind === 'iterations') return at;
+/**
+ * The iteration of the innermost enclosing loop, or null outside loops. A single-message iteration is the message
+ * itself.
+ */
+function iterationOf(executed: ExecutedMessage): Scope | ExecutedMessage | null {
+  if (executed.scope.role.kind === 'iterations') return executed;
+  for (let at: Scope | null = executed.scope; at !== null; at = at.enclosing)
+    if (at.role.kind === 'first' || at.enclosing?.role.kind === 'iterations') return at;
   return null;
 }
 
-/** The oracle knows conditions of one form: an attribute and the text that it must be equal to. */
+/** Evaluates a guard. The oracle supports only the form `attribute == "text"`. */
 export function isTrue(when: string | undefined, event: TraceEvent): boolean {
   const [, name = '', value] = /^(\w+) == "(\w+)"$/u.exec(when ?? '') ?? [];
-  if (value === undefined) throw new Error(`The naive oracle does not know how to read ${when ?? 'nothing'}.`);
+  if (value === undefined) throw new Error(`The naive oracle does not support the guard ${when ?? '(missing)'}.`);
   return event.attributes?.[name] === value;
 }

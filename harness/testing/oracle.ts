@@ -1,46 +1,48 @@
 import { childrenOf, type Contract, type ContractMessage, type Node } from '../contract/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
-import { Executions, HIDDEN, LATER, TooIntricate, type Sighting } from './oracle-search.ts';
+import { Executions, UNOBSERVED, LATER, OracleLimitError, type Observation } from './oracle-search.ts';
 
-/** `conforms`: the trace is a whole behaviour of the contract; `viable`: it can still become one. */
+/** `conforms`: the trace is a complete behaviour of the contract. `viable`: it can be extended to one. */
 export interface NaiveVerdict {
   readonly conforms: boolean;
   readonly viable: boolean;
 }
 
 /**
- * The meaning of a contract, said as plainly as we can: resolve every choice, order every pair of occurrences at their common
- * ancestor, and ask whether the trace is a linear extension of that order. It shares no code and no idea with the checker, so
- * that the two can be compared. Only for contracts and traces of a few messages.
+ * The reference semantics of a contract: resolve every choice, order every pair of occurrences at their common
+ * ancestor, and test whether the trace is a linear extension of that order. It shares no code or algorithm with the
+ * checker, so that the two can be compared. Only practical for a few messages.
  *
- * What it does not know (see `refuseWhatIsUnknown`) it refuses.
+ * Throws for contracts that it does not support (see `assertSupported`).
  */
 export function judgeNaively(contract: Contract, events: readonly TraceEvent[]): NaiveVerdict {
-  refuseWhatIsUnknown(contract);
+  assertSupported(contract);
   const executions = new Executions(contract);
   const calls = pairReplies(events, contract.key[0]);
-  const answers = answersOf(contract, events, calls);
-  const keys = keysOf(contract, events, answers);
-  // A reply to the call of one of several instances: which of them it is would have to be tried.
-  if (keys.size > 0 && [...answers].some(([reply, some]) => some.length > 1 && !keys.has(reply)))
-    throw new TooIntricate();
+  const replies = possibleCallsOf(contract, events, calls);
+  const keys = keysOf(contract, events, replies);
+  // The oracle does not search over replies that could belong to several instances.
+  if (keys.size > 0 && [...replies].some(([reply, some]) => some.length > 1 && !keys.has(reply)))
+    throw new OracleLimitError();
   const found = matchedOf(contract, events, calls);
-  withoutSecondAnswers(contract, found);
-  for (const one of found) if (answersAnother(one.event, calls.get(one.event), keys)) one.candidates = 0;
-  // Who answers again what nobody asked is at fault only if it says who it is.
-  const isAsked = ({ event: { replyTo } }: Matched): boolean =>
+  rejectExtraReplies(contract, found);
+  for (const one of found) if (repliesToOtherInstance(one.event, calls.get(one.event), keys)) one.candidates = 0;
+  // A second reply to an unmatched call is a violation only if it has the key.
+  const hasCall = ({ event: { replyTo } }: Matched): boolean =>
     found.some(({ event, candidates }) => candidates !== 0 && event.id === replyTo);
-  const matched = found.filter((one) => one.candidates !== 0 || keys.size === 0 || keys.has(one.event) || isAsked(one));
-  const judged = groupsOf(matched, keys).map((group) => judgeInstance(executions, group, keys));
-  const ofAll = {
-    conforms: judged.every(({ conforms }) => conforms),
-    viable: judged.every(({ viable }) => viable),
+  const matched = found.filter((one) => one.candidates !== 0 || keys.size === 0 || keys.has(one.event) || hasCall(one));
+  const results = groupsOf(matched, keys).map((group) => checkInstance(executions, group, keys));
+  const withAllShared = {
+    conforms: results.every(({ conforms }) => conforms),
+    viable: results.every(({ viable }) => viable),
   };
-  return ofAll.conforms || keys.size === 0 ? ofAll : judgeShared(executions, matched, { keys, ofAll });
+  return withAllShared.conforms || keys.size === 0
+    ? withAllShared
+    : checkAssignments(executions, matched, { keys, withAllShared });
 }
 
-/** Does no event show anything that is drawn? */
-export const isAllOutside = (contract: Contract, events: readonly TraceEvent[]): boolean =>
+/** Whether no event matches any arrow. */
+export const isAllUnmatched = (contract: Contract, events: readonly TraceEvent[]): boolean =>
   matchedOf(contract, events, pairReplies(events, contract.key[0])).length === 0;
 
 function matchedOf(
@@ -50,9 +52,9 @@ function matchedOf(
 ): Matched[] {
   const ids = new Set(events.map(({ id }) => id));
   return events.flatMap((event): Matched[] => {
-    // A call that is not there was never made: the trace holds all of them.
+    // The trace records every call, so an unknown `replyTo` refers to a call that never happened.
     const isDangling = event.kind === 'reply' && event.replyTo !== undefined && !ids.has(event.replyTo);
-    const candidates = callsInDoubt(contract, event, events, calls).reduce(
+    const candidates = ambiguousCalls(contract, event, events, calls).reduce(
       (all, call) => all | candidatesFor(contract, event, call),
       candidatesFor(contract, event, isDangling ? 'never made' : calls.get(event)),
     );
@@ -61,10 +63,10 @@ function matchedOf(
 }
 
 /**
- * Where a call does not show its instance, nobody knows which is the latest of the instance that a reply shows: it may answer any of
- * those that were open beside each other, but those of other instances.
+ * The calls that a keyed reply without `replyTo` may belong to. If one of the overlapping calls has no key, the
+ * instance's latest call is unknown, so all are candidates except those of other instances.
  */
-function callsInDoubt(
+function ambiguousCalls(
   contract: Contract,
   reply: TraceEvent,
   events: readonly TraceEvent[],
@@ -75,74 +77,81 @@ function callsInDoubt(
   const own = keyOf(reply);
   const latest = calls.get(reply);
   if (own === undefined || reply.replyTo !== undefined) return [];
-  // What may answer a call that is drawn without a reply need be nothing that is drawn.
+  // A reply to a call that is drawn without one need not match any arrow.
   if (latest === undefined || !hasDrawnReply(contract, latest)) return [];
   const exchanged = events.slice(0, events.indexOf(reply)).filter((event) => {
-    const asked = event.kind === 'call' ? event : calls.get(event);
-    return asked?.from === reply.to && asked.to === reply.from && (keyOf(asked) ?? own) === own;
+    const request = event.kind === 'call' ? event : calls.get(event);
+    return request?.from === reply.to && request.to === reply.from && (keyOf(request) ?? own) === own;
   });
-  const beside = sinceNoneWasOpen(exchanged, calls);
-  return beside.some((call) => keyOf(call) === undefined) ? beside : [];
+  const overlapping = overlappingCalls(exchanged, calls);
+  return overlapping.some((call) => keyOf(call) === undefined) ? overlapping : [];
 }
 
-/** `endsUnnamed`: nothing of its last run shows the instance. */
-type OfInstance = NaiveVerdict & { readonly endsUnnamed?: boolean };
+/** `endsAnonymously`: no event of the last run has the key. */
+type InstanceResult = NaiveVerdict & { readonly endsAnonymously?: boolean };
 
-const NO_RUN: NaiveVerdict = { conforms: true, viable: true };
-const NO_WAY: NaiveVerdict = { conforms: false, viable: false };
+const CONFORMS: NaiveVerdict = { conforms: true, viable: true };
+const VIOLATES: NaiveVerdict = { conforms: false, viable: false };
 
-/** What answers the call of another instance is wrong, and nothing else. */
-const answersAnother = (
+/** A reply to another instance's call is always a violation. */
+const repliesToOtherInstance = (
   event: TraceEvent,
   call: TraceEvent | undefined,
   keys: ReadonlyMap<TraceEvent, string>,
 ): boolean =>
   event.replyTo !== undefined && call !== undefined && keys.has(event) && keys.get(call) !== keys.get(event);
 
-/** An event that names no instance need not be of all of them: each may leave out some, if of each event some instance has use. */
-function judgeShared(
+/**
+ * Tries every assignment of uncorrelated events. Each instance may use any subset, but every event must be used by some
+ * instance.
+ */
+function checkAssignments(
   executions: Executions,
   matched: readonly Matched[],
-  { keys, ofAll }: { readonly keys: ReadonlyMap<TraceEvent, string>; readonly ofAll: NaiveVerdict },
+  { keys, withAllShared }: { readonly keys: ReadonlyMap<TraceEvent, string>; readonly withAllShared: NaiveVerdict },
 ): NaiveVerdict {
-  const common = matched.filter(({ event }) => !keys.has(event));
-  if (common.length === 0) return ofAll;
-  /** Who has no part in a call has none in its answer. */
-  const judge = (group: readonly Matched[]): OfInstance => {
-    const isAsked = ({ event: { replyTo } }: Matched): boolean =>
+  const uncorrelated = matched.filter(({ event }) => !keys.has(event));
+  if (uncorrelated.length === 0) return withAllShared;
+  /** An instance cannot use a reply without its call. */
+  const checkGroup = (group: readonly Matched[]): InstanceResult => {
+    const hasCall = ({ event: { replyTo } }: Matched): boolean =>
       replyTo === undefined ||
       !matched.some(({ event }) => event.id === replyTo) ||
       group.some(({ event }) => event.id === replyTo);
-    return group.every(isAsked) ? judgeInstance(executions, group, keys) : NO_WAY;
+    return group.every(hasCall) ? checkInstance(executions, group, keys) : VIOLATES;
   };
-  const all = (1 << common.length) - 1;
+  const all = (1 << uncorrelated.length) - 1;
   const masks = Array.from({ length: all + 1 }, (_, mask) => mask);
-  const judged = [...new Set(keys.values())]
+  const results = [...new Set(keys.values())]
     .filter((key) => matched.some(({ event }) => keys.get(event) === key))
     .map((key) =>
       masks.map((mask) => {
         const isOwn = (one: Matched): boolean =>
-          (keys.get(one.event) ?? key) === key && (keys.has(one.event) || (mask & (1 << common.indexOf(one))) !== 0);
-        return judge(matched.filter(isOwn));
+          (keys.get(one.event) ?? key) === key &&
+          (keys.has(one.event) || (mask & (1 << uncorrelated.indexOf(one))) !== 0);
+        return checkGroup(matched.filter(isOwn));
       }),
     );
-  // What no instance has may be runs that nothing names. Each may be of another instance: it follows one that is whole,
-  // whatever could still come of that.
-  const nobodys = (mask: number): readonly Matched[] => common.filter((_, place) => (mask & (1 << place)) !== 0);
-  const unnamed = [NO_RUN];
+  // Unassigned events may form anonymous runs. Each may belong to a different instance, so it may follow
+  // any complete run, even one that could still continue.
+  const subsetOf = (mask: number): readonly Matched[] => uncorrelated.filter((_, bit) => (mask & (1 << bit)) !== 0);
+  const anonymous = [CONFORMS];
   for (const mask of masks.slice(1)) {
-    const afterWhole = common.flatMap((_, place) => {
-      const [early, late] = [mask & ((1 << place) - 1), mask & -(1 << place)];
-      const isOver = Math.max(...momentsOf(nobodys(early))) < Math.min(...momentsOf(nobodys(late)));
-      return early !== 0 && late !== 0 && isOver && unnamed[early]?.conforms === true ? (unnamed[late] ?? []) : [];
+    const afterCompleteRun = uncorrelated.flatMap((_, bit) => {
+      const [early, late] = [mask & ((1 << bit) - 1), mask & -(1 << bit)];
+      const isOver = Math.max(...momentsOf(subsetOf(early))) < Math.min(...momentsOf(subsetOf(late)));
+      return early !== 0 && late !== 0 && isOver && anonymous[early]?.conforms === true ? (anonymous[late] ?? []) : [];
     });
-    const ways = [judge(nobodys(mask)), ...afterWhole];
-    unnamed.push({ conforms: ways.some(({ conforms }) => conforms), viable: ways.some(({ viable }) => viable) });
+    const alternatives = [checkGroup(subsetOf(mask)), ...afterCompleteRun];
+    anonymous.push({
+      conforms: alternatives.some(({ conforms }) => conforms),
+      viable: alternatives.some(({ viable }) => viable),
+    });
   }
-  judged.push(unnamed);
-  const isCovered = (is: (one: OfInstance, isSharing: boolean) => boolean): boolean => {
+  results.push(anonymous);
+  const isCovered = (is: (one: InstanceResult, isSharing: boolean) => boolean): boolean => {
     let covered = new Set([0]);
-    for (const verdicts of judged)
+    for (const verdicts of results)
       covered = new Set(
         [...covered].flatMap((some) =>
           masks.flatMap((mask) => (verdicts[mask] && is(verdicts[mask], (some & mask) !== 0) ? [some | mask] : [])),
@@ -151,28 +160,31 @@ function judgeShared(
     return covered.has(all);
   };
   return {
-    // An event may count for several instances, but not for several runs that nothing names.
+    // Instances may share an event, but anonymous runs may not.
     conforms:
-      isCovered(({ conforms, endsUnnamed }) => conforms && endsUnnamed !== true) ||
+      isCovered(({ conforms, endsAnonymously }) => conforms && endsAnonymously !== true) ||
       isCovered(({ conforms }, isSharing) => conforms && !isSharing),
-    viable: ofAll.viable || isCovered(({ viable }) => viable),
+    viable: withAllShared.viable || isCovered(({ viable }) => viable),
   };
 }
 
-/** An event, and the messages of the contract that it can be, as bits. */
+/** An event, and a bit mask of the contract messages that it matches. */
 interface Matched {
   readonly event: TraceEvent;
   candidates: number;
 }
 
-/** Which call a message serves is known of the drawing alone: the events that are judged here name no parents. */
-function refuseWhatIsUnknown(contract: Contract): void {
-  const isKnown =
+/**
+ * Throws if the contract uses an unsupported feature. Nesting comes from the diagram alone, because the oracle ignores
+ * `parent`.
+ */
+function assertSupported(contract: Contract): void {
+  const isSupported =
     contract.standing.length === 0 &&
     contract.key.length <= 1 &&
     !contract.closed &&
     contract.only === undefined &&
-    areConcurrentLoopsKnown(contract) &&
+    areConcurrentLoopsSupported(contract) &&
     contract.messages.every(
       ({ match, retry }) =>
         match.inside.kind !== 'message' &&
@@ -181,11 +193,11 @@ function refuseWhatIsUnknown(contract: Contract): void {
         match.when === undefined &&
         retry === undefined,
     );
-  if (!isKnown) throw new Error('The naive oracle was given a contract that it does not know how to judge.');
+  if (!isSupported) throw new Error('The naive oracle does not support this contract.');
 }
 
-/** What a concurrent loop without the key means to an instance is not said. */
-export function areConcurrentLoopsKnown({ term, key }: Contract): boolean {
+/** False if a keyed contract has a concurrent loop without the key, for which the oracle defines no semantics. */
+export function areConcurrentLoopsSupported({ term, key }: Contract): boolean {
   const pending: Node[] = [term];
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     if (node.kind === 'concurrent' && key.length > 0 && node.loops.some((loop) => loop.kind !== 'loop' || !loop.keyed))
@@ -196,8 +208,8 @@ export function areConcurrentLoopsKnown({ term, key }: Contract): boolean {
 }
 
 /**
- * For each reply the call that it answers: `replyTo` says so, else it is the latest open one in the other direction, of its own instance
- * if it shows one, or of none.
+ * Maps each reply to its call. Without `replyTo`, that is the latest open call in the opposite direction. A keyed reply
+ * looks for a call with its key first, then for one without a key.
  */
 function pairReplies(events: readonly TraceEvent[], key: string | undefined): ReadonlyMap<TraceEvent, TraceEvent> {
   const calls = new Map<TraceEvent, TraceEvent>();
@@ -225,47 +237,48 @@ function pairReplies(events: readonly TraceEvent[], key: string | undefined): Re
 }
 
 /**
- * A call is answered as often as its answers are drawn, those aside that stand in a loop without it: an event that names it
- * again is none of them. Such an event can be nothing, and so breaks every execution.
+ * A call has as many replies as the diagram shows, except for replies in a loop that does not contain the call. An
+ * extra reply loses those candidates. If it has no others, every execution fails.
  */
-function withoutSecondAnswers(contract: Contract, matched: readonly Matched[]): void {
+function rejectExtraReplies(contract: Contract, matched: readonly Matched[]): void {
   const loops = loopsOfMessages(contract.term);
-  const around = (message: number): readonly Node[] => loops.get(message) ?? [];
+  const loopsAround = (message: number): readonly Node[] => loops.get(message) ?? [];
   const answered = contract.messages.map(({ index, entry, replyOf, match }) => {
     const calls = replyOf === undefined ? (match.orReply?.calls ?? []) : [replyOf];
-    return entry === undefined && calls.every((call) => around(index).every((loop) => around(call).includes(loop)))
+    return entry === undefined &&
+      calls.every((call) => loopsAround(index).every((loop) => loopsAround(call).includes(loop)))
       ? calls
       : [];
   });
-  const most = (call: number, node: Node): number => {
+  const maxReplies = (call: number, node: Node): number => {
     if (node.kind === 'message') return answered[node.message]?.includes(call) === true ? 1 : 0;
-    const parts = childrenOf(node).map((part) => most(call, part));
+    const parts = childrenOf(node).map((part) => maxReplies(call, part));
     return node.kind === 'alt' ? Math.max(0, ...parts) : parts.reduce((sum, part) => sum + part, 0);
   };
   const earlier: TraceEvent[] = [];
   for (const one of matched) {
     const { event } = one;
-    const answers = answered.flatMap((calls, message) =>
+    const replies = answered.flatMap((calls, message) =>
       calls.length > 0 && (one.candidates & (1 << message)) !== 0 ? [message] : [],
     );
-    if (event.kind !== 'reply' || event.replyTo === undefined || answers.length === 0) continue;
-    const isSurely = answers.length === bitsIn(one.candidates);
+    if (event.kind !== 'reply' || event.replyTo === undefined || replies.length === 0) continue;
+    const isOnlyReply = replies.length === bitsIn(one.candidates);
     const allowed = Math.max(
-      ...answers.flatMap((answer) => answered[answer] ?? []).map((call) => most(call, contract.term)),
+      ...replies.flatMap((replyMessage) => answered[replyMessage] ?? []).map((call) => maxReplies(call, contract.term)),
     );
     const same = [...earlier.filter(({ replyTo }) => replyTo === event.replyTo), event];
-    // What may be another answer need not be one of these.
-    if (isSurely) earlier.push(event);
+    // An event that could match another message does not count toward the limit.
+    if (isOnlyReply) earlier.push(event);
     const counts = (['send', 'receive'] as const)
       .filter((end) => event.point === undefined || event.point === end)
       .map((end) => same.filter(({ point }) => point === undefined || point === end).length);
-    if (Math.max(...counts) > allowed) for (const answer of answers) one.candidates &= ~(1 << answer);
+    if (Math.max(...counts) > allowed) for (const replyMessage of replies) one.candidates &= ~(1 << replyMessage);
   }
 }
 
 const bitsIn = (mask: number): number => mask.toString(2).replaceAll('0', '').length;
 
-/** Of each message the loops around it. */
+/** Maps each message to its enclosing loops. */
 function loopsOfMessages(root: Node): ReadonlyMap<number, readonly Node[]> {
   const found = new Map<number, readonly Node[]>();
   const visit = (node: Node, loops: readonly Node[]): void => {
@@ -276,24 +289,24 @@ function loopsOfMessages(root: Node): ReadonlyMap<number, readonly Node[]> {
   return found;
 }
 
-/** The drawn messages that an event can be; their copies for where they are the first of a fragment are the same messages. */
+/** A bit mask of the messages that an event matches. Copies made for entering a fragment are ignored. */
 function candidatesFor(contract: Contract, event: TraceEvent, call: TraceEvent | undefined | 'never made'): number {
-  const isOne = (asked: readonly ContractMessage[]): boolean =>
-    call === undefined || (call !== 'never made' && asked.some((one) => looksLike(call, one, contract)));
+  const includesCall = (request: readonly ContractMessage[]): boolean =>
+    call === undefined || (call !== 'never made' && request.some((one) => matchesMessage(call, one, contract)));
   let candidates = 0;
   for (const message of contract.messages) {
-    if (message.entry !== undefined || !looksLike(event, message, contract)) continue;
+    if (message.entry !== undefined || !matchesMessage(event, message, contract)) continue;
     const calls = event.kind === 'reply' ? (message.match.orReply?.calls ?? []) : [];
-    const asked = [...calls, ...(message.replyOf === undefined ? [] : [message.replyOf])].flatMap(
+    const request = [...calls, ...(message.replyOf === undefined ? [] : [message.replyOf])].flatMap(
       (index) => contract.messages[index] ?? [],
     );
-    if (asked.length === 0 || isOne(asked)) candidates |= 1 << message.index;
+    if (request.length === 0 || includesCall(request)) candidates |= 1 << message.index;
   }
   return candidates;
 }
 
-/** Names and labels are compared as they are: folding is not what the oracle is for. */
-function looksLike(event: TraceEvent, message: ContractMessage, contract: Contract): boolean {
+/** Compares names and labels exactly, because the oracle does not test normalization. */
+function matchesMessage(event: TraceEvent, message: ContractMessage, contract: Contract): boolean {
   const { match } = message;
   const isAt = (name: string, lifeline: number | null): boolean =>
     lifeline === null || contract.lifelines[lifeline]?.traced.some((selector) => selector.name === name) === true;
@@ -309,11 +322,11 @@ function looksLike(event: TraceEvent, message: ContractMessage, contract: Contra
   );
 }
 
-/** A reply that a solid arrow back is drawn for shows the status that is its text. */
+/** Whether a reply has the status that the label of a solid reply arrow names. */
 const isNamedStatus = ({ kind, status }: TraceEvent, { match: { orReply } }: ContractMessage): boolean =>
   kind === 'reply' && orReply?.status?.kind === 'exact' && orReply.status.status === status;
 
-/** A lost event is a crossed arrow, or one that is said to be lost; what must not be received shows no receipt. */
+/** A lost event matches only a crossed arrow or `lost: true`. The latter also requires that no receipt is recorded. */
 function isReceivedAsDrawn(event: TraceEvent, { receipt }: ContractMessage): boolean {
   if (receipt === 'never') return event.kind === 'lost' || event.point === 'send';
   return event.kind !== 'lost' || receipt === 'free';
@@ -328,7 +341,7 @@ function hasStatus({ kind, status }: TraceEvent, { match }: ContractMessage): bo
       return status === drawn.status;
     case 'class':
     case 'anyOf':
-      throw new Error('the random drawings name one status, or a word');
+      throw new Error('random diagrams never use a status class or list');
     case 'success':
       return status !== undefined && (status === 0 || (status >= 200 && status < 300));
     case 'error':
@@ -337,17 +350,17 @@ function hasStatus({ kind, status }: TraceEvent, { match }: ContractMessage): bo
 }
 
 /**
- * Of each reply the calls of which it answers one: without a name it is the latest that is open, if all calls of these two, that
- * have a drawn reply and were opened since none was open, are of one instance; else any of them.
+ * Maps each reply to the calls that it may belong to. Without `replyTo`, it considers the overlapping calls between the
+ * same participants that have a drawn reply: the latest if they all belong to one instance, and otherwise all of them.
  */
-function answersOf(
+function possibleCallsOf(
   contract: Contract,
   events: readonly TraceEvent[],
   calls: ReadonlyMap<TraceEvent, TraceEvent>,
 ): ReadonlyMap<TraceEvent, readonly TraceEvent[]> {
   const [name = ''] = contract.key;
   const keyOf = ({ attributes }: TraceEvent): unknown => attributes?.[name];
-  const areOne = (several: readonly TraceEvent[]): boolean =>
+  const shareInstance = (several: readonly TraceEvent[]): boolean =>
     several.length === 1 ||
     several.every((call) => keyOf(call) !== undefined && keyOf(call) === keyOf(several[0] ?? call));
   const isReply = (event: TraceEvent, call: TraceEvent): boolean =>
@@ -358,14 +371,17 @@ function answersOf(
     [...calls].map(([reply, call]): readonly [TraceEvent, readonly TraceEvent[]] => {
       if (reply.replyTo !== undefined) return [reply, [call]];
       const exchanged = events.slice(0, events.indexOf(reply)).filter((event) => {
-        const asked = event.kind === 'call' ? event : calls.get(event);
+        const request = event.kind === 'call' ? event : calls.get(event);
         return (
-          asked !== undefined && asked.from === call.from && asked.to === call.to && hasDrawnReply(contract, asked)
+          request !== undefined &&
+          request.from === call.from &&
+          request.to === call.to &&
+          hasDrawnReply(contract, request)
         );
       });
-      const beside = sinceNoneWasOpen(exchanged, calls);
-      if (!isReply(reply, call) || !beside.includes(call)) return [reply, []];
-      return [reply, areOne(beside) ? [call] : beside];
+      const overlapping = overlappingCalls(exchanged, calls);
+      if (!isReply(reply, call) || !overlapping.includes(call)) return [reply, []];
+      return [reply, shareInstance(overlapping) ? [call] : overlapping];
     }),
   );
 }
@@ -375,8 +391,8 @@ function hasDrawnReply(contract: Contract, call: TraceEvent): boolean {
   return contract.messages.some(({ replyOf }) => replyOf !== undefined && (candidates & (1 << replyOf)) !== 0);
 }
 
-/** The calls of an exchange since the last moment at which each had its reply. */
-function sinceNoneWasOpen(
+/** The calls made since the last point at which no call was open. */
+function overlappingCalls(
   exchanged: readonly TraceEvent[],
   calls: ReadonlyMap<TraceEvent, TraceEvent>,
 ): readonly TraceEvent[] {
@@ -391,11 +407,11 @@ function sinceNoneWasOpen(
   return since;
 }
 
-/** The instance that each event names; a call and its reply share it. */
+/** Maps events to their key value. A call and its reply inherit it from each other. */
 function keysOf(
   contract: Contract,
   events: readonly TraceEvent[],
-  answers: ReadonlyMap<TraceEvent, readonly TraceEvent[]>,
+  replies: ReadonlyMap<TraceEvent, readonly TraceEvent[]>,
 ): ReadonlyMap<TraceEvent, string> {
   const keys = new Map<TraceEvent, string>();
   const [name] = contract.key;
@@ -404,9 +420,11 @@ function keysOf(
     const value = event.attributes?.[name];
     if (value !== undefined) keys.set(event, String(value));
   }
-  // A reply that names its call says more of it than one that came while it was open.
-  const byName = [...answers].sort(([a], [b]) => Number(a.replyTo === undefined) - Number(b.replyTo === undefined));
-  for (const [reply, [call, ...others]] of byName) {
+  // Replies with `replyTo` go first, because an explicit link takes precedence over an inferred one.
+  const explicitFirst = [...replies].sort(
+    ([a], [b]) => Number(a.replyTo === undefined) - Number(b.replyTo === undefined),
+  );
+  for (const [reply, [call, ...others]] of explicitFirst) {
     if (call === undefined || others.length > 0) continue;
     const value = keys.get(reply) ?? keys.get(call);
     if (value === undefined) continue;
@@ -415,7 +433,7 @@ function keysOf(
   return keys;
 }
 
-/** The instances. An event that names none belongs to all. */
+/** Groups events by instance. An uncorrelated event is in every group. */
 function groupsOf(matched: readonly Matched[], keys: ReadonlyMap<TraceEvent, string>): readonly (readonly Matched[])[] {
   if (matched.length === 0) return [];
   const named = new Set(matched.map(({ event }) => keys.get(event)));
@@ -423,7 +441,7 @@ function groupsOf(matched: readonly Matched[], keys: ReadonlyMap<TraceEvent, str
   return [...named].map((key) => matched.filter(({ event }) => (keys.get(event) ?? key) === key));
 }
 
-/** The moments of an instance: the positions at which some end of its events is seen. */
+/** The sorted positions of all observed sends and receipts. */
 function momentsOf(group: readonly Matched[]): readonly number[] {
   const moments = group.flatMap(({ event: { seq, receivedSeq } }) =>
     receivedSeq === undefined ? [seq] : [seq, receivedSeq],
@@ -432,65 +450,71 @@ function momentsOf(group: readonly Matched[]): readonly number[] {
 }
 
 /**
- * One instance, possibly several runs, one after the other. A run lasts as long as it can: a new one begins only where
- * the present one is whole, cannot take the event, and a fresh one can.
+ * Checks one instance, which may have several consecutive runs. A new run starts only if the current run is complete
+ * and cannot consume the event, and a new run can.
  */
-function judgeInstance(
+function checkInstance(
   executions: Executions,
   group: readonly Matched[],
   keys: ReadonlyMap<TraceEvent, string>,
-): OfInstance {
+): InstanceResult {
   const moments = momentsOf(group);
-  const lastNamed = momentsOf(group.filter(({ event }) => keys.has(event))).at(-1);
-  const isNamed = lastNamed !== undefined;
-  // A further run is one of this instance only if something of it follows.
-  const isOwn = (first: number): boolean => !isNamed || (moments[first] ?? LATER) <= lastNamed;
-  const endless = messagesOfConcurrentLoops(executions.contract);
-  // What stands in a loop that goes round for ever shows of no run that it is over.
-  const mustBeOver = (past: number): boolean =>
-    isNamed ||
-    group.some(({ event, candidates }) => firstMomentOf(event) === moments[past] && (candidates & ~endless) === 0);
-  const run = (first: number, past: number): readonly Sighting[] | null =>
-    sightingsBetween(group, moments[first] ?? LATER, moments[past] ?? LATER);
-  const isBegun = (first: number, past: number, mayHide = false): boolean => {
-    const sightings = run(first, past);
-    return sightings !== null && executions.some({ sightings, mayOwe: true, mayHide });
+  const lastKeyed = momentsOf(group.filter(({ event }) => keys.has(event))).at(-1);
+  const hasKey = lastKeyed !== undefined;
+  // A later run belongs to this instance only if a keyed event follows its start.
+  const isOwn = (first: number): boolean => !hasKey || (moments[first] ?? LATER) <= lastKeyed;
+  const concurrentMessages = messagesOfConcurrentLoops(executions.contract);
+  // With a key, or for a message of a concurrent loop, a new run requires that the current one cannot continue.
+  const mustBeExhausted = (past: number): boolean =>
+    hasKey ||
+    group.some(
+      ({ event, candidates }) => firstMomentOf(event) === moments[past] && (candidates & ~concurrentMessages) === 0,
+    );
+  const run = (first: number, past: number): readonly Observation[] | null =>
+    observationsBetween(group, moments[first] ?? LATER, moments[past] ?? LATER);
+  const isViable = (first: number, past: number, allowsUnobservedSends = false): boolean => {
+    const observations = run(first, past);
+    return observations !== null && executions.some({ observations, allowsPending: true, allowsUnobservedSends });
   };
-  const isWhole = (first: number, past: number): boolean => {
-    const sightings = run(first, past);
-    return sightings !== null && executions.some({ sightings, mayOwe: false });
+  const isComplete = (first: number, past: number): boolean => {
+    const observations = run(first, past);
+    return observations !== null && executions.some({ observations, allowsPending: false });
   };
-  const mayBeLast = (first: number, past: number): boolean =>
-    isWhole(first, past) && !(mustBeOver(past) && canGoOn(executions, run(first, past) ?? []));
-  const hidesEnds = group.some(({ event: { point } }) => point === 'send' || point === 'receive');
-  // Of what has a hidden send nothing is known before its receipt: then a run may be begun though a part of it is not.
-  const lastOf = (first: number, isBegunUntil: (past: number) => boolean): number => {
-    let past = hidesEnds ? moments.length - 1 : first;
-    if (hidesEnds) while (past > first && !isBegunUntil(past)) past -= 1;
-    else while (isBegunUntil(past + 1)) past += 1;
+  const mayEndRun = (first: number, past: number): boolean =>
+    isComplete(first, past) && !(mustBeExhausted(past) && canContinue(executions, run(first, past) ?? []));
+  const hasUnobservedEnds = group.some(({ event: { point } }) => point === 'send' || point === 'receive');
+  // An unobserved send is known only from its receipt, so a prefix may be viable although a shorter one is not.
+  const longestPrefixEnd = (first: number, isViableUntil: (past: number) => boolean): number => {
+    let past = hasUnobservedEnds ? moments.length - 1 : first;
+    if (hasUnobservedEnds) while (past > first && !isViableUntil(past)) past -= 1;
+    else while (isViableUntil(past + 1)) past += 1;
     return past;
   };
-  // What shows some events at their receipt alone may show so what is still to come.
-  const mayHide = group.some(({ event: { point } }) => point === 'receive');
+  // If some events are receipt-only, future events may be too.
+  const allowsUnobservedSends = group.some(({ event: { point } }) => point === 'receive');
   for (let [before, first] = [0, 0]; ;) {
-    // Then it is of that run, if what is still to come may have been sent before it.
-    if (answersEarlierRun(executions.contract, group, moments[first] ?? LATER))
-      return { conforms: false, viable: mayHide && isBegun(before, moments.length, mayHide) };
-    if (isBegun(first, moments.length))
-      return { conforms: isWhole(first, moments.length), viable: true, endsUnnamed: !isOwn(first) };
-    const past = lastOf(first, (later) => isBegun(first, later));
-    if (past === first || !mayBeLast(first, past)) {
-      // Where its first event does not begin a run by itself, what is still to come decides of which run it is.
-      const begins = isBegun(first, first + 1) ? [first] : [before, first];
-      const viable = mayHide && begins.some((begin) => isBegun(begin, moments.length, mayHide));
+    // The reply can still belong to the earlier run if pending messages may already have been sent.
+    if (repliesToEarlierRun(executions.contract, group, moments[first] ?? LATER))
+      return {
+        conforms: false,
+        viable: allowsUnobservedSends && isViable(before, moments.length, allowsUnobservedSends),
+      };
+    if (isViable(first, moments.length))
+      return { conforms: isComplete(first, moments.length), viable: true, endsAnonymously: !isOwn(first) };
+    const past = longestPrefixEnd(first, (later) => isViable(first, later));
+    if (past === first || !mayEndRun(first, past)) {
+      // If the first event cannot start a run by itself, future events decide which run it belongs to.
+      const begins = isViable(first, first + 1) ? [first] : [before, first];
+      const viable =
+        allowsUnobservedSends && begins.some((begin) => isViable(begin, moments.length, allowsUnobservedSends));
       return { conforms: false, viable };
     }
     [before, first] = [first, past];
   }
 }
 
-/** Does an event of a run that begins then name a call from before it, and can be nothing but an answer? */
-function answersEarlierRun({ messages }: Contract, group: readonly Matched[], begin: number): boolean {
+/** Whether an event at or after `begin` can only be a reply, and names a call before `begin`. */
+function repliesToEarlierRun({ messages }: Contract, group: readonly Matched[], begin: number): boolean {
   return group.some(({ event, candidates }) => {
     if (event.replyTo === undefined || firstMomentOf(event) < begin) return false;
     const call = group.find((other) => other.event.id === event.replyTo);
@@ -499,42 +523,42 @@ function answersEarlierRun({ messages }: Contract, group: readonly Matched[], be
   });
 }
 
-/** What is seen of the events from one moment on and before another; null where a receipt is seen without its send. */
-function sightingsBetween(group: readonly Matched[], from: number, before: number): readonly Sighting[] | null {
-  const sightings: Sighting[] = [];
+/** The observations in [from, before). Returns null if the range has a receipt whose send precedes it. */
+function observationsBetween(group: readonly Matched[], from: number, before: number): readonly Observation[] | null {
+  const observations: Observation[] = [];
   for (const { event, candidates } of group) {
-    const at = placesOf(event);
+    const at = positionsOf(event);
     const first = at.send < 0 ? at.receipt : at.send;
     if (first >= before) continue;
     if (first < from) {
       if (at.receipt >= from && at.receipt < before) return null;
       continue;
     }
-    sightings.push({ event, candidates, at: at.receipt < before ? at : { ...at, receipt: LATER } });
+    observations.push({ event, candidates, at: at.receipt < before ? at : { ...at, receipt: LATER } });
   }
-  return sightings;
+  return observations;
 }
 
-function placesOf({ seq, receivedSeq, kind, point }: TraceEvent): Sighting['at'] {
-  // That it is lost does not take away what is ordered through it.
-  if (kind === 'lost' || point === 'send') return { send: seq, receipt: HIDDEN };
-  if (point === 'receive') return { send: HIDDEN, receipt: seq };
+function positionsOf({ seq, receivedSeq, kind, point }: TraceEvent): Observation['at'] {
+  // Ordering constraints still pass through the receipt of a lost message.
+  if (kind === 'lost' || point === 'send') return { send: seq, receipt: UNOBSERVED };
+  if (point === 'receive') return { send: UNOBSERVED, receipt: seq };
   return { send: seq, receipt: receivedSeq ?? seq };
 }
 
-function canGoOn(executions: Executions, run: readonly Sighting[]): boolean {
+function canContinue(executions: Executions, run: readonly Observation[]): boolean {
   return executions.contract.messages.some(
     ({ index, entry }) =>
-      entry === undefined && executions.some({ sightings: [...run, anySendOf(index)], mayOwe: true }),
+      entry === undefined && executions.some({ observations: [...run, anySendOf(index)], allowsPending: true }),
   );
 }
 
 function firstMomentOf(event: TraceEvent): number {
-  const { send, receipt } = placesOf(event);
+  const { send, receipt } = positionsOf(event);
   return send < 0 ? receipt : send;
 }
 
-/** As bits. */
+/** A bit mask of the messages in concurrent loops. */
 function messagesOfConcurrentLoops({ term }: Contract): number {
   let found = 0;
   const pending: { readonly node: Node; readonly isInside: boolean }[] = [{ node: term, isInside: false }];
@@ -549,6 +573,6 @@ function messagesOfConcurrentLoops({ term }: Contract): number {
 
 const AFTER_ALL = Number.MAX_SAFE_INTEGER;
 
-function anySendOf(message: number): Sighting {
+function anySendOf(message: number): Observation {
   return { candidates: 1 << message, at: { send: AFTER_ALL, receipt: LATER } };
 }

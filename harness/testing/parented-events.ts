@@ -1,10 +1,13 @@
 import fc from 'fast-check';
 import type { SourcedEvent } from '../trace/index.ts';
 
-/** For each event a number, by which `withParents` gives it a parent. */
+/** Generates the `picks` of `withParents`, one per event. */
 export const SOME_PARENTS = fc.array(fc.nat(40), { minLength: 7, maxLength: 7 });
 
-/** Some events name an earlier one as their parent, and do not show the key; 0: as it is. */
+/**
+ * Gives events an earlier event as `parent`, and removes the attributes of most of them. A pick of 0 leaves an event
+ * unchanged.
+ */
 export function withParents(events: readonly SourcedEvent[], picks: readonly number[]): readonly SourcedEvent[] {
   return events.map((sourced, index) => {
     const pick = picks[index] ?? 0;

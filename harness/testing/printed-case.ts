@@ -2,17 +2,17 @@ import fc from 'fast-check';
 import type { Contract } from '../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../trace/index.ts';
 
-/** A trace and the contract that it is held to. */
+/** A trace and the contract to check it against. */
 export interface TraceCase {
   readonly contract: Contract;
   readonly events: readonly SourcedEvent[];
-  /** Its instances. */
+  /** The key values of the instances. */
   readonly names: readonly string[];
-  /** Its lines, where they hold more than messages. */
+  /** The lines of the diagram. Needed only if it has more than plain messages. */
   readonly drawing?: readonly string[];
 }
 
-/** Prints what a reader needs of a case that fails: the drawing, and the trace as transcripts write it. */
+/** A case that fast-check prints as a diagram and a trace in the transcript shorthand. */
 export class PrintedCase implements TraceCase {
   readonly contract: Contract;
   readonly events: readonly SourcedEvent[];
@@ -33,6 +33,6 @@ export class PrintedCase implements TraceCase {
 
 function lineOf({ from, to, label, id, replyTo, parent, attributes = {} }: TraceEvent): string {
   const links = { call: id, reply: replyTo, parent, ...attributes };
-  const told = Object.entries(links).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
-  return [from, '->', to, label, ...told].join(' ');
+  const fields = Object.entries(links).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
+  return [from, '->', to, label, ...fields].join(' ');
 }

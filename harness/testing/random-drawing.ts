@@ -13,19 +13,19 @@ import type {
 } from '../diagram/index.ts';
 import type { Random } from './random.ts';
 
-/** A small drawing, and what its binding says. */
+/** A small diagram and its binding. */
 export interface DrawnCase {
   readonly diagram: Diagram;
   readonly content: BindingContent;
 }
 
-/** The attributes by which events say which instance they are of, which iteration, and whether a guard holds. */
+/** The attribute names for the instance key, the `each` value and guards. */
 export const KEY = 'k';
 export const EACH = 'e';
 export const GUARD = 'g';
 
-/** A message of whose text this is a part is drawn with the key. */
-const SHOWN = `-${KEY}`;
+/** A label with this suffix mentions the key. */
+const KEY_SUFFIX = `-${KEY}`;
 
 type MessageBinding = NonNullable<BindingContent['messages']>[string];
 
@@ -33,23 +33,23 @@ const NAMES = ['A', 'B', 'C', 'D', 'E'];
 const MESSAGES_MAX = 6;
 const AT = { line: 1, column: 1 };
 
-/** What a message of a drawing can say in reply: nothing, or a status. */
+/** Reply labels. `fine` names no status. */
 const REPLIES = ['fine', 'fine', 'ok', '200'];
 
 /**
- * A drawing that the compiler may still refuse: what contradicts itself is not avoided here. `overtaking` decides who overtakes whom,
- * by itself, so that all else is drawn as it would be without.
+ * Generates a diagram, which may be contradictory and fail to compile. Overtaking has its own random source, so that it
+ * does not affect the other choices.
  */
 export function randomDrawing(random: Random, overtaking: Random): DrawnCase {
-  return new Drawer(random, overtaking).draw();
+  return new DiagramGenerator(random, overtaking).draw();
 }
 
-interface Open {
+interface OpenCall {
   readonly from: string;
   readonly to: string;
 }
 
-class Drawer {
+class DiagramGenerator {
   readonly #random: Random;
   readonly #overtaking: Random;
   readonly #messages: Message[] = [];
@@ -60,9 +60,9 @@ class Drawer {
   readonly #concurrent: string[] = [];
   readonly #hasConcurrent: boolean;
   readonly #names: readonly string[];
-  #open: readonly Open[] = [];
-  #last = 'A';
-  /** A concurrent loop has no end that a break could bring. */
+  #open: readonly OpenCall[] = [];
+  #lastReceiver = 'A';
+  /** False directly inside a concurrent loop, which a break cannot end. */
   #mayBreak = true;
   #isInCritical = false;
 
@@ -101,56 +101,56 @@ class Drawer {
     return { diagram: random.oneIn(5) ? this.#withLifetimes(diagram) : diagram, content: this.#binding() };
   }
 
-  /** One participant comes into being, or goes, with a message. */
+  /** May add a creation, a destruction or both to one participant. */
   #withLifetimes(diagram: Diagram): Diagram {
     const { messages, participants } = diagram;
     const chosen = this.#random.of(participants);
     if (chosen === undefined) return diagram;
-    const touching = this.#drawnBy(diagram.items).filter(
+    const touching = this.#messagesIn(diagram.items).filter(
       (index) => messages[index]?.from === chosen.id || messages[index]?.to === chosen.id,
     );
     const [first = -1, last = -1] = [touching[0], touching.at(-1)];
-    // What others overtake may arrive below what its receiver does: that would contradict its creation.
-    const begins =
+    // An overtaken message cannot create its receiver, which may act before the message arrives.
+    const mayBeCreated =
       messages[first]?.to === chosen.id && messages[first].from !== chosen.id && messages[first].received === undefined;
-    const isCreated = begins && !this.#random.oneIn(3);
-    // Nor may anything be on its way to it, or from it, when it goes.
+    const isCreated = mayBeCreated && !this.#random.oneIn(3);
+    // No message to or from the participant may be in flight when it is destroyed.
     const isPlain = touching.every((index) => messages[index]?.received === undefined);
     const mayBeDestroyed = last > first && isPlain && this.#random.oneIn(2);
-    const isDestroyed = mayBeDestroyed && !(isCreated && this.#isOftener(last, first));
+    const isDestroyed = mayBeDestroyed && !(isCreated && this.#occursMoreOften(last, first));
     const lifetime = { ...(isCreated ? { createdBy: first } : {}), ...(isDestroyed ? { destroyedBy: last } : {}) };
     return { ...diagram, participants: participants.map((one) => (one === chosen ? { ...one, ...lifetime } : one)) };
   }
 
-  /** Does one message come twice or more for each time that the other does? What is created once is not destroyed twice. */
-  #isOftener(message: number, other: number): boolean {
+  /** Whether `message` must occur at least twice per `other`. A participant created once cannot be destroyed twice. */
+  #occursMoreOften(message: number, other: number): boolean {
     return this.#fragments.some(({ kind, operands }) => {
       const bound = this.#loops[operands[0]?.guard ?? ''];
       const times = typeof bound === 'object' ? bound.times : bound;
       if (kind !== 'loop' || times?.startsWith('2') !== true) return false;
-      const inside = operands.flatMap(({ items }) => this.#drawnBy(items));
+      const inside = operands.flatMap(({ items }) => this.#messagesIn(items));
       return inside.includes(message) && !inside.includes(other);
     });
   }
 
-  /** The messages as they are drawn: of a concurrent loop the one with the key is made first, and may stand last. */
-  #drawnBy(items: readonly Item[]): readonly number[] {
+  /** Lists messages in diagram order. A concurrent loop's keyed message is generated first but may be drawn last. */
+  #messagesIn(items: readonly Item[]): readonly number[] {
     return items.flatMap((item) =>
       'message' in item
         ? [item.message]
-        : (this.#fragments[item.fragment]?.operands.flatMap((operand) => this.#drawnBy(operand.items)) ?? []),
+        : (this.#fragments[item.fragment]?.operands.flatMap((operand) => this.#messagesIn(operand.items)) ?? []),
     );
   }
 
-  /** Parts one after the other, of about `budget` messages. */
+  /** Generates a sequence of items with about `budget` messages. */
   #items(depth: number, budget: number, loops: number): Item[] {
     const items: Item[] = [];
     const full = this.#messages.length + budget;
     while (this.#messages.length < Math.min(full, MESSAGES_MAX)) {
-      const left = Math.min(full, MESSAGES_MAX) - this.#messages.length;
-      if (this.#mayBeConcurrent(left, loops)) items.push(...this.#concurrentLoops(depth, left, loops));
-      else if (left >= 4 && this.#random.oneIn(6)) items.push(...this.#relayed());
-      else if (depth > 0 && this.#random.below(5) < 3) items.push(this.#fragment(depth, left, loops));
+      const remaining = Math.min(full, MESSAGES_MAX) - this.#messages.length;
+      if (this.#mayBeConcurrent(remaining, loops)) items.push(...this.#concurrentLoops(depth, remaining, loops));
+      else if (remaining >= 4 && this.#random.oneIn(6)) items.push(...this.#relayed());
+      else if (depth > 0 && this.#random.below(5) < 3) items.push(this.#fragment(depth, remaining, loops));
       else items.push(this.#message());
       if (this.#random.oneIn(12)) break;
     }
@@ -158,22 +158,22 @@ class Drawer {
     return items;
   }
 
-  /** Of messages that stand one after the other, some are received only after others are sent or received. */
+  /** Delays some receipts in a run of consecutive messages, so that other messages overtake them. */
   #overtake(items: readonly Item[]): void {
-    const run = firstRun(items, this.#overtaking);
+    const run = consecutiveMessages(items, this.#overtaking);
     const ends = run.flatMap((message): DrawnEnd[] => [
       { message, end: 'sending' },
       { message, end: 'receipt' },
     ]);
     for (const message of run) {
       const times = this.#mayBeOvertaken(message) && this.#overtaking.oneIn(2) ? 1 + this.#overtaking.below(4) : 0;
-      for (let left = times; left > 0; left--) {
+      for (let remaining = times; remaining > 0; remaining--) {
         const at = ends.findIndex((end) => end.message === message && end.end === 'receipt');
-        const [next, behind] = [ends[at + 1], ends[at + 2]];
+        const [next, following] = [ends[at + 1], ends[at + 2]];
         if (next === undefined) break;
-        // What cannot be overtaken is passed as a whole.
-        const isWhole = next.message === behind?.message && !this.#mayBeOvertaken(next.message);
-        ends.splice(at + (isWhole ? 2 : 1), 0, ...ends.splice(at, 1));
+        // Move past both ends of a message that cannot be overtaken.
+        const skipsBothEnds = next.message === following?.message && !this.#mayBeOvertaken(next.message);
+        ends.splice(at + (skipsBothEnds ? 2 : 1), 0, ...ends.splice(at, 1));
       }
     }
     for (const [message, received] of receivedFrom(ends)) {
@@ -187,12 +187,12 @@ class Drawer {
     return from !== null && to !== null && from !== to;
   }
 
-  #mayBeConcurrent(left: number, loops: number): boolean {
+  #mayBeConcurrent(remaining: number, loops: number): boolean {
     const isFree = this.#hasConcurrent && this.#concurrent.length === 0 && !this.#isInCritical;
-    return isFree && loops > 0 && left >= 2 && this.#random.oneIn(2);
+    return isFree && loops > 0 && remaining >= 2 && this.#random.oneIn(2);
   }
 
-  /** Loops that run for ever side by side; something in each shows the key. */
+  /** Generates concurrent loops, each with a keyed message. */
   #concurrentLoops(depth: number, budget: number, loops: number): Item[] {
     const count = budget > 2 && this.#random.oneIn(3) ? 3 : 2;
     const outer = this.#mayBreak;
@@ -217,15 +217,17 @@ class Drawer {
     return items;
   }
 
-  /** A call that is passed on, and answered before the answer to that is there: `causal` has a rule of its own for it. */
+  /**
+   * Generates a forwarded call whose outer reply precedes the inner one. Causal ordering has a special rule for this.
+   */
   #relayed(): Item[] {
     const [from = 'A', by = 'B', to = from] = shuffled(this.#names, this.#random);
     const reply = (): string => this.#random.of(REPLIES) ?? '';
     const items = [
-      this.#put(from, by, `m${this.#messages.length}`, 'solid', 'arrow'),
-      this.#put(by, to, `m${this.#messages.length}`, 'solid', 'arrow'),
-      this.#put(by, from, reply(), 'dashed', 'arrow'),
-      this.#put(to, by, reply(), 'dashed', 'arrow'),
+      this.#addMessage(from, by, `m${this.#messages.length}`, 'solid', 'arrow'),
+      this.#addMessage(by, to, `m${this.#messages.length}`, 'solid', 'arrow'),
+      this.#addMessage(by, from, reply(), 'dashed', 'arrow'),
+      this.#addMessage(to, by, reply(), 'dashed', 'arrow'),
     ];
     this.#open = this.#open.slice(0, -2);
     return items;
@@ -243,11 +245,11 @@ class Drawer {
       [1, 'rect'],
     ]);
     const at = { line: index + 1, column: 1 };
-    // Fragments are numbered as they are opened.
+    // Reserve the index now, because fragments are numbered in opening order.
     this.#fragments.push({ kind, at, operands: [] });
     const count = this.#operandCount(kind);
     const before = this.#open;
-    const after: Open[] = [];
+    const after: OpenCall[] = [];
     const operands: Operand[] = [];
     for (let operand = 0; operand < count; operand++) {
       this.#open = before;
@@ -300,24 +302,25 @@ class Drawer {
       if (this.#random.oneIn(kind === 'par' ? 10 : 4)) this.#guards[guard] = `${GUARD} == "${this.#random.below(2)}"`;
   }
 
-  #message(showsKey = false): Item {
+  #message(hasKey = false): Item {
     const random = this.#random;
     const names = this.#names;
     const answered =
-      !showsKey && this.#open.length > 0 && random.below(5) < 2 ? random.of(this.#open.slice(-2)) : undefined;
+      !hasKey && this.#open.length > 0 && random.below(5) < 2 ? random.of(this.#open.slice(-2)) : undefined;
     if (answered !== undefined) {
       this.#open = this.#open.filter((open) => open !== answered);
-      return this.#put(answered.to, answered.from, random.of(REPLIES) ?? '', 'dashed', 'arrow');
+      return this.#addMessage(answered.to, answered.from, random.of(REPLIES) ?? '', 'dashed', 'arrow');
     }
-    const like =
-      !showsKey && random.oneIn(7) ? random.of(this.#messages.filter(({ line }) => line === 'solid')) : undefined;
-    const own = `m${this.#messages.length}${showsKey ? SHOWN : ''}`;
-    if (like !== undefined && random.oneIn(2)) return this.#put(like.from, like.to, like.text, 'solid', like.head);
-    const from = random.oneIn(2) ? this.#last : (random.of(names) ?? 'A');
+    const copied =
+      !hasKey && random.oneIn(7) ? random.of(this.#messages.filter(({ line }) => line === 'solid')) : undefined;
+    const uniqueText = `m${this.#messages.length}${hasKey ? KEY_SUFFIX : ''}`;
+    if (copied !== undefined && random.oneIn(2))
+      return this.#addMessage(copied.from, copied.to, copied.text, 'solid', copied.head);
+    const from = random.oneIn(2) ? this.#lastReceiver : (random.of(names) ?? 'A');
     const isSelf = random.oneIn(6);
     const others = names.filter((name) => name !== from);
     const to = isSelf ? from : (random.of(others) ?? from);
-    const text = like?.text ?? own;
+    const text = copied?.text ?? uniqueText;
     const line = random.oneIn(20) ? 'dashed' : 'solid';
     const head = random.weighted<Head>([
       [8, 'arrow'],
@@ -326,10 +329,10 @@ class Drawer {
     ]);
     // A found or a lost end has no lifeline.
     const outside = random.oneIn(14) ? random.below(2) : null;
-    return this.#put(outside === 0 ? null : from, outside === 1 ? null : to, text, line, head);
+    return this.#addMessage(outside === 0 ? null : from, outside === 1 ? null : to, text, line, head);
   }
 
-  #put(from: string | null, to: string | null, text: string, line: Line, head: Head): Item {
+  #addMessage(from: string | null, to: string | null, text: string, line: Line, head: Head): Item {
     const message =
       this.#messages.push({
         from,
@@ -339,7 +342,7 @@ class Drawer {
         head,
         at: { line: this.#messages.length + 1, column: 1 },
       }) - 1;
-    if (to !== null) this.#last = to;
+    if (to !== null) this.#lastReceiver = to;
     if (line === 'solid' && head === 'arrow' && from !== null && to !== null)
       this.#open = [...this.#open, { from, to }];
     return { message };
@@ -349,24 +352,24 @@ class Drawer {
     const random = this.#random;
     const texts = [...new Set(this.#messages.map(({ text }) => text))];
     const usesEach = Object.values(this.#loops).some((loop) => typeof loop === 'object');
-    // A parameter that is declared and no instance would name the instance.
+    // Without `instance`, the `each` parameter would become the key.
     const isKeyed = usesEach || this.#concurrent.length > 0 || random.oneIn(2);
     const pairs = random.oneIn(3) ? [this.#pair(texts), ...(random.oneIn(3) ? [this.#pair(texts)] : [])] : [];
     const unordered = pairs.filter((pair) => pair.length === 2);
-    // Of a text that is drawn twice one would promise what contradicts the drawing.
+    // An `ordered` pair with a repeated label could contradict the diagram.
     const once = texts.filter((text) => this.#messages.filter((message) => message.text === text).length === 1);
-    const promised = random.oneIn(8) ? this.#pair(once) : [];
+    const orderedPair = random.oneIn(8) ? this.#pair(once) : [];
     return {
       order: random.of(['strict', 'lifeline', 'causal'] as const) ?? 'lifeline',
-      // An empty entry is none: a printed case must be read again.
+      // Omit empty entries, so that the printed binding can be parsed again.
       messages: Object.fromEntries(
         texts
           .map((text) => [text, this.#bindMessage(text)] as const)
-          .filter(([, said]) => Object.keys(said).length > 0),
+          .filter(([, entry]) => Object.keys(entry).length > 0),
       ),
       parameters: {
         ...(usesEach ? { [EACH]: EACH } : {}),
-        ...(isKeyed ? { [KEY]: this.#concurrent.length > 0 ? { example: SHOWN, from: KEY } : KEY } : {}),
+        ...(isKeyed ? { [KEY]: this.#concurrent.length > 0 ? { example: KEY_SUFFIX, from: KEY } : KEY } : {}),
       },
       ...(isKeyed ? { instance: KEY } : {}),
       ...(Object.keys(this.#loops).length === 0 ? {} : { loops: this.#loops }),
@@ -374,32 +377,32 @@ class Drawer {
       ...(this.#concurrent.length === 0 ? {} : { concurrent: this.#concurrent }),
       ...(this.#optional.length === 0 ? {} : { optional: this.#optional }),
       ...(unordered.length === 0 ? {} : { unordered }),
-      ...(promised.length === 0 ? {} : { ordered: [promised] }),
+      ...(orderedPair.length === 0 ? {} : { ordered: [orderedPair] }),
     };
   }
 
   #bindMessage(text: string): MessageBinding {
     const isReply = !text.startsWith('m');
-    // A concurrent loop that shows no key is about no instance.
-    const showsKey = text.endsWith(SHOWN);
-    if (!isReply && !showsKey && this.#random.oneIn(12)) return { unobservable: 'nothing shows it' };
-    // Of concurrent loops it matters which call a message serves.
+    // Keyed messages stay observable, because each concurrent loop must mention the instance.
+    const hasKey = text.endsWith(KEY_SUFFIX);
+    if (!isReply && !hasKey && this.#random.oneIn(12)) return { unobservable: 'nothing shows it' };
+    // Keep nesting enabled for concurrent loops, whose semantics depend on it.
     const inside = this.#concurrent.length > 0 ? {} : { inside: false };
     return { ...inside, ...(!isReply && this.#random.oneIn(40) ? { lost: true } : {}) };
   }
 
-  /** Two texts, the one drawn earlier first. */
+  /** Picks two labels, in diagram order. */
   #pair(texts: readonly string[]): string[] {
     const at = this.#random.below(texts.length - 1);
     return texts.length < 2 ? [] : [texts[at] ?? '', texts[at + 1 + this.#random.below(texts.length - at - 1)] ?? ''];
   }
 }
 
-/** Messages that stand one after the other, from one of them on. */
-function firstRun(items: readonly Item[], random: Random): readonly number[] {
+/** The consecutive messages that start at a random item. */
+function consecutiveMessages(items: readonly Item[], random: Random): readonly number[] {
   const first = random.below(items.length);
-  const behind = items.slice(first).findIndex((item) => !('message' in item));
-  const run = items.slice(first, behind < 0 ? items.length : first + behind);
+  const following = items.slice(first).findIndex((item) => !('message' in item));
+  const run = items.slice(first, following < 0 ? items.length : first + following);
   return run.flatMap((item) => ('message' in item ? [item.message] : []));
 }
 

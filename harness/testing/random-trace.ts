@@ -1,22 +1,22 @@
 import { childrenOf, lateMessages, type Contract, type ContractMessage, type Node } from '../contract/index.ts';
 import type { EventKind, SourcedEvent, TraceEvent } from '../trace/index.ts';
 import { linearExtension, type Drawn } from './linear-extension.ts';
-import { commonPlace, DrawnOrder, placeIn, relationOfIterations, type End, type Place } from './oracle-order.ts';
+import { commonScope, DrawnOrder, childScope, relationOfIterations, type End, type Scope } from './oracle-order.ts';
 import { EACH, GUARD, KEY } from './random-drawing.ts';
 import type { Random } from './random.ts';
 
-/** How a trace was made: one execution for each key, one or two of them, the same with changes, or at random. */
+/** How a trace was generated: one execution per key, up to two per key, mutated executions, or random events. */
 export type Origin = 'drawn' | 'repeated' | 'mutated' | 'random';
 
-export interface MadeTrace {
+export interface GeneratedTrace {
   readonly events: readonly SourcedEvent[];
-  /** It is one whole execution for each key, and each reply names the call that it answers. */
+  /** True if the trace is one complete execution per key and every reply has `replyTo`. */
   readonly conformsByConstruction: boolean;
 }
 
 const EVENTS_MAX = 7;
 
-/** An event before it has its place. `answers`: the call of this reply, as far as the execution knows. */
+/** An event without a position. For a reply, `repliesTo` is its call, if the execution has one. */
 interface Draft {
   readonly from: string;
   readonly to: string;
@@ -24,46 +24,46 @@ interface Draft {
   readonly label: string;
   readonly status?: number;
   readonly attributes: Record<string, string>;
-  /** Which end is seen, where the other one is hidden. */
+  /** The observed end, if the other is unobserved. */
   readonly point?: 'send' | 'receive';
-  readonly answers?: Draft | undefined;
+  readonly repliesTo?: Draft | undefined;
 }
 
-/** One position of the trace being made. Marks that share a draft are the two ends of one event. */
-interface Mark {
+/** One position in the generated trace. Slots that share a draft are the send and receipt of one event. */
+interface Slot {
   readonly draft: Draft;
   readonly end: 'both' | End;
 }
 
-/** A trace of a few events for a contract. */
-export function randomTrace(contract: Contract, origin: Origin, random: Random): MadeTrace {
-  return new TraceMaker(contract, random).make(origin);
+/** Generates a short trace for a contract. */
+export function randomTrace(contract: Contract, origin: Origin, random: Random): GeneratedTrace {
+  return new TraceGenerator(contract, random).make(origin);
 }
 
-class TraceMaker {
+class TraceGenerator {
   readonly #contract: Contract;
   readonly #random: Random;
-  readonly #drawable: readonly ContractMessage[];
+  readonly #messages: readonly ContractMessage[];
   readonly #order: DrawnOrder;
-  /** What stands in a concurrent loop and does not show the key. */
-  readonly #keyless: ReadonlySet<number>;
-  readonly #late: ReadonlySet<number>;
-  /** Whether the source of this trace shows some messages at one end only. */
-  readonly #hides: boolean;
-  /** Whether what was drawn so far is whole and keeps every guard. */
-  #isWhole = true;
+  /** The messages in concurrent loops that have no key. */
+  readonly #uncorrelated: ReadonlySet<number>;
+  readonly #overtaken: ReadonlySet<number>;
+  /** Whether this trace records only one end of some messages. */
+  readonly #hasUnobservedEnds: boolean;
+  /** Whether the executions generated so far are known to be complete and to satisfy every guard. */
+  #isKnownToConform = true;
 
   constructor(contract: Contract, random: Random) {
     this.#contract = contract;
     this.#random = random;
-    this.#hides = random.oneIn(6);
+    this.#hasUnobservedEnds = random.oneIn(6);
     this.#order = new DrawnOrder(contract);
-    this.#late = lateMessages(contract);
-    this.#keyless = new Set(inConcurrentLoops(contract.term).filter((message) => !this.#isKeyed(message)));
-    this.#drawable = contract.messages.filter(({ entry }) => entry === undefined);
+    this.#overtaken = lateMessages(contract);
+    this.#uncorrelated = new Set(inConcurrentLoops(contract.term).filter((message) => !this.#isKeyed(message)));
+    this.#messages = contract.messages.filter(({ entry }) => entry === undefined);
   }
 
-  make(origin: Origin): MadeTrace {
+  make(origin: Origin): GeneratedTrace {
     const random = this.#random;
     const keys =
       this.#contract.key.length === 0
@@ -74,61 +74,64 @@ class TraceMaker {
             [1, ['x', 'y', 'z']],
           ]);
     const isPaired = random.below(3) < 2;
-    const marks = origin === 'random' ? this.#randomMarks(keys) : this.#drawnMarks(keys, origin === 'drawn' ? 1 : 2);
-    const kept = firstEvents(origin === 'mutated' ? this.#mutate(marks) : marks);
-    const isEachPaired = marks.every(
-      ({ draft }) => draft.kind !== 'reply' || (isPaired && draft.answers !== undefined),
+    const slots =
+      origin === 'random' ? this.#randomSlots(keys) : this.#executionSlots(keys, origin === 'drawn' ? 1 : 2);
+    const kept = firstEvents(origin === 'mutated' ? this.#mutate(slots) : slots);
+    const isEachPaired = slots.every(
+      ({ draft }) => draft.kind !== 'reply' || (isPaired && draft.repliesTo !== undefined),
     );
     return {
-      events: numbered(this.#withNoise(kept), isPaired),
-      conformsByConstruction: origin === 'drawn' && this.#isWhole && kept.length === marks.length && isEachPaired,
+      events: toEvents(this.#withNoise(kept), isPaired),
+      conformsByConstruction:
+        origin === 'drawn' && this.#isKnownToConform && kept.length === slots.length && isEachPaired,
     };
   }
 
   // --- Executions -----------------------------------------------------------------------------------------------------
 
-  /** For each key up to `runsMax` executions, one after the other; those of different keys interleave. */
-  #drawnMarks(keys: readonly string[], runsMax: number): readonly Mark[] {
+  /** Generates up to `runsMax` consecutive executions per key, and interleaves the keys. */
+  #executionSlots(keys: readonly string[], runsMax: number): readonly Slot[] {
     const runs = 1 + this.#random.below(runsMax);
     const size = Math.floor(EVENTS_MAX / keys.length / runs);
-    // What shows no key is seen by every instance.
-    if (this.#keyless.size > 0 && keys.length > 1) this.#isWhole = false;
+    // Uncorrelated events may affect every instance.
+    if (this.#uncorrelated.size > 0 && keys.length > 1) this.#isKnownToConform = false;
     const tracks = keys.map((key) => Array.from({ length: runs }, () => this.#run(key, size)).flat());
     return this.#interleave(tracks);
   }
 
-  #run(key: string, size: number): readonly Mark[] {
+  #run(key: string, size: number): readonly Slot[] {
     const random = this.#random;
-    const drawn = this.#execution(size);
+    const execution = this.#execution(size);
     const drafts: Draft[] = [];
-    for (const { message: index, place } of drawn) {
+    for (const { message: index, scope } of execution) {
       const message = this.#message(index);
-      const call = drawn.findLastIndex(
+      const call = execution.findLastIndex(
         (earlier, at) =>
           at < drafts.length &&
           earlier.message === message.replyOf &&
-          // What an earlier iteration called, or one for another value, is answered there, or never.
-          !['iterations', 'values'].includes(commonPlace(earlier.place, place).role.kind),
+          // A reply never belongs to a call of an earlier iteration or of another `each` value.
+          !['iterations', 'values'].includes(commonScope(earlier.scope, scope).role.kind),
       );
-      drafts.push(this.#draft(message, key, { place, answers: drafts[call] }));
+      drafts.push(this.#draft(message, key, { scope, repliesTo: drafts[call] }));
     }
     const isInstant = drafts.map(
       (draft, position) =>
-        // What is overtaken is never received at the instant at which it is sent.
-        !this.#late.has(drawn[position]?.message ?? -1) &&
+        // An overtaken message cannot be instantaneous.
+        !this.#overtaken.has(execution[position]?.message ?? -1) &&
         ((isOneSided(draft) && draft.point === undefined) || random.oneIn(2)),
     );
-    const steps = linearExtension(this.#order, drawn, { isInstant, choices: random });
+    const steps = linearExtension(this.#order, execution, { isInstant, choices: random });
     if (steps === null) {
-      this.#isWhole = false;
+      this.#isKnownToConform = false;
       return [];
     }
     const first = steps.map(({ position }) => position);
-    this.#keepGuards(drawn, drafts, (position) => first.indexOf(position));
+    this.#satisfyGuards(execution, drafts, (position) => first.indexOf(position));
     const { lifetimes, ordered, guards } = this.#contract;
-    // Not kept by the linear extension, or not when an end is hidden by which an operand is entered.
-    if (lifetimes !== undefined || ordered !== undefined || (guards !== undefined && this.#hides))
-      this.#isWhole = false;
+    // The linear extension ignores lifetimes and `ordered`, and an unobserved end may change which event enters a
+    // guarded branch.
+    if (lifetimes !== undefined || ordered !== undefined || (guards !== undefined && this.#hasUnobservedEnds))
+      this.#isKnownToConform = false;
     return steps.flatMap(({ position, end }) => {
       const draft = drafts[position];
       if (draft === undefined) return [];
@@ -138,11 +141,11 @@ class TraceMaker {
     });
   }
 
-  /** The event that enters a guarded operand makes its guard true. */
-  #keepGuards(drawn: readonly Drawn[], drafts: readonly Draft[], momentOf: (position: number) => number): void {
-    const entering = new Map<Place, number>();
-    for (const [position, { place }] of drawn.entries())
-      for (let at: Place | null = place; at !== null; at = at.around) {
+  /** Sets the attribute that satisfies the guard on the first event of each guarded branch. */
+  #satisfyGuards(execution: readonly Drawn[], drafts: readonly Draft[], momentOf: (position: number) => number): void {
+    const entering = new Map<Scope, number>();
+    for (const [position, { scope }] of execution.entries())
+      for (let at: Scope | null = scope; at !== null; at = at.enclosing) {
         if (at.role.kind !== 'guarded') continue;
         const known = entering.get(at);
         if (known === undefined || momentOf(position) < momentOf(known)) entering.set(at, position);
@@ -151,117 +154,117 @@ class TraceMaker {
     for (const [{ role }, position] of entering) {
       if (role.kind !== 'guarded') continue;
       const value = this.#contract.guards?.[role.guard]?.when.at(-2) ?? '';
-      if ((wanted.get(position) ?? value) !== value) this.#isWhole = false;
+      if ((wanted.get(position) ?? value) !== value) this.#isKnownToConform = false;
       wanted.set(position, value);
       const draft = drafts[position];
       if (draft !== undefined) draft.attributes[GUARD] = value;
     }
   }
 
-  /** A random execution of about `size` messages: once they are reached, whatever may be left out is. */
+  /** Generates an execution of about `size` messages. After that many, optional parts are skipped. */
   #execution(size: number): readonly Drawn[] {
     const { term, order } = this.#contract;
     const random = this.#random;
-    let drawn: Drawn[] = [];
-    const isOver = (): boolean => drawn.length >= size;
-    /** Whether a break ended what is around the node. */
-    const draw = (node: Node, place: Place): boolean => {
+    let execution: Drawn[] = [];
+    const isFull = (): boolean => execution.length >= size;
+    /** Returns true if a break ended the enclosing fragment. */
+    const visit = (node: Node, scope: Scope): boolean => {
       switch (node.kind) {
         case 'message':
-          drawn.push({ message: node.message, place });
+          execution.push({ message: node.message, scope });
           return false;
         case 'seq': {
-          const parts = placeIn(place, order);
-          return node.items.some((item) => draw(item, parts));
+          const parts = childScope(scope, order);
+          return node.items.some((item) => visit(item, parts));
         }
         case 'par': {
-          const operands = placeIn(place, 'none');
-          for (const operand of node.operands) draw(operand, operands);
+          const operands = childScope(scope, 'none');
+          for (const operand of node.operands) visit(operand, operands);
           return false;
         }
         case 'opt':
-          return drawOneOf([node.body], true, place);
+          return visitOneOf([node.body], true, scope);
         case 'alt':
-          return drawOneOf(node.operands, node.optional, place);
+          return visitOneOf(node.operands, node.optional, scope);
         case 'guarded':
-          return draw(node.body, placeIn(place, order, { kind: 'guarded', guard: node.guard }));
+          return visit(node.body, childScope(scope, order, { kind: 'guarded', guard: node.guard }));
         case 'break':
-          return (isOver() ? random.oneIn(8) : random.oneIn(2)) && (draw(node.body, place), true);
+          return (isFull() ? random.oneIn(8) : random.oneIn(2)) && (visit(node.body, scope), true);
         case 'loop':
-          drawLoops(node, place);
+          visitLoop(node, scope);
           return false;
         case 'critical':
-          return drawCritical(node, placeIn(place, order, { kind: 'critical', unit: this.#order.unitOf(node) }));
+          return visitCritical(node, childScope(scope, order, { kind: 'critical', unit: this.#order.unitOf(node) }));
         case 'concurrent':
-          drawConcurrent(node.loops, placeIn(place, 'none', { kind: 'concurrent' }));
+          visitConcurrent(node.loops, childScope(scope, 'none', { kind: 'concurrent' }));
           return false;
       }
     };
-    const drawOneOf = (operands: readonly Node[], isOptional: boolean, place: Place): boolean => {
-      const skipped = isOptional && (isOver() || random.oneIn(4));
+    const visitOneOf = (operands: readonly Node[], isOptional: boolean, scope: Scope): boolean => {
+      const skipped = isOptional && (isFull() || random.oneIn(4));
       const operand = skipped ? undefined : random.of(operands);
-      return operand !== undefined && draw(operand, place);
+      return operand !== undefined && visit(operand, scope);
     };
-    const drawLoops = (node: Extract<Node, { kind: 'loop' }>, place: Place): void => {
+    const visitLoop = (node: Extract<Node, { kind: 'loop' }>, scope: Scope): void => {
       if (node.each === undefined) {
-        drawLoop(node, placeIn(place, relationOfIterations(order), { kind: 'iterations' }), 0);
+        iterate(node, childScope(scope, relationOfIterations(order), { kind: 'iterations' }), 0);
         return;
       }
-      const values = placeIn(place, 'none', { kind: 'values' });
-      // A value that is seen in other messages like these may be due here too.
-      if (node.min > 0) this.#isWhole = false;
-      const around = valueIn(place);
-      const few = around === undefined ? null : [around];
-      for (const value of few ??
+      const values = childScope(scope, 'none', { kind: 'values' });
+      // The minimum may also apply to values from indistinguishable messages elsewhere.
+      if (node.min > 0) this.#isKnownToConform = false;
+      const enclosing = valueIn(scope);
+      const fixedValues = enclosing === undefined ? null : [enclosing];
+      for (const value of fixedValues ??
         random.weighted([
           [node.min > 0 ? 0 : 1, []],
           [2, ['1']],
           [3, ['1', '2']],
         ])) {
-        const own = placeIn(values, order, { kind: 'value', parameter: node.each, value });
-        drawLoop(node, placeIn(own, relationOfIterations(order), { kind: 'iterations' }), 1);
+        const own = childScope(values, order, { kind: 'value', parameter: node.each, value });
+        iterate(node, childScope(own, relationOfIterations(order), { kind: 'iterations' }), 1);
       }
     };
-    const drawLoop = (node: Extract<Node, { kind: 'loop' }>, place: Place, least: number): void => {
+    const iterate = (node: Extract<Node, { kind: 'loop' }>, scope: Scope, least: number): void => {
       const [min, max] = [Math.max(node.min, least), node.max ?? size];
-      for (let count = 0; count < min || (count < max && !isOver() && !random.oneIn(4)); count++)
-        if (draw(node.body, place)) return;
+      for (let count = 0; count < min || (count < max && !isFull() && !random.oneIn(4)); count++)
+        if (visit(node.body, scope)) return;
     };
-    const drawCritical = (node: Extract<Node, { kind: 'critical' }>, place: Place): boolean => {
-      const before = drawn.length;
-      if (draw(node.body, place)) return true;
-      const begun = drawn.length - before;
-      const option = begun === 0 || random.oneIn(2) ? undefined : random.of(node.options);
+    const visitCritical = (node: Extract<Node, { kind: 'critical' }>, scope: Scope): boolean => {
+      const before = execution.length;
+      if (visit(node.body, scope)) return true;
+      const bodyLength = execution.length - before;
+      const option = bodyLength === 0 || random.oneIn(2) ? undefined : random.of(node.options);
       if (option === undefined) return false;
-      drawn = drawn.slice(0, before + 1 + random.below(begun));
-      draw(option, place);
+      execution = execution.slice(0, before + 1 + random.below(bodyLength));
+      visit(option, scope);
       return false;
     };
-    /** What is keyed, of an iteration that is about another instance, is not there. */
-    const drawRests = (loop: Node, around: Place, share: number): void => {
-      if (loop.kind !== 'loop' || isOver() || !random.oneIn(share)) return;
-      const before = drawn;
-      drawn = [];
-      drawLoop(loop, placeIn(around, relationOfIterations(order), { kind: 'iterations' }), 0);
-      drawn = [...before, ...drawn.filter(({ message }) => !this.#isKeyed(message))];
+    /** Sometimes adds iterations for another instance, without their keyed messages. */
+    const iterateForOthers = (loop: Node, enclosing: Scope, share: number): void => {
+      if (loop.kind !== 'loop' || isFull() || !random.oneIn(share)) return;
+      const before = execution;
+      execution = [];
+      iterate(loop, childScope(enclosing, relationOfIterations(order), { kind: 'iterations' }), 0);
+      execution = [...before, ...execution.filter(({ message }) => !this.#isKeyed(message))];
     };
-    const drawConcurrent = (loops: readonly Node[], beside: Place): void => {
-      for (const loop of loops) drawRests(loop, beside, 5);
-      let place = placeIn(beside, 'causal');
+    const visitConcurrent = (loops: readonly Node[], parallel: Scope): void => {
+      for (const loop of loops) iterateForOthers(loop, parallel, 5);
+      let scope = childScope(parallel, 'causal');
       for (const loop of loops) {
         if (loop.kind !== 'loop') continue;
-        drawRests(loop, place, 3);
-        if (isOver() || random.oneIn(5)) return;
-        const before = drawn.length;
-        draw(loop.body, placeIn(place, order, { kind: 'first' }));
-        if (!drawn.slice(before).some(({ message }) => this.#isKeyed(message))) this.#isWhole = false;
-        const parts = placeIn(place, 'none', { kind: 'concurrent' });
-        if (random.oneIn(3)) drawLoop(loop, placeIn(parts, relationOfIterations(order), { kind: 'iterations' }), 0);
-        place = placeIn(parts, 'causal');
+        iterateForOthers(loop, scope, 3);
+        if (isFull() || random.oneIn(5)) return;
+        const before = execution.length;
+        visit(loop.body, childScope(scope, order, { kind: 'first' }));
+        if (!execution.slice(before).some(({ message }) => this.#isKeyed(message))) this.#isKnownToConform = false;
+        const parts = childScope(scope, 'none', { kind: 'concurrent' });
+        if (random.oneIn(3)) iterate(loop, childScope(parts, relationOfIterations(order), { kind: 'iterations' }), 0);
+        scope = childScope(parts, 'causal');
       }
     };
-    draw(term, placeIn(null, order));
-    return drawn;
+    visit(term, childScope(null, order));
+    return execution;
   }
 
   #isKeyed(message: number): boolean {
@@ -277,7 +280,7 @@ class TraceMaker {
   #draft(
     message: ContractMessage,
     key: string,
-    { place, answers }: { readonly place?: Place; readonly answers?: Draft | undefined } = {},
+    { scope, repliesTo }: { readonly scope?: Scope; readonly repliesTo?: Draft | undefined } = {},
   ): Draft {
     const { contract, random } = { contract: this.#contract, random: this.#random };
     const nameOf = (lifeline: number | null): string =>
@@ -292,27 +295,32 @@ class TraceMaker {
       ...(kind === 'reply' && status !== null ? { status } : {}),
       ...this.#pointOf(message, kind),
       attributes: {
-        ...(contract.key.length === 0 || this.#keyless.has(message.index) ? {} : { [KEY]: key }),
+        ...(contract.key.length === 0 || this.#uncorrelated.has(message.index) ? {} : { [KEY]: key }),
         ...(contract.parameters.some(({ name }) => name === EACH)
-          ? { [EACH]: valueIn(place ?? null) ?? String(1 + random.below(2)) }
+          ? { [EACH]: valueIn(scope ?? null) ?? String(1 + random.below(2)) }
           : {}),
         ...(contract.guards === undefined ? {} : { [GUARD]: String(random.below(2)) }),
       },
-      ...(answers === undefined ? {} : { answers }),
+      ...(repliesTo === undefined ? {} : { repliesTo }),
     };
   }
 
   #pointOf({ receipt }: ContractMessage, kind: EventKind): Pick<Draft, 'point'> {
     if (kind === 'lost') return {};
     if (receipt === 'never') return { point: 'send' };
-    return this.#hides && this.#random.oneIn(3) ? { point: this.#random.oneIn(2) ? 'send' : 'receive' } : {};
+    return this.#hasUnobservedEnds && this.#random.oneIn(3)
+      ? { point: this.#random.oneIn(2) ? 'send' : 'receive' }
+      : {};
   }
 
-  /** One text between the same two is of one kind: which of a call and a send an event is, is not the oracle's matter. */
+  /**
+   * Messages with the same label and endpoints are all calls if one is, because the oracle does not distinguish calls
+   * from sends.
+   */
   #kindOf({ kind, from, to, match, receipt }: ContractMessage): EventKind {
     if (kind === 'reply') return 'reply';
     if (receipt === 'never' ? this.#random.oneIn(2) : receipt === 'free' && this.#random.oneIn(3)) return 'lost';
-    const isCall = this.#drawable.some(
+    const isCall = this.#messages.some(
       (other) => other.kind === 'call' && other.from === from && other.to === to && other.match.label === match.label,
     );
     if (isCall) return 'call';
@@ -325,86 +333,86 @@ class TraceMaker {
 
   // --- Other traces ---------------------------------------------------------------------------------------------------
 
-  #interleave(tracks: readonly (readonly Mark[])[]): readonly Mark[] {
+  #interleave(tracks: readonly (readonly Slot[])[]): readonly Slot[] {
     const rest = tracks.map((track) => [...track]);
-    const marks: Mark[] = [];
+    const slots: Slot[] = [];
     for (;;) {
       const next = this.#random.of(rest.filter((track) => track.length > 0))?.shift();
-      if (next === undefined) return marks;
-      marks.push(next);
+      if (next === undefined) return slots;
+      slots.push(next);
     }
   }
 
-  #randomMarks(keys: readonly string[]): readonly Mark[] {
-    let marks: readonly Mark[] = [];
+  #randomSlots(keys: readonly string[]): readonly Slot[] {
+    let slots: readonly Slot[] = [];
     const count = 1 + this.#random.below(EVENTS_MAX);
-    for (let event = 0; event < count; event++) marks = this.#insert(marks, this.#randomDraft(keys));
-    return marks;
+    for (let event = 0; event < count; event++) slots = this.#insert(slots, this.#randomDraft(keys));
+    return slots;
   }
 
   #randomDraft(keys: readonly string[]): Draft {
-    const message = this.#random.of(this.#drawable);
+    const message = this.#random.of(this.#messages);
     if (message === undefined) throw new Error('Every generated contract has a message.');
     return this.#draft(message, this.#random.of(keys) ?? 'x');
   }
 
-  /** Puts an event somewhere into the trace, at one instant or with its two ends apart. */
-  #insert(marks: readonly Mark[], draft: Draft): readonly Mark[] {
-    const at = this.#random.below(marks.length + 1);
-    if (isOneSided(draft) || this.#random.oneIn(2)) return marks.toSpliced(at, 0, { draft, end: 'both' });
-    const later = at + this.#random.below(marks.length - at + 1);
-    return marks.toSpliced(later, 0, { draft, end: 'receipt' }).toSpliced(at, 0, { draft, end: 'send' });
+  /** Inserts an event at a random position, either instantaneous or with a later receipt. */
+  #insert(slots: readonly Slot[], draft: Draft): readonly Slot[] {
+    const at = this.#random.below(slots.length + 1);
+    if (isOneSided(draft) || this.#random.oneIn(2)) return slots.toSpliced(at, 0, { draft, end: 'both' });
+    const later = at + this.#random.below(slots.length - at + 1);
+    return slots.toSpliced(later, 0, { draft, end: 'receipt' }).toSpliced(at, 0, { draft, end: 'send' });
   }
 
-  #mutate(marks: readonly Mark[]): readonly Mark[] {
-    let mutated = marks;
+  #mutate(slots: readonly Slot[]): readonly Slot[] {
+    let mutated = slots;
     for (let left = 1 + this.#random.below(2); left > 0; left--) {
       const changed = this.#change(mutated);
-      // A receipt never comes before its own send: that is no trace.
-      if (changed.every((mark, index) => mark.end !== 'receipt' || isSentBefore(changed, index))) mutated = changed;
+      // Discard a mutation that puts a receipt before its send.
+      if (changed.every((slot, index) => slot.end !== 'receipt' || isSentBefore(changed, index))) mutated = changed;
     }
     return mutated;
   }
 
-  #change(marks: readonly Mark[]): readonly Mark[] {
+  #change(slots: readonly Slot[]): readonly Slot[] {
     const random = this.#random;
-    const at = random.below(marks.length);
-    const mark = marks[at];
-    if (mark === undefined) return this.#insert(marks, this.#randomDraft(['x']));
-    const { draft } = mark;
+    const at = random.below(slots.length);
+    const slot = slots[at];
+    if (slot === undefined) return this.#insert(slots, this.#randomDraft(['x']));
+    const { draft } = slot;
     switch (random.below(9)) {
       case 0:
-        return [...marks.slice(0, at), ...marks.slice(at, at + 2).reverse(), ...marks.slice(at + 2)];
+        return [...slots.slice(0, at), ...slots.slice(at, at + 2).reverse(), ...slots.slice(at + 2)];
       case 1:
-        return marks.filter((other) => other.draft !== draft);
+        return slots.filter((other) => other.draft !== draft);
       case 2:
-        return this.#insert(marks, { ...draft, attributes: { ...draft.attributes } });
+        return this.#insert(slots, { ...draft, attributes: { ...draft.attributes } });
       case 3: {
         const other = this.#randomDraft([draft.attributes[KEY] ?? 'x']);
         const last = isOneSided(other) ? 'receipt' : null;
-        return marks.flatMap((one): readonly Mark[] => {
+        return slots.flatMap((one): readonly Slot[] => {
           if (one.draft !== draft) return [one];
           return one.end === last ? [] : [{ draft: other, end: last === null ? one.end : 'both' }];
         });
       }
       case 4: {
-        const others = marks.toSpliced(at, 1);
-        return others.toSpliced(random.below(others.length + 1), 0, mark);
+        const others = slots.toSpliced(at, 1);
+        return others.toSpliced(random.below(others.length + 1), 0, slot);
       }
-      // An event happens earlier, at one instant: a reply before what was done for it, for example.
+      // Move an event earlier and make it instantaneous. Prefer replies, which may then precede their nested calls.
       case 5: {
-        const reply = random.of(marks.filter((other) => other.draft.kind === 'reply'))?.draft ?? draft;
-        const first = marks.findIndex((other) => other.draft === reply);
-        const others = marks.filter((other) => other.draft !== reply);
+        const reply = random.of(slots.filter((other) => other.draft.kind === 'reply'))?.draft ?? draft;
+        const first = slots.findIndex((other) => other.draft === reply);
+        const others = slots.filter((other) => other.draft !== reply);
         return others.toSpliced(Math.max(0, first - 1 - random.below(3)), 0, { draft: reply, end: 'both' });
       }
-      // An event of one instant is now received later than it was sent.
+      // Delay the receipt of an instantaneous event.
       case 6: {
-        if (mark.end !== 'both' || isOneSided(draft)) return marks;
-        const later = at + 1 + random.below(marks.length - at);
-        return marks.toSpliced(later, 0, { draft, end: 'receipt' }).toSpliced(at, 1, { draft, end: 'send' });
+        if (slot.end !== 'both' || isOneSided(draft)) return slots;
+        const later = at + 1 + random.below(slots.length - at);
+        return slots.toSpliced(later, 0, { draft, end: 'receipt' }).toSpliced(at, 1, { draft, end: 'send' });
       }
-      // It is about something else now: another iteration, another branch.
+      // Change the event's guard attribute and `each` value.
       case 7: {
         const { [GUARD]: guard, [EACH]: value } = draft.attributes;
         const attributes = {
@@ -413,21 +421,21 @@ class TraceMaker {
           ...(value === undefined ? {} : { [EACH]: String(1 + random.below(2)) }),
         };
         const other = { ...draft, attributes };
-        return marks.map((one) => (one.draft === draft ? { ...one, draft: other } : one));
+        return slots.map((one) => (one.draft === draft ? { ...one, draft: other } : one));
       }
       default: {
-        const kept = new Set(marks.slice(0, at).map((one) => one.draft));
-        return marks.filter((one) => kept.has(one.draft));
+        const kept = new Set(slots.slice(0, at).map((one) => one.draft));
+        return slots.filter((one) => kept.has(one.draft));
       }
     }
   }
 
-  /** Now and then, traffic that the contract does not mention. */
-  #withNoise(marks: readonly Mark[]): readonly Mark[] {
-    if (!this.#random.oneIn(5)) return marks;
+  /** Sometimes inserts an event that matches no arrow. */
+  #withNoise(slots: readonly Slot[]): readonly Slot[] {
+    if (!this.#random.oneIn(5)) return slots;
     const names = this.#contract.lifelines.map(({ label }) => label);
     const [from, to] = [this.#random.of(names) ?? '', this.#random.of(names) ?? ''];
-    return this.#insert(marks, { from, to, kind: 'async', label: 'noise', attributes: {} });
+    return this.#insert(slots, { from, to, kind: 'async', label: 'noise', attributes: {} });
   }
 }
 
@@ -442,10 +450,10 @@ function inConcurrentLoops(term: Node): readonly number[] {
   return messages;
 }
 
-/** Who is no lifeline: what comes from there is found, what goes there is lost. */
+/** A participant outside the diagram: the sender of found messages and the receiver of lost ones. */
 const OUTSIDE = 'Z';
 
-/** Whether only one position shows it: its other end is hidden, or nobody's. */
+/** Whether the event has only one position, because its other end is unobserved or outside the diagram. */
 function isOneSided({ from, to, kind, point }: Draft): boolean {
   return point !== undefined || kind === 'lost' || from === OUTSIDE || to === OUTSIDE;
 }
@@ -456,7 +464,7 @@ function statusOf({ match }: ContractMessage, random: Random): number | null {
       return match.status.status;
     case 'class':
     case 'anyOf':
-      throw new Error('the random drawings name one status, or a word');
+      throw new Error('random diagrams never use a status class or list');
     case 'success':
       return 200;
     case 'error':
@@ -466,50 +474,50 @@ function statusOf({ match }: ContractMessage, random: Random): number | null {
   }
 }
 
-function valueIn(place: Place | null): string | undefined {
-  for (let at = place; at !== null; at = at.around) if (at.role.kind === 'value') return at.role.value;
+function valueIn(scope: Scope | null): string | undefined {
+  for (let at = scope; at !== null; at = at.enclosing) if (at.role.kind === 'value') return at.role.value;
   return undefined;
 }
 
-function isSentBefore(marks: readonly Mark[], receipt: number): boolean {
-  return marks.slice(0, receipt).some((mark) => mark.end === 'send' && mark.draft === marks[receipt]?.draft);
+function isSentBefore(slots: readonly Slot[], receipt: number): boolean {
+  return slots.slice(0, receipt).some((slot) => slot.end === 'send' && slot.draft === slots[receipt]?.draft);
 }
 
-/** The first events by their sends, each with its receipt. */
-function firstEvents(marks: readonly Mark[]): readonly Mark[] {
-  const drafts = new Set(marks.map(({ draft }) => draft));
-  if (drafts.size <= EVENTS_MAX) return marks;
+/** Keeps the first `EVENTS_MAX` events in send order, with their receipts. */
+function firstEvents(slots: readonly Slot[]): readonly Slot[] {
+  const drafts = new Set(slots.map(({ draft }) => draft));
+  if (drafts.size <= EVENTS_MAX) return slots;
   const kept = new Set([...drafts].slice(0, EVENTS_MAX));
-  return marks.filter(({ draft }) => kept.has(draft));
+  return slots.filter(({ draft }) => kept.has(draft));
 }
 
 /**
- * Gives each event its place; with `isPaired` calls have an id and replies name the call that they answer, else some replies
- * do not show the key either.
+ * Assigns sequence numbers. With `isPaired`, events get an `id` and replies a `replyTo`. Otherwise some replies also
+ * lose their key.
  */
-function numbered(marks: readonly Mark[], isPaired: boolean): readonly SourcedEvent[] {
-  const sends = marks.filter(({ end }) => end !== 'receipt').map(({ draft }) => draft);
-  const unnamed = repliesToOneInstance(sends);
-  const placeOf = (draft: Draft, end: Mark['end']): number =>
-    marks.findIndex((mark) => mark.draft === draft && mark.end === end) + 1;
+function toEvents(slots: readonly Slot[], isPaired: boolean): readonly SourcedEvent[] {
+  const sends = slots.filter(({ end }) => end !== 'receipt').map(({ draft }) => draft);
+  const unambiguous = unambiguousReplies(sends);
+  const seqOf = (draft: Draft, end: Slot['end']): number =>
+    slots.findIndex((slot) => slot.draft === draft && slot.end === end) + 1;
   return sends.map((draft, index) => {
-    const { answers, attributes, ...rest } = draft;
-    const call = answers === undefined ? -1 : sends.indexOf(answers);
-    const received = placeOf(draft, 'receipt');
+    const { repliesTo, attributes, ...rest } = draft;
+    const call = repliesTo === undefined ? -1 : sends.indexOf(repliesTo);
+    const received = seqOf(draft, 'receipt');
     const event: TraceEvent = {
       ...rest,
       ...(isPaired ? { id: `e${index}` } : {}),
       ...(isPaired && call >= 0 ? { replyTo: `e${call}` } : {}),
-      seq: placeOf(draft, received > 0 ? 'send' : 'both'),
+      seq: seqOf(draft, received > 0 ? 'send' : 'both'),
       ...(received > 0 ? { receivedSeq: received } : {}),
-      attributes: !isPaired && unnamed.has(draft) && index % 3 > 0 ? withoutKey(attributes) : attributes,
+      attributes: !isPaired && unambiguous.has(draft) && index % 3 > 0 ? withoutKey(attributes) : attributes,
     };
     return { event, source: 'generated', line: index + 1 };
   });
 }
 
-/** The replies whose call is known without a name: no call of another instance is open beside it. */
-function repliesToOneInstance(drafts: readonly Draft[]): ReadonlySet<Draft> {
+/** The replies that can be paired without `replyTo`, because no call of another instance overlaps theirs. */
+function unambiguousReplies(drafts: readonly Draft[]): ReadonlySet<Draft> {
   const open = new Map<string, { calls: Draft[]; keys: Set<string | undefined> }>();
   const found = new Set<Draft>();
   for (const draft of drafts) {
@@ -519,7 +527,7 @@ function repliesToOneInstance(drafts: readonly Draft[]): ReadonlySet<Draft> {
     if (draft.kind === 'call') open.set(pair, { calls: [...calls, draft], keys: keys.add(draft.attributes[KEY]) });
     if (draft.kind !== 'reply') continue;
     const call = calls.pop();
-    if (call !== undefined && call === draft.answers && keys.size === 1) found.add(draft);
+    if (call !== undefined && call === draft.repliesTo && keys.size === 1) found.add(draft);
     if (calls.length === 0) open.delete(pair);
   }
   return found;

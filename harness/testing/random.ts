@@ -1,4 +1,4 @@
-/** Chance from a seed: the same seed makes the same decisions. */
+/** A seeded pseudorandom number generator. */
 export class Random {
   #state: number;
 
@@ -6,7 +6,7 @@ export class Random {
     this.#state = seed | 0;
   }
 
-  /** A number from 0 below `count` (mulberry32). */
+  /** Returns an integer in [0, count), using mulberry32. */
   below(count: number): number {
     this.#state = (this.#state + 0x6d2b79f5) | 0;
     let mixed = Math.imul(this.#state ^ (this.#state >>> 15), 1 | this.#state);
@@ -14,23 +14,23 @@ export class Random {
     return Math.floor((((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32) * Math.max(1, count));
   }
 
-  /** Whether something happens that does so in one case of `count`. */
+  /** Returns true with probability 1 / `count`. */
   oneIn(count: number): boolean {
     return this.below(count) === 0;
   }
 
-  /** One of the items; undefined where there is none. */
+  /** Picks an item, or returns undefined if there is none. */
   of<T>(items: readonly T[]): T | undefined {
     return items[this.below(items.length)];
   }
 
-  /** One of the choices, the likelier the greater its weight. */
+  /** Picks from `[weight, choice]` pairs, with probability proportional to the weight. */
   weighted<T>(choices: readonly (readonly [number, T])[]): T {
     let left = this.below(choices.reduce((sum, [weight]) => sum + weight, 0));
     for (const [weight, choice] of choices) {
       left -= weight;
       if (left < 0) return choice;
     }
-    throw new Error('Something is chosen from nothing.');
+    throw new Error('A weighted choice needs at least one positive weight.');
   }
 }

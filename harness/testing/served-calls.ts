@@ -5,7 +5,7 @@ import type { SourcedEvent, TraceEvent } from '../trace/index.ts';
 import { interleaved, type Run } from './interleaved.ts';
 import { PrintedCase, type TraceCase } from './printed-case.ts';
 
-/** A call with what is sent while it is served; its number of answers is one. */
+/** A call with its nested calls. Each has exactly one reply. */
 interface Call {
   readonly text: string;
   readonly from: string;
@@ -18,7 +18,7 @@ const call = (ends: string, text: string, ...inner: readonly Call[]): Call => {
   return { text, from, to, inner };
 };
 
-/** Drawings in which each run is one tree of calls. */
+/** Diagrams that consist of one call tree. */
 const TREES: readonly Call[] = [
   call('AB', 'go', call('BC', 'x')),
   call('AB', 'go', call('BC', 'x'), call('BD', 'y')),
@@ -37,48 +37,50 @@ const sizeOf = ({ inner }: Call): number => 1 + inner.reduce((sum, one) => sum +
 
 const KEY = ['set', 'pod'];
 
-function contractOf(tree: Call, places: number, isLoop: boolean): Contract {
+function contractOf(tree: Call, keyLength: number, isLoop: boolean): Contract {
   const lines = isLoop ? ['loop', ...linesOf(tree), 'end'] : linesOf(tree);
-  const drawing = ['sequenceDiagram', ...lines, ''].join('\n');
-  const [diagram] = readDocument(drawing, 'calls.mmd').value;
-  if (diagram === undefined) throw new Error('the drawing of a test is not read');
-  const names = KEY.slice(0, places);
+  const source = ['sequenceDiagram', ...lines, ''].join('\n');
+  const [diagram] = readDocument(source, 'calls.mmd').value;
+  if (diagram === undefined) throw new Error('the test diagram could not be parsed');
+  const names = KEY.slice(0, keyLength);
   const binding = `parameters: {${names.map((name) => `${name}: ${name}`).join()}}\ninstance: [${names.join()}]\n`;
   return compileContract(diagram, readBinding(binding, 'calls.bindings.yaml').value).value;
 }
 
-/** For each call, and then for each answer, the places of the key that it shows, as bits. */
-type Shown = readonly number[];
+/** Bit masks of the key parameters that events have: index 2n for the nth call, and 2n + 1 for its reply. */
+type KeyMasks = readonly number[];
 
-interface Going {
+interface RunOptions {
   readonly tree: Call;
-  /** Makes its ids. */
+  /** The prefix of the instance's event IDs. */
   readonly name: number;
-  readonly shown: Shown;
+  readonly keyMasks: KeyMasks;
   readonly rounds: number;
 }
 
-/** An instance that goes through the drawing as it is drawn, so many times. */
-function runOf({ tree, name, shown, rounds }: Going, key: readonly string[]): Run {
+/** Generates `rounds` conforming passes through the call tree for one instance. */
+function runOf({ tree, name, keyMasks, rounds }: RunOptions, key: readonly string[]): Run {
   const events: TraceEvent[] = [];
   let [calls, round] = [0, 0];
   const attributesOf = (bits: number): Record<string, string> =>
-    Object.fromEntries(key.flatMap((value, place) => ((bits >> place) & 1 ? [[KEY[place] ?? '', value]] : [])));
-  const serve = ({ text, from, to, inner }: Call, parent: string | undefined): void => {
+    Object.fromEntries(
+      key.flatMap((value, position) => ((bits >> position) & 1 ? [[KEY[position] ?? '', value]] : [])),
+    );
+  const emitCall = ({ text, from, to, inner }: Call, parent: string | undefined): void => {
     const number = calls++;
     const id = `${name}.${round}.${number}`;
-    const asked = {
+    const request = {
       seq: 0,
       from,
       to,
       kind: 'call',
       label: text,
       id,
-      attributes: attributesOf(shown[2 * number] ?? 0),
+      attributes: attributesOf(keyMasks[2 * number] ?? 0),
     } as const;
-    events.push(parent === undefined ? asked : { ...asked, parent });
-    for (const one of inner) serve(one, id);
-    const attributes = attributesOf(shown[2 * number + 1] ?? 0);
+    events.push(parent === undefined ? request : { ...request, parent });
+    for (const one of inner) emitCall(one, id);
+    const attributes = attributesOf(keyMasks[2 * number + 1] ?? 0);
     events.push({
       seq: 0,
       from: to,
@@ -92,64 +94,71 @@ function runOf({ tree, name, shown, rounds }: Going, key: readonly string[]): Ru
   };
   for (; round < rounds; round++) {
     calls = 0;
-    serve(tree, undefined);
+    emitCall(tree, undefined);
   }
   return events;
 }
 
-/** What is wrong with a trace: nothing, an event is missing, or one names the call of another instance or of an earlier round. */
+/**
+ * The injected fault. `lost` drops an event, and `misled` links one to a call of another instance or an earlier round.
+ */
 export type Fault = 'none' | 'lost' | 'misled';
 
 /**
- * Instances whose events are trees of calls, as they are drawn but for one fault. Where nothing is wrong, or an event is lost, each
- * shows its whole key somewhere, and every event hangs together with that; one that is misled stands among events that show all of it.
- * null: there was nothing to mislead.
+ * Generates instances of a call tree that conform except for the given fault. With `none` and `lost`, the key is spread
+ * over linked events. With `misled`, every event has the full key, and the result is null if no link can be changed.
  */
 export function arbitraryServedCase(fault: Fault): fc.Arbitrary<TraceCase | null> {
-  const drawn = fc.record({
+  const inputs = fc.record({
     tree: fc.constantFrom(...TREES),
-    places: fc.constantFrom(1, 2),
+    keyLength: fc.constantFrom(1, 2),
     keys: fc.uniqueArray(fc.tuple(fc.constantFrom('s', 't'), fc.constantFrom('a', 'b', 'c')), {
       minLength: 1,
       maxLength: 4,
       selector: ([set, pod]) => set + pod,
     }),
-    shown: fc.array(fc.nat(3), { minLength: 10, maxLength: 10 }),
+    keyMasks: fc.array(fc.nat(3), { minLength: 10, maxLength: 10 }),
     isSequential: fc.boolean(),
     isLoop: fc.boolean(),
     rounds: fc.constantFrom(1, 1, 2, 3),
     picks: fc.array(fc.nat(5), { minLength: 40, maxLength: 40 }),
-    which: fc.nat(),
+    firstPick: fc.nat(),
     other: fc.nat(),
   });
-  return drawn.map(({ tree, places, keys, shown, isSequential, isLoop, rounds, picks, which, other }) => {
-    const all = (1 << places) - 1;
-    const named = places === 1 ? keys.map(([set, pod]) => [set + pod]) : keys;
-    const own = shown.slice(0, 2 * sizeOf(tree)).map((bits) => (fault === 'misled' ? all : bits & all));
-    const missing = all & ~own.reduce((bits, one) => bits | one, 0);
-    const whole = own.map((bits, index) => (index === 0 ? bits | missing : bits));
-    const runs = named.map((key, name) => runOf({ tree, name, shown: whole, rounds }, key));
-    const left = fault === 'lost' ? withoutOne(runs, which, other) : runs;
-    const events = interleaved(left, isSequential ? [0] : picks);
-    const found = fault === 'misled' ? misled(events, which, other) : events;
+  return inputs.map(({ tree, keyLength, keys, keyMasks, isSequential, isLoop, rounds, picks, firstPick, other }) => {
+    const all = (1 << keyLength) - 1;
+    const keyValues = keyLength === 1 ? keys.map(([set, pod]) => [set + pod]) : keys;
+    const masks = keyMasks.slice(0, 2 * sizeOf(tree)).map((bits) => (fault === 'misled' ? all : bits & all));
+    const missing = all & ~masks.reduce((bits, one) => bits | one, 0);
+    const completeMasks = masks.map((bits, index) => (index === 0 ? bits | missing : bits));
+    const runs = keyValues.map((key, name) => runOf({ tree, name, keyMasks: completeMasks, rounds }, key));
+    const kept = fault === 'lost' ? withoutOne(runs, firstPick, other) : runs;
+    const events = interleaved(kept, isSequential ? [0] : picks);
+    const found = fault === 'misled' ? withWrongLink(events, firstPick, other) : events;
     if (found === null) return null;
-    const names = named.map((key) => key.join('/'));
-    return new PrintedCase({ contract: contractOf(tree, places, isLoop), events: found, names });
+    const names = keyValues.map((key) => key.join('/'));
+    return new PrintedCase({ contract: contractOf(tree, keyLength, isLoop), events: found, names });
   });
 }
 
-const withoutOne = (runs: readonly Run[], which: number, what: number): readonly Run[] =>
+const withoutOne = (runs: readonly Run[], firstPick: number, secondPick: number): readonly Run[] =>
   runs.map((events, index) =>
-    index === which % runs.length ? events.filter((_, place) => place !== what % events.length) : events,
+    index === firstPick % runs.length
+      ? events.filter((_, position) => position !== secondPick % events.length)
+      : events,
   );
 
-function misled(events: readonly SourcedEvent[], which: number, what: number): readonly SourcedEvent[] | null {
+function withWrongLink(
+  events: readonly SourcedEvent[],
+  firstPick: number,
+  secondPick: number,
+): readonly SourcedEvent[] | null {
   const pairs = events.flatMap((one) => {
-    const others = events.filter((other) => mayMislead(other.event, one.event));
-    const other = others[what % Math.max(1, others.length)];
+    const others = events.filter((other) => hasOtherLink(other.event, one.event));
+    const other = others[secondPick % Math.max(1, others.length)];
     return other === undefined ? [] : [{ one, other }];
   });
-  const pair = pairs[which % Math.max(1, pairs.length)];
+  const pair = pairs[firstPick % Math.max(1, pairs.length)];
   if (pair === undefined) return null;
   const { replyTo, parent } = pair.other.event;
   const link = replyTo === undefined ? { parent: parent ?? '' } : { replyTo };
@@ -158,8 +167,8 @@ function misled(events: readonly SourcedEvent[], which: number, what: number): r
   );
 }
 
-/** Is it the same message, before the other one, and for another call? */
-const mayMislead = (other: TraceEvent, one: TraceEvent): boolean =>
+/** Whether `other` is an earlier event of the same message that links to a different call. */
+const hasOtherLink = (other: TraceEvent, one: TraceEvent): boolean =>
   other.seq < one.seq &&
   other.label === one.label &&
   other.kind === one.kind &&

@@ -1,14 +1,15 @@
 import type { Attribute, EventKind, SourcedEvent, Trace, TraceEvent } from '../trace/index.ts';
 
 /**
- * Traces as transcripts write them, one event a line:
+ * Parses the trace shorthand of transcripts, which has one event per line:
  *
  *     A -> B  get /x  call=1 pod=web-1     a call with id 1 and an attribute
  *     B -> A  200     reply=1              its reply, with status 200
  *     A -> B  tick                         an asynchronous message
  *
- * `at=3..7`: sent at position 3, received at 7; `domain=a`, `receivedDomain=b`, `causes=1,2`, `point=send`, `parent=1`, `trace=t1`, `status=409`, `time=1000`, `id=…`. The words
- * before the first `key=value` are the label; a label that is a number is the status too. `begin` and `end` are markers.
+ * `at=3..7` means sent at position 3 and received at 7. The keys in `RESERVED` set event fields, as in `causes=1,2` or
+ * `point=send`, and other keys are attributes. The remaining words are the label. A numeric label is also the status.
+ * The lines `begin` and `end` are markers.
  */
 export function readShorthand(text: string): Trace {
   const events: SourcedEvent[] = [];
@@ -41,7 +42,7 @@ const RESERVED = new Set([
 
 function readEvent(line: string, number: number): TraceEvent {
   const { from = '', to = '', rest = '' } = ARROW.exec(line)?.groups ?? {};
-  if (from === '') throw new Error(`line ${number} of the transcript is no event: ${line}`);
+  if (from === '') throw new Error(`line ${number} of the transcript is not an event: ${line}`);
   const words = rest.split(/\s+/).filter((word) => word !== '');
   const pairs = new Map(words.filter((word) => /^[\w.]+=/.test(word)).map(splitPair));
   const label = words.filter((word) => !/^[\w.]+=/.test(word)).join(' ');

@@ -4,13 +4,13 @@ import type { SourcedEvent } from '../trace/index.ts';
 import { compiled, type JudgedCase } from './judged-case.ts';
 import type { DrawnCase } from './random-drawing.ts';
 
-/** The smallest case near to one, step by step, that still is what is looked for. */
-export function shrinkCase(judged: JudgedCase, isLookedFor: (judged: JudgedCase) => boolean): JudgedCase {
-  let smallest = judged;
+/** Greedily shrinks a case for as long as `stillFails` holds. */
+export function shrinkCase(testCase: JudgedCase, stillFails: (testCase: JudgedCase) => boolean): JudgedCase {
+  let smallest = testCase;
   for (let isSmaller = true; isSmaller;) {
     isSmaller = false;
     for (const candidate of smaller(smallest))
-      if (isLookedFor(candidate)) {
+      if (stillFails(candidate)) {
         smallest = candidate;
         isSmaller = true;
         break;
@@ -19,15 +19,15 @@ export function shrinkCase(judged: JudgedCase, isLookedFor: (judged: JudgedCase)
   return smallest;
 }
 
-function* smaller(judged: JudgedCase): Generator<JudgedCase> {
-  for (const events of withLessEvents(judged.events)) yield { ...judged, events, conformsByConstruction: false };
-  for (const drawn of withLessDrawn(judged.drawn)) {
+function* smaller(testCase: JudgedCase): Generator<JudgedCase> {
+  for (const events of smallerTraces(testCase.events)) yield { ...testCase, events, conformsByConstruction: false };
+  for (const drawn of smallerSpecs(testCase.drawn)) {
     const contract = compiled(drawn);
-    if (contract !== null) yield { ...judged, drawn, contract, conformsByConstruction: false };
+    if (contract !== null) yield { ...testCase, drawn, contract, conformsByConstruction: false };
   }
 }
 
-function* withLessEvents(events: readonly SourcedEvent[]): Generator<readonly SourcedEvent[]> {
+function* smallerTraces(events: readonly SourcedEvent[]): Generator<readonly SourcedEvent[]> {
   for (let index = 0; index < events.length; index++) yield events.toSpliced(index, 1);
   for (const [index, sourced] of events.entries()) {
     const { receivedSeq, id, replyTo, attributes, ...rest } = sourced.event;
@@ -38,17 +38,17 @@ function* withLessEvents(events: readonly SourcedEvent[]): Generator<readonly So
       yield put(instant);
       yield put({ ...instant, seq: receivedSeq });
     }
-    const isAnswered = events.some(({ event }) => event.replyTo === id);
+    const hasReply = events.some(({ event }) => event.replyTo === id);
     const kept = {
       ...(receivedSeq === undefined ? {} : { receivedSeq }),
       ...(attributes === undefined ? {} : { attributes }),
     };
     if (replyTo !== undefined) yield put({ ...rest, ...kept, ...(id === undefined ? {} : { id }) });
-    if (id !== undefined && !isAnswered) yield put({ ...rest, ...kept, ...(replyTo === undefined ? {} : { replyTo }) });
+    if (id !== undefined && !hasReply) yield put({ ...rest, ...kept, ...(replyTo === undefined ? {} : { replyTo }) });
   }
 }
 
-// --- Drawings, as trees ---------------------------------------------------------------------------------------------
+// --- Diagrams as trees ----------------------------------------------------------------------------------------------
 
 type Tree =
   | { readonly kind: 'message'; readonly message: Message; readonly index: number }
@@ -58,11 +58,11 @@ interface Operand {
   readonly items: readonly Tree[];
 }
 
-function* withLessDrawn({ diagram, content }: DrawnCase): Generator<DrawnCase> {
+function* smallerSpecs({ diagram, content }: DrawnCase): Generator<DrawnCase> {
   for (const items of smallerItems(treesOf(diagram, diagram.items)))
     yield { diagram: flattened(diagram, items), content };
-  for (const smallerContent of withLessBound(content))
-    // One loop is not concurrent: a binding that says so is refused when it is read.
+  for (const smallerContent of smallerBindings(content))
+    // The binding reader rejects `concurrent` with only one loop.
     if (smallerContent.concurrent?.length !== 1) yield { diagram, content: smallerContent };
   for (const [index, participant] of diagram.participants.entries()) {
     const isUsed = diagram.messages.some(({ from, to }) => from === participant.id || to === participant.id);
@@ -130,8 +130,8 @@ function flattened(diagram: Diagram, items: readonly Tree[]): Diagram {
   return { ...diagram, participants, messages, fragments, items: placed };
 }
 
-/** A binding that names what is no longer drawn is refused, so whole entries go. */
-function* withLessBound(content: BindingContent): Generator<BindingContent> {
+/** Removes binding entries one at a time. A diagram element cannot be removed while the binding refers to it. */
+function* smallerBindings(content: BindingContent): Generator<BindingContent> {
   for (const key of ['loops', 'guards', 'messages', 'parameters'] as const)
     for (const name of Object.keys(content[key] ?? {})) {
       yield withoutEmpty({ ...content, [key]: without(content[key] ?? {}, name) });

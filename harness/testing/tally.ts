@@ -1,4 +1,4 @@
-/** Counts what was seen. */
+/** A set of named counters. */
 export class Tally {
   readonly #counts = new Map<string, number>();
 
@@ -10,7 +10,7 @@ export class Tally {
     return this.#counts.get(name) ?? 0;
   }
 
-  /** All that was seen, the most frequent first, as shares of the cases. */
+  /** Formats the counters as percentages of `cases`, most frequent first. */
   print(cases: number): string {
     const seen = [...this.#counts].sort(([, a], [, b]) => b - a);
     return seen
@@ -18,13 +18,13 @@ export class Tally {
       .join('\n');
   }
 
-  /** What was seen in too small a share of the cases, with its count. */
+  /** Lists the counters that are below their minimum fraction of `cases`. */
   rare(sharesMin: Readonly<Record<string, number>>, cases: number): string[] {
     const names = Object.keys(sharesMin).filter((name) => this.count(name) < (sharesMin[name] ?? 0) * cases);
     return names.map((name) => `${name}: ${this.count(name)}`);
   }
 
-  /** What was seen in too great a share of the cases, with its count. */
+  /** Lists the counters that are above their maximum fraction of `cases`. */
   frequent(sharesMax: Readonly<Record<string, number>>, cases: number): string[] {
     const names = Object.keys(sharesMax).filter((name) => this.count(name) > (sharesMax[name] ?? 1) * cases);
     return names.map((name) => `${name}: ${this.count(name)}`);

@@ -9,9 +9,9 @@ const INTERACTIONS = join(FOLDER, 'hibou_interactions.json');
 const CORPUS = join(FOLDER, 'hibou_multitrace_corpus.ndjson.gz');
 const isPresent = existsSync(INTERACTIONS) && existsSync(CORPUS);
 
-// The corpus is another project's; whoever has it beside this repo runs this too.
+// The corpus belongs to another project, so this test runs only if a copy is present.
 (isPresent ? test : test.skip)(
-  `every fiftieth label of HIBOU's corpus is found again${isPresent ? '' : ` (skipped: no corpus in ${FOLDER})`}`,
+  `the checker agrees with every fiftieth label of HIBOU's corpus${isPresent ? '' : ` (skipped: no corpus in ${FOLDER})`}`,
   () => {
     const { counts, different } = compareWithHibou({
       interactions: readFileSync(INTERACTIONS, 'utf8'),
@@ -30,7 +30,7 @@ const isPresent = existsSync(INTERACTIONS) && existsSync(CORPUS);
   60_000,
 );
 
-const own = {
+const smallInput = {
   interactions: JSON.stringify({ 'own.hif': 'seq(a -- m -> b, loopW(b -- n -> a))' }),
   oneIn: 1,
   cut: false,
@@ -39,8 +39,11 @@ const own = {
 const line = (hibou: string, accept?: string): string =>
   JSON.stringify({ i: 'own', k: 'accepted', t: 't1', mu: { a: ['a!m'], b: ['b?m', 'b!n'] }, hibou, accept });
 
-test('a label that is not found again is listed, with what is said instead', () => {
-  const comparison = compareWithHibou({ ...own, corpus: `${line('Fail', 'Pass')}\n${line('WeakPass', 'Fail')}\n` });
+test('a disagreement is listed with the outcome of the checker', () => {
+  const comparison = compareWithHibou({
+    ...smallInput,
+    corpus: `${line('Fail', 'Pass')}\n${line('WeakPass', 'Fail')}\n`,
+  });
   expect(comparison.different).toEqual([
     'own accepted t1: elimination says conforms',
     'own accepted t1: whole says violates',
@@ -48,8 +51,8 @@ test('a label that is not found again is listed, with what is said instead', () 
   expect(describeComparison(comparison)).toContain('different: own accepted t1: whole says violates');
 });
 
-test('a line that was never decided is told apart from the counts', () => {
-  const comparison = compareWithHibou({ ...own, corpus: line('TIMEOUT') });
+test('a case on which HIBOU timed out is listed but not counted', () => {
+  const comparison = compareWithHibou({ ...smallInput, corpus: line('TIMEOUT') });
   expect(comparison.timeouts).toEqual(['own t1: conforms']);
   expect([...comparison.counts]).toEqual([]);
 });

@@ -5,8 +5,8 @@ import { gunzipSync } from 'node:zlib';
 import { compareWithHibou, describeComparison } from './corpus.ts';
 
 /*
- * npm run oracle:hibou [-- [FOLDER] [--cut]]: holds the judge of logs against the labels that HIBOU gave to 115,561 groups of
- * logs. The corpus is data of another project and is not part of this one: without it there is nothing to compare.
+ * `npm run oracle:hibou [-- [FOLDER] [--cut]]` compares the multi-trace checker with HIBOU's labels for 115,561
+ * multi-traces. The corpus belongs to another project and is not included. Without it, the comparison is skipped.
  */
 const { argv } = process;
 const folder = argv.slice(2).find((argument) => !argument.startsWith('-')) ?? join('..', 'shared', 'oracles', 'hibou');

@@ -7,7 +7,7 @@ import type { TraceEvent } from '../trace/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
 import { check } from './index.ts';
 
-const DRAWING = `sequenceDiagram
+const DIAGRAM = `sequenceDiagram
 Web->>Shop: order
 Shop->>Bank: charge
 Bank-->>Shop: ok
@@ -15,7 +15,7 @@ Shop-)Mail: note
 Shop-->>Web: ok
 `;
 
-/** Only the first request says which order it is. */
+/** The events of one order. Only the first request has the key. */
 function runOf(order: number): readonly TraceEvent[] {
   const attributes = { order: String(order) };
   return [
@@ -27,16 +27,16 @@ function runOf(order: number): readonly TraceEvent[] {
   ];
 }
 
-function contractOf(drawing: string): Contract {
-  const [diagram] = readDocument(drawing, 'shop.mmd').value;
-  if (diagram === undefined) throw new Error('the drawing of a test is not read');
+function contractOf(source: string): Contract {
+  const [diagram] = readDocument(source, 'shop.mmd').value;
+  if (diagram === undefined) throw new Error('the test diagram could not be parsed');
   return compileContract(diagram, readBinding('parameters: {order: order}\n', 'shop.bindings.yaml').value).value;
 }
 
-const CONTRACT = contractOf(DRAWING);
+const CONTRACT = contractOf(DIAGRAM);
 
-const judge = (runs: readonly (readonly TraceEvent[])[], turns: readonly number[]): SpecVerdict =>
-  check(CONTRACT, { events: interleaved(runs, turns), begun: true, ended: true });
+const checkInterleaved = (runs: readonly (readonly TraceEvent[])[], schedule: readonly number[]): SpecVerdict =>
+  check(CONTRACT, { events: interleaved(runs, schedule), begun: true, ended: true });
 
 const runsOf = (count: number): readonly (readonly TraceEvent[])[] =>
   Array.from({ length: count }, (_, order) => runOf(order));
@@ -47,36 +47,38 @@ const failing = ({ instances }: SpecVerdict): readonly unknown[] =>
     .map(({ key, outcome, reason }) => ({ key, outcome, reason }));
 
 const SEED = 20_261_223;
-/** A run that fails is told as it is: to try smaller ones takes minutes. */
+/** Failures are not shrunk, because shrinking takes minutes. */
 const OPTIONS = { seed: SEED, numRuns: caseCount(3, 20), endOnFailure: true };
 
-/** Whose turn it is, for each event of so many orders. */
-const turnsOf = (orders: number): fc.Arbitrary<readonly number[]> =>
+/** A random schedule: for each event, the order that advances next. */
+const arbitrarySchedule = (orders: number): fc.Arbitrary<readonly number[]> =>
   fc.array(fc.nat(orders - 1), { minLength: 5 * orders, maxLength: 5 * orders });
 
-describe(`orders that are open at once and whose charges do not say whose they are, seed ${SEED}`, () => {
-  test('conform, in whatever turn fourteen go on', () => {
+describe(`concurrent orders with uncorrelated charges (seed ${SEED})`, () => {
+  test('conform in any interleaving of fourteen orders', () => {
     fc.assert(
-      fc.property(turnsOf(14), (turns) => {
-        expect(failing(judge(runsOf(14), turns))).toEqual([]);
+      fc.property(arbitrarySchedule(14), (schedule) => {
+        expect(failing(checkInterleaved(runsOf(14), schedule))).toEqual([]);
       }),
       OPTIONS,
     );
   });
 
-  test('never violate where thirty go on, and are hardly ever undecided', () => {
-    const outcomes = fc.sample(turnsOf(30), OPTIONS).map((turns) => judge(runsOf(30), turns).outcome);
+  test('never violate and are rarely inconclusive with thirty orders', () => {
+    const outcomes = fc
+      .sample(arbitrarySchedule(30), OPTIONS)
+      .map((schedule) => checkInterleaved(runsOf(30), schedule).outcome);
     expect(outcomes).not.toContain('violates');
     expect(outcomes.filter((outcome) => outcome !== 'conforms').length).toBeLessThanOrEqual(outcomes.length / 10);
   });
 
-  test('do not all conform where one was never charged, unless its note came late enough for another charge: that is remarked', () => {
+  test('violate if a charge is missing, or warn that another charge was shared', () => {
     const [[order, , , ...rest] = [], ...others] = runsOf(20);
     const runs = [[order, ...rest].flatMap((event) => event ?? []), ...others];
     fc.assert(
-      fc.property(turnsOf(20), (turns) => {
-        const verdict = judge(runs, turns);
-        if (verdict.outcome === 'conforms') expect(verdict.remarks.join()).toContain('had none of its own');
+      fc.property(arbitrarySchedule(20), (schedule) => {
+        const verdict = checkInterleaved(runs, schedule);
+        if (verdict.outcome === 'conforms') expect(verdict.remarks.join()).toContain('an event was shared');
         else expect(verdict.outcome).toBe('violates');
       }),
       OPTIONS,
