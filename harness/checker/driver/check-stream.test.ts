@@ -32,6 +32,12 @@ describe('a streamed verdict', () => {
       fc.asyncProperty(arbitraryCase(), fc.boolean(), parents, async ({ contract, events }, begun, picks) => {
         const text = ndjsonOf({ events: withParents(events, picks), begun, ended: true });
         if (events.length === 0) return;
+        const { diagnostics } = readTraceText(text, SOURCE);
+        // A mutation can put a reply before its call, which both readers reject.
+        if (diagnostics.some(({ severity }) => severity === 'error')) {
+          expect(await checkStream([contract], byteSourceOf(text))).toMatchObject({ verdicts: [], summary: { diagnostics } });
+          return;
+        }
         const verdict = await streamed(contract, text);
         expect(verdict).toEqual(inMemory(contract, text));
         if (verdict.outcome === 'conforms') same++;

@@ -15,6 +15,8 @@ export interface Dependencies {
   readonly lacking: readonly number[];
 }
 
+export const INDEPENDENT: Dependencies = { conforms: true, isUncorrelated: false, needsOrder: false, offered: [], lacking: [] };
+
 export function dependenciesOf(
   { contract, instances, reason, isUncorrelated, shareable }: PartitionFindings,
   hasSharedClocks: boolean,
@@ -28,6 +30,15 @@ export function dependenciesOf(
     lacking: [...contract.drawn.keys()].filter((arrow) => failed.some(({ taken }) => !(arrow in taken))),
   };
 }
+
+/** The dependencies of a partition that consists of two parts. */
+export const mergeDependencies = (one: Dependencies, other: Dependencies): Dependencies => ({
+  conforms: one.conforms && other.conforms,
+  isUncorrelated: one.isUncorrelated || other.isUncorrelated,
+  needsOrder: one.needsOrder || other.needsOrder,
+  offered: [...new Set([...one.offered, ...other.offered])],
+  lacking: [...new Set([...one.lacking, ...other.lacking])],
+});
 
 /** Watches the dependencies of successive partitions for the first one that another partition may satisfy. */
 export function dependencyDetector(): (dependencies: Dependencies) => boolean {

@@ -1,23 +1,28 @@
 import { HAS, NO_EVENT } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinBounds } from '../automaton/compile.ts';
 import { Automaton } from '../automaton/lazy-dfa.ts';
 import { KEY_VALUES_MAX } from '../fast-path/key-resolution.ts';
 import { matchKinds, type MatchKind } from '../fast-path/match-kinds.ts';
-import { monitor, UNDECIDED, type Accepted, type MonitorSetup, type Suspect } from '../fast-path/monitor.ts';
+import { monitor, type Monitored, type MonitorSetup, type Suspect } from '../fast-path/monitor.ts';
 import { PartitionMatcher, type MatchedPartition } from '../fast-path/partition-matcher.ts';
 import { isSupportedByDfa } from '../fast-path/supports.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
 import { countErrorReply } from '../results/tabulate.ts';
 import { arrowsOf } from '../summary/latencies.ts';
+import { INDEPENDENT } from './dependencies.ts';
 import type { PartitionChecker } from './partition-checker.ts';
+import { acceptRemainder } from './recheck.ts';
 import type { Checked } from './variants.ts';
 
 /** An accepted partition, or else the runs that stopped the DFA. `isExact`: the notes equal the full checker's too. */
 export type DfaResult =
   | { readonly isAccepted: true; readonly checked: Checked; readonly isExact: boolean }
-  | { readonly isAccepted: false; readonly suspects: readonly Suspect[] };
+  | { readonly isAccepted: false; readonly suspects: () => readonly Suspect[] };
+
+const UNDECIDED: DfaResult = { isAccepted: false, suspects: () => [] };
+
+type Attempt = Monitored & { readonly builder: ResultBuilder };
 
 const UNAWAITED = {
   key: 'a reply may have been sent while a nested call without a reply arrow was still open',
@@ -26,8 +31,11 @@ const UNAWAITED = {
   isUnchecked: true,
 };
 
-/** Returns a function that tries to accept a partition with the lazy DFA, without rebuilding its events. */
-export function createDfaChecker(checker: PartitionChecker): (events: readonly number[]) => DfaResult {
+/**
+ * Returns a function that tries to accept a partition with the lazy DFA, without rebuilding its events. If the partition
+ * `isLarge`, the instances that the DFA cannot confirm go to the full checker by themselves.
+ */
+export function createDfaChecker(checker: PartitionChecker): (events: readonly number[], isLarge: boolean) => DfaResult {
   const setup = setupOf(checker);
   if (setup === null) return () => UNDECIDED;
   const { machine, dfa, classes } = setup;
@@ -37,20 +45,23 @@ export function createDfaChecker(checker: PartitionChecker): (events: readonly n
     matchKinds(machine, dfa, classes),
     (events) => checker.matchingOf(events, new Set()),
   );
-  const run = (matched: MatchedPartition, isExclusive: boolean): DfaResult => {
+  const run = (matched: MatchedPartition, isExclusive: boolean): Attempt[] => {
     const builder = new ResultBuilder(checker.options.listAll);
-    const monitored = withinBounds(() =>
-      monitor({ isExclusive, ...setup }, matched, builder.addInstance.bind(builder)),
-    );
-    if (typeof monitored === 'string') return UNDECIDED;
-    return monitored.isAccepted ? summarizeAccepted(checker, matched, monitored, builder) : monitored;
+    const monitored = withinBounds(() => monitor({ isExclusive, ...setup }, matched, builder.addInstance.bind(builder)));
+    return typeof monitored === 'string' || monitored === null ? [] : [{ builder, ...monitored }];
   };
-  return (events) => {
+  return (events, isLarge) => {
     const matched = matcher.match(events);
     if (matched === null) return UNDECIDED;
     const shared = run(matched, false);
-    const exclusive = shared === UNDECIDED ? run(matched, true) : shared;
-    return exclusive.isAccepted ? exclusive : shared;
+    // Sharing an uncorrelated event gives a warning, which is wrong if each instance could have had its own.
+    const isSettled = shared.some((one) => !one.hasSharedEvents || one.remaining + one.reused.size === 0);
+    const accepted = [...(isLarge && !isSettled ? run(matched, true) : []), ...shared]
+      .sort((a, b) => a.remaining - b.remaining)
+      .find(({ remaining, remainders, builder, isOneInstance }) =>
+          remaining === 0 || (isLarge && !isOneInstance && remainders()?.every((one) => acceptRemainder(checker, matched, one, builder)) === true));
+    if (accepted !== undefined) return summarizeAccepted(checker, matched, accepted);
+    return { isAccepted: false, suspects: () => shared[0]?.suspects() ?? [] };
   };
 }
 
@@ -76,21 +87,22 @@ function setupOf({ partitions, context, input: { plan, classes }, options }: Par
 function summarizeAccepted(
   checker: PartitionChecker,
   matched: MatchedPartition,
-  { reused, isUncorrelated, isOneInstance }: Accepted,
-  builder: ResultBuilder,
+  { reused, isUncorrelated, isOneInstance, builder }: Attempt,
 ): DfaResult {
   const { contract, shape, entries } = checker.input.plan;
   const { events, kinds, answered } = matched;
   const counts = new Map<MatchKind, number>();
   const unmatched: number[] = [];
-  const timed: Checked['timed'][number][] = [];
+  const timed = new Map<MatchKind, { readonly positions: number[]; readonly arrows: readonly number[] }>();
   kinds.forEach((kind, at) => {
     if (kind.isUnmatched) unmatched.push(at);
     const arrow = kind.error === null ? undefined : kinds[answered[at] ?? NO_EVENT]?.unansweredArrow;
     if (arrow !== undefined) countErrorReply(builder, arrow, kind.error ?? 0);
     if (kind.messages.length === 0) return;
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
-    if (checker.hasLatency(events[at] ?? 0)) timed.push({ at, arrows: kind.arrows });
+    if (!checker.hasLatency(events[at] ?? 0)) return;
+    if (!timed.has(kind)) timed.set(kind, { positions: [], arrows: kind.arrows });
+    timed.get(kind)?.positions.push(at);
   });
   // A request that did not enter through the diagram's first arrow may be out of scope.
   if (shape === 'tree' && ![...counts.keys()].some(({ messages }) => messages.some((one) => entries.has(one))))
@@ -101,11 +113,12 @@ function summarizeAccepted(
   const isUnawaited = mayHaveUnawaitedCall(checker, matched);
   if (isUnawaited) builder.count('warnings', UNAWAITED.key, UNAWAITED);
   const { instances, tables } = builder.build();
-  const dependencies = { conforms: true, isUncorrelated, needsOrder: false, offered: [], lacking: [] };
+  const conforms = instances.every(({ outcome }) => outcome === 'conforms');
+  const dependencies = { ...INDEPENDENT, conforms, isUncorrelated };
   return {
     isAccepted: true,
     isExact: isOneInstance && !isUnawaited,
-    checked: { instances, tables, dependencies, matched: [], unmatched, timed },
+    checked: { instances, tables, dependencies, matched: [], unmatched, timed: [...timed.values()] },
   };
 }
 
@@ -125,23 +138,4 @@ function mayHaveUnawaitedCall(
     const outer = replies[calls[at] ?? NO_EVENT] ?? NO_EVENT;
     return outer === NO_EVENT || index.seq.get(outer) < Math.max(index.seq.get(result), index.receivedSeq.get(result));
   });
-}
-
-/** Rechecks a run that stopped the DFA, with its ancestors. Returns it if the full checker confirms a violation. */
-export function confirmedViolation(
-  checker: PartitionChecker,
-  { key, run, events, isComplete }: Suspect,
-): InstanceVerdict | undefined {
-  const { index } = checker.partitions;
-  const needed = new Set(events);
-  for (const event of events)
-    for (const link of [index.parent, index.replyTo])
-      if (index.eventOf(link.get(event)) >= 0) needed.add(index.eventOf(link.get(event)));
-  const linked = checker.partitions.withAncestors([...needed].sort((a, b) => a - b));
-  const findings = checker.check(linked, { complete: checker.input.complete && isComplete });
-  const matched = new Set(findings.inside.map(({ index: at }) => linked[at]));
-  // Out of context, events can match differently. The violation counts only if the same events matched.
-  const isIsolated = matched.size === events.length && events.every((event) => matched.has(event));
-  const first = findings.instances.find((instance) => JSON.stringify(instance.key) === JSON.stringify(key));
-  return isIsolated && first?.outcome === 'violates' ? { ...first, run } : undefined;
 }

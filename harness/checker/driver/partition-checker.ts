@@ -8,7 +8,7 @@ import { TraceContext } from '../partition/trace-context.ts';
 import type { ResultBuilder } from '../results/result-builder.ts';
 import { Warnings } from '../summary/counted.ts';
 import { checkPartition, type PartitionFindings, type Surroundings } from './check-partition.ts';
-import type { PartitionOptions } from './options.ts';
+import { PARTITION_EVENTS_MAX, type PartitionOptions } from './options.ts';
 
 /** An indexed trace, or one batch of it, ready to be checked against one contract. */
 export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete'> {
@@ -20,18 +20,24 @@ export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete'> {
   readonly earlier: ResultBuilder;
 }
 
+/** Skips the search for fixes, in a check whose failures are not reported. */
+export const UNALIGNED = { aligned: { failed: Infinity, incomplete: 0, abandoned: 0 } };
+
 /** Runs the full checker on chosen events of an index, with the facts of the entire trace. */
 export class PartitionChecker {
   readonly input: IndexedInput;
   readonly options: PartitionOptions;
   readonly partitions: Partitions;
   readonly context: TraceContext;
+  /** The most events that may be checked together. */
+ readonly eventsMax: number;
   readonly #surroundings: Surroundings;
 
   constructor(input: IndexedInput, options: PartitionOptions) {
     const { plan, classes, begun, complete } = input;
     this.input = input;
     this.options = options;
+this.eventsMax = options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
     this.partitions = new Partitions(plan, classes);
     const context = (this.context = new TraceContext(plan.contract, this.partitions));
     this.#surroundings = {

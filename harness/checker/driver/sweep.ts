@@ -2,16 +2,19 @@ import { blockingCalls, findUnawaited } from '../adaptation/unawaited.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import type { Signatures } from '../fast-path/signature.ts';
 import { keySlotsOf } from '../partition/joins.ts';
+import { quiescentPoints } from '../partition/quiescent-points.ts';
 import { addTraceTables } from '../results/trace-tables.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder, TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
-import type { Dependencies } from './dependencies.ts';
-import { confirmedViolation, createDfaChecker, type DfaResult } from './dfa-checker.ts';
-import { PARTITION_EVENTS_MAX, partitionLimitReason } from './options.ts';
+import { INDEPENDENT, mergeDependencies, type Dependencies } from './dependencies.ts';
+import { createDfaChecker, type DfaResult } from './dfa-checker.ts';
+import { partitionLimitReason } from './options.ts';
 import type { PartitionChecker } from './partition-checker.ts';
+import { confirmedViolation } from './recheck.ts';
+import { Segmenter } from './segmenter.ts';
 import { summarize, type Checked, type Variant, type VariantCache } from './variants.ts';
 
-/** Larger partitions go to the DFA first, because the full checker needs a few kilobytes per event. */
+/** Larger partitions go to the DFA or are cut into segments first, because the full checker needs a few kilobytes per event. */
 const FULL_CHECK_EVENTS = 50_000;
 /** After this many variants, new ones go to the DFA first too. For fewer, building it does not pay. */
 const FULL_CHECK_VARIANTS = 50;
@@ -22,13 +25,14 @@ export class Sweep {
   readonly #signatures: Signatures;
   readonly #cache: VariantCache;
   readonly #builder: ResultBuilder;
-  readonly #eventsMax: number;
   readonly #isUnmatched: Uint8Array;
   /** For each variant: the partitions that reused it, and those among them whose instances are not listed. */
   readonly #reuses = new Map<Variant, { all: number; unlisted: number }>();
   /** Alignment searches that exceeded their limit. */
   #abandoned = 0;
   #newVariants = 0;
+  /** The runs of the current instance that were in earlier segments. */
+  #earlierRuns = 0;
   #dfaChecker: ReturnType<typeof createDfaChecker> | undefined;
 
   constructor(checker: PartitionChecker, signatures: Signatures, cache: VariantCache) {
@@ -36,12 +40,15 @@ export class Sweep {
     this.#signatures = signatures;
     this.#cache = cache;
     this.#builder = new ResultBuilder(checker.options.listAll);
-    this.#eventsMax = checker.options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
     this.#isUnmatched = new Uint8Array(checker.partitions.index.size);
   }
 
   add(events: readonly number[]): Dependencies {
-    if (events.length > Math.min(FULL_CHECK_EVENTS, this.#eventsMax)) return this.#addLarge(events);
+    const isLarge = events.length > Math.min(FULL_CHECK_EVENTS, this.#checker.eventsMax);
+    return isLarge ? this.#addLarge(events) : this.#addVariant(events).dependencies;
+  }
+
+  #addVariant(events: readonly number[]): Checked {
     const cache = this.#cache;
     if (cache.isFull) {
       this.#addReuses();
@@ -55,12 +62,12 @@ export class Sweep {
       !this.#hasUnawaitedSpan(events, variant)
     ) {
       this.#reuse(events, variant);
-      return variant.dependencies;
+      return variant;
     }
     const checked = this.#checkNewVariant(events);
     if (variant === undefined && checked.dependencies.conforms && !this.#hasUnawaitedSpan(events, checked))
       cache.set(signature, this.#variantOf(checked), events.length);
-    return checked.dependencies;
+    return checked;
   }
 
   result(): PartitionResult {
@@ -74,8 +81,8 @@ export class Sweep {
     return this.#builder.listedCount(outcome) + this.#checker.input.earlier.listedCount(outcome);
   }
 
-  #tryDfa(events: readonly number[]): DfaResult {
-    return (this.#dfaChecker ??= createDfaChecker(this.#checker))(events);
+  #tryDfa(events: readonly number[], isLarge = false): DfaResult {
+    return (this.#dfaChecker ??= createDfaChecker(this.#checker))(events, isLarge);
   }
 
   #checkNewVariant(events: readonly number[]): Checked {
@@ -96,7 +103,7 @@ export class Sweep {
   }
 
   #addChecked(events: readonly number[], checked: Checked): Checked {
-    for (const instance of checked.instances) this.#builder.addInstance(instance);
+    for (const instance of checked.instances) this.#builder.addInstance(this.#earlierRuns === 0 ? instance : { ...instance, run: this.#earlierRuns + instance.run });
     this.#builder.addTables(checked.tables, 1);
     this.#addEvents(events, checked);
     return checked;
@@ -104,7 +111,7 @@ export class Sweep {
 
   #addEvents(events: readonly number[], { unmatched, timed }: Checked): void {
     for (const at of unmatched) this.#isUnmatched[events[at] ?? 0] = 1;
-    for (const { at, arrows } of timed) this.#checker.addLatency(this.#builder, events[at] ?? 0, arrows);
+    for (const { positions, arrows } of timed) for (const at of positions) this.#checker.addLatency(this.#builder, events[at] ?? 0, arrows);
   }
 
   #variantOf(checked: Checked): Variant {
@@ -130,7 +137,7 @@ export class Sweep {
       this.#checker.partitions.index.values.decode(this.#signatures.values.values[number] ?? 0);
     variant.instances.forEach((instance, at) => {
       const key = Object.fromEntries((variant.keys[at] ?? []).map(([name, number]) => [name, valueOf(number)]));
-      this.#builder.addInstance({ ...instance, key });
+      this.#builder.addInstance({ ...instance, key, run: this.#earlierRuns + instance.run });
     });
   }
 
@@ -161,18 +168,30 @@ export class Sweep {
   }
 
   #addLarge(events: readonly number[]): Dependencies {
-    const found = this.#tryDfa(events);
+    const checker = this.#checker;
+    const { plan, classes } = checker.input;
+    const found = this.#tryDfa(events, true);
     if (found.isAccepted) return this.#addChecked(events, found.checked).dependencies;
-    if (events.length <= this.#eventsMax) return this.#check(events).dependencies;
-    this.#builder.addReason(partitionLimitReason(this.#eventsMax));
-    for (const suspect of found.suspects) {
-      const violation =
-        suspect.events.length > this.#eventsMax ? undefined : confirmedViolation(this.#checker, suspect);
-      if (violation !== undefined) this.#builder.addInstance(violation);
-    }
-    const { plan, classes } = this.#checker.input;
+    const points = quiescentPoints(plan, checker.partitions, events);
+    const segmenter = points && new Segmenter(checker, this.#signatures, events, points);
+    const ends = segmenter?.cut();
+    if (points && ends) return this.#addSegments(events, ends, points.isOneInstance);
+    if (events.length <= checker.eventsMax) return this.#check(events).dependencies;
+    this.#builder.addReason(partitionLimitReason(checker.eventsMax));
+    const confirmed = found.suspects().flatMap((suspect) => confirmedViolation(checker, suspect) ?? []);
+    for (const run of confirmed.length > 0 ? confirmed : [segmenter?.violation()]) if (run) this.#builder.addInstance(run);
     const lacksKey = classes.all.map((one) => one.isMatchable && keySlotsOf(plan.contract, one) === null);
     const isUncorrelated = events.some((event) => lacksKey[classes.of(event).number]);
-    return { conforms: false, isUncorrelated, needsOrder: false, offered: [], lacking: [] };
+    return { ...INDEPENDENT, conforms: false, isUncorrelated };
+  }
+
+  #addSegments(events: readonly number[], ends: readonly number[], isOneInstance: boolean): Dependencies {
+    const all = ends.reduce((merged, end, at) => {
+      const { instances, dependencies } = this.#addVariant(events.slice(ends[at - 1], end));
+      if (isOneInstance) this.#earlierRuns += instances.length;
+      return mergeDependencies(merged, dependencies);
+    }, INDEPENDENT);
+    this.#earlierRuns = 0;
+    return all;
   }
 }

@@ -15,7 +15,7 @@ export interface Checked {
   readonly dependencies: Dependencies;
   readonly matched: readonly MatchedEvent[];
   readonly unmatched: readonly number[];
-  readonly timed: readonly { readonly at: number; readonly arrows: readonly number[] }[];
+  readonly timed: readonly { readonly positions: readonly number[]; readonly arrows: readonly number[] }[];
 }
 
 /** A conforming partition, whose result holds for every partition with the same signature. */
@@ -72,6 +72,6 @@ export function summarize(checker: PartitionChecker, events: readonly number[], 
         : trace.events.flatMap((event, at) => (unmatched.has(event) && isMember[events[at] ?? 0] === 1 ? [at] : [])),
     timed: inside
       .filter(({ index }) => checker.hasLatency(events[index] ?? 0))
-      .map(({ index, messages }) => ({ at: index, arrows: arrowsOf(contract, messages) })),
+      .map(({ index, messages }) => ({ positions: [index], arrows: arrowsOf(contract, messages) })),
   };
 }

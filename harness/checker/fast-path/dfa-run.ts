@@ -15,6 +15,8 @@ export interface Step {
   /** The call that the event answers or is nested in, or `NO_EVENT`. */
   readonly call: number;
   readonly isReply: boolean;
+  /** A reply whose call is not known. It may go to only one instance. */
+  readonly isUnpaired: boolean;
 }
 
 type Counts = readonly number[];
@@ -22,6 +24,8 @@ type Counts = readonly number[];
 /** One run of an instance through the lazy DFA, with the number of events consumed for each message. */
 export class DfaRun {
   state: State;
+  /** The key of its instance. */
+  readonly owner: number;
   /** The first event consumed. */
   start = Infinity;
   /** True once the run has consumed an event that carries the instance's full key. */
@@ -35,7 +39,8 @@ export class DfaRun {
   #nested: Map<number, number> | null = null;
 
   /** Starts at the beginning of the diagram, or continues `prefix`. */
-  constructor(machine: Machine, dfa: Automaton, prefix?: DfaRun) {
+  constructor(machine: Machine, dfa: Automaton, owner: number, prefix?: DfaRun) {
+this.owner = owner;
     this.#machine = machine;
     this.#dfa = dfa;
     this.state = prefix?.state ?? dfa.initial;
@@ -54,15 +59,15 @@ export class DfaRun {
   /** Consumes a step that the run allows. Returns false if only the full checker can decide whether that is correct. */
   consume(step: Step): boolean {
     const { letter, isReceipt } = step;
-    if (!isReceipt && (this.#isConfusable(step) || this.#isNestedTooOften(step))) return false;
+    const isCertain = isReceipt || !(this.#isConfusable(step) || this.#isNestedTooOften(step));
     const next = this.#dfa.next(this.state, letter);
-    const message = this.#dfa.taken(this.state, letter);
+    const message = this.#baseOf(this.#dfa.taken(this.state, letter));
     if (this.#paths !== null || this.#dfa.isFork(this.state, letter)) this.#followPaths(step);
     else if (!isReceipt) this.#counts[message] = (this.#counts[message] ?? 0) + 1;
     this.state = next;
     this.start = Math.min(this.start, step.event);
     if (this.#dfa.isOver(next)) this.#inFlight = this.#nested = null;
-    return true;
+    return isCertain;
   }
 
   /** The counts of a finished run. */
@@ -80,13 +85,18 @@ export class DfaRun {
     return { events, taken };
   }
 
+  /** The copy of a message that enters a guarded fragment counts as that message. */
+  #baseOf(message: number): number {
+    return this.#machine.bases[message] ?? message;
+  }
+
   #followPaths({ letter, messages, isReceipt }: Step): void {
     const before = this.#paths ?? [{ term: this.#dfa.term(this.state), corrections: this.#counts }];
     const paths = advance<Counts>(before, {
       step: (term, message) => this.#dfa.step(term, message, letter),
       messages,
       correct: (counts, message) =>
-        isReceipt || counts === null ? counts : counts.with(message, (counts[message] ?? 0) + 1),
+        isReceipt || counts === null ? counts : counts.with(this.#baseOf(message), (counts[this.#baseOf(message)] ?? 0) + 1),
     });
     this.#paths = paths.length > 1 ? paths : null;
     this.#counts = [...((paths[0] ?? before[0])?.corrections ?? [])];

@@ -2,7 +2,7 @@ import { NO_EVENT } from '../../trace/index.ts';
 import { DEAD, type Automaton } from '../automaton/lazy-dfa.ts';
 import type { Machine } from '../automaton/step.ts';
 import { DfaRun, type Step } from './dfa-run.ts';
-import { partsOf, type Key } from './key-resolution.ts';
+import { partsOf, type Key, type Keys } from './key-resolution.ts';
 
 /** An instance, or the prefix that later instances continue if its key is partial. */
 export interface Instance {
@@ -13,7 +13,9 @@ export interface Instance {
   runNumber: number;
   /** The prefix run that the current run continues. */
   origin: Pick<Instance, 'run' | 'birth' | 'origin'> | null;
-  /** The event at which the DFA stopped following it, or `NO_EVENT`. */
+  /** The prefix run that its first run continued. */
+  readonly firstOrigin: Instance['origin'];
+  /** The first event that the DFA could not confirm, or `NO_EVENT`. */
   rejectedAt: number;
   /** Its latest event with the full key. */
   latest: number;
@@ -22,20 +24,25 @@ export interface Instance {
 /** The events with one partial key, and the instances that extend that key. */
 interface Group {
   readonly active: Set<Instance>;
-  /** True if the prefix has consumed an event that no instance has consumed or inherited yet. */
-  hasUnclaimed: boolean;
+  /** The events that the prefix has consumed, and no instance has consumed or inherited yet. */
+  unclaimed: number[];
 }
+
+/** A single run is stored without a set, which takes much less memory. */
+type Consumers = DfaRun | ReadonlySet<DfaRun>;
 
 /** Steps of instances on shared events, on average per event. It keeps time and memory linear. */
 const SHARED_STEPS_MAX = 20;
 
 /**
  * Sends each step to the instances that it belongs to. An event with a partial key goes to every active instance that
- * extends the key and can consume it, and to the prefix for instances that begin later. At least one must consume it.
+ * extends the key and can consume it, and to the prefix for instances that begin later.
  */
 export class Dispatcher {
   readonly instances = new Map<Key, Instance>();
-  /** True if a shared event was left over or its assignment was unclear. */
+  /** The shared events that no instance consumed. */
+  readonly leftovers: number[] = [];
+  /** True if a limit was exceeded, or the state of a prefix is not known. */
   isUndecided = false;
   /** True if an active instance skipped a shared event, so instances cannot be rechecked one by one. */
   hasSkipped = false;
@@ -43,17 +50,17 @@ export class Dispatcher {
   readonly reused = new Map<number, number>();
   readonly #machine: Machine;
   readonly #dfa: Automaton;
-  readonly #keys: readonly Key[];
+  readonly #keys: Keys;
   readonly #onAccept: (instance: Instance) => void;
   readonly #groups = new Map<Key, Group>();
   /** The runs that consumed each shared event. */
-  readonly #consumers = new Map<number, Set<DfaRun>>();
+  readonly #consumers = new Map<number, Consumers>();
   #stepsLeft: number;
   /** Set if each shared event goes to one instance only: for each event, the next one with the same key. */
   #nextWithKey: Int32Array | null = null;
 
   /** `keys` has the key of each event, or -1 if it is unmatched. `onAccept` is called at the end of each conforming run. */
-  constructor(machine: Machine, dfa: Automaton, keys: readonly Key[], onAccept: (instance: Instance) => void) {
+  constructor(machine: Machine, dfa: Automaton, keys: Keys, onAccept: (instance: Instance) => void) {
     this.#machine = machine;
     this.#dfa = dfa;
     this.#keys = keys;
@@ -63,7 +70,7 @@ export class Dispatcher {
     for (const key of present)
       for (const part of partsOf(key))
         if (present.has(part) && !this.#groups.has(part))
-          this.#groups.set(part, { active: new Set(), hasUnclaimed: false });
+          this.#groups.set(part, { active: new Set(), unclaimed: [] });
   }
 
   /** Gives each shared event only to the instance whose next own event comes first (earliest deadline first). */
@@ -80,42 +87,67 @@ export class Dispatcher {
   /** `isSuspect` marks an event that is wrong, or beyond the DFA, whatever the state of its instance. */
   dispatch(step: Step, isSuspect: boolean): void {
     const key = this.#keys[step.event] ?? 0;
-    const instance = this.instances.get(key) ?? this.#create(key, step.event);
+    const instance = this.instances.get(key) ?? this.#create(key, step);
     const group = this.#groups.get(key);
-    if (group !== undefined) this.isUndecided ||= isSuspect || !this.#share(group, instance, step);
-    else if (instance.rejectedAt === NO_EVENT && (isSuspect || !this.#advance(instance, step)))
-      instance.rejectedAt = step.event;
+    if (group === undefined) {
+      instance.latest = Math.max(instance.latest, step.event);
+      // A rejected instance is still followed as far as possible, so that it keeps its share of the shared events.
+      if (!this.#advance(instance, step) || isSuspect || step.isUnpaired) this.#reject(instance, step);
+    } else if (isSuspect || !this.#share(group, instance, step)) this.leftovers.push(step.event);
   }
 
-  /** Ends the trace. Returns the instances that were not accepted. */
+  /** Ends the trace. Returns the instances, whose last runs have not been passed to `onAccept`. */
   finish(): readonly Instance[] {
-    for (const { hasUnclaimed } of this.#groups.values()) this.isUndecided ||= hasUnclaimed;
-    return [...this.instances.values()].filter((instance) => {
-      if (this.#groups.has(instance.key)) return false;
-      if (instance.rejectedAt !== NO_EVENT || !this.#dfa.accepts(instance.run.state)) return true;
-      this.#onAccept(instance);
-      return false;
-    });
+    for (const group of this.#groups.values()) this.#dropUnclaimed(group);
+    return [...this.instances.values()].filter(({ key }) => !this.#groups.has(key));
   }
 
-  #create(key: Key, birth: number): Instance {
-    const [prefix, other] = partsOf(key).flatMap((part) => this.instances.get(part) ?? []);
+  /** The shared events that each of these instances consumed or inherited. */
+  sharedEventsOf(instances: readonly Instance[]): Map<Key, number[]> {
+    const events = new Map(instances.map(({ key }) => [key, new Array<number>()]));
+    const heirs = new Map<DfaRun, { readonly key: Key; readonly birth: number }[]>();
+    for (const { key, birth: ownBirth, firstOrigin } of instances)
+      for (let [at, birth] = [firstOrigin, ownBirth]; at !== null; [at, birth] = [at.origin, at.birth])
+        if (heirs.get(at.run)?.push({ key, birth }) === undefined) heirs.set(at.run, [{ key, birth }]);
+    for (const [event, consumers] of this.#consumers)
+      for (const run of consumers instanceof DfaRun ? [consumers] : consumers) {
+        events.get(run.owner)?.push(event);
+        const all = heirs.get(run) ?? [];
+        if ((this.#stepsLeft -= all.length) < 0) this.isUndecided = true;
+        else for (const { key, birth } of all) if (event < birth) events.get(key)?.push(event);
+      }
+    return events;
+  }
+
+  #reject(instance: Instance, { event }: Step): void {
+    if (this.#groups.has(instance.key)) this.isUndecided = true;
+    else if (instance.rejectedAt === NO_EVENT) instance.rejectedAt = event;
+  }
+
+  #dropUnclaimed({ unclaimed }: Group): void {
+    for (const event of unclaimed.splice(0)) this.leftovers.push(event);
+  }
+
+  #create(key: Key, step: Step): Instance {
+    const [part, other] = partsOf(key).flatMap((one) => this.instances.get(one) ?? []);
     // The order between the events of two unrelated prefixes was not recorded.
     if (other !== undefined && other.key !== 0) this.isUndecided = true;
-    const run = new DfaRun(this.#machine, this.#dfa, prefix?.run);
+    const beginsAlone = part?.key === 0 && !part.run.allows(step) && this.#canBegin(step);
+    const prefix = beginsAlone ? undefined : part;
+    const origin = prefix === undefined ? null : { run: prefix.run, birth: prefix.birth, origin: prefix.origin };
     const instance = {
       key,
-      birth,
-      run,
+      birth: step.event,
+      run: new DfaRun(this.#machine, this.#dfa, key, prefix?.run),
       runNumber: 1,
-      origin: prefix === undefined ? null : { ...prefix },
+      origin,
+      firstOrigin: origin,
       rejectedAt: NO_EVENT,
-      latest: birth,
+      latest: step.event,
     };
-    const group = prefix && this.#groups.get(prefix.key);
+    const inherited = prefix && this.#groups.get(prefix.key)?.unclaimed.splice(0);
     const own = this.#groups.get(key);
-    if (own !== undefined) own.hasUnclaimed = group?.hasUnclaimed === true;
-    if (group !== undefined) group.hasUnclaimed = false;
+    if (own !== undefined) own.unclaimed = inherited ?? [];
     this.instances.set(key, instance);
     this.#activate(instance);
     return instance;
@@ -131,7 +163,7 @@ export class Dispatcher {
       const { state, hasOwnEvent } = instance.run;
       const mayRestart = instance.key === 0 && !step.messages.some((message) => this.#machine.endless.has(message));
       if (
-        !hasOwnEvent ||
+        !hasOwnEvent || instance.rejectedAt !== NO_EVENT ||
         !this.#dfa.accepts(state) ||
         !(mayRestart || this.#dfa.isOver(state)) ||
         !this.#canBegin(step)
@@ -141,7 +173,6 @@ export class Dispatcher {
       this.#restart(instance);
     }
     instance.run.hasOwnEvent = true;
-    instance.latest = Math.max(instance.latest, step.event);
     return this.#hasCallOf(instance, step) && instance.run.consume(step);
   }
 
@@ -150,39 +181,46 @@ export class Dispatcher {
   }
 
   #restart(instance: Instance): void {
-    instance.run = new DfaRun(this.#machine, this.#dfa);
+    instance.run = new DfaRun(this.#machine, this.#dfa, instance.key);
     instance.runNumber++;
     instance.origin = null;
     this.#activate(instance);
   }
 
+  /** Returns false if the event is left over. */
   #share(group: Group, prefix: Instance, step: Step): boolean {
     // Only a consumed step takes memory, so looking at an instance counts for less.
     this.#stepsLeft -= group.active.size / 50;
-    if (this.#stepsLeft < 0) return false;
-    if (!group.hasUnclaimed && !prefix.run.allows(step) && this.#canBegin(step)) this.#restart(prefix);
+    this.isUndecided ||= this.#stepsLeft < 0;
+    const assignee = this.#assignee(group, step);
+    if (assignee === null && step.isUnpaired && !step.isReceipt) return false;
+    if (!prefix.run.allows(step) && this.#canBegin(step)) {
+      this.#dropUnclaimed(group);
+      this.#restart(prefix);
+    }
     const consumers = new Set<DfaRun>();
     let claims = 0;
-    for (const instance of this.#assignee(group, step) ?? [...group.active, prefix]) {
+    for (const instance of assignee ?? [...group.active, prefix]) {
       const { run } = instance;
       // A receipt follows its send, and a reply or nested message follows its call.
       const lead = step.isReceipt ? step.event : step.call;
       const isRequired = lead !== NO_EVENT && this.#hasConsumed(instance, lead);
       if (run.allows(step) && (step.isReceipt ? isRequired : this.#hasCallOf(instance, step))) {
-        if (!run.consume(step)) return false;
+        if (!run.consume(step)) this.#reject(instance, step);
         consumers.add(run);
         this.#stepsLeft--;
         if (!this.#groups.has(instance.key)) claims++;
-      } else if (isRequired && !this.#groups.has(instance.key)) return false;
+      } else if (isRequired && !this.#groups.has(instance.key)) this.#reject(instance, step);
       else this.hasSkipped = true;
       if (this.#dfa.isOver(run.state)) group.active.delete(instance);
     }
     if (step.isReceipt) return consumers.size > 0;
-    this.#consumers.set(step.event, consumers);
+const [only] = consumers;
+    this.#consumers.set(step.event, only !== undefined && consumers.size === 1 ? only : consumers);
     const [message = 0] = step.messages;
     if (claims > 1 && prefix.key === 0) this.reused.set(message, (this.reused.get(message) ?? 0) + claims - 1);
-    group.hasUnclaimed ||= claims === 0;
-    return claims > 0 || consumers.has(prefix.run);
+if (claims === 0 && consumers.has(prefix.run)) group.unclaimed.push(step.event);
+ return claims > 0 || consumers.has(prefix.run);
   }
 
   #assignee({ active }: Group, step: Step): readonly [Instance] | null {
@@ -210,7 +248,7 @@ export class Dispatcher {
     const consumers = this.#consumers.get(event);
     if (consumers === undefined) return this.#keys[event] === instance.key && event >= instance.run.start;
     for (let at: Instance['origin'] = instance; at !== null; at = event < at.birth ? at.origin : null)
-      if (consumers.has(at.run)) return true;
+      if (consumers instanceof DfaRun ? consumers === at.run : consumers.has(at.run)) return true;
     return false;
   }
 }

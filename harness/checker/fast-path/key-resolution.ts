@@ -2,10 +2,14 @@ import { NO_EVENT } from '../../trace/index.ts';
 import type { EventClasses } from '../partition/event-classes.ts';
 import { ANCESTORS_MAX } from '../slicing/key-propagation.ts';
 import { TRACE_KEY } from '../slicing/slices.ts';
+import type { MatchKind } from './match-kinds.ts';
 import type { MatchedPartition } from './partition-matcher.ts';
 
 /** The values of a key with at most two parameters, packed as `RADIX * second + first`. Value 0 is unknown; key -1 is unmatched. */
 export type Key = number;
+
+/** The key of each event of a partition. */
+export type Keys = Float64Array;
 
 export const KEY_VALUES_MAX = 2 ** 26;
 const RADIX = KEY_VALUES_MAX;
@@ -29,14 +33,15 @@ export class KeyResolver {
   readonly #names: readonly string[];
   readonly #classes: EventClasses;
   readonly #matched: MatchedPartition;
-  readonly #own: Key[];
+  readonly #own: Keys;
 
   /** Without `names`, the trace ID is the key. */
   constructor(names: readonly string[] | null, classes: EventClasses, matched: MatchedPartition) {
     this.#names = names ?? [TRACE_KEY];
     this.#classes = classes;
     this.#matched = matched;
-    this.#own = matched.kinds.map(({ messages, keySlots, eventClass }, at) => {
+    this.#own = new Float64Array(matched.events.length);
+ const ownKey = ({ messages, keySlots, eventClass }: MatchKind, at: number): Key => {
       const event = matched.events[at] ?? 0;
       if (messages.length === 0) return -1;
       if (names === null) return classes.index.traceId.get(event);
@@ -44,7 +49,8 @@ export class KeyResolver {
         (key, slot) => RADIX * key + (slot < 0 ? 0 : classes.valueAt(event, eventClass, slot)),
         0,
       );
-    });
+    };
+matched.kinds.forEach((kind, at) => (this.#own[at] = ownKey(kind, at)));
     // A call and its reply share their values.
     matched.answered.forEach((call, reply) => {
       if (call === NO_EVENT || !this.#isMatched(reply) || !this.#isMatched(call) || this.#kindOf(call) !== 'call')
@@ -56,7 +62,8 @@ export class KeyResolver {
   }
 
   /** The key of each event, or null if a call belongs to several instances through its children. */
-  resolve(): readonly Key[] | null {
+  resolve(): Keys | null {
+    if (this.#own.every((key) => key < 0 || this.#isFull(key))) return this.#own;
     const inherited = this.#inherit(this.#own);
     if (inherited.every((key) => key < 0 || this.#isFull(key))) return inherited;
     const adopted = this.#adopt(inherited);
@@ -86,7 +93,7 @@ export class KeyResolver {
   }
 
   /** An event takes missing values from its call and its parent. One with a partial key takes them only from calls. */
-  #inherit(own: readonly Key[]): readonly Key[] {
+  #inherit(own: Keys): Keys {
     const keys = own.slice();
     own.forEach((carried, event) => {
       if (this.#isFull(carried) || !this.#isMatched(event)) return;
@@ -102,7 +109,7 @@ export class KeyResolver {
   }
 
   /** A call that still lacks values takes them from its descendants. */
-  #adopt(inherited: readonly Key[]): readonly Key[] | null {
+  #adopt(inherited: Keys): Keys | null {
     const keys = this.#own.slice();
     for (let event = 0; event < keys.length; event++) {
       const carried = this.#own[event] ?? 0;

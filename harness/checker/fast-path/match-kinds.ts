@@ -5,6 +5,7 @@ import type { End, Machine } from '../automaton/step.ts';
 import { errorOf, lacksReplyArrow } from '../matching/error-replies.ts';
 import { candidatesOfEvent, type MatchResult } from '../matching/matcher.ts';
 import { replyLimits, recordedEnds } from '../matching/reply-limits.ts';
+import { rulesOf } from '../matching/rules.ts';
 import type { EventClass, EventClasses } from '../partition/event-classes.ts';
 import type { MatchedExample, Row } from '../results/partition-result.ts';
 import { matchedRow } from '../results/tabulate.ts';
@@ -49,9 +50,12 @@ export function matchKinds(
   const { index } = classes;
   const known = new Map<string, MatchKind>();
   const limitsByCall = replyLimits(contract);
-  const create = (at: number, label: MatchResult, keySlots: readonly number[]): MatchKind => {
+  const create = (at: number, byArrows: MatchResult, keySlots: readonly number[]): MatchKind => {
     const [eventClass, sourced] = [classes.of(at), index.eventAt(at)];
     const { event } = sourced;
+// A message whose guard is false is left out, so the DFA cannot enter its fragment.
+const allowed = rulesOf(contract)?.extend(byArrows, event) ?? byArrows;
+const label = { ...byArrows, messages: allowed.messages, wrongStatus: allowed.wrongStatus };
     const ordered = label.messages.filter((one) => contract.standing.every(({ message }) => message !== one));
     const messages = candidatesOfEvent({ ...label, messages: ordered });
     const isReply = event.kind === 'reply';

@@ -8,9 +8,10 @@ import type { EventClasses } from '../partition/event-classes.ts';
 import type { TraceContext } from '../partition/trace-context.ts';
 import type { Step } from './dfa-run.ts';
 import { Dispatcher, type Instance } from './dispatch.ts';
-import { KeyResolver, partsOf, type Key } from './key-resolution.ts';
+import { KeyResolver, partsOf, type Keys } from './key-resolution.ts';
 import type { MatchKind } from './match-kinds.ts';
 import type { MatchedPartition } from './partition-matcher.ts';
+import { instancesNear, remaindersOf, type Remainder } from './remainders.ts';
 
 /** A run that the DFA did not accept. */
 export interface Suspect {
@@ -22,16 +23,20 @@ export interface Suspect {
   readonly isComplete: boolean;
 }
 
-export interface Accepted {
-  readonly isAccepted: true;
+export interface Monitored {
+  /** The parts that the full checker still has to accept; null if they cannot be separated. */
+  readonly remainders: () => readonly Remainder[] | null;
+  /** The number of instances and left-over events in these parts. */
+  readonly remaining: number;
+  readonly suspects: () => readonly Suspect[];
+  /** Some event has only part of its instances' key. */
+  readonly hasSharedEvents: boolean;
   /** By message: the instances that consumed an uncorrelated event that another one also consumed. */
   readonly reused: ReadonlyMap<number, number>;
   readonly isUncorrelated: boolean;
   /** All events have the same key, and none has it only from its children. */
   readonly isOneInstance: boolean;
 }
-
-export type Monitored = Accepted | { readonly isAccepted: false; readonly suspects: readonly Suspect[] };
 
 export interface MonitorSetup {
   readonly machine: Machine;
@@ -43,26 +48,25 @@ export interface MonitorSetup {
   readonly isExclusive?: boolean;
 }
 
-export const UNDECIDED = { isAccepted: false, suspects: [] } as const;
 const SUSPECTS_MAX = 20;
 /** Events of a suspect that are kept after the one that stopped the DFA, so that the diagnosis sees what came next. */
 const LOOKAHEAD = 50;
 
 /**
  * Runs the instances of one partition through the lazy DFA, in a few dozen bytes per event. It can only accept: whatever it
- * does not accept is left to the full checker. The runs passed to `accept` count only if the entire partition is accepted.
+ * does not accept is left to the full checker. The runs passed to `accept` count only if the remainders are accepted too.
+ * Returns null if it cannot follow the partition.
  */
 export function monitor(
   setup: MonitorSetup,
   matched: MatchedPartition,
   accept: (run: InstanceVerdict) => void,
-): Monitored {
+): Monitored | null {
   const { machine, dfa, classes, isKeyedByTrace } = setup;
-  if (matched.kinds.some(({ isLooseReply }, at) => isLooseReply && matched.answered[at] === NO_EVENT)) return UNDECIDED;
   const resolver = new KeyResolver(isKeyedByTrace ? null : machine.contract.key, classes, matched);
   const keys = resolver.resolve();
-  if (keys === null || (isKeyedByTrace && keys.includes(0))) return UNDECIDED;
-  const dispatcher = new Dispatcher(machine, dfa, keys, ({ key, run, runNumber }) => {
+  if (keys === null || (isKeyedByTrace && keys.includes(0))) return null;
+  const acceptRun = ({ key, run, runNumber }: Instance): void => {
     const { events, taken } = run.summary();
     accept({
       key: resolver.valuesOf(key),
@@ -74,36 +78,46 @@ export function monitor(
       excerpt: [],
       taken,
     });
-  });
+  };
+const dispatcher = new Dispatcher(machine, dfa, keys, acceptRun);
   if (setup.isExclusive === true) dispatcher.assignExclusively();
-  dispatchAll(setup, matched, keys, dispatcher);
-  const rejected = dispatcher.finish();
-  const { reused, instances, isUndecided, hasSkipped } = dispatcher;
-  if (isUndecided || (rejected.length > 0 && hasSkipped)) return UNDECIDED;
-  if (rejected.length === 0)
-    return {
-      isAccepted: true,
-      reused,
-      isUncorrelated: machine.contract.key.length > 0 && instances.has(0),
-      isOneInstance: instances.size === 1 && !resolver.hasAdopted,
-    };
-  const stoppedFirst = rejected.toSorted((a, b) => Number(a.rejectedAt < 0) - Number(b.rejectedAt < 0));
-  const suspects = stoppedFirst
-    .slice(0, SUSPECTS_MAX)
-    .map((instance) => ({ key: resolver.valuesOf(instance.key), ...lastRunOf(instance, matched, keys) }));
-  return { isAccepted: false, suspects };
+  dispatchAll(setup, matched, dispatcher);
+  const instances = dispatcher.finish();
+  const { reused, leftovers, isUndecided, hasSkipped } = dispatcher;
+  const rejected = instances.filter(({ rejectedAt, run }) => rejectedAt !== NO_EVENT || !dfa.accepts(run.state));
+  const isUncorrelated = machine.contract.key.length > 0 && dispatcher.instances.has(0);
+  // Events whose parent is missing are kept apart from other instances, unless the check is clean without that.
+  const isClean = reused.size + leftovers.length + rejected.length === 0;
+  if (isUndecided || (isUncorrelated && !isClean && hasOrphan(matched, keys))) return null;
+  const deferred = new Set([...rejected, ...instancesNear(leftovers, instances)]);
+  for (const instance of instances) if (!deferred.has(instance)) acceptRun(instance);
+  return {
+    remaining: deferred.size + leftovers.length,
+    remainders: () => remaindersOf([...deferred], { dispatcher, resolver, matched, keys }),
+    suspects: () =>
+      (hasSkipped || leftovers.length > 0 || matched.kinds.some(({ isLooseReply }, at) => isLooseReply && matched.answered[at] === NO_EVENT) ? [] : rejected)
+        .toSorted((a, b) => Number(a.rejectedAt < 0) - Number(b.rejectedAt < 0))
+        .slice(0, SUSPECTS_MAX)
+        .map((instance) => ({ key: resolver.valuesOf(instance.key), ...lastRunOf(instance, matched, keys) })),
+    reused,
+    isUncorrelated,
+    hasSharedEvents: dispatcher.instances.size > instances.length,
+    isOneInstance: dispatcher.instances.size === 1 && !resolver.hasAdopted && !isUncorrelated,
+  };
 }
+
+const hasOrphan = ({ kinds, parents }: MatchedPartition, keys: Keys): boolean =>
+  kinds.some(({ eventClass: { flags } }, at) => keys[at] === 0 && flags & HAS.parent && parents[at] === NO_EVENT);
 
 /** Dispatches sends and receipts in the order of their positions. */
 function dispatchAll(
   setup: MonitorSetup,
   matched: MatchedPartition,
-  keys: readonly Key[],
   dispatcher: Dispatcher,
 ): void {
-  const { events, kinds, calls } = matched;
+  const { events, kinds, calls, answered } = matched;
   const { index } = setup.classes;
-  const isSuspect = suspicionTest(setup, matched, keys);
+  const isSuspect = suspicionTest(setup, matched);
   const receipts = new TinyQueue<Step>([], (a, b) => a.received - b.received || a.sent - b.sent);
   const receiveUntil = (position: number): void => {
     while (receipts.length > 0 && (receipts.peek()?.received ?? 0) <= position) {
@@ -125,6 +139,7 @@ function dispatchAll(
       received,
       call: calls[at] ?? NO_EVENT,
       isReply: eventClass.kind === 'reply',
+isUnpaired: kind.isLooseReply && answered[at] === NO_EVENT,
     };
     receiveUntil(sent);
     dispatcher.dispatch(step, isSuspect(kind, step));
@@ -136,11 +151,10 @@ function dispatchAll(
 /** Returns a test, to be called in trace order, for the faults that the DFA's states do not show. */
 function suspicionTest(
   { machine: { contract }, context }: MonitorSetup,
-  { answered, parents }: MatchedPartition,
-  keys: readonly Key[],
+  { answered }: MatchedPartition,
 ): (kind: MatchKind, step: Step) => boolean {
   // For each call, the recorded ends of its replies: sends in the low byte, receipts above it.
-  const replyEnds = answered.map(() => 0);
+  const replyEnds = new Int32Array(answered.length);
   const isSurplusReply = ({ replyLimit, isLimitedReply, ends }: MatchKind, call: number): boolean => {
     if (replyLimit === 0 || call === NO_EVENT) return replyLimit > 0;
     const counts = (replyEnds[call] ?? 0) + (ends & 1) + ((ends & 2) << 7);
@@ -155,16 +169,10 @@ function suspicionTest(
   return (kind, step) => {
     const { event, call } = step;
     const isLate = kind.precedesReply && call !== NO_EVENT && replyEnds[call] !== 0;
-    const isOrphan =
-      keys[event] === 0 &&
-      contract.key.length > 0 &&
-      (kind.eventClass.flags & HAS.parent) !== 0 &&
-      parents[event] === NO_EVENT;
     return (
       isSurplusReply(kind, answered[event] ?? NO_EVENT) ||
       kind.isSuspect ||
       isLate ||
-      isOrphan ||
       lacksPrecondition(step)
     );
   };
@@ -173,7 +181,7 @@ function suspicionTest(
 function lastRunOf(
   { key, run, runNumber, rejectedAt }: Instance,
   { events }: MatchedPartition,
-  keys: readonly Key[],
+  keys: Keys,
 ): Omit<Suspect, 'key'> {
   const related = [key, ...partsOf(key)];
   const start = runNumber === 1 ? 0 : Math.min(run.start, rejectedAt < 0 ? Infinity : rejectedAt);

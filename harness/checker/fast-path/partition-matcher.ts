@@ -10,11 +10,11 @@ import type { MatchKind } from './match-kinds.ts';
 export interface MatchedPartition {
   readonly events: readonly number[];
   readonly kinds: MatchKind[];
-  readonly parents: number[];
+  readonly parents: Int32Array;
   /** The call that a reply answers, if that is certain. */
-  readonly answered: number[];
+  readonly answered: Int32Array;
   /** The call that must be in the same run: the one that the event answers by ID, or is nested in. */
-  readonly calls: number[];
+  readonly calls: Int32Array;
 }
 
 /** The match of all events with one lineage. Their call is `hops` parents up, or the answered call for 0. */
@@ -70,15 +70,20 @@ export class PartitionMatcher {
       return events[at] === event ? at : NO_EVENT;
     };
     events.forEach((event, at) => (this.#positions[event] = at));
-    const parents = events.map((event) => positionOf(index.parent.get(event)));
-    const answered = events.map((event) => positionOf(index.replyTo.get(event)));
-    const matched: MatchedPartition = { events, parents, answered, kinds: [], calls: [] };
+    const { length } = events;
+    const links = new Int32Array(3 * length);
+    const [parents, answered] = [links.subarray(0, length), links.subarray(length, 2 * length)];
+    events.forEach((event, at) => {
+      parents[at] = positionOf(index.parent.get(event));
+      answered[at] = positionOf(index.replyTo.get(event));
+    });
+    const matched: MatchedPartition = { events, parents, answered, kinds: [], calls: links.subarray(2 * length) };
     return (this.#hasAllLinks && this.#matchByLineage(matched)) || this.#matchInOrder(matched) ? matched : null;
   }
 
   #matchByLineage(matched: MatchedPartition): boolean {
     const { events, parents, answered, kinds, calls } = matched;
-    const lineages: number[] = [];
+    const lineages = new Int32Array(events.length);
     const lineageAt = (at = NO_EVENT): number => (at === NO_EVENT ? NO_EVENT : (lineages[at] ?? 0));
     for (let at = 0; at < events.length; at++) {
       if (this.#memoEvents > MEMO_EVENTS_MAX) return false;
@@ -86,9 +91,9 @@ export class PartitionMatcher {
       const { kind, hops } = (this.#memos[lineage] ??= this.#matchWithAncestors(matched, at));
       let call = hops === null ? NO_EVENT : hops === 0 ? (answered[at] ?? NO_EVENT) : at;
       for (let hop = 0; hop < (hops ?? 0); hop++) call = parents[call] ?? NO_EVENT;
-      lineages.push(lineage);
+      lineages[at] = lineage;
       kinds.push(kind);
-      calls.push(call);
+      calls[at] = call;
     }
     return true;
   }

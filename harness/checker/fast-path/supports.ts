@@ -26,16 +26,17 @@ const SUPPORTED: readonly string[] = [
   'replaced',
   'gaps',
   'inlined',
+'guards',
 ] satisfies (keyof Contract)[];
-const SUPPORTED_NODES = ['message', 'seq', 'alt', 'opt', 'loop', 'par', 'concurrent'];
+const SUPPORTED_NODES = ['message', 'seq', 'alt', 'opt', 'loop', 'par', 'concurrent', 'guarded'];
 
 /** Whether a run that the DFA accepts is certain to conform to this contract. */
 export function isSupportedByDfa({ contract, watch }: Machine): boolean {
   return (
     Object.entries(contract).every(([field, value]) => SUPPORTED.includes(field) || isUnset(value)) &&
     contract.messages.every(
-      ({ from, to, receipt, retry, entry }) =>
-        from !== null && to !== null && receipt !== 'never' && (retry ?? entry) === undefined,
+      ({ from, to, receipt, retry }) =>
+        from !== null && to !== null && receipt !== 'never' && retry === undefined,
     ) &&
     nodesOf(contract.term).every(({ kind }) => SUPPORTED_NODES.includes(kind)) &&
     watch === null &&
@@ -45,4 +46,4 @@ export function isSupportedByDfa({ contract, watch }: Machine): boolean {
   );
 }
 
-const isUnset = (value: unknown): boolean => value === undefined || value === false;
+const isUnset = (value: unknown): boolean => value === undefined || value === false || (Array.isArray(value) && value.length === 0);
