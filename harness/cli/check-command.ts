@@ -1,7 +1,7 @@
 import { check, checkStream, type StreamedCheck } from '../checker/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { judgeRun, neverSeen, type RunVerdict } from '../verdict/index.ts';
-import { limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
+import { eventsThatFit, limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
 import { outputProblem } from './files.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { traceReadOptions } from './input/trace-flags.ts';
@@ -70,6 +70,7 @@ function checkOpened(
   return withProgress(io, (onProgress) =>
     checkStream(contracts, source, {
       ...traceReadOptions(options, contracts),
+      eventsMax: eventsThatFit(),
       ...limitOptions(options),
       complete: ({ diagnostics }) => options.partial !== true && isOver && !hasLostEvents(diagnostics),
       finish: options.finish === true,

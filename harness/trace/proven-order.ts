@@ -65,8 +65,8 @@ export function proveOrder(events: readonly SourcedEvent[], numbersMax: number =
 
 /** Whether all positions belong to one clock domain, which orders the events totally. */
 export function hasOneDomain(events: readonly SourcedEvent[]): boolean {
-  const first = events[0]?.event.domain;
-  return events.every(({ event }) => event.domain === first && receivedDomainOf(event) === first);
+  const first = events[0]?.event.domain ?? '';
+  return events.every(({ event }) => (event.domain ?? '') === first && (receivedDomainOf(event) ?? '') === first);
 }
 
 /** The domain of the receipt. */

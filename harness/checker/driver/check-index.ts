@@ -1,11 +1,11 @@
+import { NumberLists } from '../../trace/index.ts';
 import { Signatures } from '../fast-path/signature.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { combineDependent, dependencyDetector, type Combined, type Dependencies } from './dependencies.ts';
-import { BATCH_EVENTS, PARTITION_EVENTS_MAX } from './options.ts';
+import { BATCH_EVENTS } from './options.ts';
 import type { PartitionChecker } from './partition-checker.ts';
 import { Sweep } from './sweep.ts';
 import type { VariantCache } from './variants.ts';
-import { NumberLists } from '../../trace/index.ts';
 
 /** Checks every partition of an index and merges the results. Partitions that turn out to depend on others are combined. */
 export function checkIndex(checker: PartitionChecker, cache: VariantCache): PartitionResult {
@@ -28,15 +28,17 @@ export function checkIndex(checker: PartitionChecker, cache: VariantCache): Part
     return separate.result();
 
   const combine = (): Combined | null => {
-    const everything = combineDependent(partitions);
-    if (everything.events.length <= (options.batchEvents ?? BATCH_EVENTS)) return everything;
+    const { batchEvents = BATCH_EVENTS } = options;
+    const everything = firsts.length > batchEvents ? null : combineDependent(partitions);
+    if (everything !== null && everything.events.length <= batchEvents) return everything;
     // Partitions of one variant have the same dependencies, whether they conform or not.
     const [variants, known] = [new NumberLists(), new Array<Dependencies>()];
-    const all = firsts
-      .map(eventsOf)
-      .map((events) => (known[signatures.variantOf(events, variants)] ??= separate.add(events)));
+    const all = firsts.map((first, done) => {
+      const events = eventsOf(first, done);
+      return (known[signatures.variantOf(events, variants)] ??= separate.add(events));
+    });
     const dependent = combineDependent(partitions, all);
-    const isTooLarge = dependent.events.length > (options.partitionEventsMax ?? PARTITION_EVENTS_MAX);
+    const isTooLarge = dependent.events.length > checker.eventsMax;
     // An open order is already reported as inconclusive.
     return isTooLarge && all.some(({ needsOrder }) => needsOrder) && !all.some(({ isUncorrelated }) => isUncorrelated)
       ? null
@@ -46,7 +48,7 @@ export function checkIndex(checker: PartitionChecker, cache: VariantCache): Part
   const sweep = newSweep();
   if (combined !== null) sweep.add(combined.events);
   firsts.forEach((first, done) => {
-    if (combined?.firsts.has(first) !== true) sweep.add(eventsOf(first, done));
+    if (combined?.isIncluded[first] !== 1) sweep.add(eventsOf(first, done));
   });
   return sweep.result();
 }

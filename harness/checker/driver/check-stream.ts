@@ -24,7 +24,7 @@ import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from './opt
 export interface StreamOptions extends Omit<PartitionOptions, 'complete'>, TraceReadOptions {
   /** As for `check`. A function decides it from what reading the trace found. */
   readonly complete?: boolean | ((summary: SourceSummary) => boolean);
-  /** Maximum number of events in a native trace. Default: 50,000,000. */
+  /** Maximum number of events in a native trace. Default: 1,000,000,000. */
   readonly eventsMax?: number;
 }
 
@@ -37,7 +37,7 @@ export interface StreamedCheck {
   readonly summary: SourceSummary;
 }
 
-const EVENTS_MAX = 50_000_000;
+const EVENTS_MAX = 1_000_000_000;
 /** Sorting needs about a quarter of the memory per event that the full checker does. */
 const SORT_FACTOR = 4;
 

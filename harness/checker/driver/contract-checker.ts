@@ -3,6 +3,7 @@ import { indexEvents, type Projection, type SourcedEvent, type Trace, type Trace
 import { arrowIndexOf } from '../adaptation/arrow-index.ts';
 import { planCheck, type CheckPlan } from '../adaptation/plan.ts';
 import { prepareEvents } from '../adaptation/prepare.ts';
+import { withinBounds } from '../automaton/compile.ts';
 import type { ScopedEvent } from '../matching/matcher.ts';
 import { EventClasses } from '../partition/event-classes.ts';
 import { projectionOf } from '../partition/projection.ts';
@@ -107,7 +108,9 @@ export class ContractChecker {
       complete: this.#options.complete ?? ended,
       earlier: builder,
     };
-    builder.add(checkIndex(new PartitionChecker(input, this.#options), this.#cache));
+    const result = withinBounds(() => checkIndex(new PartitionChecker(input, this.#options), this.#cache));
+    if (typeof result === 'string') builder.addReason(result);
+    else builder.add(result);
     builder.addTotal('begun', Number(begun));
     for (const [kind, example] of this.#examples) builder.count('planned', kind, example);
     for (const one of unobservable) builder.count('unobservable', one.participant, one);

@@ -1,5 +1,5 @@
 /** Finds the partitions whose verdicts may depend on others, although no key or link connects them. */
-import type { Partitions } from '../partition/partitions.ts';
+import { addMember, type Partitions } from '../partition/partitions.ts';
 import { arrowsOf } from '../summary/latencies.ts';
 import type { PartitionFindings } from './check-partition.ts';
 
@@ -15,7 +15,13 @@ export interface Dependencies {
   readonly lacking: readonly number[];
 }
 
-export const INDEPENDENT: Dependencies = { conforms: true, isUncorrelated: false, needsOrder: false, offered: [], lacking: [] };
+export const INDEPENDENT: Dependencies = {
+  conforms: true,
+  isUncorrelated: false,
+  needsOrder: false,
+  offered: [],
+  lacking: [],
+};
 
 export function dependenciesOf(
   { contract, instances, reason, isUncorrelated, shareable }: PartitionFindings,
@@ -50,9 +56,9 @@ export function dependencyDetector(): (dependencies: Dependencies) => boolean {
   };
 }
 
-/** Partitions that are checked as one: their first members, and all their events. */
+/** Partitions that are checked as one: a mark for each of their members, and all their events. */
 export interface Combined {
-  readonly firsts: ReadonlySet<number>;
+  readonly isIncluded: Uint8Array;
   readonly events: readonly number[];
 }
 
@@ -84,10 +90,12 @@ export function combineDependent(partitions: Partitions, all?: readonly Dependen
     if (nearBefore[(lasts[at] ?? 0) + 1] !== nearBefore[first] || (hasUncorrelated && !conforms)) return true;
     return offered.some((arrow) => donors.get(arrow) === at) || lacking.some((arrow) => donors.has(arrow));
   });
-  const events = chosen.flatMap((first) => partitions.membersOf(first));
-  if (partitions.hasSeveralClocks)
-    isNear.forEach((near, event) => {
-      if (near === 1 && isMember[event] === 0 && partitions.canOrderClocks(event)) events.push(event);
-    });
-  return { firsts: new Set(chosen), events: partitions.withAncestors(events.sort((a, b) => a - b)) };
+  const isIncluded = new Uint8Array(index.size);
+  for (const first of chosen) for (const event of partitions.membersOf(first)) isIncluded[event] = 1;
+  const events: number[] = [];
+  isIncluded.forEach((included, event) => {
+    const mayOrder = partitions.hasSeveralClocks && isNear[event] === 1 && isMember[event] === 0;
+    if (included === 1 || (mayOrder && partitions.canOrderClocks(event))) addMember(events, event);
+  });
+  return { isIncluded, events: partitions.withAncestors(events) };
 }

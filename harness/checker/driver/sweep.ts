@@ -16,8 +16,8 @@ import { summarize, type Checked, type Variant, type VariantCache } from './vari
 
 /** Larger partitions go to the DFA or are cut into segments first, because the full checker needs a few kilobytes per event. */
 const FULL_CHECK_EVENTS = 50_000;
-/** After this many variants, new ones go to the DFA first too. For fewer, building it does not pay. */
-const FULL_CHECK_VARIANTS = 50;
+/** After this many events in new variants, these go to the DFA first too. For fewer, building it does not pay. */
+const FULL_CHECK_VARIANT_EVENTS = 600;
 
 /** One pass over the partitions of an index. It chooses how to check each, and accumulates the result. */
 export class Sweep {
@@ -30,7 +30,7 @@ export class Sweep {
   readonly #reuses = new Map<Variant, { all: number; unlisted: number }>();
   /** Alignment searches that exceeded their limit. */
   #abandoned = 0;
-  #newVariants = 0;
+  #variantEvents = 0;
   /** The runs of the current instance that were in earlier segments. */
   #earlierRuns = 0;
   #dfaChecker: ReturnType<typeof createDfaChecker> | undefined;
@@ -56,18 +56,31 @@ export class Sweep {
     }
     const signature = this.#signatures.variantOf(events, cache.signatures);
     const variant = cache.get(signature);
-    if (
-      variant !== undefined &&
-      !(this.#needsTimeline && variant.instances.length > 0) &&
-      !this.#hasUnawaitedSpan(events, variant)
-    ) {
+    if (variant !== undefined && this.#mayReuse(variant) && !this.#hasUnawaitedSpan(events, variant)) {
       this.#reuse(events, variant);
       return variant;
     }
-    const checked = this.#checkNewVariant(events);
-    if (variant === undefined && checked.dependencies.conforms && !this.#hasUnawaitedSpan(events, checked))
+    const checked = variant === undefined ? this.#checkNewVariant(events) : this.#check(events);
+    if (variant === undefined && this.#isRepeatable(checked) && !this.#hasUnawaitedSpan(events, checked))
       cache.set(signature, this.#variantOf(checked), events.length);
     return checked;
+  }
+
+  /** A failure can also depend on near misses and on gaps in spans, which a signature leaves out. */
+  #isRepeatable({ dependencies, instances: [first, second] }: Checked): boolean {
+    if (dependencies.conforms) return true;
+    const { partitions, context } = this.#checker;
+    const isOneFailure = second === undefined && first?.outcome === 'violates' && first.events > 0;
+    return isOneFailure && partitions.index.originals === undefined && !context.hasNearMisses;
+  }
+
+  /** Every listed failure comes from the full checker. Once the list is full, equal ones are only counted. */
+  #mayReuse({ dependencies, instances }: Variant): boolean {
+    return dependencies.conforms ? !this.#needsTimeline || instances.length === 0 : !this.#hasRoomFor('violates');
+  }
+
+  #hasRoomFor(outcome: 'conforms' | 'violates'): boolean {
+    return this.#builder.hasRoomFor(outcome) && this.#checker.input.earlier.hasRoomFor(outcome);
   }
 
   result(): PartitionResult {
@@ -86,7 +99,9 @@ export class Sweep {
   }
 
   #checkNewVariant(events: readonly number[]): Checked {
-    const found = ++this.#newVariants > FULL_CHECK_VARIANTS && !this.#needsTimeline ? this.#tryDfa(events) : undefined;
+    const isVaried = this.#variantEvents > FULL_CHECK_VARIANT_EVENTS;
+    this.#variantEvents += events.length;
+    const found = isVaried && !this.#needsTimeline ? this.#tryDfa(events) : undefined;
     return found?.isAccepted === true && found.isExact ? this.#addChecked(events, found.checked) : this.#check(events);
   }
 
@@ -103,7 +118,10 @@ export class Sweep {
   }
 
   #addChecked(events: readonly number[], checked: Checked): Checked {
-    for (const instance of checked.instances) this.#builder.addInstance(this.#earlierRuns === 0 ? instance : { ...instance, run: this.#earlierRuns + instance.run });
+    for (const instance of checked.instances)
+      this.#builder.addInstance(
+        this.#earlierRuns === 0 ? instance : { ...instance, run: this.#earlierRuns + instance.run },
+      );
     this.#builder.addTables(checked.tables, 1);
     this.#addEvents(events, checked);
     return checked;
@@ -111,7 +129,8 @@ export class Sweep {
 
   #addEvents(events: readonly number[], { unmatched, timed }: Checked): void {
     for (const at of unmatched) this.#isUnmatched[events[at] ?? 0] = 1;
-    for (const { positions, arrows } of timed) for (const at of positions) this.#checker.addLatency(this.#builder, events[at] ?? 0, arrows);
+    for (const { positions, arrows } of timed)
+      for (const at of positions) this.#checker.addLatency(this.#builder, events[at] ?? 0, arrows);
   }
 
   #variantOf(checked: Checked): Variant {
@@ -121,7 +140,12 @@ export class Sweep {
         ([name, value]) => [name, this.#signatures.values.numberOf(values.numberOf(value))] as const,
       ),
     );
-    return { keys, ...checked, instances: checked.instances.map(withoutTimeline) };
+    return {
+      keys,
+      ...checked,
+      matched: this.#checker.input.plan.spans === null ? [] : checked.matched,
+      instances: checked.instances.map(withoutTimeline),
+    };
   }
 
   #reuse(events: readonly number[], variant: Variant): void {
@@ -129,7 +153,7 @@ export class Sweep {
     if (reuses === undefined) this.#reuses.set(variant, (reuses = { all: 0, unlisted: 0 }));
     reuses.all++;
     this.#addEvents(events, variant);
-    if (!this.#builder.hasRoomFor('conforms') || !this.#checker.input.earlier.hasRoomFor('conforms')) {
+    if (!variant.dependencies.conforms || !this.#hasRoomFor('conforms')) {
       reuses.unlisted++;
       return;
     }
@@ -179,7 +203,8 @@ export class Sweep {
     if (events.length <= checker.eventsMax) return this.#check(events).dependencies;
     this.#builder.addReason(partitionLimitReason(checker.eventsMax));
     const confirmed = found.suspects().flatMap((suspect) => confirmedViolation(checker, suspect) ?? []);
-    for (const run of confirmed.length > 0 ? confirmed : [segmenter?.violation()]) if (run) this.#builder.addInstance(run);
+    for (const run of confirmed.length > 0 ? confirmed : [segmenter?.violation()])
+      if (run) this.#builder.addInstance(run);
     const lacksKey = classes.all.map((one) => one.isMatchable && keySlotsOf(plan.contract, one) === null);
     const isUncorrelated = events.some((event) => lacksKey[classes.of(event).number]);
     return { ...INDEPENDENT, conforms: false, isUncorrelated };

@@ -33,6 +33,8 @@ type Consumers = DfaRun | ReadonlySet<DfaRun>;
 
 /** Steps of instances on shared events, on average per event. It keeps time and memory linear. */
 const SHARED_STEPS_MAX = 20;
+/** The instances, and their steps on shared events, that fit into the default heap together. */
+const STORED_MAX = { instances: 3_000_000, steps: 16_000_000 };
 
 /**
  * Sends each step to the instances that it belongs to. An event with a partial key goes to every active instance that
@@ -43,7 +45,7 @@ export class Dispatcher {
   /** The shared events that no instance consumed. */
   readonly leftovers: number[] = [];
   /** True if a limit was exceeded, or the state of a prefix is not known. */
-  isUndecided = false;
+  isUndecided: boolean;
   /** True if an active instance skipped a shared event, so instances cannot be rechecked one by one. */
   hasSkipped = false;
   /** By message: how often an event without any key value was consumed by a further active instance. */
@@ -56,6 +58,7 @@ export class Dispatcher {
   /** The runs that consumed each shared event. */
   readonly #consumers = new Map<number, Consumers>();
   #stepsLeft: number;
+  #storedSteps = 0;
   /** Set if each shared event goes to one instance only: for each event, the next one with the same key. */
   #nextWithKey: Int32Array | null = null;
 
@@ -66,15 +69,16 @@ export class Dispatcher {
     this.#keys = keys;
     this.#onAccept = onAccept;
     this.#stepsLeft = SHARED_STEPS_MAX * keys.length;
-    const present = new Set(keys);
+    const present = new Set<Key>();
+    this.isUndecided = keys.some((key, at) => key !== keys[at - 1] && present.add(key).size > STORED_MAX.instances);
     for (const key of present)
       for (const part of partsOf(key))
-        if (present.has(part) && !this.#groups.has(part))
-          this.#groups.set(part, { active: new Set(), unclaimed: [] });
+        if (present.has(part) && !this.#groups.has(part)) this.#groups.set(part, { active: new Set(), unclaimed: [] });
   }
 
   /** Gives each shared event only to the instance whose next own event comes first (earliest deadline first). */
   assignExclusively(): void {
+    if (this.isUndecided) return;
     const keys = this.#keys;
     const following = new Map<Key | undefined, number>();
     this.#nextWithKey = new Int32Array(keys.length);
@@ -163,7 +167,8 @@ export class Dispatcher {
       const { state, hasOwnEvent } = instance.run;
       const mayRestart = instance.key === 0 && !step.messages.some((message) => this.#machine.endless.has(message));
       if (
-        !hasOwnEvent || instance.rejectedAt !== NO_EVENT ||
+        !hasOwnEvent ||
+        instance.rejectedAt !== NO_EVENT ||
         !this.#dfa.accepts(state) ||
         !(mayRestart || this.#dfa.isOver(state)) ||
         !this.#canBegin(step)
@@ -191,7 +196,7 @@ export class Dispatcher {
   #share(group: Group, prefix: Instance, step: Step): boolean {
     // Only a consumed step takes memory, so looking at an instance counts for less.
     this.#stepsLeft -= group.active.size / 50;
-    this.isUndecided ||= this.#stepsLeft < 0;
+    this.isUndecided ||= this.#stepsLeft < 0 || this.#storedSteps > STORED_MAX.steps;
     const assignee = this.#assignee(group, step);
     if (assignee === null && step.isUnpaired && !step.isReceipt) return false;
     if (!prefix.run.allows(step) && this.#canBegin(step)) {
@@ -215,12 +220,13 @@ export class Dispatcher {
       if (this.#dfa.isOver(run.state)) group.active.delete(instance);
     }
     if (step.isReceipt) return consumers.size > 0;
-const [only] = consumers;
+    this.#storedSteps += consumers.size || 1;
+    const [only] = consumers;
     this.#consumers.set(step.event, only !== undefined && consumers.size === 1 ? only : consumers);
     const [message = 0] = step.messages;
     if (claims > 1 && prefix.key === 0) this.reused.set(message, (this.reused.get(message) ?? 0) + claims - 1);
-if (claims === 0 && consumers.has(prefix.run)) group.unclaimed.push(step.event);
- return claims > 0 || consumers.has(prefix.run);
+    if (claims === 0 && consumers.has(prefix.run)) group.unclaimed.push(step.event);
+    return claims > 0 || consumers.has(prefix.run);
   }
 
   #assignee({ active }: Group, step: Step): readonly [Instance] | null {

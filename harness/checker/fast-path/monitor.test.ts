@@ -150,9 +150,9 @@ describe('a partition that is too large for the full checker', () => {
     ]);
   });
 
-  test('is inconclusive, and names the flag, if the DFA does not support the binding', async () => {
+  test('is inconclusive, and names the flag, if the DFA does not support the binding and it is one run', async () => {
     const { outcome, reason } = await checked(
-      ORDER,
+      `loop\n${ORDER}\nend`,
       'retry: 2',
       times(200, (at) => order(at)),
     );

@@ -1,11 +1,20 @@
 import { HAS, hasSeveralDomains, NO_EVENT, type TraceIndex } from '../../trace/index.ts';
 import type { CheckPlan } from '../adaptation/plan.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { requiresNesting } from '../matching/nested-calls.ts';
 import { ANCESTORS_MAX } from '../slicing/key-propagation.ts';
 import { DisjointSets } from './disjoint-sets.ts';
 import type { EventClasses } from './event-classes.ts';
 import { joinByValues, joinCriticalSections, joinRetries } from './joins.ts';
 import { UnlinkedReplies } from './unlinked-replies.ts';
+
+/** A JavaScript array cannot grow much longer. */
+const MEMBERS_MAX = 100_000_000;
+
+/** Appends an event to a partition's list. Throws `LimitExceeded` if the list is full. */
+export function addMember(members: number[], event: number): void {
+  if (members.push(event) > MEMBERS_MAX) throw new LimitExceeded(`${MEMBERS_MAX} events in one partition`);
+}
 
 /**
  * Splits an indexed trace into partitions that can be checked independently. The members of a partition are events that can
@@ -57,7 +66,7 @@ export class Partitions {
 
   membersOf(first: number): number[] {
     const members = [first];
-    for (let event = this.#next[first] ?? 0; event !== 0; event = this.#next[event] ?? 0) members.push(event);
+    for (let event = this.#next[first] ?? 0; event !== 0; event = this.#next[event] ?? 0) addMember(members, event);
     return members;
   }
 
@@ -68,7 +77,7 @@ export class Partitions {
     const add = (id: number, depth: number): void => {
       const event = id === 0 ? NO_EVENT : index.eventOf(id);
       if (event === NO_EVENT || isMember[event] === 1 || depth > ANCESTORS_MAX || added?.has(event) === true) return;
-      (added ??= new Set(members)).add(event);
+      (added ??= new Set()).add(event);
       add(index.parent.get(event), depth + 1);
       add(index.replyTo.get(event), depth + 1);
     };
@@ -76,7 +85,9 @@ export class Partitions {
       add(index.parent.get(event), 0);
       add(index.replyTo.get(event), 0);
     }
-    return added === undefined ? members : [...added].sort((a, b) => a - b);
+    if (added === undefined) return members;
+    for (const event of members) added.delete(event);
+    return members.concat([...added]).sort((a, b) => a - b);
   }
 
   /** Whether an event can order events of different clock domains. */

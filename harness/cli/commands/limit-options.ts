@@ -1,3 +1,4 @@
+import { totalmem } from 'node:os';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { StreamOptions } from '../../checker/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
@@ -27,7 +28,7 @@ const LIMITS: readonly Limit[] = [
     flag: '--max-events',
     value: 'maxEvents',
     option: 'eventsMax',
-    help: 'events in a native trace (default: 50000000)',
+    help: 'events in a native trace (default: 10000000 per GB of memory)',
   },
   {
     flag: '--max-partition-events',
@@ -88,6 +89,10 @@ export const limitOptions = (flags: LimitFlags): Omit<StreamOptions, 'complete'>
   Object.fromEntries(
     LIMITS.flatMap(({ value, option }) => (flags[value] === undefined ? [] : [[option, flags[value]]])),
   );
+
+/** The default of `--max-events`, at about 100 bytes per event. An error with a hint is better than running out of memory. */
+export const eventsThatFit = (): number =>
+  Math.floor(Math.min(totalmem(), process.constrainedMemory() || Infinity, 1e11) / 100);
 
 /** One hint line for each limit that these verdicts exceeded. */
 export function limitHints(verdicts: readonly SpecVerdict[]): string[] {

@@ -44,5 +44,30 @@ export class FloatColumn {
   }
 }
 
+/** A column of integers that usually count up by one, such as line numbers. It takes no memory while they do. */
+export class CountingColumn {
+  #first = 0;
+  /** The number of entries at the start that count up. The others are in `#rest`. */
+  #counted = 0;
+  #rest = new FloatColumn();
+
+  get(index: number): number {
+    return index < this.#counted ? this.#first + index : this.#rest.get(index - this.#counted);
+  }
+
+  /** Entries must be set in order. */
+  set(index: number, value: number): void {
+    if (index === 0) this.#first = value;
+    if (index === this.#counted && value === this.#first + index) this.#counted++;
+    else this.#rest.set(index - this.#counted, value);
+  }
+
+  permute(order: readonly number[]): void {
+    const values = new FloatColumn();
+    for (const [at, index] of order.entries()) values.set(at, this.get(index));
+    [this.#counted, this.#rest] = [0, values];
+  }
+}
+
 /** Growing fourfold means few copies, and the operating system commits no memory for pages that stay untouched. */
-const capacityFor = (index: number): number => 4 * index + 64;
+const capacityFor = (index: number): number => (index < 2 ** 26 ? 4 : 2) * index + 64;

@@ -157,12 +157,11 @@ export class IndexWriter {
     index.setId(event, id);
     index.line.set(event, line);
     this.#shape[SHAPE.flags] = this.#flags | (id && HAS.id);
+    const knownShapes = index.shapes.size;
     const shape = index.shapes.find(this.#shape, this.#length);
-    const count = index.countOfShape.get(shape);
     index.shape.set(event, shape);
-    index.countOfShape.set(shape, count + 1);
-    if (count === 0) index.firstOfShape.set(shape, event);
-    return count === 0 && shape < SAMPLES_MAX;
+    if (shape === knownShapes) index.firstOfShape.set(shape, event);
+    return shape === knownShapes && shape < SAMPLES_MAX;
   }
 }
 

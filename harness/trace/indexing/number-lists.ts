@@ -63,7 +63,7 @@ export class NumberLists {
 
   #grow(): void {
     const old = this.#slots;
-    const slots = (this.#slots = new Int32Array(4 * old.length));
+    const slots = (this.#slots = new Int32Array(2 * old.length));
     const mask = slots.length - 2;
     for (let from = 0; from < old.length; from += 2) {
       if (old[from + 1] === 0) continue;

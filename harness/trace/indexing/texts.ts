@@ -6,6 +6,10 @@ const CACHED = 1 << 12;
 
 /** Growing fourfold means few copies, and untouched pages take no memory. */
 const GROWTH = 4;
+/** All pages of a hash table are touched, so from this length on it only doubles. */
+const LARGE_TABLE = 1 << 21;
+/** Row offsets are stored in 32-bit words, as signed integers. */
+const ROWS_BYTES_MAX = 2 ** 33;
 
 /** Hashes are FNV-1a over 32-bit words, with the last word padded with zeros. */
 export const HASH_START = -0x7ee3623b;
@@ -50,7 +54,7 @@ export class Texts {
     const table = this.#table;
     const mask = this.#mask;
     for (let slot = key & mask; ; slot = (slot + 1) & mask) {
-      const row = table[2 * slot + 1] ?? 0;
+      const row = 4 * (table[2 * slot + 1] ?? 0);
       if (row === 0) return this.#add(view, start, end, key, slot);
       if (table[2 * slot] === key && this.#isAt(row, view, start, end)) return this.#rows.getInt32(row, true);
     }
@@ -74,7 +78,7 @@ export class Texts {
   }
 
   decode(text: Text): string {
-    const row = this.#offsets[text] ?? 0;
+    const row = 4 * (this.#offsets[text] ?? 0);
     return decodeText(this.#rows, row + BYTES, row + BYTES + this.#rows.getInt32(row + LENGTH, true));
   }
 
@@ -86,28 +90,28 @@ export class Texts {
   #add(view: DataView, start: number, end: number, key: number, slot: number): Text {
     const text = this.#size++;
     const row = this.#end;
-    this.#end = (row + BYTES + (end - start) + 3) & -4;
+    this.#end = row + BYTES + ((end - start + 3) & -4);
     if (this.#end > this.#rows.byteLength) this.#growRows();
     this.#table[2 * slot] = key;
-    this.#table[2 * slot + 1] = row;
+    this.#table[2 * slot + 1] = row / 4;
     this.#rows.setInt32(row, text, true);
     this.#rows.setInt32(row + LENGTH, end - start, true);
     copyBytes(view, start, end, this.#rows, row + BYTES);
     if (text >= this.#offsets.length) this.#offsets = longer(this.#offsets, GROWTH * this.#offsets.length);
-    this.#offsets[text] = row;
-    if (this.#size * 2 > this.#mask) this.#growTable();
+    this.#offsets[text] = row / 4;
+    if (this.#size > 0.6 * this.#mask) this.#growTable();
     return text;
   }
 
   #growRows(): void {
-    const bytes = new Uint8Array(Math.min(2 ** 31, GROWTH * this.#end));
-    bytes.set(new Uint8Array(this.#rows.buffer));
-    this.#rows = new DataView(bytes.buffer);
+    if (this.#end > ROWS_BYTES_MAX) throw new RangeError('more than 8 GiB of distinct IDs or values');
+    const words = Math.min(ROWS_BYTES_MAX, GROWTH * this.#end) / 4;
+    this.#rows = new DataView(longer(new Int32Array(this.#rows.buffer), words).buffer);
   }
 
   #growTable(): void {
     const smaller = this.#table;
-    const table = new Int32Array(GROWTH * smaller.length);
+    const table = new Int32Array((smaller.length < LARGE_TABLE ? GROWTH : 2) * smaller.length);
     const mask = table.length / 2 - 1;
     for (let at = 0; at < smaller.length; at += 2) {
       if (smaller[at + 1] === 0) continue;

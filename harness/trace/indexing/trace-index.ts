@@ -1,5 +1,5 @@
 import type { Attribute, SourcedEvent, TraceEvent } from '../types.ts';
-import { FloatColumn, IntColumn } from './columns.ts';
+import { CountingColumn, FloatColumn, IntColumn } from './columns.ts';
 import { EVENT_KINDS, EVENT_POINTS } from './event-fields.ts';
 import { AS_NUMBER, AS_STRING } from './line-scanner.ts';
 import { NumberLists } from './number-lists.ts';
@@ -57,8 +57,8 @@ export class TraceIndex {
 
   readonly shape = new IntColumn();
   readonly source = new IntColumn();
-  readonly line = new IntColumn();
-  readonly seq = new FloatColumn();
+  readonly line = new CountingColumn();
+  readonly seq = new CountingColumn();
   readonly receivedSeq = new FloatColumn();
   readonly time = new FloatColumn();
   readonly receivedTime = new FloatColumn();
@@ -74,9 +74,8 @@ export class TraceIndex {
   readonly causeLists = new NumberLists();
   readonly identifiers: ReadonlyMap<string, IntColumn>;
 
-  /** The first event of each shape, and the number of its events. */
+  /** The first event of each shape. */
   readonly firstOfShape = new IntColumn();
-  readonly countOfShape = new IntColumn();
   /** The first events of the first shapes, with all their attributes, for spelling suggestions. */
   readonly samples: SourcedEvent[] = [];
   /** The events themselves, if they are in memory anyway. */
