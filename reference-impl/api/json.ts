@@ -37,6 +37,7 @@ export function numberAt(value: unknown, ...keys: readonly string[]): number | u
 /** A copy with one property set (or, for undefined, removed). `__proto__` becomes an own property like any other. */
 export function withProperty(object: JsonObject, key: string, value: Json | undefined): JsonObject {
   if (value !== undefined) return { ...object, [key]: value };
+  if (!Object.hasOwn(object, key)) return object;
   return Object.fromEntries(Object.entries(object).filter(([name]) => name !== key));
 }
 
@@ -68,9 +69,10 @@ export function equalJson(left: unknown, right: unknown): boolean {
     return left.length === right.length && left.every((item, i) => equalJson(item, right[i]));
   }
   if (!isJsonObject(left) || !isJsonObject(right)) return false;
-  const keys = Object.keys(left).filter((key) => left[key] !== undefined);
-  const others = Object.keys(right).filter((key) => right[key] !== undefined);
-  return keys.length === others.length && keys.every((key) => equalJson(left[key], own(right, key)));
+  return (
+    Object.keys(left).every((key) => equalJson(left[key], own(right, key))) &&
+    Object.keys(right).every((key) => Object.hasOwn(left, key) || right[key] === undefined)
+  );
 }
 
 /** Serializes with sorted keys, so that equal values give equal strings. For values within `NESTING_MAX`. */

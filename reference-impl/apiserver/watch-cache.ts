@@ -60,7 +60,7 @@ export class WatchCache {
     const watcher = store.watch(
       revision,
       (changes) => {
-        for (const change of changes) this.#take(change);
+        for (const change of changes) this.#applyChange(change);
         this.release();
       },
       lost,
@@ -106,7 +106,7 @@ export class WatchCache {
     return this.#held.length > HELD_MAX || !this.#isHeld(change.revision);
   }
 
-  #take({ key, revision, object, eventId }: StoreChange): void {
+  #applyChange({ key, revision, object, eventId }: StoreChange): void {
     const before = this.#objects.get(key)?.object;
     this.#seen = revision;
     if (object === undefined) this.#objects.delete(key);

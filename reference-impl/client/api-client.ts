@@ -50,7 +50,7 @@ interface Request {
   readonly watch?: boolean;
 }
 
-interface Answer {
+interface Reply {
   readonly body: unknown;
   /** The ID of the reply's event, for use as a cause. */
   readonly replyId: string | undefined;
@@ -109,8 +109,8 @@ export class ApiClient {
     } = {},
   ): Promise<{ readonly list: List<T>; readonly replyId: string | undefined }> {
     const { namespace, query, about } = options;
-    const answer = await this.#exchange({ method: 'GET', path: locate(of, { namespace }), query, about });
-    return { list: listIn(of, answer), replyId: answer.replyId };
+    const reply = await this.#exchange({ method: 'GET', path: locate(of, { namespace }), query, about });
+    return { list: listIn(of, reply), replyId: reply.replyId };
   }
 
   async create<T extends KubernetesObject>(of: ResourceOf<T>, object: NewObject<T>): Promise<T> {
@@ -126,14 +126,14 @@ export class ApiClient {
   ): Promise<T> {
     const { namespace, name } = object.metadata;
     const { type, subresource } = options;
-    const answer = await this.#exchange({
+    const reply = await this.#exchange({
       method: 'PATCH',
       path: locate(of, { namespace, name, ...(subresource === undefined ? {} : { subresource }) }),
       body: patch,
       contentType: `application/${type}-patch+json`,
       about: object,
     });
-    return objectIn(of, answer);
+    return objectIn(of, reply);
   }
 
   /** Assigns a pod to a node. */
@@ -162,7 +162,7 @@ export class ApiClient {
     const path = locate(of, {});
     const response = await this.#send({ method: 'GET', path, query, watch: true }, options.signal);
     this.#received(response);
-    if (response.status >= 400) throw await refusal(`watch ${path}`, response);
+    if (response.status >= 400) throw await readError(`watch ${path}`, response);
     await response.lines((line) => {
       const event = watchEventIn<T>(line);
       const id = event.asdrawn;
@@ -185,7 +185,7 @@ export class ApiClient {
     this.#agent.destroy();
   }
 
-  async #exchange(request: Request): Promise<Answer> {
+  async #exchange(request: Request): Promise<Reply> {
     const response = await this.#send(request, this.#stop.signal);
     const text = await response.text();
     const replyId = this.#received(response);
@@ -196,15 +196,13 @@ export class ApiClient {
   }
 
   #send(request: Request, signal: AbortSignal): Promise<WireResponse> {
-    const url = new URL(request.path, this.#baseUrl);
-    for (const [key, value] of Object.entries(request.query ?? {})) {
-      if (value !== undefined) url.searchParams.set(key, value);
-    }
+    const target = request.path + queryString(request.query);
     const body = request.body === undefined ? undefined : JSON.stringify(request.body);
-    const id = this.#recordCall(request, `${url.pathname}${url.search}`);
+    const id = this.#recordCall(request, target);
     return this.#transport({
       method: request.method,
-      url,
+      origin: this.#baseUrl,
+      target,
       body,
       agent: this.#agent,
       signal,
@@ -243,7 +241,14 @@ export class ApiClient {
   }
 }
 
-async function refusal(request: string, response: WireResponse): Promise<ApiError> {
+function queryString(query: Query | undefined): string {
+  if (query === undefined) return '';
+  const parameters = new URLSearchParams();
+  for (const [key, value] of Object.entries(query)) if (value !== undefined) parameters.append(key, value);
+  return parameters.size === 0 ? '' : `?${parameters.toString()}`;
+}
+
+async function readError(request: string, response: WireResponse): Promise<ApiError> {
   const text = await response.text();
   let body: unknown;
   try {
@@ -258,13 +263,13 @@ function isObject(value: unknown): value is KubernetesObject {
   return textAt(value, 'metadata', 'name') !== undefined && textAt(value, 'metadata', 'uid') !== undefined;
 }
 
-function objectIn<T extends KubernetesObject>({ row }: ResourceOf<T>, { body }: Answer): T {
+function objectIn<T extends KubernetesObject>({ row }: ResourceOf<T>, { body }: Reply): T {
   if (!isObject(body) || body.kind !== row.kind) throw new Error(`expected one ${row.kind} from the API server`);
   // The kind decides the type; the API server has validated the fields.
   return body as T;
 }
 
-function listIn<T extends KubernetesObject>({ row }: ResourceOf<T>, { body }: Answer): List<T> {
+function listIn<T extends KubernetesObject>({ row }: ResourceOf<T>, { body }: Reply): List<T> {
   const items = own(body, 'items');
   if (textAt(body, 'kind') !== `${row.kind}List` || !isJsonArray(items) || !items.every(isObject)) {
     throw new Error(`expected a list of ${row.kind} from the API server`);

@@ -4,7 +4,9 @@ import { StringDecoder } from 'node:string_decoder';
 /** A serialized request. */
 export interface WireRequest {
   readonly method: string;
-  readonly url: URL;
+  readonly origin: string;
+  /** The path and query. */
+  readonly target: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string | undefined;
   readonly agent: Agent;
@@ -40,9 +42,9 @@ const TEXT_MAX = 64 * 1024 * 1024;
 
 /** Sends a request, and resolves when the response headers arrive. */
 function open(wire: WireRequest): Promise<IncomingMessage> {
-  const { method, url, headers, body, agent, signal, silenceMaxMs } = wire;
+  const { method, origin, target, headers, body, agent, signal, silenceMaxMs } = wire;
   return new Promise((resolve, reject) => {
-    const outgoing: ClientRequest = request(url, {
+    const outgoing: ClientRequest = request(new URL(target, origin), {
       method,
       agent,
       signal,

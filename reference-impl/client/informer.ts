@@ -155,16 +155,16 @@ export class Informer<T extends KubernetesObject> {
     const known = this.#store.get(key);
     if (known?.metadata.resourceVersion === object.metadata.resourceVersion) return;
     this.#store.set(key, object);
-    this.#tell(
+    this.#notifyHandlers(
       known === undefined ? { kind: 'added', object, cause } : { kind: 'updated', object, before: known, cause },
     );
   }
 
   #remove(object: T, cause: Cause): void {
-    if (this.#store.delete(keyOf(object))) this.#tell({ kind: 'deleted', object, cause });
+    if (this.#store.delete(keyOf(object))) this.#notifyHandlers({ kind: 'deleted', object, cause });
   }
 
-  #tell(change: Change<T>): void {
+  #notifyHandlers(change: Change<T>): void {
     for (const handler of this.#handlers) handler(change);
   }
 

@@ -93,7 +93,7 @@ export function podStatus(input: StatusInput): PodStatus {
   ];
   return {
     phase,
-    conditions: conditions.map((condition) => keepTime(condition, before.conditions, timestamp(now))),
+    conditions: conditions.map((condition) => keepTime(condition, before.conditions, now)),
     containerStatuses: containers.map((record) => reportedContainer(pod, record)),
     hostIP: hostIp,
     startTime: timestamp(startedAt),
@@ -102,9 +102,9 @@ export function podStatus(input: StatusInput): PodStatus {
   };
 }
 
-function keepTime(condition: Condition, before: readonly Condition[] | undefined, now: string): Condition {
+function keepTime(condition: Condition, before: readonly Condition[] | undefined, now: number): Condition {
   const known = before?.find(({ type, status }) => type === condition.type && status === condition.status);
-  return { ...condition, lastTransitionTime: known?.lastTransitionTime ?? now };
+  return { lastTransitionTime: known?.lastTransitionTime ?? timestamp(now), ...condition };
 }
 
 function reportedContainer(pod: Pod, record: ContainerRecord): ReportedContainer {

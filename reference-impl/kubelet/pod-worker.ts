@@ -84,7 +84,8 @@ export class PodWorker {
     // A terminal phase never changes.
     if (isFinal(this.#pod.status?.phase) || isFinal(this.#reported.phase)) return;
     if (!this.#hasBegun && !(await this.#begin())) return;
-    if (this.#options.mutants.has('status-before-start')) await this.#tell({ ...this.#reported, phase: 'Running' });
+    if (this.#options.mutants.has('status-before-start'))
+      await this.#patchStatus({ ...this.#reported, phase: 'Running' });
     for (const name of this.#containers.keys()) {
       // The notification of the deletion has already queued another sync.
       if (this.#isLeaving()) return;
@@ -108,7 +109,7 @@ export class PodWorker {
     this.#hasBegun = true;
     if ((pod.spec.initContainers ?? []).length > 0) {
       const message = 'this kubelet does not run init containers';
-      await this.#tell({ phase: 'Failed', reason: 'InitContainersUnsupported', message });
+      await this.#patchStatus({ phase: 'Failed', reason: 'InitContainersUnsupported', message });
       return false;
     }
     await this.#report();
@@ -207,11 +208,11 @@ export class PodWorker {
       now: environment.clock.now(),
       before: this.#reported,
     });
-    await this.#tell(status);
+    await this.#patchStatus(status);
   }
 
   /** Reports the changed status fields to the API server. */
-  async #tell(status: PodStatus): Promise<void> {
+  async #patchStatus(status: PodStatus): Promise<void> {
     if (this.#options.mutants.has('never-reports-running') && status.phase === 'Running') return;
     const changed = changedStatus(this.#reported, status);
     if (changed === undefined) return;

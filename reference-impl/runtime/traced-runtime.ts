@@ -1,5 +1,5 @@
 import type { Attributes, Message, Recorder } from '../tracing/index.ts';
-import { withCause } from '../tracing/index.ts';
+import { mergeAttributes, withCause } from '../tracing/index.ts';
 import type { ContainerConfig, ContainerEvent, ContainerRuntime, ContainerStatus } from './types.ts';
 
 /** The caller's identity in the trace. */
@@ -89,7 +89,7 @@ export class TracedRuntime {
     label: string,
     about: Attributes,
     run: () => Promise<T>,
-    learnt: (result: T) => Attributes = () => ({}),
+    attributesOfResult: (result: T) => Attributes = () => ({}),
   ): Promise<T> {
     const { participant } = this.#caller;
     const callId = this.#pass({ from: participant, to: RUNTIME, kind: 'call', label, attributes: about });
@@ -99,7 +99,7 @@ export class TracedRuntime {
     };
     try {
       const result = await withCause(callId, run);
-      reply(200, 'OK', { ...about, ...learnt(result) });
+      reply(200, 'OK', mergeAttributes(about, attributesOfResult(result)));
       return result;
     } catch (error) {
       reply(500, error instanceof Error ? error.message : 'failed', about);
@@ -109,10 +109,10 @@ export class TracedRuntime {
 
   #pass(message: Message): string {
     const { recorder, attributes } = this.#caller;
-    return recorder.pass({ ...message, attributes: { ...attributes, ...message.attributes } });
+    return recorder.pass({ ...message, attributes: mergeAttributes(attributes, message.attributes) });
   }
 }
 
 function withId(subject: Attributes, id: string): Attributes {
-  return { ...subject, 'container.id': id };
+  return mergeAttributes(subject, { 'container.id': id });
 }

@@ -100,7 +100,7 @@ export class Scheduler extends QueuedComponent {
     if (placement.kind === 'unschedulable') {
       this.#unschedulable.add(keyOf(pod));
       this.#environment.recordEvent?.(NAME, pod, 'FailedScheduling', placement.message);
-      await this.#tellUnschedulable(pod, placement.message);
+      await this.#reportUnschedulable(pod, placement.message);
       return;
     }
     const { uid } = pod.metadata;
@@ -130,7 +130,7 @@ export class Scheduler extends QueuedComponent {
     return this.#nodes.list().map((node) => ({ node, pods: byNode.get(node.metadata.name) ?? [] }));
   }
 
-  async #tellUnschedulable(pod: Pod, message: string): Promise<void> {
+  async #reportUnschedulable(pod: Pod, message: string): Promise<void> {
     const known = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
     if (known?.status === 'False' && known.message === message) return;
     const condition = {

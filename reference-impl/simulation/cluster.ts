@@ -144,7 +144,7 @@ async function fetchAsUser(
 ): Promise<Response> {
   const request = {
     method,
-    url: new URL(url),
+    target: url.slice(API_URL.length),
     headers: Object.fromEntries(new Headers(headers)),
     body: typeof body === 'string' ? body : undefined,
   };

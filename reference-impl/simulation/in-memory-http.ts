@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { ApiRequest, ApiResponse } from '../apiserver/index.ts';
 import type { WireRequest } from '../client/index.ts';
 
-export type InMemoryRequest = Pick<WireRequest, 'method' | 'url' | 'headers' | 'body'>;
+export type InMemoryRequest = Pick<WireRequest, 'method' | 'target' | 'headers' | 'body'>;
 
 /** Receives a response as the server writes it. */
 export interface ResponseSink {
@@ -23,12 +23,12 @@ const DRAINED_SOCKET = { readable: false } as Socket;
  */
 export function dispatch(
   app: RequestListener,
-  { method, url, headers, body }: InMemoryRequest,
+  { method, target, headers, body }: InMemoryRequest,
   sink: ResponseSink,
 ): () => void {
   const request = Object.assign(new ApiRequest(DRAINED_SOCKET), { body: Buffer.from(body ?? '') });
   request.method = method;
-  request.url = url.pathname + url.search;
+  request.url = target;
   request.headers = headers;
   request.complete = true;
   const response = new ApiResponse(request);

@@ -68,7 +68,7 @@ export class Link {
 
   #call(wire: WireRequest): Promise<WireResponse> {
     const { loop, faults, apiServer } = this.#world;
-    const isWorkloadWrite = wire.method !== 'GET' && wire.url.pathname.includes('/namespaces/');
+    const isWorkloadWrite = wire.method !== 'GET' && wire.target.includes('/namespaces/');
     this.#openCalls++;
     return new Promise((resolve, reject) => {
       const end = (response: ServerResponse, body: string): void => {
@@ -89,7 +89,7 @@ export class Link {
     const { loop, compact } = this.#world;
     await loop.travel(createLane(`${this.#component}.request`));
     if (this.#hasCrashed) return never();
-    if (this.#expiring.delete(wire.url.pathname)) compact();
+    if (this.#expiring.delete(pathOf(wire))) compact();
     return new Promise((resolve) => {
       this.#stream(wire, resolve);
     });
@@ -137,15 +137,16 @@ export class Link {
     this.#disconnects.add(disconnect);
   }
 
-  #breaksWatch({ url }: WireRequest): boolean {
+  #breaksWatch(wire: WireRequest): boolean {
     const { faults } = this.#world;
     if (faults.fire('expire-watch', this.#component) === undefined)
       return faults.fire('break-watch', this.#component) !== undefined;
-    this.#expiring.add(url.pathname);
+    this.#expiring.add(pathOf(wire));
     return true;
   }
 }
 
+const pathOf = ({ target }: WireRequest): string => target.replace(/\?.*/, '');
 const ignore = (): void => undefined;
 const connectionReset = (): Error => new Error('connection reset (injected fault)');
 

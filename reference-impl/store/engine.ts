@@ -95,14 +95,14 @@ export class StoreEngine implements Store {
     this.#watchers.add(watcher);
     if (start !== 0) {
       this.#schedule(() => {
-        this.#tell(watcher);
+        this.#deliverPending(watcher);
       });
     }
     return {
       cancel: () => void this.#watchers.delete(watcher),
       requestProgress: () => {
         this.#schedule(() => {
-          this.#tell(watcher);
+          this.#deliverPending(watcher);
           this.#send(watcher, { kind: 'progress', revision: Math.max(this.#announced, watcher.next - 1) });
         });
       },
@@ -153,10 +153,10 @@ export class StoreEngine implements Store {
 
   #announceThrough(revision: number): void {
     this.#announced = Math.max(this.#announced, revision);
-    for (const watcher of [...this.#watchers]) this.#tell(watcher);
+    for (const watcher of [...this.#watchers]) this.#deliverPending(watcher);
   }
 
-  #tell(watcher: LiveWatcher): void {
+  #deliverPending(watcher: LiveWatcher): void {
     const commits = this.#state.commits(watcher.next, this.#announced);
     if (commits === undefined) {
       this.#cancel(watcher, { compactRevision: this.#state.compactRevision });

@@ -59,7 +59,9 @@ export class Mvcc {
     const at = request.revision === undefined || request.revision === 0 ? this.#revision : request.revision;
     if (at > this.#revision) throw new StoreError('future-revision', `revision ${at} is after ${this.#revision}`);
     if (at < this.#compactRevision) throw compacted(at, this.#compactRevision);
-    const found = this.#keysIn(request).flatMap((key) => this.#valueAt(key, at) ?? []);
+    const found = this.#keysIn(request)
+      .map((key) => this.#valueAt(key, at))
+      .filter((kv) => kv !== undefined);
     const limit = request.limit === undefined || request.limit === 0 ? found.length : request.limit;
     return {
       revision: this.#revision,
@@ -85,7 +87,8 @@ export class Mvcc {
 
   /** Applies a log record. Returns false if it does not follow from the current state. */
   replay(record: ChangeRecord): boolean {
-    if (record.revision === this.#compactRevision && this.#revision === record.revision) return this.#tellAgain(record);
+    if (record.revision === this.#compactRevision && this.#revision === record.revision)
+      return this.#restoreEvents(record);
     if (record.revision !== this.#revision + 1) return false;
     const transaction = new Transaction(this);
     for (const [key, value] of record.changes) {
@@ -147,7 +150,7 @@ export class Mvcc {
   }
 
   /** The snapshot already includes the compacted revision. Its events are restored for watchers that start there. */
-  #tellAgain({ revision, changes }: ChangeRecord): boolean {
+  #restoreEvents({ revision, changes }: ChangeRecord): boolean {
     const events = changes.map(([key]): StoreEvent => {
       const kv = this.current(key);
       return kv === undefined ? { kind: 'delete', key, modRevision: revision } : { kind: 'put', kv };

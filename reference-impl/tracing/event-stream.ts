@@ -52,11 +52,11 @@ export class EventStream {
     this.#isScheduled = true;
     setImmediate(() => {
       this.#isScheduled = false;
-      this.#tell();
+      this.#sendPending();
     });
   }
 
-  #tell(): void {
+  #sendPending(): void {
     const { writableEnded, destroyed, writableNeedDrain } = this.#response;
     if (writableEnded || destroyed || writableNeedDrain) return;
     const after = this.#after === undefined ? {} : { after: this.#after };

@@ -30,8 +30,8 @@ export function markDuplicateReplies(contract: Contract, events: readonly Matche
     if (answers.length === all.length) shown.set(replyTo, now);
     const most = Math.max(...answers.map((answer) => bound.get(answer) ?? 1));
     if (((ends & SEND) === 0 || now.sends <= most) && ((ends & RECEIPT) === 0 || now.receipts <= most)) return labelled;
-    const hasKeyConflict = (message: number): boolean => !bound.has(message);
-    const others = { messages: messages.filter(hasKeyConflict), wrongStatus: wrongStatus.filter(hasKeyConflict) };
+    const isUnlimited = (message: number): boolean => !bound.has(message);
+    const others = { messages: messages.filter(isUnlimited), wrongStatus: wrongStatus.filter(isUnlimited) };
     if (others.messages.length + others.wrongStatus.length > 0) return { ...labelled, ...others };
     return { ...labelled, ...others, rules: { ...rules, denied: [], second: first } };
   });

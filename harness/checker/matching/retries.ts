@@ -20,7 +20,8 @@ export function withoutRetried(
   callOf: ReadonlyMap<number, number>,
 ): readonly MatchedEvent[] {
   if (!contract.messages.some(({ retry }) => retry !== undefined)) return labelled;
-  const replyOf = new Map([...callOf].map(([reply, call]) => [call, reply]));
+  const replyOf = new Map<number, number>();
+  callOf.forEach((call, reply) => replyOf.set(call, reply));
   const chains = chainsOf(contract, labelled, trace, replyOf);
   const excess = new Map<number, number>();
   const dropped = new Set<number>();

@@ -4,7 +4,7 @@ import { readDocument } from '../../dialects/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { check } from '../index.ts';
 
-test('what is received before it is sent, by its clock, has no latency, and that is said', () => {
+test('an event with a receive time before its send time gets a warning and no latency', () => {
   const [diagram] = readDocument('sequenceDiagram\nloop\nA->>B: ask\nB->>A: tell\nend\n', 'drawing.mmd').value;
   if (diagram === undefined) throw new Error('a drawing was read');
   const contract = compileContract(diagram, []).value;

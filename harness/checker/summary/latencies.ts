@@ -10,7 +10,7 @@ export type Latencies = ReadonlyMap<number, readonly number[]>;
 
 /** The drawn arrows of these messages, each once. */
 export const arrowsOf = ({ messages }: Contract, wanted: readonly number[]): readonly number[] =>
-  unique(wanted.flatMap((message) => messages[message]?.drawn ?? []));
+  unique(wanted.map((message) => messages[message]?.drawn).filter((arrow) => arrow !== undefined));
 
 /** Collects latencies. An event that matches several arrows is a sample for each. */
 export function latenciesOf(contract: Contract, inside: readonly MatchedEvent[]): Latencies {
