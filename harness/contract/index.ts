@@ -25,4 +25,4 @@ export { readRequestLine } from './patterns/request-line.ts';
 export { capturesOf } from './patterns/placeholders.ts';
 export { plainLabel } from './patterns/spellings.ts';
 export { GRPC_ERRORS, statusOfPhrase } from './patterns/status-names.ts';
-export { ExpressionErrors } from './expressions/expression-errors.ts';
+export { ExpressionErrors, isTypeMismatch } from './expressions/expression-errors.ts';

@@ -106,6 +106,8 @@ export interface Matcher {
   readonly also?: readonly Pick<Matcher, 'words' | 'label'>[];
   readonly when?: string;
   readonly status?: StatusRule;
+  /** Required of HTTP replies only. For a cache or database, `Not Found` is a successful reply. */
+  readonly httpStatus?: number;
   /**
    * A solid arrow may also match a reply, by its label or by a status code in the arrow's text. The reply must have
    * `status` and belong to one of `calls`. If `calls` is null, only `when` decides.

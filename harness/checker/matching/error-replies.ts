@@ -4,7 +4,7 @@ import { callsByInstance } from './call-pairs.ts';
 import type { MatchedEvent } from './matcher.ts';
 import { withoutRetried } from './retries.ts';
 import { NO_RULES } from './rule-match.ts';
-import { readStatus, statusOf } from './status.ts';
+import { canAgree, readStatus, statusOf } from './status.ts';
 
 /** By arrow: the error statuses returned to a call that has no reply arrow. */
 export type FailedCalls = ReadonlyMap<number, readonly number[]>;
@@ -41,9 +41,7 @@ export function answers(
     reported.push({ messages: [], wrongStatus: [], values: called.values, rules, index: reply, sourced });
   }
   if (contract.errors !== 'violate') return { inside: kept, failed };
-  const open = new Set(
-    contract.messages.flatMap((one) => (isReplyArrow(one) && namesNoStatus(contract, one) ? [one.index] : [])),
-  );
+  const open = anyStatusReplies(contract);
   const all = [...kept.map((labelled) => asFailedReply(labelled, open)), ...reported];
   return { inside: all.sort((a, b) => a.index - b.index), failed: new Map() };
 }
@@ -71,21 +69,32 @@ export function lacksReplyArrow({ messages, drawn }: Contract, message: number):
   return found?.kind === 'send' && found.entry === undefined && drawn[found.drawn]?.style !== 'dashed';
 }
 
-/**
- * Reply arrows that accept any status, where no other reply to the same call is more specific. A label such as `not
- * found` counts as specific.
- */
-export function anyStatusReplies(contract: Contract): ReadonlySet<number> {
-  const answers = contract.messages.filter(isReplyArrow);
-  const reported = new Set(answers.filter((answer) => !namesNoStatus(contract, answer)).map(({ replyOf }) => replyOf));
-  return new Set(answers.filter(({ replyOf }) => !reported.has(replyOf)).map(({ index }) => index));
+/** Reply arrows that accept any status, and whose label does not suggest an error as `not found` does. */
+const anyStatusReplies = (contract: Contract): ReadonlySet<number> =>
+  new Set(
+    contract.messages.filter((one) => isReplyArrow(one) && namesNoStatus(contract, one)).map(({ index }) => index),
+  );
+
+/** The same arrows, except those that may be the error branch because another reply to their call stands for success. */
+export function presumedSuccessReplies(contract: Contract): ReadonlySet<number> {
+  const mayNameSuccess = ({ match }: ContractMessage): boolean =>
+    match.status === undefined
+      ? match.when !== undefined || readsLabel(match)
+      : canAgree(match.status, { kind: 'success' });
+  const calls = new Set(
+    contract.messages
+      .filter(isReplyArrow)
+      .filter(mayNameSuccess)
+      .map(({ replyOf }) => replyOf),
+  );
+  return new Set([...anyStatusReplies(contract)].filter((reply) => !calls.has(contract.messages[reply]?.replyOf)));
 }
 
 const isReplyArrow = ({ kind, replyOf }: ContractMessage): boolean => kind === 'reply' && replyOf !== undefined;
 
 /** Whether neither the label nor the binding restricts the reply's outcome. */
 const namesNoStatus = ({ drawn }: Contract, { drawn: arrow, match }: ContractMessage): boolean =>
-  match.status === undefined &&
+  (match.status ?? match.httpStatus) === undefined &&
   match.when === undefined &&
   !readsLabel(match) &&
   !MENTIONS_ERROR.test(drawn[arrow]?.text ?? '');

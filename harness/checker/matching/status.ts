@@ -77,8 +77,15 @@ export function statusOf(event: TraceEvent): number | undefined {
   return grpc !== undefined && grpc > 0 ? grpc : (event.status ?? http ?? grpc);
 }
 
+/** The HTTP status of a reply, unless HTTP only carried a gRPC status. */
+export function httpStatusOf(event: TraceEvent): number | undefined {
+  const { http, grpc } = readStatus(event) ?? {};
+  return grpc === undefined ? http : undefined;
+}
+
 /** Whether the event has the arrow's status. An unknown status is accepted, and reported through `isStatusChecked`. */
-export function statusFits({ status, orReply }: Matcher, event: TraceEvent): boolean {
+export function statusFits({ status, httpStatus, orReply }: Matcher, event: TraceEvent): boolean {
+  if (httpStatus !== undefined) return (httpStatusOf(event) ?? httpStatus) === httpStatus;
   const rule = event.kind === 'reply' ? (status ?? orReply?.status) : status;
   return rule === undefined || compareStatus(rule, readStatus(event)) !== 'differs';
 }

@@ -29,8 +29,14 @@ export function assemble(findings: Findings): SpecVerdict {
   const notes = uncheckedIn(findings);
   const { counted = [] } = findings;
   const typos = suspectedTypos(findings, arrows);
-  const unchecked = [notes.status, notes.unsure, notes.gaps, typos, counted.filter((one) => one.isUnchecked)].flat()
-    .length;
+  const unchecked = [
+    notes.status,
+    notes.prose,
+    notes.unsure,
+    notes.gaps,
+    typos,
+    counted.filter((one) => one.isUnchecked),
+  ].flat().length;
   const taken = inside - (findings.ignored ?? []).length - (findings.leftOut ?? 0);
   return {
     v: 1,

@@ -3,9 +3,9 @@ import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import { unique } from '../automaton/step.ts';
 import { groupBy } from '../base/group-by.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
-import { anyStatusReplies, errorOf, NO_CODE } from '../matching/error-replies.ts';
+import { presumedSuccessReplies, errorOf, NO_CODE } from '../matching/error-replies.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import { isStatusChecked, readStatus } from '../matching/status.ts';
+import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
 
@@ -48,16 +48,14 @@ export function statuslessReplyCount({ contract, trace, inside }: Findings): num
 }
 
 /** Notes error replies that the diagram does not mention. */
-export function errorReplyNotes(findings: Findings): string[] {
-  const { contract, failed } = findings;
+export function errorReplyNotes({ contract, failed }: Findings): string[] {
   const nameOf = (drawn: number): string => arrowText(contract, contract.drawn[drawn]);
-  const errors = [...failed].map(([drawn, statuses]) => {
+  return [...failed].map(([drawn, statuses]) => {
     const count = statuses.length === 1 ? 'once' : `${statuses.length} times`;
     const reply = solidReplyTo(contract, drawn);
     const why = reply === undefined ? 'the diagram has no reply for it' : `the diagram expects ${nameOf(reply)}`;
     return `${nameOf(drawn)} got an error reply ${count} (${statusesText(statuses)}); ${why}`;
   });
-  return [...errors, ...acceptedErrorNotes(findings)];
 }
 
 /** The solid arrow with a status that stands for the reply to this arrow. */
@@ -69,10 +67,41 @@ function solidReplyTo({ messages }: Contract, arrow: number): number | undefined
   return reply?.drawn;
 }
 
+/** Warns about replies whose status seems to contradict the prose on their arrow. */
+export const proseReplyWarnings = (findings: Findings): readonly string[] => [
+  ...acceptedErrorWarnings(findings),
+  ...acceptedSuccessWarnings(findings),
+];
+
+/** `user not found`, but not `user or not found`. */
+const SUGGESTS_HTTP_ERROR = /^(?!.*(?:\b(?:or|if)\b|[/|]))(?:.*\bnot found|conflict|payment required)[.!]?$/iu;
+
+/** Successful HTTP replies that match only arrows such as `user not found`. */
+function acceptedSuccessWarnings({ contract, inside }: Findings): string[] {
+  const suspects = new Map(
+    contract.messages
+      .filter(
+        ({ kind, match }) =>
+          kind === 'reply' && (match.status ?? match.when ?? match.label ?? match.words) === undefined,
+      )
+      .filter(({ drawn }) => SUGGESTS_HTTP_ERROR.test(contract.drawn[drawn]?.text ?? ''))
+      .map(({ index, drawn }) => [index, drawn]),
+  );
+  if (suspects.size === 0) return [];
+  const arrows = inside
+    .filter(({ sourced: { event } }) => httpStatusOf(event) !== undefined && errorOf(event) === null)
+    .filter(({ messages }) => messages.every((message) => suspects.has(message)))
+    .flatMap(({ messages }) => messages.flatMap((message) => suspects.get(message) ?? []));
+  return unique(arrows).map(
+    (arrow) =>
+      `${arrowText(contract, contract.drawn[arrow])} names no status, so it matched a successful HTTP reply; add the expected status to its label`,
+  );
+}
+
 /** Error replies that conform only because their arrow names no status. */
-function acceptedErrorNotes({ contract, inside, isWhole, tally }: Findings): string[] {
+function acceptedErrorWarnings({ contract, inside, isWhole, tally }: Findings): string[] {
   // With `errors: violate`, these are already violations.
-  const open = contract.errors === 'violate' ? new Set<number>() : anyStatusReplies(contract);
+  const open = contract.errors === 'violate' ? new Set<number>() : presumedSuccessReplies(contract);
   if (open.size === 0) return [];
   const failed = inside.filter(
     ({ messages, sourced }) =>

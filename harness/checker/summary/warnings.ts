@@ -7,7 +7,7 @@ import { danglingIdWarnings } from './dangling-ids.ts';
 import type { Findings } from './findings.ts';
 import { isolatedClockWarnings } from './isolated-clocks.ts';
 import { correlationWarnings, inheritedKeyNotes, crossInstanceNotes } from './correlation-warnings.ts';
-import { uncheckedStatusWarnings, errorReplyNotes } from './reply-warnings.ts';
+import { uncheckedStatusWarnings, errorReplyNotes, proseReplyWarnings } from './reply-warnings.ts';
 import { staleEntryWarnings } from './stale-entries.ts';
 
 export { statuslessReplyCount } from './reply-warnings.ts';
@@ -16,7 +16,7 @@ export { statuslessReplyCount } from './reply-warnings.ts';
 export function warningsOf(
   findings: Findings,
   arrows: readonly ArrowVerdict[],
-  { status, unsure, gaps }: Unchecked,
+  { status, prose, unsure, gaps }: Unchecked,
 ): string[] {
   const { contract, trace, inside, instances, tally } = findings;
   const remarks: string[] = [];
@@ -52,6 +52,7 @@ export function warningsOf(
   return [
     ...remarks,
     ...errorReplyNotes(findings),
+    ...prose,
     ...staleEntryWarnings(findings),
     ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
     ...gaps,
@@ -61,12 +62,14 @@ export function warningsOf(
 /** Warnings that something was not checked, or was guessed. */
 export interface Unchecked {
   readonly status: readonly string[];
+  readonly prose: readonly string[];
   readonly unsure: readonly string[];
   readonly gaps: readonly string[];
 }
 
 export const uncheckedIn = (findings: Findings): Unchecked => ({
   status: uncheckedStatusWarnings(findings),
+  prose: proseReplyWarnings(findings),
   unsure: correlationWarnings(findings),
   gaps: unresolvedReferenceWarnings(findings),
 });

@@ -6,7 +6,7 @@ import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 import { readPattern } from '../patterns/pattern.ts';
 import { capturesOf, matchDrawnText, Parameters, showsExample } from '../patterns/placeholders.ts';
-import { readStatusRule } from '../patterns/status-rule.ts';
+import { readHttpOnlyStatus, readStatusRule } from '../patterns/status-rule.ts';
 import type { ContractMessage, DrawnArrow, Lifeline, Matcher, Replaced } from '../types.ts';
 import type { ArrowPlan } from './arrow-plans.ts';
 import { preferSpecific } from './overlaps.ts';
@@ -96,7 +96,9 @@ function drawnMatch({ kind, arrow }: ArrowPlan, { parameters }: Pick<MessageSour
   const drawn = matchDrawnText(arrow.text, parameters);
   if (kind !== 'reply') return drawn;
   const status = readStatusRule(arrow.text);
+  const httpStatus = readHttpOnlyStatus(arrow.text);
   return {
+    ...(httpStatus === undefined ? {} : { httpStatus }),
     ...(status === undefined ? {} : { status }),
     ...(drawn.label === undefined ? {} : { orMessage: drawn.label }),
   };

@@ -182,6 +182,7 @@ function matcherTexts(contract: Contract, match: Matcher): string[] {
   if (match.label !== undefined) texts.push(`labelled "${clean(match.label)}"`);
   if (match.when !== undefined) texts.push(`when ${clean(match.when)}`);
   if (match.status !== undefined) texts.push(statusText(match.status));
+  if (match.httpStatus !== undefined) texts.push(`status ${match.httpStatus} if it is an HTTP reply`);
   if (match.via !== undefined) {
     const relays = match.via.relays.map((relay) => relay.map(selectorText).join(' or ')).join(', ');
     texts.push(`relayed by ${relays}, hops linked by ${clean(match.via.link)}`);

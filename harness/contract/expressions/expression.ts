@@ -6,6 +6,7 @@ import type { ExpressionScope, ExpressionValue } from './expression-scope.ts';
 import { checkTypes, type Failure, libraryEvaluator, type Result } from './library-evaluator.ts';
 import { LibrarySource } from './library-source.ts';
 import { type ExpressionError, parseExpression } from './syntax-tree.ts';
+import { typeMismatchDetectors } from './type-mismatches.ts';
 
 export type { ExpressionError } from './syntax-tree.ts';
 
@@ -39,7 +40,12 @@ export function compileExpression(cel: string): CompiledExpression | ExpressionE
   const type = findUnsupported(tree) ?? checkTypes(source);
   if (typeof type !== 'string') return type;
   const compilation: Compilation = { cel, isSlow: false };
-  const evaluate = compile(tree, compilation);
+  const compiled = compile(tree, compilation);
+  const detectors = typeMismatchDetectors(cel, tree);
+  const evaluate: Evaluate = (scope) => {
+    for (const detect of detectors) detect(scope);
+    return compiled(scope);
+  };
   const reported = (result: Result): ExpressionValue | undefined => {
     if (typeof result !== 'object') return result;
     reportExpressionError(cel, result.failure);

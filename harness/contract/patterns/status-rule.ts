@@ -65,6 +65,12 @@ export function readStatusRule(label: string): StatusRule | undefined {
   return distinct.length === 1 ? only : { kind: 'anyOf', rules: distinct };
 }
 
+/** The status of a label that is only an HTTP reason phrase, with its capitals. `not found` and `Locked` may be prose. */
+export function readHttpOnlyStatus(label: string): number | undefined {
+  const phrase = /^(?:[Rr]eturns? )?(Not Found|NOT FOUND|Payment Required)[.!]?$/u.exec(plainLabel(label))?.[1];
+  return phrase === undefined ? undefined : statusOfPhrase(phrase);
+}
+
 /** Numbers and classes; and words that stand beside them as alternatives of their own. None: the text has no number. */
 function numbersIn(text: string): SingleStatusRule[] {
   const first = numberIn(text);
