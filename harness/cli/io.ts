@@ -16,3 +16,6 @@ export interface Io {
 
 /** The exit code for an invalid diagram, binding, trace or command line. See docs/verdicts.md. */
 export const EXIT_AUTHOR_ERROR = 2;
+
+/** Erases a progress line. `err` escapes all control sequences, except this one at the start of a text on a terminal. */
+export const CLEAR_LINE = '\r\u001b[K';

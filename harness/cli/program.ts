@@ -13,7 +13,7 @@ import { addListenCommand, addMergeCommand } from './commands/live.ts';
 import { addParseCommand } from './commands/parse.ts';
 import { addRecordCommand } from './commands/record.ts';
 import { examples, type CommandContext } from './commands/definition.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { CLEAR_LINE, EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 
 /** The commands, in the order of `--help`. Each imports its implementation only when it runs. */
 const COMMANDS = [
@@ -37,7 +37,8 @@ export async function runProgram(world: Io, args: readonly string[], version: st
   const io: Io = maskOutput({
     ...world,
     err: (text) => {
-      world.err(withoutWorkflowCommands(printableLines(text)));
+      const clear = world.isErrorTerminal === true && text.startsWith(CLEAR_LINE) ? CLEAR_LINE : '';
+      world.err(clear + withoutWorkflowCommands(printableLines(text.slice(clear.length))));
     },
   });
   let code = 0;

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { afterAll, expect, jest, test } from '@jest/globals';
 import { captureIo, caseCount, readShorthand } from '../../testing/index.ts';
 import { runProgram } from '../program.ts';
 import { withProgress } from './progress-line.ts';
@@ -79,4 +79,15 @@ test.each([
     () => (now += stepMs),
   );
   expect(io.complained().replaceAll('\r\u001b[K', '|')).toBe(expected);
+});
+
+test('the command erases its progress line on a terminal', async () => {
+  await checkOrders('pq', 6_000);
+  const io = captureIo();
+  let now = 0;
+  const clock = jest.spyOn(Date, 'now').mockImplementation(() => (now += 1_000));
+  const args = ['check', join(folder, 'spec.mmd'), '--trace', join(folder, 'trace.ndjson')];
+  await runProgram({ ...io, isErrorTerminal: true }, args, '0');
+  clock.mockRestore();
+  expect(io.complained().replaceAll('\r\u001b[K', '|')).toMatch(/^\|(?:reading|checking).*\|$/);
 });

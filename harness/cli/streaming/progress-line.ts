@@ -1,11 +1,10 @@
 import type { Progress } from '../../checker/index.ts';
 import { printable } from '../../diagnostics/index.ts';
-import type { Io } from '../io.ts';
+import { CLEAR_LINE, type Io } from '../io.ts';
 
 /** A check that takes less than this shows no progress. */
 const FIRST_UPDATE_MS = 1_000;
 const UPDATE_INTERVAL_MS = 200;
-const CLEAR_LINE = '\r\u001b[K';
 
 /** Runs a check, showing its progress on one line of a terminal, and erases that line afterwards. */
 export async function withProgress<Result>(
