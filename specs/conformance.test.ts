@@ -35,7 +35,7 @@ function mainScenario(): Scenario {
   return scenario;
 }
 
-/** Requests by Node's own account, the trace endpoint's left out. */
+/** Counts the HTTP requests that Node reports, except those to the trace endpoint. */
 function countRequests(): { readonly server: () => number; readonly client: () => number; readonly stop: () => void } {
   let [server, client] = [0, 0];
   const pathOf = (message: unknown): string => {
@@ -53,7 +53,7 @@ function countRequests(): { readonly server: () => number; readonly client: () =
   return { server: () => server, client: () => client, stop };
 }
 
-describe('the reference control plane behaves as drawn', () => {
+describe('the reference control plane conforms', () => {
   const contracts = loadAllContracts();
   let trace: Trace = { events: [], begun: false, ended: false };
   let verdicts: readonly SpecVerdict[] = [];
@@ -94,13 +94,13 @@ describe('the reference control plane behaves as drawn', () => {
     expect(unwitnessed).toEqual(NEVER_WITNESSED);
   });
 
-  test('the requests in the trace are those that Node itself counted: no event without an interaction', () => {
+  test('the trace has exactly the requests that Node counted', () => {
     const calls = trace.events.filter(
       ({ event }) => event.kind === 'call' && event.attributes?.['http.request.method'] !== undefined,
     );
     expect(requests.server).toBeGreaterThan(50);
     expect(calls).toHaveLength(requests.server);
-    // The driver is no part of the system: its requests are seen at the server only.
+    // The driver is not part of the system, so only the server counts its requests.
     expect(calls.filter(({ event }) => event.from !== 'User')).toHaveLength(requests.client);
   });
 
@@ -131,60 +131,56 @@ describe('the reference control plane behaves as drawn', () => {
     }
   });
 
-  describe.each(SEED_NAMES.map((name, index) => [name, index] as const))(
-    '%s: without its events an arrow is missed,',
-    (_, index) => {
-      const contract = contracts[index] as Contract;
-      let trace: Trace;
-      beforeAll(async () => {
-        const kind = (['pod', 'replicaset'] as const)[index] ?? 'deployment';
-        const replicas = caseCount(1, 3);
-        const scaleDown =
-          kind === 'replicaset' ? [{ do: 'scale', kind, name: 'a', replicas: replicas - 1 } as const] : [];
-        trace = await simulate([{ do: 'create', kind, name: 'a', replicas }, { do: 'settle' }, ...scaleDown]);
+  describe.each(SEED_NAMES.map((name, index) => [name, index] as const))('%s, without the events of', (_, index) => {
+    const contract = contracts[index] as Contract;
+    let trace: Trace;
+    let taken: ReturnType<typeof arrowsOfEvents>;
+    beforeAll(async () => {
+      const kind = (['pod', 'replicaset'] as const)[index] ?? 'deployment';
+      const replicas = caseCount(1, 3);
+      const scaleDown =
+        kind === 'replicaset' ? [{ do: 'scale', kind, name: 'a', replicas: replicas - 1 } as const] : [];
+      trace = await simulate([{ do: 'create', kind, name: 'a', replicas }, { do: 'settle' }, ...scaleDown]);
+      taken = arrowsOfEvents(contract, trace);
+    });
+    const arrows = contract.drawn.filter(
+      (arrow) => !NEVER_WITNESSED.includes(`${SPEC_NAMES[index]} step ${arrow.index + 1}`),
+    );
+
+    const checkWithout = (arrow: number): SpecVerdict => {
+      const events = trace.events.filter((_event, at) => taken[at]?.includes(arrow) !== true);
+      expect(events.length).toBeLessThan(trace.events.length);
+      return check(contract, { ...trace, events }, { alignment: NO_ALIGNMENT });
+    };
+
+    describe.each(
+      arrows.map(
+        (arrow) => [arrow.index, arrow.line, arrow.text || `${arrow.from} ${arrow.style} ${arrow.to}`] as const,
+      ),
+    )('arrow %i, line %i, "%s"', (arrow, line) => {
+      let verdict: SpecVerdict;
+      beforeAll(() => {
+        verdict = checkWithout(arrow);
       });
-      const arrows = contract.drawn.filter(
-        (arrow) => !NEVER_WITNESSED.includes(`${SPEC_NAMES[index]} step ${arrow.index + 1}`),
-      );
 
-      const checkWithout = (arrow: number): SpecVerdict => {
-        const taken = arrowsOfEvents(contract, trace);
-        const events = trace.events.filter((_event, at) => taken[at]?.includes(arrow) !== true);
-        expect(events.length).toBeLessThan(trace.events.length);
-        return check(contract, { ...trace, events }, { alignment: NO_ALIGNMENT });
-      };
-
-      describe.each(
-        arrows.map(
-          (arrow) => [arrow.index, arrow.line, arrow.text || `${arrow.from} ${arrow.style} ${arrow.to}`] as const,
-        ),
-      )('arrow %i, line %i, "%s"', (arrow, line, label) => {
-        let verdict: SpecVerdict;
-        beforeAll(() => {
-          verdict = checkWithout(arrow);
-        });
-
-        test('violates', () => {
-          expect(verdict.outcome).toBe('violates');
-        });
-
-        // Known defect: this missing write is reported at the enclosing "Create Pod" call.
-        const isMisreported = index === 1 && label.startsWith('Persist Pod object');
-        (isMisreported ? test.failing : test)(`is named${isMisreported ? ' (known to fail)' : ''}`, () => {
-          const violations = verdict.instances.flatMap((instance) => instance.violations);
-          const named = violations.filter(
-            (violation) =>
-              (violation.kind === 'missing' && violation.arrow === arrow) ||
-              violation.mustFollow === arrow ||
-              violation.expected.includes(arrow),
-          );
-          expect(named.length).toBeGreaterThan(0);
-          expect(verdict.arrows[arrow]?.line).toBe(line);
-          expect(violations.some(({ text }) => text.includes(`:${line})`))).toBe(true);
-        });
+      test('violates', () => {
+        expect(verdict.outcome).toBe('violates');
       });
-    },
-  );
+
+      test('is named', () => {
+        const violations = verdict.instances.flatMap((instance) => instance.violations);
+        const named = violations.filter(
+          (violation) =>
+            (violation.kind === 'missing' && violation.arrow === arrow) ||
+            violation.mustFollow === arrow ||
+            violation.expected.includes(arrow),
+        );
+        expect(named.length).toBeGreaterThan(0);
+        expect(verdict.arrows[arrow]?.line).toBe(line);
+        expect(violations.some(({ text }) => text.includes(`:${line})`))).toBe(true);
+      });
+    });
+  });
 });
 
 describe('a control plane whose scheduler does not act', () => {

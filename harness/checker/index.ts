@@ -1,4 +1,4 @@
-export { check } from './driver/check.ts';
+export { check, checkWithoutHints } from './driver/check.ts';
 export { checkStream, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
 export { createBatchChecker, type BatchChecker } from './driver/contract-checker.ts';
 export type { CheckOptions, PartitionOptions, Progress } from './driver/options.ts';

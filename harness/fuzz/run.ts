@@ -1,4 +1,4 @@
-import { check } from '../checker/index.ts';
+import { check, checkWithoutHints } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
 import type { Trace } from '../trace/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
@@ -21,9 +21,9 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined)
     throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint, scenario);
-  // Alignments only explain a failure, and most failing runs are discarded while shrinking.
+  // Hints and alignments only explain a failure, and most failing runs are discarded while shrinking.
   const verdicts = contracts.map((contract) =>
-    check(contract, trace, { complete: isComplete, alignment: NO_ALIGNMENT }),
+    checkWithoutHints(contract, trace, { complete: isComplete, alignment: NO_ALIGNMENT }),
   );
   const invariants = broken.map(({ invariant, message }): FuzzFinding => ({
     kind: 'invariant',

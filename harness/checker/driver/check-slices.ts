@@ -3,6 +3,7 @@ import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinBounds } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import { checkNestedInstances } from '../correlation/nested-keys.ts';
 import { allot } from '../correlation/assign.ts';
 import { SlicesJudge, type Judge, type JudgedSlices } from '../correlation/resolve.ts';
@@ -11,6 +12,7 @@ import { checkWithExceptions } from '../monitor/exceptions.ts';
 import { RUNS_MAX, unjudged, type TraceFacts } from '../monitor/instance.ts';
 import { BroadcastEvents } from '../slicing/broadcast-events.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
+import { withOwnCalls } from '../slicing/own-calls.ts';
 import { anonymousKey, type Slice } from '../slicing/slices.ts';
 
 export type { JudgedSlices } from '../correlation/resolve.ts';
@@ -38,6 +40,11 @@ export interface Slices {
   readonly nameless?: readonly Slice[];
 }
 
+interface CompiledSlice {
+  readonly machine: Machine;
+  readonly part: Slice;
+}
+
 /** Monitors each instance, after assigning any events that several instances may consume. */
 export function checkSlices(
   contract: Contract,
@@ -46,21 +53,30 @@ export function checkSlices(
   options: SliceBounds,
 ): JudgedSlices {
   const { termsMax = TERMS_MAX, runsMax = RUNS_MAX } = options;
-  const compile = (purpose: string): Machine =>
-    termsMax === TERMS_MAX ? cachedMachine(contract, purpose) : machineOf(contract, termsMax);
+  const compile = (purpose: string, variant = contract): Machine =>
+    termsMax === TERMS_MAX ? cachedMachine(variant, purpose) : machineOf(variant, termsMax);
   // With an `each` loop, the contract is expanded and compiled for each instance.
   const shared = hasEach(contract) ? null : withinBounds(() => compile('check'));
   if (typeof shared === 'string') return { instances: [], reason: shared };
-  const monitorWith = (machine: Machine | null): Judge => {
+  const monitorWith = (machine: Machine | null, purpose = 'check'): Judge => {
+    const machines = new Map<Contract, Machine>();
+    const prepare = (part: Slice): CompiledSlice => {
+      const variant = withOwnCalls(contract, part);
+      if (machine === null) return expanded(variant, part, options);
+      return {
+        machine: variant === contract ? machine : getOrCompute(machines, variant, () => compile(purpose, variant)),
+        part,
+      };
+    };
     return (part, given, left = runsMax) => {
       // An instance that exceeds a limit does not affect the others.
-      const own = machine === null ? withinBounds(() => expanded(contract, part, options)) : { machine, part };
+      const own = withinBounds(() => prepare(part));
       if (typeof own === 'string') return [unjudged(part, own)];
       return checkWithExceptions(own.machine, own.part, { ...given, runs: { left, max: runsMax } });
     };
   };
   // Trial runs must not use up the state limit of the real check.
-  const trial = (): Judge => monitorWith(shared === null ? null : compile('trial'));
+  const trial = (): Judge => monitorWith(shared === null ? null : compile('trial'), 'trial');
   const instances = slices.filter(({ events }) => events.some(createsInstance));
   const isCorrelated = common.length + nameless.length === 0 && instances.length <= runsMax;
   const nested = isCorrelated ? checkNestedInstances(contract, instances, monitorWith(shared), facts) : null;
@@ -105,7 +121,7 @@ function expanded(
   contract: Contract,
   { key, events }: Slice,
   { termsMax = TERMS_MAX, messagesMax }: SliceBounds,
-): { readonly machine: Machine; readonly part: Slice } {
+): CompiledSlice {
   const expansion = expandEach(contract, events, messagesMax);
   return {
     machine: machineOf(expansion.contract, termsMax, expansion.originals),

@@ -6,6 +6,7 @@ import { prepareEvents } from '../adaptation/prepare.ts';
 import { TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
 import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
+import type { Findings } from '../summary/findings.ts';
 import { checkPartition } from './check-partition.ts';
 import type { CheckOptions } from './options.ts';
 
@@ -14,6 +15,15 @@ import type { CheckOptions } from './options.ts';
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
+  return assemble(findingsOf(contract, trace, options));
+}
+
+/** Like `check`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
+export function checkWithoutHints(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict {
+  return assemble(findingsOf(contract, trace, options), { hints: false });
+}
+
+function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Findings {
   const plan = planCheck(contract, trace);
   const prepared = prepareEvents(plan, trace.events, options.orderStatesMax);
   const errors = new ExpressionErrors();
@@ -24,5 +34,5 @@ export function check(contract: Contract, trace: Trace, options: CheckOptions = 
   const instances = findings.instances.map((one) =>
     one.outcome === 'conforms' && ++conforming > TIMELINES_MAX ? withoutTimeline(one) : one,
   );
-  return assemble(withExpressionErrors({ ...findings, instances }, errors.remarks()));
+  return withExpressionErrors({ ...findings, instances }, errors.remarks());
 }

@@ -9,6 +9,7 @@ import { rulesOf } from '../matching/rules.ts';
 import type { EventClass, EventClasses } from '../partition/event-classes.ts';
 import type { MatchedExample, Row } from '../results/partition-result.ts';
 import { matchedRow } from '../results/tabulate.ts';
+import { callsWithKeyedWork } from '../slicing/own-calls.ts';
 import { arrowsOf } from '../summary/latencies.ts';
 
 /** What the DFA monitor needs to know about all events of one class that match the same messages. */
@@ -23,7 +24,7 @@ export interface MatchKind {
   readonly receipt: Letter | null;
   /** For each key parameter, the slot with its value, or -1. */
   readonly keySlots: readonly number[];
-  /** The DFA cannot accept it: its status is wrong, or its send was not recorded. */
+  /** The DFA cannot accept it: its status is wrong, its send was not recorded, or `withOwnCalls` may apply to it. */
   readonly isSuspect: boolean;
   /** It must be sent before the call that it is nested in is answered. */
   readonly precedesReply: boolean;
@@ -50,12 +51,13 @@ export function matchKinds(
   const { index } = classes;
   const known = new Map<string, MatchKind>();
   const limitsByCall = replyLimits(contract);
+  const ownCalls = new Set(callsWithKeyedWork(contract).flat());
   const create = (at: number, byArrows: MatchResult, keySlots: readonly number[]): MatchKind => {
     const [eventClass, sourced] = [classes.of(at), index.eventAt(at)];
     const { event } = sourced;
-// A message whose guard is false is left out, so the DFA cannot enter its fragment.
-const allowed = rulesOf(contract)?.extend(byArrows, event) ?? byArrows;
-const label = { ...byArrows, messages: allowed.messages, wrongStatus: allowed.wrongStatus };
+    // A message whose guard is false is left out, so the DFA cannot enter its fragment.
+    const allowed = rulesOf(contract)?.extend(byArrows, event) ?? byArrows;
+    const label = { ...byArrows, messages: allowed.messages, wrongStatus: allowed.wrongStatus };
     const ordered = label.messages.filter((one) => contract.standing.every(({ message }) => message !== one));
     const messages = candidatesOfEvent({ ...label, messages: ordered });
     const isReply = event.kind === 'reply';
@@ -71,7 +73,8 @@ const label = { ...byArrows, messages: allowed.messages, wrongStatus: allowed.wr
       isUnmatched: eventClass.isBetweenParticipants && candidatesOfEvent(label).length === 0,
       letter: dfa.letter(messages, firstEndOf(event)),
       receipt: event.receivedSeq === undefined ? null : dfa.letter(messages, 'receive'),
-      isSuspect: ordered.length === 0 || firstEndOf(event) === 'only-receive',
+      isSuspect:
+        ordered.length === 0 || firstEndOf(event) === 'only-receive' || messages.some((one) => ownCalls.has(one)),
       precedesReply: !isReply && messages.some((one) => services.isBeforeAnswer(one)),
       isLooseReply:
         isReply &&

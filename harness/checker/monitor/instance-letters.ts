@@ -9,19 +9,21 @@ import type { Slice } from '../slicing/slices.ts';
 
 /** Converts events to letters, sorted by position. An event with two positions gives two letters. */
 export function lettersOf(events: readonly MatchedEvent[], order: TraceOrder | null, contract: Contract): Letter[] {
-  const letters = events.flatMap((labelled): Letter[] => {
+  const letters: Letter[] = [];
+  for (const labelled of events) {
     const { position, received } = positionsOf(labelled, order?.proven ?? null);
-    if (received !== undefined) {
-      const anchor = endOnLifeline(labelled, contract);
-      if (anchor !== 'both')
-        return [{ labelled, end: 'both', position: anchor === 'send' ? position : received, tag: 0 }];
-      return [
+    if (received === undefined) {
+      letters.push({ labelled, end: singleEnd(labelled), position, tag: 0 });
+      continue;
+    }
+    const anchor = endOnLifeline(labelled, contract);
+    if (anchor === 'both')
+      letters.push(
         { labelled, end: 'send', position, tag: 0 },
         { labelled, end: 'receive', position: received, tag: 0 },
-      ];
-    }
-    return [{ labelled, end: singleEnd(labelled), position, tag: 0 }];
-  });
+      );
+    else letters.push({ labelled, end: 'both', position: anchor === 'send' ? position : received, tag: 0 });
+  }
   return letters.sort((a, b) => a.position - b.position);
 }
 

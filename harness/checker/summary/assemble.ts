@@ -9,8 +9,8 @@ import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
 import { warningsOf, uncheckedIn } from './warnings.ts';
 
-/** Builds a spec's verdict from the findings. */
-export function assemble(findings: Findings): SpecVerdict {
+/** Builds a spec's verdict from the findings. `hints: false` omits advice that affects no outcome or count. */
+export function assemble(findings: Findings, { hints = true }: { readonly hints?: boolean } = {}): SpecVerdict {
   const { contract, trace, instances, reason, tally } = findings;
   const unlisted = tally?.unlisted ?? [];
   const left = unlisted.reduce((sum, { count }) => sum + count, 0);
@@ -24,19 +24,15 @@ export function assemble(findings: Findings): SpecVerdict {
   const bounded = reason !== null && worst !== 'violates';
   const outcome = bounded ? 'inconclusive' : isVacuous ? 'vacuous' : worst;
   const isWhole = findings.isWhole === true;
-  const unseen = unknownNameWarnings(contract, trace.events, { isVacuous, isWhole, count: events });
+  const unseen = hints
+    ? unknownNameWarnings(contract, trace.events, { isVacuous, isWhole, count: events })
+    : { causes: [], others: [] };
   const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
   const notes = uncheckedIn(findings);
   const { counted = [] } = findings;
   const typos = suspectedTypos(findings, arrows);
-  const unchecked = [
-    notes.status,
-    notes.prose,
-    notes.unsure,
-    notes.gaps,
-    typos,
-    counted.filter((one) => one.isUnchecked),
-  ].flat().length;
+  const uncheckedNotes = [...notes.status, ...notes.prose, ...notes.unsure, ...notes.gaps];
+  const unchecked = uncheckedNotes.length + typos.length + counted.filter((one) => one.isUnchecked).length;
   const taken = inside - (findings.ignored ?? []).length - (findings.leftOut ?? 0);
   return {
     v: 1,
@@ -51,11 +47,11 @@ export function assemble(findings: Findings): SpecVerdict {
     ...(left === 0 ? {} : { unlisted: left }),
     key: contract.key,
     counts: { events, taken, outside: events - inside },
-    unmatched: traffic(findings),
+    unmatched: hints ? traffic(findings) : [],
     remarks: [
       ...unseen.causes,
       ...unseen.others,
-      ...warningsOf(findings, arrows, notes),
+      ...(hints ? warningsOf(findings, arrows, notes) : uncheckedNotes),
       ...typos,
       ...counted.map(countedText),
       ...clockWarnings(contract, latencies),
@@ -79,6 +75,7 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
     const note = contract.notes.find((entry) => entry.drawn === index && kinds.includes(entry.kind));
     return note?.reason;
   };
+  const allViolations = instances.flatMap((instance) => instance.violations);
   return contract.drawn.map((drawn) => {
     const { index } = drawn;
     const taken = instances.map((instance) => instance.taken[index] ?? 0);
@@ -90,9 +87,7 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
       taken.reduce((sum, count) => sum + count, 0) +
       others.reduce((sum, { instance, count }) => sum + count * (instance.taken[index] ?? 0), 0) +
       shown;
-    const violations = instances
-      .flatMap((instance) => instance.violations)
-      .filter((violation) => violation.arrow === index).length;
+    const violations = allViolations.filter((violation) => violation.arrow === index).length;
     const removed = contract.notes.find(
       (note) =>
         note.drawn === index && (note.kind === 'absent' || note.kind === 'unobservable' || note.kind === 'standing'),
