@@ -39,7 +39,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
   return {
     invariants: INVARIANTS.filter((name) => !unchecked.includes(name)),
     isDeterministic: isSimulated,
-    generate: (seed) => fc.sample(scenarios, { seed, numRuns: 1, unbiased: true })[0],
+    generate: (seed) => fc.sample(fc.noBias(scenarios), { seed, numRuns: 1 })[0],
     play: async (value) => {
       const scenario = prepare(value);
       // Elsewhere a rejection is more likely a missing permission or feature than a bug.

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { check } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
 import type { Trace } from '../trace/index.ts';
@@ -52,4 +51,4 @@ export class IsolationCheck {
 
 const continues = ({ events }: Trace, earlier: Trace): boolean =>
   events.length > earlier.events.length &&
-  earlier.events.every(({ event }, index) => isDeepStrictEqual(event, events[index]?.event));
+  earlier.events.every(({ event }, index) => JSON.stringify(event) === JSON.stringify(events[index]?.event));

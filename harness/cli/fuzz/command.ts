@@ -17,6 +17,7 @@ import { outputProblem } from '../files.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
+import { writeOutput } from '../gate/write-output.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { targetFiles } from '../target/options.ts';
 import { tell } from '../tell.ts';
@@ -25,7 +26,7 @@ import { createFuzzProgress } from './progress.ts';
 import { formatJson, readSavedFailures, readScenarioFile, saveFailure, writeOrThrow } from './saved-failures.ts';
 import { loadFuzzSpecs, replayCommand, toFuzzError, toFuzzOptions, type Invocation } from './setup.ts';
 import { failureHtml, summaryHtml, summaryJunit } from './summary-files.ts';
-import { maskedJson, summaryText, type FailureSummary, type Summary } from './summary.ts';
+import { maskedJson, plural, summaryText, type FailureSummary, type Summary } from './summary.ts';
 
 interface Context {
   readonly io: Io;
@@ -147,7 +148,10 @@ function heading(
   saved: number,
 ): string {
   if (replay !== undefined) return `${printable(`fuzz: replaying ${replay}, ${system.name}`)}\n`;
-  const limits = [...(runs === Infinity ? [] : [`${runs} runs`]), ...(time === undefined ? [] : [`${time / 1000} s`])];
+  const limits = [
+    ...(runs === Infinity ? [] : [plural(runs, 'run')]),
+    ...(time === undefined ? [] : [`${time / 1000} s`]),
+  ];
   return [
     `fuzz: ${limits.join(' or ')}, seed ${seed}, ${printable(system.name)}\n`,
     saved > 0 ? `saved failures that run first: ${saved}\n` : '',
@@ -176,8 +180,8 @@ async function publish(
     exitCode: interrupted ?? exitCodeOf(outcome),
     ...(written && { failure: written.summary }),
   });
-  if (options.html !== undefined) await writeOrThrow(options.html, summaryHtml(summary, options.html));
-  if (options.junit !== undefined) await writeOrThrow(options.junit, summaryJunit(summary));
+  if (options.html !== undefined) await writeReport(io, options.html, summaryHtml(summary, options.html));
+  if (options.junit !== undefined) await writeReport(io, options.junit, summaryJunit(summary));
   io.out(options.json === true ? formatJson(summary) : (written?.text ?? '') + summaryText(summary, options));
   return summary.exitCode;
 }
@@ -215,11 +219,17 @@ async function writeFailure(
     verdicts: run.specs,
   };
   // If only an invariant failed, the report of the diagrams would look like a pass.
-  await writeOrThrow(
+  await writeReport(
+    io,
     files.report,
     failing.length > 0 ? render('html', { ...input, run: { ...run, replay } }) : failureHtml(maskData(summary)),
   );
   return { summary, text: failing.length > 0 ? `${render('text', { ...input, colour: io.isColour })}\n` : '' };
+}
+
+async function writeReport(io: Io, file: string, text: string): Promise<void> {
+  const failed = await writeOutput(io, file, text);
+  if (failed !== null) throw toFuzzError(failed);
 }
 
 const render = (format: string, input: ReportInput): string =>

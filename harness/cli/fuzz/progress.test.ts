@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 import { createFuzzProgress } from './progress.ts';
 
-/** The output for runs of these durations, of which the first `held` pass. */
-function told(isErrorTerminal: boolean | undefined, seconds: readonly number[], held = Infinity): readonly string[] {
+/** The output for runs of these durations, of which the first `passing` pass. */
+function told(isErrorTerminal: boolean | undefined, seconds: readonly number[], passing = Infinity): readonly string[] {
   const texts: string[] = [];
   let now = 5_000;
   const err = (text: string): void => void texts.push(text);
@@ -10,7 +10,7 @@ function told(isErrorTerminal: boolean | undefined, seconds: readonly number[], 
   const progress = createFuzzProgress(io, 20, () => now);
   seconds.forEach((taken, index) => {
     now += taken * 1_000;
-    progress.endRun(index >= held);
+    progress.endRun(index >= passing);
   });
   progress.end();
   return texts;

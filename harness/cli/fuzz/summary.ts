@@ -36,7 +36,8 @@ export function summaryText(summary: Summary, { replay, html, junit }: FuzzComma
 export const maskedJson = (scenario: unknown): string =>
   JSON.stringify(scenario, (key, value: unknown) => (isSecretName(key) ? MASK : value));
 const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
-const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+/** A count with its noun. */
+export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** The outcome and the totals, on one line. */
 export function headline({ outcome, explored: { runs, events, instances, inconclusive } }: Summary): string {
