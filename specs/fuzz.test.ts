@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import type { Summary } from '../harness/cli/fuzz/summary.ts';
 import { runProgram } from '../harness/cli/index.ts';
 import { fuzz, simplerScenarios, sizeOf } from '../harness/fuzz/index.ts';
 import type { Scenario } from '../harness/system/index.ts';
+import { BUILT_CLI } from '../harness/testing/built-cli.ts';
 import { captureIo, caseCount, isDeepRun } from '../harness/testing/index.ts';
 import { MUTANTS } from '../reference-impl/mutants.ts';
 import { system } from '../reference-impl/simulation/index.ts';
@@ -75,34 +77,26 @@ describe('mutants', () => {
 describe('asdrawn fuzz', () => {
   test(
     'one job and two jobs give byte-identical traces and findings',
-    async () => {
+    () => {
       const out = join(folder, 'jobs');
-      const run = async (jobs: string) => {
+      const run = (jobs: string) => {
         rmSync(out, { recursive: true, force: true });
-        const result = await cli(
-          ...CREATE_POD,
-          '--mutant',
-          'accept-stale-update',
-          '--json',
-          '--keep-traces',
-          '--out',
-          out,
-          '--jobs',
-          jobs,
-        );
+        const flags = ['--mutant', 'accept-stale-update', '--json', '--keep-traces', '--out', out, '--jobs', jobs];
+        // Workers start much faster from the bundle than from the sources.
+        const result = spawnSync(process.execPath, [BUILT_CLI, ...CREATE_POD, ...flags], { encoding: 'utf8' });
         const files = readdirSync(out, { recursive: true, encoding: 'utf8' })
           .filter((name) => name.includes('.'))
           .sort();
         return {
-          code: result.code,
-          out: result.out,
+          code: result.status,
+          out: result.stdout,
           files: files.map((name) => [name, readFileSync(join(out, name), 'utf8')]),
         };
       };
-      const one = await run('1');
+      const one = run('1');
       expect(one.code).toBe(1);
       expect((JSON.parse(one.out) as Summary).explored.runs).toBeGreaterThan(2);
-      expect(await run('2')).toEqual(one);
+      expect(run('2')).toEqual(one);
     },
     TIMEOUT_MS,
   );

@@ -124,3 +124,12 @@ test.each([
 ])('%s is reported for %j', (code, binding) => {
   expect(compile(binding, `loop items\n${ORDER}end\n`).codes).toEqual([code]);
 });
+
+test('`stop` does not assume that a skipped message is still in flight when the trace has ended', () => {
+  const { contract } = compile(`instance: k\n${exception('stop: true')}`, 'A->>B: order\nB->>C: charge\nB->>D: ship\n');
+  const outcome = (last: string) =>
+    check(contract, readShorthand(`begin\nA -> B order k=1 point=receive\nX -> B trigger k=1\n${last} k=1\nend`))
+      .outcome;
+  expect(outcome('B -> C charge')).toBe('conforms');
+  expect(outcome('B -> D ship')).toBe('violates');
+});

@@ -36,7 +36,7 @@ export function checkWithExceptions(machine: Machine, slice: Slice, facts: Trace
     .filter(({ stop }) => stop);
   const stops = stopping.length > 0 && unanswered.size === 0 && isCleanPrefix(relaxed, reduced, facts);
   const reason = [...new Set([...used, ...omitting, ...(stops ? stopping : [])])].map(describeException).join(', ');
-  return checkInstance(relaxed, reduced, stops ? { ...facts, complete: false } : facts).map((verdict) => {
+  return checkInstance(relaxed, reduced, stops ? asPrefix(facts) : facts).map((verdict) => {
     const isAllowed = verdict.outcome === 'conforms' || (stops && verdict.outcome === 'incomplete');
     return isAllowed ? { ...verdict, outcome: 'conforms', reason, expected: [], excerpt: [] } : verdict;
   });
@@ -80,9 +80,12 @@ function unansweredCalls(contract: Contract, { events }: Slice): ReadonlySet<num
   );
 }
 
+/** Allows an unfinished run. If the trace has ended, a skipped message still cannot be assumed to be in flight. */
+const asPrefix = (facts: TraceFacts): TraceFacts => ({ ...facts, complete: false, hasEnded: facts.complete });
+
 /** Whether the instance is unfinished but correct so far. */
 function isCleanPrefix(machine: Machine, slice: Slice, facts: TraceFacts): boolean {
-  return checkInstance(machine, slice, { ...trialFacts(facts), complete: false }).at(-1)?.outcome === 'incomplete';
+  return checkInstance(machine, slice, asPrefix(trialFacts(facts))).at(-1)?.outcome === 'incomplete';
 }
 
 const isReply = ({ sourced }: MatchedEvent): boolean => sourced.event.kind === 'reply';

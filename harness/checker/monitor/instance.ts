@@ -65,7 +65,7 @@ function chooseLetters({ machine, slice, facts }: InstanceContext): readonly Let
   if (facts.order !== null || letters[0]?.unsent === undefined) return letters;
   const trial: InstanceContext = { machine, slice, facts: { ...trialFacts(facts), isTried: true } };
   const check = (variant: readonly Letter[]): InstanceVerdict[] => new InstanceMonitor(trial, variant).check();
-  return searchEarlierSends(letters, { machine, complete: facts.complete, check });
+  return searchEarlierSends(letters, { machine, complete: facts.complete || facts.hasEnded === true, check });
 }
 
 /** Returns an inconclusive verdict if the outcome depends on events that the trace leaves unordered, and null otherwise. */

@@ -123,7 +123,8 @@ export class Recovery {
 
   /**
    * The step with the fewest blocking messages, or null if the term contains no candidate. An entry copy wins a tie,
-   * because the plain message would have to follow another message that enters the fragment.
+   * because the plain message would have to follow another message that enters the fragment. After that, a required
+   * message wins over one that would start an optional iteration.
    */
   #cheapestStep(term: Term, letter: Letter): ForcedStep | null {
     const options = [...candidatesOf(letter), ...(letter.labelled.rules?.denied ?? [])].flatMap((message) => {
@@ -133,7 +134,10 @@ export class Recovery {
     const costOf = ({ message, blockers }: { message: number; blockers: readonly Occurrence[] }): number =>
       unique(blockers.map((occurrence) => this.#baseMessageOf(occurrence))).length +
       (baseOf(this.#machine, message) === message ? 0.5 : 0);
-    const [best] = options.sort((a, b) => costOf(a) - costOf(b));
+    const isRequired = (message: number): boolean => this.#machine.deriver.owed(term).has(sendOf(message));
+    const [best] = options.sort(
+      (a, b) => costOf(a) - costOf(b) || Number(isRequired(b.message)) - Number(isRequired(a.message)),
+    );
     return best === undefined ? null : this.#classifyBlockers(best, letter.position);
   }
 

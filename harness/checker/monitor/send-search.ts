@@ -103,7 +103,7 @@ export function stepAfterUnobservedSends(
   letter: Letter,
   messages = candidatesOf(letter),
 ): Transition | null {
-  if (facts.complete || letter.secondLook === undefined) return null;
+  if (facts.complete || facts.hasEnded === true || letter.secondLook === undefined) return null;
   for (const message of messages) {
     const next = stepAfterFewestSends(machine, term, message, letter);
     if (next !== FAIL) return { message, next };

@@ -20,6 +20,8 @@ export interface RunFacts {
   readonly begun: boolean;
   /** No more events will follow, so a pending message is missing. */
   readonly complete: boolean;
+  /** The trace has ended, although `complete` is false because an exception lets the run stop early. */
+  readonly hasEnded?: boolean;
   /** The happens-before order. Null or absent for a single clock domain, where positions order all events. */
   readonly order?: TraceOrder | null;
   readonly eventAt?: (index: number) => SourcedEvent | undefined;
@@ -86,6 +88,14 @@ export interface TakenEvent {
 }
 
 /** The facts without the collectors, for a check that must have no side effects. */
-export function trialFacts({ begun, complete, standing, order, latest, mayLetGo }: TraceFacts): TraceFacts {
-  return { begun, complete, standing, order, ...(latest && { latest }), ...(mayLetGo && { mayLetGo }) };
+export function trialFacts({
+  begun,
+  complete,
+  hasEnded = false,
+  standing,
+  order,
+  latest,
+  mayLetGo,
+}: TraceFacts): TraceFacts {
+  return { begun, complete, hasEnded, standing, order, ...(latest && { latest }), ...(mayLetGo && { mayLetGo }) };
 }
