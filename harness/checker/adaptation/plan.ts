@@ -1,7 +1,7 @@
 /** Makes the decisions that depend on an entire trace: what an instance is, and which arrows are observable. */
 import { holdsConcurrent, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
-import { loopsAround } from '../algebra/lifetimes.ts';
+import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { maxOccurrences } from '../matching/reply-limits.ts';
 import { arrowIndexOf } from './arrow-index.ts';
@@ -77,7 +77,7 @@ function shapeOf(contract: Contract, { roots, orphans, caused }: Observations, h
   const requests = requestsOf(contract);
   const startsOwnTrace = ({ index, match: { inside } }: ContractMessage): boolean =>
     roots.has(index) && !caused.has(index) && (inside.kind !== 'caller' || inside.call === null);
-  const loops = loopsAround(contract.term);
+  const loops = enclosingLoops(contract.term);
   const hasOneEntry =
     maxOccurrences(contract.term, entries) === 1 &&
     [...entries].every((entry) => (loops.get(entry) ?? []).length === 0);

@@ -3,7 +3,7 @@ import { messagesIn, nodesOf, type Contract } from '../../contract/index.ts';
 import { sequenceEvents, type EventEnd, type SourcedEvent } from '../../trace/index.ts';
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import { FAIL, TERMS_MAX, type Term } from '../algebra/terms.ts';
-import { machineOf, withinBounds } from '../automaton/compile.ts';
+import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { stepTerm, type End, type Machine } from '../automaton/step.ts';
 import { groupBy } from '../base/group-by.ts';
 import { perContract } from '../matching/per-contract.ts';
@@ -43,7 +43,7 @@ function orderOf(
   const isAmbiguous = ({ draft: { messages } }: MatchedEnd): boolean =>
     messages.length > 1 || messages.some(({ index }) => repeatable(contract).has(index));
   if (!ends.some(isAmbiguous)) return [];
-  const order = withinBounds(() => {
+  const order = withinLimits(() => {
     if (ends.length * STATES_PER_END > statesMax) return null;
     const machine = machines.get(contract) ?? machineOf(contract, TERMS_MAX);
     machines.set(contract, machine);

@@ -1,6 +1,6 @@
 /** Finds span events whose timestamps are too close to prove an order. */
 import { messagesIn, nodesOf, type Contract, type ContractMessage } from '../../contract/index.ts';
-import { loopsAround } from '../algebra/lifetimes.ts';
+import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { groupBy } from '../base/group-by.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { messageText } from '../summary/arrow-names.ts';
@@ -12,7 +12,7 @@ const REPLY_LAG_MS = 5;
 /** Under load the delay can be this long. It is assumed only for a call that the reply did not wait for. */
 const REPLY_LAG_MAX_MS = 200;
 
-const loopsOf = perContract(({ term }) => loopsAround(term));
+const loopsOf = perContract(({ term }) => enclosingLoops(term));
 
 /** For each `par` and `alt`, the operand of each message in it. */
 const operandsOf = perContract(({ term }) =>

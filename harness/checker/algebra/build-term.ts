@@ -15,7 +15,7 @@ export const NESTING_MAX = 400;
 const LOOP_BOUND_MAX = 1_000;
 
 /** Builds the interaction term of a contract. `blockingCriticals` are the fragments that block concurrent branches. */
-export function termOf(
+export function buildTerm(
   contract: Contract,
   terms: TermTable,
   constraints: PairConstraints = pairConstraintsOf(contract),

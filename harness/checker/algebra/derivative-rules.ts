@@ -1,5 +1,5 @@
 import { PairMemo } from '../base/pair-memo.ts';
-import { byDemand, mapChildren, PENDING, type Need } from './fold.ts';
+import { foldTerm, mapChildren, PENDING, type Need } from './fold.ts';
 import type { Occurrence } from './occurrence.ts';
 import type { OpenCriticals } from './open-criticals.ts';
 import { isParallel, waitsForCriticals, type Relation } from './ordering.ts';
@@ -37,10 +37,10 @@ export class DerivativeRules {
   }
 
   #computeAfter(term: Term, occurrence: Occurrence): Term {
-    return byDemand(term, {
-      known: (part) => this.#lookup(part, occurrence),
+    return foldTerm(term, {
+      lookup: (part) => this.#lookup(part, occurrence),
       compute: (part, need) => this.#derive(part, occurrence, need),
-      keep: (part, next) => {
+      store: (part, next) => {
         this.#algebra.countStep();
         this.#derivatives.set(part, occurrence, next);
       },

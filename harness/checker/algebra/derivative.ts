@@ -1,5 +1,5 @@
 import { PairMemo } from '../base/pair-memo.ts';
-import { CreationOrder, type Birth } from './creation-order.ts';
+import { CreationOrder, type PendingCreation } from './creation-order.ts';
 import { DerivativeRules } from './derivative-rules.ts';
 import { PENDING } from './fold.ts';
 import { ForcedSteps, type ForcedStep } from './forced-steps.ts';
@@ -10,8 +10,6 @@ import { ReceiptTagger } from './receipt-tagger.ts';
 import { RequiredOccurrences } from './required.ts';
 import { TermAlgebra } from './term-algebra.ts';
 import { FAIL, LimitExceeded, type Term } from './terms.ts';
-
-export type { Birth } from './creation-order.ts';
 
 /** The limit on states reached through hidden receipts before one event. */
 const HIDDEN_STATES_MAX = 256;
@@ -61,7 +59,7 @@ export class Deriver extends TermAlgebra {
   }
 
   /** The untagged occurrences that are in every run of `term`. */
-  owed(term: Term): ReadonlySet<Occurrence> {
+  required(term: Term): ReadonlySet<Occurrence> {
     return this.#members(this.#required.of(this.#observable(term)));
   }
 
@@ -75,10 +73,10 @@ export class Deriver extends TermAlgebra {
     const possible = this.terms.sets
       .members(this.terms.alphabet(this.#observable(term)))
       .filter((occurrence) => this.after(term, occurrence) !== FAIL);
-    return [...new Set(possible.map((occurrence) => this.drawn(occurrence)))];
+    return [...new Set(possible.map((occurrence) => this.untagged(occurrence)))];
   }
 
-  timesOwed(term: Term, occurrence: Occurrence): number {
+  minCount(term: Term, occurrence: Occurrence): number {
     return this.#required.minCount(term, occurrence);
   }
 
@@ -86,11 +84,11 @@ export class Deriver extends TermAlgebra {
     return this.#forced.force(term, occurrence);
   }
 
-  anywhere(term: Term, occurrence: Occurrence): Term {
+  consumeAnywhere(term: Term, occurrence: Occurrence): Term {
     return this.#forced.anywhere(term, occurrence);
   }
 
-  bornFirst(term: Term, creation: Birth): Term {
+  requireCreationFirst(term: Term, creation: PendingCreation): Term {
     return this.#creationOrder.restrict(term, creation);
   }
 
@@ -124,7 +122,7 @@ export class Deriver extends TermAlgebra {
     // An `ordered` predecessor of one message in a critical fragment precedes the whole fragment.
     const hasOrderedCriticals = this.terms.hasOpen && this.terms.relations.includes('pairwise');
     let found = hasOrderedCriticals ? hidden : sets.intersection(hidden, this.terms.openAlphabet(term));
-    let frontier = sets.union(found, sets.only(occurrence));
+    let frontier = sets.union(found, sets.singleton(occurrence));
     for (;;) {
       const before = this.terms.relations.reduce(
         (all, relation) => sets.union(all, this.beforeAny(relation, frontier)),
@@ -174,7 +172,7 @@ export class Deriver extends TermAlgebra {
   #members(set: OccurrenceSet): ReadonlySet<Occurrence> {
     const cached = this.#alphabets.get(set);
     if (cached !== undefined) return cached;
-    const members = new Set(this.terms.sets.members(set).map((occurrence) => this.drawn(occurrence)));
+    const members = new Set(this.terms.sets.members(set).map((occurrence) => this.untagged(occurrence)));
     this.#alphabets.set(set, members);
     return members;
   }

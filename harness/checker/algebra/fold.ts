@@ -8,22 +8,22 @@ export type Need = (part: Term) => number;
 
 /** A memoized bottom-up computation. `compute` returns `PENDING` until the subterms it needs have results. */
 export interface Fold {
-  known(term: Term): number;
+  lookup(term: Term): number;
   compute(term: Term, need: Need): number;
-  keep(term: Term, result: number): void;
+  store(term: Term, result: number): void;
 }
 
 /** Evaluates a fold on demand. It uses an explicit stack, because a term may be deeper than the call stack allows. */
-export function byDemand(root: Term, fold: Fold): number {
+export function foldTerm(root: Term, fold: Fold): number {
   const stack: Term[] = [root];
   const need: Need = (part) => {
-    const cached = fold.known(part);
+    const cached = fold.lookup(part);
     if (cached === PENDING) stack.push(part);
     return cached;
   };
   let result = PENDING;
   for (let term = stack.at(-1); term !== undefined; term = stack.at(-1)) {
-    result = fold.known(term);
+    result = fold.lookup(term);
     if (result === PENDING) {
       const depth = stack.length;
       result = fold.compute(term, need);
@@ -31,7 +31,7 @@ export function byDemand(root: Term, fold: Fold): number {
         if (stack.length === depth) throw new Error(`term ${term} is pending but requested no subterm`);
         continue;
       }
-      fold.keep(term, result);
+      fold.store(term, result);
     }
     stack.pop();
   }

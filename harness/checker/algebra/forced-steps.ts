@@ -181,7 +181,7 @@ export class ForcedSteps {
   #cheapest(options: readonly (ForcedStep | null)[]): ForcedStep | null {
     const found = options.filter((option) => option !== null);
     const cost = (forced: ForcedStep): number =>
-      new Set(forced.blockers.map((occurrence) => messageOf(this.#algebra.drawn(occurrence)))).size;
+      new Set(forced.blockers.map((occurrence) => messageOf(this.#algebra.untagged(occurrence)))).size;
     const best = found.reduce<ForcedStep | null>(
       (least, other) => (least === null || cost(other) < cost(least) ? other : least),
       null,

@@ -5,7 +5,7 @@ import { messageOf, receiptOf, sendOf, type Occurrence } from './occurrence.ts';
 export type Originals = ReadonlyMap<number, number>;
 
 /** The messages that create and destroy a participant. Each set holds one message, or its copies. */
-export interface WatchedLifetime {
+export interface MonitoredLifetime {
   readonly lifeline: number;
   readonly created: ReadonlySet<number>;
   readonly destroyed: ReadonlySet<number>;
@@ -14,10 +14,10 @@ export interface WatchedLifetime {
 }
 
 /** The participant lifetimes that a contract declares. */
-export function lifetimesOf(contract: Contract, originals: Originals = new Map()): WatchedLifetime[] {
+export function lifetimesOf(contract: Contract, originals: Originals = new Map()): MonitoredLifetime[] {
   const { lifetimes = [], term, messages } = contract;
   if (lifetimes.length === 0) return [];
-  const loops = loopsAround(term);
+  const loops = enclosingLoops(term);
   const concurrent = concurrentLoops(term);
   const keyed = new Set(messages.flatMap((message) => (message.keyed ? [message.index] : [])));
   return lifetimes.flatMap((lifetime) => resolveLifetime(lifetime, { loops, concurrent, originals, keyed }));
@@ -34,7 +34,7 @@ interface LoopContext {
 function resolveLifetime(
   { lifeline, created, destroyed, renewed }: Lifetime,
   { loops, concurrent, originals, keyed }: LoopContext,
-): WatchedLifetime[] {
+): MonitoredLifetime[] {
   const copies = (message: number | null): number[] =>
     message === null ? [] : [...loops.keys()].filter((copy) => (originals.get(copy) ?? copy) === message);
   if (!renewed) {
@@ -73,7 +73,7 @@ export interface LifetimePair {
 export function lifetimePairs(contract: Contract, originals: Originals): readonly LifetimePair[] {
   const lifetimes = lifetimesOf(contract, originals);
   if (lifetimes.length === 0) return [];
-  const loops = loopsAround(contract.term);
+  const loops = enclosingLoops(contract.term);
   const singleMessage = (messages: ReadonlySet<number>): number | null => {
     const [only, ...others] = messages;
     const isOnce = only !== undefined && others.length === 0 && loops.get(only)?.every(({ max }) => max === 1) === true;
@@ -174,7 +174,7 @@ const concurrentLoops = (root: Node): ReadonlySet<Node> =>
   new Set(nodesOf(root).flatMap((node) => (node.kind === 'concurrent' ? childrenOf(node) : [])));
 
 /** By message: the enclosing loops, outermost first. */
-export function loopsAround(root: Node): ReadonlyMap<number, readonly Loop[]> {
+export function enclosingLoops(root: Node): ReadonlyMap<number, readonly Loop[]> {
   const found = new Map<number, Loop[]>();
   const pending: { readonly node: Node; readonly loops: readonly Loop[] }[] = [{ node: root, loops: [] }];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {

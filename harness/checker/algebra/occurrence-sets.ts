@@ -15,7 +15,7 @@ export class OccurrenceSets {
   readonly #intersections = new PairMemo();
   readonly #differences = new PairMemo();
 
-  only(occurrence: Occurrence): OccurrenceSet {
+  singleton(occurrence: Occurrence): OccurrenceSet {
     const bits = new Uint32Array((occurrence >>> 5) + 1);
     bits[occurrence >>> 5] = 1 << (occurrence & 31);
     return this.#intern(bits);
@@ -56,7 +56,7 @@ export class OccurrenceSets {
   }
 
   /** The members of `a` that are not in `b`. */
-  without(a: OccurrenceSet, b: OccurrenceSet): OccurrenceSet {
+  difference(a: OccurrenceSet, b: OccurrenceSet): OccurrenceSet {
     const common = this.intersection(a, b);
     if (common === NONE) return a;
     if (common === a) return NONE;
@@ -68,11 +68,11 @@ export class OccurrenceSets {
     return result;
   }
 
-  meets(a: OccurrenceSet, b: OccurrenceSet): boolean {
+  intersects(a: OccurrenceSet, b: OccurrenceSet): boolean {
     return this.intersection(a, b) !== NONE;
   }
 
-  isWithin(a: OccurrenceSet, b: OccurrenceSet): boolean {
+  isSubset(a: OccurrenceSet, b: OccurrenceSet): boolean {
     return this.intersection(a, b) === a;
   }
 

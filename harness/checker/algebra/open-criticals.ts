@@ -1,6 +1,6 @@
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { PairMemo } from '../base/pair-memo.ts';
-import { byDemand, mapChildren, PENDING, type Need } from './fold.ts';
+import { foldTerm, mapChildren, PENDING, type Need } from './fold.ts';
 import { NONE, type OccurrenceSet } from './occurrence-sets.ts';
 import { messageOf, type Occurrence } from './occurrence.ts';
 import type { Relation } from './ordering.ts';
@@ -29,10 +29,10 @@ export class OpenCriticals {
 
   /** Restricts `term` to the runs in which every open fragment ends now. */
   close(term: Term): Term {
-    return byDemand(term, {
-      known: (part) => (this.isOpen(part) ? (this.#closeCache.get(part) ?? PENDING) : part),
+    return foldTerm(term, {
+      lookup: (part) => (this.isOpen(part) ? (this.#closeCache.get(part) ?? PENDING) : part),
       compute: (part, need) => this.#mapOpen(part, need, (open) => (this.#terms.isNullable(open) ? EMPTY : FAIL)),
-      keep: (part, result) => {
+      store: (part, result) => {
         this.#algebra.countStep();
         this.#closeCache.set(part, result);
       },
@@ -65,7 +65,7 @@ export class OpenCriticals {
     const states: Term[] = [];
     for (let chosen = 0; chosen < 1 << count; chosen++) {
       const isKept = (occurrence: Occurrence): boolean =>
-        (chosen & (1 << (classes.get(messageOf(this.#algebra.drawn(occurrence))) ?? 0))) !== 0;
+        (chosen & (1 << (classes.get(messageOf(this.#algebra.untagged(occurrence))) ?? 0))) !== 0;
       const dropped = sets.of(predecessors.filter((occurrence) => !isKept(occurrence)));
       const without = earlier.map((other) => this.#algebra.avoid(other, dropped));
       const restricted = this.#avoidSuccessors(relation, part, sets.of(predecessors.filter(isKept)));
@@ -82,7 +82,7 @@ export class OpenCriticals {
   ): ReadonlyMap<number, number> {
     const successors = new Map<number, Set<Occurrence>>();
     for (const occurrence of earlier) {
-      const message = messageOf(this.#algebra.drawn(occurrence));
+      const message = messageOf(this.#algebra.untagged(occurrence));
       const members = getOrCompute(successors, message, () => new Set<Occurrence>());
       for (const other of later)
         if (this.#terms.sets.has(this.#algebra.before(relation, other), occurrence)) members.add(other);
@@ -98,15 +98,15 @@ export class OpenCriticals {
     const successors = sets.of(
       sets
         .members(this.#terms.openAlphabet(term))
-        .filter((occurrence) => sets.meets(this.#algebra.before(relation, occurrence), earlier)),
+        .filter((occurrence) => sets.intersects(this.#algebra.before(relation, occurrence), earlier)),
     );
-    return byDemand(term, {
-      known: (part) => {
+    return foldTerm(term, {
+      lookup: (part) => {
         const affected = sets.intersection(this.#terms.openAlphabet(part), successors);
         return affected === NONE ? part : this.#avoidCache.get(part, affected);
       },
       compute: (part, need) => this.#mapOpen(part, need, (open) => this.#algebra.avoid(open, successors)),
-      keep: (part, result) => {
+      store: (part, result) => {
         this.#algebra.countStep();
         this.#avoidCache.set(part, sets.intersection(this.#terms.openAlphabet(part), successors), result);
       },

@@ -53,7 +53,7 @@ export interface Relations {
    * Whether `earlier` must precede `later`, given that it comes first in the term. `isHidden` means that the receipt
    * `later` is not recorded, so it may never have happened.
    */
-  related(relation: Relation, earlier: Occurrence, later: Occurrence, isHidden?: boolean): boolean;
+  mustPrecede(relation: Relation, earlier: Occurrence, later: Occurrence, isHidden?: boolean): boolean;
   /** The receipt that follows a send. An entry copy shares the receipt of its base message. */
   receiptOf(send: Occurrence): Occurrence;
   /** By message: its 1-based rank among the guarded entry copies of its base message, or 0 if it is not one. */
@@ -100,7 +100,7 @@ export function relationsOf(contract: Contract, constraints: PairConstraints = p
     receiptOf: (send) => receiptOf(baseOf(send)),
     guardedCopyRanks: guardedCopies(contract),
     mayBeOvertaken: (send) => late.has(messageOf(send)),
-    related(relation, earlier, later, isHidden = false) {
+    mustPrecede(relation, earlier, later, isHidden = false) {
       if (isParallel(relation)) return false;
       // An `ordered` pair relates two messages, not the critical fragments around them.
       if (relation === 'always' || isOrderedPair(messageOf(earlier), messageOf(later))) return true;
@@ -183,7 +183,7 @@ function modeOrder(contract: Contract): (relation: Mode, earlier: Occurrence, la
 }
 
 /** The order that lifetimes add. Between iterations, only the pairs that span iterations apply. */
-function lifetimeOrder(contract: Contract, constraints: PairConstraints): Relations['related'] {
+function lifetimeOrder(contract: Contract, constraints: PairConstraints): Relations['mustPrecede'] {
   if (constraints.lifetime.length === 0) return () => false;
   const keyOf = (earlier: Occurrence, later: Occurrence): number => earlier * 2 * contract.messages.length + later;
   const baseOf = (end: Occurrence): Occurrence => 2 * baseMessage(contract, messageOf(end)) + (end & 1);
@@ -226,7 +226,7 @@ export function relationsOfLifelines(lifelines: readonly number[]): Relations {
     receiptOf: (send) => receiptOf(messageOf(send)),
     guardedCopyRanks: [],
     mayBeOvertaken: () => false,
-    related(relation, earlier, later) {
+    mustPrecede(relation, earlier, later) {
       const lifeline = lifelines[earlier];
       switch (relation) {
         case 'never':

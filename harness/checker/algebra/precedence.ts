@@ -50,7 +50,7 @@ export class Precedence {
     if (cached >= 0) return cached;
     const earlier: Occurrence[] = [];
     for (let occurrence = 0; occurrence < occurrences; occurrence++)
-      if (this.#relations.related(relation, occurrence, untagged, isHidden)) {
+      if (this.#relations.mustPrecede(relation, occurrence, untagged, isHidden)) {
         const tags = isReceipt(occurrence) ? this.#tagsUsed : 0;
         for (let tag = 0; tag <= tags; tag++) earlier.push(occurrence + tag * occurrences);
       }
@@ -77,8 +77,8 @@ export class Precedence {
     const cached = memo.get(a, b);
     if (cached >= 0) return cached === 1;
     const result =
-      !this.#sets.meets(this.beforeAny(relation, relationNumber, b), a) &&
-      !this.#sets.meets(this.beforeAny(relation, relationNumber, a), b);
+      !this.#sets.intersects(this.beforeAny(relation, relationNumber, b), a) &&
+      !this.#sets.intersects(this.beforeAny(relation, relationNumber, a), b);
     memo.set(a, b, result ? 1 : 0);
     return result;
   }

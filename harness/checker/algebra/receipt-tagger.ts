@@ -1,5 +1,5 @@
 import { PairMemo } from '../base/pair-memo.ts';
-import { byDemand, mapChildren, PENDING, type Need } from './fold.ts';
+import { foldTerm, mapChildren, PENDING, type Need } from './fold.ts';
 import { isReceipt, type Occurrence } from './occurrence.ts';
 import type { Relation } from './ordering.ts';
 import type { TermAlgebra } from './term-algebra.ts';
@@ -21,21 +21,21 @@ export class ReceiptTagger {
    */
   isTaggedSend(relation: Relation, occurrence: Occurrence, rest: Term): boolean {
     if (rest !== EMPTY || occurrence < this.#algebra.relations.occurrences || isReceipt(occurrence)) return false;
-    return relation === 'always' || this.#algebra.relations.mayBeOvertaken(this.#algebra.drawn(occurrence));
+    return relation === 'always' || this.#algebra.relations.mayBeOvertaken(this.#algebra.untagged(occurrence));
   }
 
   /** Gives the tag of `send` to its receipt in `term`, the remainder of the sequence. */
   withReceiptTagged(term: Term, send: Occurrence): Term {
-    const untagged = this.#algebra.drawn(send);
+    const untagged = this.#algebra.untagged(send);
     const receipt = this.#algebra.relations.receiptOf(untagged);
     const tagged = receipt + (send - untagged);
-    return byDemand(term, {
-      known: (part) => {
+    return foldTerm(term, {
+      lookup: (part) => {
         if (!this.#terms.sets.has(this.#terms.alphabet(part), receipt)) return part;
         return this.#cache.get(part, tagged);
       },
       compute: (part, need) => this.#tagReceipt(part, tagged, need),
-      keep: (part, result) => {
+      store: (part, result) => {
         this.#algebra.countStep();
         this.#cache.set(part, tagged, result);
       },
@@ -64,7 +64,7 @@ export class ReceiptTagger {
   /** The ends of an overtaken message are separate parts. Receipts after its next send belong to another event. */
   #tagInSequence(relation: Relation, term: Term, tagged: Occurrence, need: Need): Term {
     const parts = this.#terms.parts(relation, term);
-    const receipt = this.#algebra.drawn(tagged);
+    const receipt = this.#algebra.untagged(tagged);
     const send = parts.findIndex((part) => this.#isSendOf(part, receipt));
     const results = (send < 0 ? parts : parts.slice(0, send)).map(need);
     if (results.includes(PENDING)) return PENDING;

@@ -1,5 +1,5 @@
 import { PairMemo } from '../base/pair-memo.ts';
-import { byDemand, PENDING, type Need } from './fold.ts';
+import { foldTerm, PENDING, type Need } from './fold.ts';
 import { NONE, type OccurrenceSet } from './occurrence-sets.ts';
 import type { Occurrence } from './occurrence.ts';
 import type { TermAlgebra } from './term-algebra.ts';
@@ -49,10 +49,10 @@ export class RequiredOccurrences {
 
   /** The occurrences that are in every run of `term`. */
   of(term: Term): OccurrenceSet {
-    return byDemand(term, {
-      known: (part) => this.#sets.get(part) ?? PENDING,
+    return foldTerm(term, {
+      lookup: (part) => this.#sets.get(part) ?? PENDING,
       compute: (part, need) => this.#collect(part, need),
-      keep: (part, found) => void this.#sets.set(part, found),
+      store: (part, found) => void this.#sets.set(part, found),
     });
   }
 

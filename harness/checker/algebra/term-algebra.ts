@@ -1,5 +1,5 @@
 import { PairMemo } from '../base/pair-memo.ts';
-import { byDemand, mapChildren, PENDING } from './fold.ts';
+import { foldTerm, mapChildren, PENDING } from './fold.ts';
 import { NONE, type OccurrenceSet } from './occurrence-sets.ts';
 import { isReceipt, sendOf, type Occurrence } from './occurrence.ts';
 import type { Relation, Relations } from './ordering.ts';
@@ -42,7 +42,7 @@ export class TermAlgebra {
   }
 
   /** Tags a send whose receipt is hidden. The receipt may happen at any time that the order allows. */
-  unreceived(send: Occurrence): Occurrence {
+  withHiddenReceipt(send: Occurrence): Occurrence {
     this.#precedence.useTags(HIDDEN);
     return send + HIDDEN * this.relations.occurrences;
   }
@@ -51,7 +51,7 @@ export class TermAlgebra {
    * Tags both ends of a message whose send is unobserved. A guard can then be evaluated only on receipt, so each
    * guarded entry copy gets its own tag.
    */
-  unsent(message: number): { readonly send: Occurrence; readonly receipt: Occurrence } {
+  withUnobservedSend(message: number): { readonly send: Occurrence; readonly receipt: Occurrence } {
     const tag = UNOBSERVED_SEND + (this.relations.guardedCopyRanks[message] ?? 0);
     this.#precedence.useTags(tag);
     const [send, shift] = [sendOf(message), tag * this.relations.occurrences];
@@ -59,7 +59,7 @@ export class TermAlgebra {
   }
 
   /** The occurrence without its tag. */
-  drawn(occurrence: Occurrence): Occurrence {
+  untagged(occurrence: Occurrence): Occurrence {
     return occurrence < this.relations.occurrences ? occurrence : occurrence % this.relations.occurrences;
   }
 
@@ -80,7 +80,7 @@ export class TermAlgebra {
 
   /** The form that an occurrence has inside terms, where sends are never tagged. */
   storedForm(occurrence: Occurrence): Occurrence {
-    return isReceipt(occurrence) ? occurrence : this.drawn(occurrence);
+    return isReceipt(occurrence) ? occurrence : this.untagged(occurrence);
   }
 
   /** The occurrences that must precede `later` under `relation`. */
@@ -121,10 +121,10 @@ export class TermAlgebra {
   #rewrite(term: Term, occurrences: OccurrenceSet, replacement: Term, memo: PairMemo): Term {
     const cached = this.#lookupRewrite(term, occurrences, replacement, memo);
     if (cached !== PENDING) return cached;
-    return byDemand(term, {
-      known: (part) => this.#lookupRewrite(part, occurrences, replacement, memo),
+    return foldTerm(term, {
+      lookup: (part) => this.#lookupRewrite(part, occurrences, replacement, memo),
       compute: (part, need) => mapChildren(this.terms, part, need),
-      keep: (part, result) => {
+      store: (part, result) => {
         this.countStep();
         memo.set(part, this.#affected(part, occurrences), result);
       },

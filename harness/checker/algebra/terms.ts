@@ -109,7 +109,7 @@ export class TermTable {
 
   occurrence(occurrence: Occurrence): Term {
     return getOrCompute(this.#occurrences, occurrence, () =>
-      this.#add({ kind: 'occurrence', occurrence }, this.sets.only(occurrence), false),
+      this.#add({ kind: 'occurrence', occurrence }, this.sets.singleton(occurrence), false),
     );
   }
 
@@ -224,7 +224,7 @@ export class TermTable {
   /** Whether every run of `inner` is a run of `outer`. The test is sound but incomplete. */
   includes(outer: Term, inner: Term): boolean {
     if (outer === inner) return true;
-    if (!this.sets.isWithin(this.alphabet(inner), this.alphabet(outer))) return false;
+    if (!this.sets.isSubset(this.alphabet(inner), this.alphabet(outer))) return false;
     const cached = this.#inclusions.get(outer, inner);
     if (cached >= 0) return cached === 1;
     const found = includes(this, outer, inner);

@@ -165,7 +165,7 @@ export class AlignmentSearch {
   // --- Letters -----------------------------------------------------------------------------------------------------
 
   #match(state: State, letter: Letter): void {
-    const { messages, wrongStatus, rules } = letter.labelled;
+    const { messages, wrongStatus, rules } = letter.matchedEvent;
     if (!this.#isValidPrefix) {
       for (const message of rules?.denied ?? []) this.#matchAs(state, letter, 'wrong-guard', message);
       // Tried even if the status matches another message, because that message's branch may be the wrong one.
@@ -190,7 +190,7 @@ export class AlignmentSearch {
       lastAdded: NOTHING_ADDED,
       inFlight:
         letter.end === 'send'
-          ? this.#inFlightTable.withEvent(inFlight, letter.labelled.index, { message: base, tag })
+          ? this.#inFlightTable.withEvent(inFlight, letter.matchedEvent.index, { message: base, tag })
           : inFlight,
       history: this.#extendHistory(state.history, base, this.#run.hasFullKey(letter)),
     });
@@ -202,7 +202,7 @@ export class AlignmentSearch {
 
   #receive(state: State, letter: Letter): void {
     const { offset, inFlight, term } = state;
-    const { index } = letter.labelled;
+    const { index } = letter.matchedEvent;
     const pending = inFlight.events.get(index);
     if (pending === undefined || pending === null || !this.#dependsOnLastAdded(state, receiptOf(pending.message)))
       return;
@@ -217,7 +217,7 @@ export class AlignmentSearch {
 
   #skipOrIgnore(state: State, letter: Letter): void {
     const { offset, inFlight } = state;
-    const { index } = letter.labelled;
+    const { index } = letter.matchedEvent;
     if (letter.end === 'receive') {
       const pending = inFlight.events.get(index);
       if (pending === null)
@@ -285,7 +285,7 @@ export class AlignmentSearch {
       if (sent === FAIL) continue;
       const isLost = this.#dependencies.mayBeLost(message);
       this.#move(state, { kind: 'add', offset, message, tag }, 1, {
-        term: isLost ? deriver.anywhere(sent, deriver.tagged(receiptOf(base), tag)) : sent,
+        term: isLost ? deriver.consumeAnywhere(sent, deriver.tagged(receiptOf(base), tag)) : sent,
         lastAdded: this.#asLastAdded(offset, send),
         inFlight: isLost ? inFlight : this.#inFlightTable.withAdded(inFlight, { message: base, tag }),
         history: this.#extendHistory(history, base, true),
@@ -343,17 +343,17 @@ export class AlignmentSearch {
   }
 
   /** The occurrences that may block the letter: the transitive predecessors of its candidates. */
-  #blockersOf({ term, inFlight }: State, { labelled, end }: Letter): OccurrenceSet {
+  #blockersOf({ term, inFlight }: State, { matchedEvent, end }: Letter): OccurrenceSet {
     const { terms } = this.#run.machine;
     const { sets } = terms;
     if (end === 'receive') {
-      const pending = inFlight.events.get(labelled.index);
+      const pending = inFlight.events.get(matchedEvent.index);
       return pending === undefined || pending === null
         ? NONE
         : this.#dependencies.predecessors(receiptOf(pending.message));
     }
     const alphabet = terms.alphabet(term);
-    return alignmentCandidates(labelled)
+    return alignmentCandidates(matchedEvent)
       .filter((message) => sets.has(alphabet, sendOf(message)))
       .map((message) =>
         this.#dependencies.predecessors(end === 'send' ? sendOf(message) : receiptOf(this.#baseOf(message))),
@@ -380,7 +380,7 @@ export class AlignmentSearch {
         term: this.#step(initial, letter, message, 0),
         inFlight:
           letter.end === 'send'
-            ? this.#inFlightTable.withEvent(abandoned, letter.labelled.index, { message: base, tag: 0 })
+            ? this.#inFlightTable.withEvent(abandoned, letter.matchedEvent.index, { message: base, tag: 0 })
             : abandoned,
         history: this.#extendHistory(this.#internHistory([], false), base, false),
       });
@@ -418,7 +418,7 @@ export class AlignmentSearch {
   #isCovered(edit: AlignmentStep): boolean {
     if ('message' in edit) return this.#lowerBound.covers(edit.message);
     const letter = this.#run.letters[edit.offset];
-    return letter === undefined || alignmentCandidates(letter.labelled).every(this.#lowerBound.covers);
+    return letter === undefined || alignmentCandidates(letter.matchedEvent).every(this.#lowerBound.covers);
   }
 
   #enqueue(state: State): void {

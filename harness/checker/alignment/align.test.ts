@@ -283,35 +283,40 @@ function withLossyMessages({ contract, events }: JudgedCase): Contract {
 function withCostlyMatches({ contract, events: all }: JudgedCase, letters: readonly Letter[]): readonly Letter[] {
   if (all.length % 3 === 0) return letters;
   const priced = new Map<number, MatchedEvent>();
-  for (const { labelled } of letters) {
-    const roll = (message: number): number => (7 * labelled.index + 3 * message + all.length) % 5;
-    const ends = labelled.messages.map((message) => contract.messages[message]);
+  for (const { matchedEvent } of letters) {
+    const roll = (message: number): number => (7 * matchedEvent.index + 3 * message + all.length) % 5;
+    const ends = matchedEvent.messages.map((message) => contract.messages[message]);
     const similar = contract.messages.filter(
       ({ index, from, to }) =>
-        !labelled.messages.includes(index) && ends.some((own) => own?.from === from && own.to === to),
+        !matchedEvent.messages.includes(index) && ends.some((own) => own?.from === from && own.to === to),
     );
-    const costly = [...labelled.messages, ...similar.map(({ index }) => index)].filter((message) => roll(message) < 3);
-    priced.set(labelled.index, {
-      ...labelled,
-      messages: labelled.messages.filter((message) => !costly.includes(message)),
+    const costly = [...matchedEvent.messages, ...similar.map(({ index }) => index)].filter(
+      (message) => roll(message) < 3,
+    );
+    priced.set(matchedEvent.index, {
+      ...matchedEvent,
+      messages: matchedEvent.messages.filter((message) => !costly.includes(message)),
       wrongStatus: costly.filter((message) => roll(message) > 0),
       rules: { ...NO_RULES, denied: costly.filter((message) => roll(message) === 0) },
     });
   }
-  return letters.map((letter) => ({ ...letter, labelled: priced.get(letter.labelled.index) ?? letter.labelled }));
+  return letters.map((letter) => ({
+    ...letter,
+    matchedEvent: priced.get(letter.matchedEvent.index) ?? letter.matchedEvent,
+  }));
 }
 
 /** The letters of each instance, as if it had one run only. */
 function lettersByInstance({ contract, events }: JudgedCase): readonly (readonly Letter[])[] {
   const traceMatcher = new TraceMatcher(contract, matcherOptions({ begun: true, events }));
-  const labelled = events.map((sourced, index) => ({ ...traceMatcher.label(sourced.event), index, sourced }));
-  const matches = labelled.filter((event) => event.messages.length > 0);
+  const matchedEvent = events.map((sourced, index) => ({ ...traceMatcher.label(sourced.event), index, sourced }));
+  const matches = matchedEvent.filter((event) => event.messages.length > 0);
   const isCrossed = ({ messages }: MatchedEvent): boolean =>
     messages.every((message) => contract.messages[message]?.receipt === 'free');
   return slice(contract.key, matches).slices.map(({ events: own }) =>
     // One in three of the events that may be lost is lost.
     lettersOf(own).map((letter, offset) =>
-      offset % 3 === 0 && letter.end === 'both' && isCrossed(letter.labelled)
+      offset % 3 === 0 && letter.end === 'both' && isCrossed(letter.matchedEvent)
         ? { ...letter, end: 'only-send' }
         : letter,
     ),
@@ -319,12 +324,12 @@ function lettersByInstance({ contract, events }: JudgedCase): readonly (readonly
 }
 
 function lettersOf(events: readonly MatchedEvent[]): readonly Letter[] {
-  const letters = events.flatMap((labelled): Letter[] => {
-    const { seq, receivedSeq } = labelled.sourced.event;
-    if (receivedSeq === undefined) return [{ labelled, end: 'both', position: seq, tag: 0 }];
+  const letters = events.flatMap((matchedEvent): Letter[] => {
+    const { seq, receivedSeq } = matchedEvent.sourced.event;
+    if (receivedSeq === undefined) return [{ matchedEvent, end: 'both', position: seq, tag: 0 }];
     return [
-      { labelled, end: 'send', position: seq, tag: 0 },
-      { labelled, end: 'receive', position: receivedSeq, tag: 0 },
+      { matchedEvent, end: 'send', position: seq, tag: 0 },
+      { matchedEvent, end: 'receive', position: receivedSeq, tag: 0 },
     ];
   });
   return letters.sort((a, b) => a.position - b.position);
@@ -332,10 +337,10 @@ function lettersOf(events: readonly MatchedEvent[]): readonly Letter[] {
 
 function showingOf(letter: Letter): Showing {
   return {
-    event: letter.labelled.index,
+    event: letter.matchedEvent.index,
     ends: letter.end === 'receive' ? ['receipt'] : letter.end === 'both' ? ['send', 'receipt'] : ['send'],
-    candidates: letter.labelled.messages,
-    atACost: alignmentCandidates(letter.labelled),
+    candidates: letter.matchedEvent.messages,
+    atACost: alignmentCandidates(letter.matchedEvent),
     isLost: letter.end === 'only-send',
   };
 }
@@ -374,7 +379,7 @@ function subsetOf({ messages }: Contract, bits: number): ReadonlySet<number> {
 
 /** The message that an edit is about. */
 function messageOfEdit(edit: AlignmentStep, letters: readonly Letter[]): number {
-  return 'message' in edit ? edit.message : (letters[edit.offset]?.labelled.messages[0] ?? -1);
+  return 'message' in edit ? edit.message : (letters[edit.offset]?.matchedEvent.messages[0] ?? -1);
 }
 
 function requireAlignment(aligned: Aligned | null): Aligned {
@@ -388,15 +393,15 @@ function editedTrace(
   letters: readonly Letter[],
   steps: readonly AlignmentStep[],
 ): readonly TraceEvent[] {
-  const attributes = letters[0]?.labelled.sourced.event.attributes ?? {};
+  const attributes = letters[0]?.matchedEvent.sourced.event.attributes ?? {};
   const instance = key.length === 0 ? {} : { attributes };
   const traced = (lifeline: number | null | undefined): string => lifelines[lifeline ?? -1]?.traced[0]?.name ?? '';
   const events = new Map<string, TraceEvent>();
   steps.forEach((step, seq) => {
     const letter = letters[step.offset];
     if (step.kind === 'match' && letter !== undefined) {
-      const { event } = letter.labelled.sourced;
-      const name = `event ${letter.labelled.index}`;
+      const { event } = letter.matchedEvent.sourced;
+      const name = `event ${letter.matchedEvent.index}`;
       const known = events.get(name);
       if (letter.end === 'receive' && known !== undefined) events.set(name, { ...known, receivedSeq: seq });
       else events.set(name, { ...event, seq });

@@ -7,8 +7,6 @@ import { alignmentOf } from './edits.ts';
 import { hasKeyOf, type FailedRun, type FailedRuns } from './failed-runs.ts';
 import { cheapestAlignment } from './lower-bound.ts';
 
-export { FailedRuns, HeldRuns } from './failed-runs.ts';
-
 /** Limits of the search for the smallest fix. An instance that exceeds one gets the reason instead of an alignment. */
 export interface AlignmentBounds {
   /** Maximum number of failing instances to align per contract. */

@@ -28,8 +28,8 @@ export class Dependencies {
     if (this.#relations === null)
       return sets.of(contract.messages.flatMap(({ index }) => [sendOf(index), receiptOf(index)]));
     const withSends = (set: OccurrenceSet): OccurrenceSet =>
-      sets.of(sets.members(set).flatMap((end) => [end, sendOf(messageOf(deriver.drawn(end)))]));
-    let [closure, previous] = [withSends(sets.only(occurrence)), NONE];
+      sets.of(sets.members(set).flatMap((end) => [end, sendOf(messageOf(deriver.untagged(end)))]));
+    let [closure, previous] = [withSends(sets.singleton(occurrence)), NONE];
     while (closure !== previous) {
       previous = closure;
       const earlier = this.#relations.map((relation) => deriver.beforeAny(relation, closure));
@@ -44,7 +44,7 @@ export class Dependencies {
     // A message that is added as lost consumes both its ends.
     const ends = this.mayBeLost(messageOf(added)) ? [added, receiptOf(messageOf(added))] : [added];
     return this.#relations.some((relation) =>
-      ends.some((end) => this.#machine.relations.related(relation, end, later)),
+      ends.some((end) => this.#machine.relations.mustPrecede(relation, end, later)),
     );
   }
 

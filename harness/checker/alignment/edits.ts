@@ -22,7 +22,7 @@ export function alignmentOf(
 ): Alignment | null {
   const indexed = steps.flatMap((step): IndexedEdit[] => {
     const edit = editOf(run.contract, letters, step);
-    return edit === null ? [] : [{ index: letters[step.offset]?.labelled.index ?? Infinity, edit }];
+    return edit === null ? [] : [{ index: letters[step.offset]?.matchedEvent.index ?? Infinity, edit }];
   });
   for (const surplus of duplicateReplyEdits(run)) {
     const later = indexed.findIndex(({ index }) => index > surplus.index);
@@ -36,7 +36,7 @@ export function alignmentOf(
 function duplicateReplyEdits({ contract, letters, verdict }: FailedRun): readonly IndexedEdit[] {
   const hasFullKey = hasKeyOf(verdict);
   return letters.flatMap((letter): IndexedEdit[] => {
-    const { index, rules } = letter.labelled;
+    const { index, rules } = letter.matchedEvent;
     if (letter.end === 'receive' || rules === undefined || rules.second === null || !hasFullKey(letter)) return [];
     const arrow = contract.messages[rules.second]?.drawn ?? -1;
     return [{ index, edit: { kind: 'skip', event: quoteLetter(letter), arrow } }];
@@ -66,4 +66,4 @@ function editOf({ messages }: Contract, letters: readonly Letter[], step: Alignm
   }
 }
 
-const quoteLetter = ({ labelled }: Letter): QuotedEvent => quote(labelled.sourced);
+const quoteLetter = ({ matchedEvent }: Letter): QuotedEvent => quote(matchedEvent.sourced);

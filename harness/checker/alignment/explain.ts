@@ -20,7 +20,7 @@ const ORDER_KINDS: ReadonlySet<Violation['kind']> = new Set([
  * the wrong message is reported. The alignment covers the whole run. Misplaced events keep the monitor's violations,
  * which name both arrows of a broken pair.
  */
-export function toldByAlignment(
+export function explainByAlignment(
   verdict: InstanceVerdict,
   alignment: Alignment,
   arrows: readonly DrawnArrow[],

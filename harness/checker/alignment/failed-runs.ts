@@ -16,12 +16,12 @@ export interface FailedRun {
 }
 
 /** Receives runs to align. */
-export type RunTaker = Pick<FailedRuns, 'add'>;
+export type RunCollector = Pick<FailedRuns, 'add'>;
 
 /** Buffers the runs of a trial check until the trial is accepted. */
-export class HeldRuns implements RunTaker {
+export class BufferedRuns implements RunCollector {
   readonly #buffer: Parameters<FailedRuns['add']>[] = [];
-  #collector: RunTaker | null = null;
+  #collector: RunCollector | null = null;
 
   add(...run: Parameters<FailedRuns['add']>): void {
     if (this.#collector === null) this.#buffer.push(run);
@@ -29,7 +29,7 @@ export class HeldRuns implements RunTaker {
   }
 
   /** Forwards the buffered runs, and all later ones. */
-  release(collector: RunTaker): void {
+  release(collector: RunCollector): void {
     this.#collector = collector;
     for (const run of this.#buffer.splice(0)) collector.add(...run);
   }
@@ -55,5 +55,5 @@ export class FailedRuns {
 /** Returns a test for whether a letter carries the full key of the verdict's instance. */
 export function hasKeyOf({ key }: InstanceVerdict): (letter: Letter) => boolean {
   const names = Object.keys(key);
-  return ({ labelled }) => names.every((name) => labelled.values.has(name));
+  return ({ matchedEvent }) => names.every((name) => matchedEvent.values.has(name));
 }

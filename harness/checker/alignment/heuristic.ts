@@ -1,4 +1,4 @@
-import { byDemand, PENDING, type Need } from '../algebra/fold.ts';
+import { foldTerm, PENDING, type Need } from '../algebra/fold.ts';
 import type { OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { isReceipt, messageOf, sendOf } from '../algebra/occurrence.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
@@ -54,10 +54,10 @@ export class AlignmentHeuristic {
     const [costs, matchable] = [this.#missingCosts[suffixId], this.#matchable[suffixId]];
     if (costs === undefined || matchable === undefined)
       throw new Error('An offset is never past the end of the letters.');
-    return byDemand(term, {
-      known: (part) => costs.get(part) ?? PENDING,
+    return foldTerm(term, {
+      lookup: (part) => costs.get(part) ?? PENDING,
       compute: (part, need) => this.#fewestMissing(part, matchable, need),
-      keep: (part, cost) => void costs.set(part, cost),
+      store: (part, cost) => void costs.set(part, cost),
     });
   }
 
@@ -134,7 +134,7 @@ export class AlignmentHeuristic {
 /** The candidates of a letter, including those that cost an edit. An event is counted at its send only. */
 function messagesOf(letter: Letter | undefined | null): readonly number[] {
   if (letter === undefined || letter === null || letter.end === 'receive') return [];
-  return alignmentCandidates(letter.labelled);
+  return alignmentCandidates(letter.matchedEvent);
 }
 
 function groupByCandidates(letters: readonly (Letter | null)[]): LetterGroup[] {

@@ -41,7 +41,7 @@ function defaultSubsets(run: RunToAlign): readonly Messages[] {
   const isRecurring = (message: number): boolean => machine.recurring.has(baseOf(machine, message));
   if (isValidPrefix || ![...shared].some(isRecurring)) return [];
   // Receipt-only messages are excluded: the fewest unobserved sends are assumed, and a projection changes which.
-  for (const { unsent } of letters) for (const message of unsent?.keys() ?? []) shared.add(message);
+  for (const { unobservedSends } of letters) for (const message of unobservedSends?.keys() ?? []) shared.add(message);
   const { messages } = machine.contract;
   const unshared = messages.map(({ index }) => index).filter((message) => !shared.has(message));
   const keyed = unshared.filter((message) => messages[baseOf(machine, message)]?.keyed === true);
@@ -64,8 +64,8 @@ function largestClosedSubset(subset: Messages, candidates: readonly (readonly nu
 
 /** The candidates of each letter, with all their entry copies. */
 function candidatesByLetter({ machine, letters }: RunToAlign): readonly (readonly number[])[] {
-  return letters.map(({ labelled }) => {
-    const bases = new Set(alignmentCandidates(labelled).map((message) => baseOf(machine, message)));
+  return letters.map(({ matchedEvent }) => {
+    const bases = new Set(alignmentCandidates(matchedEvent).map((message) => baseOf(machine, message)));
     return machine.contract.messages.map(({ index }) => index).filter((index) => bases.has(baseOf(machine, index)));
   });
 }
@@ -82,8 +82,8 @@ function project(run: RunToAlign, covered: Messages): RunToAlign {
     ...run,
     machine: { ...machine, initial: deriver.erase(machine.initial, erased) },
     letters: letters
-      .filter(({ labelled }) => alignmentCandidates(labelled).every((message) => covered.has(message)))
-      .map(({ labelled, end, position, tag }) => ({ labelled, end, position, tag })),
+      .filter(({ matchedEvent }) => alignmentCandidates(matchedEvent).every((message) => covered.has(message)))
+      .map(({ matchedEvent, end, position, tag }) => ({ matchedEvent, end, position, tag })),
   };
 }
 

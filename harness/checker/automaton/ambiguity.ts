@@ -27,7 +27,7 @@ export class Ambiguity {
   }
 
   /** Interns the base messages of a list of candidates. */
-  look(messages: readonly number[]): CandidateSet {
+  intern(messages: readonly number[]): CandidateSet {
     const [first] = messages;
     const bases = messages.length === 1 && first !== undefined ? [this.#baseOf(first)] : this.#basesOf(messages);
     return getOrCompute(this.#ids, bases.join(), () => this.#sets.push(bases) - 1);
@@ -108,7 +108,7 @@ function branchesOf({ messages, term }: Contract): readonly ReadonlyMap<number, 
 }
 
 /** In-flight events that can share a tag, because their receipts cannot be confused. */
-export class OnTheirWay {
+export class InFlightGroup {
   readonly #ambiguity: Ambiguity;
   /** The position of the latest receipt for each candidate set. */
   readonly #lastReceipts = new Map<CandidateSet, number>();
@@ -126,12 +126,12 @@ export class OnTheirWay {
   }
 
   /** Whether every event of the group has been received by this position. */
-  isOver(received: number): boolean {
+  isReceivedBy(received: number): boolean {
     return [...this.#lastReceipts.values()].every((lastReceipt) => lastReceipt <= received);
   }
 
-  copy(): OnTheirWay {
-    const copy = new OnTheirWay(this.#ambiguity);
+  copy(): InFlightGroup {
+    const copy = new InFlightGroup(this.#ambiguity);
     for (const [set, lastReceipt] of this.#lastReceipts) copy.add(set, lastReceipt);
     return copy;
   }

@@ -1,12 +1,12 @@
 import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
-import { termOf } from '../algebra/build-term.ts';
+import { buildTerm } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
 import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
 import { relationsOf } from '../algebra/ordering.ts';
 import { LimitExceeded, TermTable } from '../algebra/terms.ts';
 import { NestedCalls } from '../matching/nested-calls.ts';
 import { Ambiguity } from './ambiguity.ts';
-import { watchPlanOf } from './constraint-plan.ts';
+import { constraintPlanOf } from './constraint-plan.ts';
 import type { Machine } from './step.ts';
 
 /** Compiles a contract once for all its instances. Throws `LimitExceeded`. */
@@ -19,7 +19,7 @@ export function machineOf(
   const constraints = pairConstraintsOf(contract, originals);
   const relations = relationsOf(contract, constraints);
   const deriver = new Deriver(terms, relations);
-  const initial = termOf(contract, terms, constraints);
+  const initial = buildTerm(contract, terms, constraints);
   const bases = contract.messages.map(({ index, entry }) => entry?.of ?? index);
   return {
     contract,
@@ -28,11 +28,13 @@ export function machineOf(
     relations,
     initial,
     recurring: messagesInLoops(contract.term),
-    endless: new Set(nodesOf(contract.term).flatMap((node) => (node.kind === 'concurrent' ? messagesIn(node) : []))),
+    inConcurrentLoop: new Set(
+      nodesOf(contract.term).flatMap((node) => (node.kind === 'concurrent' ? messagesIn(node) : [])),
+    ),
     bases,
-    watch: watchPlanOf(contract, originals),
-    lookAlikes: new Ambiguity(contract, bases),
-    services: new NestedCalls(contract, relations),
+    constraints: constraintPlanOf(contract, originals),
+    ambiguity: new Ambiguity(contract, bases),
+    nestedCalls: new NestedCalls(contract, relations),
     originals,
   };
 }
@@ -51,7 +53,7 @@ function messagesInLoops(root: Node): ReadonlySet<number> {
 }
 
 /** Returns the result of `compute`, or a message that names the limit it exceeded. */
-export function withinBounds<T>(compute: () => T): T | string {
+export function withinLimits<T>(compute: () => T): T | string {
   try {
     return compute();
   } catch (error) {

@@ -1,13 +1,13 @@
 import { messagesIn, nodesOf, type Contract, type Node, type Timing } from '../../contract/index.ts';
-import { lifetimesOf, type Originals, type WatchedLifetime } from '../algebra/lifetimes.ts';
+import { lifetimesOf, type Originals, type MonitoredLifetime } from '../algebra/lifetimes.ts';
 import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
 
 /** The constraints that the term cannot express, which are monitored separately. */
-export interface WatchPlan {
+export interface ConstraintPlan {
   readonly ordered: readonly OrderedPair[];
-  readonly lifetimes: readonly WatchedLifetime[];
+  readonly lifetimes: readonly MonitoredLifetime[];
   readonly timings: readonly Timing[];
-  readonly criticals: readonly WatchedCritical[];
+  readonly criticals: readonly ExclusiveFragment[];
 }
 
 /** An `ordered` pair that is enforced by counting: the nth `earlier` precedes the nth `later`. */
@@ -17,14 +17,14 @@ export interface OrderedPair {
 }
 
 /** A critical fragment that excludes other instances. The monitor records when it is open. */
-export interface WatchedCritical {
+export interface ExclusiveFragment {
   readonly fragment: number;
   readonly members: ReadonlySet<number>;
 }
 
 /** The contract's separately monitored constraints, or null if it has none. */
-export function watchPlanOf(contract: Contract, originals: Originals = new Map()): WatchPlan | null {
-  const plan: WatchPlan = {
+export function constraintPlanOf(contract: Contract, originals: Originals = new Map()): ConstraintPlan | null {
+  const plan: ConstraintPlan = {
     ordered: pairConstraintsOf(contract).counted.map(([earlier, later]) => ({ earlier, later })),
     lifetimes: lifetimesOf(contract, originals),
     timings: contract.timings ?? [],
@@ -33,8 +33,8 @@ export function watchPlanOf(contract: Contract, originals: Originals = new Map()
   return Object.values(plan).every((part: readonly unknown[]) => part.length === 0) ? null : plan;
 }
 
-function criticalsIn(root: Node): WatchedCritical[] {
-  const found = new Map<number, WatchedCritical>();
+function criticalsIn(root: Node): ExclusiveFragment[] {
+  const found = new Map<number, ExclusiveFragment>();
   for (const node of nodesOf(root))
     if (node.kind === 'critical')
       found.set(node.fragment, { fragment: node.fragment, members: new Set(messagesIn(node)) });

@@ -1,4 +1,4 @@
-import { OnTheirWay, type Ambiguity } from './ambiguity.ts';
+import { InFlightGroup, type Ambiguity } from './ambiguity.ts';
 import { candidatesOf, type Letter } from './step.ts';
 
 /** The limit on indistinguishable events that one instance may have in flight at once. */
@@ -10,22 +10,22 @@ export const TAGS_MAX = 256;
  */
 export function withTags(letters: readonly Letter[], ambiguity: Ambiguity): readonly Letter[] {
   if (!letters.some(({ end }) => end === 'send')) return letters;
-  const groups: OnTheirWay[] = [];
+  const groups: InFlightGroup[] = [];
   const tags = new Map<number, number>();
   for (const letter of letters) {
-    const { labelled, end, position } = letter;
+    const { matchedEvent, end, position } = letter;
     if (end === 'receive') continue;
-    const received = end === 'send' ? (labelled.sourced.event.receivedSeq ?? position) : position;
-    const candidates = ambiguity.look([...candidatesOf(letter), ...(labelled.rules?.denied ?? [])]);
+    const received = end === 'send' ? (matchedEvent.sourced.event.receivedSeq ?? position) : position;
+    const candidates = ambiguity.intern([...candidatesOf(letter), ...(matchedEvent.rules?.denied ?? [])]);
     const found = groups.findIndex((group) => !group.wouldConfuse(candidates, position, received));
     const tag = found < 0 ? groups.length : found;
-    if (tag > 0) tags.set(labelled.index, tag);
+    if (tag > 0) tags.set(matchedEvent.index, tag);
     // Checking stops at the limit, so all further events can share one tag.
-    if (tag <= TAGS_MAX) (groups[tag] ??= new OnTheirWay(ambiguity)).add(candidates, received);
+    if (tag <= TAGS_MAX) (groups[tag] ??= new InFlightGroup(ambiguity)).add(candidates, received);
   }
   if (tags.size === 0) return letters;
   return letters.map((letter) => {
-    const tag = tags.get(letter.labelled.index);
+    const tag = tags.get(letter.matchedEvent.index);
     return tag === undefined ? letter : { ...letter, tag };
   });
 }

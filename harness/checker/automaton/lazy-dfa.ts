@@ -8,8 +8,8 @@ export type Letter = number;
 
 /** The most times that a letter's messages may be nested in one call, and an ID that equal message lists share. */
 export interface Nesting {
-  readonly most: number;
-  readonly look: number;
+  readonly maxCount: number;
+  readonly listId: number;
 }
 
 /** The state after a letter that the contract does not allow. */
@@ -37,7 +37,7 @@ export class Automaton {
   /** By state and letter: 1 if several messages can be consumed. */
   readonly #forkRows: (Uint8Array | undefined)[] = [];
   #accepts: (boolean | undefined)[] = [];
-  #isOver: (boolean | undefined)[] = [];
+  #isTerminal: (boolean | undefined)[] = [];
   /** Letters by the identity of their message list, then by end. */
   readonly #letters = new Map<readonly number[], Int32Array>();
   readonly #alphabet: { readonly messages: readonly number[]; readonly end: End }[] = [];
@@ -78,12 +78,12 @@ export class Automaton {
   }
 
   /** Whether no further message is possible. */
-  isOver(state: State): boolean {
-    return (this.#isOver[state] ??= this.#machine.deriver.alphabet(this.term(state)).size === 0);
+  isTerminal(state: State): boolean {
+    return (this.#isTerminal[state] ??= this.#machine.deriver.alphabet(this.term(state)).size === 0);
   }
 
   /** The first message of the letter that this state allows. Valid after `next` has succeeded. */
-  taken(state: State, letter: Letter): number {
+  consumed(state: State, letter: Letter): number {
     return this.#consumedRows[state]?.[letter] ?? UNKNOWN;
   }
 
@@ -98,7 +98,7 @@ export class Automaton {
     const messages = this.#alphabet[letter]?.messages ?? [];
     const look = this.#listIds.get(messages.join()) ?? this.#listIds.size;
     this.#listIds.set(messages.join(), look);
-    return (this.#nestings[letter] = { most: this.#machine.services.most(messages), look });
+    return (this.#nestings[letter] = { maxCount: this.#machine.nestedCalls.most(messages), listId: look });
   }
 
   /** The derivative of a term by one message of a letter. */

@@ -85,7 +85,7 @@ export class PartialOrder {
         const isOwnChain = this.#chainOf[index] === chain;
         const seen = this.#order.seenOf(this.#endOf(index), domain);
         clocks[index * domains.length + chain] = isOwnChain
-          ? this.placeOf(index)
+          ? this.indexInChain(index)
           : countBelow(indexesInDomain[chain] ?? [], seen);
       });
     return clocks;
@@ -100,12 +100,12 @@ export class PartialOrder {
     return this.#chainOf[index] ?? 0;
   }
 
-  placeOf(index: number): number {
+  indexInChain(index: number): number {
     return this.#indexInChain[index] ?? 0;
   }
 
   /** How many letters of a chain must come before this one. */
-  needOf(index: number, chain: number): number {
+  predecessorCount(index: number, chain: number): number {
     return this.#vectorClocks[index * this.chains.length + chain] ?? 0;
   }
 
@@ -114,14 +114,14 @@ export class PartialOrder {
     return this.chains.flatMap((chain, chainIndex) => {
       const index = chain[positions[chainIndex] ?? 0];
       if (index === undefined) return [];
-      return positions.every((position, other) => position >= this.needOf(index, other)) ? [index] : [];
+      return positions.every((position, other) => position >= this.predecessorCount(index, other)) ? [index] : [];
     });
   }
 
   /** The index in `chain` of the first letter that must follow this one, or the chain's length if there is none. */
   firstAfter(index: number, chain: number): number {
-    const [ownChain, ownIndex] = [this.chainOf(index), this.placeOf(index)];
-    return countWhile(this.chains[chain] ?? [], (other) => this.needOf(other, ownChain) <= ownIndex);
+    const [ownChain, ownIndex] = [this.chainOf(index), this.indexInChain(index)];
+    return countWhile(this.chains[chain] ?? [], (other) => this.predecessorCount(other, ownChain) <= ownIndex);
   }
 }
 
@@ -131,7 +131,7 @@ const countBelow = (ascending: readonly number[], limit: number): number =>
 /** The receiving end of each event that has a separate receipt, by event index. */
 export function receiptEnds(letters: readonly Letter[], order: ProvenOrder): ReadonlyMap<number, number> {
   const receipts = letters.filter(({ end }) => end === 'receive');
-  return new Map(receipts.map((letter) => [letter.labelled.index, endOfLetter(order, letter)]));
+  return new Map(receipts.map((letter) => [letter.matchedEvent.index, endOfLetter(order, letter)]));
 }
 
 interface InFlightEvent {
@@ -151,18 +151,18 @@ export function withTagsInAnyOrder(
   const groups: InFlightEvent[][] = [];
   const tags = new Map<number, number>();
   for (const letter of letters) {
-    const { labelled, end } = letter;
+    const { matchedEvent, end } = letter;
     if (end === 'receive') continue;
     const sent = endOfLetter(order, letter);
-    const candidates = ambiguity.look([...candidatesOf(letter), ...(labelled.rules?.denied ?? [])]);
-    const event = { candidates, sent, received: receipts.get(labelled.index) ?? sent };
+    const candidates = ambiguity.intern([...candidatesOf(letter), ...(matchedEvent.rules?.denied ?? [])]);
+    const event = { candidates, sent, received: receipts.get(matchedEvent.index) ?? sent };
     const found = groups.findIndex((group) => !group.some((other) => areConfusable(other, event, ambiguity, order)));
     const tag = found < 0 ? groups.push([]) - 1 : found;
     groups[tag]?.push(event);
-    if (tag > 0) tags.set(labelled.index, tag);
+    if (tag > 0) tags.set(matchedEvent.index, tag);
   }
   if (tags.size === 0) return letters;
-  return letters.map((letter) => ({ ...letter, tag: tags.get(letter.labelled.index) ?? 0 }));
+  return letters.map((letter) => ({ ...letter, tag: tags.get(letter.matchedEvent.index) ?? 0 }));
 }
 
 function areConfusable(a: InFlightEvent, b: InFlightEvent, ambiguity: Ambiguity, order: ProvenOrder): boolean {

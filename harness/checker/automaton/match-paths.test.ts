@@ -3,13 +3,13 @@ import * as fc from 'fast-check';
 import { caseCount, arbitraryCase, describeCase, judgedCase, seedOf, type JudgedCase } from '../../testing/index.ts';
 import { FAIL, TERMS_MAX } from '../algebra/terms.ts';
 import { candidatesOfEvent, TraceMatcher, matcherOptions } from '../matching/matcher.ts';
-import { lettersOf } from '../monitor/instance.ts';
+import { lettersOf } from '../monitor/instance-letters.ts';
 import { Recovery } from '../monitor/recovery.ts';
 import { Run } from '../monitor/run.ts';
 import { machineOf } from './compile.ts';
 import { withTags } from './in-flight-tags.ts';
 import { stepTerm, candidatesOf, type Letter, type Machine } from './step.ts';
-import { withUnsent } from './unobserved-sends.ts';
+import { withUnobservedSends } from './unobserved-sends.ts';
 
 const SEED = 20_261_201;
 const CASES = caseCount(500, 1_500);
@@ -19,8 +19,8 @@ function lettersIn(machine: Machine, { contract, events }: Pick<JudgedCase, 'con
   const traceMatcher = new TraceMatcher(contract, matcherOptions({ begun: true, events }));
   const matched = events
     .map((sourced, index) => ({ ...traceMatcher.label(sourced.event), index, sourced }))
-    .filter((labelled) => candidatesOfEvent(labelled).length > 0);
-  return withUnsent(withTags(lettersOf(matched, null, contract), machine.lookAlikes), machine);
+    .filter((matchedEvent) => candidatesOfEvent(matchedEvent).length > 0);
+  return withUnobservedSends(withTags(lettersOf(matched, null, contract), machine.ambiguity), machine);
 }
 
 /** Whether the contract accepts the letters when each is attributed to `messageOf(letter)`. */
@@ -53,12 +53,12 @@ function checkAttribution(testCase: Pick<JudgedCase, 'contract' | 'events'>): Ca
   const machine = machineOf(testCase.contract, TERMS_MAX);
   const letters = lettersIn(machine, testCase);
   const run = new Run(machine, new Recovery(machine, letters, true), { begun: true, complete: true });
-  for (const letter of letters) run.take(letter, true);
+  for (const letter of letters) run.step(letter, true);
   if (run.violations.length > 0 || !run.accepts) return 'failed';
-  run.settle();
-  const counts = [...run.taken.values()].reduce((sum, count) => sum + count, 0);
+  run.resolveMatches();
+  const counts = [...run.counts.values()].reduce((sum, count) => sum + count, 0);
   expect(counts).toBe(letters.filter(({ end }) => end !== 'receive').length);
-  if (!isAcceptedPath(machine, letters, ({ labelled }) => run.assigned.get(labelled.index) ?? -1))
+  if (!isAcceptedPath(machine, letters, ({ matchedEvent }) => run.assigned.get(matchedEvent.index) ?? -1))
     throw new Error(`the attribution is not a path through the diagram:\n${describeCase(testCase)}`);
   const greedy = greedyAttribution(machine, letters);
   return isAcceptedPath(machine, letters, (letter) => greedy.get(letter) ?? -1) ? 'conforming' : 'corrected';

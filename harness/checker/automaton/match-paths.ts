@@ -64,6 +64,6 @@ export interface Correction {
   readonly counted: number;
   readonly message: number;
   /** False for a separate receipt, because its event was counted at the send. */
-  readonly counts: boolean;
-  readonly before: Correction | null;
+  readonly isCounted: boolean;
+  readonly previous: Correction | null;
 }

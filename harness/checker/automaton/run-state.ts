@@ -3,46 +3,52 @@ import type { MatchedEvent } from '../matching/matcher.ts';
 import { candidatesOf, stepTerm, type Letter, type Machine } from './step.ts';
 
 /** The outcome of one linearization. `begun-before`: its first event cannot start the diagram. */
-export type Ending = 'conforms' | 'incomplete' | 'begun-before' | 'violates';
+export type OrderOutcome = 'conforms' | 'incomplete' | 'begun-before' | 'violates';
 
 /** The state of an instance that has no violation so far. */
-export interface Stand {
+export interface InstanceState {
   readonly term: Term;
   /** The current run has consumed no event. */
   readonly isFresh: boolean;
   /** An earlier run has finished. */
   readonly isLaterRun: boolean;
   /** The current run has consumed an event with the full key. */
-  readonly isOwn: boolean;
+  readonly hasKeyedEvent: boolean;
   /** The messages consumed in this run, sorted and comma-separated. Tracked only if some event lacks the full key. */
-  readonly taken: string;
+  readonly consumed: string;
 }
 
 /** The facts about an instance that do not depend on the order of its events. */
-export interface Setting {
+export interface TransitionContext {
   readonly machine: Machine;
   readonly begun: boolean;
   readonly complete: boolean;
   readonly isKeyed: boolean;
-  readonly hasWholeKey: (labelled: MatchedEvent) => boolean;
+  readonly hasFullKey: (matchedEvent: MatchedEvent) => boolean;
 }
 
 /**
  * The instance monitor as a pure transition function that stops at the first violation. A property test checks that the
  * two agree.
  */
-export class Steps {
-  readonly #context: Setting;
+export class InstanceTransitions {
+  readonly #context: TransitionContext;
   readonly #tracksConsumed: boolean;
-  readonly initial: Stand;
+  readonly initial: InstanceState;
 
-  constructor(context: Setting, letters: readonly Letter[]) {
+  constructor(context: TransitionContext, letters: readonly Letter[]) {
     this.#context = context;
-    this.#tracksConsumed = letters.some(({ labelled }) => !context.hasWholeKey(labelled));
-    this.initial = { term: context.machine.initial, isFresh: true, isLaterRun: false, isOwn: false, taken: '' };
+    this.#tracksConsumed = letters.some(({ matchedEvent }) => !context.hasFullKey(matchedEvent));
+    this.initial = {
+      term: context.machine.initial,
+      isFresh: true,
+      isLaterRun: false,
+      hasKeyedEvent: false,
+      consumed: '',
+    };
   }
 
-  take(state: Stand, letter: Letter): Stand | Ending {
+  consume(state: InstanceState, letter: Letter): InstanceState | OrderOutcome {
     const { contract } = this.#context.machine;
     const isOnce = contract.runs === 'once';
     const startsNewRun = this.#startsNewRun(state, letter);
@@ -50,20 +56,20 @@ export class Steps {
     const current = startsNewRun ? { ...this.initial, isLaterRun: true } : state;
     const hasCandidates = candidatesOf(letter).length > 0;
     if (isOnce && current.isLaterRun && current.isFresh) {
-      if (!this.#context.hasWholeKey(letter.labelled))
+      if (!this.#context.hasFullKey(letter.matchedEvent))
         return this.after(this.initial.term, letter) === FAIL ? current : 'violates';
       if (hasCandidates) return 'violates';
     }
     if (breaksRule(letter)) return 'violates';
     const next = hasCandidates ? this.#consumeCandidate(current, letter) : current;
     if (typeof next === 'string') return next;
-    const isEnd = letter.labelled.rules?.ends === true && letter.end !== 'send' && !next.isFresh;
+    const isEnd = letter.matchedEvent.rules?.ends === true && letter.end !== 'send' && !next.isFresh;
     if (!isEnd) return next;
     return this.#accepts(next.term) ? { ...this.initial, isLaterRun: true } : 'violates';
   }
 
   /** The outcome if no more events follow. */
-  end(state: Stand): Ending {
+  end(state: InstanceState): OrderOutcome {
     if (state.isFresh && state.isLaterRun) return 'conforms';
     if (this.#accepts(state.term)) return 'conforms';
     return this.#context.complete ? 'violates' : 'incomplete';
@@ -75,53 +81,57 @@ export class Steps {
     return machine.terms.alt(candidatesOf(letter).map((message) => stepTerm(machine, term, message, letter)));
   }
 
-  #consumeCandidate(state: Stand, letter: Letter): Stand | Ending {
+  #consumeCandidate(state: InstanceState, letter: Letter): InstanceState | OrderOutcome {
     const next = this.after(state.term, letter);
     if (next !== FAIL) return this.#accept(state, letter, next);
-    const { hasWholeKey, begun } = this.#context;
+    const { hasFullKey, begun } = this.#context;
     if (letter.end !== 'receive' && this.#violatesGuard(state.term, letter)) return 'violates';
-    if (!hasWholeKey(letter.labelled) && candidatesOf(letter).every((message) => this.#isExhausted(state, message))) {
-      const restarted = state.isOwn ? FAIL : this.after(this.initial.term, letter);
+    if (
+      !hasFullKey(letter.matchedEvent) &&
+      candidatesOf(letter).every((message) => this.#isExhausted(state, message))
+    ) {
+      const restarted = state.hasKeyedEvent ? FAIL : this.after(this.initial.term, letter);
       return restarted === FAIL
         ? state
-        : this.#accept({ ...state, term: this.initial.term, taken: '' }, letter, restarted);
+        : this.#accept({ ...state, term: this.initial.term, consumed: '' }, letter, restarted);
     }
     return state.isFresh && !begun ? 'begun-before' : 'violates';
   }
 
   #violatesGuard(term: Term, letter: Letter): boolean {
-    const denied = letter.labelled.rules?.denied ?? [];
+    const denied = letter.matchedEvent.rules?.denied ?? [];
     return denied.some((message) => stepTerm(this.#context.machine, term, message, letter) !== FAIL);
   }
 
-  #accept(state: Stand, letter: Letter, next: Term): Stand | Ending {
-    const { labelled, end } = letter;
-    if (end !== 'receive' && labelled.messages.length === 0) return 'violates';
-    const { hasWholeKey, machine } = this.#context;
+  #accept(state: InstanceState, letter: Letter, next: Term): InstanceState | OrderOutcome {
+    const { matchedEvent, end } = letter;
+    if (end !== 'receive' && matchedEvent.messages.length === 0) return 'violates';
+    const { hasFullKey, machine } = this.#context;
     const first = candidatesOf(letter).find((message) => stepTerm(machine, state.term, message, letter) !== FAIL);
     const consumes = end !== 'receive' && first !== undefined;
     return {
       term: next,
       isFresh: state.isFresh && !consumes,
       isLaterRun: state.isLaterRun,
-      isOwn: state.isOwn || hasWholeKey(labelled),
-      taken: consumes && this.#tracksConsumed ? withMember(state.taken, this.#baseOf(first)) : state.taken,
+      hasKeyedEvent: state.hasKeyedEvent || hasFullKey(matchedEvent),
+      consumed: consumes && this.#tracksConsumed ? withMember(state.consumed, this.#baseOf(first)) : state.consumed,
     };
   }
 
-  #startsNewRun({ term, isFresh }: Stand, letter: Letter): boolean {
+  #startsNewRun({ term, isFresh }: InstanceState, letter: Letter): boolean {
     const { machine, isKeyed } = this.#context;
     if (isFresh || !this.#accepts(term)) return false;
     if (this.after(term, letter) !== FAIL || this.after(machine.initial, letter) === FAIL) return false;
     if (machine.deriver.alphabet(term).size === 0) return true;
     const canStartRun = (message: number): boolean =>
-      !machine.endless.has(this.#baseOf(message)) && stepTerm(machine, machine.initial, message, letter) !== FAIL;
+      !machine.inConcurrentLoop.has(this.#baseOf(message)) &&
+      stepTerm(machine, machine.initial, message, letter) !== FAIL;
     return !isKeyed && candidatesOf(letter).some(canStartRun);
   }
 
-  #isExhausted({ taken }: Stand, message: number): boolean {
+  #isExhausted({ consumed }: InstanceState, message: number): boolean {
     const base = this.#baseOf(message);
-    return hasMember(taken, base) && !this.#context.machine.recurring.has(base);
+    return hasMember(consumed, base) && !this.#context.machine.recurring.has(base);
   }
 
   #baseOf(message: number): number {
@@ -134,8 +144,8 @@ export class Steps {
 }
 
 /** Whether the event violates a rule of the binding, regardless of earlier events. */
-export function breaksRule({ labelled, end }: Letter): boolean {
-  const { rules } = labelled;
+export function breaksRule({ matchedEvent, end }: Letter): boolean {
+  const { rules } = matchedEvent;
   if (rules === undefined || end === 'receive') return false;
   return rules.forbidden.length > 0 || rules.failed.length > 0 || rules.excess !== null || rules.second !== null;
 }

@@ -7,31 +7,31 @@ import { FAIL, LimitExceeded, type Term, type TermTable } from '../algebra/terms
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import type { NestedCalls } from '../matching/nested-calls.ts';
 import type { Ambiguity } from './ambiguity.ts';
-import type { WatchPlan } from './constraint-plan.ts';
+import type { ConstraintPlan } from './constraint-plan.ts';
 
 /** Which ends of an event a letter represents. With `only-send` and `only-receive`, the other end is unobserved. */
 export type End = 'both' | 'send' | 'receive' | 'only-send' | 'only-receive';
 
 /** One step of an instance: an event, or one end of it, at a position of the trace. */
 export interface Letter {
-  readonly labelled: MatchedEvent;
+  readonly matchedEvent: MatchedEvent;
   readonly end: End;
   readonly position: number;
   /** Above 0 if an indistinguishable event is in flight at the same time (see `TermAlgebra.tagged`). */
   readonly tag: number;
   /** By message: the number of receipt-only letters from this one on. Absent if there are none. */
-  readonly unsent?: ReadonlyMap<number, number>;
+  readonly unobservedSends?: ReadonlyMap<number, number>;
   /** For a send: the counts of indistinguishable receipt-only letters that come before its own receipt. */
   readonly overtaking?: ReadonlyMap<number, number>;
   /** For a receipt-only letter: its candidates that no later receipt-only letter matches. Absent if unknown. */
-  readonly lastOf?: readonly number[];
+  readonly lastReceiptOf?: readonly number[];
   /**
    * Set when a non-conforming instance is rechecked. `all` tries every combination of unobserved sends before this
    * letter, not only those it needs. In a partial trace, future events may be receipt-only too.
    */
-  readonly secondLook?: 'some' | 'all';
+  readonly recheckMode?: 'some' | 'all';
   /** A message that may have been sent before this letter, with its receipt-only event still to come. */
-  readonly foreseen?: number;
+  readonly assumedSent?: number;
   /** The letter starts a new run if the current one is complete and could consume it only after an unobserved send. */
   readonly mayBeginRun?: true;
 }
@@ -49,17 +49,17 @@ export interface Machine {
   /** The messages inside a loop, which may repeat. */
   readonly recurring: ReadonlySet<number>;
   /** The messages inside a concurrent loop. Such a loop runs forever, so they never start a new run. */
-  readonly endless: ReadonlySet<number>;
+  readonly inConcurrentLoop: ReadonlySet<number>;
   /** By message: the base message of an entry copy, or else the message itself. */
   readonly bases: readonly number[];
-  readonly watch: WatchPlan | null;
-  readonly lookAlikes: Ambiguity;
-  readonly services: NestedCalls;
+  readonly constraints: ConstraintPlan | null;
+  readonly ambiguity: Ambiguity;
+  readonly nestedCalls: NestedCalls;
   /** Maps each copy made for one value of an `each` loop to the original message. */
   readonly originals?: ReadonlyMap<number, number>;
 }
 
-type Step = Pick<Letter, 'end' | 'tag' | 'unsent' | 'overtaking' | 'lastOf' | 'secondLook'>;
+type Step = Pick<Letter, 'end' | 'tag' | 'unobservedSends' | 'overtaking' | 'lastReceiptOf' | 'recheckMode'>;
 
 /**
  * The residual term after consuming a letter as `message`, or FAIL if that is not allowed.
@@ -69,20 +69,22 @@ type Step = Pick<Letter, 'end' | 'tag' | 'unsent' | 'overtaking' | 'lastOf' | 's
  */
 export function stepTerm(machine: Machine, term: Term, message: number, letter: Step): Term {
   const { terms } = machine;
-  const { unsent, overtaking } = letter;
+  const { unobservedSends, overtaking } = letter;
   const direct = stepDirectly(machine, term, message, letter);
-  if (unsent === undefined) return direct;
+  if (unobservedSends === undefined) return direct;
   if (direct === FAIL && !mayEverBeSent(machine, term, message, letter)) return FAIL;
   if (direct === FAIL && overtaking === undefined) {
-    const [fewest = []] = searchEarlierSends(machine, term, message, letter, unsent);
+    const [fewest = []] = searchEarlierSends(machine, term, message, letter, unobservedSends);
     return terms.alt(fewest.map((state) => stepTerm(machine, state, message, letter)));
   }
   const sendsToTry =
-    letter.secondLook === 'all'
-      ? unsent
-      : new Map([...(overtaking ?? []), ...sendsDisabledBy(machine, term, { message, next: direct }, unsent)]);
+    letter.recheckMode === 'all'
+      ? unobservedSends
+      : new Map([...(overtaking ?? []), ...sendsDisabledBy(machine, term, { message, next: direct }, unobservedSends)]);
   if (sendsToTry.size === 0) return direct;
-  const states = [...searchEarlierSends(machine, term, message, letter, direct === FAIL ? unsent : sendsToTry)].flat();
+  const states = [
+    ...searchEarlierSends(machine, term, message, letter, direct === FAIL ? unobservedSends : sendsToTry),
+  ].flat();
   return terms.alt([direct, ...states.map((state) => stepDirectly(machine, state, message, letter))]);
 }
 
@@ -100,7 +102,7 @@ function sendsDisabledBy(
   { contract, terms, deriver }: Machine,
   term: Term,
   { message: consumed, next }: { readonly message: number; readonly next: Term },
-  unsent: ReadonlyMap<number, number>,
+  unobservedSends: ReadonlyMap<number, number>,
 ): ReadonlyMap<number, number> {
   if (next === FAIL) return new Map();
   const [before, after] = [terms.alphabet(term), terms.alphabet(next)];
@@ -108,7 +110,7 @@ function sendsDisabledBy(
     (contract.messages[consumed]?.entry?.criticals.length ?? 0) > 0 && terms.relations.includes('pairwise');
   const orderedFirst = entersCritical ? deriver.beforeAny('pairwise', before) : NONE;
   return new Map(
-    [...unsent].filter(([message]) => {
+    [...unobservedSends].filter(([message]) => {
       const send = sendOf(message);
       return terms.sets.has(before, send) && (!terms.sets.has(after, send) || terms.sets.has(orderedFirst, send));
     }),
@@ -124,14 +126,14 @@ function* searchEarlierSends(
   term: Term,
   message: number,
   letter: Step,
-  unsent: ReadonlyMap<number, number>,
+  unobservedSends: ReadonlyMap<number, number>,
 ): Generator<readonly Term[]> {
   const visited = new Set([term]);
   for (let states = [term]; states.length > 0;) {
     if (visited.size > SEND_STATES_MAX)
       throw new LimitExceeded(`${SEND_STATES_MAX} possible send positions for receipt-only events`);
     const successors = states.flatMap((state) =>
-      [...unsent].map(([other, count]) => afterUnobservedSend(machine, state, other, count)),
+      [...unobservedSends].map(([other, count]) => afterUnobservedSend(machine, state, other, count)),
     );
     states = [...new Set(successors)].filter((state) => state !== FAIL && !visited.has(state));
     for (const state of states) visited.add(state);
@@ -141,12 +143,17 @@ function* searchEarlierSends(
 }
 
 function afterUnobservedSend({ deriver }: Machine, state: Term, message: number, count: number): Term {
-  const { send, receipt } = deriver.unsent(message);
+  const { send, receipt } = deriver.withUnobservedSend(message);
   const sent = deriver.after(state, send);
-  return deriver.timesOwed(sent, receipt) > count ? FAIL : sent;
+  return deriver.minCount(sent, receipt) > count ? FAIL : sent;
 }
 
-function stepDirectly(machine: Machine, term: Term, message: number, { end, tag, unsent, lastOf = [] }: Step): Term {
+function stepDirectly(
+  machine: Machine,
+  term: Term,
+  message: number,
+  { end, tag, unobservedSends, lastReceiptOf = [] }: Step,
+): Term {
   const { deriver, terms, bases } = machine;
   // An entry copy has its own send, but shares the receipt of its base message.
   const baseReceipt = receiptOf(bases[message] ?? message);
@@ -160,22 +167,25 @@ function stepDirectly(machine: Machine, term: Term, message: number, { end, tag,
     case 'receive':
       return deriver.after(term, receipt);
     case 'only-send':
-      return deriver.after(term, deriver.unreceived(sendOf(message)));
+      return deriver.after(term, deriver.withHiddenReceipt(sendOf(message)));
     case 'only-receive': {
       // Without lookahead the earlier sends are unknown, so this send may be at any position.
-      if (unsent === undefined) return deriver.after(deriver.anywhere(term, send), receipt);
-      const { send: unobservedSend, receipt: pairedReceipt } = deriver.unsent(message);
+      if (unobservedSends === undefined) return deriver.after(deriver.consumeAnywhere(term, send), receipt);
+      const { send: unobservedSend, receipt: pairedReceipt } = deriver.withUnobservedSend(message);
       const received = terms.alt(
         [term, deriver.after(term, unobservedSend)].map((sent) => deriver.after(sent, pairedReceipt)),
       );
       // Drop the runs that assumed a send which no later letter receives.
-      return deriver.avoid(received, terms.sets.of(lastOf.map((other) => deriver.unsent(other).receipt)));
+      return deriver.avoid(
+        received,
+        terms.sets.of(lastReceiptOf.map((other) => deriver.withUnobservedSend(other).receipt)),
+      );
     }
   }
 }
 
 /** The messages that a letter matches. A reply with the wrong status still matches, and is reported separately. */
-export const candidatesOf = (letter: Letter): readonly number[] => candidatesOfEvent(letter.labelled);
+export const candidatesOf = (letter: Letter): readonly number[] => candidatesOfEvent(letter.matchedEvent);
 
 /** Removes duplicates, keeping the first of each. */
 export const unique = <T>(values: readonly T[]): T[] => [...new Set(values)];

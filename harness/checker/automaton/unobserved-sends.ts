@@ -9,24 +9,29 @@ type Counts = ReadonlyMap<number, number>;
 type MessageBases = Pick<Machine, 'bases'>;
 
 /** Annotates each letter with the receipt-only letters still to come, whose sends may precede it. */
-export function withUnsent(letters: readonly Letter[], machine: MessageBases): readonly Letter[] {
-  if (!letters.some(isUnsent)) return letters;
-  let unsent: Counts = new Map();
+export function withUnobservedSends(letters: readonly Letter[], machine: MessageBases): readonly Letter[] {
+  if (!letters.some(isReceiptOnly)) return letters;
+  let unobservedSends: Counts = new Map();
   const countsAfterReceipt = new Map<number, Counts>();
   return [...letters]
     .reverse()
     .map((letter) => {
-      if (letter.end === 'receive') countsAfterReceipt.set(letter.labelled.index, unsent);
-      if (isUnsent(letter)) {
-        const lastOf = candidatesOf(letter).filter((message) => !unsent.has(message));
-        unsent = addCandidates(letter, unsent);
-        return { ...letter, unsent, lastOf };
+      if (letter.end === 'receive') countsAfterReceipt.set(letter.matchedEvent.index, unobservedSends);
+      if (isReceiptOnly(letter)) {
+        const lastReceiptOf = candidatesOf(letter).filter((message) => !unobservedSends.has(message));
+        unobservedSends = addCandidates(letter, unobservedSends);
+        return { ...letter, unobservedSends, lastReceiptOf };
       }
-      if (unsent.size === 0) return letter;
-      if (letter.end !== 'send' && letter.end !== 'only-send') return { ...letter, unsent };
+      if (unobservedSends.size === 0) return letter;
+      if (letter.end !== 'send' && letter.end !== 'only-send') return { ...letter, unobservedSends };
       // An unobserved receipt may come after all the others.
-      const later = letter.end === 'only-send' ? NO_COUNTS : (countsAfterReceipt.get(letter.labelled.index) ?? unsent);
-      return { ...letter, unsent, ...overtaking(indistinguishableFrom(letter, subtract(unsent, later), machine)) };
+      const later =
+        letter.end === 'only-send' ? NO_COUNTS : (countsAfterReceipt.get(letter.matchedEvent.index) ?? unobservedSends);
+      return {
+        ...letter,
+        unobservedSends,
+        ...overtaking(indistinguishableFrom(letter, subtract(unobservedSends, later), machine)),
+      };
     })
     .reverse();
 }
@@ -35,36 +40,37 @@ export function withUnsent(letters: readonly Letter[], machine: MessageBases): r
  * The same annotation for a partial order. Any receipt-only letter may still come, and may overtake a message unless
  * happens-before rules that out.
  */
-export function withUnsentInAnyOrder(
+export function withUnobservedSendsInAnyOrder(
   letters: readonly Letter[],
   machine: MessageBases,
   order: ProvenOrder,
 ): readonly Letter[] {
-  const receiptOnly = letters.filter(isUnsent);
+  const receiptOnly = letters.filter(isReceiptOnly);
   if (receiptOnly.length === 0) return letters;
-  const unsent = receiptOnly.reduce<Counts>((all, letter) => addCandidates(letter, all), new Map());
+  const unobservedSends = receiptOnly.reduce<Counts>((all, letter) => addCandidates(letter, all), new Map());
   const receipts = receiptEnds(letters, order);
   return letters.map((letter) => {
-    const received = receipts.get(letter.labelled.index);
-    if (letter.end !== 'only-send' && (letter.end !== 'send' || received === undefined)) return { ...letter, unsent };
+    const received = receipts.get(letter.matchedEvent.index);
+    if (letter.end !== 'only-send' && (letter.end !== 'send' || received === undefined))
+      return { ...letter, unobservedSends };
     const sent = endOfLetter(order, letter);
     const between = receiptOnly.filter((other) => {
       const end = endOfLetter(order, other);
       return !order.isBefore(end, sent) && (received === undefined || !order.isBefore(received, end));
     });
     const counts = between.reduce<Counts>((all, other) => addCandidates(other, all), new Map());
-    return { ...letter, unsent, ...overtaking(indistinguishableFrom(letter, counts, machine)) };
+    return { ...letter, unobservedSends, ...overtaking(indistinguishableFrom(letter, counts, machine)) };
   });
 }
 
 /** Whether a message may be assumed sent before any event records it. It must be receivable, and enter no guard. */
-export const mayBeSentUnseen = ({ receipt, entry }: ContractMessage): boolean =>
+export const mayBeSentUnobserved = ({ receipt, entry }: ContractMessage): boolean =>
   receipt !== 'never' && (entry?.guards.length ?? 0) === 0;
 
 const NO_COUNTS: Counts = new Map();
 
 /** Whether the letter is a receipt whose send is unobserved. */
-export const isUnsent = ({ end }: Letter): boolean => end === 'only-receive';
+export const isReceiptOnly = ({ end }: Letter): boolean => end === 'only-receive';
 
 function addCandidates(letter: Letter, counts: Counts): Counts {
   const incremented = candidatesOf(letter).map((message) => [message, (counts.get(message) ?? 0) + 1] as const);

@@ -3,9 +3,9 @@ import type { InstanceVerdict } from '../../verdict/index.ts';
 import { countWhile } from '../base/binary-search.ts';
 import { candidatesOfEvent, statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
-import { BY_EVENTS, downgradeToInconclusive } from '../violations/downgrade.ts';
+import { ASSIGNMENT_DEPENDENT_KINDS, downgradeToInconclusive } from '../violations/downgrade.ts';
 
-export interface Refusals {
+export interface RetryableErrors {
   /** The event indexes of the error replies, ascending. */
   readonly indexes: readonly number[];
   /** The arrows of the retried calls and their replies. */
@@ -13,7 +13,10 @@ export interface Refusals {
 }
 
 /** Finds the uncorrelated error replies after which a call may have been retried. */
-export function namelessRefusals({ key, messages }: Contract, events: readonly MatchedEvent[]): Refusals {
+export function uncorrelatedRetryableErrors(
+  { key, messages }: Contract,
+  events: readonly MatchedEvent[],
+): RetryableErrors {
   if (key.length === 0 || messages.every(({ retry }) => retry === undefined)) return { indexes: [], arrows: new Set() };
   const hasKey = ({ values }: MatchedEvent): boolean => key.every((name) => values.has(name));
   const correlated = new Set(
@@ -40,10 +43,10 @@ export function namelessRefusals({ key, messages }: Contract, events: readonly M
  * instances were active at the error reply, the next call may be another instance's first attempt
  * (testdata/uncorrelated-events.txt).
  */
-export function doubtRetried(
+export function downgradeAmbiguousRetries(
   instances: readonly InstanceVerdict[],
   slices: readonly Slice[],
-  { indexes, arrows }: Refusals,
+  { indexes, arrows }: RetryableErrors,
 ): readonly InstanceVerdict[] {
   if (indexes.length === 0) return instances;
   const ranges = slices.map(activeRange);
@@ -63,7 +66,7 @@ export function doubtRetried(
     first !== undefined && (arrows.has(first.arrow) || arrows.has(first.mustFollow));
   return instances.map((verdict) =>
     names.has(JSON.stringify(verdict.key)) && concernsRetry(verdict)
-      ? downgradeToInconclusive(verdict, reason, [...BY_EVENTS, 'wrong-status'])
+      ? downgradeToInconclusive(verdict, reason, [...ASSIGNMENT_DEPENDENT_KINDS, 'wrong-status'])
       : verdict,
   );
 }

@@ -1,7 +1,7 @@
 import { holdsConcurrent } from '../../contract/index.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import { lettersOf } from '../monitor/instance.ts';
+import { lettersOf } from '../monitor/instance-letters.ts';
 import type { TraceOrder } from '../partial-order/decide.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { BackjumpingSearch } from './backjumping.ts';
@@ -19,7 +19,7 @@ export interface AssignmentInput {
   readonly common: readonly MatchedEvent[];
   readonly order: TraceOrder | null;
   /** Whether these events conform as the runs of an anonymous instance. */
-  readonly areNobodys: (events: readonly MatchedEvent[]) => boolean;
+  readonly conformAnonymously: (events: readonly MatchedEvent[]) => boolean;
 }
 
 /** The total number of steps that backtracking may undo and redo. */
@@ -36,7 +36,7 @@ const ANONYMOUS_MAX = 100;
  * calls and linked replies this is the k-track assignment problem, which is hard, so the search is bounded. It is also
  * deterministic. Returns null if there are no such events.
  */
-export function allot(machine: Machine, input: AssignmentInput): Assignment | null {
+export function assignEvents(machine: Machine, input: AssignmentInput): Assignment | null {
   const isFullyKeyed = (slice: Slice): boolean => slice.events.every((event) => hasFullKey(slice, event));
   if (input.common.length === 0 && input.slices.every(isFullyKeyed)) return null;
   const keyed = search(machine, input, { anonymousCount: 0, budget: BUDGET });
@@ -45,7 +45,7 @@ export function allot(machine: Machine, input: AssignmentInput): Assignment | nu
   const anonymousCount = estimateAnonymousCount(machine, input);
   const withAnonymous = search(machine, input, { anonymousCount, budget: ANONYMOUS_BUDGET });
   if (withAnonymous === null || withAnonymous.anonymousRuns.length === 0) return keyed;
-  if (!withAnonymous.anonymousRuns.every(input.areNobodys)) return keyed;
+  if (!withAnonymous.anonymousRuns.every(input.conformAnonymously)) return keyed;
   return keyed?.findFeasible === undefined || withAnonymous.isConsistent
     ? withAnonymous
     : { ...withAnonymous, findFeasible: keyed.findFeasible };

@@ -27,17 +27,17 @@ export class CallIntervals {
   }
 
   /** The end of the event's interval. This is its own position if it has no known followers. */
-  endOf({ labelled, position }: Letter): number {
-    return this.#ends.get(labelled.index) ?? position;
+  endOf({ matchedEvent, position }: Letter): number {
+    return this.#ends.get(matchedEvent.index) ?? position;
   }
 
-  followersOf({ labelled }: Letter): readonly Letter[] {
-    return this.#followers.get(labelled.index) ?? [];
+  followersOf({ matchedEvent }: Letter): readonly Letter[] {
+    return this.#followers.get(matchedEvent.index) ?? [];
   }
 
   /** The followers that certainly belong to this call. */
   linkedTo(letter: Letter): readonly Letter[] {
-    return this.followersOf(letter).filter(({ labelled }) => labelled.call === letter.labelled.index);
+    return this.followersOf(letter).filter(({ matchedEvent }) => matchedEvent.call === letter.matchedEvent.index);
   }
 
   /** For each of the next events that match the same messages: whether its interval ends before this one's. */
@@ -65,8 +65,8 @@ function endsOf(letters: readonly Letter[]): ReadonlyMap<number, number> {
   const extend = (index: number, end: number): void => {
     ends.set(index, Math.max(ends.get(index) ?? 0, end));
   };
-  for (const { labelled, position } of letters.toReversed()) {
-    const { index, call, answers = [], sourced } = labelled;
+  for (const { matchedEvent, position } of letters.toReversed()) {
+    const { index, call, answers = [], sourced } = matchedEvent;
     const end = Math.max(ends.get(index) ?? untrackedUntil, position);
     extend(index, end);
     if (call !== undefined) extend(call, end);
@@ -79,7 +79,7 @@ function endsOf(letters: readonly Letter[]): ReadonlyMap<number, number> {
 function indexFollowers(letters: readonly Letter[]): ReadonlyMap<number, readonly Letter[]> {
   const followers = new Map<number, Letter[]>();
   for (const letter of letters) {
-    const { call, answers = [] } = letter.labelled;
+    const { call, answers = [] } = letter.matchedEvent;
     if (call !== undefined) followers.set(call, [...(followers.get(call) ?? []), letter]);
     else for (const candidate of answers) if (!followers.has(candidate)) followers.set(candidate, [letter]);
   }

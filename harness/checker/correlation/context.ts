@@ -1,24 +1,24 @@
 import type { Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import type { TraceFacts } from '../monitor/instance.ts';
+import type { TraceFacts } from '../monitor/trace-facts.ts';
 import type { BroadcastEvents } from '../slicing/broadcast-events.ts';
 import type { Slice } from '../slicing/slices.ts';
 import type { Assignment } from './partial-assignment.ts';
-import { commitTrial, conformsSoFar, runTrial, type Judge, type Trial } from './trial.ts';
+import { commitTrial, conformsSoFar, runTrial, type SliceMonitor, type Trial } from './trial.ts';
 import { SkippedEvents } from './unassigned.ts';
 
 /** The instances to check together, and the proposed assignment of their shared events. */
 export interface CorrelationInput {
-  readonly judge: Judge;
+  readonly monitor: SliceMonitor;
   /** Creates a monitor for exploratory checks, which must not use up the state limit of the real one. */
-  readonly trial: () => Judge;
+  readonly createTrialMonitor: () => SliceMonitor;
   readonly slices: readonly Slice[];
-  readonly common: BroadcastEvents | null;
+  readonly broadcast: BroadcastEvents | null;
   /** Anonymous instances whose first event was lost. */
-  readonly nameless: readonly Slice[];
+  readonly orphaned: readonly Slice[];
   /** Null if no event is shared, or if the events that other instances consume are unknown. */
-  readonly allotment: Assignment | null;
+  readonly assignment: Assignment | null;
 }
 
 /** The results accepted so far, shared by the stages in `resolve.ts`. */
@@ -37,14 +37,14 @@ export class CorrelationContext {
   constructor(contract: Contract, facts: TraceFacts, input: CorrelationInput) {
     const tracksSkips = facts.order === null && facts.accounted !== undefined;
     this.contract = contract;
-    this.facts = tracksSkips ? { ...facts, mayLetGo: () => true } : facts;
+    this.facts = tracksSkips ? { ...facts, mayDecline: () => true } : facts;
     this.input = input;
     this.skipped = tracksSkips ? new SkippedEvents(facts) : null;
   }
 
   runTrial(slice: Slice, runsLeft?: number, overrides: Partial<TraceFacts> = {}): Trial {
     const facts = { ...this.facts, ...overrides };
-    return runTrial(slice, { monitor: this.input.judge, facts, recordsSkips: this.skipped !== null, runsLeft });
+    return runTrial(slice, { monitor: this.input.monitor, facts, recordsSkips: this.skipped !== null, runsLeft });
   }
 
   /** Makes a trial the result of its instance. */
@@ -53,7 +53,7 @@ export class CorrelationContext {
     commitTrial(trial, this.facts);
     for (const { index, passing } of skipped) this.skipped?.record(instanceId, index, passing);
     if (verdicts.every(conformsSoFar)) for (const { index } of consumed) this.claimed.add(index);
-    const duplicates = this.facts.shared?.add(shared);
+    const duplicates = this.facts.anonymousRuns?.merge(shared);
     this.checkedSlices[instanceId] = slice;
     this.verdicts[instanceId] = verdicts.filter((verdict) => duplicates?.has(verdict) !== true);
   }
@@ -70,8 +70,8 @@ export class CorrelationContext {
 
   /** The broadcast events among these event indexes. */
   broadcastEvents(indexes: Iterable<number>): MatchedEvent[] {
-    const { common } = this.input;
-    return common === null ? [] : [...indexes].flatMap((index) => common.at(index) ?? []);
+    const { broadcast } = this.input;
+    return broadcast === null ? [] : [...indexes].flatMap((index) => broadcast.at(index) ?? []);
   }
 
   /** Names the missing information, for the reason of an inconclusive verdict. */

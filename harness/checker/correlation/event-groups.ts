@@ -19,7 +19,7 @@ export function groupEvents(letters: readonly Letter[], shared: SharedEvents): r
   const roots = new Map<number, number>();
   const groups = new Map<number, Letter[]>();
   for (const letter of letters) {
-    const { index, call = index } = letter.labelled;
+    const { index, call = index } = letter.matchedEvent;
     const root = roots.get(index) ?? roots.get(call) ?? index;
     roots.set(index, root);
     const known = groups.get(root);
@@ -35,4 +35,4 @@ export function groupEvents(letters: readonly Letter[], shared: SharedEvents): r
   });
 }
 
-export const firstIndexOf = ({ letters }: EventGroup): number => letters[0]?.labelled.index ?? -1;
+export const firstIndexOf = ({ letters }: EventGroup): number => letters[0]?.matchedEvent.index ?? -1;

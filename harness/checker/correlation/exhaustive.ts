@@ -1,5 +1,5 @@
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import type { TraceFacts } from '../monitor/instance.ts';
+import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { hasFullKey, withEvents, type Slice } from '../slicing/slices.ts';
 import { minimumCover, type AcceptsSubset } from './set-cover.ts';
 import { conforms, conformsSoFar, hasExceededLimit, type Trial } from './trial.ts';
@@ -12,7 +12,7 @@ export interface ExhaustiveOptions {
   readonly runTrial: (candidate: Slice, mode: TrialMode) => Trial;
 }
 
-type TrialMode = Pick<TraceFacts, 'isOfNobody' | 'isTried' | 'complete'>;
+type TrialMode = Pick<TraceFacts, 'isAnonymous' | 'outcomeOnly' | 'complete'>;
 
 /** Limits on the search: the events of all instances together, and the uncorrelated ones among them. */
 const EVENTS_MAX = 40;
@@ -46,14 +46,14 @@ export function assignExhaustively({
     const slice = slices[instanceId];
     const events = uncorrelated.flatMap(({ event }, bit) => (hasBit(subset, bit) ? [event] : []));
     const candidate = withEvents(slice === undefined ? anonymousBase : withoutUncorrelated(slice), events);
-    return runTrial(candidate, { ...mode, isOfNobody: slice === undefined });
+    return runTrial(candidate, { ...mode, isAnonymous: slice === undefined });
   };
   let abortedTrials = 0;
   const cache = new Map<string, boolean>();
   const conformsWith = (instanceId: number, subset: number, asComplete: boolean): boolean => {
     const cacheKey = `${instanceId} ${subset} ${asComplete}`;
     if (!cache.has(cacheKey) && abortedTrials < ABORTED_TRIALS_MAX) {
-      const { verdicts, accounted } = check(instanceId, subset, { isTried: true, complete: asComplete });
+      const { verdicts, accounted } = check(instanceId, subset, { outcomeOnly: true, complete: asComplete });
       if (verdicts.some(hasExceededLimit)) abortedTrials++;
       const consumedAll = uncorrelated.every(({ event }, bit) => !hasBit(subset, bit) || accounted.has(event.index));
       cache.set(cacheKey, consumedAll && verdicts.every(asComplete ? conforms : conformsSoFar));
@@ -80,7 +80,8 @@ export function assignExhaustively({
       instanceId < slices.length ? [subset] : (splitAnonymousRuns(subset, asComplete) ?? []),
     );
     return (
-      subsets?.map((subset, instanceId) => check(instanceId, subset, { isTried: false, complete: asComplete })) ?? null
+      subsets?.map((subset, instanceId) => check(instanceId, subset, { outcomeOnly: false, complete: asComplete })) ??
+      null
     );
   };
   // Try complete runs first: they rely on no future events and have fewer interpretations.

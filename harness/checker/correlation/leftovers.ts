@@ -14,11 +14,11 @@ export function reportLeftovers(context: CorrelationContext): void {
   const { skipped, facts, input, verdicts } = context;
   const { accounted } = facts;
   if (skipped === null || accounted === undefined) return;
-  const sources = input.common === null ? input.slices : [...input.slices, input.common];
+  const sources = input.broadcast === null ? input.slices : [...input.slices, input.broadcast];
   const queries: AttributionQueries = {
     violates: (instanceId) => verdicts[instanceId]?.some(violates) === true,
     lacks: (instanceId, index) => lacksEvent(context, instanceId, index),
-    isAmbiguousReply: (index) => (input.allotment?.shared.get(index)?.event.answers?.length ?? 0) > 1,
+    isAmbiguousReply: (index) => (input.assignment?.shared.get(index)?.event.answers?.length ?? 0) > 1,
   };
   let attribution = skipped.attribute(accounted, queries);
   if (attribution.size > 0) {
@@ -30,11 +30,11 @@ export function reportLeftovers(context: CorrelationContext): void {
     const extended = withAttributedEvents(context, instanceId, indexes);
     // An event attributed to another instance must not count as the next iteration of this one.
     const slice = filterSlice(extended, ({ index }) => indexes.has(index) || !attributed.has(index));
-    facts.shared?.forget(verdicts[instanceId] ?? []);
-    context.accept(instanceId, context.runTrial(slice, undefined, { mayLetGo: (index) => !indexes.has(index) }));
+    facts.anonymousRuns?.remove(verdicts[instanceId] ?? []);
+    context.accept(instanceId, context.runTrial(slice, undefined, { mayDecline: (index) => !indexes.has(index) }));
   }
   for (const slice of anonymousSlices(context.contract, skipped.leftovers(accounted, sources), accounted))
-    input.judge(slice, { ...facts, mayLetGo: (index) => !isLinked(facts.eventAt?.(index)), isOfNobody: true });
+    input.monitor(slice, { ...facts, mayDecline: (index) => !isLinked(facts.eventAt?.(index)), isAnonymous: true });
 }
 
 /** The events that correctly continue an unattributed start event. Their instance's key may not have appeared yet. */
@@ -44,9 +44,9 @@ function anonymousPrefixes(
   attributed: ReadonlySet<number>,
 ): ReadonlySet<number> {
   const consumed = new Set<number>();
-  const free = leftovers.filter(({ couldBegin, event }) => !couldBegin || !attributed.has(event.index));
+  const free = leftovers.filter(({ canStart, event }) => !canStart || !attributed.has(event.index));
   for (const slice of anonymousSlices(context.contract, free, consumed)) {
-    const trial = context.runTrial(slice, undefined, { complete: false, isOfNobody: true, isTried: true });
+    const trial = context.runTrial(slice, undefined, { complete: false, isAnonymous: true, outcomeOnly: true });
     if (trial.verdicts.every(conformsSoFar)) for (const index of trial.accounted) consumed.add(index);
   }
   return consumed;
@@ -54,8 +54,8 @@ function anonymousPrefixes(
 
 /** Whether the event matches an arrow for which the instance has consumed nothing. */
 function lacksEvent(context: CorrelationContext, instanceId: number, index: number): boolean {
-  const { common, slices } = context.input;
-  const event = common?.at(index) ?? slices[instanceId]?.events.find((other) => other.index === index);
+  const { broadcast, slices } = context.input;
+  const event = broadcast?.at(index) ?? slices[instanceId]?.events.find((other) => other.index === index);
   const consumed = consumedArrows(context.verdicts[instanceId] ?? []);
   return event !== undefined && context.arrowsOf(event).some((arrow) => !consumed.has(arrow));
 }
@@ -69,7 +69,7 @@ function withAttributedEvents(context: CorrelationContext, instanceId: number, i
   const consumed = consumedArrows(context.verdicts[instanceId] ?? []);
   const isRepeat = (event: MatchedEvent): boolean =>
     event.sourced.event.kind !== 'reply' &&
-    context.skipped?.couldBegin(event.index) !== true &&
+    context.skipped?.canStart(event.index) !== true &&
     context.arrowsOf(event).every((arrow) => consumed.has(arrow));
   const own = context.input.slices[instanceId]?.events.filter(({ index }) => indexes.has(index)) ?? [];
   const events = [...own, ...context.broadcastEvents(indexes)].map((event) =>
@@ -88,7 +88,7 @@ function* anonymousSlices(
   const key = anonymousKey(contract);
   let remaining = leftovers;
   for (let runs = 0; runs < ANONYMOUS_RUNS_MAX; runs++) {
-    const start = remaining.findIndex(({ couldBegin }) => couldBegin);
+    const start = remaining.findIndex(({ canStart }) => canStart);
     if (start < 0) return;
     yield { key, events: remaining.slice(start).map(({ event }) => event) };
     remaining = remaining.slice(start + 1).filter(({ event }) => !consumed.has(event.index));

@@ -80,7 +80,7 @@ export class LocalSearch {
     const owned = [...this.#owners].filter(([, instanceId]) => instanceId < this.#own.length);
     return new Map(
       owned.flatMap(([{ letters }, instanceId]) =>
-        letters.map(({ labelled }) => [labelled.index, instanceId] as const),
+        letters.map(({ matchedEvent }) => [matchedEvent.index, instanceId] as const),
       ),
     );
   }
@@ -197,7 +197,7 @@ export class LocalSearch {
 const mayBelongTo = ({ instanceIds }: EventGroup, to: number): boolean => instanceIds?.includes(to) !== false;
 
 /** Updates the open calls. Returns false for a reply that has none of its candidate calls open. */
-function trackCall({ labelled: { index, answers, sourced } }: Letter, openCalls: Set<number>): boolean {
+function trackCall({ matchedEvent: { index, answers, sourced } }: Letter, openCalls: Set<number>): boolean {
   if (sourced.event.kind === 'call') openCalls.add(index);
   if (sourced.event.kind !== 'reply' || answers === undefined) return true;
   const answered = answers.findLast((call) => openCalls.has(call));

@@ -1,8 +1,8 @@
 import { holdsConcurrent, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import type { TraceFacts } from '../monitor/instance.ts';
+import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
-import { commitTrial, runTrial, type Trial, type Judge } from './trial.ts';
+import { commitTrial, runTrial, type Trial, type SliceMonitor } from './trial.ts';
 
 /**
  * Checks instances with a nested key, such as [replicaset, pod], when every event has at least the outer key. An event of a
@@ -12,11 +12,12 @@ import { commitTrial, runTrial, type Trial, type Judge } from './trial.ts';
 export function checkNestedInstances(
   contract: Contract,
   slices: readonly Slice[],
-  monitor: Judge,
+  monitor: SliceMonitor,
   facts: TraceFacts,
 ): InstanceVerdict[] | null {
   const [outer, inner] = contract.key;
-  if (outer === undefined || inner === undefined || facts.order !== null || facts.openings !== undefined) return null;
+  if (outer === undefined || inner === undefined || facts.order !== null || facts.criticalIntervals !== undefined)
+    return null;
   if (!slices.every(({ events }) => events.every(({ values }) => values.has(outer)))) return null;
   // Concurrent loops allow the iterations for other instances, so fewer shared events could not repair a failure.
   const isFailureFinal = holdsConcurrent(contract.term);

@@ -2,7 +2,7 @@ import { FAIL, type Term } from '../algebra/terms.ts';
 import { candidatesOf, type Letter, type Machine } from '../automaton/step.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { callsWithReplyArrow } from '../matching/reply-limits.ts';
-import type { Stance } from '../monitor/instance.ts';
+import type { SkipReason } from '../monitor/trace-facts.ts';
 import type { CallIntervals } from './call-intervals.ts';
 import { deadlineOf, sortByPosition, NEVER, Lookahead, type InstanceState, type Instance } from './lookahead.ts';
 import { CandidateRanking, type SharedEvents } from './ranking.ts';
@@ -32,8 +32,8 @@ export interface Assignment {
 export interface UnassignedEvent {
   readonly index: number;
   /** The event could start a run. */
-  readonly couldBegin: boolean;
-  readonly stances: readonly { readonly instanceId: number; readonly stance: Stance }[];
+  readonly canStart: boolean;
+  readonly reasons: readonly { readonly instanceId: number; readonly reason: SkipReason }[];
 }
 
 /** A letter and the instance that owns it; null for a shared letter. */
@@ -188,7 +188,7 @@ export class PartialAssignment {
   #consume({ letter, instanceId }: Step): ReadonlySet<number> {
     const owner = instanceId === null ? undefined : this.#instances[instanceId];
     if (owner !== undefined) return this.#consumeOwn(owner, letter);
-    const known = this.#assignees.get(letter.labelled.index);
+    const known = this.#assignees.get(letter.matchedEvent.index);
     const choice = known === undefined ? this.#choiceAt(letter) : null;
     const assignee = known ?? choice?.untried.shift() ?? null;
     const conflicts = this.#assign(letter, assignee, assignee === null ? null : choice);
@@ -196,7 +196,7 @@ export class PartialAssignment {
   }
 
   #consumeOwn(instance: Instance, letter: Letter): ReadonlySet<number> {
-    const { index } = letter.labelled;
+    const { index } = letter.matchedEvent;
     const before = instance.state;
     const next = this.#lookahead.after(before.term, letter);
     const isFirst = !this.#assignees.has(index);
@@ -205,7 +205,7 @@ export class PartialAssignment {
       term: next === FAIL ? before.term : next,
       blockedAtCache: new Map(),
       linked: before.linked.filter(({ position }) => position > letter.position),
-      openCalls: isFirst ? this.#openAfter(letter.labelled, before.openCalls) : before.openCalls,
+      openCalls: isFirst ? this.#openAfter(letter.matchedEvent, before.openCalls) : before.openCalls,
       hasFailed: before.hasFailed || next === FAIL,
     });
     this.#assignees.set(index, instance);
@@ -214,10 +214,10 @@ export class PartialAssignment {
   }
 
   #assign(letter: Letter, assignee: Instance | null, choice: ChoicePoint | null): ReadonlySet<number> {
-    const { labelled } = letter;
-    const isFirst = !this.#assignees.has(labelled.index);
+    const { matchedEvent } = letter;
+    const isFirst = !this.#assignees.has(matchedEvent.index);
     const before = assignee?.state ?? null;
-    this.#assignees.set(labelled.index, assignee);
+    this.#assignees.set(matchedEvent.index, assignee);
     this.#trail.push({ assignee, before, isFirst, choice });
     if (assignee === null || before === null) return NO_CONFLICTS;
     const next = this.#lookahead.after(before.term, letter);
@@ -230,7 +230,7 @@ export class PartialAssignment {
       ...before,
       ...(isSame ? {} : { blockedAtCache: new Map(), linked: sortByPosition([...pending, ...linked]) }),
       term: next === FAIL || lacksReply ? before.term : next,
-      openCalls: isFirst ? this.#openAfter(labelled, before.openCalls) : before.openCalls,
+      openCalls: isFirst ? this.#openAfter(matchedEvent, before.openCalls) : before.openCalls,
       hasFailed: before.hasFailed || lacksReply,
     });
     return lacksReply && !before.hasFailed ? new Set([assignee.instanceId]) : NO_CONFLICTS;
@@ -239,7 +239,7 @@ export class PartialAssignment {
   /** Whether this call never gets the reply that the diagram shows, although the instance continues. */
   #lacksReply(assignee: Instance, letter: Letter, next: Term): boolean {
     const { state } = assignee;
-    if (letter.labelled.sourced.event.kind !== 'call') return false;
+    if (letter.matchedEvent.sourced.event.kind !== 'call') return false;
     if (!candidatesOf(letter).some((message) => this.#callsWithReply.has(message))) return false;
     if (this.#intervals.endOf(letter) > letter.position || deadlineOf(assignee) === Infinity) return false;
     return (
@@ -254,7 +254,7 @@ export class PartialAssignment {
   addPossibleOwners(conflicts: Set<number>): void {
     const letter = this.#steps[this.#trail.length]?.letter;
     if (letter === undefined || !this.ranking.isExhaustive) return;
-    for (const { instanceId } of this.ranking.possibleOwners(letter.labelled.index, {
+    for (const { instanceId } of this.ranking.possibleOwners(letter.matchedEvent.index, {
       until: letter.position,
       count: 0,
     }))
@@ -262,7 +262,7 @@ export class PartialAssignment {
   }
 
   #choiceAt(letter: Letter): ChoicePoint {
-    const proposed = this.#instances[this.#proposed.get(letter.labelled.index) ?? -1];
+    const proposed = this.#instances[this.#proposed.get(letter.matchedEvent.index) ?? -1];
     const ranked = this.ranking.rank(letter);
     const canConsume = proposed !== undefined && this.#lookahead.after(proposed.state.term, letter) !== FAIL;
     const untried = canConsume ? [proposed, ...ranked.filter((instance) => instance !== proposed)] : ranked;
@@ -271,7 +271,7 @@ export class PartialAssignment {
 
   undo(): TrailEntry {
     const entry = this.#trail.pop() ?? END_ENTRY;
-    const index = this.#steps[this.#trail.length]?.letter.labelled.index;
+    const index = this.#steps[this.#trail.length]?.letter.matchedEvent.index;
     if (entry.isFirst && index !== undefined) {
       this.#assignees.delete(index);
       this.#calls.delete(index);
@@ -301,7 +301,7 @@ export class PartialAssignment {
       step === undefined ||
       assignee === null ||
       step.instanceId !== null ||
-      this.#assignees.has(step.letter.labelled.index)
+      this.#assignees.has(step.letter.matchedEvent.index)
     ) {
       this.advance();
       return;
@@ -324,19 +324,19 @@ export class PartialAssignment {
 
   /** Returns the event's possible owners as the conflict set. */
   #recordUnassigned(letter: Letter): ReadonlySet<number> {
-    const { index } = letter.labelled;
-    const couldBegin = this.#lookahead.canStartWith(letter);
+    const { index } = letter.matchedEvent;
+    const canStart = this.#lookahead.canStartWith(letter);
     const owners = [...this.ranking.possibleOwners(index, { until: letter.position, count: 0 })];
-    const stances = owners
+    const reasons = owners
       .filter(({ isAnonymous }) => !isAnonymous)
       .slice(0, SUSPECTS_MAX)
-      .map((instance) => ({ instanceId: instance.instanceId, stance: this.#stanceOf(instance, couldBegin) }));
-    this.#unassigned.set(index, { index, couldBegin, stances });
+      .map((instance) => ({ instanceId: instance.instanceId, reason: this.#skipReasonOf(instance, canStart) }));
+    this.#unassigned.set(index, { index, canStart, reasons });
     return new Set(owners.map(({ instanceId }) => instanceId));
   }
 
-  #stanceOf({ own, state }: Instance, couldBegin: boolean): Stance {
-    if (state.ownCount === 0) return couldBegin ? 'dropped' : 'unborn';
+  #skipReasonOf({ own, state }: Instance, canStart: boolean): SkipReason {
+    if (state.ownCount === 0) return canStart ? 'dropped' : 'unstarted';
     return state.ownCount === own.length && this.#lookahead.isFinished(state.term) ? 'past' : 'within';
   }
 }

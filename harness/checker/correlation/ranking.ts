@@ -151,19 +151,22 @@ export class CandidateRanking {
   }
 
   /** A pseudorandom choice that depends only on the event, the instance and the restart. */
-  #isPromoted({ labelled }: Letter, { instanceId }: Instance): boolean {
+  #isPromoted({ matchedEvent }: Letter, { instanceId }: Instance): boolean {
     if (this.restart === 0) return false;
-    const hash = Math.imul(Math.imul(labelled.index + 1, 0x9e3779b1) ^ (instanceId + 1), 0x85ebca6b + 2 * this.restart);
+    const hash = Math.imul(
+      Math.imul(matchedEvent.index + 1, 0x9e3779b1) ^ (instanceId + 1),
+      0x85ebca6b + 2 * this.restart,
+    );
     return (hash >>> 8) % 100 < (PROMOTION_PERCENTAGES[this.restart % PROMOTION_PERCENTAGES.length] ?? 0);
   }
 
-  #candidates({ labelled }: Letter, { until, count }: Sampling): Iterable<Instance> {
-    const { call, answers = [] } = labelled;
+  #candidates({ matchedEvent }: Letter, { until, count }: Sampling): Iterable<Instance> {
+    const { call, answers = [] } = matchedEvent;
     const calls = call === undefined ? answers : [call];
     // Replies and nested events go to the instance that has the call.
     if (calls.some((index) => this.#assignees.has(index)))
       return new Set(calls.flatMap((index) => this.#assignees.get(index) ?? []));
-    return this.possibleOwners(labelled.index, { until, count });
+    return this.possibleOwners(matchedEvent.index, { until, count });
   }
 
   /** The possible owners of a shared event. If any of many instances could own it, returns a sample. */

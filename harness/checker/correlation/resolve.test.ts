@@ -4,7 +4,7 @@ import { readDocument } from '../../dialects/index.ts';
 import { readShorthand } from '../../testing/shorthand.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
 import { check } from '../index.ts';
-import { SlicesJudge } from './resolve.ts';
+import { CorrelationResolver } from './resolve.ts';
 
 const [diagram] = readDocument('sequenceDiagram\nA->>B: get\nB-->>A: 200\n', 'get.mmd').value;
 const contract = compileContract(diagram!, []).value;
@@ -14,14 +14,14 @@ const CALL = 'A -> B get call=1';
 function outcomesAfterGuess(trace: string, findFeasible: () => ReadonlySet<number>): string[] {
   const { instances } = check(contract, readShorthand(trace), { complete: true });
   const monitor = () => [...instances];
-  const facts = { begun: true, complete: true, standing: new Map(), order: null };
-  const resolver = new SlicesJudge(contract, facts, {
-    judge: monitor,
-    trial: () => monitor,
+  const facts = { begun: true, complete: true, preconditions: new Map(), order: null };
+  const resolver = new CorrelationResolver(contract, facts, {
+    monitor,
+    createTrialMonitor: () => monitor,
     slices: [{ key: new Map(), events: [] }],
-    common: null,
-    nameless: [],
-    allotment: {
+    broadcast: null,
+    orphaned: [],
+    assignment: {
       shared: new Map(),
       eventsByInstance: [],
       assignees: new Map(),
@@ -33,7 +33,7 @@ function outcomesAfterGuess(trace: string, findFeasible: () => ReadonlySet<numbe
       findFeasible,
     },
   });
-  return resolver.judge(10).instances.map(({ outcome }) => outcome);
+  return resolver.resolve(10).instances.map(({ outcome }) => outcome);
 }
 
 test.each([

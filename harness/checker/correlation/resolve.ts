@@ -1,9 +1,9 @@
 import { holdsConcurrent, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { withinBounds } from '../automaton/compile.ts';
+import { withinLimits } from '../automaton/compile.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import type { SharedRuns } from '../monitor/anonymous-runs.ts';
-import type { TraceFacts } from '../monitor/instance.ts';
+import type { AnonymousRuns } from '../monitor/anonymous-runs.ts';
+import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { anonymousKey, withEvents, type Slice } from '../slicing/slices.ts';
 import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { CorrelationContext, filterSlice, type CorrelationInput } from './context.ts';
@@ -13,10 +13,8 @@ import type { Assignment, UnassignedEvent } from './partial-assignment.ts';
 import { borrowedArrows, tryWithSharing } from './sharing.ts';
 import { conforms, conformsSoFar, isUnordered, runTrial, type Trial } from './trial.ts';
 
-export type { Judge } from './trial.ts';
-
 /** The verdicts of instances that were checked together. */
-export interface JudgedSlices {
+export interface CheckedSlices {
   readonly instances: readonly InstanceVerdict[];
   /** The limit that was exceeded; null if all instances were checked. */
   readonly reason: string | null;
@@ -35,7 +33,7 @@ const NONE: ReadonlySet<number> = new Set();
  * 3. Check the remaining instances with the unclaimed events, sharing claimed ones if necessary.
  * 4. Report the events that no instance consumed.
  */
-export class SlicesJudge {
+export class CorrelationResolver {
   readonly #context: CorrelationContext;
   /** The instances accepted in the first stage. */
   readonly #settled = new Set<number>();
@@ -46,15 +44,15 @@ export class SlicesJudge {
     this.#context = new CorrelationContext(contract, facts, input);
   }
 
-  judge(runsMax: number): JudgedSlices {
+  resolve(runsMax: number): CheckedSlices {
     const context = this.#context;
-    const { allotment, slices } = context.input;
-    let runsLeft = allotment === null ? runsMax : this.#checkAssigned(allotment, runsMax);
+    const { assignment, slices } = context.input;
+    let runsLeft = assignment === null ? runsMax : this.#checkAssigned(assignment, runsMax);
     if (this.#tryAllAssignments()) return this.#finish(false);
     for (const [instanceId, slice] of slices.entries()) {
       if (this.#settled.has(instanceId)) continue;
       if (runsLeft <= 0) {
-        context.facts.shared?.settle();
+        context.facts.anonymousRuns?.resolve();
         return { instances: context.verdicts.flat(), reason: `limit exceeded: ${runsMax} runs` };
       }
       const trial = tryWithSharing(context, instanceId, slice, runsLeft);
@@ -63,17 +61,17 @@ export class SlicesJudge {
       runsLeft -= trial.verdicts.length;
     }
     // Settled instances were checked without the unassigned events, so the monitor recorded no skips for them.
-    for (const { index, couldBegin, stances } of allotment?.unassigned ?? [])
-      for (const { instanceId, stance } of stances)
-        if (this.#settled.has(instanceId)) context.skipped?.record(instanceId, index, { stance, couldBegin });
+    for (const { index, canStart, reasons } of assignment?.unassigned ?? [])
+      for (const { instanceId, reason } of reasons)
+        if (this.#settled.has(instanceId)) context.skipped?.record(instanceId, index, { reason, canStart });
     reportLeftovers(context);
-    return this.#finish(allotment?.isGuessed === true);
+    return this.#finish(assignment?.isGuessed === true);
   }
 
   /** Returns the number of runs that may still be reported. */
   #checkAssigned(assignment: Assignment, runsMax: number): number {
     const context = this.#context;
-    const { slices, common } = context.input;
+    const { slices, broadcast } = context.input;
     for (const { index } of assignment.anonymousRuns.flat()) context.claimAnonymously(index);
     // Skips are not tracked under a partial order, so one instance must be checked with each unassigned event.
     const deferred = new Set(context.skipped === null ? assignment.unassigned.map(likelyOwner) : []);
@@ -82,9 +80,9 @@ export class SlicesJudge {
       if (runsLeft <= 0 || deferred.has(instanceId)) continue;
       const assigned = assignment.eventsByInstance[instanceId] ?? NONE;
       const own = filterSlice(slice, ({ index }) => assigned.has(index) || !assignment.shared.has(index));
-      const broadcast = context.broadcastEvents(assigned);
-      const surplus = common?.surplusRepliesTo([...slice.events, ...broadcast]) ?? [];
-      const trial = context.runTrial(withEvents(own, [...broadcast, ...surplus]), runsLeft);
+      const received = context.broadcastEvents(assigned);
+      const surplus = broadcast?.surplusRepliesTo([...slice.events, ...received]) ?? [];
+      const trial = context.runTrial(withEvents(own, [...received, ...surplus]), runsLeft);
       if (!this.#confirmsAssignment(trial, assigned)) continue;
       for (const index of assigned) context.claimed.add(index);
       context.accept(instanceId, trial);
@@ -109,11 +107,11 @@ export class SlicesJudge {
     const context = this.#context;
     const { contract, facts, input } = context;
     const { slices } = input;
-    if (context.skipped === null || input.common !== null || !holdsConcurrent(contract.term)) return false;
+    if (context.skipped === null || input.broadcast !== null || !holdsConcurrent(contract.term)) return false;
     const isConsumed = (event: MatchedEvent): boolean =>
       candidatesOfEvent(event).length === 0 || facts.accounted?.has(event.index) === true;
     if (this.#settled.size === slices.length && slices.every(({ events }) => events.every(isConsumed))) return false;
-    const searchMonitor = withinBounds(input.trial);
+    const searchMonitor = withinLimits(input.createTrialMonitor);
     if (typeof searchMonitor === 'string') return false;
     const trials = assignExhaustively({
       slices,
@@ -122,8 +120,8 @@ export class SlicesJudge {
       runTrial: (slice, mode) =>
         runTrial(slice, {
           // The final check needs further states to list the pending messages.
-          monitor: mode.isTried === true ? searchMonitor : input.trial(),
-          facts: { ...facts, ...mode, mayLetGo: () => mode.isOfNobody !== true },
+          monitor: mode.outcomeOnly === true ? searchMonitor : input.createTrialMonitor(),
+          facts: { ...facts, ...mode, mayDecline: () => mode.isAnonymous !== true },
           recordsSkips: true,
         }),
     });
@@ -144,14 +142,14 @@ export class SlicesJudge {
       this.#borrowedCounts.set(arrow, (this.#borrowedCounts.get(arrow) ?? 0) + 1);
   }
 
-  #finish(isGuessed: boolean): JudgedSlices {
+  #finish(isGuessed: boolean): CheckedSlices {
     const { contract, facts, input, verdicts } = this.#context;
     // Concurrent loops never end, so their anonymous iterations are not reported as runs.
-    const runs = input.allotment === null || holdsConcurrent(contract.term) ? [] : input.allotment.anonymousRuns;
+    const runs = input.assignment === null || holdsConcurrent(contract.term) ? [] : input.assignment.anonymousRuns;
     const anonymous = runs.map((events) => withEvents({ key: anonymousKey(contract), events: [] }, events));
-    for (const slice of [...input.nameless, ...anonymous])
-      input.judge(slice, { ...facts, mayLetGo: () => false, isOfNobody: true });
-    const instances = this.#downgradeGuesses(mergeAnonymousRuns(verdicts.flat(), facts.shared));
+    for (const slice of [...input.orphaned, ...anonymous])
+      input.monitor(slice, { ...facts, mayDecline: () => false, isAnonymous: true });
+    const instances = this.#downgradeGuesses(mergeAnonymousRuns(verdicts.flat(), facts.anonymousRuns));
     return { instances, reason: null, lent: this.#borrowedCounts, isGuessed };
   }
 
@@ -171,18 +169,18 @@ export class SlicesJudge {
   #feasibleInstances(): ReadonlySet<number> {
     const { verdicts, input } = this.#context;
     if (this.#isExhaustiveSearchAborted) return new Set(verdicts.keys());
-    const feasible = withinBounds(() => input.allotment?.findFeasible?.() ?? NONE);
+    const feasible = withinLimits(() => input.assignment?.findFeasible?.() ?? NONE);
     return typeof feasible === 'string' ? new Set(verdicts.keys()) : feasible;
   }
 }
 
 /** The first instance that was active at the event, or else its first possible owner. */
-const likelyOwner = ({ stances }: UnassignedEvent): number =>
-  (stances.find(({ stance }) => stance === 'within') ?? stances[0])?.instanceId ?? -1;
+const likelyOwner = ({ reasons }: UnassignedEvent): number =>
+  (reasons.find(({ reason }) => reason === 'within') ?? reasons[0])?.instanceId ?? -1;
 
 /** Reports each anonymous run once, after the runs of the keyed instances. */
-function mergeAnonymousRuns(instances: readonly InstanceVerdict[], shared?: SharedRuns): readonly InstanceVerdict[] {
-  const replacements = shared?.settle();
+function mergeAnonymousRuns(instances: readonly InstanceVerdict[], shared?: AnonymousRuns): readonly InstanceVerdict[] {
+  const replacements = shared?.resolve();
   if (replacements === undefined || replacements.size === 0) return instances;
   const anonymous = [...replacements.values()].flatMap((verdict) => verdict ?? []);
   return [...instances.filter((verdict) => !replacements.has(verdict)), ...anonymous];

@@ -9,11 +9,11 @@ import { conformsSoFar, consumedArrows, countFaults, isUnordered, violates, type
  * events: several pods may have waited for one request.
  */
 export function tryWithSharing(context: CorrelationContext, instanceId: number, slice: Slice, runsLeft: number): Trial {
-  const { common, allotment } = context.input;
+  const { broadcast, assignment } = context.input;
   const isFree = ({ index }: MatchedEvent): boolean =>
-    !context.claimed.has(index) && (allotment?.assignees.get(index) ?? instanceId) === instanceId;
-  const nearby = common?.near(slice) ?? [];
-  const surplus = common?.surplusRepliesTo([...slice.events, ...nearby]) ?? [];
+    !context.claimed.has(index) && (assignment?.assignees.get(index) ?? instanceId) === instanceId;
+  const nearby = broadcast?.near(slice) ?? [];
+  const surplus = broadcast?.surplusRepliesTo([...slice.events, ...nearby]) ?? [];
   const free = withEvents(filterSlice(slice, isFree), [...nearby, ...surplus].filter(isFree));
   const alone = context.runTrial(free, runsLeft);
   if (countFaults(alone) === 0) return alone;
@@ -61,7 +61,7 @@ function withoutMispairedReplies(
 ): readonly MatchedEvent[] {
   const indexes = new Set(consumed.map(({ index }) => index));
   return shared.filter(({ index }) => {
-    const call = input.allotment?.calls.get(index);
+    const call = input.assignment?.calls.get(index);
     return call === undefined || !indexes.has(index) || indexes.has(call);
   });
 }
@@ -71,14 +71,14 @@ function withoutMispairedReplies(
  * nested event only if it may share the call too.
  */
 function shareableWith(context: CorrelationContext, slice: Slice, alone: Trial): (event: MatchedEvent) => boolean {
-  const { common, allotment } = context.input;
+  const { broadcast, assignment } = context.input;
   const events = [...slice.events, ...(slice.lent ?? []), ...alone.slice.events];
   const byIndex = new Map(events.map((event) => [event.index, event]));
   const consumed = consumedArrows(alone.verdicts);
   return function isShareable(event): boolean {
-    const callIndex = allotment?.calls.get(event.index);
+    const callIndex = assignment?.calls.get(event.index);
     if (callIndex !== undefined) {
-      const call = byIndex.get(callIndex) ?? common?.at(callIndex);
+      const call = byIndex.get(callIndex) ?? broadcast?.at(callIndex);
       if (call === undefined || !isShareable(call)) return false;
     }
     const { kind } = event.sourced.event;
@@ -94,9 +94,9 @@ export function borrowedArrows(context: CorrelationContext, slice: Slice, trial:
   if (!trial.verdicts.every(conformsSoFar)) return [];
   const borrowed = new Set(sharedCallsWithOwnReply(context, trial));
   let hasStarted = false;
-  for (const { index, isBorn } of trial.consumed) {
+  for (const { index, isIdentified } of trial.consumed) {
     const isClaimed = context.claimed.has(index);
-    hasStarted ||= isBorn || !isClaimed;
+    hasStarted ||= isIdentified || !isClaimed;
     if (hasStarted && isClaimed) borrowed.add(index);
   }
   if (borrowed.size === 0) return [];

@@ -1,28 +1,28 @@
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { HeldRuns } from '../alignment/align.ts';
-import { SharedRuns } from '../monitor/anonymous-runs.ts';
-import type { TraceFacts, Passing, TakenEvent } from '../monitor/instance.ts';
+import { BufferedRuns } from '../alignment/failed-runs.ts';
+import { AnonymousRuns } from '../monitor/anonymous-runs.ts';
+import type { TraceFacts, SkipInfo, ConsumedEvent } from '../monitor/trace-facts.ts';
 import type { Slice } from '../slicing/slices.ts';
 
 /** Checks one instance, reporting at most `runsLeft` runs. */
-export type Judge = (slice: Slice, facts: TraceFacts, runsLeft?: number) => InstanceVerdict[];
+export type SliceMonitor = (slice: Slice, facts: TraceFacts, runsLeft?: number) => InstanceVerdict[];
 
 /** The result of checking an instance with a choice of events. It has no effect until it is committed. */
 export interface Trial {
   readonly slice: Slice;
   readonly verdicts: InstanceVerdict[];
   readonly accounted: ReadonlySet<number>;
-  readonly leftOut: ReadonlySet<number>;
-  readonly shared: SharedRuns;
-  readonly failed: HeldRuns;
-  readonly unfinished: HeldRuns;
+  readonly rejected: ReadonlySet<number>;
+  readonly shared: AnonymousRuns;
+  readonly failed: BufferedRuns;
+  readonly unfinished: BufferedRuns;
   /** The uncorrelated events that the instance skipped, and those that it consumed. */
-  readonly skipped: readonly { readonly index: number; readonly passing: Passing }[];
-  readonly consumed: readonly TakenEvent[];
+  readonly skipped: readonly { readonly index: number; readonly passing: SkipInfo }[];
+  readonly consumed: readonly ConsumedEvent[];
 }
 
 export interface TrialOptions {
-  readonly monitor: Judge;
+  readonly monitor: SliceMonitor;
   readonly facts: TraceFacts;
   /** Whether to fill `Trial.skipped`. */
   readonly recordsSkips: boolean;
@@ -31,28 +31,28 @@ export interface TrialOptions {
 
 /** Checks an instance without changing `facts`. */
 export function runTrial(slice: Slice, { monitor, facts, recordsSkips, runsLeft }: TrialOptions): Trial {
-  const [accounted, leftOut, shared] = [new Set<number>(), new Set<number>(), new SharedRuns()];
-  const [failed, unfinished] = [new HeldRuns(), new HeldRuns()];
-  const skipped: { readonly index: number; readonly passing: Passing }[] = [];
-  const consumed: TakenEvent[] = [];
+  const [accounted, rejected, shared] = [new Set<number>(), new Set<number>(), new AnonymousRuns()];
+  const [failed, unfinished] = [new BufferedRuns(), new BufferedRuns()];
+  const skipped: { readonly index: number; readonly passing: SkipInfo }[] = [];
+  const consumed: ConsumedEvent[] = [];
   const isolated: TraceFacts = {
     ...facts,
     accounted,
-    leftOut,
-    shared,
+    rejected,
+    anonymousRuns: shared,
     ...(facts.failed === undefined ? {} : { failed }),
     ...(facts.unfinished === undefined ? {} : { unfinished }),
-    ...(recordsSkips ? { onPassed: (index, passing) => skipped.push({ index, passing }) } : {}),
-    onShared: (event) => consumed.push(event),
+    ...(recordsSkips ? { onSkipped: (index, passing) => skipped.push({ index, passing }) } : {}),
+    onConsumed: (event) => consumed.push(event),
   };
   const verdicts = monitor(slice, isolated, runsLeft);
-  return { slice, verdicts, accounted, leftOut, shared, failed, unfinished, skipped, consumed };
+  return { slice, verdicts, accounted, rejected, shared, failed, unfinished, skipped, consumed };
 }
 
 /** Adds a trial's events and its failed and unfinished runs to the facts of the trace. */
-export function commitTrial({ accounted, leftOut, failed, unfinished }: Trial, facts: TraceFacts): void {
+export function commitTrial({ accounted, rejected, failed, unfinished }: Trial, facts: TraceFacts): void {
   for (const index of accounted) facts.accounted?.add(index);
-  for (const index of leftOut) facts.leftOut?.add(index);
+  for (const index of rejected) facts.rejected?.add(index);
   if (facts.failed !== undefined) failed.release(facts.failed);
   if (facts.unfinished !== undefined) unfinished.release(facts.unfinished);
 }

@@ -1,10 +1,10 @@
 import type { MatchedEvent } from '../matching/matcher.ts';
-import type { Passing } from '../monitor/instance.ts';
+import type { SkipInfo } from '../monitor/trace-facts.ts';
 import type { Slice } from '../slicing/slices.ts';
 
 export interface LeftoverEvent {
   readonly event: MatchedEvent;
-  readonly couldBegin: boolean;
+  readonly canStart: boolean;
 }
 
 /** Questions about instances and events that decide where a violation is attributed. */
@@ -16,12 +16,12 @@ export interface AttributionQueries {
 }
 
 interface Skips {
-  couldBegin: boolean;
+  canStart: boolean;
   isPast: boolean;
   /** The active instances for which the event was out of order. */
   readonly within: number[];
   /** The instances that had not started yet. */
-  readonly unborn: number[];
+  readonly unstarted: number[];
 }
 
 /** The number of instances remembered per event as candidates for its violation. */
@@ -44,18 +44,18 @@ export class SkippedEvents {
   }
 
   /** Records that the instance skipped the event. */
-  record(instanceId: number, index: number, { stance, couldBegin }: Passing): void {
+  record(instanceId: number, index: number, { reason, canStart }: SkipInfo): void {
     let skips = this.#skips.get(index);
     if (skips === undefined)
-      this.#skips.set(index, (skips = { couldBegin: false, isPast: false, within: [], unborn: [] }));
-    skips.couldBegin ||= couldBegin;
-    if (stance === 'past' || stance === 'dropped') skips.isPast = true;
-    else if (skips[stance].length < SUSPECTS_MAX && skips[stance].at(-1) !== instanceId) skips[stance].push(instanceId);
+      this.#skips.set(index, (skips = { canStart: false, isPast: false, within: [], unstarted: [] }));
+    skips.canStart ||= canStart;
+    if (reason === 'past' || reason === 'dropped') skips.isPast = true;
+    else if (skips[reason].length < SUSPECTS_MAX && skips[reason].at(-1) !== instanceId) skips[reason].push(instanceId);
   }
 
   /** Whether the event could start a run. */
-  couldBegin(index: number): boolean {
-    return this.#skips.get(index)?.couldBegin === true;
+  canStart(index: number): boolean {
+    return this.#skips.get(index)?.canStart === true;
   }
 
   /**
@@ -69,16 +69,18 @@ export class SkippedEvents {
   ): ReadonlyMap<number, ReadonlySet<number>> {
     const attributed = new Map<number, Set<number>>();
     const countOf = (instanceId: number): number => attributed.get(instanceId)?.size ?? 0;
-    for (const [index, { isPast, within, unborn, couldBegin }] of this.#skips) {
+    for (const [index, { isPast, within, unstarted, canStart }] of this.#skips) {
       // In a partial trace, the event may start an instance whose key has not appeared yet.
-      if (accounted.has(index) || (couldBegin && !this.#isComplete)) continue;
-      const suspects = !this.#isBegun ? [] : within.length > 0 ? within : isPast ? [] : unborn;
+      if (accounted.has(index) || (canStart && !this.#isComplete)) continue;
+      const suspects = !this.#isBegun ? [] : within.length > 0 ? within : isPast ? [] : unstarted;
       const violating = suspects.filter(violates);
       const chosen = isAmbiguousReply(index)
         ? violating.sort((a, b) => countOf(a) - countOf(b)).slice(0, 1)
         : violating;
       const missingStart =
-        chosen.length > 0 ? undefined : unborn.find((instanceId) => violates(instanceId) && lacks(instanceId, index));
+        chosen.length > 0
+          ? undefined
+          : unstarted.find((instanceId) => violates(instanceId) && lacks(instanceId, index));
       for (const instanceId of chosen.length > 0
         ? chosen
         : missingStart === undefined
@@ -92,12 +94,12 @@ export class SkippedEvents {
   /** The events that no instance consumed, in trace order. Empty if none of them could start a run. */
   leftovers(accounted: ReadonlySet<number>, slices: readonly Pick<Slice, 'events'>[]): readonly LeftoverEvent[] {
     const leftovers = [...this.#skips].filter(([index]) => !accounted.has(index)).sort(([a], [b]) => a - b);
-    if (!leftovers.some(([, { couldBegin }]) => couldBegin)) return [];
+    if (!leftovers.some(([, { canStart }]) => canStart)) return [];
     const events = new Map<number, MatchedEvent>();
     for (const slice of slices) for (const event of slice.events) events.set(event.index, event);
-    return leftovers.flatMap(([index, { couldBegin }]) => {
+    return leftovers.flatMap(([index, { canStart }]) => {
       const event = events.get(index);
-      return event === undefined ? [] : [{ event, couldBegin }];
+      return event === undefined ? [] : [{ event, canStart }];
     });
   }
 }

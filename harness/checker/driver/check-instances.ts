@@ -1,13 +1,14 @@
 import type { Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { ALIGNMENT_BOUNDS, alignRuns, FailedRuns } from '../alignment/align.ts';
-import { toldByAlignment } from '../alignment/explain.ts';
+import { ALIGNMENT_BOUNDS, alignRuns } from '../alignment/align.ts';
+import { FailedRuns } from '../alignment/failed-runs.ts';
+import { explainByAlignment } from '../alignment/explain.ts';
 import { machineOf } from '../automaton/compile.ts';
-import { doubtRetried, type Refusals } from '../correlation/ambiguous-retries.ts';
+import { downgradeAmbiguousRetries, type RetryableErrors } from '../correlation/ambiguous-retries.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import { SharedRuns } from '../monitor/anonymous-runs.ts';
-import { excludeOthersByProof, type InstanceOpening } from '../monitor/exclusive.ts';
-import type { TraceFacts } from '../monitor/instance.ts';
+import { AnonymousRuns } from '../monitor/anonymous-runs.ts';
+import { checkMutualExclusion, type RunInterval } from '../monitor/exclusive.ts';
+import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { hasEach } from '../slicing/expand-each.ts';
 import type { ParentIndex } from '../slicing/key-propagation.ts';
 import { COMMON_MAX, keyedByTrace, slice, type Slicing } from '../slicing/slices.ts';
@@ -21,7 +22,7 @@ export interface InstanceInput {
   /** The facts that hold however the events are assigned to instances. */
   readonly facts: TraceFacts;
   readonly family: ParentIndex;
-  readonly retried: Refusals;
+  readonly retried: RetryableErrors;
   /** The runs of earlier partitions that were aligned, and those whose search exceeded a limit. */
   readonly aligned: { readonly failed: number; readonly incomplete: number; readonly abandoned: number } | undefined;
 }
@@ -48,10 +49,10 @@ export function checkInstances(input: InstanceInput, options: CheckOptions): Che
   const alignments = new Map(runs.flatMap((group) => [...alignRuns(group, machineOf, bounds)]));
   const reported = new Set(checked.instances);
   const entered = openings.filter(({ verdict }) => reported.has(verdict));
-  const instances = excludeOthersByProof(contract, checked.instances, entered, facts.order?.proven ?? null).map(
+  const instances = checkMutualExclusion(contract, checked.instances, entered, facts.order?.proven ?? null).map(
     (verdict, index): InstanceVerdict => {
       const alignment = alignments.get(checked.instances[index] ?? verdict);
-      return alignment === undefined ? verdict : toldByAlignment(verdict, alignment, contract.drawn);
+      return alignment === undefined ? verdict : explainByAlignment(verdict, alignment, contract.drawn);
     },
   );
   return { ...checked, instances, isUncorrelated: first.checked.isUncorrelated };
@@ -64,7 +65,7 @@ const isClean = ({ ignored = [], lent, instances }: CheckedInstances): boolean =
 
 interface Monitored {
   readonly checked: CheckedInstances;
-  readonly openings: readonly InstanceOpening[];
+  readonly openings: readonly RunInterval[];
   /** The runs to align. */
   readonly runs: readonly FailedRuns[];
   readonly hasOrphans: boolean;
@@ -73,17 +74,17 @@ interface Monitored {
 function monitorSlices(input: InstanceInput, isApart: boolean, options: CheckOptions): Monitored {
   const { contract, matched, family, retried, aligned } = input;
   const { instancesMax, alignment = ALIGNMENT_BOUNDS } = options;
-  const openings: InstanceOpening[] = [];
+  const openings: RunInterval[] = [];
   const failed = new FailedRuns(alignment.instancesMax - (aligned?.failed ?? 0));
   const unfinished = new FailedRuns(alignment.instancesMax - (aligned?.incomplete ?? 0));
   const [accounted, leftOut] = [new Set<number>(), new Set<number>()];
   const facts: TraceFacts = {
     failed,
-    shared: new SharedRuns(),
+    anonymousRuns: new AnonymousRuns(),
     accounted,
-    leftOut,
+    rejected: leftOut,
     ...input.facts,
-    ...(contract.exclusive === true && { openings }),
+    ...(contract.exclusive === true && { criticalIntervals: openings }),
     ...(options.finish === true && { unfinished }),
   };
   const [key, events] = keyedByTrace(contract, matched);
@@ -110,7 +111,7 @@ function monitorSlices(input: InstanceInput, isApart: boolean, options: CheckOpt
     shareable: slicing.shareable,
     ...found,
     reason,
-    instances: doubtRetried(found.instances, slicing.slices, retried),
+    instances: downgradeAmbiguousRetries(found.instances, slicing.slices, retried),
   };
   return { checked, openings, runs: [failed, unfinished], hasOrphans: slicing.hasOrphans };
 }

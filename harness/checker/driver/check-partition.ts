@@ -3,7 +3,7 @@ import type { SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { Prepared } from '../adaptation/prepare.ts';
 import { reviewFindings } from '../adaptation/review.ts';
-import { namelessRefusals } from '../correlation/ambiguous-retries.ts';
+import { uncorrelatedRetryableErrors } from '../correlation/ambiguous-retries.ts';
 import { markDuplicateReplies } from '../matching/duplicate-replies.ts';
 import { answers } from '../matching/error-replies.ts';
 import { matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
@@ -87,7 +87,7 @@ function findingsOf(
     complete,
     order: proven && traceOrder(contract, events, { proven, labels, statesMax: options.orderStatesMax }),
     eventAt: (index) => events[index],
-    standing: surroundings.preconditions ?? preconditions,
+    preconditions: surroundings.preconditions ?? preconditions,
     misdirected: () =>
       (misdirected ??= misdirectedEvents(
         contract,
@@ -101,7 +101,7 @@ function findingsOf(
     matched: inside,
     facts,
     family: parentIndexOf(events),
-    retried: namelessRefusals(contract, matched),
+    retried: uncorrelatedRetryableErrors(contract, matched),
     aligned,
   };
   const checked = typeof proof === 'string' ? { ...NO_INSTANCES, reason: proof } : checkInstances(input, options);

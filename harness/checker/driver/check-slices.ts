@@ -1,21 +1,24 @@
 import { holdsConcurrent, type Contract } from '../../contract/index.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
-import { machineOf, withinBounds } from '../automaton/compile.ts';
+import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { checkNestedInstances } from '../correlation/nested-keys.ts';
-import { allot } from '../correlation/assign.ts';
-import { SlicesJudge, type Judge, type JudgedSlices } from '../correlation/resolve.ts';
+import { assignEvents } from '../correlation/assign.ts';
+import { CorrelationResolver, type CheckedSlices } from '../correlation/resolve.ts';
+import type { SliceMonitor } from '../correlation/trial.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { checkWithExceptions } from '../monitor/exceptions.ts';
-import { RUNS_MAX, unjudged, type TraceFacts } from '../monitor/instance.ts';
+import { RUNS_MAX } from '../monitor/instance-monitor.ts';
+import { uncheckedVerdict } from '../monitor/instance.ts';
+import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { BroadcastEvents } from '../slicing/broadcast-events.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
 import { withOwnCalls } from '../slicing/own-calls.ts';
 import { anonymousKey, type Slice } from '../slicing/slices.ts';
 
-export type { JudgedSlices } from '../correlation/resolve.ts';
+export type { CheckedSlices } from '../correlation/resolve.ts';
 
 /** Limits on monitoring. Exceeding one gives an `inconclusive` verdict that names it. */
 export interface SliceBounds {
@@ -51,14 +54,14 @@ export function checkSlices(
   { slices, common = [], nameless = [] }: Slices,
   facts: TraceFacts,
   options: SliceBounds,
-): JudgedSlices {
+): CheckedSlices {
   const { termsMax = TERMS_MAX, runsMax = RUNS_MAX } = options;
   const compile = (purpose: string, variant = contract): Machine =>
     termsMax === TERMS_MAX ? cachedMachine(variant, purpose) : machineOf(variant, termsMax);
   // With an `each` loop, the contract is expanded and compiled for each instance.
-  const shared = hasEach(contract) ? null : withinBounds(() => compile('check'));
+  const shared = hasEach(contract) ? null : withinLimits(() => compile('check'));
   if (typeof shared === 'string') return { instances: [], reason: shared };
-  const monitorWith = (machine: Machine | null, purpose = 'check'): Judge => {
+  const monitorWith = (machine: Machine | null, purpose = 'check'): SliceMonitor => {
     const machines = new Map<Contract, Machine>();
     const prepare = (part: Slice): CompiledSlice => {
       const variant = withOwnCalls(contract, part);
@@ -70,43 +73,49 @@ export function checkSlices(
     };
     return (part, given, left = runsMax) => {
       // An instance that exceeds a limit does not affect the others.
-      const own = withinBounds(() => prepare(part));
-      if (typeof own === 'string') return [unjudged(part, own)];
+      const own = withinLimits(() => prepare(part));
+      if (typeof own === 'string') return [uncheckedVerdict(part, own)];
       return checkWithExceptions(own.machine, own.part, { ...given, runs: { left, max: runsMax } });
     };
   };
   // Trial runs must not use up the state limit of the real check.
-  const trial = (): Judge => monitorWith(shared === null ? null : compile('trial'), 'trial');
+  const trial = (): SliceMonitor => monitorWith(shared === null ? null : compile('trial'), 'trial');
   const instances = slices.filter(({ events }) => events.some(createsInstance));
   const isCorrelated = common.length + nameless.length === 0 && instances.length <= runsMax;
   const nested = isCorrelated ? checkNestedInstances(contract, instances, monitorWith(shared), facts) : null;
   if (nested !== null) return { instances: nested, reason: null };
   // The assignment treats `each` iterations as sequential. Monitoring then verifies it.
-  const assignment = withinBounds(() =>
-    allot(shared ?? machineOf(contract, termsMax), {
-      ...{ slices: instances, common, order: facts.order },
-      areNobodys: (events) => conformAnonymously(contract, events, { judge: trial(), facts }),
+  const assignment = withinLimits(() =>
+    assignEvents(shared ?? machineOf(contract, termsMax), {
+      slices: instances,
+      common,
+      order: facts.order,
+      conformAnonymously: (events) => conformAnonymously(contract, events, { judge: trial(), facts }),
     }),
   );
   const hasExceededLimit = typeof assignment === 'string';
-  return new SlicesJudge(contract, facts, {
-    ...{ judge: monitorWith(hasExceededLimit && shared !== null ? machineOf(contract, termsMax) : shared), trial },
+  return new CorrelationResolver(contract, facts, {
+    monitor: monitorWith(hasExceededLimit && shared !== null ? machineOf(contract, termsMax) : shared),
+    createTrialMonitor: trial,
     slices: instances,
-    common: common.length === 0 ? null : new BroadcastEvents(common),
-    nameless,
+    broadcast: common.length === 0 ? null : new BroadcastEvents(common),
+    orphaned: nameless,
     // An assignment is usable only if all instances are checked together.
-    allotment: facts.accounted === undefined || hasExceededLimit ? null : assignment,
-  }).judge(runsMax);
+    assignment: facts.accounted === undefined || hasExceededLimit ? null : assignment,
+  }).resolve(runsMax);
 }
 
 /** Whether these events conform as the runs of an anonymous instance. */
 function conformAnonymously(
   contract: Contract,
   events: readonly MatchedEvent[],
-  { judge, facts: { begun, complete, standing, order } }: { readonly judge: Judge; readonly facts: TraceFacts },
+  {
+    judge,
+    facts: { begun, complete, preconditions, order },
+  }: { readonly judge: SliceMonitor; readonly facts: TraceFacts },
 ): boolean {
   const accounted = new Set<number>();
-  const facts: TraceFacts = { begun, complete, standing, order, accounted, isOfNobody: true };
+  const facts: TraceFacts = { begun, complete, preconditions, order, accounted, isAnonymous: true };
   const verdicts = judge({ key: anonymousKey(contract), events }, facts);
   // Anonymous iterations of concurrent loops are not reported as runs, so an unfinished one would go unnoticed.
   const isReported = !holdsConcurrent(contract.term);

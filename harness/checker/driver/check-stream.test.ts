@@ -35,7 +35,10 @@ describe('a streamed verdict', () => {
         const { diagnostics } = readTraceText(text, SOURCE);
         // A mutation can put a reply before its call, which both readers reject.
         if (diagnostics.some(({ severity }) => severity === 'error')) {
-          expect(await checkStream([contract], byteSourceOf(text))).toMatchObject({ verdicts: [], summary: { diagnostics } });
+          expect(await checkStream([contract], byteSourceOf(text))).toMatchObject({
+            verdicts: [],
+            summary: { diagnostics },
+          });
           return;
         }
         const verdict = await streamed(contract, text);
@@ -165,8 +168,14 @@ describe('an event that could be several arrows', () => {
       ).flat();
       const lines = rows.map(({ label, job }, index) =>
         JSON.stringify({
-          ...{ seq: index + 1, from: 'A', to, kind: 'async', label, attributes: { job: `j${job}` } },
-          ...{ time: index, receivedTime: index + job },
+          seq: index + 1,
+          from: 'A',
+          to,
+          kind: 'async',
+          label,
+          attributes: { job: `j${job}` },
+          time: index,
+          receivedTime: index + job,
         }),
       );
       const trace = ['{"kind":"begin"}', ...lines, '{"kind":"end"}', ''].join('\n');
@@ -212,8 +221,15 @@ test('error replies and times that go backwards get the same notes as from the i
   const contract = compileContract(diagram, binding).value;
   const lines = [200, 503, undefined, 500, 503].flatMap((status, job) => [
     {
-      ...{ seq: 2 * job + 1, from: 'A', to: 'B', kind: 'call', label: 'put', id: `${job}` },
-      ...{ time: 100 * job, receivedTime: 101 * job - 2, attributes: { job: `j${job}` } },
+      seq: 2 * job + 1,
+      from: 'A',
+      to: 'B',
+      kind: 'call',
+      label: 'put',
+      id: `${job}`,
+      time: 100 * job,
+      receivedTime: 101 * job - 2,
+      attributes: { job: `j${job}` },
     },
     { seq: 2 * job + 2, from: 'B', to: 'A', kind: 'reply', label: 'told', replyTo: `${job}`, status },
   ]);

@@ -3,7 +3,7 @@ import { indexEvents, type Projection, type SourcedEvent, type Trace, type Trace
 import { arrowIndexOf } from '../adaptation/arrow-index.ts';
 import { planCheck, type CheckPlan } from '../adaptation/plan.ts';
 import { prepareEvents } from '../adaptation/prepare.ts';
-import { withinBounds } from '../automaton/compile.ts';
+import { withinLimits } from '../automaton/compile.ts';
 import type { ScopedEvent } from '../matching/matcher.ts';
 import { EventClasses } from '../partition/event-classes.ts';
 import { projectionOf } from '../partition/projection.ts';
@@ -108,7 +108,7 @@ export class ContractChecker {
       complete: this.#options.complete ?? ended,
       earlier: builder,
     };
-    const result = withinBounds(() => checkIndex(new PartitionChecker(input, this.#options), this.#cache));
+    const result = withinLimits(() => checkIndex(new PartitionChecker(input, this.#options), this.#cache));
     if (typeof result === 'string') builder.addReason(result);
     else builder.add(result);
     builder.addTotal('begun', Number(begun));

@@ -1,6 +1,6 @@
 import { HAS, NO_EVENT } from '../../trace/index.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
-import { machineOf, withinBounds } from '../automaton/compile.ts';
+import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { Automaton } from '../automaton/lazy-dfa.ts';
 import { KEY_VALUES_MAX } from '../fast-path/key-resolution.ts';
 import { matchKinds, type MatchKind } from '../fast-path/match-kinds.ts';
@@ -35,7 +35,9 @@ const UNAWAITED = {
  * Returns a function that tries to accept a partition with the lazy DFA, without rebuilding its events. If the partition
  * `isLarge`, the instances that the DFA cannot confirm go to the full checker by themselves.
  */
-export function createDfaChecker(checker: PartitionChecker): (events: readonly number[], isLarge: boolean) => DfaResult {
+export function createDfaChecker(
+  checker: PartitionChecker,
+): (events: readonly number[], isLarge: boolean) => DfaResult {
   const setup = setupOf(checker);
   if (setup === null) return () => UNDECIDED;
   const { machine, dfa, classes } = setup;
@@ -47,7 +49,9 @@ export function createDfaChecker(checker: PartitionChecker): (events: readonly n
   );
   const run = (matched: MatchedPartition, isExclusive: boolean): Attempt[] => {
     const builder = new ResultBuilder(checker.options.listAll);
-    const monitored = withinBounds(() => monitor({ isExclusive, ...setup }, matched, builder.addInstance.bind(builder)));
+    const monitored = withinLimits(() =>
+      monitor({ isExclusive, ...setup }, matched, builder.addInstance.bind(builder)),
+    );
     return typeof monitored === 'string' || monitored === null ? [] : [{ builder, ...monitored }];
   };
   return (events, isLarge) => {
@@ -58,8 +62,13 @@ export function createDfaChecker(checker: PartitionChecker): (events: readonly n
     const isSettled = shared.some((one) => !one.hasSharedEvents || one.remaining + one.reused.size === 0);
     const accepted = [...(isLarge && !isSettled ? run(matched, true) : []), ...shared]
       .sort((a, b) => a.remaining - b.remaining)
-      .find(({ remaining, remainders, builder, isOneInstance }) =>
-          remaining === 0 || (isLarge && !isOneInstance && remainders()?.every((one) => acceptRemainder(checker, matched, one, builder)) === true));
+      .find(
+        ({ remaining, remainders, builder, isOneInstance }) =>
+          remaining === 0 ||
+          (isLarge &&
+            !isOneInstance &&
+            remainders()?.every((one) => acceptRemainder(checker, matched, one, builder)) === true),
+      );
     if (accepted !== undefined) return summarizeAccepted(checker, matched, accepted);
     return { isAccepted: false, suspects: () => shared[0]?.suspects() ?? [] };
   };
@@ -73,7 +82,7 @@ function setupOf({ partitions, context, input: { plan, classes }, options }: Par
   if (partitions.hasSeveralClocks || hasIrregularIds || values.size >= KEY_VALUES_MAX) return null;
   if (plan.spans !== null || plan.losses.length > 0 || (contract.instance === 'traceId' && plan.shape === 'flow'))
     return null;
-  const machine = withinBounds(() => machineOf(contract, options.termsMax ?? TERMS_MAX));
+  const machine = withinLimits(() => machineOf(contract, options.termsMax ?? TERMS_MAX));
   if (typeof machine === 'string' || !isSupportedByDfa(machine)) return null;
   return {
     machine,

@@ -1,7 +1,7 @@
 import { NumberLists } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { FAIL } from '../algebra/terms.ts';
-import { withinBounds } from '../automaton/compile.ts';
+import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import { stepTerm } from '../automaton/step.ts';
 import type { Signatures } from '../fast-path/signature.ts';
@@ -58,7 +58,11 @@ export class Segmenter {
       const before = ends.at(-2) ?? 0;
       end = Math.min(length, tries < ADJACENT_TRIES ? end + 1 : 2 * end - before);
       while (end < length && !(this.#points.isQuiescent[end] === 1 && mayBegin(this.#events[end] ?? 0))) end++;
-      const lengthMax = Math.min(this.#checker.eventsMax, length - 1, tries < ADJACENT_TRIES ? Infinity : RETRIED_EVENTS_MAX);
+      const lengthMax = Math.min(
+        this.#checker.eventsMax,
+        length - 1,
+        tries < ADJACENT_TRIES ? Infinity : RETRIED_EVENTS_MAX,
+      );
       if (end - before > lengthMax || this.#work > WORK.initial + WORK.perEvent * end) return null;
       this.#triedTo = end;
       if (this.#mayEnd(ends.length, end)) {
@@ -77,7 +81,10 @@ export class Segmenter {
     const found = this.#checker.check(this.#events.slice(ends.at(-1), this.#triedTo), { complete });
     const first = found.instances.find(({ outcome }) => outcome !== 'conforms');
     if (first?.outcome !== 'violates' || found.isUncorrelated) return undefined;
-    return { ...first, run: ends.reduce((run, end, at) => run + this.#probe(ends[at - 1] ?? 0, end).runs.length, first.run) };
+    return {
+      ...first,
+      run: ends.reduce((run, end, at) => run + this.#probe(ends[at - 1] ?? 0, end).runs.length, first.run),
+    };
   }
 
   /** Whether the segment with this number is accepted if it ends here. */
@@ -120,13 +127,15 @@ export class Segmenter {
 
 /** Returns a test for the events that are worth trying as the first of a segment. */
 function runStarters({ input: { plan, classes } }: PartitionChecker): (event: number) => boolean {
-  const firsts = withinBounds(() => {
+  const firsts = withinLimits(() => {
     const machine = cachedMachine(plan.contract, 'segments');
     return machine.bases.filter((_, one) => stepTerm(machine, machine.initial, one, { end: 'both', tag: 0 }) !== FAIL);
   });
   const byClass = classes.all.map(
     ({ candidates }) =>
-      typeof firsts === 'string' || candidates.length === 0 || candidates.some(({ message }) => firsts.includes(message.index)),
+      typeof firsts === 'string' ||
+      candidates.length === 0 ||
+      candidates.some(({ message }) => firsts.includes(message.index)),
   );
   return (event) => byClass[classes.of(event).number] === true;
 }

@@ -1,5 +1,5 @@
 import { holdsConcurrent, lateMessages, type Contract } from '../../contract/index.ts';
-import { termOf } from '../algebra/build-term.ts';
+import { buildTerm } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
 import { isReceipt, messageOf, receiptOf } from '../algebra/occurrence.ts';
 import { baseMessage, relationsOf } from '../algebra/ordering.ts';
@@ -67,7 +67,7 @@ class ContractAutomaton {
     this.#letters = letters;
     this.#terms = terms;
     this.#deriver = deriver;
-    this.initial = termOf(contract, terms);
+    this.initial = buildTerm(contract, terms);
   }
 
   accepts(term: Term): boolean {

@@ -1,5 +1,5 @@
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { OnTheirWay } from '../automaton/ambiguity.ts';
+import { InFlightGroup } from '../automaton/ambiguity.ts';
 import { DEAD, type Automaton, type Letter, type State } from '../automaton/lazy-dfa.ts';
 import { acceptingPath, advance, type Path } from '../automaton/match-paths.ts';
 import type { Machine } from '../automaton/step.ts';
@@ -35,12 +35,12 @@ export class DfaRun {
   #counts: number[];
   /** The possible attributions of events to messages, while there are several. */
   #paths: readonly Path<Counts>[] | null = null;
-  #inFlight: OnTheirWay | null = null;
+  #inFlight: InFlightGroup | null = null;
   #nested: Map<number, number> | null = null;
 
   /** Starts at the beginning of the diagram, or continues `prefix`. */
   constructor(machine: Machine, dfa: Automaton, owner: number, prefix?: DfaRun) {
-this.owner = owner;
+    this.owner = owner;
     this.#machine = machine;
     this.#dfa = dfa;
     this.state = prefix?.state ?? dfa.initial;
@@ -61,12 +61,12 @@ this.owner = owner;
     const { letter, isReceipt } = step;
     const isCertain = isReceipt || !(this.#isConfusable(step) || this.#isNestedTooOften(step));
     const next = this.#dfa.next(this.state, letter);
-    const message = this.#baseOf(this.#dfa.taken(this.state, letter));
+    const message = this.#baseOf(this.#dfa.consumed(this.state, letter));
     if (this.#paths !== null || this.#dfa.isFork(this.state, letter)) this.#followPaths(step);
     else if (!isReceipt) this.#counts[message] = (this.#counts[message] ?? 0) + 1;
     this.state = next;
     this.start = Math.min(this.start, step.event);
-    if (this.#dfa.isOver(next)) this.#inFlight = this.#nested = null;
+    if (this.#dfa.isTerminal(next)) this.#inFlight = this.#nested = null;
     return isCertain;
   }
 
@@ -96,7 +96,9 @@ this.owner = owner;
       step: (term, message) => this.#dfa.step(term, message, letter),
       messages,
       correct: (counts, message) =>
-        isReceipt || counts === null ? counts : counts.with(this.#baseOf(message), (counts[this.#baseOf(message)] ?? 0) + 1),
+        isReceipt || counts === null
+          ? counts
+          : counts.with(this.#baseOf(message), (counts[this.#baseOf(message)] ?? 0) + 1),
     });
     this.#paths = paths.length > 1 ? paths : null;
     this.#counts = [...((paths[0] ?? before[0])?.corrections ?? [])];
@@ -105,9 +107,9 @@ this.owner = owner;
   /** Whether the event's receipt could be mistaken for that of another message in flight. */
   #isConfusable({ messages, sent, received }: Step): boolean {
     if (sent === received && this.#inFlight === null) return false;
-    const { lookAlikes } = this.#machine;
-    const look = lookAlikes.look(messages);
-    this.#inFlight ??= new OnTheirWay(lookAlikes);
+    const { ambiguity } = this.#machine;
+    const look = ambiguity.intern(messages);
+    this.#inFlight ??= new InFlightGroup(ambiguity);
     if (this.#inFlight.wouldConfuse(look, sent, received)) return true;
     this.#inFlight.add(look, received);
     return false;
@@ -115,11 +117,11 @@ this.owner = owner;
 
   #isNestedTooOften({ call, isReply, letter }: Step): boolean {
     if (call < 0 || isReply) return false;
-    const { most, look } = this.#dfa.nestingOf(letter);
-    if (most === Infinity) return false;
+    const { maxCount, listId: look } = this.#dfa.nestingOf(letter);
+    if (maxCount === Infinity) return false;
     const key = look * 2 ** 31 + call;
     const count = (this.#nested?.get(key) ?? 0) + 1;
     (this.#nested ??= new Map()).set(key, count);
-    return count > most;
+    return count > maxCount;
   }
 }

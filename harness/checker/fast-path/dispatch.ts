@@ -165,12 +165,13 @@ export class Dispatcher {
   #advance(instance: Instance, step: Step): boolean {
     if (!instance.run.allows(step)) {
       const { state, hasOwnEvent } = instance.run;
-      const mayRestart = instance.key === 0 && !step.messages.some((message) => this.#machine.endless.has(message));
+      const mayRestart =
+        instance.key === 0 && !step.messages.some((message) => this.#machine.inConcurrentLoop.has(message));
       if (
         !hasOwnEvent ||
         instance.rejectedAt !== NO_EVENT ||
         !this.#dfa.accepts(state) ||
-        !(mayRestart || this.#dfa.isOver(state)) ||
+        !(mayRestart || this.#dfa.isTerminal(state)) ||
         !this.#canBegin(step)
       )
         return false;
@@ -217,7 +218,7 @@ export class Dispatcher {
         if (!this.#groups.has(instance.key)) claims++;
       } else if (isRequired && !this.#groups.has(instance.key)) this.#reject(instance, step);
       else this.hasSkipped = true;
-      if (this.#dfa.isOver(run.state)) group.active.delete(instance);
+      if (this.#dfa.isTerminal(run.state)) group.active.delete(instance);
     }
     if (step.isReceipt) return consumers.size > 0;
     this.#storedSteps += consumers.size || 1;
@@ -234,7 +235,7 @@ export class Dispatcher {
     if (next === null || step.isReceipt) return null;
     let best: Instance | undefined;
     for (const instance of active) {
-      if (this.#dfa.isOver(instance.run.state)) active.delete(instance);
+      if (this.#dfa.isTerminal(instance.run.state)) active.delete(instance);
       const isSooner = best === undefined || (next[instance.latest] ?? 0) < (next[best.latest] ?? 0);
       if (isSooner && !this.#groups.has(instance.key) && instance.run.allows(step) && this.#hasCallOf(instance, step))
         best = instance;
@@ -245,9 +246,11 @@ export class Dispatcher {
   /** Whether the run has consumed the call that the step answers or is nested in. */
   #hasCallOf(instance: Instance, { call, isReceipt, messages }: Step): boolean {
     if (call === NO_EVENT || isReceipt || this.#hasConsumed(instance, call)) return true;
-    const { services } = this.#machine;
+    const { nestedCalls } = this.#machine;
     const isOwn = this.#keys[call] === instance.key && !this.#groups.has(instance.key);
-    return messages.every((message) => services.isOfStanding(message) || (isOwn && !services.isAfterCall(message)));
+    return messages.every(
+      (message) => nestedCalls.isOfStanding(message) || (isOwn && !nestedCalls.isAfterCall(message)),
+    );
   }
 
   #hasConsumed(instance: Instance, event: number): boolean {

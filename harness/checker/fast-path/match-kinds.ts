@@ -44,7 +44,7 @@ export interface MatchKind {
 
 /** Returns a function that gives equal matches of an event class the same `MatchKind`. */
 export function matchKinds(
-  { contract, services }: Machine,
+  { contract, nestedCalls }: Machine,
   dfa: Automaton,
   classes: EventClasses,
 ): (event: number, label: MatchResult) => MatchKind {
@@ -75,7 +75,7 @@ export function matchKinds(
       receipt: event.receivedSeq === undefined ? null : dfa.letter(messages, 'receive'),
       isSuspect:
         ordered.length === 0 || firstEndOf(event) === 'only-receive' || messages.some((one) => ownCalls.has(one)),
-      precedesReply: !isReply && messages.some((one) => services.isBeforeAnswer(one)),
+      precedesReply: !isReply && messages.some((one) => nestedCalls.isBeforeAnswer(one)),
       isLooseReply:
         isReply &&
         event.replyTo === undefined &&

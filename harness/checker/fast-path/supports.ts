@@ -26,24 +26,24 @@ const SUPPORTED: readonly string[] = [
   'replaced',
   'gaps',
   'inlined',
-'guards',
+  'guards',
 ] satisfies (keyof Contract)[];
 const SUPPORTED_NODES = ['message', 'seq', 'alt', 'opt', 'loop', 'par', 'concurrent', 'guarded'];
 
 /** Whether a run that the DFA accepts is certain to conform to this contract. */
-export function isSupportedByDfa({ contract, watch }: Machine): boolean {
+export function isSupportedByDfa({ contract, constraints }: Machine): boolean {
   return (
     Object.entries(contract).every(([field, value]) => SUPPORTED.includes(field) || isUnset(value)) &&
     contract.messages.every(
-      ({ from, to, receipt, retry }) =>
-        from !== null && to !== null && receipt !== 'never' && retry === undefined,
+      ({ from, to, receipt, retry }) => from !== null && to !== null && receipt !== 'never' && retry === undefined,
     ) &&
     nodesOf(contract.term).every(({ kind }) => SUPPORTED_NODES.includes(kind)) &&
-    watch === null &&
+    constraints === null &&
     !hasEach(contract) &&
     lateMessages(contract).size === 0 &&
     contract.key.length <= 2
   );
 }
 
-const isUnset = (value: unknown): boolean => value === undefined || value === false || (Array.isArray(value) && value.length === 0);
+const isUnset = (value: unknown): boolean =>
+  value === undefined || value === false || (Array.isArray(value) && value.length === 0);

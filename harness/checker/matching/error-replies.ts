@@ -23,7 +23,7 @@ export function answers(
   if (!isAsked || inside.length === 0) return { inside, failed: new Map() };
   const callOf = callsByInstance(contract, trace, inside);
   const kept = withoutRetried(contract, inside, trace, callOf);
-  const labels = new Map(kept.map((labelled) => [labelled.index, labelled]));
+  const labels = new Map(kept.map((matchedEvent) => [matchedEvent.index, matchedEvent]));
   const failed = new Map<number, number[]>();
   const reported: MatchedEvent[] = [];
   for (const [reply, call] of callOf) {
@@ -42,17 +42,17 @@ export function answers(
   }
   if (contract.errors !== 'violate') return { inside: kept, failed };
   const open = anyStatusReplies(contract);
-  const all = [...kept.map((labelled) => asFailedReply(labelled, open)), ...reported];
+  const all = [...kept.map((matchedEvent) => asFailedReply(matchedEvent, open)), ...reported];
   return { inside: all.sort((a, b) => a.index - b.index), failed: new Map() };
 }
 
 /** Marks an error reply as failed if none of its arrows names a status. */
-function asFailedReply(labelled: MatchedEvent, open: ReadonlySet<number>): MatchedEvent {
-  const { messages, rules = NO_RULES, sourced } = labelled;
+function asFailedReply(matchedEvent: MatchedEvent, open: ReadonlySet<number>): MatchedEvent {
+  const { messages, rules = NO_RULES, sourced } = matchedEvent;
   const [reply] = messages;
   if (reply === undefined || errorOf(sourced.event) === null || !messages.every((one) => open.has(one)))
-    return labelled;
-  return { ...labelled, rules: { ...rules, failed: [reply] } };
+    return matchedEvent;
+  return { ...matchedEvent, rules: { ...rules, failed: [reply] } };
 }
 
 /** Stands for the status of a failure that has no code, such as a timeout. */

@@ -145,7 +145,7 @@ export class TraceMatcher {
   readonly #answerable: ReadonlySet<number>;
   readonly #replyLimits: ReadonlyMap<number, number>;
   readonly #oneWay: ReadonlySet<number>;
-  #labelled = 0;
+  #matchedEvent = 0;
   #closed: ClosedCall | null = null;
   /** The current event's enclosing or replied-to call, as set by the latest test. */
   #within: Within | null = null;
@@ -182,7 +182,7 @@ export class TraceMatcher {
     const possible = this.#withEnds(event.from, event.to);
     const label = possible.length === 0 ? this.#outside(event) : this.#matchAmong(possible, event);
     this.#remember(event, label);
-    this.#labelled++;
+    this.#matchedEvent++;
     const answers = this.#answeredBy(event, label);
     return answers === null ? label : { answers, ...label };
   }
@@ -493,11 +493,11 @@ export class TraceMatcher {
     // Open calls are needed only to pair replies without `replyTo` and to infer causes.
     if (this.#options.hasReplyTo === true && this.#options.hasParents) return;
     if (event.kind === 'call') {
-      if (this.#options.unanswered?.has(this.#labelled) === true && this.#isOneWay(label)) return;
+      if (this.#options.unanswered?.has(this.#matchedEvent) === true && this.#isOneWay(label)) return;
       const { id, traceId } = event;
       const [from, to] = [this.#fold(event.from), this.#fold(event.to)];
       const isAnswerable = label.messages.some((message) => this.#answerable.has(message));
-      this.#openCalls.open({ id, from, to, traceId, label, number: this.#labelled, isAnswerable });
+      this.#openCalls.open({ id, from, to, traceId, label, number: this.#matchedEvent, isAnswerable });
     } else if (event.kind === 'reply')
       this.#closed = this.#openCalls.close(this.#fold(event.to), this.#fold(event.from), event.replyTo, {
         traceId: event.traceId,
@@ -523,7 +523,7 @@ export class TraceMatcher {
       to: this.#fold(event.to),
       parent: event.parent,
       label,
-      number: this.#labelled,
+      number: this.#matchedEvent,
       isAnswered: false,
     });
   }

@@ -1,5 +1,5 @@
 import type { Contract, ContractMessage } from '../../contract/index.ts';
-import { loopsAround } from '../algebra/lifetimes.ts';
+import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import type { Relations } from '../algebra/ordering.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
@@ -9,14 +9,14 @@ import { maxOccurrences } from './reply-limits.ts';
 export class NestedCalls {
   readonly #contract: Contract;
   readonly #relations: Relations;
-  readonly #loops: ReturnType<typeof loopsAround>;
+  readonly #loops: ReturnType<typeof enclosingLoops>;
   readonly #most = new Map<string, number>();
   readonly #afterCall = new Map<number, boolean>();
 
   constructor(contract: Contract, relations: Relations) {
     this.#contract = contract;
     this.#relations = relations;
-    this.#loops = loopsAround(contract.term);
+    this.#loops = enclosingLoops(contract.term);
   }
 
   /** Whether the message's call is a precondition, and so belongs to no run. */
@@ -46,7 +46,7 @@ export class NestedCalls {
     const isOutside = ({ index, entry }: ContractMessage): boolean =>
       (index === message || entry?.of === base) && entry?.criticals.some((one) => holding.has(one)) !== true;
     return [base, ...messages.filter(isOutside).map(({ index }) => index)].some((one) =>
-      this.#relations.related(order, receiptOf(call), sendOf(one)),
+      this.#relations.mustPrecede(order, receiptOf(call), sendOf(one)),
     );
   }
 
@@ -76,7 +76,8 @@ export class NestedCalls {
     const { messages, order } = this.#contract;
     const answers = messages.filter(({ replyOf, entry }) => call !== null && replyOf === call && entry === undefined);
     return (
-      answers.length > 0 && answers.every(({ index }) => this.#relations.related(order, sendOf(message), sendOf(index)))
+      answers.length > 0 &&
+      answers.every(({ index }) => this.#relations.mustPrecede(order, sendOf(message), sendOf(index)))
     );
   }
 

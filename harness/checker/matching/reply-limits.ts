@@ -1,6 +1,6 @@
 import { childrenOf, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { loopsAround } from '../algebra/lifetimes.ts';
+import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { perContract } from './per-contract.ts';
 
 /**
@@ -10,7 +10,7 @@ import { perContract } from './per-contract.ts';
 export const replyLimits = perContract(computeReplyLimits);
 
 function computeReplyLimits(contract: Contract): ReadonlyMap<number, number> {
-  const loops = loopsAround(contract.term);
+  const loops = enclosingLoops(contract.term);
   const around = (message: number): readonly unknown[] => loops.get(message) ?? [];
   const answersOf = new Map<number, number[]>();
   const callsOf = contract.messages.map(({ index, match, replyOf, entry }): readonly number[] => {

@@ -15,14 +15,14 @@ interface Chain {
  */
 export function withoutRetried(
   contract: Contract,
-  labelled: readonly MatchedEvent[],
+  matchedEvent: readonly MatchedEvent[],
   trace: readonly SourcedEvent[],
   callOf: ReadonlyMap<number, number>,
 ): readonly MatchedEvent[] {
-  if (!contract.messages.some(({ retry }) => retry !== undefined)) return labelled;
+  if (!contract.messages.some(({ retry }) => retry !== undefined)) return matchedEvent;
   const replyOf = new Map<number, number>();
   callOf.forEach((call, reply) => replyOf.set(call, reply));
-  const chains = chainsOf(contract, labelled, trace, replyOf);
+  const chains = chainsOf(contract, matchedEvent, trace, replyOf);
   const excess = new Map<number, number>();
   const dropped = new Set<number>();
   for (const { message, attempts } of chains) {
@@ -31,9 +31,9 @@ export function withoutRetried(
     const max = contract.messages[message]?.retry?.max ?? 0;
     if (last !== undefined && attempts.length - 1 > max) excess.set(last, message);
   }
-  if (dropped.size === 0) return labelled;
+  if (dropped.size === 0) return matchedEvent;
   const gone = withDescendants(dropped, trace, callOf);
-  return labelled
+  return matchedEvent
     .filter(({ index }) => !gone.has(index))
     .map((event) => {
       const message = excess.get(event.index);
@@ -43,13 +43,13 @@ export function withoutRetried(
 
 function chainsOf(
   contract: Contract,
-  labelled: readonly MatchedEvent[],
+  matchedEvent: readonly MatchedEvent[],
   trace: readonly SourcedEvent[],
   replyOf: ReadonlyMap<number, number>,
 ): readonly Chain[] {
   const alike = new Map<string, Chain[]>();
   const chains: Chain[] = [];
-  for (const event of labelled) {
+  for (const event of matchedEvent) {
     const message = event.messages.find((index) => contract.messages[index]?.retry !== undefined);
     if (message === undefined || event.sourced.event.kind !== 'call') continue;
     const key = signatureOf(event);

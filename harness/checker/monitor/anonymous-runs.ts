@@ -14,7 +14,7 @@ interface CandidateRun {
  * not to a run of every instance. A candidate is discarded if other instances consumed all its events. Otherwise it is
  * reported once, as a run of an anonymous instance.
  */
-export class SharedRuns {
+export class AnonymousRuns {
   readonly #candidates: CandidateRun[] = [];
   readonly #signatures = new Set<string>();
   readonly #consumed = new Set<number>();
@@ -34,7 +34,7 @@ export class SharedRuns {
   }
 
   /** Removes the candidates of an instance that is about to be rechecked. */
-  forget(verdicts: readonly InstanceVerdict[]): void {
+  remove(verdicts: readonly InstanceVerdict[]): void {
     for (const verdict of verdicts) {
       const index = this.#candidates.findIndex((run) => run.verdict === verdict);
       const [candidate] = index < 0 ? [] : this.#candidates.splice(index, 1);
@@ -48,13 +48,13 @@ export class SharedRuns {
   }
 
   /** Merges the results of one instance, and returns the verdicts of its duplicate candidates. */
-  add(other: SharedRuns): ReadonlySet<InstanceVerdict> {
+  merge(other: AnonymousRuns): ReadonlySet<InstanceVerdict> {
     this.markConsumed(other.#consumed);
     return new Set(other.#candidates.filter((run) => !this.addCandidate(run)).map(({ verdict }) => verdict));
   }
 
   /** Maps each candidate's verdict to its final verdict, or to null if it is discarded. Call after all checks. */
-  settle(): ReadonlyMap<InstanceVerdict, InstanceVerdict | null> {
+  resolve(): ReadonlyMap<InstanceVerdict, InstanceVerdict | null> {
     const replacements = new Map<InstanceVerdict, InstanceVerdict | null>();
     const reported = new Set<number>();
     let runs = 0;

@@ -25,11 +25,15 @@ export interface ConstraintStep {
 }
 
 /** Describes a letter, consumed as this message, for the constraint monitor. */
-export function observationOf(machine: Machine, { labelled, position, end }: Letter, consumedAs: number): Observation {
+export function observationOf(
+  machine: Machine,
+  { matchedEvent, position, end }: Letter,
+  consumedAs: number,
+): Observation {
   const message = baseOf(machine, consumedAs);
   const opens = end === 'receive' ? [] : (machine.contract.messages[consumedAs]?.entry?.criticals ?? []);
   const unobserved = end === 'only-receive' ? 'send' : end === 'only-send' ? 'receipt' : null;
-  return { message, opens, occurrences: occurrencesOf(message, end), unobserved, labelled, position };
+  return { message, opens, occurrences: occurrencesOf(message, end), unobserved, matchedEvent, position };
 }
 
 /** Updates the constraint monitor, and removes the continuations that it now forbids from the residual term. */
@@ -39,28 +43,28 @@ export function stepConstraints(
   observation: Observation,
   residual: Term,
 ): ConstraintStep {
-  const { message, labelled, position } = observation;
+  const { message, matchedEvent, position } = observation;
   const restrictions: Restriction[] = [];
   const violations = [...constraints.observe(observation)];
   let term = residual;
   for (const { earlier, ends } of constraints.missedPredecessors(observation)) {
     const restricted = withoutEnds(machine, term, ends);
-    if (restricted === FAIL) violations.push({ kind: 'out-of-order', message, mustFollow: earlier, labelled });
+    if (restricted === FAIL) violations.push({ kind: 'out-of-order', message, mustFollow: earlier, matchedEvent });
     else {
       term = restricted;
       restrictions.push((path) => withoutEnds(machine, path, ends));
     }
   }
   for (const absent of constraints.lifetimes.absentLifelines(letters, position)) {
-    const restricted = machine.deriver.bornFirst(term, absent);
+    const restricted = machine.deriver.requireCreationFirst(term, absent);
     if (restricted !== FAIL) {
-      if (restricted !== term) restrictions.push((path) => machine.deriver.bornFirst(path, absent));
+      if (restricted !== term) restrictions.push((path) => machine.deriver.requireCreationFirst(path, absent));
       term = restricted;
     } else if (!facts.complete) {
       // A complete trace is diagnosed more precisely later, when the pending message arrives or turns out to be missing.
       const creation = absent.awaitsCreation ? absent.created.map(messageOf)[0] : undefined;
       const mustFollow = creation ?? firstPending(machine, term, new Set(absent.ends.map(messageOf)));
-      violations.push({ kind: 'out-of-order', message, mustFollow, labelled });
+      violations.push({ kind: 'out-of-order', message, mustFollow, matchedEvent });
     }
   }
   return { term, restrictions, violations };
@@ -70,7 +74,7 @@ export function stepConstraints(
 function withoutEnds(machine: Machine, term: Term, ends: readonly Occurrence[]): Term {
   const { terms, deriver } = machine;
   const forbidden = terms.sets.members(terms.alphabet(term)).filter((occurrence) => {
-    const untagged = deriver.drawn(occurrence);
+    const untagged = deriver.untagged(occurrence);
     return !deriver.isHidden(occurrence) && ends.includes(2 * baseOf(machine, messageOf(untagged)) + (untagged & 1));
   });
   return deriver.avoid(term, terms.sets.of(forbidden));
@@ -80,5 +84,5 @@ function withoutEnds(machine: Machine, term: Term, ends: readonly Occurrence[]):
 function firstPending(machine: Machine, term: Term, messages: ReadonlySet<number>): number | null {
   const find = (ends: Iterable<Occurrence>): number | undefined =>
     [...ends].map((end) => baseOf(machine, messageOf(end))).find((message) => messages.has(message));
-  return find(machine.deriver.owed(term)) ?? find(machine.deriver.alphabet(term)) ?? null;
+  return find(machine.deriver.required(term)) ?? find(machine.deriver.alphabet(term)) ?? null;
 }

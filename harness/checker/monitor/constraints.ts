@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import { isReceipt, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
-import type { WatchedCritical, WatchPlan } from '../automaton/constraint-plan.ts';
+import type { ExclusiveFragment, ConstraintPlan } from '../automaton/constraint-plan.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { LifetimeMonitor } from './lifetimes.ts';
 import type { ConstraintViolation, MessageEnds, Observation } from './observation.ts';
@@ -16,14 +16,14 @@ export interface CriticalInterval {
 /** Checks the constraints that a term cannot express: `ordered` pairs, lifetimes, time limits and mutual exclusion. */
 export class ConstraintMonitor {
   readonly #contract: Contract;
-  readonly #plan: WatchPlan;
+  readonly #plan: ConstraintPlan;
   readonly #counts = new Map<Occurrence, number>();
   readonly #sent = new Map<number, MatchedEvent[]>();
   readonly #openIntervals = new Map<number, CriticalInterval>();
   readonly #closedIntervals: CriticalInterval[] = [];
   readonly lifetimes: LifetimeMonitor;
 
-  constructor(contract: Contract, plan: WatchPlan) {
+  constructor(contract: Contract, plan: ConstraintPlan) {
     this.#contract = contract;
     this.#plan = plan;
     this.lifetimes = new LifetimeMonitor(contract, plan.lifetimes);
@@ -59,7 +59,7 @@ export class ConstraintMonitor {
   }
 
   observe(observation: Observation): readonly ConstraintViolation[] {
-    const { message, occurrences, labelled } = observation;
+    const { message, occurrences, matchedEvent } = observation;
     for (const critical of this.#plan.criticals) this.#observeCritical(critical, observation);
     const violations: ConstraintViolation[] = [];
     for (const occurrence of occurrences) {
@@ -68,8 +68,8 @@ export class ConstraintMonitor {
     }
     if (occurrences.every(isReceipt)) return violations;
     const sent = this.#sent.get(message);
-    if (sent === undefined) this.#sent.set(message, [labelled]);
-    else sent.push(labelled);
+    if (sent === undefined) this.#sent.set(message, [matchedEvent]);
+    else sent.push(matchedEvent);
     return violations;
   }
 
@@ -95,12 +95,14 @@ export class ConstraintMonitor {
   /** The n-th event of a pair's earlier message must come before the n-th event of its later message. */
   #checkPairs(message: number, occurrence: Occurrence): ConstraintViolation[] {
     return this.#plan.ordered.flatMap(({ earlier, later }): ConstraintViolation[] => {
-      const labelled = earlier === message ? this.#sent.get(later)?.[this.#countOf(occurrence)] : undefined;
-      return labelled === undefined ? [] : [{ kind: 'out-of-order', message: later, mustFollow: earlier, labelled }];
+      const matchedEvent = earlier === message ? this.#sent.get(later)?.[this.#countOf(occurrence)] : undefined;
+      return matchedEvent === undefined
+        ? []
+        : [{ kind: 'out-of-order', message: later, mustFollow: earlier, matchedEvent }];
     });
   }
 
-  #observeCritical({ fragment, members }: WatchedCritical, observation: Observation): void {
+  #observeCritical({ fragment, members }: ExclusiveFragment, observation: Observation): void {
     if (!members.has(observation.message)) return;
     const open = this.#openIntervals.get(fragment);
     const enters = open === undefined || observation.opens.includes(fragment);

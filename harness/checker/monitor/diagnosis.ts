@@ -4,8 +4,8 @@ import { messageOf } from '../algebra/occurrence.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { Slice } from '../slicing/slices.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
-import { iterationText } from '../violations/loop-hints.ts';
-import { describeViolation, iterationsText, unansweredText } from '../violations/messages.ts';
+import { loopOverlapText } from '../violations/loop-hints.ts';
+import { describeViolation, tooFewIterationsText, missingReplyText } from '../violations/messages.ts';
 import { arrowOf, arrowsOf } from './message-lookup.ts';
 import type { Run } from './run.ts';
 import type { InstanceContext } from './trace-facts.ts';
@@ -16,7 +16,7 @@ import type { InstanceContext } from './trace-facts.ts';
  */
 export function diagnoseRun(context: InstanceContext, run: Run, isComplete: boolean): Violation[] {
   const required = requiredArrows(context.machine, run);
-  const consumed = arrowsOf(context.machine, [...run.taken.keys()]);
+  const consumed = arrowsOf(context.machine, [...run.counts.keys()]);
   const violations = run.violations.map((violation): Violation => {
     const { kind, arrow, mustFollow } = violation;
     if (!isComplete || kind !== 'out-of-order' || mustFollow === arrow || mustFollow === null) return violation;
@@ -34,7 +34,7 @@ export function diagnoseRun(context: InstanceContext, run: Run, isComplete: bool
 /** The enabled arrows that the run requires. If it requires none in particular, they are alternatives: `isChoice`. */
 export function nextArrows(machine: Machine, { residual }: Run): { arrows: number[]; isChoice: boolean } {
   const enabled = machine.deriver.enabled(residual.term);
-  const required = machine.deriver.owed(residual.term);
+  const required = machine.deriver.required(residual.term);
   const next = enabled.filter((occurrence) => required.has(occurrence));
   const isChoice = next.length === 0;
   return { arrows: arrowsOf(machine, (isChoice ? enabled : next).map(messageOf)), isChoice };
@@ -42,14 +42,14 @@ export function nextArrows(machine: Machine, { residual }: Run): { arrows: numbe
 
 /** The arrows that every continuation of the run contains. */
 const requiredArrows = (machine: Machine, { residual }: Run): number[] =>
-  arrowsOf(machine, [...machine.deriver.owed(residual.term)].map(messageOf));
+  arrowsOf(machine, [...machine.deriver.required(residual.term)].map(messageOf));
 
 /** The arrow whose absence a violation already reports. */
 const awaitedArrow = ({ kind, event, arrow, mustFollow }: Violation): number | null =>
   kind === 'missing' || (kind === 'too-late' && event === null) ? arrow : mustFollow;
 
 const countEvents = (machine: Machine, run: Run, arrow: number | null): number =>
-  [...run.taken].reduce((sum, [message, count]) => sum + (arrowOf(machine, message) === arrow ? count : 0), 0);
+  [...run.counts].reduce((sum, [message, count]) => sum + (arrowOf(machine, message) === arrow ? count : 0), 0);
 
 /** Fills in the empty texts. Each loop hint is given only once. */
 function addTexts(context: InstanceContext, run: Run, violations: readonly Violation[]): Violation[] {
@@ -67,13 +67,13 @@ function describeRepeat(
   { machine, slice }: InstanceContext,
   run: Run,
   violation: Violation,
-): ReturnType<typeof iterationText> {
+): ReturnType<typeof loopOverlapText> {
   const { kind, arrow, event } = violation;
   if (kind !== 'repeated' && kind !== 'out-of-order') return null;
   const hasArrow = (message = -1): boolean => arrowOf(machine, message) === arrow;
   const first = slice.events.find(({ index }) => hasArrow(run.assigned.get(index)));
   if (first === undefined || isQuoted(first.sourced, event)) return null;
-  return iterationText(machine.contract, violation, {
+  return loopOverlapText(machine.contract, violation, {
     count: countEvents(machine, run, arrow),
     hasOwnIterations: [...(machine.originals?.keys() ?? [])].some(hasArrow),
   });
@@ -92,11 +92,12 @@ function missingAtEnd(
   return (isChoice ? next.slice(0, 1) : next).map((arrow, index) => {
     const expected = isChoice ? next : [arrow];
     const violation: Violation = { kind: 'missing', arrow, event: null, mustFollow: null, expected, text: '' };
-    const loopText = expected.length === 1 ? iterationsText(contract, arrow, countEvents(machine, run, arrow)) : null;
+    const loopText =
+      expected.length === 1 ? tooFewIterationsText(contract, arrow, countEvents(machine, run, arrow)) : null;
     const text = loopText ?? describeViolation(violation, contract.drawn, index === 0 ? further : 0);
     const call = expected.length === 1 ? findOpenCall(machine, slice, run, arrow) : undefined;
     if (call === undefined) return { ...violation, text };
-    return { ...violation, event: quote(call), text: unansweredText(text, call) };
+    return { ...violation, event: quote(call), text: missingReplyText(text, call) };
   });
 }
 
@@ -117,7 +118,7 @@ function findOpenCall({ contract }: Machine, { events }: Slice, run: Run, arrow:
 function missingPreconditions({ machine, facts }: InstanceContext, run: Run): Violation[] {
   return machine.contract.standing.flatMap(({ message, before }) => {
     const deadline = before === null ? Infinity : run.firstPositionOf(before);
-    const positions = facts.standing.get(message) ?? [];
+    const positions = facts.preconditions.get(message) ?? [];
     if (deadline === undefined || positions.some((position) => position < deadline)) return [];
     const arrow = arrowOf(machine, message);
     const mustFollow = before === null ? null : arrowOf(machine, before);

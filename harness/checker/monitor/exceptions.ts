@@ -1,12 +1,12 @@
 import type { Contract, ContractException, Node } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
-import { machineOf, withinBounds } from '../automaton/compile.ts';
+import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
-import { checkInstance, unjudged } from './instance.ts';
+import { checkInstance, uncheckedVerdict } from './instance.ts';
 import { trialFacts, type TraceFacts } from './trace-facts.ts';
 
 /** Checks one instance. If it does not conform as it is, the exceptions that its events trigger apply (docs/exceptions.md). */
@@ -27,7 +27,7 @@ export function checkWithExceptions(machine: Machine, slice: Slice, facts: Trace
     machine,
     omitting.flatMap(({ omit }) => omit).filter((message) => !unanswered.has(message)),
   );
-  if (typeof relaxed === 'string') return [unjudged(slice, relaxed)];
+  if (typeof relaxed === 'string') return [uncheckedVerdict(slice, relaxed)];
 
   // The full key is required: scaling a deployment to zero must not excuse each of its pods.
   const stopping = slice.events
@@ -64,7 +64,7 @@ function isOnlyTrigger({ messages, wrongStatus, rules }: MatchedEvent): boolean 
 }
 
 function conforms(machine: Machine, slice: Slice, facts: TraceFacts): boolean {
-  return checkInstance(machine, slice, { ...trialFacts(facts), isTried: true }).every(
+  return checkInstance(machine, slice, { ...trialFacts(facts), outcomeOnly: true }).every(
     ({ outcome }) => outcome === 'conforms',
   );
 }
@@ -144,7 +144,7 @@ function withOptionalMessages(machine: Machine, messages: readonly number[]): Ma
     .map(({ index }) => index);
   const compile = (): Machine =>
     machineOf({ ...contract, term: makeOptional(contract.term, optional) }, TERMS_MAX, originals);
-  return withinBounds(() => cachedMachine(contract, `omit ${optional.join()}`, compile));
+  return withinLimits(() => cachedMachine(contract, `omit ${optional.join()}`, compile));
 }
 
 function makeOptional(node: Node, messages: readonly number[]): Node {

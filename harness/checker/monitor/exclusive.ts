@@ -8,7 +8,7 @@ import { nameArrow } from '../violations/messages.ts';
 import type { CriticalInterval } from './constraints.ts';
 
 /** One pass through a critical fragment, with the verdict of its run. */
-export interface InstanceOpening extends CriticalInterval {
+export interface RunInterval extends CriticalInterval {
   readonly verdict: InstanceVerdict;
 }
 
@@ -16,10 +16,10 @@ export interface InstanceOpening extends CriticalInterval {
 function reportOverlaps(
   contract: Contract,
   instances: readonly InstanceVerdict[],
-  intervals: readonly InstanceOpening[],
+  intervals: readonly RunInterval[],
 ): InstanceVerdict[] {
   const violationsByRun = new Map<InstanceVerdict, Violation[]>();
-  const holders = new Map<number, InstanceOpening>();
+  const holders = new Map<number, RunInterval>();
   for (const interval of [...intervals].sort((a, b) => a.first.position - b.first.position)) {
     const other = holders.get(interval.fragment);
     if (other !== undefined && overlaps(other, interval)) {
@@ -37,16 +37,12 @@ function reportOverlaps(
 }
 
 /** One event without a key may enter the fragment for several instances at once. That is not a conflict. */
-const overlaps = (other: InstanceOpening, interval: InstanceOpening): boolean =>
+const overlaps = (other: RunInterval, interval: RunInterval): boolean =>
   other.verdict !== interval.verdict &&
   interval.first.position < other.last.position &&
-  interval.first.labelled.index !== other.first.labelled.index;
+  interval.first.matchedEvent.index !== other.first.matchedEvent.index;
 
-function overlapViolation(
-  { drawn, messages }: Contract,
-  { first }: InstanceOpening,
-  other: InstanceOpening,
-): Violation {
+function overlapViolation({ drawn, messages }: Contract, { first }: RunInterval, other: RunInterval): Violation {
   const arrow = messages[first.message]?.drawn ?? null;
   const mustFollow = messages[other.last.message]?.drawn ?? null;
   const name = Object.entries(other.verdict.key)
@@ -54,7 +50,7 @@ function overlapViolation(
     .join(' ');
   const holder = name === '' ? `run ${other.verdict.run}` : name;
   const text = `${nameArrow(drawn, arrow)} happened while ${holder} was in the same critical fragment, which is exclusive: ${nameArrow(drawn, mustFollow)} must come first`;
-  return { kind: 'out-of-order', arrow, event: quote(first.labelled.sourced), mustFollow, expected: [], text };
+  return { kind: 'out-of-order', arrow, event: quote(first.matchedEvent.sourced), mustFollow, expected: [], text };
 }
 
 /**
@@ -62,10 +58,10 @@ function overlapViolation(
  * domain. With several domains, overlap cannot be ruled out if the entries and exits are unordered or any instance is
  * inconclusive.
  */
-export function excludeOthersByProof(
+export function checkMutualExclusion(
   contract: Contract,
   instances: readonly InstanceVerdict[],
-  intervals: readonly InstanceOpening[],
+  intervals: readonly RunInterval[],
   order: ProvenOrder | null,
 ): InstanceVerdict[] {
   if (order === null || contract.exclusive !== true) return reportOverlaps(contract, instances, intervals);
@@ -84,7 +80,7 @@ export function excludeOthersByProof(
 
 const UNORDERED_REASON = 'the trace does not show whether two instances were in an exclusive critical fragment at once';
 
-function isOrdered(intervals: readonly InstanceOpening[], order: ProvenOrder): boolean {
+function isOrdered(intervals: readonly RunInterval[], order: ProvenOrder): boolean {
   if (new Set(intervals.map(({ verdict }) => verdict)).size < 2) return true;
   return isChain(
     order,

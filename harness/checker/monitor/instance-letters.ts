@@ -2,7 +2,7 @@ import type { Contract } from '../../contract/index.ts';
 import { withTags } from '../automaton/in-flight-tags.ts';
 import { positionsOf, withTagsInAnyOrder } from '../automaton/letters.ts';
 import { unique, type End, type Letter, type Machine } from '../automaton/step.ts';
-import { withUnsent, withUnsentInAnyOrder } from '../automaton/unobserved-sends.ts';
+import { withUnobservedSends, withUnobservedSendsInAnyOrder } from '../automaton/unobserved-sends.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { TraceOrder } from '../partial-order/decide.ts';
 import type { Slice } from '../slicing/slices.ts';
@@ -10,19 +10,19 @@ import type { Slice } from '../slicing/slices.ts';
 /** Converts events to letters, sorted by position. An event with two positions gives two letters. */
 export function lettersOf(events: readonly MatchedEvent[], order: TraceOrder | null, contract: Contract): Letter[] {
   const letters: Letter[] = [];
-  for (const labelled of events) {
-    const { position, received } = positionsOf(labelled, order?.proven ?? null);
+  for (const matchedEvent of events) {
+    const { position, received } = positionsOf(matchedEvent, order?.proven ?? null);
     if (received === undefined) {
-      letters.push({ labelled, end: singleEnd(labelled), position, tag: 0 });
+      letters.push({ matchedEvent, end: singleEnd(matchedEvent), position, tag: 0 });
       continue;
     }
-    const anchor = endOnLifeline(labelled, contract);
+    const anchor = endOnLifeline(matchedEvent, contract);
     if (anchor === 'both')
       letters.push(
-        { labelled, end: 'send', position, tag: 0 },
-        { labelled, end: 'receive', position: received, tag: 0 },
+        { matchedEvent, end: 'send', position, tag: 0 },
+        { matchedEvent, end: 'receive', position: received, tag: 0 },
       );
-    else letters.push({ labelled, end: 'both', position: anchor === 'send' ? position : received, tag: 0 });
+    else letters.push({ matchedEvent, end: 'both', position: anchor === 'send' ? position : received, tag: 0 });
   }
   return letters.sort((a, b) => a.position - b.position);
 }
@@ -30,18 +30,22 @@ export function lettersOf(events: readonly MatchedEvent[], order: TraceOrder | n
 /** The letters of a slice, with tags on indistinguishable messages and counts of unobserved sends. */
 export function taggedLetters(machine: Machine, { events }: Slice, order: TraceOrder | null): readonly Letter[] {
   const letters = lettersOf(events, order, machine.contract);
-  if (order === null) return withUnsent(withTags(letters, machine.lookAlikes), machine);
-  return withUnsentInAnyOrder(withTagsInAnyOrder(letters, machine.lookAlikes, order.proven), machine, order.proven);
+  if (order === null) return withUnobservedSends(withTags(letters, machine.ambiguity), machine);
+  return withUnobservedSendsInAnyOrder(
+    withTagsInAnyOrder(letters, machine.ambiguity, order.proven),
+    machine,
+    order.proven,
+  );
 }
 
 /**
  * The end of a found or lost message that is on a lifeline. Nothing waits for the other end, so both are consumed
  * together. Otherwise fifty found messages in flight would force fifty choices before any of them matters.
  */
-function endOnLifeline(labelled: MatchedEvent, { order, messages }: Contract): 'send' | 'receive' | 'both' {
+function endOnLifeline(matchedEvent: MatchedEvent, { order, messages }: Contract): 'send' | 'receive' | 'both' {
   if (order === 'strict') return 'both';
   const ends = unique(
-    [...labelled.messages, ...labelled.wrongStatus].map((candidate) => {
+    [...matchedEvent.messages, ...matchedEvent.wrongStatus].map((candidate) => {
       const message = messages[candidate];
       if (message?.from === null) return 'receive';
       return message?.to === null ? 'send' : 'both';

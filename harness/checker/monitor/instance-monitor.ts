@@ -73,7 +73,7 @@ export class InstanceMonitor {
       }
       this.#checkRunLimit();
       this.#runEnd++;
-      const isKeyed = this.#hasFullKey(letter.labelled);
+      const isKeyed = this.#hasFullKey(letter.matchedEvent);
       if (this.#isClosed && !isKeyed) {
         if (this.#run.canStartWith(letter)) this.#addSurplusStart(letter);
         else this.#reportSkipped(letter, false);
@@ -86,10 +86,11 @@ export class InstanceMonitor {
       }
       if (!this.#feed(letter, isKeyed)) return [...this.#verdicts, this.#inconclusive('begun before the trace')];
       const { violations, isEmpty } = this.#run;
-      if (this.#facts.isTried === true && violations.length > 0) return [...this.#verdicts, this.#verdict('violates')];
+      if (this.#facts.outcomeOnly === true && violations.length > 0)
+        return [...this.#verdicts, this.#verdict('violates')];
       if (violations.length >= VIOLATIONS_MAX) break;
       // An `ends` event with two positions takes effect at its receipt.
-      if (letter.labelled.rules?.ends === true && letter.end !== 'send' && !isEmpty) this.#finishRun(true);
+      if (letter.matchedEvent.rules?.ends === true && letter.end !== 'send' && !isEmpty) this.#finishRun(true);
     }
     if (!this.#run.isEmpty || this.#verdicts.length === 0) this.#finishRun(this.#facts.complete);
     for (const letter of this.#surplusStarts) this.#reportSurplusRun(letter);
@@ -98,7 +99,7 @@ export class InstanceMonitor {
 
   /** The verdicts after a limit was exceeded. Violations found until then still count. */
   abort(reason: string): InstanceVerdict[] {
-    this.#run.settle();
+    this.#run.resolveMatches();
     const violations = this.#run.isEmpty ? [] : this.#diagnose(false);
     const last = violations.length === 0 ? this.#inconclusive(reason) : this.#violates(violations, { reason });
     return [...this.#verdicts, last];
@@ -108,13 +109,13 @@ export class InstanceMonitor {
   #feed(letter: Letter, isKeyed: boolean): boolean {
     this.#isIdentified ||= isKeyed;
     const violationsBefore = this.#run.violations.length;
-    const result = this.#run.take(withAssumedSend(letter), isKeyed);
+    const result = this.#run.step(withAssumedSend(letter), isKeyed);
     if (result === 'declined' || (result === 'ignored' && !isKeyed)) this.#reportSkipped(letter, result === 'declined');
     for (const index of this.#run.dropped.splice(0)) {
       this.#hasRestarted = true;
-      this.#facts.onPassed?.(index, { stance: 'dropped', couldBegin: true });
+      this.#facts.onSkipped?.(index, { reason: 'dropped', canStart: true });
     }
-    if (!isKeyed) this.#uncorrelated.add(letter.labelled.index);
+    if (!isKeyed) this.#uncorrelated.add(letter.matchedEvent.index);
     // An ignored event still belongs to the run if it breaks a rule.
     else if (result !== 'ignored' || this.#run.violations.length > violationsBefore) this.#runHasFullKey = true;
     return result !== 'invalid-start';
@@ -127,10 +128,10 @@ export class InstanceMonitor {
 
   /** The run is complete and no later event has the full key. Correlation decides where the remaining events belong. */
   #isDoneBefore(letter: Letter): boolean {
-    if (this.#facts.onPassed === undefined || this.#runsOnce || !this.#runHasFullKey || breaksRule(letter))
+    if (this.#facts.onSkipped === undefined || this.#runsOnce || !this.#runHasFullKey || breaksRule(letter))
       return false;
     this.#lastKeyedPosition ??=
-      this.#letters.findLast(({ labelled }) => this.#hasFullKey(labelled))?.position ?? Infinity;
+      this.#letters.findLast(({ matchedEvent }) => this.#hasFullKey(matchedEvent))?.position ?? Infinity;
     return letter.position > this.#lastKeyedPosition && this.#run.residual.isExhausted && this.#run.accepts;
   }
 
@@ -139,13 +140,15 @@ export class InstanceMonitor {
     const run = this.#run;
     if (run.isEmpty || !run.accepts) return false;
     const probe: Letter =
-      letter.mayBeginRun === true ? { ...letter, unsent: new Map(), overtaking: new Map() } : letter;
+      letter.mayBeginRun === true ? { ...letter, unobservedSends: new Map(), overtaking: new Map() } : letter;
     if (run.residual.allows(probe) || !run.canStartWith(letter)) return false;
     if (run.residual.isExhausted) return true;
     // With a key, a loop may still repeat, and its next iteration must not be mistaken for a new run.
     if (this.#context.slice.key.size > 0) return false;
     // Concurrent loops repeat forever, so their messages never show that a run is over.
-    const starts = candidatesOf(letter).filter((message) => !this.#machine.endless.has(baseOf(this.#machine, message)));
+    const starts = candidatesOf(letter).filter(
+      (message) => !this.#machine.inConcurrentLoop.has(baseOf(this.#machine, message)),
+    );
     return run.canStartWith(letter, starts);
   }
 
@@ -156,26 +159,26 @@ export class InstanceMonitor {
 
   #reportSkipped(letter: Letter, isDeclined: boolean): void {
     // An event with two positions is reported at its send.
-    if (this.#facts.onPassed === undefined || letter.end === 'receive' || candidatesOf(letter).length === 0) return;
+    if (this.#facts.onSkipped === undefined || letter.end === 'receive' || candidatesOf(letter).length === 0) return;
     const isUnidentified = !this.#isIdentified && !this.#hasRestarted;
     const canStart = this.#run.canStartWith(letter);
     // A second charge of the only active order cannot belong to another order (testdata/instances.txt).
     const isActive = this.#runHasFullKey && (isDeclined || (!canStart && !this.#run.accepts));
-    const reason = isActive ? 'within' : isDeclined && isUnidentified ? 'unborn' : 'past';
-    this.#facts.onPassed(letter.labelled.index, { stance: reason, couldBegin: canStart });
+    const reason = isActive ? 'within' : isDeclined && isUnidentified ? 'unstarted' : 'past';
+    this.#facts.onSkipped(letter.matchedEvent.index, { reason, canStart });
   }
 
   /** A letter with the full key is not recorded, because the run itself reports it as repeated. */
   #addSurplusStart(letter: Letter): void {
-    if (this.#surplusStarts.length < VIOLATIONS_MAX && !this.#hasFullKey(letter.labelled))
+    if (this.#surplusStarts.length < VIOLATIONS_MAX && !this.#hasFullKey(letter.matchedEvent))
       this.#surplusStarts.push(letter);
   }
 
   /** Reports a run that breaks `runs: once`. The verdict is withdrawn later if another instance consumes the event. */
   #reportSurplusRun(letter: Letter): void {
-    const { accounted, failed, shared: anonymous } = this.#facts;
+    const { accounted, failed, anonymousRuns: anonymous } = this.#facts;
     const { contract } = this.#machine;
-    const { index } = letter.labelled;
+    const { index } = letter.matchedEvent;
     this.#checkRunLimit();
     this.#run.markSurplus(letter);
     accounted?.add(index);
@@ -190,14 +193,14 @@ export class InstanceMonitor {
   /** `isComplete`: the trace is complete or an `ends` event came, so pending messages are missing. */
   #finishRun(isComplete: boolean): void {
     const run = this.#run;
-    run.settle();
-    if (this.#facts.isTried === true && !run.accepts)
+    run.resolveMatches();
+    if (this.#facts.outcomeOnly === true && !run.accepts)
       this.#verdicts.push(this.#verdict(isComplete || run.violations.length > 0 ? 'violates' : 'incomplete'));
     else {
       const verdict = this.#finalVerdict(isComplete);
       this.#publish(verdict, this.#alignmentReport(verdict.outcome, isComplete));
       for (const interval of run.residual.constraints?.criticalIntervals() ?? [])
-        this.#facts.openings?.push({ ...interval, verdict });
+        this.#facts.criticalIntervals?.push({ ...interval, verdict });
       this.#runStart = this.#runEnd;
       this.#uncorrelated.clear();
       this.#runHasFullKey = false;
@@ -218,9 +221,9 @@ export class InstanceMonitor {
 
   /** A later run without the full key may belong to another instance, so its report waits until all are checked. */
   #publish(verdict: InstanceVerdict, report: Report): void {
-    const { shared: anonymous } = this.#facts;
+    const { anonymousRuns: anonymous } = this.#facts;
     const events = [...this.#run.assigned.keys()].filter((index) => this.#uncorrelated.has(index));
-    const isAnonymous = this.#facts.isOfNobody === true || (this.#verdicts.length > 0 && !this.#runHasFullKey);
+    const isAnonymous = this.#facts.isAnonymous === true || (this.#verdicts.length > 0 && !this.#runHasFullKey);
     if (isAnonymous && events.length > 0 && anonymous !== undefined) {
       if (anonymous.addCandidate({ verdict, events, report })) this.#verdicts.push(verdict);
       return;
@@ -229,7 +232,7 @@ export class InstanceMonitor {
     anonymous?.markConsumed(events);
     let isIdentified = false;
     for (const index of this.#run.assigned.keys()) {
-      if (this.#uncorrelated.has(index)) this.#facts.onShared?.({ index, isBorn: isIdentified });
+      if (this.#uncorrelated.has(index)) this.#facts.onConsumed?.({ index, isIdentified });
       else isIdentified = true;
     }
     report(verdict);
@@ -245,8 +248,8 @@ export class InstanceMonitor {
     // A correct prefix is only completed. It is not reinterpreted as the start of another branch.
     const isValidPrefix = outcome === 'incomplete' || (outcome === 'violates' && violations.length === 0);
     // Events that other instances may have consumed need no edit.
-    const belongsToRun = ({ labelled }: Letter): boolean =>
-      assigned.has(labelled.index) || rejected.has(labelled.index) || this.#hasFullKey(labelled);
+    const belongsToRun = ({ matchedEvent }: Letter): boolean =>
+      assigned.has(matchedEvent.index) || rejected.has(matchedEvent.index) || this.#hasFullKey(matchedEvent);
     return (verdict) =>
       collector?.add(verdict, () => ({
         contract: this.#machine.contract,
@@ -276,7 +279,7 @@ export class InstanceMonitor {
   #verdict(outcome: Outcome, details?: Partial<InstanceVerdict>): InstanceVerdict {
     const { assigned, rejected } = this.#run;
     for (const index of [...assigned.keys(), ...rejected]) this.#facts.accounted?.add(index);
-    for (const index of rejected) if (!this.#uncorrelated.has(index)) this.#facts.leftOut?.add(index);
+    for (const index of rejected) if (!this.#uncorrelated.has(index)) this.#facts.rejected?.add(index);
     const verdict: InstanceVerdict = {
       key: Object.fromEntries(this.#context.slice.key),
       run: this.#verdicts.length + 1,
@@ -288,8 +291,8 @@ export class InstanceMonitor {
       taken: countByArrow(this.#machine, this.#run),
       ...details,
     };
-    if (this.#facts.timelines !== true || this.#facts.isTried === true) return verdict;
-    const events = unique(this.#letters.slice(this.#runStart, this.#runEnd).map(({ labelled }) => labelled));
+    if (this.#facts.timelines !== true || this.#facts.outcomeOnly === true) return verdict;
+    const events = unique(this.#letters.slice(this.#runStart, this.#runEnd).map(({ matchedEvent }) => matchedEvent));
     return { ...verdict, timeline: runTimeline(this.#context, this.#run, events, verdict.violations[0]) };
   }
 

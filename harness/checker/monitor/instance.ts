@@ -9,10 +9,6 @@ import { InstanceMonitor, VIOLATIONS_MAX } from './instance-monitor.ts';
 import { searchEarlierSends } from './send-search.ts';
 import { trialFacts, type InstanceContext, type TraceFacts } from './trace-facts.ts';
 
-export { lettersOf } from './instance-letters.ts';
-export { RUNS_MAX, VIOLATIONS_MAX } from './instance-monitor.ts';
-export type { Passing, Stance, TakenEvent, TraceFacts } from './trace-facts.ts';
-
 /** Checks one instance, and returns a verdict for each of its runs through the diagram. */
 export function checkInstance(machine: Machine, slice: Slice, facts: TraceFacts): InstanceVerdict[] {
   const verdicts = checkWithinLimits({ machine, slice, facts });
@@ -22,7 +18,7 @@ export function checkInstance(machine: Machine, slice: Slice, facts: TraceFacts)
 }
 
 /** The verdict for an instance that could not be checked. */
-export const unjudged = ({ key, events }: Slice, reason: string): InstanceVerdict => ({
+export const uncheckedVerdict = ({ key, events }: Slice, reason: string): InstanceVerdict => ({
   key: Object.fromEntries(key),
   run: 1,
   outcome: 'inconclusive',
@@ -56,14 +52,14 @@ function abortedVerdicts(reason: string, slice: Slice, monitor: InstanceMonitor 
     // Describing the violations found so far may exceed a limit too.
     if (!(error instanceof LimitExceeded)) throw error;
   }
-  return [unjudged(slice, reason)];
+  return [uncheckedVerdict(slice, reason)];
 }
 
 /** The letters of the instance, with unobserved sends placed where they give the best outcome. */
 function chooseLetters({ machine, slice, facts }: InstanceContext): readonly Letter[] {
   const letters = taggedLetters(machine, slice, facts.order);
-  if (facts.order !== null || letters[0]?.unsent === undefined) return letters;
-  const trial: InstanceContext = { machine, slice, facts: { ...trialFacts(facts), isTried: true } };
+  if (facts.order !== null || letters[0]?.unobservedSends === undefined) return letters;
+  const trial: InstanceContext = { machine, slice, facts: { ...trialFacts(facts), outcomeOnly: true } };
   const check = (variant: readonly Letter[]): InstanceVerdict[] => new InstanceMonitor(trial, variant).check();
   return searchEarlierSends(letters, { machine, complete: facts.complete || facts.hasEnded === true, check });
 }
@@ -73,23 +69,23 @@ function checkOrderDependence(
   { machine, slice, facts }: InstanceContext,
   letters: readonly Letter[],
 ): InstanceVerdict[] | null {
-  const { begun, complete, standing, order, latest } = facts;
+  const { begun, complete, preconditions, order, latest } = facts;
   if (order === null) return null;
   const trial: InstanceContext = {
     machine,
     slice,
-    facts: { begun, complete, standing, order, ...(latest && { latest }) },
+    facts: { begun, complete, preconditions, order, ...(latest && { latest }) },
   };
   const instance: PartiallyOrderedInstance = {
     machine,
     slice,
     begun,
     complete,
-    standing,
+    preconditions,
     order,
     letters,
     isKeyed: slice.key.size > 0,
-    hasWholeKey: (event) => hasFullKey(slice, event),
+    hasFullKey: (event) => hasFullKey(slice, event),
     check: (linearization) => new InstanceMonitor(trial, linearization).check(),
   };
   const ambiguity = findOrderAmbiguity(instance);

@@ -25,7 +25,7 @@ export class LetterIndex {
   }
 
   hasEvent(index: number): boolean {
-    this.#events ??= new Set(this.#letters.map(({ labelled }) => labelled.index));
+    this.#events ??= new Set(this.#letters.map(({ matchedEvent }) => matchedEvent.index));
     return this.#events.has(index);
   }
 
@@ -53,12 +53,12 @@ export class LetterIndex {
   }
 
   /** Whether the letter's event is one of these events, or the reply to one. */
-  isOrRepliesTo({ labelled }: Letter, events: Pick<ReadonlySet<number>, 'has' | 'size'>): boolean {
+  isOrRepliesTo({ matchedEvent }: Letter, events: Pick<ReadonlySet<number>, 'has' | 'size'>): boolean {
     if (events.size === 0) return false;
-    if (events.has(labelled.index)) return true;
-    if (labelled.sourced.event.kind !== 'reply') return false;
+    if (events.has(matchedEvent.index)) return true;
+    if (matchedEvent.sourced.event.kind !== 'reply') return false;
     this.#callByReply ??= pairReplies(this.#letters);
-    return events.has(this.#callByReply.get(labelled.index) ?? -1);
+    return events.has(this.#callByReply.get(matchedEvent.index) ?? -1);
   }
 }
 
@@ -74,7 +74,7 @@ function positionsByOccurrence(letters: readonly Letter[]): ReadonlyMap<Occurren
 }
 
 function pairReplies(letters: readonly Letter[]): ReadonlyMap<number, number> {
-  const events = [...new Map(letters.map(({ labelled }) => [labelled.index, labelled.sourced]))];
+  const events = [...new Map(letters.map(({ matchedEvent }) => [matchedEvent.index, matchedEvent.sourced]))];
   events.sort(([a], [b]) => a - b);
   const indexes = events.map(([index]) => index);
   const calls = callsOfReplies(events.map(([, sourced]) => sourced));

@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
-import type { Birth } from '../algebra/derivative.ts';
-import type { WatchedLifetime } from '../algebra/lifetimes.ts';
+import type { PendingCreation } from '../algebra/creation-order.ts';
+import type { MonitoredLifetime } from '../algebra/lifetimes.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { LetterIndex } from './letter-index.ts';
 import type { ConstraintViolation, MessageEnds, Observation } from './observation.ts';
@@ -8,19 +8,19 @@ import type { ConstraintViolation, MessageEnds, Observation } from './observatio
 /** `creating`: the receipt of the creating message is unobserved, and everything else on the lifeline waits for it. */
 type LifelineState = 'uncreated' | 'creating' | 'alive' | 'destroyed';
 
-interface AbsentLifeline extends Birth {
+interface AbsentLifeline extends PendingCreation {
   readonly awaitsCreation: boolean;
 }
 
 /** Checks that no participant has a message before its creation or after its destruction. */
 export class LifetimeMonitor {
   readonly #contract: Contract;
-  readonly #lifetimes: readonly WatchedLifetime[];
+  readonly #lifetimes: readonly MonitoredLifetime[];
   #states: LifelineState[];
   /** Creations minus destructions for each lifetime, regardless of their order. */
   #balances: number[];
 
-  constructor(contract: Contract, lifetimes: readonly WatchedLifetime[]) {
+  constructor(contract: Contract, lifetimes: readonly MonitoredLifetime[]) {
     this.#contract = contract;
     this.#lifetimes = lifetimes;
     this.#states = lifetimes.map(({ created }) => (created.size === 0 ? 'alive' : 'uncreated'));
@@ -44,14 +44,14 @@ export class LifetimeMonitor {
     );
   }
 
-  #isOnLifeline({ lifeline, iteration }: WatchedLifetime, message: number, occurrence: Occurrence): boolean {
+  #isOnLifeline({ lifeline, iteration }: MonitoredLifetime, message: number, occurrence: Occurrence): boolean {
     if (iteration !== null && !iteration.all.has(message)) return false;
     const ends = this.#contract.messages[message];
     return (isReceipt(occurrence) ? ends?.to : ends?.from) === lifeline;
   }
 
   #isOutsideLifetime(
-    lifetime: WatchedLifetime,
+    lifetime: MonitoredLifetime,
     index: number,
     { message, unobserved }: MessageEnds,
     occurrence: Occurrence,
@@ -86,22 +86,22 @@ export class LifetimeMonitor {
           ? isReceipt(end) || !letters.hasLater('only-receive', messageOf(end), position)
           : !isReceipt(end) || !letters.hasLater('only-send', messageOf(end), position);
       const ends = all.filter((end) => !creations.includes(end) && isForbidden(end));
-      return [{ created: creations, ends, isComing: state === 'creating', awaitsCreation: state !== 'destroyed' }];
+      return [{ created: creations, ends, isInFlight: state === 'creating', awaitsCreation: state !== 'destroyed' }];
     });
   }
 
   /** Reports the ends that are on a destroyed lifeline. */
-  checkDestroyed({ message, labelled, occurrences }: Observation): readonly ConstraintViolation[] {
+  checkDestroyed({ message, matchedEvent, occurrences }: Observation): readonly ConstraintViolation[] {
     return this.#lifetimes.flatMap((lifetime, index): ConstraintViolation[] => {
       const isOnLifeline = occurrences.some((occurrence) => this.#isOnLifeline(lifetime, message, occurrence));
       if (!isOnLifeline || this.#states[index] !== 'destroyed') return [];
       const [before = null] = lifetime.destroyed;
-      return [{ kind: 'after-destruction', message, mustFollow: before, labelled }];
+      return [{ kind: 'after-destruction', message, mustFollow: before, matchedEvent }];
     });
   }
 
   observe(observation: Observation, occurrence: Occurrence): readonly ConstraintViolation[] {
-    const { message, labelled, unobserved } = observation;
+    const { message, matchedEvent, unobserved } = observation;
     return this.#lifetimes.flatMap((lifetime, index): ConstraintViolation[] => {
       if (!this.#isOnLifeline(lifetime, message, occurrence)) return [];
       const { lifeline, created, destroyed } = lifetime;
@@ -109,7 +109,7 @@ export class LifetimeMonitor {
       if (this.#isOutsideLifetime(lifetime, index, observation, occurrence)) {
         const [before] = state === 'uncreated' ? created : destroyed;
         const kind = state === 'uncreated' ? 'out-of-order' : 'after-destruction';
-        return [{ kind, message, mustFollow: before ?? null, labelled }];
+        return [{ kind, message, mustFollow: before ?? null, matchedEvent }];
       }
       const isUnobserved = unobserved === (isReceipt(occurrence) ? 'receipt' : 'send');
       // A self-message destroys the participant at its receipt.

@@ -3,7 +3,7 @@ import type { SourcedEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import type { Slice } from '../slicing/slices.ts';
 import { quote } from '../violations/excerpt.ts';
-import { answeredText, misdirectedText, nameArrow, unmetText } from '../violations/messages.ts';
+import { wrongReplyText, misdirectedText, nameArrow, unmetText } from '../violations/messages.ts';
 import type { Misdirected } from '../violations/misdirected.ts';
 import { arrowOf } from './message-lookup.ts';
 import type { InstanceContext } from './trace-facts.ts';
@@ -30,7 +30,7 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
   }
   const call = calls === null ? undefined : findCall(slice, calls, sourced);
   if (call !== undefined) {
-    const text = answeredText(nameArrow(drawn, arrowOf(machine, call)), name, sourced);
+    const text = wrongReplyText(nameArrow(drawn, arrowOf(machine, call)), name, sourced);
     return { ...violation, kind: 'wrong-status', event, mustFollow: null, text };
   }
   const kind = sourced.event.kind === 'lost' ? 'missing' : 'wrong-participant';

@@ -13,7 +13,7 @@ export interface MessageEnds {
 
 /** The input of the constraint monitor: an event, and the message that it was consumed as. */
 export interface Observation extends MessageEnds {
-  readonly labelled: MatchedEvent;
+  readonly matchedEvent: MatchedEvent;
   readonly position: number;
   /** The critical fragments that the event enters. */
   readonly opens: readonly number[];
@@ -24,7 +24,7 @@ export interface ConstraintViolation {
   readonly kind: ViolationKind;
   readonly message: number;
   readonly mustFollow: number | null;
-  readonly labelled: MatchedEvent | null;
+  readonly matchedEvent: MatchedEvent | null;
   /** Replaces the default text, given the names of both arrows. */
   readonly text?: (arrow: string, other: string) => string;
 }

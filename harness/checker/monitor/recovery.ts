@@ -73,7 +73,7 @@ export class Recovery {
   choose(letter: Letter, state: RecoveryState): ForcedStep | null {
     const step = this.#cheapestStep(state.term, letter);
     if (step === null || !this.#mayReject(letter, step, state)) return step;
-    const afterRejection = { ...state, rejected: new Set([...state.rejected, letter.labelled.index]) };
+    const afterRejection = { ...state, rejected: new Set([...state.rejected, letter.matchedEvent.index]) };
     const rejectionCost = 1 + this.#lookaheadCost(letter, afterRejection);
     return rejectionCost < step.cost + this.#lookaheadCost(letter, { ...state, term: step.next }) ? null : step;
   }
@@ -108,14 +108,14 @@ export class Recovery {
         const step = this.#cheapestStep(term, next);
         cost += 1;
         if (step === null || (step.cost > 1 && this.#mayReject(next, step, { term, consumed, rejected })))
-          rejected.add(next.labelled.index);
+          rejected.add(next.matchedEvent.index);
         else {
           cost += step.cost - 1;
           term = step.next;
           consumed.add(baseOf(this.#machine, step.message));
         }
       }
-      if (next.labelled.rules?.ends === true) return cost;
+      if (next.matchedEvent.rules?.ends === true) return cost;
     }
     const isAtEnd = this.#isComplete && from + LOOKAHEAD_MAX >= this.#letters.length;
     return isAtEnd && !deriver.accepts(term) ? cost + 1 : cost;
@@ -127,14 +127,14 @@ export class Recovery {
    * message wins over one that would start an optional iteration.
    */
   #cheapestStep(term: Term, letter: Letter): ForcedStep | null {
-    const options = [...candidatesOf(letter), ...(letter.labelled.rules?.denied ?? [])].flatMap((message) => {
+    const options = [...candidatesOf(letter), ...(letter.matchedEvent.rules?.denied ?? [])].flatMap((message) => {
       const forced = this.#force(term, message, letter);
       return forced === null ? [] : [{ message, ...forced }];
     });
     const costOf = ({ message, blockers }: { message: number; blockers: readonly Occurrence[] }): number =>
       unique(blockers.map((occurrence) => this.#baseMessageOf(occurrence))).length +
       (baseOf(this.#machine, message) === message ? 0.5 : 0);
-    const isRequired = (message: number): boolean => this.#machine.deriver.owed(term).has(sendOf(message));
+    const isRequired = (message: number): boolean => this.#machine.deriver.required(term).has(sendOf(message));
     const [best] = options.sort(
       (a, b) => costOf(a) - costOf(b) || Number(isRequired(b.message)) - Number(isRequired(a.message)),
     );
@@ -215,11 +215,11 @@ export class Recovery {
   /** The ends to force for a receipt-only event: the receipt, and the send unless it has already happened. */
   #forcedReceipt(term: Term, message: number): readonly Occurrence[] {
     const { deriver } = this.#machine;
-    const { send, receipt } = deriver.unsent(message);
-    return deriver.timesOwed(term, receipt) > 0 ? [receipt] : [send, receipt];
+    const { send, receipt } = deriver.withUnobservedSend(message);
+    return deriver.minCount(term, receipt) > 0 ? [receipt] : [send, receipt];
   }
 
-  #force(term: Term, message: number, { end, tag, unsent }: Letter): ForcedDerivative | null {
+  #force(term: Term, message: number, { end, tag, unobservedSends }: Letter): ForcedDerivative | null {
     const { deriver } = this.#machine;
     let next = term;
     const allBlockers: Occurrence[] = [];
@@ -227,8 +227,8 @@ export class Recovery {
     // An unobserved receipt may happen later, so it is not forced.
     const occurrences =
       end === 'only-send'
-        ? [deriver.unreceived(sendOf(message))]
-        : unsent !== undefined && end === 'only-receive'
+        ? [deriver.withHiddenReceipt(sendOf(message))]
+        : unobservedSends !== undefined && end === 'only-receive'
           ? this.#forcedReceipt(term, message)
           : occurrencesOf(message, end).map((untagged) =>
               deriver.tagged(isReceipt(untagged) ? receiptOf(base) : untagged, tag),
@@ -253,7 +253,7 @@ export class Recovery {
 
   /** The contract message of an occurrence, ignoring tags and entry copies. */
   #baseMessageOf(occurrence: Occurrence): number {
-    return baseOf(this.#machine, messageOf(this.#machine.deriver.drawn(occurrence)));
+    return baseOf(this.#machine, messageOf(this.#machine.deriver.untagged(occurrence)));
   }
 }
 

@@ -54,7 +54,7 @@ export class Residual {
   #paths: readonly MatchPath[] = [];
 
   constructor(context: RunContext) {
-    const { contract, watch: plan, initial: term } = context.machine;
+    const { contract, constraints: plan, initial: term } = context.machine;
     this.#context = context;
     this.#machine = context.machine;
     this.#term = term;
@@ -105,7 +105,7 @@ export class Residual {
   /** Advances by a letter that the diagram allows. Returns the message to count it as, which defaults to `counted`. */
   advance(letter: Letter, allowed: readonly Transition[], counted: number): Pick<Successor, 'message' | 'violations'> {
     if (this.#interpretations.length > 0) return this.#advanceInterpretations(letter);
-    const isAmbiguous = this.#context.facts.isTried !== true && (allowed.length > 1 || this.#paths.length > 0);
+    const isAmbiguous = this.#context.facts.outcomeOnly !== true && (allowed.length > 1 || this.#paths.length > 0);
     const paths = isAmbiguous ? this.#allPaths : [];
     this.#term = this.#machine.terms.alt(allowed.map(({ next }) => next));
     if (isAmbiguous) this.#paths = this.#advancePaths(paths, letter, candidatesOf(letter), counted);
@@ -158,8 +158,8 @@ export class Residual {
     this.#paths = [];
     this.#interpretations = this.#interpretations.map((old) => ({ ...old, paths: singlePath(old.term) }));
     const corrections: Correction[] = [];
-    for (let node = path.corrections; node !== null; node = node.before) corrections.push(node);
-    for (const { index, counted, message, counts } of corrections.reverse()) {
+    for (let node = path.corrections; node !== null; node = node.previous) corrections.push(node);
+    for (const { index, counted, message, isCounted: counts } of corrections.reverse()) {
       this.assigned.set(index, message);
       if (!counts) continue;
       const remaining = (this.counts.get(counted) ?? 0) - 1;
@@ -185,7 +185,7 @@ export class Residual {
       step: (term, message) => stepTerm(this.#machine, term, message, letter),
       messages,
       correct: (before, message) => this.#addCorrection(before, letter, message, counted),
-      ...(letter.unsent === undefined ? {} : { pathsMax: COSTLY_PATHS_MAX }),
+      ...(letter.unobservedSends === undefined ? {} : { pathsMax: COSTLY_PATHS_MAX }),
     });
     return advanced.length > 0 ? advanced : singlePath(this.#term, paths[0]);
   }
@@ -193,7 +193,13 @@ export class Residual {
   #addCorrection(before: Correction | null, letter: Letter, consumedAs: number, countedAs: number): Correction | null {
     const [message, counted] = [baseOf(this.#machine, consumedAs), baseOf(this.#machine, countedAs)];
     if (message === counted) return before;
-    return { index: letter.labelled.index, counted, message, counts: letter.end !== 'receive', before };
+    return {
+      index: letter.matchedEvent.index,
+      counted,
+      message,
+      isCounted: letter.end !== 'receive',
+      previous: before,
+    };
   }
 
   /** Keeps every successor that satisfies the constraints, or the first successor if none does. */

@@ -10,7 +10,7 @@ import type { InstanceContext } from './trace-facts.ts';
 /** How often each arrow happened in the run. */
 export function countByArrow(machine: Machine, run: Run): Record<number, number> {
   const byMessage = new Map<number, number>();
-  for (const [message, count] of run.taken) {
+  for (const [message, count] of run.counts) {
     const original = machine.originals?.get(message) ?? message;
     byMessage.set(original, (byMessage.get(original) ?? 0) + count);
   }

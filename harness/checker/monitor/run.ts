@@ -5,13 +5,13 @@ import { candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/
 import { statusOf } from '../matching/matcher.ts';
 import { ChildEventCounts } from '../matching/nested-calls.ts';
 import {
-  excessText,
-  failedText,
+  retryLimitText,
+  errorReplyText,
   forbiddenText,
   guardText,
-  receivedText,
-  secondAnswerText,
-  type WhyNotOf,
+  notLostText,
+  duplicateReplyText,
+  type WrongCallReason,
 } from '../violations/messages.ts';
 import { observationOf, type RunContext } from './constraint-step.ts';
 import { arrowsOf, baseOf } from './message-lookup.ts';
@@ -65,7 +65,7 @@ export class Run {
     return this.log.violations;
   }
 
-  get taken(): ReadonlyMap<number, number> {
+  get counts(): ReadonlyMap<number, number> {
     return this.#residual.counts;
   }
 
@@ -74,12 +74,12 @@ export class Run {
   }
 
   get isEmpty(): boolean {
-    return this.taken.size === 0 && this.violations.length === 0;
+    return this.counts.size === 0 && this.violations.length === 0;
   }
 
   /** An arrow was consumed or violated. Breaking only a rule of the binding does not start a run. */
   get hasStarted(): boolean {
-    return this.taken.size > 0 || this.violations.some(({ arrow }) => arrow !== null);
+    return this.counts.size > 0 || this.violations.some(({ arrow }) => arrow !== null);
   }
 
   get accepts(): boolean {
@@ -87,8 +87,8 @@ export class Run {
   }
 
   /** Processes the next letter of the instance. */
-  take(letter: Letter, hasFullKey: boolean): StepResult {
-    const { index, messages, call } = letter.labelled;
+  step(letter: Letter, hasFullKey: boolean): StepResult {
+    const { index, messages, call } = letter.matchedEvent;
     if (this.rejected.has(index)) return 'ignored';
     if (letter.end !== 'receive') this.#checkRules(letter, hasFullKey);
     // A surplus call and its reply are one violation, not two.
@@ -117,7 +117,7 @@ export class Run {
   }
 
   /** Decides, at the end of the run, which message each ambiguous event counts as. */
-  settle(): void {
+  resolveMatches(): void {
     this.#residual.resolve();
   }
 
@@ -146,7 +146,7 @@ export class Run {
   /** The enabled arrows. If every event has a single position, arrows that can also be received now are preferred. */
   #expectedArrows(): number[] {
     const { machine, letters, facts } = this.#context;
-    if (facts.isTried === true) return [];
+    if (facts.outcomeOnly === true) return [];
     const { term } = this.#residual;
     const enabled = machine.deriver.enabled(term);
     const canDeliver = (message: number): boolean => stepTerm(machine, term, message, { end: 'both', tag: 0 }) !== FAIL;
@@ -158,16 +158,16 @@ export class Run {
 
   /** Reports the rules of the binding that the event breaks, whichever message it matches. */
   #checkRules(letter: Letter, hasFullKey: boolean): void {
-    const { rules, sourced } = letter.labelled;
+    const { rules, sourced } = letter.matchedEvent;
     if (rules === undefined) return;
     const { contract } = this.#machine;
     for (const rule of rules.forbidden) this.log.addRule(letter, 'forbidden', null, forbiddenText(contract, rule));
     for (const message of rules.failed)
-      this.log.addRule(letter, 'wrong-status', message, failedText(contract, message, statusOf(sourced.event)));
+      this.log.addRule(letter, 'wrong-status', message, errorReplyText(contract, message, statusOf(sourced.event)));
     if (rules.second !== null && (hasFullKey || this.#isPartOf(letter, this.assigned)))
-      this.log.addRule(letter, 'repeated', rules.second, secondAnswerText(contract, rules.second));
+      this.log.addRule(letter, 'repeated', rules.second, duplicateReplyText(contract, rules.second));
     if (rules.excess !== null && (hasFullKey || this.#residual.allows(letter)))
-      this.log.addRule(letter, 'repeated', rules.excess, excessText(contract, rules.excess));
+      this.log.addRule(letter, 'repeated', rules.excess, retryLimitText(contract, rules.excess));
   }
 
   /** The event is in order, but it has the wrong status, or it was received although it must be lost. */
@@ -175,7 +175,7 @@ export class Run {
     const { contract } = this.#machine;
     const alternatives = allowed.map((transition) => transition.message);
     if (contract.messages[message]?.receipt !== 'never') this.log.addWrongStatus(letter, message, alternatives);
-    else this.log.addRule(letter, 'unexpected', message, receivedText(contract, message));
+    else this.log.addRule(letter, 'unexpected', message, notLostText(contract, message));
   }
 
   /** Checks that the call which the event replies to, or is nested in, belongs to this run and still expects it. */
@@ -184,18 +184,18 @@ export class Run {
     if (problem !== null) this.log.addWrongCall(letter, message, problem, this.#context.facts.eventAt?.(call));
   }
 
-  #findCallProblem(letter: Letter, message: number, call: number): WhyNotOf | null {
-    const { labelled, end } = letter;
-    const { services: nesting, originals } = this.#machine;
+  #findCallProblem(letter: Letter, message: number, call: number): WrongCallReason | null {
+    const { matchedEvent, end } = letter;
+    const { nestedCalls: nesting, originals } = this.#machine;
     if (nesting.isOfStanding(message)) return null;
     if (!this.#context.letters.hasEvent(call)) return 'other-instance';
     if (this.#context.facts.order != null || this.rejected.has(call)) return null;
     if (!this.assigned.has(call)) return nesting.isAfterCall(message) ? 'other-run' : null;
-    if (labelled.sourced.event.kind === 'reply') return null;
+    if (matchedEvent.sourced.event.kind === 'reply') return null;
     // The enclosing call is unknown for the per-value copies of an `each` loop.
     if (originals !== undefined && originals.size > 0) return null;
     // A receipt-only event may have been sent before the reply.
-    const isAfterReply = labelled.isLate === true && end !== 'only-receive' && nesting.isBeforeAnswer(message);
+    const isAfterReply = matchedEvent.isLate === true && end !== 'only-receive' && nesting.isBeforeAnswer(message);
     if (isAfterReply && !this.log.wasOvertaken(message)) return 'answered';
     this.#childCounts ??= new ChildEventCounts(nesting);
     return this.#childCounts.isOneTooMany(call, candidatesOf(letter)) ? 'served' : null;
@@ -203,14 +203,14 @@ export class Run {
 
   /** Whether the letter is the receipt of one of these events, replies to one, or is nested in one. */
   #isPartOf(letter: Letter, events: Pick<ReadonlySet<number>, 'has' | 'size'>): boolean {
-    const { call } = letter.labelled;
+    const { call } = letter.matchedEvent;
     return (call !== undefined && events.has(call)) || this.#context.letters.isOrRepliesTo(letter, events);
   }
 
   /** Skips an event without the full key, as long as another instance may consume it. */
   #decline(letter: Letter, hasFullKey: boolean): StepResult | null {
-    const { index } = letter.labelled;
-    const mayDecline = !hasFullKey && this.#context.facts.mayLetGo?.(index) === true;
+    const { index } = letter.matchedEvent;
+    const mayDecline = !hasFullKey && this.#context.facts.mayDecline?.(index) === true;
     if (!mayDecline || this.#isPartOf(letter, this.assigned)) return null;
     const result = this.#restartOrSkip(letter);
     if (result !== null) return result;
@@ -223,22 +223,22 @@ export class Run {
    * the instance, the run restarts at the latest possible start. Afterwards it skips messages that it has passed.
    */
   #restartOrSkip(letter: Letter): StepResult | null {
-    if (!this.#hasConsumedFullKey && this.taken.size > 0 && this.canStartWith(letter)) {
+    if (!this.#hasConsumedFullKey && this.counts.size > 0 && this.canStartWith(letter)) {
       this.dropped.push(...this.assigned.keys());
       this.#residual = new Residual(this.#context);
       this.#positions.clear();
       this.#childCounts = null;
-      return this.take(letter, false);
+      return this.step(letter, false);
     }
     const messages = candidatesOf(letter).map((message) => baseOf(this.#machine, message));
-    if (!messages.every((message) => this.taken.has(message) && !this.#machine.recurring.has(message))) return null;
-    this.#skipped.add(letter.labelled.index);
+    if (!messages.every((message) => this.counts.has(message) && !this.#machine.recurring.has(message))) return null;
+    this.#skipped.add(letter.matchedEvent.index);
     return 'ignored';
   }
 
   /** Handles an event that would enter a branch whose guard is false for it. */
   #consumeAgainstGuard(letter: Letter, hasFullKey: boolean): StepResult | null {
-    const denied = transitionsOf(this.#machine, this.#residual.term, letter, letter.labelled.rules?.denied ?? []);
+    const denied = transitionsOf(this.#machine, this.#residual.term, letter, letter.matchedEvent.rules?.denied ?? []);
     const [first] = denied;
     if (first === undefined || letter.end === 'receive') return null;
     if (this.#consumeAfterUnobservedSends(letter, hasFullKey)) return 'consumed';
@@ -277,8 +277,8 @@ export class Run {
     const result = hasFullKey ? null : this.#restartOrSkip(letter);
     if (result !== null) return result;
     // A reply with several possible calls may belong to the call of another instance.
-    const { answers: calls = [], index } = letter.labelled;
-    if (!hasFullKey && calls.length > 1 && facts.mayLetGo?.(index) !== false) return 'ignored';
+    const { answers: calls = [], index } = letter.matchedEvent;
+    if (!hasFullKey && calls.length > 1 && facts.mayDecline?.(index) !== false) return 'ignored';
     if (!this.hasStarted && !facts.begun) return 'invalid-start';
     return this.#consumeAfterUnobservedSends(letter, hasFullKey) ? 'consumed' : this.#recover(letter, hasFullKey);
   }
@@ -293,8 +293,8 @@ export class Run {
 
   /** Either rejects the event or consumes it regardless of order, whichever causes fewer violations. */
   #recover(letter: Letter, hasFullKey: boolean): StepResult {
-    if (this.#context.facts.isTried === true) return this.#reject(letter);
-    const state = { term: this.#residual.term, consumed: new Set(this.taken.keys()), rejected: this.rejected };
+    if (this.#context.facts.outcomeOnly === true) return this.#reject(letter);
+    const state = { term: this.#residual.term, consumed: new Set(this.counts.keys()), rejected: this.rejected };
     const step = this.#recovery.choose(letter, state);
     if (step === null) return this.#reject(letter);
     this.log.addForcedStep(letter, step);
@@ -307,8 +307,8 @@ export class Run {
   #reject(letter: Letter): StepResult {
     const [message] = candidatesOf(letter);
     if (message === undefined) throw new Error('A letter without candidates is ignored before error recovery.');
-    this.rejected.add(letter.labelled.index);
-    this.log.addSurplus(letter, this.taken.has(baseOf(this.#machine, message)) ? 'repeated' : 'unexpected', message);
+    this.rejected.add(letter.matchedEvent.index);
+    this.log.addSurplus(letter, this.counts.has(baseOf(this.#machine, message)) ? 'repeated' : 'unexpected', message);
     return 'violation';
   }
 
@@ -321,9 +321,9 @@ export class Run {
     const { counts, assigned } = this.#residual;
     const message = baseOf(this.#machine, consumedAs);
     this.#hasConsumedFullKey ||= hasFullKey;
-    assigned.set(letter.labelled.index, message);
+    assigned.set(letter.matchedEvent.index, message);
     if (letter.end === 'receive') return;
     counts.set(message, (counts.get(message) ?? 0) + 1);
-    if (this.#machine.contract.standing.length > 0) this.#positions.set(letter.labelled.index, letter.position);
+    if (this.#machine.contract.standing.length > 0) this.#positions.set(letter.matchedEvent.index, letter.position);
   }
 }

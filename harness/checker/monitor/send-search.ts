@@ -1,9 +1,9 @@
 import type { InstanceVerdict, Outcome } from '../../verdict/index.ts';
 import { sendOf } from '../algebra/occurrence.ts';
 import { FAIL, LimitExceeded, type Term } from '../algebra/terms.ts';
-import { withinBounds } from '../automaton/compile.ts';
+import { withinLimits } from '../automaton/compile.ts';
 import { candidatesOf, stepTerm, unique, type Letter, type Machine } from '../automaton/step.ts';
-import { isUnsent, mayBeSentUnseen } from '../automaton/unobserved-sends.ts';
+import { isReceiptOnly, mayBeSentUnobserved } from '../automaton/unobserved-sends.ts';
 import type { RunContext } from './constraint-step.ts';
 import type { Transition } from './recovery.ts';
 
@@ -37,13 +37,13 @@ export function searchEarlierSends(
   letters: readonly Letter[],
   { machine, complete, check }: SendSearchOptions,
 ): readonly Letter[] {
-  const isSmall = letters.length <= LETTERS_MAX && letters.filter(isUnsent).length <= RECEIPT_ONLY_MAX;
+  const isSmall = letters.length <= LETTERS_MAX && letters.filter(isReceiptOnly).length <= RECEIPT_ONLY_MAX;
   if (complete && !isSmall) return letters;
   const rankOf = (variant: readonly Letter[]): number =>
     Math.max(...check(variant).map(({ outcome }) => BEST_FIRST.indexOf(outcome)));
-  const rank = withinBounds(() => rankOf(letters));
+  const rank = withinLimits(() => rankOf(letters));
   if (typeof rank === 'string' || rank === 0) return letters;
-  const relaxed = letters.map((letter): Letter => ({ ...letter, secondLook: isSmall ? 'all' : 'some' }));
+  const relaxed = letters.map((letter): Letter => ({ ...letter, recheckMode: isSmall ? 'all' : 'some' }));
   const violates = BEST_FIRST[rank] === 'violates';
   const variants = [
     relaxed,
@@ -51,7 +51,7 @@ export function searchEarlierSends(
     ...(isSmall && violates && !complete ? assumedSendVariants(relaxed, machine) : []),
   ];
   machine.deriver.allowSteps(STEPS_MAX);
-  const better = withinBounds(() => variants.find((variant) => rankOf(variant) < rank) ?? letters);
+  const better = withinLimits(() => variants.find((variant) => rankOf(variant) < rank) ?? letters);
   machine.deriver.allowSteps(Infinity);
   if (typeof better !== 'string') return better;
   if (violates) throw new LimitExceeded('too many possible send positions for receipt-only events');
@@ -76,20 +76,20 @@ function assumedSendVariants(letters: readonly Letter[], { contract }: Machine):
   const observed = new Set(letters.flatMap(candidatesOf));
   const uncreated = (contract.lifetimes ?? []).filter(({ created }) => created !== null && !observed.has(created));
   const messages = contract.messages.filter(
-    (message) => mayBeSentUnseen(message) && !uncreated.some(({ lifeline }) => lifeline === message.from),
+    (message) => mayBeSentUnobserved(message) && !uncreated.some(({ lifeline }) => lifeline === message.from),
   );
   if (messages.length > LETTERS_MAX) return [];
-  return messages.map(({ index: foreseen }) => letters.map((letter) => ({ ...letter, foreseen })));
+  return messages.map(({ index: assumedSent }) => letters.map((letter) => ({ ...letter, assumedSent })));
 }
 
 /** The letter as if the trace already had the assumed message's receipt. Run boundaries are decided without it. */
 export function withAssumedSend(letter: Letter): Letter {
-  const { foreseen, unsent, lastOf } = letter;
-  if (foreseen === undefined) return letter;
+  const { assumedSent, unobservedSends, lastReceiptOf } = letter;
+  if (assumedSent === undefined) return letter;
   return {
     ...letter,
-    unsent: new Map(unsent).set(foreseen, (unsent?.get(foreseen) ?? 0) + 1),
-    lastOf: lastOf?.filter((message) => message !== foreseen) ?? [],
+    unobservedSends: new Map(unobservedSends).set(assumedSent, (unobservedSends?.get(assumedSent) ?? 0) + 1),
+    lastReceiptOf: lastReceiptOf?.filter((message) => message !== assumedSent) ?? [],
   };
 }
 
@@ -103,7 +103,7 @@ export function stepAfterUnobservedSends(
   letter: Letter,
   messages = candidatesOf(letter),
 ): Transition | null {
-  if (facts.complete || facts.hasEnded === true || letter.secondLook === undefined) return null;
+  if (facts.complete || facts.hasEnded === true || letter.recheckMode === undefined) return null;
   for (const message of messages) {
     const next = stepAfterFewestSends(machine, term, message, letter);
     if (next !== FAIL) return { message, next };
@@ -115,11 +115,11 @@ export function stepAfterUnobservedSends(
 function stepAfterFewestSends(machine: Machine, term: Term, message: number, letter: Letter): Term {
   const { contract, deriver, terms } = machine;
   const sends = contract.messages
-    .filter((other) => mayBeSentUnseen(other) && terms.sets.has(terms.alphabet(term), sendOf(other.index)))
-    .map(({ index }) => deriver.unsent(index).send);
+    .filter((other) => mayBeSentUnobserved(other) && terms.sets.has(terms.alphabet(term), sendOf(other.index)))
+    .map(({ index }) => deriver.withUnobservedSend(index).send);
   const visited = new Set([term]);
   for (let frontier = [term]; frontier.length > 0 && visited.size <= SEND_STATES_MAX;) {
-    const results = frontier.map((state) => stepTerm(machine, state, message, { ...letter, lastOf: [] }));
+    const results = frontier.map((state) => stepTerm(machine, state, message, { ...letter, lastReceiptOf: [] }));
     if (results.some((next) => next !== FAIL)) return terms.alt(results);
     const successors = unique(frontier.flatMap((state) => sends.map((send) => deriver.after(state, send))));
     frontier = successors.filter((state) => state !== FAIL && !visited.has(state));

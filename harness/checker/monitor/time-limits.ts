@@ -55,5 +55,5 @@ function tooLate({ from, to, maxMs }: Timing, end: MatchedEvent | null, elapsedM
       ? (arrow: string, other: string) =>
           `${arrow} did not come within ${allowed} after ${other}: the trace continues for ${duration(elapsedMs)}`
       : (arrow: string, other: string) => `${arrow} came ${duration(elapsedMs)} after ${other}, later than ${allowed}`;
-  return { kind: 'too-late', message: to[0] ?? 0, mustFollow: from[0] ?? 0, labelled: end, text };
+  return { kind: 'too-late', message: to[0] ?? 0, mustFollow: from[0] ?? 0, matchedEvent: end, text };
 }

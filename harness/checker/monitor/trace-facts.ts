@@ -1,11 +1,11 @@
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { RunTaker } from '../alignment/failed-runs.ts';
+import type { RunCollector } from '../alignment/failed-runs.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { TraceOrder } from '../partial-order/decide.ts';
 import type { Slice } from '../slicing/slices.ts';
 import type { Misdirected } from '../violations/misdirected.ts';
-import type { SharedRuns } from './anonymous-runs.ts';
-import type { InstanceOpening } from './exclusive.ts';
+import type { AnonymousRuns } from './anonymous-runs.ts';
+import type { RunInterval } from './exclusive.ts';
 
 /** The input for checking one instance. */
 export interface InstanceContext {
@@ -26,16 +26,16 @@ export interface RunFacts {
   readonly order?: TraceOrder | null;
   readonly eventAt?: (index: number) => SourcedEvent | undefined;
   /** Whether an out-of-order event without the full key may be left to another instance. */
-  readonly mayLetGo?: (index: number) => boolean;
+  readonly mayDecline?: (index: number) => boolean;
   /** Only the outcome is needed: stop at the first violation and do not describe it. */
-  readonly isTried?: boolean;
+  readonly outcomeOnly?: boolean;
 }
 
 /** The input that all instances of a trace share, and the collectors that a check writes to. */
 export interface TraceFacts extends RunFacts {
   readonly order: TraceOrder | null;
   /** The positions of the events that match each precondition message. */
-  readonly standing: ReadonlyMap<number, readonly number[]>;
+  readonly preconditions: ReadonlyMap<number, readonly number[]>;
   /** The latest timestamp of each clock domain, for time limits. */
   readonly latest?: ReadonlyMap<string, number>;
   /** Finds the events that nearly match a message. Called only if a message is missing. */
@@ -43,23 +43,23 @@ export interface TraceFacts extends RunFacts {
   /** How many runs this instance may still report, and the limit for all instances together. */
   readonly runs?: { readonly left: number; readonly max: number };
   /** Collects the intervals that runs spend in exclusive critical fragments. */
-  readonly openings?: InstanceOpening[];
+  readonly criticalIntervals?: RunInterval[];
   /** Collects violating runs for alignment. */
-  readonly failed?: RunTaker;
+  readonly failed?: RunCollector;
   /** Collects incomplete runs, to compute their shortest completion. */
-  readonly unfinished?: RunTaker;
+  readonly unfinished?: RunCollector;
   /** Collects the runs that have no event with the full key. If absent, they count as runs of this instance. */
-  readonly shared?: SharedRuns;
+  readonly anonymousRuns?: AnonymousRuns;
   /** Collects the events that an instance consumed or reported. */
   readonly accounted?: Set<number>;
   /** Collects the events with the full key that their instance rejected as surplus. */
-  readonly leftOut?: Set<number>;
+  readonly rejected?: Set<number>;
   /** Called for each event without the full key that the instance skipped. */
-  readonly onPassed?: (index: number, skip: Passing) => void;
+  readonly onSkipped?: (index: number, skip: SkipInfo) => void;
   /** Called for each event without the full key that the instance consumed. */
-  readonly onShared?: (event: TakenEvent) => void;
+  readonly onConsumed?: (event: ConsumedEvent) => void;
   /** The instance is anonymous: none of its events carries a key. */
-  readonly isOfNobody?: boolean;
+  readonly isAnonymous?: boolean;
   /** Fill `InstanceVerdict.timeline`. */
   readonly timelines?: boolean;
 }
@@ -68,23 +68,23 @@ export interface TraceFacts extends RunFacts {
  * Why an instance skipped an event.
  * - `past`: it had already passed that point of the diagram.
  * - `within`: the event was out of order in an active run.
- * - `unborn`: no event had identified the instance yet.
+ * - `unstarted`: no event had identified the instance yet.
  * - `dropped`: it restarted at a later event that can also start a run.
  */
-export type Stance = 'past' | 'within' | 'unborn' | 'dropped';
+export type SkipReason = 'past' | 'within' | 'unstarted' | 'dropped';
 
 /** Describes an event without the full key that an instance skipped. */
-export interface Passing {
-  readonly stance: Stance;
+export interface SkipInfo {
+  readonly reason: SkipReason;
   /** The event can start a run. */
-  readonly couldBegin: boolean;
+  readonly canStart: boolean;
 }
 
 /** An event without the full key that an instance consumed. */
-export interface TakenEvent {
+export interface ConsumedEvent {
   readonly index: number;
   /** An earlier event of the run carried the full key. */
-  readonly isBorn: boolean;
+  readonly isIdentified: boolean;
 }
 
 /** The facts without the collectors, for a check that must have no side effects. */
@@ -92,10 +92,18 @@ export function trialFacts({
   begun,
   complete,
   hasEnded = false,
-  standing,
+  preconditions,
   order,
   latest,
-  mayLetGo,
+  mayDecline,
 }: TraceFacts): TraceFacts {
-  return { begun, complete, hasEnded, standing, order, ...(latest && { latest }), ...(mayLetGo && { mayLetGo }) };
+  return {
+    begun,
+    complete,
+    hasEnded,
+    preconditions,
+    order,
+    ...(latest && { latest }),
+    ...(mayDecline && { mayDecline }),
+  };
 }

@@ -6,9 +6,9 @@ import {
   describeViolation,
   nameArrow,
   overtakingText,
-  servedText,
+  wrongCallText,
   tooEarlyText,
-  type WhyNotOf,
+  type WrongCallReason,
 } from '../violations/messages.ts';
 import type { RunContext } from './constraint-step.ts';
 import { arrowOf, arrowsOf } from './message-lookup.ts';
@@ -46,31 +46,31 @@ export class ViolationLog {
     const isErrorReply = kind === 'wrong-status' && this.#machine.contract.messages[message ?? -1]?.kind === 'reply';
     // A forbidden event replaces no arrow. An error reply replaces the same reply with a successful status.
     const expected = kind === 'forbidden' ? [] : isErrorReply ? [arrow ?? -1] : this.#expectedArrows();
-    this.violations.push({ kind, arrow, event: quote(letter.labelled.sourced), mustFollow: null, expected, text });
+    this.violations.push({ kind, arrow, event: quote(letter.matchedEvent.sourced), mustFollow: null, expected, text });
   }
 
   /** `alternatives` are the messages that the event would match with another status. Later arrows are not listed. */
   addWrongStatus(letter: Letter, message: number, alternatives: readonly number[]): void {
     const [arrow, expected] = [arrowOf(this.#machine, message), arrowsOf(this.#machine, alternatives)];
-    const event = quote(letter.labelled.sourced);
+    const event = quote(letter.matchedEvent.sourced);
     this.violations.push({ kind: 'wrong-status', arrow, event, mustFollow: null, expected, text: '' });
   }
 
   /** Reports an event that belongs to the wrong call. Further loop iterations in that call are not reported again. */
-  addWrongCall(letter: Letter, message: number, why: WhyNotOf, call: SourcedEvent | undefined): void {
-    if (this.#markReported(`${message} ${why} ${letter.labelled.call ?? -1}`))
-      this.addRule(letter, 'unexpected', message, servedText(this.#machine.contract, message, { why, call }));
+  addWrongCall(letter: Letter, message: number, why: WrongCallReason, call: SourcedEvent | undefined): void {
+    if (this.#markReported(`${message} ${why} ${letter.matchedEvent.call ?? -1}`))
+      this.addRule(letter, 'unexpected', message, wrongCallText(this.#machine.contract, message, { why, call }));
   }
 
   /** Reports broken constraints, except for pairs that the order check has already reported. */
   addConstraints(violations: readonly ConstraintViolation[]): void {
     const { drawn } = this.#machine.contract;
-    for (const { kind, message, mustFollow, labelled, text: describe } of violations) {
+    for (const { kind, message, mustFollow, matchedEvent, text: describe } of violations) {
       const arrow = arrowOf(this.#machine, message);
       const earlier = mustFollow === null ? null : arrowOf(this.#machine, mustFollow);
-      if (labelled !== null && !this.#markReported(`${labelled.index}:${earlier ?? -1}`)) continue;
+      if (matchedEvent !== null && !this.#markReported(`${matchedEvent.index}:${earlier ?? -1}`)) continue;
       const text = describe?.(nameArrow(drawn, arrow), nameArrow(drawn, earlier)) ?? '';
-      const event = labelled === null ? null : quote(labelled.sourced);
+      const event = matchedEvent === null ? null : quote(matchedEvent.sourced);
       this.violations.push({ kind, arrow, event, mustFollow: earlier, expected: [], text });
     }
   }
@@ -92,7 +92,7 @@ export class ViolationLog {
   #addOvertaking(letter: Letter, message: number): void {
     const arrow = arrowOf(this.#machine, message);
     const text = overtakingText(this.#machine.contract, message);
-    const [event, expected] = [quote(letter.labelled.sourced), this.#expectedArrows()];
+    const [event, expected] = [quote(letter.matchedEvent.sourced), this.#expectedArrows()];
     this.violations.push({ kind: 'out-of-order', arrow, event, mustFollow: arrow, expected, text });
   }
 
@@ -101,7 +101,7 @@ export class ViolationLog {
     const { contract } = this.#machine;
     const earlier = arrowOf(this.#machine, predecessor);
     // The send and the receipt of one event may break the same pair.
-    if (!this.#markReported(`${letter.labelled.index}:${earlier}`)) return;
+    if (!this.#markReported(`${letter.matchedEvent.index}:${earlier}`)) return;
     if (alsoLost === null || !this.#isComplete || earlier === arrow) {
       const isSend = letter.end === 'send' || letter.end === 'only-send';
       const text = isSend ? '' : (tooEarlyText(contract, arrow, earlier) ?? '');
@@ -118,7 +118,7 @@ export class ViolationLog {
     // The event's own arrow may be half enabled (its send but not its receipt). It is not listed as an alternative.
     const observed = kind === 'missing' ? mustFollow : arrow;
     const expected = this.#expectedArrows().filter((other) => other !== observed);
-    return { kind, arrow, event: quote(letter.labelled.sourced), mustFollow, expected, text: '' };
+    return { kind, arrow, event: quote(letter.matchedEvent.sourced), mustFollow, expected, text: '' };
   }
 
   /** Returns false if the key was reported before. */

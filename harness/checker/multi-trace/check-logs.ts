@@ -1,10 +1,11 @@
 import { ExpressionErrors, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../verdict/index.ts';
-import { withinBounds } from '../automaton/compile.ts';
+import { withinLimits } from '../automaton/compile.ts';
 import type { FailedCalls } from '../matching/error-replies.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import { unjudged, VIOLATIONS_MAX } from '../monitor/instance.ts';
+import { uncheckedVerdict } from '../monitor/instance.ts';
+import { VIOLATIONS_MAX } from '../monitor/instance-monitor.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
 import { parentIndexOf } from '../slicing/key-propagation.ts';
 import { keyedByTrace, hasAnyKeyValue, slice, type Slice } from '../slicing/slices.ts';
@@ -149,18 +150,18 @@ function checkInstances(
     logs.flatMap(({ inside: own, unmatched }) => [...own.map(({ sourced }) => sourced), ...unmatched]),
   );
   const { slices, bound } = slice(key, events, { instancesMax: options.bounds?.instancesMax, family });
-  const reusable = hasEach(contract) ? null : withinBounds(() => new InstanceChecker(contract, logs, options));
+  const reusable = hasEach(contract) ? null : withinLimits(() => new InstanceChecker(contract, logs, options));
   if (typeof reusable === 'string') return { instances: [], reason: reusable };
   const instances = slices.map((instance): InstanceVerdict => {
     const isOnlyInstance = slices.length === 1;
     // An instance that exceeds a limit does not affect the others.
-    const verdict = withinBounds(() => {
+    const verdict = withinLimits(() => {
       if (reusable !== null) return reusable.check(instance, isOnlyInstance);
       const expanded = expandEach(contract, instance.events, options.bounds?.messagesMax);
       const checker = new InstanceChecker(expanded.contract, logs, options, expanded.originals);
       return checker.check({ key: instance.key, events: expanded.events }, isOnlyInstance);
     });
-    return typeof verdict === 'string' ? unjudged(instance, verdict) : verdict;
+    return typeof verdict === 'string' ? uncheckedVerdict(instance, verdict) : verdict;
   });
   return { instances, shared: sharedEvents(slices), reason: bound === null ? null : `limit exceeded: ${bound}` };
 }

@@ -3,7 +3,7 @@ import type { Violation } from '../../verdict/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { quote } from '../violations/excerpt.ts';
-import { excessText, failedText, forbiddenText, nameArrow, receivedText } from '../violations/messages.ts';
+import { retryLimitText, errorReplyText, forbiddenText, nameArrow, notLostText } from '../violations/messages.ts';
 
 /** Violations of the binding's rules for single events. An event in two logs is reported once if it has an ID. */
 export function ruleViolations(contract: Contract, events: readonly MatchedEvent[]): Violation[] {
@@ -19,8 +19,8 @@ export function ruleViolations(contract: Contract, events: readonly MatchedEvent
     };
     for (const index of rules.forbidden) report('forbidden', null, forbiddenText(contract, index));
     for (const message of rules.failed)
-      report('wrong-status', message, failedText(contract, message, statusOf(sourced.event) ?? status));
-    if (rules.excess !== null) report('repeated', rules.excess, excessText(contract, rules.excess));
+      report('wrong-status', message, errorReplyText(contract, message, statusOf(sourced.event) ?? status));
+    if (rules.excess !== null) report('repeated', rules.excess, retryLimitText(contract, rules.excess));
   }
   return [...found.values()];
 }
@@ -41,7 +41,7 @@ export function wrongStatuses(contract: Contract, events: readonly MatchedEvent[
       const arrow = contract.messages[message]?.drawn ?? null;
       const violation = { arrow, event: quote(sourced), mustFollow: null, expected: [] };
       if (contract.messages[message]?.receipt === 'never')
-        return { ...violation, kind: 'unexpected', text: receivedText(contract, message) };
+        return { ...violation, kind: 'unexpected', text: notLostText(contract, message) };
       const status = statusOf(sourced.event) ?? 'unknown';
       const text = `${nameArrow(contract.drawn, arrow)} came with status ${status}, which the diagram does not allow`;
       const possible = wrongStatus.map((other) => contract.messages[other]?.drawn ?? -1);

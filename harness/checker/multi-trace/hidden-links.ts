@@ -1,5 +1,5 @@
 import type { Deriver } from '../algebra/derivative.ts';
-import { byDemand, PENDING, type Need } from '../algebra/fold.ts';
+import { foldTerm, PENDING, type Need } from '../algebra/fold.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import type { Relation } from '../algebra/ordering.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
@@ -28,10 +28,10 @@ export class HiddenLinks {
   }
 
   #links(term: Term, hidden: OccurrenceSet): number {
-    return byDemand(term, {
-      known: (part) => this.#known(part, hidden),
+    return foldTerm(term, {
+      lookup: (part) => this.#known(part, hidden),
       compute: (part, need) => this.#compute(part, hidden, need),
-      keep: (part, links) => {
+      store: (part, links) => {
         this.#cache.set(part, this.#hiddenIn(part, hidden), links);
       },
     });
@@ -78,9 +78,9 @@ export class HiddenLinks {
   #between(relation: Relation, earlier: OccurrenceSet, later: OccurrenceSet, hidden: OccurrenceSet): number {
     const { sets } = this.#terms;
     const [hiddenEarlier, hiddenLater] = [sets.intersection(earlier, hidden), sets.intersection(later, hidden)];
-    const [observedEarlier, observedLater] = [sets.without(earlier, hidden), sets.without(later, hidden)];
-    const into = sets.meets(this.#deriver.beforeAny(relation, hiddenLater), observedEarlier);
-    const outOf = sets.meets(this.#deriver.beforeAny(relation, observedLater), hiddenEarlier);
+    const [observedEarlier, observedLater] = [sets.difference(earlier, hidden), sets.difference(later, hidden)];
+    const into = sets.intersects(this.#deriver.beforeAny(relation, hiddenLater), observedEarlier);
+    const outOf = sets.intersects(this.#deriver.beforeAny(relation, observedLater), hiddenEarlier);
     return (into ? INTO_HIDDEN : 0) | (outOf ? OUT_OF_HIDDEN : 0);
   }
 }

@@ -52,7 +52,7 @@ export function diagnoseMissing(
 function unrecordedEnd(model: LogModel, entries: EntriesByLog): MissingEnd | null {
   const { deriver, initial, terms } = model.interaction;
   const seen = new Set(entries.flat().flatMap(({ options }) => options.flat()));
-  for (const occurrence of inDiagramOrder(model, [...deriver.owed(initial)])) {
+  for (const occurrence of inDiagramOrder(model, [...deriver.required(initial)])) {
     const log = model.observable.findIndex((observable) => terms.sets.has(observable, occurrence));
     if (log >= 0 && !seen.has(occurrence)) return { occurrence, log };
   }

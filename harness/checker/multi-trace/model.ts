@@ -1,5 +1,5 @@
 import type { Contract } from '../../contract/index.ts';
-import { termOf } from '../algebra/build-term.ts';
+import { buildTerm } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
 import type { OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { messageOf, receiptOf, relationsOf, sendOf, type Occurrence } from '../algebra/ordering.ts';
@@ -60,7 +60,7 @@ export class LogModel {
     const relations = relationsOf(contract);
     const terms = new TermTable(options.bounds?.termsMax ?? TERMS_MAX, relations);
     const deriver = new Deriver(terms, relations);
-    this.interaction = { terms, deriver, initial: termOf(contract, terms, undefined, NO_CRITICALS) };
+    this.interaction = { terms, deriver, initial: buildTerm(contract, terms, undefined, NO_CRITICALS) };
     this.#singleRun = new MultiTraceChecker(this.interaction);
     this.observable = logs.map(({ lifelines }) => {
       const isOwn = (lifeline: number | null): boolean => lifeline !== null && lifelines.includes(lifeline);
@@ -108,6 +108,6 @@ export class LogModel {
     if (optional.length === 0) return { observable, entries };
     const seen = new Set(entries.flatMap(({ options }) => options.flat()));
     const unseen = optional.map(({ index }) => receiptOf(index)).filter((receipt) => !seen.has(receipt));
-    return { observable: sets.without(observable, sets.of(unseen)), entries };
+    return { observable: sets.difference(observable, sets.of(unseen)), entries };
   }
 }

@@ -34,7 +34,7 @@ export function continuationsOf(
   const next = later.filter((occurrence) =>
     residuals.some((term) => stepper.after([term], { options: [[occurrence]] }, hidden).length > 0),
   );
-  const requiredByTerm = residuals.map((term) => deriver.owed(term));
+  const requiredByTerm = residuals.map((term) => deriver.required(term));
   return {
     next,
     later,

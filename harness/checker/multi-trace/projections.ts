@@ -23,7 +23,7 @@ export class ProjectionFilter {
     this.#mode = mode;
     const { terms, initial } = stepper.interaction;
     const alphabet = terms.alphabet(initial);
-    this.#foreign = logs.map((log) => terms.sets.without(alphabet, log.observable));
+    this.#foreign = logs.map((log) => terms.sets.difference(alphabet, log.observable));
     let entries = 0;
     this.#firstEntries = logs.map((log) => (entries += log.entries.length) - log.entries.length);
   }

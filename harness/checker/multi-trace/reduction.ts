@@ -1,5 +1,5 @@
 import type { Deriver } from '../algebra/derivative.ts';
-import { byDemand, PENDING, type Need } from '../algebra/fold.ts';
+import { foldTerm, PENDING, type Need } from '../algebra/fold.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import type { Occurrence, Relation } from '../algebra/ordering.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
@@ -20,10 +20,10 @@ export class ForcedBefore {
   find(term: Term, later: Occurrence): OccurrenceSet {
     const known = this.#known(term, later);
     if (known !== PENDING) return known;
-    return byDemand(term, {
-      known: (part) => this.#known(part, later),
+    return foldTerm(term, {
+      lookup: (part) => this.#known(part, later),
       compute: (part, need) => this.#compute(part, later, need),
-      keep: (part, predecessors) => {
+      store: (part, predecessors) => {
         this.#cache.set(part, later, predecessors);
       },
     });

@@ -104,7 +104,7 @@ class Search {
     const { sets } = this.#terms;
     const alphabet = this.#terms.alphabet(stepper.interaction.initial);
     const observed = logs.reduce((all, log) => sets.union(all, log.observable), NONE);
-    this.#unobservable = sets.without(alphabet, observed);
+    this.#unobservable = sets.difference(alphabet, observed);
     this.#factors = factorsOf(logs);
     this.#projections = new ProjectionFilter(stepper, logs, mode);
   }
@@ -249,7 +249,9 @@ class Search {
       for (const option of entry?.options ?? [])
         for (const occurrence of option) {
           const forced = this.#stepper.forcedBefore(term, occurrence, hidden);
-          if (unfinished.some((other) => other !== log && sets.meets(forced, this.#logs[other]?.observable ?? NONE)))
+          if (
+            unfinished.some((other) => other !== log && sets.intersects(forced, this.#logs[other]?.observable ?? NONE))
+          )
             return false;
         }
     return true;

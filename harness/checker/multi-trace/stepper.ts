@@ -59,7 +59,7 @@ export class LogStepper {
     let forced = this.#forced.find(term, occurrence);
     let done: OccurrenceSet = NONE;
     for (;;) {
-      const frontier = sets.without(sets.intersection(forced, hidden), done);
+      const frontier = sets.difference(sets.intersection(forced, hidden), done);
       if (frontier === NONE) return forced;
       done = sets.union(done, frontier);
       for (const through of sets.members(frontier)) forced = sets.union(forced, this.#forced.find(term, through));

@@ -1,7 +1,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { BY_EVENTS } from '../violations/downgrade.ts';
+import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { type MatchedLog, lifelinesOfLog } from './events.ts';
 import { hasBoundedRuns, POSSIBLE_RUNS } from './instance.ts';
@@ -52,7 +52,7 @@ export function runWarnings(contract: Contract, instances: readonly InstanceVerd
   const repeatedCount = instances.filter(({ reason }) => reason === POSSIBLE_RUNS).length;
   const mayBeSecondRun =
     contract.runs !== 'once' &&
-    instances.some(({ violations }) => violations.some(({ kind }) => BY_EVENTS.includes(kind)));
+    instances.some(({ violations }) => violations.some(({ kind }) => ASSIGNMENT_DEPENDENT_KINDS.includes(kind)));
   return [
     ...(repeatedCount === 0
       ? []

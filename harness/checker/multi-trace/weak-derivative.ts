@@ -1,5 +1,5 @@
 import type { Deriver } from '../algebra/derivative.ts';
-import { byDemand, PENDING } from '../algebra/fold.ts';
+import { foldTerm, PENDING } from '../algebra/fold.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import type { Occurrence, Relation } from '../algebra/ordering.ts';
 import { LimitExceeded, EMPTY, FAIL, type Shape, type Term, type TermTable } from '../algebra/terms.ts';
@@ -55,13 +55,13 @@ export class WeakDeriver {
 
   #after(term: Term, occurrence: Occurrence): readonly Path[] {
     const known = (part: Term): number => this.#derivativeCache.get(part, occurrence);
-    const list = byDemand(term, {
-      known,
+    const list = foldTerm(term, {
+      lookup: known,
       compute: (part, need) => {
         const paths = this.#derive(part, occurrence, (inner) => this.#load(need(inner)));
         return paths === null ? PENDING : this.#store(paths);
       },
-      keep: (part, found) => {
+      store: (part, found) => {
         this.#derivativeCache.set(part, occurrence, found);
       },
     });
@@ -208,7 +208,7 @@ export class WeakDeriver {
     const { sets } = this.#terms;
     const affected = sets.intersection(preceding, this.#terms.alphabet(term));
     if (affected === NONE) return [{ executed: NONE, residual: term }];
-    if (!sets.meets(affected, this.#hidden)) {
+    if (!sets.intersects(affected, this.#hidden)) {
       const residual = this.#deriver.avoid(term, affected);
       return residual === FAIL ? NO_PATHS : [{ executed: NONE, residual }];
     }
@@ -302,7 +302,7 @@ export class WeakDeriver {
       seen.set(executed, residual, 1);
       this.#limitPaths(seen.size);
       const inner = discharge(body, sets.union(preceding, this.#deriver.beforeAny(relation, executed)));
-      const addsNothing = (other: Path): boolean => sets.isWithin(other.executed, executed);
+      const addsNothing = (other: Path): boolean => sets.isSubset(other.executed, executed);
       const idle = this.#terms.alt(inner.filter(addsNothing).map((other) => other.residual));
       const loop = this.#terms.seq(relation, this.#terms.loop(relation, idle), residual);
       found.push({ executed, residual: loop });
@@ -318,7 +318,7 @@ export class WeakDeriver {
 
   /** In a head-first loop, hidden steps would decide which iteration is first. This is not supported. */
   #rejectHidden(body: Term): void {
-    if (this.#terms.sets.meets(this.#terms.alphabet(body), this.#hidden))
+    if (this.#terms.sets.intersects(this.#terms.alphabet(body), this.#hidden))
       throw new LimitExceeded('unobserved events in a head-first loop');
   }
 

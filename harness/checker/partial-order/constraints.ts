@@ -42,18 +42,18 @@ interface ConstraintScope {
 }
 
 function scopesOf(machine: Machine): ConstraintScope[] {
-  const { watch, contract } = machine;
-  if (watch === null) return [];
+  const { constraints, contract } = machine;
+  if (constraints === null) return [];
   const isOneOf = (messages: Iterable<number>): ConstraintScope['includes'] => {
     const all = new Set(messages);
     return (message, { end }) => end !== 'receive' && all.has(baseOf(machine, message));
   };
   return [
-    ...watch.ordered.map(({ earlier, later }): ConstraintScope => {
+    ...constraints.ordered.map(({ earlier, later }): ConstraintScope => {
       const isEither = (message: number): boolean => [earlier, later].includes(baseOf(machine, message));
       return { reason: 'the binding lists them under "ordered"', includes: isEither };
     }),
-    ...watch.lifetimes.map(({ lifeline }): ConstraintScope => {
+    ...constraints.lifetimes.map(({ lifeline }): ConstraintScope => {
       const name = contract.lifelines[lifeline]?.id ?? '';
       const isOn = (message: number, { end }: Letter): boolean =>
         occurrencesOf(message, end).some(
@@ -61,14 +61,14 @@ function scopesOf(machine: Machine): ConstraintScope[] {
         );
       return { reason: `${name} is created or destroyed`, includes: isOn };
     }),
-    ...watch.timings.flatMap(({ text, from, to }): ConstraintScope[] =>
+    ...constraints.timings.flatMap(({ text, from, to }): ConstraintScope[] =>
       [from, to].map((messages) => ({
         reason: `the time limit "${text}" depends on their order`,
         includes: isOneOf(messages),
       })),
     ),
     // Which event enters a fragment depends on all earlier events.
-    ...watch.criticals.map((): ConstraintScope => ({
+    ...constraints.criticals.map((): ConstraintScope => ({
       reason: 'a critical fragment excludes other instances',
       includes: () => true,
     })),
@@ -83,11 +83,11 @@ export function findUnorderedPrecondition(
   { contract, bases }: Machine,
   order: ProvenOrder,
   letters: readonly Letter[],
-  standing: ReadonlyMap<number, readonly number[]>,
+  preconditions: ReadonlyMap<number, readonly number[]>,
 ): { readonly message: number; readonly letter: Letter } | null {
   for (const { message, before } of contract.standing) {
     if (before === null) continue;
-    const firsts = firstOfEachDomain(order, standing.get(message) ?? []);
+    const firsts = firstOfEachDomain(order, preconditions.get(message) ?? []);
     const dependents = letters.filter(
       (letter) => letter.end !== 'receive' && candidatesOf(letter).some((one) => (bases[one] ?? one) === before),
     );

@@ -2,7 +2,7 @@ import type { Contract } from '../../contract/index.ts';
 import { hasOneDomain, proveOrder, type ProvenOrder, type SourcedEvent } from '../../trace/index.ts';
 import type { Excerpt, InstanceVerdict } from '../../verdict/index.ts';
 import { PartialOrder, unorderedNeighbours } from '../automaton/letters.ts';
-import type { Setting } from '../automaton/run-state.ts';
+import type { TransitionContext } from '../automaton/run-state.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
 import { candidatesOfEvent, type MatchResult, type MatchedEvent } from '../matching/matcher.ts';
 import type { Slice } from '../slicing/slices.ts';
@@ -68,9 +68,9 @@ export function traceOrder(
 }
 
 /** An instance whose events are only partially ordered. */
-export interface PartiallyOrderedInstance extends Setting, Reorderable {
+export interface PartiallyOrderedInstance extends TransitionContext, Reorderable {
   readonly slice: Slice;
-  readonly standing: ReadonlyMap<number, readonly number[]>;
+  readonly preconditions: ReadonlyMap<number, readonly number[]>;
   readonly order: TraceOrder;
 }
 
@@ -114,10 +114,10 @@ function excerptAround({ slice, machine }: PartiallyOrderedInstance, events: rea
   const centers = offsets.length === 0 ? [slice.events.length - 1] : offsets;
   return slice.events
     .filter((_, offset) => centers.some((center) => Math.abs(offset - center) <= EXCERPT_EACH_SIDE))
-    .map((labelled) => {
-      const message = candidatesOfEvent(labelled)[0];
+    .map((matchedEvent) => {
+      const message = candidatesOfEvent(matchedEvent)[0];
       const arrow = message === undefined ? null : (machine.contract.messages[message]?.drawn ?? null);
-      return { event: quote(labelled.sourced), arrow, violating: false };
+      return { event: quote(matchedEvent.sourced), arrow, violating: false };
     });
 }
 
@@ -130,13 +130,18 @@ function matchAmbiguity({ slice, order }: PartiallyOrderedInstance): OrderAmbigu
   return { reason: `${locationOf(ambiguous.sourced)} "${ambiguous.sourced.event.label}": ${ambiguous.reason}`, events };
 }
 
-function preconditionAmbiguity({ machine, letters, standing, order }: PartiallyOrderedInstance): OrderAmbiguity | null {
+function preconditionAmbiguity({
+  machine,
+  letters,
+  preconditions,
+  order,
+}: PartiallyOrderedInstance): OrderAmbiguity | null {
   const { contract } = machine;
-  const unordered = findUnorderedPrecondition(machine, order.proven, letters, standing);
+  const unordered = findUnorderedPrecondition(machine, order.proven, letters, preconditions);
   if (unordered === null) return null;
   const arrow = nameArrow(contract.drawn, contract.messages[unordered.message]?.drawn ?? null);
   const reason = `nothing orders ${arrow} and ${describeLetter(machine, unordered.letter)}, which relies on it`;
-  return { reason, events: [unordered.letter.labelled] };
+  return { reason, events: [unordered.letter.matchedEvent] };
 }
 
 function outcomeAmbiguity(instance: PartiallyOrderedInstance): OrderAmbiguity | null {
@@ -149,7 +154,7 @@ function outcomeAmbiguity(instance: PartiallyOrderedInstance): OrderAmbiguity | 
   );
   const [first, second] = found;
   if (first !== undefined && second !== undefined) return explainDifference(instance, first, second);
-  if (first?.ending === 'violates' || machine.watch === null) return null;
+  if (first?.ending === 'violates' || machine.constraints === null) return null;
   const constraint = mayHaveSeveralRuns
     ? {
         reason: 'it may run through the diagram more than once',
@@ -162,7 +167,7 @@ function outcomeAmbiguity(instance: PartiallyOrderedInstance): OrderAmbiguity | 
     return { reason: `nothing orders its events, and ${constraint.reason}`, events: [] };
   return {
     reason: `nothing orders ${describeLetter(machine, one)} and ${describeLetter(machine, other)}, and ${constraint.reason}`,
-    events: [one.labelled, other.labelled],
+    events: [one.matchedEvent, other.matchedEvent],
   };
 }
 
@@ -181,7 +186,7 @@ function explainDifference(
       : 'the verdict depends on it';
   return {
     reason: `nothing orders ${first} and ${second}: ${reason}`,
-    events: [pair.first.labelled, pair.second.labelled],
+    events: [pair.first.matchedEvent, pair.second.matchedEvent],
   };
 }
 
@@ -202,16 +207,16 @@ function describePair(machine: Machine, { first, second }: DecidingPair): readon
 /** For example: `the receipt of "bind pod" (diagram.mmd:4) in trace.ndjson:7`. */
 function describeLetter(
   { contract }: Machine,
-  { labelled, end }: Letter,
-  message = candidatesOfEvent(labelled)[0],
+  { matchedEvent, end }: Letter,
+  message = candidatesOfEvent(matchedEvent)[0],
 ): string {
-  const { event } = labelled.sourced;
+  const { event } = matchedEvent.sourced;
   const name =
     message === undefined
       ? `${event.from} -> ${event.to}: ${event.label}`
       : nameArrow(contract.drawn, contract.messages[message]?.drawn ?? null);
   const prefix = end === 'receive' ? 'the receipt of ' : end === 'send' ? 'the sending of ' : '';
-  return `${prefix}${name} in ${locationOf(labelled.sourced)}`;
+  return `${prefix}${name} in ${locationOf(matchedEvent.sourced)}`;
 }
 
 const locationOf = ({ source, line }: SourcedEvent): string => `${source}:${line}`;

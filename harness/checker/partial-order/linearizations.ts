@@ -1,13 +1,19 @@
 import type { Occurrence } from '../algebra/occurrence.ts';
 import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
 import type { PartialOrder } from '../automaton/letters.ts';
-import { breaksRule, Steps, type Ending, type Setting, type Stand } from '../automaton/run-state.ts';
+import {
+  breaksRule,
+  InstanceTransitions,
+  type OrderOutcome,
+  type TransitionContext,
+  type InstanceState,
+} from '../automaton/run-state.ts';
 import type { Letter } from '../automaton/step.ts';
 import { candidateOccurrences, LetterClasses, dependenceRelations } from './independence.ts';
 
 /** A total order of an instance's letters, as indexes, and its outcome. */
 export interface Linearization {
-  readonly ending: Ending;
+  readonly ending: OrderOutcome;
   readonly letters: readonly number[];
 }
 
@@ -23,8 +29,8 @@ export interface SearchResult {
  * each clock domain plus the residual term, and equal states are merged. The result is exact unless `LimitExceeded` is
  * thrown.
  */
-export function searchLinearizations(setting: Setting, order: PartialOrder, statesMax: number): SearchResult {
-  const steps = new Steps(setting, order.letters);
+export function searchLinearizations(setting: TransitionContext, order: PartialOrder, statesMax: number): SearchResult {
+  const steps = new InstanceTransitions(setting, order.letters);
   const budget = new Budget(statesMax);
   if (!order.letters.some(needsMultiRunModel)) {
     const isSingleRun = mustBeSingleRun(setting, order, steps);
@@ -42,13 +48,13 @@ export function searchLinearizations(setting: Setting, order: PartialOrder, stat
 
 /** The term alone does not determine the effect of such a letter. */
 const needsMultiRunModel = (letter: Letter): boolean =>
-  breaksRule(letter) || letter.labelled.rules?.ends === true || letter.labelled.messages.length === 0;
+  breaksRule(letter) || letter.matchedEvent.rules?.ends === true || letter.matchedEvent.messages.length === 0;
 
 /** Whether a rejected letter is a violation in every order, because no second run or other instance can explain it. */
-function mustBeSingleRun(setting: Setting, order: PartialOrder, steps: Steps): boolean {
-  const { machine, begun, complete, hasWholeKey } = setting;
+function mustBeSingleRun(setting: TransitionContext, order: PartialOrder, steps: InstanceTransitions): boolean {
+  const { machine, begun, complete, hasFullKey } = setting;
   const { letters } = order;
-  if (!letters.every(({ labelled }) => hasWholeKey(labelled))) return false;
+  if (!letters.every(({ matchedEvent }) => hasFullKey(matchedEvent))) return false;
   const canBegin = (letter: Letter): boolean => steps.after(machine.initial, letter) !== FAIL;
   const first = order.next(order.chains.map(() => 0)).flatMap((index) => letters[index] ?? []);
   if (!begun && !first.every(canBegin)) return false;
@@ -59,7 +65,7 @@ function mustBeSingleRun(setting: Setting, order: PartialOrder, steps: Steps): b
   for (const letter of letters)
     for (const occurrence of new Set(candidateOccurrences(machine, letter)))
       counts.set(occurrence, (counts.get(occurrence) ?? 0) + 1);
-  return [...machine.deriver.owed(machine.initial)].some((occurrence) => (counts.get(occurrence) ?? 0) < 2);
+  return [...machine.deriver.required(machine.initial)].some((occurrence) => (counts.get(occurrence) ?? 0) < 2);
 }
 
 class Budget {
@@ -80,8 +86,8 @@ class Budget {
 interface Model<S> {
   readonly initial: S;
   keyOf(state: S): string;
-  take(state: S, letter: Letter): S | Ending | 'unknown';
-  end(state: S): Ending;
+  take(state: S, letter: Letter): S | OrderOutcome | 'unknown';
+  end(state: S): OrderOutcome;
   /** Whether consuming this letter before all other enabled letters preserves every outcome. */
   isIndependent(letter: number, positions: readonly number[]): boolean;
 }
@@ -99,7 +105,7 @@ class LinearizationSearch<S> {
   readonly #budget: Budget;
   readonly #model: Model<S>;
   readonly #visited = new Set<string>();
-  readonly #found = new Map<Ending, Linearization>();
+  readonly #found = new Map<OrderOutcome, Linearization>();
 
   constructor(order: PartialOrder, budget: Budget, model: Model<S>) {
     this.#order = order;
@@ -151,39 +157,44 @@ class LinearizationSearch<S> {
   }
 
   /** The letters after the deciding one are appended in trace order. */
-  #record(ending: Ending, last: SearchNode<S>): void {
+  #record(ending: OrderOutcome, last: SearchNode<S>): void {
     if (this.#found.has(ending)) return;
-    const taken = new Set<number>();
+    const consumed = new Set<number>();
     for (let node: SearchNode<S> | null = last; node !== null; node = node.parent)
-      if (node.letter >= 0) taken.add(node.letter);
-    const path = [...taken].reverse();
-    const rest = this.#order.letters.flatMap((_, index) => (taken.has(index) ? [] : [index]));
+      if (node.letter >= 0) consumed.add(node.letter);
+    const path = [...consumed].reverse();
+    const rest = this.#order.letters.flatMap((_, index) => (consumed.has(index) ? [] : [index]));
     this.#found.set(ending, { ending, letters: [...path, ...rest] });
   }
 }
 
-const ENDINGS: readonly unknown[] = ['conforms', 'incomplete', 'begun-before', 'violates'] satisfies readonly Ending[];
-const isEnding = (next: unknown): next is Ending => ENDINGS.includes(next);
+const ENDINGS: readonly unknown[] = [
+  'conforms',
+  'incomplete',
+  'begun-before',
+  'violates',
+] satisfies readonly OrderOutcome[];
+const isEnding = (next: unknown): next is OrderOutcome => ENDINGS.includes(next);
 
 /** The full model of an instance, with repeated runs and skipped events. It allows no reduction. */
-class MultiRunModel implements Model<Stand> {
-  readonly #steps: Steps;
-  readonly initial: Stand;
+class MultiRunModel implements Model<InstanceState> {
+  readonly #steps: InstanceTransitions;
+  readonly initial: InstanceState;
 
-  constructor(steps: Steps) {
+  constructor(steps: InstanceTransitions) {
     this.#steps = steps;
     this.initial = steps.initial;
   }
 
-  keyOf({ term, isFresh, isLaterRun, isOwn, taken }: Stand): string {
-    return `${term} ${Number(isFresh)}${Number(isLaterRun)}${Number(isOwn)} ${taken}`;
+  keyOf({ term, isFresh, isLaterRun, hasKeyedEvent, consumed }: InstanceState): string {
+    return `${term} ${Number(isFresh)}${Number(isLaterRun)}${Number(hasKeyedEvent)} ${consumed}`;
   }
 
-  take(state: Stand, letter: Letter): Stand | Ending {
-    return this.#steps.take(state, letter);
+  take(state: InstanceState, letter: Letter): InstanceState | OrderOutcome {
+    return this.#steps.consume(state, letter);
   }
 
-  end(state: Stand): Ending {
+  end(state: InstanceState): OrderOutcome {
     return this.#steps.end(state);
   }
 
@@ -198,9 +209,9 @@ class MultiRunModel implements Model<Stand> {
  * letter needs to be explored.
  */
 class SingleRunModel implements Model<{ readonly term: Term }> {
-  readonly #setting: Setting;
+  readonly #setting: TransitionContext;
   readonly #order: PartialOrder;
-  readonly #steps: Steps;
+  readonly #steps: InstanceTransitions;
   /** A rejected letter is certainly a violation. */
   readonly #isSingleRun: boolean;
   readonly #classes: LetterClasses | null;
@@ -209,9 +220,9 @@ class SingleRunModel implements Model<{ readonly term: Term }> {
   readonly initial: { readonly term: Term };
 
   constructor(
-    setting: Setting,
+    setting: TransitionContext,
     order: PartialOrder,
-    { steps, isSingleRun }: { readonly steps: Steps; readonly isSingleRun: boolean },
+    { steps, isSingleRun }: { readonly steps: InstanceTransitions; readonly isSingleRun: boolean },
   ) {
     this.#setting = setting;
     this.#order = order;
@@ -226,13 +237,13 @@ class SingleRunModel implements Model<{ readonly term: Term }> {
     return String(term);
   }
 
-  take({ term }: { readonly term: Term }, letter: Letter): { readonly term: Term } | Ending | 'unknown' {
+  take({ term }: { readonly term: Term }, letter: Letter): { readonly term: Term } | OrderOutcome | 'unknown' {
     const next = this.#steps.after(term, letter);
     if (next !== FAIL) return { term: next };
     return this.#isSingleRun ? 'violates' : 'unknown';
   }
 
-  end({ term }: { readonly term: Term }): Ending {
+  end({ term }: { readonly term: Term }): OrderOutcome {
     if (this.#setting.machine.deriver.accepts(term)) return 'conforms';
     return this.#setting.complete ? 'violates' : 'incomplete';
   }

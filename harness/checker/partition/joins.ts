@@ -1,7 +1,7 @@
 /** The rules that put events into one partition although no link connects them. */
 import type { Contract } from '../../contract/index.ts';
 import { HAS, NO_EVENT, NumberLists } from '../../trace/index.ts';
-import { watchPlanOf } from '../automaton/constraint-plan.ts';
+import { constraintPlanOf } from '../automaton/constraint-plan.ts';
 import type { DisjointSets } from './disjoint-sets.ts';
 import type { EventClass, EventClasses } from './event-classes.ts';
 
@@ -97,7 +97,7 @@ export function joinRetries({ contract, classes, sets }: Joining): void {
 /** With `exclusive`, joins the partitions whose events in a critical fragment overlap in time. */
 export function joinCriticalSections({ contract, classes, sets }: Joining): void {
   const { index } = classes;
-  const criticals = contract.exclusive === true ? (watchPlanOf(contract)?.criticals ?? []) : [];
+  const criticals = contract.exclusive === true ? (constraintPlanOf(contract)?.criticals ?? []) : [];
   const overlaps: [number, number][] = [];
   for (const { members } of criticals) {
     const isInside = classes.all.map(({ candidates }) => candidates.some(({ message }) => members.has(message.index)));

@@ -154,10 +154,10 @@ class KeyPropagation {
   }
 
   #originsOf(position: number, own: EventKeys): readonly number[] {
-    const labelled = this.#events[position];
-    if (labelled === undefined || this.#isFullKey(own)) return [];
-    const { replyTo, parent } = labelled.sourced.event;
-    const [answered, ...others] = labelled.answers ?? [];
+    const matchedEvent = this.#events[position];
+    if (matchedEvent === undefined || this.#isFullKey(own)) return [];
+    const { replyTo, parent } = matchedEvent.sourced.event;
+    const [answered, ...others] = matchedEvent.answers ?? [];
     const call = answered === undefined || others.length > 0 ? undefined : this.#byIndex.get(answered);
     const origins = [call, this.#nearest(replyTo), this.#nearest(parent)].flatMap((one) => one ?? []);
     const showsNothing = own.every(({ size }) => size === 0);

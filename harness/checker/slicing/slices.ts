@@ -149,13 +149,13 @@ function shareInExchanges(events: readonly MatchedEvent[], isOrdered: boolean): 
   const positions = new Map<number, number>();
   const named: [reply: number, call: number][] = [];
   const guessed: [reply: number, call: number][] = [];
-  events.forEach((labelled, index) => {
-    const { id, replyTo, kind } = labelled.sourced.event;
+  events.forEach((matchedEvent, index) => {
+    const { id, replyTo, kind } = matchedEvent.sourced.event;
     if (kind === 'call') {
       if (id !== undefined) calls.set(id, index);
-      positions.set(labelled.index, index);
+      positions.set(matchedEvent.index, index);
     }
-    const answers = isOrdered ? (labelled.answers ?? []) : [];
+    const answers = isOrdered ? (matchedEvent.answers ?? []) : [];
     const known = answers.length === 1 ? answers[0] : undefined;
     const call = replyTo === undefined ? positions.get(known ?? -1) : calls.get(replyTo);
     if (call !== undefined) (replyTo === undefined ? guessed : named).push([index, call]);
@@ -221,9 +221,9 @@ export function keyedByTrace(
 ): readonly [readonly string[], readonly MatchedEvent[]] {
   if (contract.key.length > 0 || events.some(({ sourced }) => sourced.event.traceId === undefined))
     return [contract.key, events];
-  const keyed = events.map((labelled) => ({
-    ...labelled,
-    values: new Map([...labelled.values, [TRACE_KEY, labelled.sourced.event.traceId ?? '']]),
+  const keyed = events.map((matchedEvent) => ({
+    ...matchedEvent,
+    values: new Map([...matchedEvent.values, [TRACE_KEY, matchedEvent.sourced.event.traceId ?? '']]),
   }));
   return [[TRACE_KEY], keyed];
 }

@@ -20,10 +20,10 @@ export function crossInstanceCauses(
       : null;
   const byId = new Map<string, MatchedEvent>();
   const known = new Set<string>();
-  for (const labelled of inside) {
-    const { id } = labelled.sourced.event;
-    if (id !== undefined) byId.set(id, labelled);
-    known.add(`${wholeName(labelled.values)} ${candidatesOfEvent(labelled).join()}`);
+  for (const matchedEvent of inside) {
+    const { id } = matchedEvent.sourced.event;
+    if (id !== undefined) byId.set(id, matchedEvent);
+    known.add(`${wholeName(matchedEvent.values)} ${candidatesOfEvent(matchedEvent).join()}`);
   }
   return inside.flatMap((event) => {
     const { parent, kind, from } = event.sourced.event;

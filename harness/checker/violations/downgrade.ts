@@ -1,10 +1,19 @@
 import type { InstanceVerdict, ViolationKind } from '../../verdict/index.ts';
 
 /** The violation kinds that a different assignment of events to instances could remove. */
-export const BY_EVENTS: readonly ViolationKind[] = ['missing', 'out-of-order', 'repeated', 'unexpected'];
+export const ASSIGNMENT_DEPENDENT_KINDS: readonly ViolationKind[] = [
+  'missing',
+  'out-of-order',
+  'repeated',
+  'unexpected',
+];
 
 /** Makes a verdict that depends on a guess inconclusive, provided that all its violations are of these `kinds`. */
-export function downgradeToInconclusive(verdict: InstanceVerdict, reason: string, kinds = BY_EVENTS): InstanceVerdict {
+export function downgradeToInconclusive(
+  verdict: InstanceVerdict,
+  reason: string,
+  kinds = ASSIGNMENT_DEPENDENT_KINDS,
+): InstanceVerdict {
   const { outcome, violations } = verdict;
   const [first] = violations;
   if (outcome !== 'violates' || first === undefined || !violations.every(({ kind }) => kinds.includes(kind)))

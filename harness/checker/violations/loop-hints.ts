@@ -1,6 +1,6 @@
 import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
-import { loopsAround } from '../algebra/lifetimes.ts';
+import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { nameArrow } from './messages.ts';
 
 type Loop = Extract<Node, { kind: 'loop' }>;
@@ -16,14 +16,14 @@ interface Repetition {
  * Explains a message of a loop that repeated before its iteration finished, or after the loop ended. The hint names the
  * binding option that allows the overlap. Returns null for any other violation.
  */
-export function iterationText(
+export function loopOverlapText(
   { term, messages, drawn, fragments = [], parameters, key }: Contract,
   { kind, arrow, mustFollow, expected }: Violation,
   { count, hasOwnIterations }: Repetition,
 ): { readonly text: string; readonly hint: string } | null {
   const arrowsOf = (all: readonly number[]): readonly (number | undefined)[] =>
     all.map((message) => messages[message]?.drawn);
-  const loops = loopsAround(term);
+  const loops = enclosingLoops(term);
   const enclosing = messages.flatMap(({ index, drawn: messageArrow }) =>
     messageArrow === arrow ? (loops.get(index) ?? []) : [],
   );

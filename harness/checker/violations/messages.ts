@@ -73,26 +73,26 @@ export const forbiddenText = ({ forbidden }: Contract, index: number): string =>
   `"${forbidden?.[index]?.name ?? ''}" must never occur`;
 
 /** Describes an error reply. `message` is a reply drawn without a status, or a call drawn without a reply. */
-export const failedText = (contract: Contract, message: number, status: number | undefined): string => {
+export const errorReplyText = (contract: Contract, message: number, status: number | undefined): string => {
   const { kind, replyOf = message } = contract.messages[message] ?? {};
   const why = kind === 'reply' ? `its reply ${nameMessage(contract, message)} names no status` : 'no reply is drawn';
   return `${nameMessage(contract, replyOf)} got an error reply (${statusText(status)}); ${why}, and the binding sets errors: violate`;
 };
 
 /** Describes a call that exceeded its retry limit. */
-export const excessText = (contract: Contract, message: number): string => {
+export const retryLimitText = (contract: Contract, message: number): string => {
   const max = contract.messages[message]?.retry?.max ?? 0;
   return `${nameMessage(contract, message)} was retried more than the ${max === 1 ? 'one time' : `${max} times`} that the binding allows`;
 };
 
 /** Describes a duplicate reply. */
-export const secondAnswerText = (contract: Contract, message: number): string =>
+export const duplicateReplyText = (contract: Contract, message: number): string =>
   `${nameMessage(contract, message)} is a second reply to the same call`;
 
 /** Why the call that an event is nested in, or replies to, excludes the event from the current run. */
-export type WhyNotOf = 'other-instance' | 'other-run' | 'answered' | 'served';
+export type WrongCallReason = 'other-instance' | 'other-run' | 'answered' | 'served';
 
-const CALL_DESCRIPTIONS: Readonly<Record<WhyNotOf, string>> = {
+const CALL_DESCRIPTIONS: Readonly<Record<WrongCallReason, string>> = {
   'other-instance': 'the call of another instance',
   'other-run': 'a call of another run',
   answered: 'a call that already has its reply',
@@ -100,10 +100,10 @@ const CALL_DESCRIPTIONS: Readonly<Record<WhyNotOf, string>> = {
 };
 
 /** Describes an event that belongs to the wrong call. */
-export function servedText(
+export function wrongCallText(
   contract: Contract,
   message: number,
-  { why, call }: { readonly why: WhyNotOf; readonly call: SourcedEvent | undefined },
+  { why, call }: { readonly why: WrongCallReason; readonly call: SourcedEvent | undefined },
 ): string {
   const verb = contract.messages[message]?.kind === 'reply' ? 'replies to' : 'is nested in';
   const place = call === undefined ? '' : ` (${call.source}:${call.line})`;
@@ -126,7 +126,7 @@ export function tooEarlyText(contract: Contract, arrow: number, mustFollow: numb
 }
 
 /** Describes the receipt of a message that must be lost. */
-export const receivedText = (contract: Contract, message: number): string =>
+export const notLostText = (contract: Contract, message: number): string =>
   `${nameMessage(contract, message)} was received, though it must be lost`;
 
 /** Describes a failed guard. If the message enters several branches, the innermost guard is the relevant one. */
@@ -139,7 +139,7 @@ export const guardText = (contract: Contract, message: number): string => {
  * Describes an arrow that happened, but fewer times than its loop's minimum. Returns null otherwise, and for nested
  * loops, where the total does not show which outer iteration fell short.
  */
-export function iterationsText({ term, messages, drawn }: Contract, arrow: number, count: number): string | null {
+export function tooFewIterationsText({ term, messages, drawn }: Contract, arrow: number, count: number): string | null {
   const pending: { readonly node: Node; readonly min: number | null; readonly isNested: boolean }[] = [
     { node: term, min: null, isNested: false },
   ];
@@ -172,7 +172,7 @@ export function misdirectedText(name: string, arrow: DrawnArrow | undefined, { e
 }
 
 /** Adds the location of the call to the text about its missing reply. */
-export const unansweredText = (text: string, { line }: SourcedEvent): string =>
+export const missingReplyText = (text: string, { line }: SourcedEvent): string =>
   `${text}; the call in line ${line} waits for it`;
 
 /** Describes a missing arrow for which a similar event failed the binding's `when` condition. */
@@ -183,7 +183,7 @@ export function unmetText(name: string, unmet: string, { event, line }: SourcedE
 }
 
 /** Describes a wrong status for a reply that is drawn as a solid arrow. */
-export const answeredText = (call: string, reply: string, { event, line }: SourcedEvent): string =>
+export const wrongReplyText = (call: string, reply: string, { event, line }: SourcedEvent): string =>
   `${call} got a reply with status ${statusText(statusOf(event), event.label)} (event in line ${line}), where ${reply} is drawn`;
 
 /** Names at most three expected arrows, to keep the message readable. */
