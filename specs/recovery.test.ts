@@ -48,6 +48,16 @@ test.each<[string, Partial<StartOptions>, Step[]]>([
     [CREATE, { do: 'delete', ...SHOP }, { do: 'fault', fault: 'write-conflict', skip: 1 }],
   ],
   [
+    'a ReplicaSet is scaled down during a long burst of creations',
+    {},
+    [
+      { ...CREATE, replicas: 0 },
+      { do: 'settle' },
+      { do: 'scale', ...SHOP, replicas: 47 },
+      { do: 'scale', ...SHOP, replicas: 0 },
+    ],
+  ],
+  [
     'the delivery choices never pick the oldest message',
     { choices: [2, 3, 1] },
     [

@@ -39,6 +39,15 @@ describe('a work queue', () => {
     expect(jobs).toMatchObject([{ key: 'a', causes: ['1', '2'], cause: '2' }]);
   });
 
+  test('keeps the latest cause of each resource when it drops causes', async () => {
+    const { jobs, queue } = queueWith(1);
+    queue.add('a', { id: 'created', resource: 'replicasets' }, { id: 'scaled', resource: 'replicasets' });
+    const pods = Array.from({ length: 100 }, (_, index) => String(index));
+    for (const id of pods) queue.add('a', cause(id));
+    await settle();
+    expect(jobs[0]!.causes).toEqual(['scaled', ...pods.slice(-63)]);
+  });
+
   test('never processes a key concurrently, and repeats it if it was added meanwhile', async () => {
     const { jobs, queue } = queueWith(5);
     queue.add('a', cause('1'));

@@ -20,7 +20,7 @@ export interface WorkQueueOptions {
   readonly retryMaxMs?: number;
 }
 
-/** The most causes kept for one key. Older ones are dropped. */
+/** The most causes kept for one key. */
 const CAUSES_MAX = 64;
 /** A delayed key that is due within this time makes the queue busy. */
 const IMMINENT_MS = 150;
@@ -54,12 +54,9 @@ export class WorkQueue {
   /** Queues a key. Processing starts asynchronously, so that events which arrive together are coalesced. */
   add(key: string, ...causes: readonly Cause[]): void {
     if (this.#stopped) return;
-    const waiting = this.#dirty.get(key);
-    if (waiting === undefined) this.#dirty.set(key, [...causes].slice(-CAUSES_MAX));
-    else {
-      waiting.push(...causes);
-      if (waiting.length > CAUSES_MAX) waiting.splice(0, waiting.length - CAUSES_MAX);
-    }
+    const waiting = [...(this.#dirty.get(key) ?? []), ...causes];
+    while (waiting.length > CAUSES_MAX) waiting.splice(causeToDrop(waiting), 1);
+    this.#dirty.set(key, waiting);
     this.#planPump();
   }
 
@@ -143,4 +140,13 @@ export class WorkQueue {
     const { retryBaseMs = 5, retryMaxMs = 30_000 } = this.#options;
     this.addAfter(key, backoffMs(failures, retryBaseMs, retryMaxMs), causes);
   }
+}
+
+/**
+ * The index of the oldest cause that is not the latest of its resource. Otherwise a burst of pod changes would hide that
+ * the ReplicaSet was scaled, and the trace would give the sync the wrong cause.
+ */
+function causeToDrop(causes: readonly Cause[]): number {
+  const index = causes.findIndex(({ resource }, at) => causes.findLastIndex((one) => one.resource === resource) > at);
+  return Math.max(0, index);
 }

@@ -135,6 +135,7 @@ export class TermTable {
   }
 
   alt(choices: readonly Term[]): Term {
+    if (choices.length <= 1) return choices[0] ?? FAIL;
     const flat = new Set<Term>();
     for (const choice of choices) {
       const shape = this.shape(choice);

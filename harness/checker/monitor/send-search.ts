@@ -37,6 +37,8 @@ export function searchEarlierSends(
   letters: readonly Letter[],
   { machine, complete, check }: SendSearchOptions,
 ): readonly Letter[] {
+  // A send cannot move earlier than the first letter.
+  if (complete && letters.findLastIndex(isReceiptOnly) === 0) return letters;
   const isSmall = letters.length <= LETTERS_MAX && letters.filter(isReceiptOnly).length <= RECEIPT_ONLY_MAX;
   if (complete && !isSmall) return letters;
   const rankOf = (variant: readonly Letter[]): number =>
