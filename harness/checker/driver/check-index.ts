@@ -1,10 +1,10 @@
 import { NumberLists } from '../../trace/index.ts';
 import { Signatures } from '../fast-path/signature.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
-import { combineDependent, dependencyDetector, type Combined, type Dependencies } from './dependencies.ts';
+import { areAnonymousRuns, combineDependent, dependencyDetector, type Combined, type Dependencies } from './dependencies.ts';
 import { BATCH_EVENTS } from './options.ts';
 import type { PartitionChecker } from './partition-checker.ts';
-import { Sweep } from './sweep.ts';
+import { FULL_CHECK_EVENTS, Sweep } from './sweep.ts';
 import type { VariantCache } from './variants.ts';
 
 /** Checks every partition of an index and merges the results. Partitions that turn out to depend on others are combined. */
@@ -38,6 +38,8 @@ export function checkIndex(checker: PartitionChecker, cache: VariantCache): Part
       return (known[signatures.variantOf(events, variants)] ??= separate.add(events));
     });
     const dependent = combineDependent(partitions, all);
+    const isLarge = dependent.events.length > Math.min(FULL_CHECK_EVENTS, checker.eventsMax);
+    if (isLarge && areAnonymousRuns(input.plan.contract, all)) return null;
     const isTooLarge = dependent.events.length > checker.eventsMax;
     // An open order is already reported as inconclusive.
     return isTooLarge && all.some(({ needsOrder }) => needsOrder) && !all.some(({ isUncorrelated }) => isUncorrelated)

@@ -1,4 +1,6 @@
 /** Finds the partitions whose verdicts may depend on others, although no key or link connects them. */
+import { holdsConcurrent, type Contract } from '../../contract/index.ts';
+import type { InstanceVerdict } from '../../verdict/index.ts';
 import { addMember, type Partitions } from '../partition/partitions.ts';
 import { arrowsOf } from '../summary/latencies.ts';
 import type { PartitionFindings } from './check-partition.ts';
@@ -8,6 +10,9 @@ export interface Dependencies {
   readonly conforms: boolean;
   /** It has an event without any key value, which may belong to an instance elsewhere. */
   readonly isUncorrelated: boolean;
+  /** No run consumed one of these events. */
+  readonly hasLeftovers: boolean;
+  readonly hasKeyedRun: boolean;
   /** Its own links do not decide an order that other events may prove. */
   readonly needsOrder: boolean;
   /** Arrows for which it has a call that other instances may share, and arrows that a failed instance has no event for. */
@@ -17,20 +22,24 @@ export interface Dependencies {
 
 export const INDEPENDENT: Dependencies = {
   conforms: true,
-  isUncorrelated: false,
+  isUncorrelated: false,hasLeftovers: false,hasKeyedRun: false,
   needsOrder: false,
   offered: [],
   lacking: [],
 };
 
+export const hasKey = ({ key }: InstanceVerdict): boolean => Object.keys(key).length > 0;
+
 export function dependenciesOf(
-  { contract, instances, reason, isUncorrelated, shareable }: PartitionFindings,
+  { contract, instances, reason, isUncorrelated, shareable, ignored = [] }: PartitionFindings,
   hasSharedClocks: boolean,
 ): Dependencies {
   const failed = instances.filter(({ outcome }) => outcome !== 'conforms');
   return {
     conforms: failed.length === 0 && reason === null,
     isUncorrelated,
+hasLeftovers: ignored.length > 0,
+hasKeyedRun: instances.some(hasKey),
     needsOrder: hasSharedClocks && failed.some(({ outcome }) => outcome === 'inconclusive'),
     offered: arrowsOf(contract, shareable),
     lacking: [...contract.drawn.keys()].filter((arrow) => failed.some(({ taken }) => !(arrow in taken))),
@@ -41,6 +50,8 @@ export function dependenciesOf(
 export const mergeDependencies = (one: Dependencies, other: Dependencies): Dependencies => ({
   conforms: one.conforms && other.conforms,
   isUncorrelated: one.isUncorrelated || other.isUncorrelated,
+hasLeftovers: one.hasLeftovers || other.hasLeftovers,
+hasKeyedRun: one.hasKeyedRun || other.hasKeyedRun,
   needsOrder: one.needsOrder || other.needsOrder,
   offered: [...new Set([...one.offered, ...other.offered])],
   lacking: [...new Set([...one.lacking, ...other.lacking])],
@@ -55,6 +66,16 @@ export function dependencyDetector(): (dependencies: Dependencies) => boolean {
     return isUncorrelated || needsOrder || (lacks.size > 0 && [...offers].some((arrow) => lacks.has(arrow)));
   };
 }
+
+/**
+ * Whether the uncorrelated events are complete runs beside conforming instances, such as requests that are rejected before
+ * they get a key. No instance needs their events then.
+ */
+export const areAnonymousRuns = (contract: Contract, all: readonly Dependencies[]): boolean =>
+  contract.runs !== 'once' && (contract.forbidden ?? contract.ends ?? contract.exceptions) === undefined &&
+  !holdsConcurrent(contract.term) &&
+  all.every(({ conforms, hasLeftovers }) => conforms && !hasLeftovers) &&
+  all.some(({ hasKeyedRun }) => hasKeyedRun);
 
 /** Partitions that are checked as one: a mark for each of their members, and all their events. */
 export interface Combined {
@@ -80,15 +101,11 @@ export function combineDependent(partitions: Partitions, all?: readonly Dependen
   });
   const nearBefore = new Int32Array(index.size + 1);
   isNear.forEach((near, event) => (nearBefore[event + 1] = (nearBefore[event] ?? 0) + near));
-  const donors = new Map<number, number>();
-  all?.forEach(({ offered }, at) => {
-    for (const arrow of offered) if (!donors.has(arrow)) donors.set(arrow, at);
-  });
+  const sharing = sharingPartitions(all ?? []);
   const hasUncorrelated = all?.some(({ isUncorrelated }) => isUncorrelated) === true;
   const chosen = firsts.filter((first, at) => {
-    const { conforms = false, offered = [], lacking = [] } = all?.[at] ?? {};
-    if (nearBefore[(lasts[at] ?? 0) + 1] !== nearBefore[first] || (hasUncorrelated && !conforms)) return true;
-    return offered.some((arrow) => donors.get(arrow) === at) || lacking.some((arrow) => donors.has(arrow));
+    const isNearby = nearBefore[(lasts[at] ?? 0) + 1] !== nearBefore[first];
+ return isNearby || (hasUncorrelated && all[at]?.conforms !== true) || sharing.has(at);
   });
   const isIncluded = new Uint8Array(index.size);
   for (const first of chosen) for (const event of partitions.membersOf(first)) isIncluded[event] = 1;
@@ -98,4 +115,18 @@ export function combineDependent(partitions: Partitions, all?: readonly Dependen
     if (included === 1 || (mayOrder && partitions.canOrderClocks(event))) addMember(events, event);
   });
   return { isIncluded, events: partitions.withAncestors(events) };
+}
+
+/** The partitions that lack a call which others offer, each with the nearest such offer before and after it. */
+function sharingPartitions(all: readonly Dependencies[]): ReadonlySet<number> {
+  const found = new Set<number>();
+  for (const order of [[...all.keys()], [...all.keys()].reverse()]) {
+    const donors = new Map<number, number>();
+    for (const at of order) {
+      const { offered, lacking } = all[at] ?? INDEPENDENT;
+      for (const donor of lacking.flatMap((arrow) => donors.get(arrow) ?? [])) found.add(at).add(donor);
+      for (const arrow of offered) donors.set(arrow, at);
+    }
+  }
+  return found;
 }

@@ -1,8 +1,9 @@
-import { HAS, NO_EVENT } from '../../trace/index.ts';
+import { foldName } from '../../contract/index.ts';
+import { HAS, NO_EVENT, SHAPE } from '../../trace/index.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { Automaton } from '../automaton/lazy-dfa.ts';
-import { KEY_VALUES_MAX } from '../fast-path/key-resolution.ts';
+import { KEY_VALUES_MAX, type Keys } from '../fast-path/key-resolution.ts';
 import { matchKinds, type MatchKind } from '../fast-path/match-kinds.ts';
 import { monitor, type Monitored, type MonitorSetup, type Suspect } from '../fast-path/monitor.ts';
 import { PartitionMatcher, type MatchedPartition } from '../fast-path/partition-matcher.ts';
@@ -10,14 +11,14 @@ import { isSupportedByDfa } from '../fast-path/supports.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
 import { countErrorReply } from '../results/tabulate.ts';
 import { arrowsOf } from '../summary/latencies.ts';
-import { INDEPENDENT } from './dependencies.ts';
+import { hasKey, INDEPENDENT } from './dependencies.ts';
 import type { PartitionChecker } from './partition-checker.ts';
 import { acceptRemainder } from './recheck.ts';
 import type { Checked } from './variants.ts';
 
 /** An accepted partition, or else the runs that stopped the DFA. `isExact`: the notes equal the full checker's too. */
 export type DfaResult =
-  | { readonly isAccepted: true; readonly checked: Checked; readonly isExact: boolean }
+  | { readonly isAccepted: true; readonly checked: Checked; readonly isExact: boolean; readonly mayWarnFalsely: boolean }
   | { readonly isAccepted: false; readonly suspects: () => readonly Suspect[] };
 
 const UNDECIDED: DfaResult = { isAccepted: false, suspects: () => [] };
@@ -96,7 +97,7 @@ function setupOf({ partitions, context, input: { plan, classes }, options }: Par
 function summarizeAccepted(
   checker: PartitionChecker,
   matched: MatchedPartition,
-  { reused, isUncorrelated, isOneInstance, builder }: Attempt,
+  { reused, isUncorrelated, isOneInstance, builder, keys, hasSharedEvents }: Attempt,
 ): DfaResult {
   const { contract, shape, entries } = checker.input.plan;
   const { events, kinds, answered } = matched;
@@ -119,13 +120,14 @@ function summarizeAccepted(
   for (const [{ row }, count] of counts) builder.count('matched', row.key, row.first, count);
   for (const [message, count] of reused)
     for (const arrow of arrowsOf(contract, [message])) builder.count('shared', String(arrow), arrow, count);
-  const isUnawaited = mayHaveUnawaitedCall(checker, matched);
+  const isUnawaited = mayHaveUnawaitedCall(checker, matched, hasSharedEvents ? null : keys);
   if (isUnawaited) builder.count('warnings', UNAWAITED.key, UNAWAITED);
   const { instances, tables } = builder.build();
   const conforms = instances.every(({ outcome }) => outcome === 'conforms');
-  const dependencies = { ...INDEPENDENT, conforms, isUncorrelated };
+  const dependencies = { ...INDEPENDENT, conforms, isUncorrelated, hasLeftovers: tables.ignored !== undefined, hasKeyedRun: instances.some(hasKey) };
   return {
     isAccepted: true,
+mayWarnFalsely: isUnawaited,
     isExact: isOneInstance && !isUnawaited,
     checked: { instances, tables, dependencies, matched: [], unmatched, timed: [...timed.values()] },
   };
@@ -135,16 +137,27 @@ function summarizeAccepted(
 function mayHaveUnawaitedCall(
   { partitions: { index } }: PartitionChecker,
   { events, kinds, answered, calls }: MatchedPartition,
+keys: Keys | null,
 ): boolean {
   if (!kinds.some(({ isBlocking }) => isBlocking)) return false;
   const replies = answered.map(() => NO_EVENT);
   answered.forEach((call, at) => {
     if (call !== NO_EVENT) replies[call] = events[at] ?? NO_EVENT;
   });
-  return kinds.some(({ isBlocking }, at) => {
+  // Without `parent`, any reply of the caller in that instance may end the call around it.
+  const waitsUntil = new Map<string, number>();
+  const senderOf = (at: number): string =>
+    `${keys?.[at] ?? 0} ${foldName(index.texts.stringOf(index.shapes.at(index.shape.get(events[at] ?? 0), SHAPE.from)))}`;
+  return kinds.some(({ isBlocking, eventClass, messages }, at) => {
+    if (eventClass.kind === 'reply' && messages.length > 0 && waitsUntil.size > 0) {
+      if (index.seq.get(events[at] ?? 0) < (waitsUntil.get(senderOf(at)) ?? 0)) return true;
+      waitsUntil.delete(senderOf(at));
+    }
     const result = replies[at] ?? NO_EVENT;
     if (!isBlocking || result === NO_EVENT) return false;
+    const returned = Math.max(index.seq.get(result), index.receivedSeq.get(result));
     const outer = replies[calls[at] ?? NO_EVENT] ?? NO_EVENT;
-    return outer === NO_EVENT || index.seq.get(outer) < Math.max(index.seq.get(result), index.receivedSeq.get(result));
+    if (outer === NO_EVENT) waitsUntil.set(senderOf(at), Math.max(returned, waitsUntil.get(senderOf(at)) ?? 0));
+    return outer !== NO_EVENT && index.seq.get(outer) < returned;
   });
 }

@@ -1,13 +1,17 @@
 import { NumberLists } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { FAIL } from '../algebra/terms.ts';
-import { withinLimits } from '../automaton/compile.ts';
-import { cachedMachine } from '../automaton/machine-cache.ts';
-import { stepTerm } from '../automaton/step.ts';
 import type { Signatures } from '../fast-path/signature.ts';
-import type { QuiescentPoints } from '../partition/quiescent-points.ts';
+import { quiescentPoints, type QuiescentPoints } from '../partition/quiescent-points.ts';
+import { areRunsIndependent, runStarters } from '../partition/run-boundaries.ts';
 import { UNALIGNED, type PartitionChecker } from './partition-checker.ts';
 import { isFaultless } from './recheck.ts';
+
+export interface Segmentation {
+  /** Where each segment ends, or null if accepted segments do not cover the partition. */
+  readonly ends: readonly number[] | null;
+  /** Looks for a violation directly after the accepted segments. */
+  readonly violation?: () => InstanceVerdict | undefined;
+}
 
 /** What the full checker found in a range of the partition. */
 interface Probe {
@@ -31,7 +35,21 @@ const SIGNATURE_NUMBERS_MAX = 8_000_000;
  * and together with the one before it, because a finished run can still consume what follows: with `a, opt { a, b }`, the
  * trace `a, a` is one failed run, not two conforming ones.
  */
-export class Segmenter {
+export function findSegments(checker: PartitionChecker, signatures: Signatures, events: readonly number[]): Segmentation {
+  const { plan } = checker.input;
+  for (const keysMayRecur of [false, true]) {
+    if (keysMayRecur && !areRunsIndependent(plan.contract)) break;
+    const points = quiescentPoints(plan, checker.partitions, events, keysMayRecur);
+    if (points === null) break;
+    const segmenter = new Segmenter(checker, signatures, events, points);
+    const ends = segmenter.cut();
+    if (points.isOneInstance) return { ends, violation: () => segmenter.violation() };
+    if (ends !== null) return { ends };
+  }
+  return { ends: null };
+}
+
+class Segmenter {
   /** Where each accepted segment ends. */
   readonly #ends: number[] = [];
   readonly #checker: PartitionChecker;
@@ -50,19 +68,14 @@ export class Segmenter {
     this.#points = points;
   }
 
-  /** Returns where each segment ends, or null if the segments do not cover the partition. */
   cut(): readonly number[] | null {
     const [ends, { length }] = [this.#ends, this.#events];
-    const mayBegin = runStarters(this.#checker);
+    const mayBegin = runStarters(this.#checker.input.plan.contract, this.#checker.input.classes);
     for (let [end, tries] = [0, 0]; end < length; tries++) {
       const before = ends.at(-2) ?? 0;
       end = Math.min(length, tries < ADJACENT_TRIES ? end + 1 : 2 * end - before);
       while (end < length && !(this.#points.isQuiescent[end] === 1 && mayBegin(this.#events[end] ?? 0))) end++;
-      const lengthMax = Math.min(
-        this.#checker.eventsMax,
-        length - 1,
-        tries < ADJACENT_TRIES ? Infinity : RETRIED_EVENTS_MAX,
-      );
+      const lengthMax = Math.min(this.#checker.eventsMax, length - 1, tries < ADJACENT_TRIES ? Infinity : RETRIED_EVENTS_MAX);
       if (end - before > lengthMax || this.#work > WORK.initial + WORK.perEvent * end) return null;
       this.#triedTo = end;
       if (this.#mayEnd(ends.length, end)) {
@@ -75,16 +88,14 @@ export class Segmenter {
 
   /** After `cut` has failed on the runs of one instance: the first of them that violates, if that was the cause. */
   violation(): InstanceVerdict | undefined {
-    if (!this.#points.isOneInstance) return undefined;
+    // The attempts of a retried call are not linked, so a cut can separate them.
+    if (this.#checker.input.plan.contract.messages.some(({ retry }) => retry !== undefined)) return undefined;
     const ends = this.#ends.slice(0, -1);
     const complete = this.#checker.input.complete && this.#triedTo === this.#events.length;
     const found = this.#checker.check(this.#events.slice(ends.at(-1), this.#triedTo), { complete });
     const first = found.instances.find(({ outcome }) => outcome !== 'conforms');
     if (first?.outcome !== 'violates' || found.isUncorrelated) return undefined;
-    return {
-      ...first,
-      run: ends.reduce((run, end, at) => run + this.#probe(ends[at - 1] ?? 0, end).runs.length, first.run),
-    };
+    return { ...first, run: ends.reduce((run, end, at) => run + this.#probe(ends[at - 1] ?? 0, end).runs.length, first.run) };
   }
 
   /** Whether the segment with this number is accepted if it ends here. */
@@ -123,19 +134,4 @@ export class Segmenter {
       runs: instances.map((run) => run.events),
     };
   }
-}
-
-/** Returns a test for the events that are worth trying as the first of a segment. */
-function runStarters({ input: { plan, classes } }: PartitionChecker): (event: number) => boolean {
-  const firsts = withinLimits(() => {
-    const machine = cachedMachine(plan.contract, 'segments');
-    return machine.bases.filter((_, one) => stepTerm(machine, machine.initial, one, { end: 'both', tag: 0 }) !== FAIL);
-  });
-  const byClass = classes.all.map(
-    ({ candidates }) =>
-      typeof firsts === 'string' ||
-      candidates.length === 0 ||
-      candidates.some(({ message }) => firsts.includes(message.index)),
-  );
-  return (event) => byClass[classes.of(event).number] === true;
 }

@@ -1,8 +1,8 @@
+import type { InstanceVerdict } from '../../verdict/index.ts';
 import { blockingCalls, findUnawaited } from '../adaptation/unawaited.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import type { Signatures } from '../fast-path/signature.ts';
 import { keySlotsOf } from '../partition/joins.ts';
-import { quiescentPoints } from '../partition/quiescent-points.ts';
 import { addTraceTables } from '../results/trace-tables.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder, TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
@@ -11,11 +11,11 @@ import { createDfaChecker, type DfaResult } from './dfa-checker.ts';
 import { partitionLimitReason } from './options.ts';
 import type { PartitionChecker } from './partition-checker.ts';
 import { confirmedViolation } from './recheck.ts';
-import { Segmenter } from './segmenter.ts';
+import { findSegments } from './segmenter.ts';
 import { summarize, type Checked, type Variant, type VariantCache } from './variants.ts';
 
 /** Larger partitions go to the DFA or are cut into segments first, because the full checker needs a few kilobytes per event. */
-const FULL_CHECK_EVENTS = 50_000;
+export const FULL_CHECK_EVENTS = 50_000;
 /** After this many events in new variants, these go to the DFA first too. For fewer, building it does not pay. */
 const FULL_CHECK_VARIANT_EVENTS = 600;
 
@@ -31,8 +31,9 @@ export class Sweep {
   /** Alignment searches that exceeded their limit. */
   #abandoned = 0;
   #variantEvents = 0;
-  /** The runs of the current instance that were in earlier segments. */
-  #earlierRuns = 0;
+  /** By key: the number of its last run. Anonymous runs, and keys that recur in later segments, continue it. */
+  readonly #lastRuns = new Map<string, number>();
+  #isInSegment = false;
   #dfaChecker: ReturnType<typeof createDfaChecker> | undefined;
 
   constructor(checker: PartitionChecker, signatures: Signatures, cache: VariantCache) {
@@ -118,13 +119,18 @@ export class Sweep {
   }
 
   #addChecked(events: readonly number[], checked: Checked): Checked {
-    for (const instance of checked.instances)
-      this.#builder.addInstance(
-        this.#earlierRuns === 0 ? instance : { ...instance, run: this.#earlierRuns + instance.run },
-      );
+    for (const instance of checked.instances) this.#addInstance(instance);
     this.#builder.addTables(checked.tables, 1);
     this.#addEvents(events, checked);
     return checked;
+  }
+
+  #addInstance(instance: InstanceVerdict): void {
+    const name = JSON.stringify(instance.key);
+    const isRenumbered = this.#isInSegment || (name === '{}' && instance.outcome === 'conforms');
+    const run = Math.max(instance.run, isRenumbered ? (this.#lastRuns.get(name) ?? 0) + 1 : 0);
+    if (isRenumbered && (this.#lastRuns.has(name) || this.#builder.hasRoomFor(instance.outcome))) this.#lastRuns.set(name, run);
+    this.#builder.addInstance(run === instance.run ? instance : { ...instance, run });
   }
 
   #addEvents(events: readonly number[], { unmatched, timed }: Checked): void {
@@ -153,7 +159,7 @@ export class Sweep {
     if (reuses === undefined) this.#reuses.set(variant, (reuses = { all: 0, unlisted: 0 }));
     reuses.all++;
     this.#addEvents(events, variant);
-    if (!variant.dependencies.conforms || !this.#hasRoomFor('conforms')) {
+    if (!this.#isInSegment && (!variant.dependencies.conforms || !this.#hasRoomFor('conforms'))) {
       reuses.unlisted++;
       return;
     }
@@ -161,7 +167,7 @@ export class Sweep {
       this.#checker.partitions.index.values.decode(this.#signatures.values.values[number] ?? 0);
     variant.instances.forEach((instance, at) => {
       const key = Object.fromEntries((variant.keys[at] ?? []).map(([name, number]) => [name, valueOf(number)]));
-      this.#builder.addInstance({ ...instance, key, run: this.#earlierRuns + instance.run });
+      this.#addInstance({ ...instance, key });
     });
   }
 
@@ -195,28 +201,24 @@ export class Sweep {
     const checker = this.#checker;
     const { plan, classes } = checker.input;
     const found = this.#tryDfa(events, true);
-    if (found.isAccepted) return this.#addChecked(events, found.checked).dependencies;
-    const points = quiescentPoints(plan, checker.partitions, events);
-    const segmenter = points && new Segmenter(checker, this.#signatures, events, points);
-    const ends = segmenter?.cut();
-    if (points && ends) return this.#addSegments(events, ends, points.isOneInstance);
+    if (found.isAccepted && !found.mayWarnFalsely) return this.#addChecked(events, found.checked).dependencies;
+    const { ends, violation } = findSegments(checker, this.#signatures, events);
+    if (ends !== null) return this.#addSegments(events, ends);
     if (events.length <= checker.eventsMax) return this.#check(events).dependencies;
+    if (found.isAccepted) return this.#addChecked(events, found.checked).dependencies;
     this.#builder.addReason(partitionLimitReason(checker.eventsMax));
     const confirmed = found.suspects().flatMap((suspect) => confirmedViolation(checker, suspect) ?? []);
-    for (const run of confirmed.length > 0 ? confirmed : [segmenter?.violation()])
+    for (const run of confirmed.length > 0 ? confirmed : [violation?.()])
       if (run) this.#builder.addInstance(run);
     const lacksKey = classes.all.map((one) => one.isMatchable && keySlotsOf(plan.contract, one) === null);
     const isUncorrelated = events.some((event) => lacksKey[classes.of(event).number]);
     return { ...INDEPENDENT, conforms: false, isUncorrelated };
   }
 
-  #addSegments(events: readonly number[], ends: readonly number[], isOneInstance: boolean): Dependencies {
-    const all = ends.reduce((merged, end, at) => {
-      const { instances, dependencies } = this.#addVariant(events.slice(ends[at - 1], end));
-      if (isOneInstance) this.#earlierRuns += instances.length;
-      return mergeDependencies(merged, dependencies);
-    }, INDEPENDENT);
-    this.#earlierRuns = 0;
+  #addSegments(events: readonly number[], ends: readonly number[]): Dependencies {
+    this.#isInSegment = true;
+    const all = ends.reduce((merged, end, at) => mergeDependencies(merged, this.#addVariant(events.slice(ends[at - 1], end)).dependencies), INDEPENDENT);
+    this.#isInSegment = false;
     return all;
   }
 }

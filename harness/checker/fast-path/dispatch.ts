@@ -15,6 +15,8 @@ export interface Instance {
   origin: Pick<Instance, 'run' | 'birth' | 'origin'> | null;
   /** The prefix run that its first run continued. */
   readonly firstOrigin: Instance['origin'];
+  /** It inherited events that another instance has too. */
+ readonly sharesPrefix: boolean;
   /** The first event that the DFA could not confirm, or `NO_EVENT`. */
   rejectedAt: number;
   /** Its latest event with the full key. */
@@ -139,6 +141,7 @@ export class Dispatcher {
     const beginsAlone = part?.key === 0 && !part.run.allows(step) && this.#canBegin(step);
     const prefix = beginsAlone ? undefined : part;
     const origin = prefix === undefined ? null : { run: prefix.run, birth: prefix.birth, origin: prefix.origin };
+    const inherited = prefix && this.#groups.get(prefix.key)?.unclaimed.splice(0);
     const instance = {
       key,
       birth: step.event,
@@ -146,10 +149,10 @@ export class Dispatcher {
       runNumber: 1,
       origin,
       firstOrigin: origin,
+sharesPrefix: prefix !== undefined && prefix.run.start < (inherited?.[0] ?? Infinity),
       rejectedAt: NO_EVENT,
       latest: step.event,
     };
-    const inherited = prefix && this.#groups.get(prefix.key)?.unclaimed.splice(0);
     const own = this.#groups.get(key);
     if (own !== undefined) own.unclaimed = inherited ?? [];
     this.instances.set(key, instance);
@@ -199,7 +202,8 @@ export class Dispatcher {
     this.#stepsLeft -= group.active.size / 50;
     this.isUndecided ||= this.#stepsLeft < 0 || this.#storedSteps > STORED_MAX.steps;
     const assignee = this.#assignee(group, step);
-    if (assignee === null && step.isUnpaired && !step.isReceipt) return false;
+    // Two instances that share a call must not each get a reply to it.
+if (step.isUnpaired && !step.isReceipt && (assignee === null || assignee[0].sharesPrefix)) return false;
     if (!prefix.run.allows(step) && this.#canBegin(step)) {
       this.#dropUnclaimed(group);
       this.#restart(prefix);

@@ -24,6 +24,7 @@ export interface Suspect {
 }
 
 export interface Monitored {
+readonly keys: Keys;
   /** The parts that the full checker still has to accept; null if they cannot be separated. */
   readonly remainders: () => readonly Remainder[] | null;
   /** The number of instances and left-over events in these parts. */
@@ -91,11 +92,15 @@ const dispatcher = new Dispatcher(machine, dfa, keys, acceptRun);
   if (isUndecided || (isUncorrelated && !isClean && hasOrphan(matched, keys))) return null;
   const deferred = new Set([...rejected, ...instancesNear(leftovers, instances)]);
   for (const instance of instances) if (!deferred.has(instance)) acceptRun(instance);
+  // A failed instance may conform with an event that went to another one.
+  const mayNeedOthers = (): boolean => hasSkipped || leftovers.length > 0 || resolver.hasAdopted ||
+    matched.kinds.some(({ isLooseReply }, at) => isLooseReply && matched.answered[at] === NO_EVENT);
   return {
+keys,
     remaining: deferred.size + leftovers.length,
     remainders: () => remaindersOf([...deferred], { dispatcher, resolver, matched, keys }),
     suspects: () =>
-      (hasSkipped || leftovers.length > 0 || matched.kinds.some(({ isLooseReply }, at) => isLooseReply && matched.answered[at] === NO_EVENT) ? [] : rejected)
+(mayNeedOthers() ? [] : rejected)
         .toSorted((a, b) => Number(a.rejectedAt < 0) - Number(b.rejectedAt < 0))
         .slice(0, SUSPECTS_MAX)
         .map((instance) => ({ key: resolver.valuesOf(instance.key), ...lastRunOf(instance, matched, keys) })),

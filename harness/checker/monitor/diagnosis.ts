@@ -3,6 +3,7 @@ import type { Violation } from '../../verdict/index.ts';
 import { messageOf } from '../algebra/occurrence.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { Slice } from '../slicing/slices.ts';
+import { countWhile } from '../base/binary-search.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
 import { loopOverlapText } from '../violations/loop-hints.ts';
 import { describeViolation, tooFewIterationsText, missingReplyText } from '../violations/messages.ts';
@@ -71,7 +72,10 @@ function describeRepeat(
   const { kind, arrow, event } = violation;
   if (kind !== 'repeated' && kind !== 'out-of-order') return null;
   const hasArrow = (message = -1): boolean => arrowOf(machine, message) === arrow;
-  const first = slice.events.find(({ index }) => hasArrow(run.assigned.get(index)));
+  // The slice can hold thousands of runs, so only this run's events are searched.
+  let earliest = Infinity;
+  for (const [index, message] of run.assigned) if (index < earliest && hasArrow(message)) earliest = index;
+  const first = slice.events[countWhile(slice.events, ({ index }) => index < earliest)];
   if (first === undefined || isQuoted(first.sourced, event)) return null;
   return loopOverlapText(machine.contract, violation, {
     count: countEvents(machine, run, arrow),

@@ -39,8 +39,8 @@ export function runTimeline(
 }
 
 /** Omits the events that other instances may have consumed. */
-const ownEvents = (slice: Slice, run: Run, events: readonly MatchedEvent[]): MatchedEvent[] =>
-  events.filter((event) => run.assigned.has(event.index) || hasFullKey(slice, event));
+const ownEvents = (slice: Slice, run: Run, events: readonly MatchedEvent[]): readonly MatchedEvent[] =>
+  slice.key.size === 0 ? events : events.filter((event) => run.assigned.has(event.index) || hasFullKey(slice, event));
 
 function arrowLookup({ contract }: Machine, run: Run): (event: MatchedEvent) => number | null {
   return ({ index }) => contract.messages[run.assigned.get(index) ?? -1]?.drawn ?? null;

@@ -8,7 +8,7 @@ import { relayLinksOf } from './projection.ts';
 export interface QuiescentPoints {
   /** By position in the partition: 1 if a segment may begin with that event. */
   readonly isQuiescent: Uint8Array;
-  /** True if segments hold successive runs of one instance. Otherwise no instance is in two segments. */
+  /** True if segments hold successive runs of one instance. */
   readonly isOneInstance: boolean;
   /** The key parameter with the most values, if any event has one. */
  readonly parameter: string | undefined;
@@ -18,13 +18,14 @@ export interface QuiescentPoints {
 type ValueScan = (visit: (at: number, value: number) => void) => void;
 
 /**
- * A point is quiescent if no link, open call, message in flight or relay crosses it, nor an instance if there are several.
- * Returns null if events can affect each other across such points.
+ * A point is quiescent if no link, open call, message in flight or relay crosses it, nor an instance if there are several
+ * and `keysMayRecur` is false. Returns null if events can affect each other across such points.
  */
 export function quiescentPoints(
   { contract, shape, spans }: CheckPlan,
   partitions: Partitions,
   events: readonly number[],
+keysMayRecur: boolean,
 ): QuiescentPoints | null {
   const { index, classes, hasSeveralClocks } = partitions;
   if (spans !== null || hasSeveralClocks || index.hasIrregularIds) return null;
@@ -46,7 +47,7 @@ export function quiescentPoints(
   const isQuiescent = unlinkedPoints(partitions, events);
   const unbroken = relayLinksOf(contract).map((name) => lifetimesOf(slotValues(partitions, events, name)));
   if (shape === 'tree') unbroken.push(lifetimesOf(traceIds));
-  if (!isOneInstance && finest !== undefined) unbroken.push(finest);
+  if (!isOneInstance && !keysMayRecur && finest !== undefined) unbroken.push(finest);
   for (const { size, firsts, lasts } of unbroken)
     for (let [value, cleared] = [0, 0]; value < size; value++) {
       isQuiescent.fill(0, Math.max(cleared, firsts.get(value) + 1), lasts.get(value) + 1);
