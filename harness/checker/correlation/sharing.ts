@@ -38,6 +38,8 @@ function chooseTrial(
     const verdicts = alone.verdicts.map((verdict) => downgradeToInconclusive(verdict, reason, ['too-late']));
     return { ...alone, verdicts };
   }
+  // In a partial trace, an unfinished run is better than a violation.
+  if (alone.verdicts.some(violates) && sharing.verdicts.every(conformsSoFar)) return sharing;
   // Never report a shareable event as missing, even if sharing it reveals more violations.
   const arrows = new Set(shared.flatMap((event) => context.arrowsOf(event)));
   const missesSharedEvent = alone.verdicts.some(({ violations }) =>

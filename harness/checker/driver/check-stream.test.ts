@@ -267,3 +267,9 @@ describe('a second write in a trace without parents', () => {
     expect(inMemory(contract, textOf(...rest)).outcome).toBe('violates');
   });
 });
+
+test('a byte that is not UTF-8 is reported with its line', async () => {
+  const text = ndjsonOf(readShorthand(`${'A -> B ping\n'.repeat(40)}A -> B café`));
+  const { summary } = await checkStream([], byteSourceOf(Buffer.from(text, 'latin1')));
+  expect(summary.diagnostics).toMatchObject([{ code: 'TRC602', line: 41 }]);
+});

@@ -1,5 +1,7 @@
+import { countWhile } from '../base/binary-search.ts';
 import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
 import { firstMissing, nearestKnown, restrict, type ParentIndex, type PropagatedKeys } from './key-propagation.ts';
+import { append } from './maximal-keys.ts';
 
 /** An event and its descendants, with their own values, in trace order. */
 interface Exchange {
@@ -78,8 +80,7 @@ export class SharedCandidates {
       this.#byMessage.set(message, byNames);
       const carried = byNames.get(names.join()) ?? { names, exchanges: new Map<string, Exchange[]>() };
       byNames.set(names.join(), carried);
-      const name = nameOf(names, own);
-      carried.exchanges.set(name, [...(carried.exchanges.get(name) ?? []), exchange]);
+      append(carried.exchanges, nameOf(names, own), exchange);
     }
     return exchange;
   }
@@ -105,7 +106,7 @@ function nearestExchange(
   { indexes, begins }: { readonly indexes: ReadonlySet<number>; readonly begins: number },
 ): readonly Exchange[] {
   const all = exchanges.get(nameOf(names, key)) ?? [];
-  const found = all.findLast(({ first }) => first.index < begins) ?? all[0];
+  const found = all[countWhile(all, ({ first }) => first.index < begins) - 1] ?? all[0];
   // An event that is nested in another instance's call cannot be shared.
   const isOther = found?.first.call !== undefined && !indexes.has(found.first.call);
   return found === undefined || isOther ? [] : [found];

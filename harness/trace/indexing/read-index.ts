@@ -70,14 +70,19 @@ export async function indexBatches(
   options: IndexOptions,
 ): Promise<IndexedTrace> {
   const { writer, taker, findings } = beginIndex(source, options);
+  /** The file of the first event beyond the limit. A source can join several. */
+  let file: string | undefined;
   for await (const batch of batches) {
-    for (const sourced of batch) if (taker.count(sourced.line)) writer.addEvent(sourced);
+    for (const sourced of batch)
+      if (taker.count(sourced.line)) writer.addEvent(sourced);
+      else file ??= sourced.source;
     options.onProgress(taker.events);
   }
   const reread: IndexedTrace['reread'] = async (lines, take) => {
     for await (const batch of source.read()) for (const sourced of batch) if (lines.has(sourced.line)) take(sourced);
   };
-  const summary = { ...source.summary(), diagnostics: [...source.summary().diagnostics, ...findings.all()] };
+  const own = findings.all().map((one) => ({ ...one, file: file ?? one.file }));
+  const summary = { ...source.summary(), diagnostics: [...source.summary().diagnostics, ...own] };
   return { index: writer.index, summary, hasOneEventPerLine: false, reread };
 }
 
@@ -156,14 +161,19 @@ function sort(index: TraceIndex, findings: Findings, sortMax: number): void {
 async function readRecords(source: ByteSource, { taker, findings }: Pass, options: IndexOptions): Promise<void> {
   const splitter = createRecordSplitter(options.lineCharsMax ?? LINE_CHARS_MAX, taker.takePiece.bind(taker), 1);
   const decoder = new TextDecoder('utf-8', { fatal: true });
+  let line = 1;
   const push = (chunk: Uint8Array, stream: boolean): boolean => {
     let text: string;
     try {
       text = decoder.decode(chunk, { stream });
     } catch {
-      findings.add({ code: 'TRC602', message: 'the trace is not valid UTF-8', hint: 'save it as UTF-8' });
+      // The chunk may begin with the last bytes of a valid character.
+      const lenient = new TextDecoder().decode(chunk).replace(/^\ufffd{1,3}/, '');
+      line += newlinesIn(lenient.slice(0, Math.max(0, lenient.indexOf('\ufffd'))));
+      findings.add({ code: 'TRC602', message: 'the trace is not valid UTF-8', hint: 'save it as UTF-8', line });
       return false;
     }
+    line += newlinesIn(text);
     splitter.push(text);
     return !taker.isFull;
   };
@@ -174,6 +184,8 @@ async function readRecords(source: ByteSource, { taker, findings }: Pass, option
   // A partial trace may end in the middle of a character.
   if (push(new Uint8Array(0), options.partial === true)) splitter.end();
 }
+
+const newlinesIn = (text: string): number => text.split('\n').length - 1;
 
 const parseLines = (source: ByteSource, lines: ReadonlySet<number>, take: Take): Promise<void> =>
   readLines(source, lines, (text, line) => {
