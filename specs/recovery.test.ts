@@ -43,6 +43,15 @@ test.each<[string, Partial<StartOptions>, Step[]]>([
     ],
   ],
   [
+    'a container exits while its kubelet is down',
+    { watchDelaysMs: [12] },
+    [
+      { do: 'fault', fault: 'restart', component: 'kubelet', skip: 5 },
+      CREATE,
+      { do: 'fault', fault: 'container-exit', ms: 45, skip: 0 },
+    ],
+  ],
+  [
     'the kubelet reads a deleted pod before its watch catches up',
     { watchDelaysMs: [5, 0, 4], choices: [1] },
     [CREATE, { do: 'delete', ...SHOP }, { do: 'fault', fault: 'write-conflict', skip: 1 }],

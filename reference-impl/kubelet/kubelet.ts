@@ -68,7 +68,7 @@ export class Kubelet extends QueuedComponent {
       const node = await registerNode(this.#options.environment, this.client, this.#identity);
       this.#planHeartbeat(node);
       for (const container of await this.#runtime.listContainers())
-        if (!this.#options.mutants.has('forget-containers')) this.#offer(container);
+        if (!this.#options.mutants.has('forget-containers')) this.#addAdoptable(container);
       this.#stopEvents = this.#runtime.events(
         (container) =>
           this.#workers.get(container.config.podUid)?.subject(container.config.name) ?? subjectOf(container),
@@ -90,13 +90,13 @@ export class Kubelet extends QueuedComponent {
 
   #podChanged(change: Change<Pod>): void {
     const { uid } = change.object.metadata;
-    const worker = this.#workers.get(uid) ?? this.#hire(change, uid);
+    const worker = this.#workers.get(uid) ?? this.#createWorker(change, uid);
     if (worker === undefined) return;
     worker.update(change.kind === 'deleted' ? undefined : change.object);
     this.queue.add(uid, change.cause);
   }
 
-  #hire({ kind, object }: Change<Pod>, uid: string): PodWorker | undefined {
+  #createWorker({ kind, object }: Change<Pod>, uid: string): PodWorker | undefined {
     const isOurs = object.spec.nodeName === undefined || object.spec.nodeName === this.#options.node;
     if (kind === 'deleted' || !isOurs) return undefined;
     const { environment, nextPodIp, mutants, restartBackoffMs } = this.#options;
@@ -116,6 +116,9 @@ export class Kubelet extends QueuedComponent {
       },
     });
     this.#workers.set(uid, worker);
+    // Nothing else in the trace explains the restart of a container that exited while the kubelet was down.
+    for (const { config, state } of adopted)
+      if (state.kind === 'exited') this.client.recordLocal('FoundExited', worker.subject(config.name));
     return worker;
   }
 
@@ -140,7 +143,7 @@ export class Kubelet extends QueuedComponent {
     }
   }
 
-  #offer(container: ContainerStatus): void {
+  #addAdoptable(container: ContainerStatus): void {
     const uid = container.config.podUid;
     const known = this.#adoptable.get(uid);
     if (known === undefined) this.#adoptable.set(uid, [container]);

@@ -36,5 +36,5 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
     repeat: [update pod status]
   the container exited and was restarted:
-    after: ["Docker -x Kubelet: ContainerDied"]
+    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [docker run, update pod status, update pod status]

@@ -67,7 +67,7 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
     repeat: [update pod status]
   the container exited and was restarted:
-    after: ["Docker -x Kubelet: ContainerDied"]
+    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [create container, start container, update pod status, update pod status]
   the controller synced after listing or after a failed sync:
     after:
@@ -129,5 +129,5 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
     repeat: [update pod status]
   the container exited and was restarted:
-    after: ["Docker -x Kubelet: ContainerDied"]
+    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [docker run, update pod status, update pod status]

@@ -67,7 +67,7 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
     repeat: ["Kubelet -> ApiServer: PATCH"]
   the container exited and was restarted:
-    after: ["Docker -x Kubelet: ContainerDied"]
+    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [CreateContainer, "Kubelet -> ApiServer: PATCH", "Kubelet -> ApiServer: PATCH"]
   the controller found the deployment by listing, after a restart or an expired watch:
     after: ["DeploymentController -> DeploymentController: FoundByList"]
