@@ -7,7 +7,7 @@ import { check } from '../index.ts';
 const ORDER = 'A->>B: order\nB->>C: charge\nC-->>B: OK\nB->>D: ship\n';
 
 function compile(binding: string, diagram = ORDER, options: CompileOptions = {}) {
-  const read = readBinding(`parameters: {shop, k: k}\n${binding}`, 'b.yaml');
+  const read = readBinding(`parameters: {shop: shop, k: k}\n${binding}`, 'b.yaml');
   const { value, diagnostics } = compileContract(
     readDocument(`sequenceDiagram\n${diagram}`, 'd.mmd').value[0]!,
     read.value,
