@@ -16,7 +16,7 @@ import type { SharedEvent, SharedEvents } from './ranking.ts';
 /** The instances, the broadcast events, and the partial order if the trace has several clocks. */
 export interface AssignmentInput {
   readonly slices: readonly Slice[];
-  readonly common: readonly MatchedEvent[];
+  readonly broadcast: readonly MatchedEvent[];
   readonly order: TraceOrder | null;
   /** Whether these events conform as the runs of an anonymous instance. */
   readonly conformAnonymously: (events: readonly MatchedEvent[]) => boolean;
@@ -38,7 +38,7 @@ const ANONYMOUS_MAX = 100;
  */
 export function assignEvents(machine: Machine, input: AssignmentInput): Assignment | null {
   const isFullyKeyed = (slice: Slice): boolean => slice.events.every((event) => hasFullKey(slice, event));
-  if (input.common.length === 0 && input.slices.every(isFullyKeyed)) return null;
+  if (input.broadcast.length === 0 && input.slices.every(isFullyKeyed)) return null;
   const keyed = search(machine, input, { anonymousCount: 0, budget: BUDGET });
   if (keyed?.isConsistent === true || input.order !== null) return keyed;
   // Some events may belong to instances whose key never appears.
@@ -52,22 +52,22 @@ export function assignEvents(machine: Machine, input: AssignmentInput): Assignme
 }
 
 /** One per start event that no instance needs, and at least one. With concurrent loops, one run covers them all. */
-function estimateAnonymousCount(machine: Machine, { slices, common }: AssignmentInput): number {
+function estimateAnonymousCount(machine: Machine, { slices, broadcast }: AssignmentInput): number {
   if (holdsConcurrent(machine.contract.term)) return 1;
   const lookahead = new Lookahead(machine);
   const startsRun = (event: MatchedEvent | undefined): boolean =>
     event !== undefined && lettersOf([event], null, machine.contract).some((letter) => lookahead.canStartWith(letter));
-  const starts = [...sharedEvents(slices, common, 1).values()].filter(({ event }) => startsRun(event));
+  const starts = [...sharedEvents(slices, broadcast, 1).values()].filter(({ event }) => startsRun(event));
   const lackingStart = slices.filter((slice) => !startsRun(slice.events.find((event) => hasFullKey(slice, event))));
   return Math.min(ANONYMOUS_MAX, Math.max(1, starts.length - lackingStart.length));
 }
 
 function search(
   machine: Machine,
-  { slices, common, order }: AssignmentInput,
+  { slices, broadcast, order }: AssignmentInput,
   { anonymousCount, budget }: Pick<AssignmentProblem, 'anonymousCount' | 'budget'>,
 ): Assignment | null {
-  const shared = sharedEvents(slices, common, anonymousCount);
+  const shared = sharedEvents(slices, broadcast, anonymousCount);
   if (shared.size === 0) return null;
   const lettersFor = (events: readonly MatchedEvent[]): readonly Letter[] => lettersOf(events, order, machine.contract);
   const sharedLetters = lettersFor([...shared.values()].map(({ event }) => event));
@@ -89,7 +89,11 @@ function search(
 }
 
 /** The events that have several possible owners, counting the anonymous instances. */
-function sharedEvents(slices: readonly Slice[], common: readonly MatchedEvent[], anonymousCount: number): SharedEvents {
+function sharedEvents(
+  slices: readonly Slice[],
+  broadcast: readonly MatchedEvent[],
+  anonymousCount: number,
+): SharedEvents {
   const owners = new Map<number, { readonly event: MatchedEvent; readonly instanceIds: number[] }>();
   slices.forEach((slice, instanceId) => {
     for (const event of slice.events) {
@@ -103,7 +107,7 @@ function sharedEvents(slices: readonly Slice[], common: readonly MatchedEvent[],
   const anonymousIds = Array.from({ length: anonymousCount }, (_, nth) => slices.length + nth);
   for (const { instanceIds } of owners.values()) instanceIds.push(...anonymousIds);
   const shared = new Map<number, SharedEvent>([...owners].filter(([, { instanceIds }]) => instanceIds.length > 1));
-  if (slices.length > 1) for (const event of common) shared.set(event.index, { event, instanceIds: null });
+  if (slices.length > 1) for (const event of broadcast) shared.set(event.index, { event, instanceIds: null });
   // The ranking samples instances only for events that do not list their owners.
   if (slices.length > LISTED_OWNERS_MAX)
     for (const [index, { event, instanceIds }] of shared)

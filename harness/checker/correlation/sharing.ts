@@ -17,7 +17,7 @@ export function tryWithSharing(context: CorrelationContext, instanceId: number, 
   const free = withEvents(filterSlice(slice, isFree), [...nearby, ...surplus].filter(isFree));
   const alone = context.runTrial(free, runsLeft);
   if (countFaults(alone) === 0) return alone;
-  const claimed = [...[...slice.events, ...nearby].filter((event) => !isFree(event)), ...(slice.lent ?? [])];
+  const claimed = [...[...slice.events, ...nearby].filter((event) => !isFree(event)), ...(slice.borrowable ?? [])];
   const shared = claimed.length === 0 ? [] : claimed.filter(shareableWith(context, slice, alone));
   if (shared.length === 0) return alone;
   const withAll = context.runTrial(withEvents(free, shared), runsLeft);
@@ -74,7 +74,7 @@ function withoutMispairedReplies(
  */
 function shareableWith(context: CorrelationContext, slice: Slice, alone: Trial): (event: MatchedEvent) => boolean {
   const { broadcast, assignment } = context.input;
-  const events = [...slice.events, ...(slice.lent ?? []), ...alone.slice.events];
+  const events = [...slice.events, ...(slice.borrowable ?? []), ...alone.slice.events];
   const byIndex = new Map(events.map((event) => [event.index, event]));
   const consumed = consumedArrows(alone.verdicts);
   return function isShareable(event): boolean {
@@ -102,7 +102,7 @@ export function borrowedArrows(context: CorrelationContext, slice: Slice, trial:
     if (hasStarted && isClaimed) borrowed.add(index);
   }
   if (borrowed.size === 0) return [];
-  const uncorrelated = [...slice.events, ...(slice.lent ?? []), ...context.broadcastEvents(borrowed)].filter(
+  const uncorrelated = [...slice.events, ...(slice.borrowable ?? []), ...context.broadcastEvents(borrowed)].filter(
     (event) => borrowed.has(event.index) && !hasAnyKeyValue(slice, event),
   );
   return new Set(uncorrelated.flatMap((event) => context.arrowsOf(event).slice(0, 1)));

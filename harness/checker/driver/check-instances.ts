@@ -11,7 +11,7 @@ import { checkMutualExclusion, type RunInterval } from '../monitor/exclusive.ts'
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { hasEach } from '../slicing/expand-each.ts';
 import type { ParentIndex } from '../slicing/key-propagation.ts';
-import { COMMON_MAX, keyedByTrace, slice, type Slicing } from '../slicing/slices.ts';
+import { BROADCAST_PAIRS_MAX, keyedByTrace, slice, type Slicing } from '../slicing/slices.ts';
 import type { Findings } from '../summary/findings.ts';
 import { checkSlices } from './check-slices.ts';
 import type { CheckOptions } from './options.ts';
@@ -21,7 +21,7 @@ export interface InstanceInput {
   readonly matched: readonly MatchedEvent[];
   /** The facts that hold however the events are assigned to instances. */
   readonly facts: TraceFacts;
-  readonly family: ParentIndex;
+  readonly parentIndex: ParentIndex;
   readonly retried: RetryableErrors;
   /** The runs of earlier partitions that were aligned, and those whose search exceeded a limit. */
   readonly aligned: { readonly failed: number; readonly incomplete: number; readonly abandoned: number } | undefined;
@@ -41,14 +41,14 @@ export function checkInstances(input: InstanceInput, options: CheckOptions): Che
   const { contract, facts } = input;
   // A missing parent may never have been recorded. It counts as lost only if the instances are not clean otherwise.
   const first = monitorSlices(input, false, options);
-  const { checked, openings, runs } =
+  const { checked, criticalIntervals, runs } =
     first.hasOrphans && !isClean(first.checked) ? monitorSlices(input, true, options) : first;
   const { alignment: limits = ALIGNMENT_BOUNDS } = options;
   const bounds = (input.aligned?.abandoned ?? 0) < ABANDONED_MAX ? limits : { ...limits, statesMax: 0 };
   // Each group has its own search budget, so incomplete runs cannot use up that of failed runs.
   const alignments = new Map(runs.flatMap((group) => [...alignRuns(group, machineOf, bounds)]));
   const reported = new Set(checked.instances);
-  const entered = openings.filter(({ verdict }) => reported.has(verdict));
+  const entered = criticalIntervals.filter(({ verdict }) => reported.has(verdict));
   const instances = checkMutualExclusion(contract, checked.instances, entered, facts.order?.proven ?? null).map(
     (verdict, index): InstanceVerdict => {
       const alignment = alignments.get(checked.instances[index] ?? verdict);
@@ -65,38 +65,38 @@ const isClean = ({ ignored = [], lent, instances }: CheckedInstances): boolean =
 
 interface Monitored {
   readonly checked: CheckedInstances;
-  readonly openings: readonly RunInterval[];
+  readonly criticalIntervals: readonly RunInterval[];
   /** The runs to align. */
   readonly runs: readonly FailedRuns[];
   readonly hasOrphans: boolean;
 }
 
-function monitorSlices(input: InstanceInput, isApart: boolean, options: CheckOptions): Monitored {
-  const { contract, matched, family, retried, aligned } = input;
+function monitorSlices(input: InstanceInput, separatesOrphans: boolean, options: CheckOptions): Monitored {
+  const { contract, matched, parentIndex, retried, aligned } = input;
   const { instancesMax, alignment = ALIGNMENT_BOUNDS } = options;
-  const openings: RunInterval[] = [];
+  const criticalIntervals: RunInterval[] = [];
   const failed = new FailedRuns(alignment.instancesMax - (aligned?.failed ?? 0));
   const unfinished = new FailedRuns(alignment.instancesMax - (aligned?.incomplete ?? 0));
-  const [accounted, leftOut] = [new Set<number>(), new Set<number>()];
+  const [accounted, rejected] = [new Set<number>(), new Set<number>()];
   const facts: TraceFacts = {
     failed,
     anonymousRuns: new AnonymousRuns(),
     accounted,
-    rejected: leftOut,
+    rejected,
     ...input.facts,
-    ...(contract.exclusive === true && { criticalIntervals: openings }),
+    ...(contract.exclusive === true && { criticalIntervals }),
     ...(options.finish === true && { unfinished }),
   };
   const [key, events] = keyedByTrace(contract, matched);
   const isOrdered = facts.order === null;
-  const commonMax = isOrdered && !hasEach(contract) ? (options.commonMax ?? COMMON_MAX) : undefined;
+  const commonMax = isOrdered && !hasEach(contract) ? (options.commonMax ?? BROADCAST_PAIRS_MAX) : undefined;
   const slicing = slice(key, events, {
     isOrdered,
     instancesMax,
     commonMax,
-    family,
+    parentIndex,
     isBegun: facts.begun && isOrdered,
-    isApart,
+    separatesOrphans,
   });
   const found = checkSlices(contract, slicing, facts, options);
   const reason = found.reason ?? (slicing.bound === null ? null : `limit exceeded: ${slicing.bound}`);
@@ -106,12 +106,12 @@ function monitorSlices(input: InstanceInput, isApart: boolean, options: CheckOpt
     candidatesOfEvent(event).length > 0;
   const checked = {
     ignored: reason === null ? matched.filter(isIgnored) : [],
-    leftOut: leftOut.size,
+    leftOut: rejected.size,
     isUncorrelated: slicing.isUncorrelated,
     shareable: slicing.shareable,
     ...found,
     reason,
     instances: downgradeAmbiguousRetries(found.instances, slicing.slices, retried),
   };
-  return { checked, openings, runs: [failed, unfinished], hasOrphans: slicing.hasOrphans };
+  return { checked, criticalIntervals, runs: [failed, unfinished], hasOrphans: slicing.hasOrphans };
 }

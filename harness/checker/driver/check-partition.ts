@@ -100,7 +100,7 @@ function findingsOf(
     contract,
     matched: inside,
     facts,
-    family: parentIndexOf(events),
+    parentIndex: parentIndexOf(events),
     retried: uncorrelatedRetryableErrors(contract, matched),
     aligned,
   };

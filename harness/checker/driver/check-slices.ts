@@ -38,9 +38,9 @@ export interface SliceBounds {
 /** The instances, and the broadcast events that were not copied into them. */
 export interface Slices {
   readonly slices: readonly Slice[];
-  readonly common?: readonly MatchedEvent[];
+  readonly broadcast?: readonly MatchedEvent[];
   /** Anonymous instances. */
-  readonly nameless?: readonly Slice[];
+  readonly orphaned?: readonly Slice[];
 }
 
 interface CompiledSlice {
@@ -51,7 +51,7 @@ interface CompiledSlice {
 /** Monitors each instance, after assigning any events that several instances may consume. */
 export function checkSlices(
   contract: Contract,
-  { slices, common = [], nameless = [] }: Slices,
+  { slices, broadcast = [], orphaned = [] }: Slices,
   facts: TraceFacts,
   options: SliceBounds,
 ): CheckedSlices {
@@ -81,16 +81,16 @@ export function checkSlices(
   // Trial runs must not use up the state limit of the real check.
   const trial = (): SliceMonitor => monitorWith(shared === null ? null : compile('trial'), 'trial');
   const instances = slices.filter(({ events }) => events.some(createsInstance));
-  const isCorrelated = common.length + nameless.length === 0 && instances.length <= runsMax;
+  const isCorrelated = broadcast.length + orphaned.length === 0 && instances.length <= runsMax;
   const nested = isCorrelated ? checkNestedInstances(contract, instances, monitorWith(shared), facts) : null;
   if (nested !== null) return { instances: nested, reason: null };
   // The assignment treats `each` iterations as sequential. Monitoring then verifies it.
   const assignment = withinLimits(() =>
     assignEvents(shared ?? machineOf(contract, termsMax), {
       slices: instances,
-      common,
+      broadcast,
       order: facts.order,
-      conformAnonymously: (events) => conformAnonymously(contract, events, { judge: trial(), facts }),
+      conformAnonymously: (events) => conformAnonymously(contract, events, { monitor: trial(), facts }),
     }),
   );
   const hasExceededLimit = typeof assignment === 'string';
@@ -98,8 +98,8 @@ export function checkSlices(
     monitor: monitorWith(hasExceededLimit && shared !== null ? machineOf(contract, termsMax) : shared),
     createTrialMonitor: trial,
     slices: instances,
-    broadcast: common.length === 0 ? null : new BroadcastEvents(common),
-    orphaned: nameless,
+    broadcast: broadcast.length === 0 ? null : new BroadcastEvents(broadcast),
+    orphaned,
     // An assignment is usable only if all instances are checked together.
     assignment: facts.accounted === undefined || hasExceededLimit ? null : assignment,
   }).resolve(runsMax);
@@ -110,13 +110,13 @@ function conformAnonymously(
   contract: Contract,
   events: readonly MatchedEvent[],
   {
-    judge,
+    monitor,
     facts: { begun, complete, preconditions, order },
-  }: { readonly judge: SliceMonitor; readonly facts: TraceFacts },
+  }: { readonly monitor: SliceMonitor; readonly facts: TraceFacts },
 ): boolean {
   const accounted = new Set<number>();
   const facts: TraceFacts = { begun, complete, preconditions, order, accounted, isAnonymous: true };
-  const verdicts = judge({ key: anonymousKey(contract), events }, facts);
+  const verdicts = monitor({ key: anonymousKey(contract), events }, facts);
   // Anonymous iterations of concurrent loops are not reported as runs, so an unfinished one would go unnoticed.
   const isReported = !holdsConcurrent(contract.term);
   return (

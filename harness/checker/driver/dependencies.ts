@@ -22,7 +22,9 @@ export interface Dependencies {
 
 export const INDEPENDENT: Dependencies = {
   conforms: true,
-  isUncorrelated: false,hasLeftovers: false,hasKeyedRun: false,
+  isUncorrelated: false,
+  hasLeftovers: false,
+  hasKeyedRun: false,
   needsOrder: false,
   offered: [],
   lacking: [],
@@ -38,8 +40,8 @@ export function dependenciesOf(
   return {
     conforms: failed.length === 0 && reason === null,
     isUncorrelated,
-hasLeftovers: ignored.length > 0,
-hasKeyedRun: instances.some(hasKey),
+    hasLeftovers: ignored.length > 0,
+    hasKeyedRun: instances.some(hasKey),
     needsOrder: hasSharedClocks && failed.some(({ outcome }) => outcome === 'inconclusive'),
     offered: arrowsOf(contract, shareable),
     lacking: [...contract.drawn.keys()].filter((arrow) => failed.some(({ taken }) => !(arrow in taken))),
@@ -50,8 +52,8 @@ hasKeyedRun: instances.some(hasKey),
 export const mergeDependencies = (one: Dependencies, other: Dependencies): Dependencies => ({
   conforms: one.conforms && other.conforms,
   isUncorrelated: one.isUncorrelated || other.isUncorrelated,
-hasLeftovers: one.hasLeftovers || other.hasLeftovers,
-hasKeyedRun: one.hasKeyedRun || other.hasKeyedRun,
+  hasLeftovers: one.hasLeftovers || other.hasLeftovers,
+  hasKeyedRun: one.hasKeyedRun || other.hasKeyedRun,
   needsOrder: one.needsOrder || other.needsOrder,
   offered: [...new Set([...one.offered, ...other.offered])],
   lacking: [...new Set([...one.lacking, ...other.lacking])],
@@ -72,7 +74,8 @@ export function dependencyDetector(): (dependencies: Dependencies) => boolean {
  * they get a key. No instance needs their events then.
  */
 export const areAnonymousRuns = (contract: Contract, all: readonly Dependencies[]): boolean =>
-  contract.runs !== 'once' && (contract.forbidden ?? contract.ends ?? contract.exceptions) === undefined &&
+  contract.runs !== 'once' &&
+  (contract.forbidden ?? contract.ends ?? contract.exceptions) === undefined &&
   !holdsConcurrent(contract.term) &&
   all.every(({ conforms, hasLeftovers }) => conforms && !hasLeftovers) &&
   all.some(({ hasKeyedRun }) => hasKeyedRun);
@@ -105,7 +108,7 @@ export function combineDependent(partitions: Partitions, all?: readonly Dependen
   const hasUncorrelated = all?.some(({ isUncorrelated }) => isUncorrelated) === true;
   const chosen = firsts.filter((first, at) => {
     const isNearby = nearBefore[(lasts[at] ?? 0) + 1] !== nearBefore[first];
- return isNearby || (hasUncorrelated && all[at]?.conforms !== true) || sharing.has(at);
+    return isNearby || (hasUncorrelated && all[at]?.conforms !== true) || sharing.has(at);
   });
   const isIncluded = new Uint8Array(index.size);
   for (const first of chosen) for (const event of partitions.membersOf(first)) isIncluded[event] = 1;
@@ -120,6 +123,7 @@ export function combineDependent(partitions: Partitions, all?: readonly Dependen
 /** The partitions that lack a call which others offer, each with the nearest such offer before and after it. */
 function sharingPartitions(all: readonly Dependencies[]): ReadonlySet<number> {
   const found = new Set<number>();
+  if (all.every(({ offered }) => offered.length === 0)) return found;
   for (const order of [[...all.keys()], [...all.keys()].reverse()]) {
     const donors = new Map<number, number>();
     for (const at of order) {

@@ -129,7 +129,8 @@ export class Sweep {
     const name = JSON.stringify(instance.key);
     const isRenumbered = this.#isInSegment || (name === '{}' && instance.outcome === 'conforms');
     const run = Math.max(instance.run, isRenumbered ? (this.#lastRuns.get(name) ?? 0) + 1 : 0);
-    if (isRenumbered && (this.#lastRuns.has(name) || this.#builder.hasRoomFor(instance.outcome))) this.#lastRuns.set(name, run);
+    if (isRenumbered && (this.#lastRuns.has(name) || this.#builder.hasRoomFor(instance.outcome)))
+      this.#lastRuns.set(name, run);
     this.#builder.addInstance(run === instance.run ? instance : { ...instance, run });
   }
 
@@ -159,7 +160,9 @@ export class Sweep {
     if (reuses === undefined) this.#reuses.set(variant, (reuses = { all: 0, unlisted: 0 }));
     reuses.all++;
     this.#addEvents(events, variant);
-    if (!this.#isInSegment && (!variant.dependencies.conforms || !this.#hasRoomFor('conforms'))) {
+    // In a partial trace, the last segment may list an unfinished run, whose number depends on all earlier ones.
+    const needsRunNumbers = this.#isInSegment && !this.#checker.input.complete;
+    if (!variant.dependencies.conforms || !(needsRunNumbers || this.#hasRoomFor('conforms'))) {
       reuses.unlisted++;
       return;
     }
@@ -208,8 +211,7 @@ export class Sweep {
     if (found.isAccepted) return this.#addChecked(events, found.checked).dependencies;
     this.#builder.addReason(partitionLimitReason(checker.eventsMax));
     const confirmed = found.suspects().flatMap((suspect) => confirmedViolation(checker, suspect) ?? []);
-    for (const run of confirmed.length > 0 ? confirmed : [violation?.()])
-      if (run) this.#builder.addInstance(run);
+    for (const run of confirmed.length > 0 ? confirmed : [violation?.()]) if (run) this.#builder.addInstance(run);
     const lacksKey = classes.all.map((one) => one.isMatchable && keySlotsOf(plan.contract, one) === null);
     const isUncorrelated = events.some((event) => lacksKey[classes.of(event).number]);
     return { ...INDEPENDENT, conforms: false, isUncorrelated };
@@ -217,7 +219,10 @@ export class Sweep {
 
   #addSegments(events: readonly number[], ends: readonly number[]): Dependencies {
     this.#isInSegment = true;
-    const all = ends.reduce((merged, end, at) => mergeDependencies(merged, this.#addVariant(events.slice(ends[at - 1], end)).dependencies), INDEPENDENT);
+    const all = ends.reduce(
+      (merged, end, at) => mergeDependencies(merged, this.#addVariant(events.slice(ends[at - 1], end)).dependencies),
+      INDEPENDENT,
+    );
     this.#isInSegment = false;
     return all;
   }

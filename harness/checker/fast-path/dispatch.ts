@@ -16,7 +16,7 @@ export interface Instance {
   /** The prefix run that its first run continued. */
   readonly firstOrigin: Instance['origin'];
   /** It inherited events that another instance has too. */
- readonly sharesPrefix: boolean;
+  readonly sharesPrefix: boolean;
   /** The first event that the DFA could not confirm, or `NO_EVENT`. */
   rejectedAt: number;
   /** Its latest event with the full key. */
@@ -36,7 +36,7 @@ type Consumers = DfaRun | ReadonlySet<DfaRun>;
 /** Steps of instances on shared events, on average per event. It keeps time and memory linear. */
 const SHARED_STEPS_MAX = 20;
 /** The instances, and their steps on shared events, that fit into the default heap together. */
-const STORED_MAX = { instances: 3_000_000, steps: 16_000_000 };
+const STORED_MAX = { instances: 2_000_000, steps: 16_000_000 };
 
 /**
  * Sends each step to the instances that it belongs to. An event with a partial key goes to every active instance that
@@ -149,7 +149,7 @@ export class Dispatcher {
       runNumber: 1,
       origin,
       firstOrigin: origin,
-sharesPrefix: prefix !== undefined && prefix.run.start < (inherited?.[0] ?? Infinity),
+      sharesPrefix: prefix !== undefined && prefix.run.start < (inherited?.[0] ?? Infinity),
       rejectedAt: NO_EVENT,
       latest: step.event,
     };
@@ -203,7 +203,7 @@ sharesPrefix: prefix !== undefined && prefix.run.start < (inherited?.[0] ?? Infi
     this.isUndecided ||= this.#stepsLeft < 0 || this.#storedSteps > STORED_MAX.steps;
     const assignee = this.#assignee(group, step);
     // Two instances that share a call must not each get a reply to it.
-if (step.isUnpaired && !step.isReceipt && (assignee === null || assignee[0].sharesPrefix)) return false;
+    if (step.isUnpaired && !step.isReceipt && (assignee === null || assignee[0].sharesPrefix)) return false;
     if (!prefix.run.allows(step) && this.#canBegin(step)) {
       this.#dropUnclaimed(group);
       this.#restart(prefix);

@@ -146,10 +146,10 @@ function checkInstances(
   if (problem !== null) return { instances: [], reason: problem };
   if (inside.length === 0) return { instances: [], reason: null };
   const [key, events] = keyedByTrace(contract, inside);
-  const family = parentIndexOf(
+  const parentIndex = parentIndexOf(
     logs.flatMap(({ inside: own, unmatched }) => [...own.map(({ sourced }) => sourced), ...unmatched]),
   );
-  const { slices, bound } = slice(key, events, { instancesMax: options.bounds?.instancesMax, family });
+  const { slices, bound } = slice(key, events, { instancesMax: options.bounds?.instancesMax, parentIndex });
   const reusable = hasEach(contract) ? null : withinLimits(() => new InstanceChecker(contract, logs, options));
   if (typeof reusable === 'string') return { instances: [], reason: reusable };
   const instances = slices.map((instance): InstanceVerdict => {

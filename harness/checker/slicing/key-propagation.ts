@@ -15,7 +15,7 @@ export const ANCESTORS_MAX = 1_000;
 /** An event that is linked to more instances than this keeps only its own values and those that they share. */
 export const ALTERNATIVES_MAX = 100;
 
-export const NO_FAMILY: ParentIndex = { parents: new Map(), ids: new Set() };
+export const NO_PARENTS: ParentIndex = { parents: new Map(), ids: new Set() };
 
 export function parentIndexOf(events: readonly SourcedEvent[]): ParentIndex {
   const parents = new Map<string, string>();
@@ -45,10 +45,10 @@ export interface PropagatedKeys {
 export function propagateKeys(
   key: readonly string[],
   events: readonly MatchedEvent[],
-  family: ParentIndex,
+  parentIndex: ParentIndex,
 ): PropagatedKeys {
   const carried = events.map(({ values }): EventKeys => [restrict(values, key)]);
-  const propagation = new KeyPropagation(key, events, family);
+  const propagation = new KeyPropagation(key, events, parentIndex);
   const inherited = propagation.inherit(carried);
   const adopted = propagation.adopt(carried, inherited);
   if (adopted.size === 0) return { eventKeys: inherited, adopted };
@@ -67,15 +67,15 @@ export function restrict(values: Values, key: readonly string[]): Values {
 class KeyPropagation {
   readonly #key: readonly string[];
   readonly #events: readonly MatchedEvent[];
-  readonly #family: ParentIndex;
+  readonly #parentIndex: ParentIndex;
   /** The positions of matched events, by ID and by trace index. */
   readonly #byId: ReadonlyMap<string, number>;
   readonly #byIndex: ReadonlyMap<number, number>;
 
-  constructor(key: readonly string[], events: readonly MatchedEvent[], family: ParentIndex) {
+  constructor(key: readonly string[], events: readonly MatchedEvent[], parentIndex: ParentIndex) {
     this.#key = key;
     this.#events = events;
-    this.#family = family;
+    this.#parentIndex = parentIndex;
     this.#byId = positionsById(events);
     this.#byIndex = new Map(events.map(({ index }, position) => [index, position]));
   }
@@ -125,7 +125,7 @@ class KeyPropagation {
       const offered = carried[position]?.[0] ?? EMPTY_KEY;
       const isNotification = event.kind !== 'call' && event.kind !== 'reply';
       let at = offered.size === 0 ? undefined : event.parent;
-      for (let up = 0; at !== undefined && up < ANCESTORS_MAX; up++, at = this.#family.parents.get(at)) {
+      for (let up = 0; at !== undefined && up < ANCESTORS_MAX; up++, at = this.#parentIndex.parents.get(at)) {
         const ancestor = this.#byId.get(at);
         if (ancestor === undefined) continue;
         const known = inherited[ancestor]?.[0] ?? EMPTY_KEY;
@@ -165,7 +165,7 @@ class KeyPropagation {
   }
 
   #nearest(id: string | undefined): number | undefined {
-    return nearestKnown(id, this.#byId, this.#family);
+    return nearestKnown(id, this.#byId, this.#parentIndex);
   }
 
   #isFullKey(eventKeys: EventKeys): boolean {

@@ -22,16 +22,16 @@ export interface Adopted {
 export function adoptOrphans(
   key: readonly string[],
   events: readonly MatchedEvent[],
-  { eventKeys, family }: { readonly eventKeys: readonly EventKeys[]; readonly family: ParentIndex },
+  { eventKeys, parentIndex }: { readonly eventKeys: readonly EventKeys[]; readonly parentIndex: ParentIndex },
 ): Adopted {
   const byId = new Map<string, MatchedEvent>();
   for (const event of events) if (event.sourced.event.id !== undefined) byId.set(event.sourced.event.id, event);
   const isFullKey = ({ values }: MatchedEvent): boolean => key.every((name) => values.has(name));
   const hasMatchedParent = ({ sourced: { event } }: MatchedEvent): boolean =>
-    nearestKnown(event.parent, byId, family) !== undefined;
+    nearestKnown(event.parent, byId, parentIndex) !== undefined;
   const lost = events.map(({ sourced: { event } }) => {
     const call = byId.get(event.replyTo ?? '')?.sourced.event;
-    return firstMissing((call ?? event).parent, family);
+    return firstMissing((call ?? event).parent, parentIndex);
   });
   if (lost.every((parent) => parent === undefined)) return { eventKeys, orphans: [] };
   const nested = new Set(

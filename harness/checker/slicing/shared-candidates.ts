@@ -15,9 +15,9 @@ interface ByParameters {
   readonly exchanges: Map<string, Exchange[]>;
 }
 
-/** `common` has the broadcast events, which are not in any slice. */
+/** The `broadcast` events are not in any slice. */
 export interface SharingInput extends PropagatedKeys {
-  readonly common: readonly MatchedEvent[];
+  readonly broadcast: readonly MatchedEvent[];
 }
 
 /**
@@ -25,9 +25,9 @@ export interface SharingInput extends PropagatedKeys {
  * belong to other instances too: several may wait for one request, although only the first is linked to it.
  */
 export class SharedCandidates {
-  readonly #family: ParentIndex;
+  readonly #parentIndex: ParentIndex;
   /** The messages of the broadcast events. */
-  readonly #common: ReadonlySet<number>;
+  readonly #broadcast: ReadonlySet<number>;
   readonly #hasLostAny: boolean;
   readonly #byMessage = new Map<number, Map<string, ByParameters>>();
 
@@ -35,12 +35,12 @@ export class SharedCandidates {
   constructor(
     key: readonly string[],
     carried: readonly MatchedEvent[],
-    { eventKeys, adopted, common }: SharingInput,
-    family: ParentIndex,
+    { eventKeys, adopted, broadcast }: SharingInput,
+    parentIndex: ParentIndex,
   ) {
-    this.#family = family;
-    this.#common = new Set(common.flatMap(candidatesOfEvent));
-    this.#hasLostAny = common.some((event) => this.#isOfLostEvent(event));
+    this.#parentIndex = parentIndex;
+    this.#broadcast = new Set(broadcast.flatMap(candidatesOfEvent));
+    this.#hasLostAny = broadcast.some((event) => this.#isOfLostEvent(event));
     const exchanges = new Map<string, Exchange>();
     const others: MatchedEvent[] = [];
     carried.forEach((event, position) => {
@@ -61,16 +61,16 @@ export class SharedCandidates {
   candidatesFor(key: Values, own: readonly MatchedEvent[]): readonly MatchedEvent[] {
     if (this.#byMessage.size === 0) return [];
     const had = new Set(own.flatMap(candidatesOfEvent));
-    const lacking = [...this.#byMessage].filter(([message]) => !had.has(message) && !this.#common.has(message));
+    const lacking = [...this.#byMessage].filter(([message]) => !had.has(message) && !this.#broadcast.has(message));
     if (lacking.length === 0 || this.#hasLostAny || own.some((event) => this.#isOfLostEvent(event))) return [];
     const indexes = new Set(own.map(({ index }) => index));
     const begins = own.find(({ values }) => values.size > 0)?.index ?? 0;
-    const lent = new Set(
+    const borrowable = new Set(
       lacking.flatMap(([, carried]) =>
         [...carried.values()].flatMap((one) => nearestExchange(one, key, { indexes, begins })),
       ),
     );
-    return [...lent].flatMap((exchange) => exchange.events.filter(({ index }) => !indexes.has(index)));
+    return [...borrowable].flatMap((exchange) => exchange.events.filter(({ index }) => !indexes.has(index)));
   }
 
   #enter(exchange: Exchange, own: Values): Exchange {
@@ -88,7 +88,7 @@ export class SharedCandidates {
   #exchangeOf({ sourced }: MatchedEvent, exchanges: ReadonlyMap<string, Exchange>): Exchange | undefined {
     const { id, replyTo, parent } = sourced.event;
     for (const origin of [id, replyTo, parent]) {
-      const found = nearestKnown(origin, exchanges, this.#family);
+      const found = nearestKnown(origin, exchanges, this.#parentIndex);
       if (found !== undefined) return found;
     }
     return undefined;
@@ -96,7 +96,7 @@ export class SharedCandidates {
 
   /** Whether the event's ancestor was lost. No shared event may replace a lost one. */
   #isOfLostEvent({ sourced }: MatchedEvent): boolean {
-    return firstMissing(sourced.event.parent, this.#family) !== undefined;
+    return firstMissing(sourced.event.parent, this.#parentIndex) !== undefined;
   }
 }
 

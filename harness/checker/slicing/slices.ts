@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
-import { join, NO_FAMILY, propagateKeys, type EventKeys, type ParentIndex } from './key-propagation.ts';
+import { join, NO_PARENTS, propagateKeys, type EventKeys, type ParentIndex } from './key-propagation.ts';
 import { append, maximalKeys, valueKey } from './maximal-keys.ts';
 import { adoptOrphans } from './orphans.ts';
 import { SharedCandidates } from './shared-candidates.ts';
@@ -10,7 +10,7 @@ export interface Slice {
   readonly key: Values;
   readonly events: readonly MatchedEvent[];
   /** Events of other instances that it may share, for messages that it lacks. */
-  readonly lent?: readonly MatchedEvent[];
+  readonly borrowable?: readonly MatchedEvent[];
 }
 
 /** The placeholder key of an anonymous instance: every parameter is the empty string. */
@@ -38,9 +38,9 @@ export function withEvents(slice: Slice, events: readonly MatchedEvent[]): Slice
 export interface Slicing {
   readonly slices: readonly Slice[];
   /** Broadcast events in trace order, if there are too many to copy into every slice. */
-  readonly common: readonly MatchedEvent[];
+  readonly broadcast: readonly MatchedEvent[];
   /** Anonymous instances whose first event was lost. */
-  readonly nameless: readonly Slice[];
+  readonly orphaned: readonly Slice[];
   /** Some events may descend from a lost event. */
   readonly hasOrphans: boolean;
   /** Some event has no key value, not even through its links, so it may belong to any instance. */
@@ -54,19 +54,19 @@ export interface Slicing {
 export const INSTANCES_MAX = 100_000;
 
 /** Above this many pairs of an instance and a broadcast event, broadcast events are stored once. */
-export const COMMON_MAX = 100_000;
+export const BROADCAST_PAIRS_MAX = 100_000;
 
 export interface SlicingOptions {
   readonly instancesMax?: number | undefined;
   /** By default, broadcast events are copied into every slice. */
   readonly commonMax?: number | undefined;
-  readonly family?: ParentIndex;
+  readonly parentIndex?: ParentIndex;
   /** The events are totally ordered, so a reply can be paired with the call that is open. Default: true. */
   readonly isOrdered?: boolean;
   /** The trace has a begin marker, so an ID without an event means that the event was lost. Default: false. */
   readonly isBegun?: boolean;
   /** Keep the descendants of a lost event out of other instances. Default: false. */
-  readonly isApart?: boolean;
+  readonly separatesOrphans?: boolean;
 }
 
 /**
@@ -80,50 +80,50 @@ export function slice(
   events: readonly MatchedEvent[],
   {
     instancesMax = INSTANCES_MAX,
-    family = NO_FAMILY,
+    parentIndex = NO_PARENTS,
     isOrdered = true,
     isBegun = false,
-    isApart = false,
+    separatesOrphans = false,
     commonMax = Infinity,
   }: SlicingOptions = {},
 ): Slicing {
   if (key.length === 0)
     return {
       slices: [{ key: new Map(), events }],
-      common: [],
-      nameless: [],
+      broadcast: [],
+      orphaned: [],
       hasOrphans: false,
       isUncorrelated: false,
       shareable: [],
       bound: null,
     };
   const carried = shareInExchanges(events, isOrdered);
-  const propagated = propagateKeys(key, carried, family);
-  const adopted = isBegun ? adoptOrphans(key, carried, { eventKeys: propagated.eventKeys, family }) : null;
+  const propagated = propagateKeys(key, carried, parentIndex);
+  const adopted = isBegun ? adoptOrphans(key, carried, { eventKeys: propagated.eventKeys, parentIndex }) : null;
   const { eventKeys, orphans } =
-    isApart && adopted !== null ? adopted : { eventKeys: propagated.eventKeys, orphans: [] };
+    separatesOrphans && adopted !== null ? adopted : { eventKeys: propagated.eventKeys, orphans: [] };
   const known = carried.map((event, position) => withValues(event, eventKeys[position] ?? []));
   const { maximal, bound } = maximalKeys(eventKeys.flat(), key, instancesMax);
   const full = maximal.length > 0 ? maximal : events.length > 0 ? [new Map<string, string>()] : [];
   const valuations = isOrdered ? withAnswered(known, eventKeys) : eventKeys;
-  const broadcast = known.filter((_, position) => isBroadcast(valuations[position]));
-  const common = broadcast.length * maximal.length > commonMax ? broadcast : [];
+  const uncorrelated = known.filter((_, position) => isBroadcast(valuations[position]));
+  const broadcast = uncorrelated.length * maximal.length > commonMax ? uncorrelated : [];
   const slices = sliceAll(
     full,
     known,
-    common.length === 0 ? valuations : valuations.map((one) => (isBroadcast(one) ? [] : one)),
+    broadcast.length === 0 ? valuations : valuations.map((one) => (isBroadcast(one) ? [] : one)),
   );
-  const lent = new SharedCandidates(key, carried, { ...propagated, common }, family);
-  const nameless = orphans.map((positions) => ({
+  const shared = new SharedCandidates(key, carried, { ...propagated, broadcast }, parentIndex);
+  const orphaned = orphans.map((positions) => ({
     key: anonymousKey({ key }),
     events: positions.flatMap((position) => known[position] ?? []),
   }));
   return {
-    slices: slices.map((one) => ({ ...one, lent: lent.candidatesFor(one.key, one.events) })),
-    common,
-    nameless,
+    slices: slices.map((one) => ({ ...one, borrowable: shared.candidatesFor(one.key, one.events) })),
+    broadcast,
+    orphaned,
     hasOrphans: adopted !== null && adopted.eventKeys !== propagated.eventKeys,
-    isUncorrelated: broadcast.length > 0,
+    isUncorrelated: uncorrelated.length > 0,
     shareable: carried
       .filter(({ values }, at) => propagated.adopted.has(at) && !key.some((name) => values.has(name)))
       .flatMap(candidatesOfEvent),
