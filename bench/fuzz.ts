@@ -1,5 +1,5 @@
 // Scenarios per CPU second of `asdrawn fuzz`, checking included, against an earlier release on scenarios from that
-// release's generator. The default counts give both versions a similar CPU time, so start-up weighs about equally.
+// release's generator. Both run long enough that start-up is a small part of their time.
 // Usage: npm run bench:fuzz -- BASELINE [BASELINE_RUNS] [RUNS], where BASELINE is a built checkout of c7d40ab.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -8,11 +8,11 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import fc from 'fast-check';
 import { saveFailure } from '../harness/cli/fuzz/saved-failures.ts';
-import { desiredState, type Scenario } from '../harness/system/index.ts';
+import type { Scenario } from '../harness/system/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';
 
 interface BaselinePlans {
-  readonly anyPlan: fc.Arbitrary<unknown>;
+  readonly anyPlan: fc.Arbitrary<Pick<Scenario['start'], 'replyDelaysMs' | 'watchDelaysMs'>>;
   readonly scenarioOf: (plan: unknown, start: object) => Scenario;
 }
 
@@ -30,14 +30,13 @@ try {
   const { anyPlan, scenarioOf } = (await import(
     pathToFileURL(resolve(baseline, 'harness/fuzz/plan.ts')).href
   )) as BaselinePlans;
-  // The baseline generates the first of these itself. The current version plays them all as saved scenarios. None is
-  // repeated, because that would favor its caches.
-  const scenarios = fc.sample(anyPlan, { seed: 1, numRuns: Number(runs) }).map((plan) => scenarioOf(plan, {}));
-  for (const [index, scenario] of scenarios.entries())
+  // The baseline generates the first of these plans itself. The current version cycles through the same workloads, as
+  // saved scenarios, so the sizes are equal. Each run has new delays, because identical traces would favor its caches.
+  const plans = fc.sample(anyPlan, { seed: 1, numRuns: Number(runs) });
+  for (const [index, { replyDelaysMs, watchDelaysMs }] of plans.entries()) {
+    const scenario = scenarioOf(plans[index % Number(baselineRuns)], { replyDelaysMs, watchDelaysMs });
     await saveFailure(out, system, { ...scenario, name: `run ${index}` });
-  console.log(
-    `pods per scenario: baseline ${meanPods(scenarios.slice(0, Number(baselineRuns)))}, current ${meanPods(scenarios)}`,
-  );
+  }
   const before = Number(baselineRuns) / cpuSeconds(baseline, 'reference-impl/system.ts', baselineRuns);
   const after = Number(runs) / cpuSeconds(ROOT, 'reference-impl/simulation/index.ts', '0');
   console.log(
@@ -45,11 +44,6 @@ try {
   );
 } finally {
   rmSync(out, { recursive: true });
-}
-
-function meanPods(scenarios: readonly Scenario[]): string {
-  const workloads = scenarios.flatMap(({ steps }) => desiredState(steps));
-  return (workloads.reduce((sum, { creationsMax }) => sum + creationsMax, 0) / scenarios.length).toFixed(1);
 }
 
 /** User and system time of the built CLI and its child processes. */

@@ -18,7 +18,7 @@ export interface ResponseSink {
 const DRAINED_SOCKET = { readable: false } as Socket;
 
 /**
- * Calls an Express app with Node's own request and response objects, but without a socket or HTTP parser. Returns a function
+ * Calls an Express app with Node's own request and response objects, but without a socket, HTTP parser or body limit. Returns a function
  * that disconnects the client.
  */
 export function dispatch(
