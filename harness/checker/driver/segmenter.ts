@@ -19,6 +19,8 @@ interface Probe {
   /** Some run lacks its beginning, or its end. */
   readonly isCutAtStart: boolean;
   readonly isCutAtEnd: boolean;
+  /** No run consumed some uncorrelated event. */
+  readonly hasLeftovers: boolean;
   /** The number of events of each run. */
   readonly runs: readonly number[];
 }
@@ -35,7 +37,11 @@ const SIGNATURE_NUMBERS_MAX = 8_000_000;
  * and together with the one before it, because a finished run can still consume what follows: with `a, opt { a, b }`, the
  * trace `a, a` is one failed run, not two conforming ones.
  */
-export function findSegments(checker: PartitionChecker, signatures: Signatures, events: readonly number[]): Segmentation {
+export function findSegments(
+  checker: PartitionChecker,
+  signatures: Signatures,
+  events: readonly number[],
+): Segmentation {
   const { plan } = checker.input;
   for (const keysMayRecur of [false, true]) {
     if (keysMayRecur && !areRunsIndependent(plan.contract)) break;
@@ -75,7 +81,11 @@ class Segmenter {
       const before = ends.at(-2) ?? 0;
       end = Math.min(length, tries < ADJACENT_TRIES ? end + 1 : 2 * end - before);
       while (end < length && !(this.#points.isQuiescent[end] === 1 && mayBegin(this.#events[end] ?? 0))) end++;
-      const lengthMax = Math.min(this.#checker.eventsMax, length - 1, tries < ADJACENT_TRIES ? Infinity : RETRIED_EVENTS_MAX);
+      const lengthMax = Math.min(
+        this.#checker.eventsMax,
+        length - 1,
+        tries < ADJACENT_TRIES ? Infinity : RETRIED_EVENTS_MAX,
+      );
       if (end - before > lengthMax || this.#work > WORK.initial + WORK.perEvent * end) return null;
       this.#triedTo = end;
       if (this.#mayEnd(ends.length, end)) {
@@ -95,7 +105,10 @@ class Segmenter {
     const found = this.#checker.check(this.#events.slice(ends.at(-1), this.#triedTo), { complete });
     const first = found.instances.find(({ outcome }) => outcome !== 'conforms');
     if (first?.outcome !== 'violates' || found.isUncorrelated) return undefined;
-    return { ...first, run: ends.reduce((run, end, at) => run + this.#probe(ends[at - 1] ?? 0, end).runs.length, first.run) };
+    return {
+      ...first,
+      run: ends.reduce((run, end, at) => run + this.#probe(ends[at - 1] ?? 0, end).runs.length, first.run),
+    };
   }
 
   /** Whether the segment with this number is accepted if it ends here. */
@@ -112,6 +125,8 @@ class Segmenter {
     if (end - start > this.#checker.eventsMax) return null;
     const probe = this.#probe(start, end);
     if (probe.isCutAtStart && (start > 0 || this.#points.isOneInstance)) return null;
+    // A left-over event can be a violation of a later run, unless it may belong to a run from before the trace.
+    if (probe.hasLeftovers && this.#checker.input.begun && end < this.#events.length) return null;
     return probe.isFaultless && (!probe.isCutAtEnd || end === this.#events.length) ? probe.runs : null;
   }
 
@@ -123,7 +138,7 @@ class Segmenter {
 
   #check(events: readonly number[]): Probe {
     this.#work += events.length;
-    const { instances, reason } = this.#checker.check(events, UNALIGNED);
+    const { instances, reason, ignored = [] } = this.#checker.check(events, UNALIGNED);
     const { parameter } = this.#points;
     // Without a keyed run beside them, uncorrelated events would count as an instance of their own.
     const hasRun = instances.some(({ key }) => parameter === undefined || parameter in key);
@@ -131,6 +146,7 @@ class Segmenter {
       isFaultless: reason === null && hasRun && instances.every(isFaultless),
       isCutAtStart: instances.some(({ outcome }) => outcome === 'inconclusive'),
       isCutAtEnd: instances.some(({ outcome }) => outcome === 'incomplete'),
+      hasLeftovers: ignored.length > 0,
       runs: instances.map((run) => run.events),
     };
   }
