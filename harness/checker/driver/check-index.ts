@@ -1,7 +1,13 @@
 import { NumberLists } from '../../trace/index.ts';
 import { Signatures } from '../fast-path/signature.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
-import { areAnonymousRuns, combineDependent, dependencyDetector, type Combined, type Dependencies } from './dependencies.ts';
+import {
+  areAnonymousRuns,
+  combineDependent,
+  dependencyDetector,
+  type Combined,
+  type Dependencies,
+} from './dependencies.ts';
 import { BATCH_EVENTS } from './options.ts';
 import type { PartitionChecker } from './partition-checker.ts';
 import { FULL_CHECK_EVENTS, Sweep } from './sweep.ts';

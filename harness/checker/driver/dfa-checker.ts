@@ -18,7 +18,12 @@ import type { Checked } from './variants.ts';
 
 /** An accepted partition, or else the runs that stopped the DFA. `isExact`: the notes equal the full checker's too. */
 export type DfaResult =
-  | { readonly isAccepted: true; readonly checked: Checked; readonly isExact: boolean; readonly mayWarnFalsely: boolean }
+  | {
+      readonly isAccepted: true;
+      readonly checked: Checked;
+      readonly isExact: boolean;
+      readonly mayWarnFalsely: boolean;
+    }
   | { readonly isAccepted: false; readonly suspects: () => readonly Suspect[] };
 
 const UNDECIDED: DfaResult = { isAccepted: false, suspects: () => [] };
@@ -124,10 +129,16 @@ function summarizeAccepted(
   if (isUnawaited) builder.count('warnings', UNAWAITED.key, UNAWAITED);
   const { instances, tables } = builder.build();
   const conforms = instances.every(({ outcome }) => outcome === 'conforms');
-  const dependencies = { ...INDEPENDENT, conforms, isUncorrelated, hasLeftovers: tables.ignored !== undefined, hasKeyedRun: instances.some(hasKey) };
+  const dependencies = {
+    ...INDEPENDENT,
+    conforms,
+    isUncorrelated,
+    hasLeftovers: tables.ignored !== undefined,
+    hasKeyedRun: instances.some(hasKey),
+  };
   return {
     isAccepted: true,
-mayWarnFalsely: isUnawaited,
+    mayWarnFalsely: isUnawaited,
     isExact: isOneInstance && !isUnawaited,
     checked: { instances, tables, dependencies, matched: [], unmatched, timed: [...timed.values()] },
   };
@@ -137,7 +148,7 @@ mayWarnFalsely: isUnawaited,
 function mayHaveUnawaitedCall(
   { partitions: { index } }: PartitionChecker,
   { events, kinds, answered, calls }: MatchedPartition,
-keys: Keys | null,
+  keys: Keys | null,
 ): boolean {
   if (!kinds.some(({ isBlocking }) => isBlocking)) return false;
   const replies = answered.map(() => NO_EVENT);

@@ -30,14 +30,14 @@ export class PartitionChecker {
   readonly partitions: Partitions;
   readonly context: TraceContext;
   /** The most events that may be checked together. */
- readonly eventsMax: number;
+  readonly eventsMax: number;
   readonly #surroundings: Surroundings;
 
   constructor(input: IndexedInput, options: PartitionOptions) {
     const { plan, classes, begun, complete } = input;
     this.input = input;
     this.options = options;
-this.eventsMax = options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
+    this.eventsMax = options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
     this.partitions = new Partitions(plan, classes);
     const context = (this.context = new TraceContext(plan.contract, this.partitions));
     this.#surroundings = {

@@ -62,26 +62,17 @@ export class Sweep {
       return variant;
     }
     const checked = variant === undefined ? this.#checkNewVariant(events) : this.#check(events);
-    if (variant === undefined && this.#isRepeatable(checked) && !this.#hasUnawaitedSpan(events, checked))
+    if (variant === undefined && checked.dependencies.conforms && !this.#hasUnawaitedSpan(events, checked))
       cache.set(signature, this.#variantOf(checked), events.length);
     return checked;
   }
 
-  /** A failure can also depend on near misses and on gaps in spans, which a signature leaves out. */
-  #isRepeatable({ dependencies, instances: [first, second] }: Checked): boolean {
-    if (dependencies.conforms) return true;
-    const { partitions, context } = this.#checker;
-    const isOneFailure = second === undefined && first?.outcome === 'violates' && first.events > 0;
-    return isOneFailure && partitions.index.originals === undefined && !context.hasNearMisses;
+  #mayReuse({ instances }: Variant): boolean {
+    return !this.#needsTimeline || instances.length === 0;
   }
 
-  /** Every listed failure comes from the full checker. Once the list is full, equal ones are only counted. */
-  #mayReuse({ dependencies, instances }: Variant): boolean {
-    return dependencies.conforms ? !this.#needsTimeline || instances.length === 0 : !this.#hasRoomFor('violates');
-  }
-
-  #hasRoomFor(outcome: 'conforms' | 'violates'): boolean {
-    return this.#builder.hasRoomFor(outcome) && this.#checker.input.earlier.hasRoomFor(outcome);
+  get #mayListConforming(): boolean {
+    return this.#builder.hasRoomFor('conforms') && this.#checker.input.earlier.hasRoomFor('conforms');
   }
 
   result(): PartitionResult {
@@ -162,7 +153,7 @@ export class Sweep {
     this.#addEvents(events, variant);
     // In a partial trace, the last segment may list an unfinished run, whose number depends on all earlier ones.
     const needsRunNumbers = this.#isInSegment && !this.#checker.input.complete;
-    if (!variant.dependencies.conforms || !(needsRunNumbers || this.#hasRoomFor('conforms'))) {
+    if (!needsRunNumbers && !this.#mayListConforming) {
       reuses.unlisted++;
       return;
     }

@@ -18,7 +18,7 @@ export interface Checked {
   readonly timed: readonly { readonly positions: readonly number[]; readonly arrows: readonly number[] }[];
 }
 
-/** A checked partition, whose result holds for every partition with the same signature. */
+/** A conforming partition, whose result holds for every partition with the same signature. */
 export interface Variant extends Checked {
   /** For each instance, its key parameters with the numbers that the signature gave their values. */
   readonly keys: readonly (readonly (readonly [string, number])[])[];
@@ -28,7 +28,7 @@ export interface Variant extends Checked {
 const EVENTS_MAX = 100_000;
 const NUMBERS_MAX = 8_000_000;
 
-/** The variants of one contract. It can outlive an index, so batches share it. */
+/** The conforming variants of one contract. It can outlive an index, so batches share it. */
 export class VariantCache {
   readonly classIds = new Map<string, number>();
   signatures = new NumberLists();

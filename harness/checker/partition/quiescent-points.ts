@@ -11,7 +11,7 @@ export interface QuiescentPoints {
   /** True if segments hold successive runs of one instance. */
   readonly isOneInstance: boolean;
   /** The key parameter with the most values, if any event has one. */
- readonly parameter: string | undefined;
+  readonly parameter: string | undefined;
 }
 
 /** Calls `visit` with each position that has a value of one kind, and that value. */
@@ -25,7 +25,7 @@ export function quiescentPoints(
   { contract, shape, spans }: CheckPlan,
   partitions: Partitions,
   events: readonly number[],
-keysMayRecur: boolean,
+  keysMayRecur: boolean,
 ): QuiescentPoints | null {
   const { index, classes, hasSeveralClocks } = partitions;
   if (spans !== null || hasSeveralClocks || index.hasIrregularIds) return null;
@@ -34,8 +34,11 @@ keysMayRecur: boolean,
       if (index.traceId.get(event) !== 0) visit(at, index.traceId.get(event));
     });
   };
-  const keys = contract.key.length === 0 ? [traceIds] : contract.key.map((name) => slotValues(partitions, events, name));
-  const [finest] = keys.map((scan, at) => ({ name: contract.key[at], ...lifetimesOf(scan) })).sort((a, b) => b.size - a.size);
+  const keys =
+    contract.key.length === 0 ? [traceIds] : contract.key.map((name) => slotValues(partitions, events, name));
+  const [finest] = keys
+    .map((scan, at) => ({ name: contract.key[at], ...lifetimesOf(scan) }))
+    .sort((a, b) => b.size - a.size);
   const isOneInstance = (finest?.size ?? 0) <= 1;
   // A rule's event without a key applies to all instances, and `each` is expanded over all runs of an instance.
   if ((contract.forbidden ?? contract.ends ?? contract.exceptions) !== undefined && !isOneInstance) return null;
@@ -67,7 +70,11 @@ const slotValues =
   };
 
 /** The first and last position of each distinct value, in order of appearance. */
-function lifetimesOf(scan: ValueScan): { readonly size: number; readonly firsts: IntColumn; readonly lasts: IntColumn } {
+function lifetimesOf(scan: ValueScan): {
+  readonly size: number;
+  readonly firsts: IntColumn;
+  readonly lasts: IntColumn;
+} {
   const [numbers, firsts, lasts] = [new IntColumn(), new IntColumn(), new IntColumn()];
   let size = 0;
   scan((at, value) => {

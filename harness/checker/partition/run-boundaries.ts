@@ -9,7 +9,8 @@ import type { EventClasses } from './event-classes.ts';
 
 const EXPLORED_MAX = 1_000;
 
-const after = (machine: Machine, term: Term, message: number): Term => stepTerm(machine, term, message, { end: 'both', tag: 0 });
+const after = (machine: Machine, term: Term, message: number): Term =>
+  stepTerm(machine, term, message, { end: 'both', tag: 0 });
 
 /** Returns a test for the events that may start a run, or match no arrow. */
 export function runStarters(contract: Contract, classes: EventClasses): (event: number) => boolean {
@@ -19,7 +20,9 @@ export function runStarters(contract: Contract, classes: EventClasses): (event: 
   });
   const byClass = classes.all.map(
     ({ candidates }) =>
-      typeof firsts === 'string' || candidates.length === 0 || candidates.some(({ message }) => firsts.includes(message.index)),
+      typeof firsts === 'string' ||
+      candidates.length === 0 ||
+      candidates.some(({ message }) => firsts.includes(message.index)),
   );
   return (event) => byClass[classes.of(event).number] === true;
 }
