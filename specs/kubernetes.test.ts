@@ -28,6 +28,9 @@ import { demandOnly, podOnTheWire } from './testing/pod-on-the-wire.ts';
 
 type SpecName = (typeof SPEC_NAMES)[number];
 
+/** Skips the search for the smallest fix, in tests that read only outcomes. */
+const WITHOUT_FIXES = { alignment: { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 } };
+
 const contractsIn = (order?: Order): ReadonlyMap<SpecName, Contract> => {
   const contracts = SEED_FILES.flatMap((file) =>
     loadContract(file, file.replace(/\.[^.]*$/, '.kubernetes.bindings.yaml'), order),
@@ -336,7 +339,7 @@ describe('what could be wrong in a control plane', () => {
   const verdictsOn = (trace: Trace, pod: string, among: readonly SpecName[]): ReadonlyMap<SpecName, string> =>
     new Map(
       among.map((spec) => {
-        const { instances } = check(present(contracts.get(spec)), trace);
+        const { instances } = check(present(contracts.get(spec)), trace, WITHOUT_FIXES);
         return [
           spec,
           instances
