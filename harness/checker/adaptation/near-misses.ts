@@ -22,7 +22,7 @@ const LABELS_MAX = 10_000;
 /** For each of these arrows, the first near miss of each kind. */
 export function nearMisses(contract: Contract, trace: Trace, arrows: ReadonlySet<number>): readonly NearMiss[] {
   const only = testOf(contract.only);
-  const judges = contract.messages
+  const comparers = contract.messages
     .filter(({ kind, drawn, entry, match }) => {
       return arrows.has(drawn) && kind !== 'reply' && entry === undefined && match.via === undefined;
     })
@@ -31,13 +31,13 @@ export function nearMisses(contract: Contract, trace: Trace, arrows: ReadonlySet
       differenceOf: differenceFrom(contract, message),
       serves: contract.messages[servedBy(message) ?? -1]?.drawn,
     }));
-  if (judges.length === 0) return [];
+  if (comparers.length === 0) return [];
   const found = new Map<string, NearMiss>();
   for (const [index, taken] of arrowsOfEvents(contract, trace).entries()) {
     const sourced = trace.events[index];
     if (sourced === undefined || taken.length > 0 || sourced.event.kind === 'reply') continue;
     if (only !== null && !only(sourced.event)) continue;
-    for (const { arrow, differenceOf, serves } of judges) {
+    for (const { arrow, differenceOf, serves } of comparers) {
       const differs = differenceOf(sourced.event);
       if (differs === null || found.has(`${arrow} ${differs}`)) continue;
       const own = differs === 'serves' && serves !== undefined ? { serves } : {};

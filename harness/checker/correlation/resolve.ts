@@ -19,7 +19,7 @@ export interface CheckedSlices {
   /** The limit that was exceeded; null if all instances were checked. */
   readonly reason: string | null;
   /** By arrow: the number of instances that lacked the event and shared another instance's. */
-  readonly lent?: ReadonlyMap<number, number>;
+  readonly sharedCounts?: ReadonlyMap<number, number>;
   /** The instance of some calls was guessed, and every assignment tried has a violation. */
   readonly isGuessed?: boolean;
 }
@@ -150,7 +150,7 @@ export class CorrelationResolver {
     for (const slice of [...input.orphaned, ...anonymous])
       input.monitor(slice, { ...facts, mayDecline: () => false, isAnonymous: true });
     const instances = this.#downgradeGuesses(mergeAnonymousRuns(verdicts.flat(), facts.anonymousRuns));
-    return { instances, reason: null, lent: this.#borrowedCounts, isGuessed };
+    return { instances, reason: null, sharedCounts: this.#borrowedCounts, isGuessed };
   }
 
   /** A violation becomes inconclusive if the instance might conform under an assignment that was not tried. */

@@ -27,7 +27,10 @@ export interface InstanceInput {
   readonly aligned: { readonly failed: number; readonly incomplete: number; readonly abandoned: number } | undefined;
 }
 
-export type CheckedInstances = Pick<Findings, 'instances' | 'reason' | 'lent' | 'isGuessed' | 'ignored' | 'leftOut'> &
+export type CheckedInstances = Pick<
+  Findings,
+  'instances' | 'reason' | 'sharedCounts' | 'isGuessed' | 'ignored' | 'surplusCount'
+> &
   Pick<Slicing, 'isUncorrelated' | 'shareable'>;
 
 export const NO_INSTANCES: CheckedInstances = { instances: [], reason: null, isUncorrelated: false, shareable: [] };
@@ -58,9 +61,9 @@ export function checkInstances(input: InstanceInput, options: CheckOptions): Che
   return { ...checked, instances, isUncorrelated: first.checked.isUncorrelated };
 }
 
-const isClean = ({ ignored = [], lent, instances }: CheckedInstances): boolean =>
+const isClean = ({ ignored = [], sharedCounts, instances }: CheckedInstances): boolean =>
   ignored.length === 0 &&
-  (lent?.size ?? 0) === 0 &&
+  (sharedCounts?.size ?? 0) === 0 &&
   instances.every(({ outcome }) => outcome === 'conforms' || outcome === 'incomplete');
 
 interface Monitored {
@@ -106,7 +109,7 @@ function monitorSlices(input: InstanceInput, separatesOrphans: boolean, options:
     candidatesOfEvent(event).length > 0;
   const checked = {
     ignored: reason === null ? matched.filter(isIgnored) : [],
-    leftOut: rejected.size,
+    surplusCount: rejected.size,
     isUncorrelated: slicing.isUncorrelated,
     shareable: slicing.shareable,
     ...found,

@@ -113,7 +113,7 @@ function findingsOf(
     standing: preconditions,
     failed,
     foreign: crossInstanceCauses(contract.key, inside),
-    isWhole: true,
+    isSingleTrace: true,
     ...checked,
     instances: [
       ...checked.instances,

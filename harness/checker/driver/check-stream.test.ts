@@ -93,7 +93,7 @@ describe('a trace whose first events have no links', () => {
     const text = served(0);
     expect(await streamed(contract, text)).toEqual(inMemory(contract, text));
     const { instances } = inMemory(contract, text);
-    expect(instances.flatMap(({ violations }) => violations.map(({ text: told }) => told))).toEqual([
+    expect(instances.flatMap(({ violations }) => violations.map((violation) => violation.text))).toEqual([
       '"POST /charges" (shop.mmd:3) is nested in the call of another instance (trace.ndjson:2)',
     ]);
   });
@@ -206,8 +206,8 @@ test('a call answered with another status than the solid arrow back names is a w
   const trace = ['{"kind":"begin"}', ...lines.map((line) => JSON.stringify(line)), '{"kind":"end"}', ''].join('\n');
   const verdict = await streamed(contract, trace);
   expect(verdict).toEqual(inMemory(contract, trace));
-  const told = verdict.instances.map(({ violations }) => violations.map(({ text }) => text).join());
-  expect(told).toEqual([
+  const texts = verdict.instances.map(({ violations }) => violations.map(({ text }) => text).join());
+  expect(texts).toEqual([
     '',
     '"put" (solid.mmd:2) got a reply with status 500 (event in line 5), where "201" (solid.mmd:3) is drawn',
     '',

@@ -41,7 +41,7 @@ export class KeyResolver {
     this.#classes = classes;
     this.#matched = matched;
     this.#own = new Float64Array(matched.events.length);
- const ownKey = ({ messages, keySlots, eventClass }: MatchKind, at: number): Key => {
+    const ownKey = ({ messages, keySlots, eventClass }: MatchKind, at: number): Key => {
       const event = matched.events[at] ?? 0;
       if (messages.length === 0) return -1;
       if (names === null) return classes.index.traceId.get(event);
@@ -50,7 +50,7 @@ export class KeyResolver {
         0,
       );
     };
-matched.kinds.forEach((kind, at) => (this.#own[at] = ownKey(kind, at)));
+    matched.kinds.forEach((kind, at) => (this.#own[at] = ownKey(kind, at)));
     // A call and its reply share their values.
     matched.answered.forEach((call, reply) => {
       if (call === NO_EVENT || !this.#isMatched(reply) || !this.#isMatched(call) || this.#kindOf(call) !== 'call')

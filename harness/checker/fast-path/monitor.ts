@@ -24,7 +24,7 @@ export interface Suspect {
 }
 
 export interface Monitored {
-readonly keys: Keys;
+  readonly keys: Keys;
   /** The parts that the full checker still has to accept; null if they cannot be separated. */
   readonly remainders: () => readonly Remainder[] | null;
   /** The number of instances and left-over events in these parts. */
@@ -80,7 +80,7 @@ export function monitor(
       taken,
     });
   };
-const dispatcher = new Dispatcher(machine, dfa, keys, acceptRun);
+  const dispatcher = new Dispatcher(machine, dfa, keys, acceptRun);
   if (setup.isExclusive === true) dispatcher.assignExclusively();
   dispatchAll(setup, matched, dispatcher);
   const instances = dispatcher.finish();
@@ -93,14 +93,17 @@ const dispatcher = new Dispatcher(machine, dfa, keys, acceptRun);
   const deferred = new Set([...rejected, ...instancesNear(leftovers, instances)]);
   for (const instance of instances) if (!deferred.has(instance)) acceptRun(instance);
   // A failed instance may conform with an event that went to another one.
-  const mayNeedOthers = (): boolean => hasSkipped || leftovers.length > 0 || resolver.hasAdopted ||
+  const mayNeedOthers = (): boolean =>
+    hasSkipped ||
+    leftovers.length > 0 ||
+    resolver.hasAdopted ||
     matched.kinds.some(({ isLooseReply }, at) => isLooseReply && matched.answered[at] === NO_EVENT);
   return {
-keys,
+    keys,
     remaining: deferred.size + leftovers.length,
     remainders: () => remaindersOf([...deferred], { dispatcher, resolver, matched, keys }),
     suspects: () =>
-(mayNeedOthers() ? [] : rejected)
+      (mayNeedOthers() ? [] : rejected)
         .toSorted((a, b) => Number(a.rejectedAt < 0) - Number(b.rejectedAt < 0))
         .slice(0, SUSPECTS_MAX)
         .map((instance) => ({ key: resolver.valuesOf(instance.key), ...lastRunOf(instance, matched, keys) })),
@@ -115,11 +118,7 @@ const hasOrphan = ({ kinds, parents }: MatchedPartition, keys: Keys): boolean =>
   kinds.some(({ eventClass: { flags } }, at) => keys[at] === 0 && flags & HAS.parent && parents[at] === NO_EVENT);
 
 /** Dispatches sends and receipts in the order of their positions. */
-function dispatchAll(
-  setup: MonitorSetup,
-  matched: MatchedPartition,
-  dispatcher: Dispatcher,
-): void {
+function dispatchAll(setup: MonitorSetup, matched: MatchedPartition, dispatcher: Dispatcher): void {
   const { events, kinds, calls, answered } = matched;
   const { index } = setup.classes;
   const isSuspect = suspicionTest(setup, matched);
@@ -144,7 +143,7 @@ function dispatchAll(
       received,
       call: calls[at] ?? NO_EVENT,
       isReply: eventClass.kind === 'reply',
-isUnpaired: kind.isLooseReply && answered[at] === NO_EVENT,
+      isUnpaired: kind.isLooseReply && answered[at] === NO_EVENT,
     };
     receiveUntil(sent);
     dispatcher.dispatch(step, isSuspect(kind, step));
@@ -174,12 +173,7 @@ function suspicionTest(
   return (kind, step) => {
     const { event, call } = step;
     const isLate = kind.precedesReply && call !== NO_EVENT && replyEnds[call] !== 0;
-    return (
-      isSurplusReply(kind, answered[event] ?? NO_EVENT) ||
-      kind.isSuspect ||
-      isLate ||
-      lacksPrecondition(step)
-    );
+    return isSurplusReply(kind, answered[event] ?? NO_EVENT) || kind.isSuspect || isLate || lacksPrecondition(step);
   };
 }
 

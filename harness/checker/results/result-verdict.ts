@@ -46,10 +46,10 @@ function findingsOf(contract: Contract, { instances, tables, latencies }: Partit
       event: matchedEvent(event),
       cause: matchedEvent(cause),
     })),
-    lent: countsOf(tables.shared),
-    leftOut: total('surplus'),
+    sharedCounts: countsOf(tables.shared),
+    surplusCount: total('surplus'),
     isGuessed: total('guessed') > 0,
-    isWhole: true,
+    isSingleTrace: true,
     tally: {
       events: total('events'),
       inside: matched.reduce((sum, { count }) => sum + count, 0),

@@ -9,7 +9,7 @@ import { ResultBuilder } from './result-builder.ts';
 
 /** The tables that are the same for all partitions of a variant: everything but instances, latencies and unmatched events. */
 export function tabulate(findings: Findings): PartitionResult['tables'] {
-  const { inside, ignored = [], foreign = [], failed, lent = [], counted = [], reason } = findings;
+  const { inside, ignored = [], foreign = [], failed, sharedCounts = [], counted = [], reason } = findings;
   const builder = new ResultBuilder();
   for (const { key, first } of inside.map(matchedRow)) builder.count('matched', key, first);
   for (const event of ignored) builder.count('ignored', candidatesOfEvent(event).join(), exampleOf(event));
@@ -19,10 +19,10 @@ export function tabulate(findings: Findings): PartitionResult['tables'] {
       cause: exampleOf(cause),
     });
   for (const [arrow, statuses] of failed) for (const status of statuses) countErrorReply(builder, arrow, status);
-  for (const [arrow, count] of lent) builder.count('shared', String(arrow), arrow, count);
+  for (const [arrow, count] of sharedCounts) builder.count('shared', String(arrow), arrow, count);
   for (const warning of counted) builder.count('warnings', warning.key, warning, warning.count);
   if (reason !== null) builder.addReason(reason);
-  builder.addTotal('surplus', findings.leftOut ?? 0);
+  builder.addTotal('surplus', findings.surplusCount ?? 0);
   builder.addTotal('guessed', Number(findings.isGuessed === true));
   builder.addTotal('statusless', statuslessReplyCount(findings));
   return builder.build().tables;

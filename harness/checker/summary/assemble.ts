@@ -23,9 +23,9 @@ export function assemble(findings: Findings, { hints = true }: { readonly hints?
   const worst = worstOf(instances.map((instance) => instance.outcome));
   const bounded = reason !== null && worst !== 'violates';
   const outcome = bounded ? 'inconclusive' : isVacuous ? 'vacuous' : worst;
-  const isWhole = findings.isWhole === true;
+  const isSingleTrace = findings.isSingleTrace === true;
   const unseen = hints
-    ? unknownNameWarnings(contract, trace.events, { isVacuous, isWhole, count: events })
+    ? unknownNameWarnings(contract, trace.events, { isVacuous, isSingleTrace, count: events })
     : { causes: [], others: [] };
   const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
   const notes = uncheckedIn(findings);
@@ -33,7 +33,7 @@ export function assemble(findings: Findings, { hints = true }: { readonly hints?
   const typos = suspectedTypos(findings, arrows);
   const uncheckedNotes = [...notes.status, ...notes.prose, ...notes.unsure, ...notes.gaps];
   const unchecked = uncheckedNotes.length + typos.length + counted.filter((one) => one.isUnchecked).length;
-  const taken = inside - (findings.ignored ?? []).length - (findings.leftOut ?? 0);
+  const taken = inside - (findings.ignored ?? []).length - (findings.surplusCount ?? 0);
   return {
     v: 1,
     spec: contract.spec,

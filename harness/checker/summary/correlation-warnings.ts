@@ -97,8 +97,8 @@ function unassignedEventWarnings({ contract, ignored = [] }: Findings, key: stri
 }
 
 /** Arrows with fewer uncorrelated events than instances that need one. */
-const sharedEventWarnings = ({ contract, lent = new Map() }: Findings, key: string): readonly string[] =>
-  [...lent].slice(0, NAMED_MAX).map(([arrow, instances]) => {
+const sharedEventWarnings = ({ contract, sharedCounts = new Map() }: Findings, key: string): readonly string[] =>
+  [...sharedCounts].slice(0, NAMED_MAX).map(([arrow, instances]) => {
     const without = instances === 1 ? '1 instance had no such event' : `${instances} instances had no such event`;
     return `${arrowText(contract, contract.drawn[arrow])} has no "${key}" value, and ${without}, so an event was shared and a missing one would not be detected; record the value or "parent" on it`;
   });

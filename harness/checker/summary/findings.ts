@@ -21,17 +21,17 @@ export interface Findings {
   /** Matched events without a full key that no instance consumed. */
   readonly ignored?: readonly MatchedEvent[];
   /** By arrow: the number of instances that shared another instance's event. */
-  readonly lent?: ReadonlyMap<number, number>;
+  readonly sharedCounts?: ReadonlyMap<number, number>;
   /** In a multi-trace check, the events that any of several instances may consume. */
   readonly shared?: readonly MatchedEvent[];
   /** Events caused by another instance. */
   readonly foreign?: readonly CrossInstanceCause[];
   /** The number of surplus events that no arrow consumed. */
-  readonly leftOut?: number;
+  readonly surplusCount?: number;
   /** The instances of some calls were guessed, and every assignment that was tried has a violation. */
   readonly isGuessed?: boolean;
   /** The events come from one trace, not from separate logs. */
-  readonly isWhole?: true;
+  readonly isSingleTrace?: true;
   /** Present if the events above are only examples. */
   readonly tally?: Tally;
 }

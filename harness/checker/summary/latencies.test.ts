@@ -6,7 +6,7 @@ import { check } from '../index.ts';
 
 test('an event with a receive time before its send time gets a warning and no latency', () => {
   const [diagram] = readDocument('sequenceDiagram\nloop\nA->>B: ask\nB->>A: tell\nend\n', 'drawing.mmd').value;
-  if (diagram === undefined) throw new Error('a drawing was read');
+  if (diagram === undefined) throw new Error('the diagram was not read');
   const contract = compileContract(diagram, []).value;
   const event = (seq: number, took: number): SourcedEvent => ({
     event: {
@@ -21,19 +21,19 @@ test('an event with a receive time before its send time gets a warning and no la
     source: 'trace.ndjson',
     line: seq,
   });
-  const told = (...latencies: readonly number[]): unknown => {
+  const reported = (...latencies: readonly number[]): unknown => {
     const events = latencies.map((took, index) => event(index + 1, took));
     const { arrows, remarks } = check(contract, { events, begun: true, ended: true });
     return [arrows.map(({ latencyMs }) => latencyMs?.max), remarks];
   };
-  expect(told(5, 7)).toEqual([[5, 7], []]);
-  expect(told(5, -7)).toEqual([
+  expect(reported(5, 7)).toEqual([[5, 7], []]);
+  expect(reported(5, -7)).toEqual([
     [5, undefined],
     [
       'some events have a receive time before their send time: "tell" (drawing.mmd:4); their latency is not reported, so check the clocks',
     ],
   ]);
-  expect(told(-5, -7, 4, 2)).toEqual([
+  expect(reported(-5, -7, 4, 2)).toEqual([
     [4, 2],
     [
       'some events have a receive time before their send time: "ask" (drawing.mmd:3), "tell" (drawing.mmd:4); their latency is not reported, so check the clocks',

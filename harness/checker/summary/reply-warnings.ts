@@ -99,7 +99,7 @@ function acceptedSuccessWarnings({ contract, inside }: Findings): string[] {
 }
 
 /** Error replies that conform only because their arrow names no status. */
-function acceptedErrorWarnings({ contract, inside, isWhole, tally }: Findings): string[] {
+function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findings): string[] {
   // With `errors: violate`, these are already violations.
   const open = contract.errors === 'violate' ? new Set<number>() : presumedSuccessReplies(contract);
   if (open.size === 0) return [];
@@ -110,7 +110,7 @@ function acceptedErrorWarnings({ contract, inside, isWhole, tally }: Findings): 
   const byReply = groupBy(failed, ({ messages: [message] }) => contract.messages[message ?? -1]?.drawn ?? -1);
   return [...byReply].map(([reply, events]) => {
     // Caller and callee may both have logged the reply, so use the log with the most.
-    const logs = isWhole === true ? [events] : [...groupBy(events, ({ sourced }) => sourced.source).values()];
+    const logs = isSingleTrace === true ? [events] : [...groupBy(events, ({ sourced }) => sourced.source).values()];
     const shown = logs.reduce((most, log) => (log.length > most.length ? log : most)).map(({ sourced }) => sourced);
     const count = countAll(shown, tally);
     const statuses = unique(shown.flatMap(({ event }) => errorOf(event) ?? []));

@@ -37,9 +37,9 @@ export function unknownNameWarnings(
   events: readonly SourcedEvent[],
   {
     isVacuous,
-    isWhole,
+    isSingleTrace,
     count = events.length,
-  }: { readonly isVacuous: boolean; readonly isWhole: boolean; readonly count?: number },
+  }: { readonly isVacuous: boolean; readonly isSingleTrace: boolean; readonly count?: number },
 ): UnknownNameWarnings {
   if (events.length === 0) return { causes: [], others: [] };
   const only = unmatchedOnlyWarnings(contract, events, count);
@@ -47,12 +47,12 @@ export function unknownNameWarnings(
     causes: [
       ...only,
       ...truncated(mistypedLifelines(contract, events)),
-      ...(isVacuous && isWhole ? unseenLifelines(contract, events) : []),
+      ...(isVacuous && isSingleTrace ? unseenLifelines(contract, events) : []),
       ...attributeWarnings(contract, events, count),
     ],
     others: [
       ...truncated(unknownEnds(contract, events)),
-      ...(only.length > 0 || !isWhole ? [] : unseenEnding(contract, events, count)),
+      ...(only.length > 0 || !isSingleTrace ? [] : unseenEnding(contract, events, count)),
     ],
   };
 }

@@ -28,7 +28,7 @@ export function warningsOf(
     remarks.push(
       'events in different clock domains are ordered only by replyTo, parent, causes and receivedDomain; record more of these to resolve the inconclusive instances',
     );
-  if (findings.isWhole === true && !isFromSpans && !hasOneDomain(trace.events))
+  if (findings.isSingleTrace === true && !isFromSpans && !hasOneDomain(trace.events))
     remarks.push(
       ...isolatedClockWarnings(
         trace.events,
@@ -44,7 +44,7 @@ export function warningsOf(
     remarks.push(...inheritedKeyNotes(findings, last), ...unsure, ...crossInstanceNotes(findings, last));
   // Without a begin marker, dangling IDs are normal, so they are reported only next to a failure.
   const isAsked = trace.begun || instances.some(({ outcome }) => outcome !== 'conforms');
-  if (findings.isWhole === true && isAsked)
+  if (findings.isSingleTrace === true && isAsked)
     remarks.push(
       ...(tally?.dangling ??
         danglingIdWarnings([...inside.map(({ sourced }) => sourced), ...findings.unmatched], trace.events)),
