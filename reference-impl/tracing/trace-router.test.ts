@@ -161,7 +161,7 @@ describe('trace as server-sent events', () => {
     expect(byQuery).toBe(byHeader);
   });
 
-  test('a reader is told not to reconnect after the end', async () => {
+  test('the server stops a reader from reconnecting after the end', async () => {
     recorder.finish();
     expect((await follow({ 'Last-Event-ID': '1' })).status).toBe(204);
   });
