@@ -1,4 +1,4 @@
-import { asError } from '../system/index.ts';
+import { asError, type NotChecked } from '../system/index.ts';
 import { worstOf, type Outcome } from '../verdict/index.ts';
 import { ExplorationCounter } from './exploration.ts';
 import { createTarget, runScenario } from './run.ts';
@@ -40,11 +40,13 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   const deadline = performance.now() + (options.timeMs ?? Infinity);
   const isTimeUp = (): boolean => performance.now() >= deadline;
   const stop = (): Promise<void> => target.stop().then(() => executor.stop?.());
+  const notChecked = new Map<string, NotChecked>();
   let stopError: string | undefined;
   let failure: FuzzFailure | undefined;
   try {
     for await (const { candidate, run } of runInOrder(candidates(target, options, isTimeUp), executor, isTimeUp)) {
       counter.add(run);
+      for (const check of run.notChecked ?? []) notChecked.set(check.name, check);
       await options.onRun?.(run, 'search');
       if (run.findings.length === 0) continue;
       executor.clear?.();
@@ -71,7 +73,8 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
     outcome,
     system: system.name,
     seed,
-    invariants: target.invariants,
+    invariants: target.invariants.filter((name) => !notChecked.has(name)),
+    ...(notChecked.size > 0 && { notChecked: [...notChecked.values()] }),
     explored,
     ...(failure && { failure }),
     ...(stopError !== undefined && { stopError }),

@@ -17,7 +17,7 @@ export function createTarget(options: FuzzOptions): Target {
 
 /** Plays one scenario and checks every contract. */
 export async function runScenario(target: Target, contracts: readonly Contract[], input: unknown): Promise<FuzzRun> {
-  const { scenario, trace, diagnostics, isComplete, broken, samples } = await target.play(input);
+  const { scenario, trace, diagnostics, isComplete, broken, notChecked = [], samples } = await target.play(input);
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined)
     throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint, scenario);
@@ -25,13 +25,14 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
   const verdicts = contracts.map((contract) =>
     checkWithoutHints(contract, trace, { complete: isComplete, alignment: NO_ALIGNMENT }),
   );
-  const invariants = broken.map(({ invariant, message }): FuzzFinding => ({
+  const invariants = broken.map(({ invariant, message, events }): FuzzFinding => ({
     kind: 'invariant',
     name: invariant,
     outcome: 'violates',
     message,
+    ...(events && { events }),
   }));
-  return { scenario, trace, isComplete, verdicts, findings: allFindings(verdicts, invariants), samples };
+  return { scenario, trace, isComplete, verdicts, findings: allFindings(verdicts, invariants), notChecked, samples };
 }
 
 /** The same run with full explanations in its verdicts. */

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../diagnostics/index.ts';
-import type { Trace } from '../trace/index.ts';
+import type { NotChecked } from '../system/index.ts';
+import type { Trace, TraceEvent } from '../trace/index.ts';
 import type { Sample } from './types.ts';
 
 /** The search cannot continue, for example because the system does not start. This is not a finding. */
@@ -22,7 +23,12 @@ export interface Observation {
   readonly trace: Trace;
   readonly diagnostics: readonly Diagnostic[];
   readonly isComplete: boolean;
-  readonly broken: readonly { readonly invariant: string; readonly message: string }[];
+  readonly broken: readonly {
+    readonly invariant: string;
+    readonly message: string;
+    readonly events?: readonly TraceEvent[];
+  }[];
+  readonly notChecked?: readonly NotChecked[];
   readonly samples: readonly Sample[];
 }
 

@@ -1,7 +1,7 @@
 import type fc from 'fast-check';
 import type { Contract } from '../contract/index.ts';
-import type { PlayableSystem, StartOptions, SystemUnderTest } from '../system/index.ts';
-import type { Trace } from '../trace/index.ts';
+import type { NotChecked, PlayableSystem, StartOptions, SystemUnderTest } from '../system/index.ts';
+import type { Trace, TraceEvent } from '../trace/index.ts';
 import type { Outcome, SpecVerdict } from '../verdict/index.ts';
 
 /** Any system, with its own scenarios. They must be JSON data, so that they can be saved and replayed. */
@@ -49,6 +49,8 @@ export interface FuzzFinding {
   readonly name: string;
   readonly outcome: 'violates' | 'incomplete';
   readonly message: string;
+  /** The events that show a broken invariant, in trace order. */
+  readonly events?: readonly TraceEvent[];
 }
 
 /** One scenario, played and checked. */
@@ -59,7 +61,9 @@ export interface FuzzRun<Scenario = unknown> {
   readonly isComplete: boolean;
   /** One for each contract. */
   readonly verdicts: readonly SpecVerdict[];
+  /** The likely cause comes first. */
   readonly findings: readonly FuzzFinding[];
+  readonly notChecked?: readonly NotChecked[];
   /** Named values that describe the scenario, such as `['replicas', 3]`. */
   readonly samples: readonly Sample[];
 }
@@ -114,6 +118,8 @@ export interface FuzzResult<Scenario = unknown> {
   readonly seed: number;
   /** The invariants that were checked in addition to the specs. */
   readonly invariants: readonly string[];
+  /** The checks that the system gave no means to make, in at least one run. */
+  readonly notChecked?: readonly NotChecked[];
   readonly explored: Exploration;
   readonly failure?: FuzzFailure<Scenario>;
   /** An error from stopping the system after a failure or an interruption. */

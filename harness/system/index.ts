@@ -5,7 +5,13 @@ export { importSystem, loadSystem } from './load.ts';
 export { asError, TimeoutError, TIMEOUTS, type Timeouts } from './timeouts.ts';
 export { play, type Played, type PlayOptions } from './play.ts';
 export { CHANNELS, COMPONENT_FAULTS, COMPONENTS, type Channel, type ComponentName, type Fault } from './faults.ts';
-export { INVARIANTS, type BrokenInvariant } from './invariants.ts';
+export {
+  INVARIANT_TABLE,
+  INVARIANTS,
+  type BrokenInvariant,
+  type InvariantName,
+  type NotChecked,
+} from './invariant-table.ts';
 export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
 export { fieldAt } from './user-client.ts';

@@ -1,27 +1,9 @@
 import type { Trace, TraceEvent } from '../trace/index.ts';
 import { COUNTER, desiredState, type Workload } from './desired-state.ts';
+import type { BrokenInvariant } from './invariant-table.ts';
 import type { Kind, Step } from './scenario.ts';
 import type { RunningContainer } from './types.ts';
 import { fieldAt } from './user-client.ts';
-
-/** The properties of a control plane that diagrams cannot express. See docs/fuzzing.md. */
-export const INVARIANTS = [
-  'accepts-requests',
-  'settles',
-  'no-lost-update',
-  'replicas-running',
-  'no-orphans',
-  'containers-match',
-  'bound-once',
-  'no-extra-pods',
-  'owned-objects-kept',
-] as const;
-
-/** An invariant that does not hold, with the evidence. */
-export interface BrokenInvariant {
-  readonly invariant: (typeof INVARIANTS)[number];
-  readonly message: string;
-}
 
 /** The state of a cluster, as its API returns it. */
 export interface Snapshot {

@@ -2,7 +2,8 @@ import type { Diagnostic } from '../diagnostics/index.ts';
 import { fetchTrace, type Trace } from '../trace/index.ts';
 import { drive } from './drive.ts';
 import type { Fault } from './faults.ts';
-import { checkHistory, type BrokenInvariant } from './invariants.ts';
+import type { BrokenInvariant, NotChecked } from './invariant-table.ts';
+import { checkHistory } from './invariants.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
 import { watchUncaughtErrors, type ErrorSource } from './uncaught-errors.ts';
@@ -16,7 +17,10 @@ export type Played =
       readonly diagnostics: readonly Diagnostic[];
       /** Why the system did not reach an awaited state. */
       readonly stuck: string | null;
+      /** The likely cause comes first. */
       readonly broken: readonly BrokenInvariant[];
+      /** The invariants that this run gave no means to check. */
+      readonly notChecked: readonly NotChecked[];
       readonly firedFaults: readonly Fault[];
     }
   | {
@@ -142,9 +146,10 @@ async function driveAndReadTrace(
     const { value: trace, diagnostics } = await (running.readTrace?.(signal) ??
       fetchTrace(running.traceUrl, { signal }));
     const stuck = driven.kind === 'done' ? null : driven;
-    const broken = [...(stuck?.broken ?? []), ...checkHistory(scenario.steps, trace)];
+    const broken = [...checkHistory(scenario.steps, trace), ...(stuck?.broken ?? [])];
+    const notChecked = running.containers === undefined ? [{ name: 'containers-match', needs: ['containers()'] }] : [];
     const firedFaults = running.simulation?.firedFaults() ?? [];
-    return { kind: 'played', trace, diagnostics, stuck: stuck?.message ?? null, broken, firedFaults };
+    return { kind: 'played', trace, diagnostics, stuck: stuck?.message ?? null, broken, notChecked, firedFaults };
   } catch (error) {
     return {
       kind: 'failed',
