@@ -2,7 +2,7 @@ import { check } from '../checker/index.ts';
 import { printable } from '../diagnostics/index.ts';
 import { adaptScenario } from '../kubernetes/index.ts';
 import { loadSystem, play, readScenario, type Played, type Scenario, type SystemUnderTest } from '../system/index.ts';
-import { judgeRun, type SpecVerdict } from '../verdict/index.ts';
+import { judgeRun, specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../verdict/index.ts';
 import { outputProblem, readText, type Problem } from './files.ts';
 import { applySure } from './gate/sure.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
@@ -123,12 +123,9 @@ async function checkAndReport(
 
 /** Puts what happened to the run into a verdict, so that no report shows a plain pass for a run that failed. */
 function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], problems: readonly string[]): SpecVerdict {
-  const noted =
-    omissions.length === 0
-      ? verdict
-      : { ...verdict, remarks: [...verdict.remarks, omissions.join('; ')], unchecked: (verdict.unchecked ?? 0) + 1 };
+  const noted = withUncheckedNotes(verdict, omissions.length === 0 ? [] : [omissions.join('; ')]);
   if (problems.length === 0 || verdict.outcome !== 'conforms') return noted;
-  return { ...noted, outcome: 'inconclusive', reason: problems.join('; ') };
+  return specWithMissingEvidence(noted, problems.join('; '));
 }
 
 function replayCommand(io: Io, paths: readonly string[], options: ConformanceOptions): string {

@@ -1,4 +1,5 @@
 import {
+  BY_DIAGRAM_FIT,
   percentOf,
   worstOf,
   type ArrowVerdict,
@@ -6,8 +7,6 @@ import {
   type Outcome,
   type SpecVerdict,
 } from '../verdict/index.ts';
-
-const BEST_FIRST: readonly Outcome[] = ['conforms', 'inconclusive', 'incomplete', 'violates', 'vacuous'];
 
 /**
  * Removes from a verdict the failing instances that another diagram of its group describes better. A request that
@@ -54,7 +53,7 @@ function runsByKey({ instances }: SpecVerdict): ReadonlyMap<string, readonly Ins
 
 /** Negative if `a` fits its diagram better than `b` does. The reply status says most about the intended flow. */
 const compareFit = (a: InstanceVerdict, b: InstanceVerdict): number =>
-  BEST_FIRST.indexOf(a.outcome) - BEST_FIRST.indexOf(b.outcome) ||
+  BY_DIAGRAM_FIT.indexOf(a.outcome) - BY_DIAGRAM_FIT.indexOf(b.outcome) ||
   wrongStatuses(a) - wrongStatuses(b) ||
   editCount(a) - editCount(b) ||
   b.events - a.events;
@@ -75,7 +74,7 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
   const isAboutTrace = !spec.instances.some(({ outcome }) => outcome === spec.outcome);
   const outcome = worstOf([
     ...instances.map((instance) => instance.outcome),
-    ...BEST_FIRST.filter((name) => (counts[name] ?? 0) > 0),
+    ...BY_DIAGRAM_FIT.filter((name) => (counts[name] ?? 0) > 0),
     ...(isAboutTrace ? [spec.outcome] : []),
   ]);
   const arrows = spec.arrows.map((arrow) => arrowWithout(arrow, moved));

@@ -1,6 +1,13 @@
 import { planCheck, ResultBuilder, verdictOfResult, type CheckPlan, type PartitionResult } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
-import type { InstanceVerdict, SpecVerdict, ViolationKind } from '../verdict/index.ts';
+import {
+  hasSelfEvidentViolation,
+  instanceWithMissingEvidence,
+  specWithMissingEvidence,
+  withUncheckedNotes,
+  type InstanceVerdict,
+  type SpecVerdict,
+} from '../verdict/index.ts';
 
 /** The mergeable result of checking some traces against one contract. */
 export interface SpecResult {
@@ -66,21 +73,17 @@ export class ResultSum {
   }
 }
 
-/** Violations that one event proves, whatever happened in other traces. */
-const SELF_EVIDENT: ReadonlySet<ViolationKind> = new Set(['wrong-status', 'not-drawn', 'no-such-connection']);
-
 /** Makes failing instances inconclusive if the rest of the instance may have been checked separately. */
 export function withSplitInstances(
   partition: PartitionResult,
   isSplit: (instance: InstanceVerdict) => boolean,
 ): PartitionResult {
-  const review = (instance: InstanceVerdict): InstanceVerdict => {
-    const { key, run, outcome, events, violations, taken } = instance;
-    if (outcome === 'conforms' || !isSplit(instance) || violations.some(({ kind }) => SELF_EVIDENT.has(kind)))
-      return instance;
-    const reason = 'the instance spans several traces, which were checked separately';
-    return { key, run, outcome: 'inconclusive', reason, events, violations: [], expected: [], excerpt: [], taken };
-  };
+  const reason = 'the instance spans several traces, which were checked separately';
+  // An excerpt would show only a part of the instance.
+  const review = (instance: InstanceVerdict): InstanceVerdict =>
+    instance.outcome === 'conforms' || !isSplit(instance) || hasSelfEvidentViolation(instance)
+      ? instance
+      : { ...instanceWithMissingEvidence(instance, reason), expected: [], excerpt: [] };
   const unlisted = (partition.tables.unlisted ?? []).map((row) => ({ ...row, first: review(row.first) }));
   return { ...partition, instances: partition.instances.map(review), tables: { ...partition.tables, unlisted } };
 }
@@ -103,14 +106,6 @@ export function verdictOf(
         `some instances lack the arrow at line ${line}, and were checked before any trace had shown that it is recorded`,
     ),
   ];
-  const notes = [...reasons, ...warnings];
-  if (notes.length === 0) return verdict;
-  const noted = {
-    ...verdict,
-    remarks: [...verdict.remarks, ...notes],
-    unchecked: (verdict.unchecked ?? 0) + notes.length,
-  };
-  return reasons[0] === undefined || verdict.outcome === 'violates'
-    ? noted
-    : { ...noted, outcome: 'inconclusive', reason: reasons[0] };
+  const noted = withUncheckedNotes(verdict, [...reasons, ...warnings]);
+  return reasons[0] === undefined ? noted : specWithMissingEvidence(noted, reasons[0]);
 }

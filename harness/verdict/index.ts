@@ -1,3 +1,10 @@
 export type * from './types.ts';
 export { exitCodeOf, gateOutcome, isUncovered, judgeRun, onlyIfSure, percentOf, worstOf } from './exit-code.ts';
 export { neverSeen } from './never-seen.ts';
+export {
+  hasSelfEvidentViolation,
+  instanceWithMissingEvidence,
+  specWithMissingEvidence,
+  withUncheckedNotes,
+} from './missing-evidence.ts';
+export { BY_DIAGRAM_FIT, BY_LENIENCY, BY_RECHECK_PREFERENCE } from './outcome-orders.ts';

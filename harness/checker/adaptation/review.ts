@@ -1,6 +1,11 @@
 /** Corrects the findings of a partition for what the recording could not show, and adds the related warnings. */
 import { printStatusRule, type Contract } from '../../contract/index.ts';
-import type { InstanceVerdict, Violation, ViolationKind } from '../../verdict/index.ts';
+import {
+  hasSelfEvidentViolation,
+  instanceWithMissingEvidence,
+  type InstanceVerdict,
+  type Violation,
+} from '../../verdict/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { errorOf } from '../matching/error-replies.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
@@ -11,13 +16,6 @@ import { excerptAround, quote } from '../violations/excerpt.ts';
 import type { Prepared } from './prepare.ts';
 import { findUnawaited, type Unawaited } from './unawaited.ts';
 
-/** Violations that a single event proves, whatever else is missing. */
-const SELF_EVIDENT: ReadonlySet<ViolationKind> = new Set([
-  'wrong-status',
-  'forbidden',
-  'not-drawn',
-  'no-such-connection',
-]);
 const NO_KEY =
   'the diagram spans several traces, and no key connects them (add `parameters` and `instance` to the binding)';
 
@@ -65,7 +63,7 @@ function reviewPass(
     (silent === undefined
       ? undefined
       : `${silent[1].reason}, so ${messageText(contract, silent[0])} could not be checked`);
-  return reason === undefined ? instance : { ...instance, outcome: 'inconclusive', reason };
+  return reason === undefined ? instance : instanceWithMissingEvidence(instance, reason);
 }
 
 /** Whether the instance passed through the place of a removed message. */
@@ -85,7 +83,7 @@ function reviewFailure(
   events: readonly MatchedEvent[],
 ): InstanceVerdict {
   const { plan, gaps } = prepared;
-  const { key, run, events: count, violations, expected, excerpt, taken } = instance;
+  const { violations } = instance;
   const gap =
     gaps.size === 0
       ? undefined
@@ -94,12 +92,11 @@ function reviewFailure(
     ? plan.losses[0]
     : undefined;
   const why = gap ?? loss ?? (isUncorrelated(prepared, events) ? NO_KEY : undefined);
-  if (why === undefined || violations.some(({ kind }) => SELF_EVIDENT.has(kind))) {
+  if (why === undefined || hasSelfEvidentViolation(instance)) {
     offerEntryStatus(prepared, events);
     return instance;
   }
-  const reason = `${why}; in the recorded spans, ${violations[0]?.text ?? ''}`;
-  return { key, run, outcome: 'inconclusive', reason, events: count, violations: [], expected, excerpt, taken };
+  return instanceWithMissingEvidence(instance, `${why}; in the recorded spans, ${violations[0]?.text ?? ''}`);
 }
 
 /** Whether several runs of a multi-request flow may have been mixed up. */

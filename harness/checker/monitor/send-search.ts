@@ -1,4 +1,4 @@
-import type { InstanceVerdict, Outcome } from '../../verdict/index.ts';
+import { BY_RECHECK_PREFERENCE, type InstanceVerdict } from '../../verdict/index.ts';
 import { sendOf } from '../algebra/occurrence.ts';
 import { FAIL, LimitExceeded, type Term } from '../algebra/terms.ts';
 import { withinLimits } from '../automaton/compile.ts';
@@ -24,8 +24,6 @@ const STEPS_MAX = 200_000;
 /** Maximum number of states when searching for the sends that enable one letter. */
 const SEND_STATES_MAX = 200;
 
-const BEST_FIRST: readonly Outcome[] = ['conforms', 'incomplete', 'violates', 'inconclusive'];
-
 /**
  * A receipt-only event is first assumed to be sent as late as possible. If the instance then does not conform, this
  * tries earlier sends, including those of messages that are not in the trace yet.
@@ -42,11 +40,11 @@ export function searchEarlierSends(
   const isSmall = letters.length <= LETTERS_MAX && letters.filter(isReceiptOnly).length <= RECEIPT_ONLY_MAX;
   if (complete && !isSmall) return letters;
   const rankOf = (variant: readonly Letter[]): number =>
-    Math.max(...check(variant).map(({ outcome }) => BEST_FIRST.indexOf(outcome)));
+    Math.max(...check(variant).map(({ outcome }) => BY_RECHECK_PREFERENCE.indexOf(outcome)));
   const rank = withinLimits(() => rankOf(letters));
   if (typeof rank === 'string' || rank === 0) return letters;
   const relaxed = letters.map((letter): Letter => ({ ...letter, recheckMode: isSmall ? 'all' : 'some' }));
-  const violates = BEST_FIRST[rank] === 'violates';
+  const violates = BY_RECHECK_PREFERENCE[rank] === 'violates';
   const variants = [
     relaxed,
     ...(isSmall ? runStartVariants(relaxed) : []),

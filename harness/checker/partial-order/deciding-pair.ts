@@ -1,4 +1,4 @@
-import { worstOf, type InstanceVerdict, type Outcome } from '../../verdict/index.ts';
+import { BY_LENIENCY, worstOf, type InstanceVerdict, type Outcome } from '../../verdict/index.ts';
 import type { Letter } from '../automaton/step.ts';
 
 /** An instance that can be checked with its letters in any order. */
@@ -52,8 +52,7 @@ export function findDecidingPair(
   return { first: a, second: b, outcome: isAfterBetter ? outcomeAfter : outcomeBefore };
 }
 
-const BEST_FIRST: readonly Outcome[] = ['conforms', 'incomplete', 'inconclusive', 'vacuous', 'violates'];
-const rankOf = (outcome: Outcome): number => BEST_FIRST.indexOf(outcome);
+const rankOf = (outcome: Outcome): number => BY_LENIENCY.indexOf(outcome);
 
 /** Finds a number from 1 to `max` at which the predicate becomes true. It must be false at 0 and true at `max`. */
 function bisect(max: number, holds: (count: number) => boolean): number {

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../diagnostics/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
-import type { SpecVerdict } from '../../verdict/index.ts';
+import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../verdict/index.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 
@@ -36,8 +36,9 @@ export function settleVerdicts(
 
 function withLoss(verdict: SpecVerdict, { message }: Diagnostic): SpecVerdict {
   const reason = `events may be missing: ${message}`;
-  if (verdict.outcome !== 'violates') return { ...verdict, outcome: 'incomplete', reason };
-  return { ...verdict, remarks: [...verdict.remarks, reason], unchecked: (verdict.unchecked ?? 0) + 1 };
+  return verdict.outcome === 'violates'
+    ? withUncheckedNotes(verdict, [reason])
+    : specWithMissingEvidence(verdict, reason, 'incomplete');
 }
 
 function reportProseLists(io: Io, files: readonly string[]): void {

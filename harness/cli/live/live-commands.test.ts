@@ -217,6 +217,15 @@ describe('merge', () => {
     expect((await run('merge', complete, start, end)).code).toBe(3);
   });
 
+  test('a forbidden message is a violation even if its instance spans two shards', async () => {
+    const flow = 'sequenceDiagram\nA-)B: PUT /carts/{id}\nA-)B: DELETE /carts/{id}\n';
+    for (const name of ['f1', 'f2'])
+      write(`${name}/flow.bindings.yaml`, 'forbid:\n  refund: "A -> B: POST /refunds/{id}"\n');
+    const start = await shard('f1', flow, ['PUT /carts/3', 'POST /refunds/3']);
+    const merged = await run('merge', start, await shard('f2', flow, ['DELETE /carts/3']), '--json');
+    expect(merged).toMatchObject({ code: 1, out: expect.stringContaining('"forbidden"') });
+  });
+
   test('refuses other files, other versions, damage, repeats and different specs', async () => {
     const first = await shard('first', CHOICE, ['left']);
     const text = readFileSync(first, 'utf8');

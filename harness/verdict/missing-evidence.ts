@@ -1,0 +1,43 @@
+/** The rules for a verdict whose recording or run is unreliable. */
+import type { InstanceVerdict, SpecVerdict, ViolationKind } from './types.ts';
+
+/** Violations that a single event proves, whatever else is missing. */
+const SELF_EVIDENT: ReadonlySet<ViolationKind> = new Set([
+  'wrong-status',
+  'forbidden',
+  'not-drawn',
+  'no-such-connection',
+]);
+
+/** Whether the instance violates its diagram even if some of its events were not recorded. */
+export const hasSelfEvidentViolation = ({ violations }: InstanceVerdict): boolean =>
+  violations.some(({ kind }) => SELF_EVIDENT.has(kind));
+
+/** Makes an instance that may lack events inconclusive. It is returned unchanged if one event proves a violation. */
+export function instanceWithMissingEvidence(instance: InstanceVerdict, reason: string): InstanceVerdict {
+  if (hasSelfEvidentViolation(instance)) return instance;
+  if (instance.outcome === 'conforms') return { ...instance, outcome: 'inconclusive', reason };
+  const { key, run, events, expected, excerpt, taken } = instance;
+  return { key, run, outcome: 'inconclusive', reason, events, violations: [], expected, excerpt, taken };
+}
+
+/**
+ * Prevents a pass for a diagram whose trace is unreliable as a whole. A violation stands, because its instance was
+ * reviewed on its own.
+ *
+ * `outcome` is `incomplete` only where the command line reads a trace that declares a loss, such as a `problem` marker.
+ * The library reports the same trace as `inconclusive`. Both results are released, and both have exit code 3.
+ */
+export function specWithMissingEvidence(
+  verdict: SpecVerdict,
+  reason: string,
+  outcome: 'inconclusive' | 'incomplete' = 'inconclusive',
+): SpecVerdict {
+  return verdict.outcome === 'violates' ? verdict : { ...verdict, outcome, reason };
+}
+
+/** Adds notes that say that something was not checked. `--sure` counts them. */
+export function withUncheckedNotes(verdict: SpecVerdict, notes: readonly string[]): SpecVerdict {
+  if (notes.length === 0) return verdict;
+  return { ...verdict, remarks: [...verdict.remarks, ...notes], unchecked: (verdict.unchecked ?? 0) + notes.length };
+}
