@@ -89,7 +89,7 @@ describe('-- COMMAND', () => {
     `for (const file of process.argv.slice(2)) {
       if (file === '--fail') process.exitCode = 7;
       else require('http')
-        .request(process.env.OTEL_EXPORTER_OTLP_ENDPOINT + '/v1/traces', { method: 'POST', headers: { 'content-type': 'application/json' } }, (reply) => reply.resume())
+        .request(process.env.OTEL_EXPORTER_OTLP_ENDPOINT + '/v1/traces', { method: 'POST', headers: { 'content-type': 'application/json', ...Object.fromEntries(new URLSearchParams(process.env.OTEL_EXPORTER_OTLP_HEADERS)) } }, (reply) => reply.resume())
         .end(require('fs').readFileSync(file));
     }`,
   );
@@ -113,6 +113,10 @@ describe('-- COMMAND', () => {
   ])('%s, also in the saved trace', async (_, files, code) => {
     expect(await check(spec, ...sending(...files))).toMatchObject({ code });
     expect(await check(spec, '--trace', saved)).toMatchObject({ code });
+  });
+
+  test('the command gets the token of --token-file', async () => {
+    expect(await check(spec, '--token-file', write('odd-token', 'a+b/c=,%d\n'), ...sending(good))).toMatchObject(PASS);
   });
 
   test('a failing command fails the run and the report', async () => {
@@ -139,6 +143,8 @@ test.each([
   ['CLI401', '--trace', dirname(write('none/notes.txt', 'text'))],
   ['CLI403', '--trace', good, write('native.ndjson', ASK)],
   ['CLI404', '--trace', write('spans.zst', Buffer.from('28b52ffd00', 'hex'))],
+  ['OTLP, Jaeger, Zipkin', '--trace', write('spans.csv', 'trace,span,name\n1,2,GET\n')],
+  ['CLI406', '--trace', good, write('other.json', '{\n  "context": {"trace_id": "0x1"}\n}\n')],
   ['CLI101', '--trace', write('cut.gz', gzipSync(ASK).subarray(0, 30))],
   ['SPN402', '--trace', good, '--trace', dirname(write('damaged/spans.json', '{"resourceSpans":[{'))],
   ['SPN408', '--trace', good, '--max-spans', '2'],

@@ -4,10 +4,11 @@ import { collectTrace, type EventSource, type Trace } from '../../trace/index.ts
 import { problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import { formats } from './formats.ts';
-import { openNative } from './native-content.ts';
+import { formatProblems, openNative } from './native-content.ts';
 import { temporaryFileProblem } from './spool.ts';
 import { unreadable } from './trace-files.ts';
 import { MEBIBYTE, type OpenContext, type RawTrace, type TraceContent } from './types.ts';
+import { watchForUnnamedServices } from './unnamed-services.ts';
 
 const SAMPLE_EVENTS = 20_000;
 const LOADED_EVENTS_MAX = 1_000_000;
@@ -30,9 +31,11 @@ export async function openContent(
     return openNative(
       native === undefined ? inputs : found.native,
       options.readOptions ?? traceReadOptions(options, []),
-      diagnostics,
+      [...diagnostics, ...(await formatProblems(found.native))],
     );
   if (native === undefined) return openSpans(found.spans, diagnostics, context);
+  const [unknown] = await formatProblems(found.native);
+  if (unknown !== undefined) return { problem: unknown };
   return problem(
     'CLI403',
     native.name,
@@ -68,17 +71,18 @@ async function openSpans(
   const { partial, maxSpans, maxBatchMb } = options;
   // For received spans the flag has already limited the requests, which grow when they are written as JSON.
   const documentBytesMax = maxBatchMb === undefined || options.trace === undefined ? undefined : maxBatchMb * MEBIBYTE;
+  const unnamed: Diagnostic[] = [];
   try {
     const spans = own(
       await openSpanSource(inputs, {
-        formats: options.formats ?? formats,
+        formats: watchForUnnamedServices(options.formats ?? formats, unnamed),
         partial,
         temporaryFolder,
         documentBytesMax,
         groupSpansMax: maxSpans,
       }),
     );
-    const summary = { ...spans.summary(), diagnostics: [...earlier, ...spans.summary().diagnostics] };
+    const summary = { ...spans.summary(), diagnostics: [...earlier, ...spans.summary().diagnostics, ...unnamed] };
     const source = { ...spans, summary: () => summary };
     return {
       source,

@@ -9,11 +9,13 @@ import {
   type Trace,
   type TraceReadOptions,
 } from '../../trace/index.ts';
-import { textOf, type Problem } from '../files.ts';
+import { problem, textOf, type Problem } from '../files.ts';
+import { formats } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';
-import { unreadable } from './trace-files.ts';
+import { NATIVE_FIELD, unreadable } from './trace-files.ts';
 import type { TraceContent } from './types.ts';
 
+const HEAD_BYTES = 4096;
 const NO_EVENTS: Trace = { events: [], begun: false, ended: false };
 
 /** Thrown while streaming a trace whose bytes cannot be read, such as a truncated gzip file. */
@@ -50,6 +52,19 @@ export async function openNative(
     return { source: largeSource(first, load, earlier), sources, load, sample: () => sampleOf(first, options) };
   const { value, diagnostics } = await load();
   return { source: sourceOfTrace(value, first?.name ?? '', diagnostics), sources, load, sample: load };
+}
+
+/** An error for each input that is not a span file and does not look like a native trace either. */
+export async function formatProblems(inputs: readonly ByteInput[]): Promise<readonly Diagnostic[]> {
+  const hint = `supported formats: ${formats.map(({ name }) => name).join(', ')} and native events, as JSON or for OTLP also as protobuf; to record spans, use -- COMMAND or the Collector's file exporter`;
+  const problems: Diagnostic[] = [];
+  for (const input of inputs) {
+    if (NATIVE_FIELD.test((await headOf(bytesOf(input), HEAD_BYTES)).toString('latin1', 0, HEAD_BYTES))) continue;
+    const { value, diagnostics } = await sampleOf(input, { partial: true });
+    if (value.events.length === 0 && hasErrors(diagnostics))
+      problems.push(problem('CLI406', input.name, 'this is not a known trace format', hint).problem);
+  }
+  return problems;
 }
 
 async function* bytesOf(input: ByteInput, decode = contentOf): AsyncGenerator<Buffer> {

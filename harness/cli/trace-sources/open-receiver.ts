@@ -1,4 +1,5 @@
 import {
+  exporterEnvironment,
   formatAddress,
   isLoopback,
   RECEIVER_SOURCE,
@@ -32,7 +33,8 @@ export async function openReceiver(
     );
   const requestBytesMax = flags.maxBatchMb === undefined ? undefined : flags.maxBatchMb * MEBIBYTE;
   try {
-    return await startReceiver({ ...handlers, ...credentials, addresses: flags.listen, requestBytesMax });
+    const receiver = await startReceiver({ ...handlers, ...credentials, addresses: flags.listen, requestBytesMax });
+    return { ...receiver, env: exporterEnvironment(receiver.url, process.env, credentials.token) };
   } catch (error) {
     const hint = /\b(?:listen|getaddrinfo)\b/.test(String(error))
       ? 'choose another address with --listen; port 0 picks a free port'

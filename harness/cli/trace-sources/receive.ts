@@ -1,6 +1,7 @@
 /** Records the spans of `-- COMMAND` or `--listen` as OTLP JSON lines, which are then read like any span file. */
 import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
@@ -9,8 +10,11 @@ import { isOtlpJson, lossDocument, type ByteInput } from '../../spans/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from '../files.ts';
 import { interruptible, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
+import { tell } from '../tell.ts';
+import { commandEnvironment } from './command-environment.ts';
 import { openReceiver } from './open-receiver.ts';
 import { runCommand } from './run-command.ts';
+import { noSpansHint } from './sdk-hints.ts';
 import { Spool } from './spool.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 
@@ -55,7 +59,7 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
     receiver.close,
   );
   if (failure !== undefined && 'problem' in failure) return rawTraceOf(failure);
-  if (recording.spanCount === 0) return { ...rawTraceOf(noSpans(receiver, recording)), failure };
+  if (recording.spanCount === 0) return { ...rawTraceOf(await noSpans(receiver, recording, options.command)), failure };
   const input = await recording.spool.finish(saveTrace ?? RECEIVER_SOURCE);
   if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input), failure };
   return { ...rawTraceOf((await save(input, saveTrace)) ?? input), files: [saveTrace], failure };
@@ -74,7 +78,9 @@ async function record(
     io.err('press Ctrl-C to stop recording and continue\n');
     await once(signal, 'abort');
   }
-  const ended = command === undefined ? null : await runCommand(command, receiver.env, signal);
+  const { env, warnings } = await commandEnvironment(command ?? [], receiver.env);
+  if (command !== undefined) tell(io, warnings, new Map());
+  const ended = command === undefined ? null : await runCommand(command, env, signal);
   if (ended !== null && typeof ended !== 'string') return ended;
   const quietMs = quietPeriod ?? (listen === undefined ? QUIET_MS : EXTERNAL_QUIET_MS);
   if (!(await receiver.settle({ quietMs, timeoutMs: maxWait === undefined ? undefined : quietMs + maxWait })))
@@ -95,7 +101,11 @@ async function record(
   return { error, exitCode: code() ?? EXIT_AUTHOR_ERROR };
 }
 
-function noSpans({ counts }: Receiver, { firstRejection }: Recording): Problem {
+async function noSpans(
+  { counts }: Receiver,
+  { firstRejection }: Recording,
+  command?: readonly string[],
+): Promise<Problem> {
   const clues = [
     firstRejection,
     counts.unknownPaths > 0 && 'requests went to a path other than /v1/traces',
@@ -106,7 +116,7 @@ function noSpans({ counts }: Receiver, { firstRejection }: Recording): Problem {
     'CLI414',
     RECEIVER_SOURCE,
     ['no spans were received', ...clues].join('; '),
-    'start the OpenTelemetry SDK before the application code, let its exporter use OTEL_EXPORTER_OTLP_ENDPOINT, and flush it (sdk.shutdown()) before the process exits',
+    noSpansHint(command ?? [], command === undefined ? [] : await readdir('.').catch(() => [])),
   );
 }
 

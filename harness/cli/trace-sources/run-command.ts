@@ -15,7 +15,7 @@ export function runCommand(
   stop: AbortSignal,
 ): Promise<string | null | Problem> {
   return new Promise<string | null>((resolve, reject) => {
-    const child = spawn(program, args, { env: { ...process.env, ...env }, stdio: ['inherit', STDERR, STDERR] });
+    const child = spawn(program, args, { env, stdio: ['inherit', STDERR, STDERR] });
     stop.addEventListener('abort', () => {
       child.kill('SIGTERM');
       setTimeout(() => child.kill('SIGKILL'), KILL_AFTER_MS).unref();

@@ -79,7 +79,8 @@ async function openFolder(folder: string, files: readonly string[], strayLinks: 
   );
 }
 
-const NATIVE_FIELD = /"(?:seq|from)"\s*:|"kind"\s*:\s*"(?:begin|end)"/;
+/** Text that is typical of a native trace. */
+export const NATIVE_FIELD = /"(?:seq|from)"\s*:|"kind"\s*:\s*"(?:begin|end)"/;
 /** Verdicts and results quote events, and are often written next to the traces. */
 const OWN_OUTPUT = /"specs"\s*:/;
 

@@ -54,7 +54,7 @@ function spanOf(span: JsonObject, resource: SpanResource, origin: SpanOrigin): S
   const name = textOf(span['operationName']);
   const ids = linkOf(span);
   if (ids === undefined) return invalidField(name, 'traceID" or "spanID');
-  const start = Number(span['startTime']);
+  const start = Number(span['startTime'] ?? NaN);
   const end = start + Math.max(0, Number(span['duration'] ?? 0));
   if (!Number.isFinite(end)) return invalidField(name, 'startTime" or "duration');
   const references = objectsOf(span['references'], 'references');

@@ -1,0 +1,73 @@
+/** What to do when a command sends no spans, for each language. */
+
+interface Language {
+  /** The names of programs that run this language, and of its source files. */
+  readonly word: RegExp;
+  /** The files at the root of a project in this language. */
+  readonly projectFile: RegExp;
+  readonly hint: string;
+}
+
+const LANGUAGES: readonly Language[] = [
+  {
+    word: /^(?:node|npm|npx|pnpm|yarn|bun|tsx|ts-node|jest|vitest|mocha)$|\.[cm]?[jt]s$/,
+    projectFile: /^package\.json$/,
+    hint: 'for Node.js, load the SDK first, as with NODE_OPTIONS="--require @opentelemetry/auto-instrumentations-node/register", and flush it (sdk.shutdown()) before the process exits; ES modules also need its loader hook',
+  },
+  {
+    word: /^(?:python[\d.]*|py|pytest|tox|nox|uv|poetry|pipenv|hatch|pdm|gunicorn|uvicorn|flask|celery|opentelemetry-instrument)$|\.py$/,
+    projectFile: /^(?:pyproject\.toml|requirements.*\.txt|setup\.py|manage\.py|Pipfile)$/,
+    hint: 'for Python, install opentelemetry-distro and opentelemetry-exporter-otlp, run "opentelemetry-bootstrap -a install", and start the program with opentelemetry-instrument; if only the HTTP exporter is installed, set OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf',
+  },
+  {
+    word: /^(?:java|mvnw?|gradlew?|sbt|kotlin)$|\.(?:jar|java)$/,
+    projectFile: /^(?:pom\.xml|build\.gradle(?:\.kts)?|build\.sbt)$/,
+    hint: 'for Java, add -javaagent:opentelemetry-javaagent.jar to the JVM that runs the application (argLine in Maven, jvmArgs in Gradle), and remove any -Dotel.exporter.* option, which overrides the environment',
+  },
+  {
+    word: /^(?:go|gotestsum|ginkgo)$|\.go$/,
+    projectFile: /^go\.(?:mod|work)$/,
+    hint: 'for Go, pass otel.SetTracerProvider a provider with an otlptracehttp or otlptracegrpc exporter without WithEndpoint, and call its Shutdown before exit (os.Exit skips deferred calls); add -count=1 to go test, because cached tests do not run',
+  },
+  {
+    word: /^dotnet$|\.(?:dll|csproj|sln)$/,
+    projectFile: /\.(?:[cf]sproj|slnx?)$/,
+    hint: 'for .NET, call AddOpenTelemetry().WithTracing(...) with your instrumentations, AddSource and AddOtlpExporter() without an Endpoint, and dispose of the host or TracerProvider before exit',
+  },
+  {
+    word: /^(?:ruby|bundle|rake|rails|rspec|puma)$|\.rb$/,
+    projectFile: /^Gemfile$/,
+    hint: 'for Ruby, add the gems opentelemetry-sdk, opentelemetry-exporter-otlp and opentelemetry-instrumentation-all, call OpenTelemetry::SDK.configure(&:use_all), and call OpenTelemetry.tracer_provider.shutdown in at_exit',
+  },
+  {
+    word: /^(?:php|phpunit|composer|artisan|pest)$|\.php$/,
+    projectFile: /^composer\.json$/,
+    hint: 'for PHP, install the opentelemetry extension, open-telemetry/sdk and open-telemetry/exporter-otlp, and set OTEL_PHP_AUTOLOAD_ENABLED=true',
+  },
+  {
+    word: /^cargo$/,
+    projectFile: /^Cargo\.toml$/,
+    hint: 'for Rust, build a tracer provider with an opentelemetry-otlp exporter without with_endpoint, and call its shutdown() before exit',
+  },
+];
+
+const CONTAINER_WORD = /^(?:docker|docker-compose|podman|podman-compose|kubectl)$/;
+const CONTAINER_HINT =
+  'containers do not inherit the OTEL_* variables: give the receiver a fixed address with --listen, and set OTEL_EXPORTER_OTLP_ENDPOINT to it in each container';
+const GENERAL_HINT =
+  'start the OpenTelemetry SDK before the application code, let its exporter use OTEL_EXPORTER_OTLP_ENDPOINT, and flush it before the process exits';
+
+/** The words of a command, including those inside a shell line. */
+export const wordsOf = (command: readonly string[]): readonly string[] =>
+  command.flatMap((argument) => argument.split(/[\s;&|()'"]+/));
+
+/** Chooses the hint by the words of the command. For `make test` and the like, the files in its folder decide. */
+export function noSpansHint(command: readonly string[], projectFiles: readonly string[]): string {
+  for (const word of wordsOf(command)) {
+    const name = word.replace(/^.*[\\/]|\.(?:exe|cmd|bat)$/gi, '');
+    const hint = CONTAINER_WORD.test(name) ? CONTAINER_HINT : LANGUAGES.find((row) => row.word.test(name))?.hint;
+    if (hint !== undefined) return hint;
+  }
+  const [only, other] = LANGUAGES.filter(({ projectFile }) => projectFiles.some((file) => projectFile.test(file)));
+  return only === undefined || other !== undefined ? GENERAL_HINT : only.hint;
+}
