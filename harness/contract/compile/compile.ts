@@ -4,6 +4,7 @@ import { withArrowRoles } from '../arrows/arrow-roles.ts';
 import { Addresses, lifelineNamed } from '../arrows/addresses.ts';
 import { boundArrows, type Bound } from '../arrows/bound-arrows.ts';
 import { drawingOf, drawnFragments, type Drawing } from '../arrows/drawing.ts';
+import { withLayersMerged } from '../arrows/layers.ts';
 import { pairReplies, type FragmentForm, type Pairing } from '../arrows/pairing.ts';
 import { answerableCalls } from '../arrows/solid-replies.ts';
 import { showSteps, stepsTerm, type ShownStep } from '../arrows/steps.ts';
@@ -111,9 +112,10 @@ function show(diagram: Diagram, content: BindingContent, findings: Findings): Sh
 function compile(diagram: Diagram, binding: Binding | null, options: CompileOptions, findings: Findings): Contract {
   const said: BindingContent = binding?.content ?? {};
   const content = options.errata === false ? withoutErrata(said) : said;
-  const { drawing, bound, addresses, choices, steps } = show(diagram, content, findings);
+  const { drawing: asDrawn, bound, addresses, choices, steps } = show(diagram, content, findings);
   const order = options.order ?? content.order ?? 'lifeline';
-  const lifelines = traceParticipants(drawing.lifelines, content, options.participants, findings);
+  const lifelines = traceParticipants(asDrawn.lifelines, content, options.participants, findings);
+  const drawing = withLayersMerged(asDrawn, bound, lifelines);
   const parameters = new Parameters(declaredParameters(content));
   const pairing = pair(diagram, drawing, choices, findings);
   const plans = planArrows(drawing, bound, pairing, content, findings);
