@@ -11,6 +11,10 @@ export interface Observations extends Presence {
   readonly roots: ReadonlySet<number>;
   readonly orphans: ReadonlySet<number>;
   readonly caused: ReadonlySet<number>;
+  /** Messages that a call with a reply matches. */
+  readonly called: ReadonlySet<number>;
+  /** The senders and receivers of non-reply events that match no arrow, as `directionKey` joins their lifelines. */
+  readonly unmatchedDirections: ReadonlySet<string>;
   /** Messages that a publish matches. */
   readonly published: ReadonlySet<number>;
   /** Lifelines that stand for a message broker. */
@@ -21,6 +25,9 @@ export interface Observations extends Presence {
   readonly hasTraceIds: boolean;
 }
 
+/** Identifies a sender and a receiver. */
+export const directionKey = (from: number | null, to: number | null): string => `${from ?? ''}>${to ?? ''}`;
+
 /** Scans the events. One example of each kind of event gives the same result as all of them. */
 export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Observations {
   const presence = presenceOf(index, events);
@@ -30,6 +37,8 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     roots: set(),
     orphans: set(),
     caused: set(),
+    called: set(),
+    unmatchedDirections: new Set<string>(),
     published: set(),
     brokers: set(),
     entered: set(),
@@ -48,12 +57,16 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
           ? found.roots
           : found.caused;
     // A delivery with a recorded publish also matches an arrow that comes straight from the producer.
-    for (const message of index.matching(event, isDelivery && parent !== undefined ? null : from, to)) {
+    const messages = index.matching(event, isDelivery && parent !== undefined ? null : from, to);
+    for (const message of messages) {
       found.matched.add(message.index);
       origin.add(message.index);
+      if (kind === 'call') found.called.add(message.index);
       if (isMessaging && !isDelivery) found.published.add(message.index);
       if (traceId === undefined && parent === undefined) found.hasTraceIds = false;
     }
+    for (const sender of messages.length === 0 ? index.lifelinesNamed(from) : [])
+      for (const receiver of index.lifelinesNamed(to)) found.unmatchedDirections.add(directionKey(sender, receiver));
     if (isMessaging) for (const lifeline of index.lifelinesNamed(isDelivery ? from : to)) found.brokers.add(lifeline);
     if (kind === 'call' && parent === undefined)
       for (const lifeline of index.lifelinesNamed(to)) found.entered.add(lifeline);

@@ -8,6 +8,7 @@ import { arrowIndexOf } from './arrow-index.ts';
 import { observe, type Observations } from './observations.ts';
 import type { Presence } from './participants.ts';
 import { removeMessages } from './remove-messages.ts';
+import { findSolidReplies, withSolidReplies } from './solid-replies.ts';
 import { declaredUnobservable, unobservableInSpans, type Unobservable } from './unobservable.ts';
 
 /** How a contract is checked against one trace. It applies to every partition of that trace. */
@@ -23,6 +24,8 @@ export interface CheckPlan {
   /** Null unless the events were made from spans. */
   readonly spans: Presence | null;
   readonly unobservable: ReadonlyMap<number, Unobservable>;
+  /** The solid arrows that are read as replies, by message index. */
+  readonly solidReplies?: readonly number[];
   readonly losses: readonly string[];
 }
 
@@ -40,7 +43,9 @@ export function planCheck(original: Contract, trace: Pick<Trace, 'events' | 'uno
     ...(spans === null ? [] : unobservableInSpans(index, spans)),
     ...declaredUnobservable(index, trace.unobservable),
   ]);
-  const contract = removeMessages(original, unobservable);
+  const observable = removeMessages(original, unobservable);
+  const solidReplies = spans === null ? new Map<number, number>() : findSolidReplies(observable, spans);
+  const contract = withSolidReplies(observable, solidReplies);
   const shape = seen?.hasTraceIds === true ? shapeOf(contract, seen, hasSpans) : 'flow';
   const isKeyedByTrace = shape !== 'flow' && !hasDeclaredKey;
   return {
@@ -50,6 +55,7 @@ export function planCheck(original: Contract, trace: Pick<Trace, 'events' | 'uno
     entries: entriesOf(contract),
     spans,
     unobservable,
+    solidReplies: [...solidReplies.keys()],
     losses,
   };
 }

@@ -137,7 +137,15 @@ function offerEntryStatus(
   );
 }
 
-function warnOfPlan({ plan: { contract, unobservable, shape, losses }, warnings }: Prepared): void {
+function warnOfPlan({ plan, warnings }: Prepared): void {
+  const { contract, unobservable, solidReplies = [], shape, losses } = plan;
+  const replies = solidReplies.flatMap((message) => contract.messages[message]?.drawn ?? []);
+  if (replies.length > 0)
+    warnings.add({
+      key: `these solid arrows match no call, so they were read as replies: ${arrowsText(contract, replies)}`,
+      fix: 'to confirm this, draw them dashed or set `reply: true` in the binding',
+      isUnchecked: true,
+    });
   for (const key of losses) warnings.add({ key, isUnchecked: true });
   const silent = [...unobservable].filter(([, why]) => why.silent !== undefined);
   for (const [reason, messages] of groupBy(silent, ([, why]) => why.reason)) {
