@@ -1,5 +1,6 @@
+import { GRPC_STATUS_NAMES } from '../conventions/index.ts';
 import { printShape, type CallTree } from '../scaffold/index.ts';
-import { GRPC_STATUS_NAMES, type TraceEvent } from '../trace/index.ts';
+import type { TraceEvent } from '../trace/index.ts';
 import { simplify, type ArrowBlock, type Sequence } from './blocks.ts';
 import { mine, type Execution, type Log, type ProcessTree } from './inductive-miner.ts';
 

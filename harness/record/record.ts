@@ -1,4 +1,5 @@
 import { compileContract } from '../contract/index.ts';
+import { conventionOf } from '../conventions/index.ts';
 import { printMermaid } from '../diagram/index.ts';
 import { readDocument } from '../dialects/index.ts';
 import { isHealthCheck, plural, sampleOf, verify, type CallTree, type SampleCheck } from '../scaffold/index.ts';
@@ -81,7 +82,7 @@ function whySkipped(
   const calls = new Set(requests.flatMap(({ events }) => events.flatMap((event) => tree.nodeOf.get(event) ?? []))).size;
   if (calls > maxCalls) return `it has ${calls} distinct calls; raise --max-calls to record it`;
   if (entry !== undefined) return null;
-  const isQuery = calls === 1 && tree.events[requests[0]?.roots[0] ?? -1]?.span?.protocol === 'database';
+  const isQuery = calls === 1 && conventionOf(tree.events[requests[0]?.roots[0] ?? -1]?.span).peer === 'store';
   if (!isQuery && !isHealthCheck(label)) return null;
   return `${isQuery ? 'a query outside any request' : 'a health check'}; select it with --entry to record it`;
 }

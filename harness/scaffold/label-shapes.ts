@@ -1,4 +1,5 @@
 import { readRequestLine } from '../contract/index.ts';
+import { CONVENTIONS, conventionOf } from '../conventions/index.ts';
 import { MASK } from '../secrets/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
 import { isNamingKey, isTransport, looksLikeIdentifier } from './event-classes.ts';
@@ -56,9 +57,8 @@ function shapeOf(event: TraceEvent): LabelShape {
   return { method: request?.method ?? null, tokens };
 }
 
-function requestOf({ attributes, label }: TraceEvent): { readonly method: string; readonly path: string } | null {
-  // The URL of an AWS call is `/` or an object key, so only the label names the operation.
-  if (attributes?.['rpc.system.name'] === 'aws-api') return readRequestLine(label);
+function requestOf({ attributes, label, span }: TraceEvent): { readonly method: string; readonly path: string } | null {
+  if (conventionOf(span).hidesUrl?.(attributes ?? {}) === true) return readRequestLine(label);
   const [method, path] = [attributes?.['http.request.method'], attributes?.['url.path']];
   return typeof method === 'string' && typeof path === 'string' ? { method, path } : readRequestLine(label);
 }
@@ -72,9 +72,9 @@ function routeOf({ attributes }: TraceEvent, path: readonly string[]): readonly 
   return fits && route.length === path.length ? route : [];
 }
 
-/** Table and RPC method names are never IDs, even if they contain digits. */
-const namesOperation = ({ label, attributes }: TraceEvent): boolean =>
-  attributes?.['rpc.method'] !== undefined || /^(?:SELECT|INSERT|UPDATE|DELETE) [a-z_][\w.]*$/u.test(label);
+/** Table and method names are never IDs, even if they contain digits. A native event may have any convention's label. */
+const namesOperation = ({ label, attributes = {} }: TraceEvent): boolean =>
+  CONVENTIONS.some((convention) => convention.hasFixedLabel?.(attributes, label) === true);
 
 function isId(text: string, before: string | undefined, { attributes = {} }: TraceEvent): boolean {
   if (text.includes(MASK)) return true;

@@ -68,6 +68,8 @@ export interface Trace {
 /** What the spans behind an event recorded, beyond the fields of the trace format. */
 export interface SpanFacts {
   readonly protocol: 'http' | 'rpc' | 'database' | 'messaging' | 'other';
+  /** The name of the span's convention, if it is more specific than `protocol`. */
+  readonly convention?: string | undefined;
   /** Other labels that an arrow may use for this event, such as the route or the short method name. */
   readonly labels: readonly string[];
   readonly sender: SpanEnd;

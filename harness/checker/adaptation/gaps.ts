@@ -1,4 +1,5 @@
 /** Reports what is missing from the spans of a trace, so that it is not mistaken for a fault of the system. */
+import { conventionOf } from '../../conventions/index.ts';
 import { readStatus } from '../matching/status.ts';
 import { messageText } from '../summary/arrow-names.ts';
 import type { Batch, Draft } from './batch.ts';
@@ -67,8 +68,8 @@ const peerOf = ({ event }: Draft['original']): string =>
 
 /** Says so when a service is seen only from its caller's side, or a peer was identified by its arrows. */
 function notePeer({ plan, warnings }: Batch, { event, messages, assumed, original }: Draft): void {
-  const { protocol, receiver } = event.span;
-  const isServiceCall = event.kind === 'call' && protocol !== 'database' && receiver.aliases !== undefined;
+  const isServiceCall =
+    event.kind === 'call' && conventionOf(event.span).peer === 'service' && event.span.receiver.aliases !== undefined;
   const lifeline = assumed?.[0] ?? (isServiceCall ? messages[0]?.to : undefined) ?? null;
   if (lifeline === null || plan.spans?.instrumented.has(lifeline) === true) return;
   const name = plan.contract.lifelines[lifeline]?.label ?? '';
@@ -86,8 +87,7 @@ function notePeer({ plan, warnings }: Batch, { event, messages, assumed, origina
 }
 
 function noteHiddenTarget({ plan, warnings }: Batch, { event, messages: [message] }: Draft): void {
-  if (message === undefined || event.span.protocol !== 'database' || !event.span.labels.includes(`${event.label} ?`))
-    return;
+  if (message === undefined || !event.span.labels.includes(`${event.label} ?`)) return;
   if (message.match.words === undefined && message.match.label?.includes(' ') !== true) return;
   warnings.add({
     key: `only the command of ${messageText(plan.contract, message.index)} was checked, because the span has no key or table`,

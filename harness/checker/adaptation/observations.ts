@@ -1,4 +1,5 @@
 /** Collects the facts about an entire trace that `planCheck` needs. Each fact depends on single events only. */
+import { conventionOf } from '../../conventions/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import { presenceOf, resolveParticipants, type Presence } from './participants.ts';
@@ -48,7 +49,7 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     const { span, kind, parent, traceId } = event;
     if (kind === 'reply') continue;
     const { from, to } = span === undefined ? event : resolveParticipants(index, presence, event, span);
-    const isMessaging = span?.protocol === 'messaging';
+    const isMessaging = conventionOf(span).peer === 'broker';
     const isDelivery = isMessaging && event.point === 'receive';
     const origin =
       span?.gap === 'missing-parent'

@@ -1,5 +1,6 @@
 /** Decides which lifeline stands for a participant that recorded no spans. */
 import type { ContractMessage } from '../../contract/index.ts';
+import { conventionOf } from '../../conventions/index.ts';
 import type { SourcedEvent, SpanEnd, SpanFacts, TraceEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 
@@ -42,7 +43,8 @@ export function resolveParticipants(
   event: TraceEvent,
   span: SpanFacts,
 ): Resolved {
-  const isService = span.protocol !== 'database' && span.protocol !== 'messaging';
+  const { peer, hasLogicalPeer } = conventionOf(span);
+  const isService = peer === 'service';
   const nameOf = (name: string, { aliases }: SpanEnd): string | undefined =>
     index.lifelinesNamed(name).length > 0
       ? name
@@ -54,16 +56,16 @@ export function resolveParticipants(
     const lifelines = endsOf(index.matching(event, from, null).filter(hasContent), 'to');
     const unknown = lifelines.filter((one) => isUnknown(index, presence, one));
     // A call to a bare address may have reached an instrumented service whose span was lost.
-    const isAnonymous = isService && (span.protocol === 'rpc' || span.receiver.aliases.length === 0);
+    const isAnonymous = isService && (hasLogicalPeer === true || span.receiver.aliases.length === 0);
     const assumed = unknown.length > 0 || !isAnonymous ? unknown : lifelines;
     return { from, to: tracedName(index, assumed[0]) ?? event.to, assumed };
   }
   if (from !== undefined || to === undefined) return { from: from ?? event.from, to: to ?? event.to };
-  if (span.protocol === 'messaging' && span.sender.aliases !== undefined) {
+  if (peer === 'broker' && span.sender.aliases !== undefined) {
     const assumed = endsOf(index.matching(event, null, to), 'from').filter((one) => isUnknown(index, presence, one));
     return { from: tracedName(index, assumed[0]) ?? event.from, to, assumed };
   }
-  const isRoot = event.parent === undefined && (span.receiver.aliases === undefined || span.protocol === 'messaging');
+  const isRoot = event.parent === undefined && (span.receiver.aliases === undefined || peer === 'broker');
   return { from: (isRoot ? tracedName(index, callerOf(index, presence, event, to)) : undefined) ?? event.from, to };
 }
 

@@ -7,7 +7,8 @@ import {
   type SingleStatusRule,
   type StatusRule,
 } from '../../contract/index.ts';
-import { GRPC_STATUS_KEYS, grpcStatusOf, type TraceEvent } from '../../trace/index.ts';
+import { GRPC_STATUS_KEYS, grpcStatusOf } from '../../conventions/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
 
 /** The result of a call. A database call or a timeout has no code. HTTP status 0 means that no response arrived. */
 export interface Status {

@@ -1,19 +1,18 @@
 /** Creates the events of one message from its spans. Positions are assigned later. */
 import {
-  EXTERNAL_CALLER,
-  GRPC_STATUS_NAMES,
-  grpcStatusOf,
-  type SpanEvent,
-  type SpanEnd,
-  type SpanFacts,
-} from '../../trace/index.ts';
+  http,
+  memoize,
+  mergeAttributes,
+  messaging,
+  other,
+  peerOf,
+  recognize,
+  rpc,
+  type Convention,
+} from '../../conventions/index.ts';
+import { EXTERNAL_CALLER, type SpanEvent, type SpanEnd, type SpanFacts } from '../../trace/index.ts';
 import type { Span, SpanAttributes } from '../span.ts';
-import { mergeAttributes } from './attributes.ts';
 import type { Clocks } from './clocks.ts';
-import { labelsOf } from './labels.ts';
-import { memoize } from './memoize.ts';
-import { peerOf } from './peers.ts';
-import { protocolOf } from './roles.ts';
 import type { SpanNode } from './span-tree.ts';
 
 /** Where a message stands in its trace. */
@@ -25,14 +24,17 @@ export interface Context {
 }
 
 type Message = Pick<SpanEvent['event'], 'from' | 'to' | 'kind'> &
-  Pick<SpanFacts, 'protocol' | 'labels' | 'sender' | 'receiver'> & { readonly attributes: SpanAttributes };
+  Pick<SpanFacts, 'labels' | 'sender' | 'receiver'> & {
+    readonly convention: Convention;
+    readonly attributes: SpanAttributes;
+  };
 
 const NONE: readonly string[] = [];
 
 const observed = ({ clock, tickMs }: SpanEnd, aliases = NONE): SpanEnd => ({ clock, tickMs, aliases });
 
 function eventOf(span: Span, { traceId, parent, gap }: Context, message: Message): SpanEvent {
-  const { from, to, kind, attributes, protocol, sender, receiver } = message;
+  const { from, to, kind, attributes, convention, sender, receiver } = message;
   const label = message.labels[0] ?? span.name;
   const labels = [...message.labels, span.name].filter((one, index, all) => index > 0 && all.indexOf(one) === index);
   const event: SpanEvent['event'] = {
@@ -46,7 +48,7 @@ function eventOf(span: Span, { traceId, parent, gap }: Context, message: Message
     time: span.startMs,
     attributes,
     span: {
-      protocol,
+      protocol: convention.protocol,
       labels,
       sender,
       receiver,
@@ -61,16 +63,16 @@ function eventOf(span: Span, { traceId, parent, gap }: Context, message: Message
 /** The call and reply of a client span whose server recorded no span. */
 export function outgoingCall({ span }: SpanNode, context: Context): [SpanEvent, SpanEvent] {
   const attributes = mergeAttributes([span.attributes]);
-  const protocol = protocolOf(attributes);
-  const peer = peerOf(protocol, attributes);
+  const convention = recognize(attributes, span.name);
+  const peer = peerOf(convention, attributes, span.name);
   const [start, end] = [context.clocks.start(span), context.clocks.end(span)];
   const call = eventOf(span, context, {
     from: span.resource.service,
     to: peer.name,
     kind: 'call',
-    protocol,
+    convention,
     attributes,
-    labels: labelsOf(protocol, attributes, span.name),
+    labels: convention.labels(attributes, span.name),
     sender: start,
     receiver: observed(start, peer.aliases),
   });
@@ -83,16 +85,16 @@ export function incomingCall(node: SpanNode, context: Context): [SpanEvent, Span
   const { clocks } = context;
   const client = node.senders[0]?.span;
   const attributes = mergeAttributes([applicationAttributes(merged), span.attributes, client?.attributes ?? {}]);
-  const protocol = protocolOf(attributes);
+  const convention = recognize(attributes, span.name);
   const caller = client ?? (parent?.span.resource.service === span.resource.service ? undefined : parent?.span);
   const [start, end] = [clocks.start(span), clocks.end(span)];
   const call = eventOf(span, context, {
     from: caller?.resource.service ?? EXTERNAL_CALLER,
     to: span.resource.service,
     kind: 'call',
-    protocol,
+    convention,
     attributes,
-    labels: [...labelsOf(protocol, attributes, span.name), span.name, client?.name ?? span.name],
+    labels: [...convention.labels(attributes, span.name), span.name, client?.name ?? span.name],
     sender: client === undefined ? observed(start) : clocks.start(client),
     receiver: start,
   });
@@ -127,23 +129,14 @@ function applicationAttributes(spans: readonly Span[]): SpanAttributes {
 }
 
 /** Whether the client timed out or lost the connection, so that the server's reply never reached it. */
-function hasGivenUp({ status, attributes }: Span): boolean {
-  if (status !== 'error') return false;
-  const grpc = GRPC_STATUS_NAMES[grpcStatusOf(attributes) ?? -1];
-  if (grpc !== undefined) return grpc === 'CANCELLED' || grpc === 'DEADLINE_EXCEEDED';
-  return (
-    protocolOf(attributes) === 'http' &&
-    (attributes['http.response.status_code'] ?? attributes['http.status_code']) === undefined
-  );
-}
+const hasGivenUp = ({ status, attributes, name }: Span): boolean =>
+  status === 'error' && (rpc.hasNoReply?.(attributes) ?? recognize(attributes, name).hasNoReply?.(attributes)) === true;
 
 function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiver: SpanEnd): SpanEvent {
   const { id = '', traceId = '', attributes = {} } = call;
-  const grpc = grpcStatusOf(attributes);
-  const http = attributes['http.response.status_code'];
-  const status = grpc ?? (typeof http === 'number' && http > 0 ? http : undefined);
-  const failed = span.status === 'error' || http === 0;
-  const label = GRPC_STATUS_NAMES[grpc ?? -1] ?? String(status ?? (failed ? 'error' : 'OK'));
+  const status = rpc.status?.(attributes) ?? http.status?.(attributes);
+  const failed = span.status === 'error' || attributes['http.response.status_code'] === 0;
+  const label = status?.label ?? (failed ? 'error' : 'OK');
   const event: SpanEvent['event'] = {
     seq: 0,
     from: call.to,
@@ -156,22 +149,22 @@ function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiv
     attributes,
     span: { protocol: call.span.protocol, labels: NONE, sender, receiver, failed },
   };
-  if (status !== undefined) event.status = status;
+  if (status !== undefined) event.status = status.code;
   return { event, source: span.source, line: span.line };
 }
 
 /** The message from a producer to its broker. A failed publish that no consumer received is a lost message. */
 export function publish({ span, receivers }: SpanNode, context: Context): SpanEvent {
   const attributes = mergeAttributes([span.attributes]);
-  const broker = peerOf('messaging', attributes);
+  const broker = peerOf(messaging, attributes, span.name);
   const sender = context.clocks.start(span);
   return eventOf(span, context, {
     from: span.resource.service,
     to: broker.name,
     kind: span.status === 'error' && receivers.length === 0 ? 'lost' : 'async',
-    protocol: 'messaging',
+    convention: messaging,
     attributes,
-    labels: labelsOf('messaging', attributes, span.name),
+    labels: messaging.labels(attributes, span.name),
     sender,
     receiver: observed(sender, broker.aliases),
   });
@@ -181,7 +174,7 @@ export function publish({ span, receivers }: SpanNode, context: Context): SpanEv
 export function delivery({ span, role, children }: SpanNode, producer: Span | undefined, context: Context): SpanEvent {
   const attributes = mergeAttributes([producer?.attributes ?? {}, span.attributes]);
   const published = producer === undefined ? attributes : mergeAttributes([producer.attributes]);
-  const broker = peerOf('messaging', published);
+  const broker = peerOf(messaging, published, span.name);
   // A poll may start long before the message exists.
   const isPoll = role === 'receive' && children.length === 0;
   const receiver = isPoll ? context.clocks.end(span) : context.clocks.start(span);
@@ -190,9 +183,9 @@ export function delivery({ span, role, children }: SpanNode, producer: Span | un
     from: broker.name,
     to: span.resource.service,
     kind: 'async',
-    protocol: 'messaging',
+    convention: messaging,
     attributes,
-    labels: [...labelsOf('messaging', published, span.name), ...labelsOf('messaging', attributes, span.name), queue],
+    labels: [...messaging.labels(published, span.name), ...messaging.labels(attributes, span.name), queue],
     sender: observed(receiver, broker.aliases),
     receiver,
   });
@@ -211,7 +204,7 @@ export function selfMessage({ span }: SpanNode, context: Context): SpanEvent {
     from: service,
     to: service,
     kind: 'self',
-    protocol: 'other',
+    convention: other,
     attributes: span.attributes,
     labels: [span.name, method],
     sender: at,

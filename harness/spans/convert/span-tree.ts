@@ -1,6 +1,7 @@
 /** Builds the tree of a trace's spans and decides which spans describe the same message. */
+import { http, other, recognize, type Convention } from '../../conventions/index.ts';
 import type { Span, SpanLink } from '../span.ts';
-import { protocolOf, roleOf, type Role } from './roles.ts';
+import { roleOf, type Role } from './roles.ts';
 
 /** A span with its resolved references. */
 export interface SpanNode {
@@ -121,22 +122,24 @@ function isPartOf({ role, span }: SpanNode, owner: SpanNode): boolean {
   if (owner.role === 'server') return role === 'server';
   if (owner.role === 'publish')
     return role === 'client'
-      ? protocolOf(span.attributes) !== 'database'
+      ? conventionOf(span).peer !== 'store'
       : role === 'publish' && span.scope !== owner.span.scope;
   return owner.role === 'client' && role === 'client' && isTransport(span, owner.span);
 }
 
 const isTransport = (inner: Span, outer: Span): boolean =>
-  protocolOf(inner.attributes) === 'http' && ['rpc', 'database'].includes(protocolOf(outer.attributes));
+  conventionOf(inner) === http && conventionOf(outer).absorbsHttp === true;
+
+const conventionOf = ({ attributes, name }: Span): Convention => recognize(attributes, name);
 
 /** Whether a client span only wraps the real calls, as an ORM or a retrying HTTP client does. */
 function isWrapper({ role, span, children }: SpanNode): boolean {
   if (role !== 'client' || children.length === 0 || children.some((child) => child.role === 'server')) return false;
-  const protocol = protocolOf(span.attributes);
+  const convention = conventionOf(span);
   return children.some(
     (child) =>
       child.role === 'client' &&
       isWithin(child.span, span) &&
-      (protocol === 'other' || (protocol === protocolOf(child.span.attributes) && child.span.scope !== span.scope)),
+      (convention === other || (convention === conventionOf(child.span) && child.span.scope !== span.scope)),
   );
 }

@@ -1,4 +1,4 @@
-import type { Attribute } from '../types.ts';
+import type { Attribute } from '../trace/index.ts';
 
 /** The names of the gRPC status codes, indexed by code. */
 export const GRPC_STATUS_NAMES: readonly string[] = [

@@ -1,9 +1,9 @@
 /** Reads span attributes under their current and older semantic-convention names. */
-import type { Attribute } from '../../trace/index.ts';
-import type { SpanAttributes } from '../span.ts';
+import type { Attribute } from '../trace/index.ts';
+import type { Attributes } from './convention.ts';
 
 /** The first of these attributes that has a value, as text. */
-export function firstText(attributes: SpanAttributes, names: readonly string[]): string | undefined {
+export function firstText(attributes: Attributes, names: readonly string[]): string | undefined {
   for (const name of names) {
     const value = attributes[name];
     if (value !== undefined && value !== '') return String(value);
@@ -12,9 +12,12 @@ export function firstText(attributes: SpanAttributes, names: readonly string[]):
 }
 
 /** The values of all of these attributes, as text. */
-export function allTexts(attributes: SpanAttributes, names: readonly string[]): string[] {
+export function allTexts(attributes: Attributes, names: readonly string[]): string[] {
   return names.map((name) => String(attributes[name] ?? '')).filter((text) => text !== '');
 }
+
+/** The last part of a dotted name. */
+export const unqualified = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
 
 /** Each current name with the names that it replaced. */
 const RENAMED: readonly (readonly [string, readonly string[]])[] = [
@@ -36,7 +39,7 @@ const URL_PARTS = /^(?:[a-z][a-z\d+.-]*:\/\/(?:[^/?#]*@)?([^/?#]*))?([^?#]*)(?:\
 export const authorityOf = (url: string | undefined): string | undefined => URL_PARTS.exec(url ?? '')?.[1];
 
 /** Merges the attributes of the spans of one message, later ones winning, and adds the current name of each older one. */
-export function mergeAttributes(sources: readonly SpanAttributes[]): SpanAttributes {
+export function mergeAttributes(sources: readonly Attributes[]): Attributes {
   const merged: Record<string, Attribute> = {};
   for (const source of sources) {
     for (const name in source) {
@@ -51,7 +54,7 @@ export function mergeAttributes(sources: readonly SpanAttributes[]): SpanAttribu
   return merged;
 }
 
-function addHttpAttributes(merged: Record<string, Attribute>, source: SpanAttributes): void {
+function addHttpAttributes(merged: Record<string, Attribute>, source: Attributes): void {
   const status = Number(source['http.response.status_code'] ?? source['http.status_code']);
   if (Number.isInteger(status)) merged['http.response.status_code'] = status;
   if (source['url.path'] !== undefined) return;

@@ -1,0 +1,10 @@
+export type * from './convention.ts';
+export { firstText, mergeAttributes } from './attributes.ts';
+export { GRPC_STATUS_KEYS, GRPC_STATUS_NAMES, grpcStatusOf } from './grpc-status.ts';
+export { http } from './http.ts';
+export { memoize } from './memoize.ts';
+export { messaging, messagingOperationOf } from './messaging.ts';
+export { other } from './other.ts';
+export { peerOf } from './peers.ts';
+export { rpc } from './rpc.ts';
+export { CONVENTIONS, conventionOf, recognize } from './table.ts';

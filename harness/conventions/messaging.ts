@@ -1,0 +1,73 @@
+/** Message brokers and task queues. */
+import { allTexts, firstText } from './attributes.ts';
+import type { Attributes, Convention } from './convention.ts';
+
+/** `receive` fetches messages, `process` handles one, and `settle` acknowledges one. */
+export type MessagingOperation = 'publish' | 'receive' | 'process' | 'settle';
+
+const OPERATION_KEYS = ['messaging.operation.type', 'messaging.operation', 'messaging.operation.name'];
+const OPERATIONS = new Map<string | undefined, MessagingOperation>([
+  ['create', 'publish'],
+  ['send', 'publish'],
+  ['publish', 'publish'],
+  ['receive', 'receive'],
+  ['poll', 'receive'],
+  ['process', 'process'],
+  ['deliver', 'process'],
+  ['settle', 'settle'],
+  ['ack', 'settle'],
+  ['nack', 'settle'],
+  ['commit', 'settle'],
+]);
+
+/** The operation that a messaging span records, if it names one. */
+export const messagingOperationOf = (attributes: Attributes): MessagingOperation | undefined =>
+  OPERATIONS.get(firstText(attributes, OPERATION_KEYS));
+
+const DESTINATION_KEYS = [
+  // Celery sends all tasks to one queue by default, so only the task name distinguishes them.
+  'celery.task_name',
+  'messaging.rabbitmq.destination.routing_key',
+  'messaging.rabbitmq.routing_key',
+  'rabbit.routing_key',
+  'messaging.destination.name',
+  'messaging.destination.template',
+  'messaging.destination.subscription.name',
+  'kafka.topic',
+  'rabbit.exchange',
+  'rabbit.queue',
+  'jms.queue',
+  'jms.topic',
+];
+const UNNAMED_DESTINATION = /^(?:<default>|amq\.default)$/u;
+const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
+  ['rabbitmq', ['rabbit', 'amqp']],
+  ['aws_sqs', ['sqs']],
+  ['aws.sqs', ['sqs']],
+  ['aws.sns', ['sns']],
+  ['gcp_pubsub', ['pubsub', 'pub/sub']],
+]);
+const BROKER_NAMES = ['broker', 'message broker', 'queue', 'message queue', 'mq', 'bus', 'event bus', 'message bus'];
+const MESSAGING_WORD =
+  /^(?:publish(?:es)?|(?:send|emit|produce|enqueue|dequeue|consume|deliver|receive|handle|event|message)s?|process|push|topic|queue|exchange|to|from|on|via|an?|the):?$/iu;
+
+/** Labels a message by its destination. It applies to producer and consumer spans, whatever their attributes. */
+export const messaging: Convention = {
+  name: 'messaging',
+  protocol: 'messaging',
+  peer: 'broker',
+  recognizes: () => false,
+  labels: (attributes) => allTexts(attributes, DESTINATION_KEYS).filter((text) => !UNNAMED_DESTINATION.test(text)),
+  peerNames(attributes) {
+    const system = firstText(attributes, ['db.system.name', 'messaging.system']);
+    return { own: [system, ...(COMMON_NAMES.get(system) ?? [])], generic: BROKER_NAMES };
+  },
+  /** Apart from words such as `publish` and `to`, every word must be the topic, queue, exchange or routing key. */
+  phrasing(text, withoutDetails) {
+    const described = MESSAGING_WORD.test(withoutDetails) ? text.replace(/[()]|,.*/gu, ' ') : withoutDetails;
+    const words = described.split(/[\s']+/u).filter((word) => word !== '');
+    const names = words.filter((word) => !MESSAGING_WORD.test(word));
+    // `publish events` names a topic, while a bare `publish` or `publish event` matches any message.
+    return [names.length > 0 ? names : words.filter((word) => /^(?:events|messages)$/iu.test(word))];
+  },
+};
