@@ -2,12 +2,19 @@ import { check } from '../checker/index.ts';
 import { printable } from '../diagnostics/index.ts';
 import { adaptScenario } from '../kubernetes/index.ts';
 import { loadSystem, play, readScenario, type Played, type Scenario, type SystemUnderTest } from '../system/index.ts';
-import { judgeRun, specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../verdict/index.ts';
+import {
+  judgeRun,
+  specWithMissingEvidence,
+  withUncheckedNotes,
+  type RunVerdict,
+  type SpecVerdict,
+} from '../verdict/index.ts';
 import { outputProblem, readText, type Problem } from './files.ts';
 import { applySure } from './gate/sure.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { interruptible } from './interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { failedInvariant, scenarioView } from './scenario-view.ts';
 import { shellWord } from './shell-word.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { targetFiles, targetFlags, type TargetOptions } from './target/options.ts';
@@ -30,6 +37,7 @@ interface Failure {
 
 interface Run {
   readonly loaded: LoadedSpecs;
+  readonly scenario: Scenario;
   readonly played: Extract<Played, { kind: 'played' }>;
   /** The parts of the scenario that the system could not perform. */
   readonly omissions: readonly string[];
@@ -61,7 +69,11 @@ export async function conformanceCommand(io: Io, specs: readonly string[], flags
   }
   if (played.kind === 'failed') return fail(io, system.external === true ? { ...played, hint: TARGET_HINT } : played);
   if (tell(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
-  return checkAndReport(io, { loaded, played, omissions, replay: replayCommand(io, paths, options) }, options);
+  return checkAndReport(
+    io,
+    { loaded, scenario, played, omissions, replay: replayCommand(io, paths, options) },
+    options,
+  );
 }
 
 const TARGET_HINT =
@@ -92,28 +104,20 @@ async function chooseSystem(
 
 async function checkAndReport(
   io: Io,
-  { loaded, played, omissions, replay }: Run,
+  { loaded, scenario, played, omissions, replay }: Run,
   options: ConformanceOptions,
 ): Promise<number> {
-  const { trace, stuck, broken, diagnostics } = played;
+  const { trace, stuck, diagnostics } = played;
   const complete = stuck === null && trace.ended && !hasLostEvents(diagnostics);
   const checked = loaded.specs.map(({ contract }) =>
     check(contract, trace, { complete, timelines: options.html !== undefined }),
   );
   const { verdicts, diagrams } = settleVerdicts(io, loaded, checked, diagnostics);
-  const problems =
-    stuck === null
-      ? broken.map(({ invariant, message }) => `the invariant ${invariant} is broken: ${message}`)
-      : [`the scenario got stuck: ${stuck}`];
-  for (const line of [...omissions, ...problems]) io.err(`${printable(line)}\n`);
-  const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, problems));
-  const run = judgeRun(applySure(noted, loaded, options), replay, options.minCoverage);
-  const isBroken = stuck === null && broken.length > 0;
-  const code = await report(
-    io,
-    { run: isBroken ? { ...run, outcome: 'violates', exitCode: 1 } : run, diagrams, sources: loaded.sources },
-    options,
-  );
+  for (const line of omissions) io.err(`${printable(line)}\n`);
+  const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
+  const run = withInvariants(judgeRun(applySure(noted, loaded, options), replay, options.minCoverage), played);
+  const view = scenarioView(scenario, scenario.name, omissions);
+  const code = await report(io, { run, diagrams, sources: loaded.sources, scenario: view }, options);
   const isAuditLog = trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;
   if (code !== 0 && isAuditLog && (options.bindings ?? options.binding) === undefined) {
     io.err('hint: the trace is an audit log; for the Kubernetes diagrams, add --bindings audit\n');
@@ -121,11 +125,24 @@ async function checkAndReport(
   return code;
 }
 
-/** Puts what happened to the run into a verdict, so that no report shows a plain pass for a run that failed. */
-function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], problems: readonly string[]): SpecVerdict {
+/** A diagram cannot conform in a scenario that did not finish. */
+function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], stuck: string | null): SpecVerdict {
   const noted = withUncheckedNotes(verdict, omissions.length === 0 ? [] : [omissions.join('; ')]);
-  if (problems.length === 0 || verdict.outcome !== 'conforms') return noted;
-  return specWithMissingEvidence(noted, problems.join('; '));
+  if (stuck === null || verdict.outcome !== 'conforms') return noted;
+  return specWithMissingEvidence(noted, `the scenario got stuck: ${stuck}`);
+}
+
+/** A stuck system may only be slow, so its final state is no violation. Events that break an invariant always are. */
+function withInvariants(run: RunVerdict, { trace, stuck, broken, notChecked }: Run['played']): RunVerdict {
+  const failedInvariants = broken
+    .filter(({ events }) => stuck === null || events !== undefined)
+    .map((one) => failedInvariant({ ...one, name: one.invariant }, trace));
+  return {
+    ...run,
+    ...(failedInvariants.length > 0 && { outcome: 'violates', exitCode: 1, failedInvariants }),
+    ...(stuck !== null && { stuck }),
+    ...(notChecked.length > 0 && { notChecked }),
+  };
 }
 
 function replayCommand(io: Io, paths: readonly string[], options: ConformanceOptions): string {

@@ -17,6 +17,7 @@ function maskSecrets(input: ReportInput): ReportInput {
   return {
     ...input,
     run: maskData(input.run),
+    ...(input.scenario && { scenario: maskData(input.scenario) }),
     errors: maskData(input.errors ?? []),
     diagrams: maskData(input.diagrams),
     sources: new Map(quoted.map(([file, text]) => [file, maskText(text)])),

@@ -222,8 +222,8 @@ const headOf = (tone: Outcome, word: string = tone): Head => ({ glyph: OUTCOME_G
 /** The heading of a run. It is green only if the exit code is 0. */
 export function runHead({ run, errors = [] }: ReportInput): Head {
   if (errors.length > 0) return headOf('violates', 'error');
-  if (run.outcome === 'violates' && !run.specs.some((spec) => specHead(spec).word === 'violates'))
-    return WAIVER_HEADS['unexpected-pass'];
+  const isViolated = run.failedInvariants !== undefined || run.specs.some((spec) => specHead(spec).word === 'violates');
+  if (run.outcome === 'violates' && !isViolated) return WAIVER_HEADS['unexpected-pass'];
   return run.outcome === 'conforms' && isUncovered(run) ? headOf('violates', 'coverage too low') : headOf(run.outcome);
 }
 
@@ -251,7 +251,15 @@ export function resultSentence({ run, errors = [] }: ReportInput): string {
     errors.length === 0 ? [] : `${counted(errors.length, 'error')} occurred`,
   ].flat();
   const joint = run.outcome === 'conforms' ? 'but' : 'and';
-  return runSentence(run) + (problems.length === 0 ? '' : `, ${joint} ${problems.join(' and ')}`);
+  const failed = (run.failedInvariants ?? []).map(({ name }) => name);
+  const invariants =
+    failed.length === 0 ? '' : `${failed.length === 1 ? 'invariant' : 'invariants'} ${failed.join(', ')} failed; `;
+  return (
+    (run.stuck === undefined ? '' : 'the scenario got stuck; ') +
+    invariants +
+    runSentence(run) +
+    (problems.length === 0 ? '' : `, ${joint} ${problems.join(' and ')}`)
+  );
 }
 
 /** `✗ violates: 1 spec: 1 violates (exit code 1)`. It contains no user text. */

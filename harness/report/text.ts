@@ -5,6 +5,7 @@ import {
   type Excerpt,
   type InstanceVerdict,
   type Outcome,
+  type QuotedEvent,
   type SpecVerdict,
   type Violation,
 } from '../verdict/index.ts';
@@ -12,6 +13,7 @@ import { alignmentWords } from './alignment-words.ts';
 import { causeLine, causesOf, type Cause } from './causes.ts';
 import { withoutWorkflowCommands } from '../diagnostics/index.ts';
 import { shortened } from './long-text.ts';
+import { causeHeading, notCheckedLines, scenarioCauses } from './scenario-causes.ts';
 import {
   arrowCounts,
   arrowName,
@@ -37,6 +39,7 @@ import type { ReportInput } from './types.ts';
 
 /** The number of instances shown in full. The rest are only named. */
 const EXAMPLES_MAX = 3;
+const CAUSES_MAX = 5;
 const NAMED_MAX = 10;
 const EXPECTED_MAX = 6;
 const LATER_MAX = 5;
@@ -50,21 +53,44 @@ const LINE_MAX = 2_000;
 /** The terminal report: one line per spec, then the causes of failure and a few examples. */
 export function renderText(input: ReportInput): string {
   const { run, colour = false } = input;
+  const causes = input.scenario === undefined ? '' : causesText(input);
+  const replay = run.replay === undefined ? [] : [`replay: ${printable(run.replay)}`];
+  const last = joinLines([...notCheckedLines(run).map(printable), resultLine(input, colour ? ansi : plain), ...replay]);
+  return [causes, specsText(input), last].filter((part) => part !== '').join('\n');
+}
+
+/** Why a scenario failed, most likely cause first. The caller masks secrets. */
+export function causesText({ run, colour = false }: Pick<ReportInput, 'run' | 'colour'>): string {
+  const paint = colour ? ansi : plain;
+  const causes = scenarioCauses({ run });
+  const lines = causes.slice(0, CAUSES_MAX).flatMap((cause, index) => {
+    const heading = paint(cause.outcome, `${OUTCOME_GLYPH[cause.outcome]} ${printable(causeHeading(cause))}`);
+    const [first, ...rest] = cause.message.trimEnd().split('\n').map(printable);
+    const detail = index === 0 && cause.detail !== undefined ? [printable(cause.detail)] : [];
+    const events = index === 0 ? evidenceLines(cause.events ?? []) : [];
+    return [`${heading}: ${first ?? ''}`, ...indent(2, [...rest, ...detail, ...events])];
+  });
+  const more = causes.length > CAUSES_MAX ? [`and ${counted(causes.length - CAUSES_MAX, 'more cause')}`] : [];
+  return joinLines([...lines, ...more]);
+}
+
+/** The part of the terminal report that describes each spec. The caller masks secrets. */
+export function specsText({ run, colour = false }: Pick<ReportInput, 'run' | 'colour'>): string {
   const paint = colour ? ansi : plain;
   const names = specNames(run.specs).map(printable);
   const nameColumns = Math.min(40, Math.max(0, ...names.map(displayWidth)));
-  const lines = run.specs.flatMap((spec, index) => [
-    headLine(spec, padded(names[index] ?? '', nameColumns), paint),
-    ...indent(2, [...notes(spec), ...remarks(spec), ...coverage(spec)]),
-    ...indent(2, failures(spec, paint)),
-    ...(spec.outcome !== 'conforms' && index < run.specs.length - 1 ? [''] : []),
-  ]);
-  const last = resultLine(input, paint);
-  const replay = run.replay === undefined ? [] : [`replay: ${printable(run.replay)}`];
-  return [...lines, ...(lines.length > 0 ? [''] : []), last, ...replay]
-    .map((line) => `${withoutWorkflowCommands(shortened(line, LINE_MAX)).trimEnd()}\n`)
-    .join('');
+  return joinLines(
+    run.specs.flatMap((spec, index) => [
+      headLine(spec, padded(names[index] ?? '', nameColumns), paint),
+      ...indent(2, [...notes(spec), ...remarks(spec), ...coverage(spec)]),
+      ...indent(2, failures(spec, paint)),
+      ...(spec.outcome !== 'conforms' && index < run.specs.length - 1 ? [''] : []),
+    ]),
+  );
 }
+
+const joinLines = (lines: readonly string[]): string =>
+  lines.map((line) => `${withoutWorkflowCommands(shortened(line, LINE_MAX)).trimEnd()}\n`).join('');
 
 type Paint = (outcome: Outcome, text: string) => string;
 
@@ -239,24 +265,36 @@ function alignmentLines(spec: SpecVerdict, { alignment }: InstanceVerdict): read
   return [printable(said), ...shown, ...(sentences.length > EDITS_SHOWN ? ['  and more'] : [])];
 }
 
-function excerptLines(spec: SpecVerdict, excerpt: readonly Excerpt[]): readonly string[] {
-  if (excerpt.length === 0) return [];
-  const rows = excerpt.map((row) => excerptCells(spec, row));
-  const columns = [0, 1, 2].map((column) => Math.max(...rows.map((cells) => displayWidth(cells[column] ?? ''))));
-  return rows.map((cells, index) => {
-    const mark = excerpt[index]?.violating === true ? '✗' : '|';
-    return `${mark} ${cells.map((cell, column) => (column < 3 ? padded(cell, columns[column] ?? 0) : cell)).join('  ')}`;
-  });
+const excerptLines = (spec: SpecVerdict, excerpt: readonly Excerpt[]): readonly string[] =>
+  eventTable(excerpt.map((row) => ({ cells: excerptCells(spec, row), isMarked: row.violating })));
+
+/** The last event is the one that broke the invariant. */
+const evidenceLines = (events: readonly QuotedEvent[]): readonly string[] =>
+  eventTable(events.map((event, index) => ({ cells: eventCells(event, 90), isMarked: index === events.length - 1 })));
+
+function eventTable(
+  rows: readonly { readonly cells: readonly string[]; readonly isMarked: boolean }[],
+): readonly string[] {
+  const columns = [0, 1, 2].map((column) => Math.max(...rows.map(({ cells }) => displayWidth(cells[column] ?? ''))));
+  return rows.map(
+    ({ cells, isMarked }) =>
+      `${isMarked ? '✗' : '|'} ${cells.map((cell, column) => padded(cell, columns[column] ?? 0)).join('  ')}`,
+  );
 }
+
+const eventCells = (event: QuotedEvent, labelColumns: number): readonly string[] =>
+  [
+    `${event.source}:${event.line}`,
+    cut(`${event.from} → ${event.to}`, 50),
+    cut(labelWithStatus(event), labelColumns),
+  ].map(printable);
 
 function excerptCells(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[] {
   const taken = arrowAt(spec, arrow);
   return [
-    `${event.source}:${event.line}`,
-    cut(`${event.from} → ${event.to}`, 50),
-    cut(labelWithStatus(event), 60),
-    taken === undefined ? '' : `${placeName(spec, taken)} ${cut(taken.text, 40)}`,
-  ].map(printable);
+    ...eventCells(event, 60),
+    taken === undefined ? '' : printable(`${placeName(spec, taken)} ${cut(taken.text, 40)}`),
+  ];
 }
 
 const arrowAt = (spec: SpecVerdict, index: number | null): ArrowVerdict | undefined =>

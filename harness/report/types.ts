@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../diagnostics/index.ts';
 import type { Diagram } from '../diagram/index.ts';
-import type { RunVerdict } from '../verdict/index.ts';
+import type { Outcome, RunVerdict } from '../verdict/index.ts';
 
 /** The input of every reporter. */
 export interface ReportInput {
@@ -9,6 +9,8 @@ export interface ReportInput {
   readonly diagrams: readonly (Diagram | null)[];
   /** The text of each spec file, by path. */
   readonly sources: ReadonlyMap<string, string>;
+  /** The scenario that produced the trace. With it, the text and HTML reports start with the cause of a failure. */
+  readonly scenario?: ScenarioView;
   /** Use terminal colours in the text report. Default: false. */
   readonly colour?: boolean;
   /** Show values that look like secrets instead of `•••`. */
@@ -26,4 +28,35 @@ export interface Reporter {
   readonly name: string;
   readonly extension: string;
   readonly render: (input: ReportInput) => string;
+}
+
+/** A scenario, in words. */
+export interface ScenarioView {
+  /** Where it comes from, such as `shrunk in 12 runs`. */
+  readonly note: string;
+  readonly warnings: readonly string[];
+  readonly settings: readonly (readonly [name: string, value: string])[];
+  /** Only a fault has an `effect`. */
+  readonly steps: readonly { readonly text: string; readonly effect?: string }[];
+}
+
+/** The result of many runs, or of one run in which no diagram failed. */
+export interface SummaryPage {
+  readonly title: string;
+  readonly outcome: Outcome;
+  readonly totals: string;
+  readonly warnings: readonly string[];
+  readonly failure?: Pick<ReportInput, 'run' | 'scenario'>;
+  /** `href` is a relative URL. */
+  readonly link?: { readonly text: string; readonly href: string };
+  readonly tables: readonly SummaryTable[];
+}
+
+/** A collapsible table. A heading that starts with `#` marks a column of numbers. */
+export interface SummaryTable {
+  readonly title: string;
+  readonly note: string;
+  readonly isOpen: boolean;
+  readonly headings: readonly string[];
+  readonly rows: readonly (readonly string[])[];
 }

@@ -242,4 +242,20 @@ export interface RunVerdict {
   readonly minCoverage?: { readonly percent: number; readonly reached: number };
   /** A command that repeats this run. */
   readonly replay?: string;
+  /** For a run of a scenario: the invariants that do not hold. */
+  readonly failedInvariants?: readonly FailedInvariant[];
+  /** For a run of a scenario: the state that the system did not reach in time. */
+  readonly stuck?: string;
+  /** For a run of a scenario: the checks that need something which the system does not provide. */
+  readonly notChecked?: readonly { readonly name: string; readonly needs: readonly string[] }[];
+}
+
+/** A property of a scenario's run that diagrams cannot express, and that does not hold. */
+export interface FailedInvariant {
+  readonly name: string;
+  readonly message: string;
+  /** The events that show it, in trace order. Absent if the invariant is about the final state. */
+  readonly events?: readonly QuotedEvent[];
+  /** What the invariant requires. */
+  readonly requirement?: string;
 }

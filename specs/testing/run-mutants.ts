@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { scenarioLines } from '../../harness/cli/fuzz/summary.ts';
+import { scenarioLines } from '../../harness/cli/scenario-view.ts';
 import { fuzz, sizeOf } from '../../harness/fuzz/index.ts';
 import { readScenario, type Scenario } from '../../harness/system/index.ts';
 import { MUTANTS } from '../../reference-impl/mutants.ts';

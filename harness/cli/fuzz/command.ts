@@ -12,12 +12,13 @@ import {
 import { reporters, type ReportInput } from '../../report/index.ts';
 import { maskData } from '../../secrets/index.ts';
 import { readTraceText, toNdjson } from '../../trace/index.ts';
-import { exitCodeOf, judgeRun } from '../../verdict/index.ts';
+import { exitCodeOf } from '../../verdict/index.ts';
 import { outputProblem } from '../files.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
 import { writeOutput } from '../gate/write-output.ts';
+import { failedInvariant, maskedJson } from '../scenario-view.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { targetFiles } from '../target/options.ts';
 import { tell } from '../tell.ts';
@@ -25,8 +26,8 @@ import { WorkerPool } from './pool.ts';
 import { createFuzzProgress } from './progress.ts';
 import { formatJson, readSavedFailures, readScenarioFile, saveFailure, writeOrThrow } from './saved-failures.ts';
 import { loadFuzzSpecs, replayCommand, toFuzzError, toFuzzOptions, type Invocation } from './setup.ts';
-import { failureHtml, summaryHtml, summaryJunit } from './summary-files.ts';
-import { maskedJson, plural, summaryText, type FailureSummary, type Summary } from './summary.ts';
+import { failureHtml, failureReport, summaryHtml, summaryJunit } from './summary-files.ts';
+import { plural, summaryText, type FailureSummary, type Summary } from './summary.ts';
 
 interface Context {
   readonly io: Io;
@@ -178,18 +179,18 @@ async function publish(
     ...result,
     outcome,
     exitCode: interrupted ?? exitCodeOf(outcome),
-    ...(written && { failure: written.summary }),
+    ...(written && { failure: written }),
   });
   if (options.html !== undefined) await writeReport(io, options.html, summaryHtml(summary, options.html));
   if (options.junit !== undefined) await writeReport(io, options.junit, summaryJunit(summary));
-  io.out(options.json === true ? formatJson(summary) : (written?.text ?? '') + summaryText(summary, options));
+  io.out(options.json === true ? formatJson(summary) : summaryText(summary, options, io.isColour));
   return summary.exitCode;
 }
 
 async function writeFailure(
   { io, invocation, loaded, search }: Context,
   failure: FuzzFailure,
-): Promise<{ summary: FailureSummary; text: string }> {
+): Promise<FailureSummary> {
   const { scenario, findings, shrinkRuns, isMinimal, isReproduced, shrinkError, isComplete } = failure;
   const files = failureFiles(invocation.options.out);
   const replay = replayCommand(
@@ -205,26 +206,21 @@ async function writeFailure(
   const failing = loaded.specs.filter((_, index) =>
     ['violates', 'incomplete'].includes(failure.verdicts[index]?.outcome ?? ''),
   );
-  const run = judgeRun(failing.map(({ contract }) => checkAfresh(contract, trace, isComplete)));
-  const input = { run, diagrams: failing.map(({ diagram }) => diagram), sources: loaded.sources };
   const summary = {
     scenario,
     findings,
+    failedInvariants: findings.filter(({ kind }) => kind === 'invariant').map((one) => failedInvariant(one, trace)),
     shrinkRuns,
     isMinimal,
     isReproduced,
     ...(shrinkError !== undefined && { shrinkError }),
     replay,
     files,
-    verdicts: run.specs,
+    verdicts: failing.map(({ contract }) => checkAfresh(contract, trace, isComplete)),
   };
-  // If only an invariant failed, the report of the diagrams would look like a pass.
-  await writeReport(
-    io,
-    files.report,
-    failing.length > 0 ? render('html', { ...input, run: { ...run, replay } }) : failureHtml(maskData(summary)),
-  );
-  return { summary, text: failing.length > 0 ? `${render('text', { ...input, colour: io.isColour })}\n` : '' };
+  const input = { ...failureReport(summary), diagrams: failing.map(({ diagram }) => diagram), sources: loaded.sources };
+  await writeReport(io, files.report, failing.length > 0 ? render('html', input) : failureHtml(maskData(summary)));
+  return summary;
 }
 
 async function writeReport(io: Io, file: string, text: string): Promise<void> {

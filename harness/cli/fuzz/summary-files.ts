@@ -1,83 +1,96 @@
 import { dirname, relative, sep } from 'node:path';
 import type { FuzzFinding, SpecExploration } from '../../fuzz/index.ts';
-import { escapeText } from '../../report/index.ts';
+import { escapeText, renderSummaryPage, type ReportInput, type SummaryTable } from '../../report/index.ts';
+import { requirementOf, scenarioView } from '../scenario-view.ts';
 import {
+  failingRun,
   failureLines,
-  headline,
   rangeRows,
+  shrinkNote,
+  shrinkWarnings,
   specLine,
+  totals,
   warningLines,
   type FailureSummary,
   type Summary,
 } from './summary.ts';
 
-const STYLE = `:root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif }
-main { max-width: 60rem; margin: auto; padding: 1rem; overflow-wrap: anywhere }
-table { border-collapse: collapse; width: 100%; margin-block: 0.5rem 1.5rem }
-th, td { border-bottom: 1px solid #8886; padding: 0.25rem 0.5rem; text-align: left; vertical-align: top; min-width: 6rem }
-pre { white-space: pre-wrap; border-left: 4px solid #d33; background: #8881; padding: 1rem }
-summary { cursor: pointer; padding-block: 0.25rem }`;
-
-const element = (tag: string, text: string): string => `<${tag}>${escapeText(text)}</${tag}>`;
 const escapeLines = (lines: readonly string[]): string => lines.map(escapeText).join('\n');
+const headline = (summary: Summary): string => `${summary.outcome}: ${totals(summary)}`;
 
 /** A self-contained page with the outcome, the failure and what was explored. `file` is where it will be written. */
 export function summaryHtml(summary: Summary, file: string): string {
-  const { system, seed, explored, failure, invariants } = summary;
-  const link = (target: string): string => relative(dirname(file), target).split(sep).map(encodeURIComponent).join('/');
-  return page(`Fuzzing ${system}, seed ${seed}`, [
-    `<p>${element('strong', headline(summary))}</p>`,
-    ...warningLines(summary).map((line) => element('p', line)),
-    ...(failure === undefined
-      ? []
-      : [
-          '<h2>Failure</h2>',
-          failureBlock(failure),
-          `<p><a href="${link(failure.files.report)}">Open the report of the failing run</a></p>`,
-        ]),
-    '<h2>Ranges explored</h2>',
-    table(['Quantity', 'Values'], rangeRows(explored)),
-    '<h2>Arrows, branches and exceptions</h2>',
-    ...explored.specs.map(specDetails),
-    '<h2>Invariants checked</h2>',
-    element('p', invariants.join(', ')),
-  ]);
+  const { system, seed, outcome, explored, failure } = summary;
+  const href = (target: string): string => relative(dirname(file), target).split(sep).map(encodeURIComponent).join('/');
+  return renderSummaryPage({
+    title: `Fuzzing ${system}, seed ${seed}`,
+    outcome,
+    totals: totals(summary),
+    warnings: warningLines(summary),
+    ...(failure && { failure: failureReport(failure) }),
+    ...(failure !== undefined &&
+      failure.verdicts.length > 0 && {
+        link: { text: 'Open the diagrams of the failing run', href: href(failure.files.report) },
+      }),
+    tables: [
+      { title: 'Ranges explored', note: '', isOpen: true, headings: ['Quantity', 'Values'], rows: rangeRows(explored) },
+      ...explored.specs.map(specTable),
+      invariantTable(summary),
+    ],
+  });
 }
 
 /** The page for a run that broke an invariant but no diagram. */
-export const failureHtml = (failure: FailureSummary): string => page('An invariant failed', [failureBlock(failure)]);
+export const failureHtml = (failure: FailureSummary): string =>
+  renderSummaryPage({
+    title: 'An invariant failed',
+    outcome: 'violates',
+    totals: `no diagram failed · trace: ${failure.files.trace}`,
+    warnings: [],
+    failure: failureReport(failure),
+    tables: [],
+  });
 
-const failureBlock = (failure: FailureSummary): string => `<pre>${escapeLines(failureLines(failure))}</pre>`;
+/** The verdict and the scenario of a failure, as reports take them. */
+export const failureReport = (failure: FailureSummary): Pick<ReportInput, 'run' | 'scenario'> => ({
+  run: failingRun(failure),
+  scenario: scenarioView(failure.scenario, shrinkNote(failure), shrinkWarnings(failure)),
+});
 
-function specDetails(spec: SpecExploration): string {
-  const rows = spec.paths.map(({ kind, name, instances }) => [
+const specTable = (spec: SpecExploration): SummaryTable => ({
+  title: spec.name,
+  note: specLine(spec).slice(`${spec.name}: `.length),
+  isOpen: false,
+  headings: ['Kind', 'Name', '#Instances'],
+  rows: spec.paths.map(({ kind, name, instances }) => [
     kind,
     name,
     instances === 0 ? 'not reached' : String(instances),
-  ]);
-  return `<details>${element('summary', specLine(spec))}${table(['Kind', 'Name', 'Instances'], rows)}</details>`;
-}
+  ]),
+});
 
-function table(headings: readonly string[], rows: readonly (readonly string[])[]): string {
-  const row = (tag: string, cells: readonly string[]): string =>
-    `<tr>${cells.map((cell) => element(tag, cell)).join('')}</tr>\n`;
-  return `<table>${row('th', headings)}${rows.map((cells) => row('td', cells)).join('')}</table>`;
-}
-
-function page(title: string, parts: readonly string[]): string {
-  return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="generator" content="asdrawn">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-${element('title', title)}<style>${STYLE}</style></head>
-<body><main>${[element('h1', title), ...parts].join('\n')}</main></body></html>
-`;
+function invariantTable({ invariants, notChecked = [], failure }: Summary): SummaryTable {
+  const hasFailed = (name: string): boolean =>
+    failure?.findings.some((finding) => finding.kind === 'invariant' && finding.name === name) === true;
+  return {
+    title: 'Invariants',
+    note: notChecked.length === 0 ? '' : `${notChecked.length} not checked`,
+    isOpen: true,
+    headings: ['Name', 'Result', 'Requirement'],
+    rows: [
+      ...invariants.map((name) => [name, hasFailed(name) ? '✗ failed' : '✓ held', requirementOf(name) ?? '']),
+      ...notChecked.map(({ name, needs }) => [
+        name,
+        `○ not checked: needs ${needs.join(' and ')}`,
+        requirementOf(name) ?? '',
+      ]),
+    ],
+  };
 }
 
 /** One test case for each spec and invariant, and one for the search, so that the file fails whenever the command does. */
 export function summaryJunit(summary: Summary): string {
-  const { system, seed, explored, failure, invariants, exitCode } = summary;
+  const { system, seed, explored, failure, invariants, notChecked = [], exitCode } = summary;
   const failed = (message: string, lines: readonly string[]): string =>
     `<failure message="${escapeText(message)}">${escapeLines(lines)}</failure>`;
   const resultOf = (kind: FuzzFinding['kind'], name: string): string | undefined => {
@@ -95,6 +108,9 @@ export function summaryJunit(summary: Summary): string {
       );
     }),
     ...invariants.map((name) => testCase('invariant', name, resultOf('invariant', name) ?? '')),
+    ...notChecked.map(({ name, needs }) =>
+      testCase('invariant', name, `<skipped message="needs ${escapeText(needs.join(' and '))}"/>`),
+    ),
     testCase(
       'search',
       'search',
@@ -102,11 +118,11 @@ export function summaryJunit(summary: Summary): string {
     ),
   ];
   const countWith = (tag: string): number => cases.filter((text) => text.includes(`<${tag} `)).length;
-  const totals = `tests="${cases.length}" failures="${countWith('failure')}" errors="0"`;
+  const counts = `tests="${cases.length}" failures="${countWith('failure')}" errors="0"`;
   const properties = [['seed', String(seed)] as const, ['result', headline(summary)] as const, ...rangeRows(explored)];
   return `<?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="asdrawn" ${totals}>
-<testsuite name="${escapeText(`fuzz ${system}`)}" ${totals} skipped="${countWith('skipped')}">
+<testsuites name="asdrawn" ${counts}>
+<testsuite name="${escapeText(`fuzz ${system}`)}" ${counts} skipped="${countWith('skipped')}">
 <properties>
 ${properties.map(([name, value]) => `<property name="${escapeText(name)}" value="${escapeText(value)}"/>`).join('\n')}
 </properties>

@@ -1,11 +1,13 @@
 import { printable } from '../../diagnostics/index.ts';
 import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../../fuzz/index.ts';
-import { isSecretName, MASK } from '../../secrets/index.ts';
-import { readScenario } from '../../system/index.ts';
+import { causesText, notCheckedLines, scenarioCauses, specsText } from '../../report/index.ts';
+import { judgeRun, type FailedInvariant, type RunVerdict } from '../../verdict/index.ts';
+import { maskedJson, scenarioLines } from '../scenario-view.ts';
 import type { FuzzCommandOptions } from './setup.ts';
 
 /** A failure without its trace, which is in a file. `verdicts` has only the specs that failed. */
 export interface FailureSummary extends Omit<FuzzFailure, 'trace' | 'samples' | 'isComplete'> {
+  readonly failedInvariants: readonly FailedInvariant[];
   readonly replay: string;
   readonly files: Readonly<Record<'scenario' | 'trace' | 'report', string>>;
 }
@@ -16,33 +18,43 @@ export interface Summary extends Omit<FuzzResult, 'failure'> {
   readonly failure?: FailureSummary;
 }
 
-/** The summary for the terminal. */
-export function summaryText(summary: Summary, { replay, html, junit }: FuzzCommandOptions): string {
+/** The summary for the terminal. A failure starts with its cause and its scenario. */
+export function summaryText(summary: Summary, { replay, html, junit }: FuzzCommandOptions, colour: boolean): string {
   const { explored, failure } = summary;
+  const ranges = rangeRows(explored).map((row) => row.join(': '));
   const lines = [
-    ...(replay === undefined
-      ? ['explored:', ...indent([...rangeRows(explored).map((row) => row.join(': ')), ...explored.specs.map(specLine)])]
-      : []),
-    headline(summary),
+    ...(replay === undefined ? ['explored:', ...indent([...ranges, ...explored.specs.map(specLine)])] : []),
+    ...notCheckedLines(summary),
+    `${summary.outcome}: ${totals(summary)}`,
     ...warningLines(summary),
-    ...(failure === undefined || replay !== undefined ? [] : [shrinkLine(failure)]),
-    ...(failure === undefined ? [] : failureLines(failure)),
+    ...(failure === undefined ? [] : fileLines(failure)),
     ...Object.entries({ html, junit }).flatMap(([format, file]) => (file === undefined ? [] : [`${format}: ${file}`])),
   ];
-  return lines.map((line) => `${printable(line)}\n`).join('');
+  return (failure === undefined ? '' : failureText(failure, colour)) + printLines(lines);
 }
 
-/** A scenario on one line, with its secrets masked. */
-export const maskedJson = (scenario: unknown): string =>
-  JSON.stringify(scenario, (key, value: unknown) => (isSecretName(key) ? MASK : value));
+function failureText(failure: FailureSummary, colour: boolean): string {
+  const run = failingRun(failure);
+  // If an invariant is the cause, the diagrams show only its effects. They are in the HTML report.
+  const details = scenarioCauses({ run })[0]?.kind === 'spec' ? [specsText({ run, colour })] : [];
+  return ['', causesText({ run, colour }), printLines(shrunkScenarioLines(failure)), ...details, ''].join('\n');
+}
+
+/** The verdict of the shrunk scenario. */
+export function failingRun({ verdicts, failedInvariants, replay }: FailureSummary): RunVerdict {
+  const run = judgeRun(verdicts, replay);
+  return failedInvariants.length === 0 ? run : { ...run, outcome: 'violates', exitCode: 1, failedInvariants };
+}
+
+const printLines = (lines: readonly string[]): string => lines.map((line) => `${printable(line)}\n`).join('');
 const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 /** A count with its noun. */
 export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** The outcome and the totals, on one line. */
-export function headline({ outcome, explored: { runs, events, instances, inconclusive } }: Summary): string {
+/** How much the search checked, on one line. */
+export function totals({ explored: { runs, events, instances, inconclusive } }: Summary): string {
   const percent = ((100 * inconclusive) / Math.max(1, instances)).toFixed(2);
-  return `${outcome}: ${plural(runs, 'run')}, ${plural(events, 'event')}, ${plural(instances, 'instance')}, ${inconclusive} inconclusive (${percent}%)`;
+  return `${plural(runs, 'run')}, ${plural(events, 'event')}, ${plural(instances, 'instance')}, ${inconclusive} inconclusive (${percent}%)`;
 }
 
 const NO_EVENTS = [
@@ -104,41 +116,37 @@ export function specLine({ name, instances, paths }: SpecExploration): string {
   return `${name}: ${[plural(instances, 'instance'), ...shares].join(', ')}`;
 }
 
-function shrinkLine({ shrinkRuns, isMinimal }: FailureSummary): string {
+/** How the failing scenario was shrunk. */
+export function shrinkNote({ shrinkRuns, isMinimal }: FailureSummary): string {
+  if (shrinkRuns === 0 && !isMinimal) return 'not shrunk';
   return `shrunk in ${plural(shrinkRuns, 'more run')}${isMinimal ? '' : '; a smaller scenario may also fail (see --max-shrink-runs)'}`;
 }
 
-/** What failed, in which scenario, and how to run it again. */
-export function failureLines({
-  findings,
-  scenario,
-  isReproduced,
-  shrinkError,
-  files,
-  replay,
-}: FailureSummary): string[] {
-  return [
-    ...findings.flatMap(({ kind, name, message }) => `failed ${kind} ${name}: ${message}`.trimEnd().split('\n')),
-    'scenario:',
-    ...indent(scenarioLines(scenario)),
-    ...(shrinkError === undefined ? [] : [`warning: shrinking ended early: ${shrinkError}`]),
-    ...(isReproduced || shrinkError !== undefined
-      ? []
-      : ['warning: the failure did not recur when the scenario was repeated; it may depend on real timing']),
-    `trace: ${files.trace}`,
-    `report: ${files.report}`,
-    `replay: ${replay}`,
-  ];
+/** Why a replay may not fail in the same way. */
+export function shrinkWarnings({ shrinkError, isReproduced }: FailureSummary): string[] {
+  if (shrinkError !== undefined) return [`warning: shrinking ended early: ${shrinkError}`];
+  return isReproduced
+    ? []
+    : ['warning: the failure did not recur when the scenario was repeated; it may depend on real timing'];
 }
 
-/** One line for each step of a control plane scenario. Any other scenario is one line of JSON. */
-export function scenarioLines(value: unknown): string[] {
-  const scenario = readScenario(JSON.stringify(value));
-  if (typeof scenario === 'string') return [maskedJson(value)];
-  const describe = (fields: object): string =>
-    Object.entries(fields)
-      .map(([key, field]) => (typeof field === 'string' ? field : `${key}=${JSON.stringify(field)}`))
-      .filter((word) => !/=(\[\]|\{\})$/.test(word))
-      .join(' ');
-  return [`start ${describe(scenario.start)}`, ...scenario.steps.map(describe)];
-}
+const shrunkScenarioLines = (failure: FailureSummary): string[] => [
+  `scenario (${shrinkNote(failure)}):`,
+  ...indent(scenarioLines(failure.scenario)),
+  ...shrinkWarnings(failure),
+];
+
+const fileLines = ({ files, replay }: FailureSummary): string[] => [
+  `trace: ${files.trace}`,
+  `report: ${files.report}`,
+  `replay: ${replay}`,
+];
+
+/** What failed, in which scenario, and how to run it again. */
+export const failureLines = (failure: FailureSummary): string[] => [
+  ...causesText({ run: failingRun(failure) })
+    .trimEnd()
+    .split('\n'),
+  ...shrunkScenarioLines(failure),
+  ...fileLines(failure),
+];

@@ -41,6 +41,14 @@ export function findingsOf({ run, errors = [] }: ReportInput): readonly Finding[
       detail: error.hint,
       location: error,
     })),
+    ...(run.failedInvariants ?? []).map(({ name, message, requirement }): Finding => ({
+      rule: name,
+      ruleDescription: requirement ?? 'an invariant does not hold',
+      level: 'error',
+      subject: name,
+      message: `failed invariant ${name}: ${message}`,
+      location: run.specs[0] && startOf(run.specs[0]),
+    })),
     ...run.specs.flatMap((spec, index) => specFindings(spec, names[index] ?? '')),
   ];
   const [first] = run.specs;

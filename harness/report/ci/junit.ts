@@ -73,10 +73,19 @@ function runSuites({ run, errors = [] }: ReportInput): readonly Suite[] {
     body: shortened(`${file}:${line} ${message}\nhint: ${hint}`),
   }));
   return [
+    { name: 'invariants', cases: invariantCases(run) },
     { name: 'coverage', cases: gate === null ? [] : [failure('enough was seen', 'violates', gate)] },
     { name: 'asdrawn', cases: isEmpty ? [failure('as drawn', 'vacuous', 'no spec was checked')] : errorCases },
   ].filter(({ cases }) => cases.length > 0);
 }
+
+const invariantCases = ({ failedInvariants = [], notChecked = [] }: ReportInput['run']): readonly Case[] => [
+  ...failedInvariants.map(({ name, message }) => failure(name, 'violates', message)),
+  ...notChecked.map(({ name, needs }): Case => ({
+    ...failure(name, '', `needs ${needs.join(' and ')}`),
+    result: 'skipped',
+  })),
+];
 
 const failure = (name: string, type: string, message: string): Case => ({
   name,

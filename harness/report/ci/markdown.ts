@@ -1,6 +1,7 @@
 import { printable } from '../../diagnostics/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { shortened } from '../long-text.ts';
+import { notCheckedLines } from '../scenario-causes.ts';
 import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { findingsOf, type Finding } from './findings.ts';
@@ -15,9 +16,10 @@ export function renderMarkdown(input: ReportInput): string {
   const { specs, replay } = input.run;
   const names = specNames(specs);
   const rows = specs.map((spec, index) => tableRow(spec, names[index] ?? ''));
-  const notes = specs.flatMap(({ remarks }, index) =>
-    remarks.map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`),
-  );
+  const notes = [
+    ...notCheckedLines(input.run).map((line) => `- ${code(line)}`),
+    ...specs.flatMap(({ remarks }, index) => remarks.map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`)),
+  ];
   const blocks = [
     ['<!-- asdrawn report -->'],
     [`### ${resultLine(input)}`],

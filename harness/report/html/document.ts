@@ -1,5 +1,6 @@
 import { causeShare } from '../causes.ts';
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
+import { notCheckedLines } from '../scenario-causes.ts';
 import {
   counted,
   instanceCounts,
@@ -13,9 +14,10 @@ import {
   waiverText,
 } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
-import { OUTCOME_TONES, outcomeText, section, table } from './elements.ts';
+import { OUTCOME_TONES, outcomeText, section, table, warningCard } from './elements.ts';
 import { embeddedJson, pageDataOf } from './page-data.ts';
 import { SCRIPT, SCRIPT_HASH } from './page-script.generated.ts';
+import { scenarioPanel } from './scenario-panel.ts';
 import { specCard } from './spec-card.ts';
 import { specViewsOf, type SpecView } from './spec-view.ts';
 import { STYLE } from './style.ts';
@@ -47,7 +49,7 @@ export function renderHtml(input: ReportInput): string {
     <body>
       ${header(input)}
       <main>
-        ${problems(input, views)}${contents(input, views)}
+        ${scenarioPanel(input)}${problems(input, views)}${warningCard(notCheckedLines(input.run))}${contents(input, views)}
         <p id="matches" class="muted" role="status"></p>
         ${cards}
       </main>

@@ -56,3 +56,9 @@ export function section(
     ${body}`;
   return isOpen ? html`<details open="open">${content}</details>` : html`<details>${content}</details>`;
 }
+
+/** A card with one warning on each line. */
+export const warningCard = (warnings: readonly string[]): Markup =>
+  warnings.length === 0
+    ? NOTHING
+    : html`<div class="card">${warnings.map((text) => html`<p class="warning warn">${text}</p>`)}</div>`;

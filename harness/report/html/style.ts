@@ -98,6 +98,21 @@ footer { padding: 4px 0 32px; color: var(--muted); font-size: 12px; line-height:
 @media (max-width: 900px) { .compare { grid-template-columns: minmax(0, 1fr); } }
 @media print { .js .pane, .causes, .instances .scroll { max-height: none; } #search, #theme, #inspector { display: none; } }`;
 
+const SCENARIO = `
+.failure { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(460px, 100%), 1fr)); gap: 0 12px; }
+.js .failure ~ .card .pane { max-height: max(320px, 100vh - 200px); }
+.failure h3, .reasons li, .warning { padding: 8px 16px; border-top: 1px solid var(--rule); overflow-wrap: anywhere; }
+details h3 { padding: 8px 16px; }
+.reasons { list-style: none; } .reasons .tone { white-space: normal; } .reasons .message { white-space: pre-wrap; }
+.reasons li:first-child { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); } .reasons li:first-child .message { font-size: 17px; }
+.reasons .scroll { margin: 8px 0 4px; background: var(--card); } .reasons th, .reasons td { padding: 3px 8px; } .decisive { color: var(--tone); font-weight: 600; }
+.command { padding: 0 16px 12px; overflow-wrap: anywhere; user-select: all; }
+.warning { background: var(--soft); } .warning:first-child { border-top: 0; }
+.scenario-steps { max-height: 320px; overflow-y: auto; padding: 0 16px 10px 44px; overflow-wrap: anywhere; }
+.scenario-steps li { padding: 2px 8px; } .scenario-steps ::marker { color: var(--muted); }
+.scenario-steps .fault { background: var(--soft); border-radius: 4px; } .fault code { color: var(--tone); font-weight: 600; } .fault p { padding: 0; }
+td.text { vertical-align: top; overflow-wrap: break-word; }`;
+
 const SEQUENCE = `
 .sequence { margin: 0 auto; font-size: 12px; }
 .sequence svg { display: block; width: 100%; }
@@ -137,4 +152,4 @@ text.mark { text-anchor: start; fill: var(--tone); font-size: 10px; font-weight:
 text.mark.right { text-anchor: end; }`;
 
 /** The style sheet of the HTML report. */
-export const STYLE = BASE + PAGE + SEQUENCE;
+export const STYLE = BASE + PAGE + SCENARIO + SEQUENCE;

@@ -1,0 +1,82 @@
+import type { QuotedEvent } from '../../verdict/index.ts';
+import { html, NOTHING, type Markup } from '../markup.ts';
+import { causeHeading, scenarioCauses, type ScenarioCause } from '../scenario-causes.ts';
+import { counted, labelWithStatus } from '../summary.ts';
+import type { ReportInput, ScenarioView } from '../types.ts';
+import { factList, OUTCOME_TONES, outcomeText, section, table } from './elements.ts';
+
+const CAUSES_MAX = 8;
+
+/** Why a scenario failed, next to its steps and faults. Empty if the trace did not come from a scenario. */
+export function scenarioPanel(input: Pick<ReportInput, 'run' | 'scenario'>): Markup {
+  const { scenario, run } = input;
+  const causes = scenarioCauses(input);
+  if (scenario === undefined) return NOTHING;
+  if (causes.length === 0)
+    return html`<div class="card">${section({ title: 'Scenario', note: scenario.note }, scenarioBody(scenario))}</div>`;
+  return html`<div class="failure">
+    <section class="card" aria-labelledby="cause">
+      <header><h2 id="cause">Cause</h2></header>
+      ${causeList(causes)}
+      ${
+        run.replay === undefined
+          ? NOTHING
+          : html`<h3>Replay</h3>
+              <p class="command"><code>${run.replay}</code></p>`
+      }
+    </section>
+    <section class="card" aria-labelledby="scenario">
+      <header>
+        <h2 id="scenario">Scenario</h2>
+        <span class="muted">${scenario.note}</span>
+      </header>
+      ${scenarioBody(scenario)}
+    </section>
+  </div>`;
+}
+
+function causeList(causes: readonly ScenarioCause[]): Markup {
+  const items = causes.slice(0, CAUSES_MAX).map(
+    (cause) =>
+      html`<li class="${OUTCOME_TONES[cause.outcome]}">
+        <p>${outcomeText(cause.outcome, causeHeading(cause))}</p>
+        <p class="message">${cause.message}</p>
+        ${cause.detail === undefined ? NOTHING : html`<p class="muted">${cause.detail}</p>`}
+        ${evidence(cause.events ?? [])}
+      </li>`,
+  );
+  const more =
+    causes.length > CAUSES_MAX ? html`<li>and ${counted(causes.length - CAUSES_MAX, 'more cause')}</li>` : NOTHING;
+  return html`<ol class="reasons">
+    ${items}${more}
+  </ol>`;
+}
+
+function evidence(events: readonly QuotedEvent[]): Markup {
+  const rows = events.map(
+    (event, index) =>
+      html`<tr class="${index === events.length - 1 ? 'decisive' : ''}">
+        <td class="number" title="${event.source}">${event.line}</td>
+        <td>${event.from} → ${event.to}</td>
+        <td class="long mono">${labelWithStatus(event)}</td>
+      </tr>`,
+  );
+  return rows.length === 0 ? NOTHING : table(['#Trace line', 'Participants', 'Message'], rows);
+}
+
+function scenarioBody({ steps, settings, warnings }: ScenarioView): Markup {
+  const items = steps.map(
+    ({ text, effect }) =>
+      html`<li class="${effect === undefined ? '' : 'fault warn'}">
+        <code>${text}</code>${effect === undefined ? NOTHING : html`<p>${effect}</p>`}
+      </li>`,
+  );
+  const faults = steps.filter(({ effect }) => effect !== undefined).length;
+  const list = html`<h3>
+      ${counted(steps.length, 'step')}, ${faults === 0 ? 'no faults' : `including ${counted(faults, 'fault')}`}
+    </h3>
+    <ol class="scenario-steps" tabindex="0" aria-label="Steps">
+      ${items}
+    </ol>`;
+  return html`${warnings.map((text) => html`<p class="warning warn">${text}</p>`)}${steps.length === 0 ? NOTHING : list}${factList(settings)}`;
+}

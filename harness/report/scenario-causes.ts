@@ -1,0 +1,70 @@
+import type { FailedInvariant, Outcome, QuotedEvent, RunVerdict, SpecVerdict } from '../verdict/index.ts';
+import { causeLine, causesOf, type Cause } from './causes.ts';
+import { instanceName } from './summary.ts';
+import type { ReportInput } from './types.ts';
+
+const EVENTS_MAX = 8;
+const END_OF_TRACE = Number.MAX_SAFE_INTEGER - 1;
+const FINAL_STATE = END_OF_TRACE + 1;
+
+/** One reason why a scenario failed. */
+export interface ScenarioCause {
+  readonly kind: 'invariant' | 'spec' | 'stuck';
+  readonly outcome: Outcome;
+  /** The invariant's name, or the location of the arrow. Empty for a stuck scenario. */
+  readonly subject: string;
+  readonly message: string;
+  /** What the invariant requires, or an instance that violates the diagram. */
+  readonly detail?: string;
+  /** The last events that led to a failed invariant. */
+  readonly events?: readonly QuotedEvent[];
+}
+
+/**
+ * The reasons why a scenario failed, most likely cause first. That is the earliest wrong event, because later ones often
+ * follow from it. Missing messages and a wrong final state have no position, and come after it.
+ */
+export function scenarioCauses({ run }: Pick<ReportInput, 'run'>): readonly ScenarioCause[] {
+  const { failedInvariants = [], stuck, specs } = run;
+  const invariants = failedInvariants.map((one) => ({
+    cause: invariantCause(one),
+    line: one.events?.at(-1)?.line ?? FINAL_STATE,
+  }));
+  const failures = specs.flatMap((spec) =>
+    causesOf(spec).map((cause) => ({ cause: specCause(spec, cause), line: firstLine(cause) })),
+  );
+  const violations = [...invariants, ...failures.filter(({ cause }) => cause.outcome === 'violates')];
+  return [
+    ...violations.sort((a, b) => a.line - b.line).map(({ cause }) => cause),
+    ...(stuck === undefined ? [] : [{ kind: 'stuck', outcome: 'incomplete', subject: '', message: stuck } as const]),
+    ...failures.map(({ cause }) => cause).filter(({ outcome }) => outcome === 'incomplete'),
+  ];
+}
+
+/** `failed invariant bound-once`, `failed spec diagram.mmd:12`. */
+export const causeHeading = ({ kind, outcome, subject }: ScenarioCause): string =>
+  kind === 'stuck' ? 'the scenario got stuck' : `${outcome === 'violates' ? 'failed' : outcome} ${kind} ${subject}`;
+
+/** `not checked: containers-match, which needs containers()`. */
+export const notCheckedLines = ({ notChecked = [] }: Pick<RunVerdict, 'notChecked'>): readonly string[] =>
+  notChecked.map(({ name, needs }) => `not checked: ${name}, which needs ${needs.join(' and ')}`);
+
+const invariantCause = ({ name, message, requirement, events }: FailedInvariant): ScenarioCause => ({
+  kind: 'invariant',
+  outcome: 'violates',
+  subject: name,
+  message,
+  ...(requirement !== undefined && { detail: `Required: ${requirement}` }),
+  ...(events && { events: events.slice(-EVENTS_MAX) }),
+});
+
+const specCause = (spec: SpecVerdict, cause: Cause): ScenarioCause => ({
+  kind: 'spec',
+  outcome: cause.outcome,
+  subject: cause.arrow === undefined ? spec.spec.file : `${cause.arrow.file}:${cause.arrow.line}`,
+  message: causeLine(spec, cause),
+  detail: `Example: ${instanceName(cause.instances[0])}`,
+});
+
+const firstLine = ({ instances }: Cause): number =>
+  instances.reduce((first, { violations }) => Math.min(first, violations[0]?.event?.line ?? first), END_OF_TRACE);
