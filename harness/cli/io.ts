@@ -1,3 +1,5 @@
+import type { Diagnostic } from '../diagnostics/index.ts';
+
 /** A command's input and output. Tests replace it to run commands in-process. */
 export interface Io {
   readonly out: (text: string) => void;
@@ -12,6 +14,10 @@ export interface Io {
   readonly isErrorTerminal?: boolean;
   /** The prefix of suggested commands: `npx asdrawn`, or `npm run -s asdrawn --` in a checkout. */
   readonly command: string;
+  /** Receives the errors that are printed. */
+  readonly onErrors?: (errors: readonly Diagnostic[]) => void;
+  /** Called when the reports have been written. */
+  readonly onReported?: () => void;
 }
 
 /** The exit code for an invalid diagram, binding, trace or command line. See docs/verdicts.md. */

@@ -1,5 +1,5 @@
 import { Command, CommanderError } from 'commander';
-import { printableLines, withoutWorkflowCommands } from '../diagnostics/index.ts';
+import { printableLines, withoutWorkflowCommands, type Diagnostic } from '../diagnostics/index.ts';
 import { maskOutput } from '../secrets/index.ts';
 import { addBindCommand } from './commands/bind.ts';
 import { addCheckCommand } from './commands/check.ts';
@@ -13,6 +13,7 @@ import { addListenCommand, addMergeCommand } from './commands/live.ts';
 import { addParseCommand } from './commands/parse.ts';
 import { addRecordCommand } from './commands/record.ts';
 import { examples, type CommandContext } from './commands/definition.ts';
+import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 
 /** The commands, in the order of `--help`. Each imports its implementation only when it runs. */
@@ -33,27 +34,41 @@ const COMMANDS = [
 
 /** Runs one command line; returns the exit code (docs/verdicts.md). */
 export async function runProgram(world: Io, args: readonly string[], version: string): Promise<number> {
+  const run = { errors: new Array<Diagnostic>(), lastText: '', isReported: false };
   // Errors quote user text, which must not reach the terminal or a CI runner as commands.
   const io: Io = maskOutput({
     ...world,
     err: (text) => {
       const clear = world.isErrorTerminal === true && text.startsWith(CLEAR_LINE) ? CLEAR_LINE : '';
+      if (clear === '') run.lastText = text;
       world.err(clear + withoutWorkflowCommands(printableLines(text.slice(clear.length))));
     },
   });
+  const observed: Io = {
+    ...io,
+    onErrors: (errors) => (run.errors = run.errors.concat(errors)),
+    onReported: () => (run.isReported = true),
+  };
+  const code = await parseAndRun({ io: observed, unmaskedOut: world.out }, args, version);
+  if (code === 'usage-error' || (code === EXIT_AUTHOR_ERROR && !run.isReported && VERDICT_COMMANDS.has(args[0] ?? '')))
+    await (await import('./gate/failed-run.ts')).reportFailedRun(io, args, run);
+  return code === 'usage-error' ? EXIT_AUTHOR_ERROR : code;
+}
+
+async function parseAndRun(
+  context: Omit<CommandContext, 'exitWith'>,
+  args: readonly string[],
+  version: string,
+): Promise<number | 'usage-error'> {
   let code = 0;
   const exitWith = (run: Promise<number>): Promise<void> => run.then((value) => void (code = value));
-  const program = createProgram({ io, exitWith, unmaskedOut: world.out }, version);
   try {
-    await program.parseAsync(args, { from: 'user' });
+    await createProgram({ ...context, exitWith }, version).parseAsync(args, { from: 'user' });
     return code;
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     // Commander also throws after --help and --version, which are not errors.
-    if (error.exitCode === 0) return 0;
-    const { removeReportsAfterUsageError } = await import('./gate/usage-error.ts');
-    await removeReportsAfterUsageError(io, args);
-    return EXIT_AUTHOR_ERROR;
+    return error.exitCode === 0 ? 0 : 'usage-error';
   }
 }
 

@@ -26,6 +26,7 @@ export function tellAll(io: Io, diagnostics: readonly Diagnostic[], sources: Rea
   }
   for (const rest of groupBy(groups.slice(PRINTED_MAX).flat(), ({ code }) => code))
     io.err(`… and ${rest.length} more ${rest[0].code} at ${locationsOf(rest)}\n`);
+  io.onErrors?.(diagnostics.filter(({ severity }) => severity === 'error'));
   return hasErrors(diagnostics);
 }
 

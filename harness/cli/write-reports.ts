@@ -95,6 +95,7 @@ export async function report(io: Io, verdict: ReportInput, options: ReportFiles)
     for (const name of FILE_REPORTS)
       if (options[name] !== undefined) io.out(withoutWorkflowCommands(`${name}: ${printable(options[name])}\n`));
   }
+  io.onReported?.();
   return reportExitCode(input);
 }
 
@@ -119,7 +120,8 @@ async function appendJobSummary(input: ReportInput): Promise<Problem | null> {
   );
 }
 
-function render(name: string, input: ReportInput): string {
+/** Renders a report by the name of its reporter. */
+export function render(name: string, input: ReportInput): string {
   const reporter = reporters.find((row) => row.name === name);
   if (reporter === undefined) throw new Error(`there is no reporter "${name}" in the table of reporters`);
   return reporter.render(input);

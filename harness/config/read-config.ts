@@ -15,6 +15,7 @@ export interface ConfigFile {
 /** `value` is null if the file has errors. `reportFiles` is filled even then, so that stale reports can be removed. */
 export interface ConfigRead extends Read<ConfigFile | null> {
   readonly reportFiles: readonly string[];
+  readonly junitFile?: string;
 }
 
 /** Parses and validates the text of a config file. */
@@ -29,7 +30,9 @@ export function readConfig(text: string, file: string): ConfigRead {
   const reportFiles = ['html', 'junit', 'sarif', 'markdown']
     .map((name) => document.getIn(['reports', name]))
     .filter((path) => typeof path === 'string');
-  const failed = (diagnostics: readonly Diagnostic[]): ConfigRead => ({ value: null, diagnostics, reportFiles });
+  const junitFile = document.getIn(['reports', 'junit']);
+  const paths = { reportFiles, ...(typeof junitFile === 'string' && { junitFile }) };
+  const failed = (diagnostics: readonly Diagnostic[]): ConfigRead => ({ value: null, diagnostics, ...paths });
 
   const [syntaxError] = document.errors;
   if (syntaxError !== undefined) return failed([errorAtOffset(syntaxError.pos[0], invalidYaml(syntaxError.message))]);
@@ -47,7 +50,7 @@ export function readConfig(text: string, file: string): ConfigRead {
   if (!validate(config)) return failed((validate.errors as DefinedError[]).map((error) => errorAt(...explain(error))));
 
   const [first, second] = ['trace', 'endpoint', 'command'].filter((key) => key in config);
-  if (first === undefined || second === undefined) return { value: { config, errorAt }, diagnostics: [], reportFiles };
+  if (first === undefined || second === undefined) return { value: { config, errorAt }, diagnostics: [], ...paths };
   const message = `"${first}" and "${second}" are both trace sources`;
   return failed([errorAt([second], { code: 'CFG104', message, hint: 'keep one of them' })]);
 }

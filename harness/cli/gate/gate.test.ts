@@ -274,7 +274,8 @@ describe('a run that exits with 2', () => {
     config(more);
     process.env['GITHUB_STEP_SUMMARY'] = 'docs';
     expect((await run('check', ...args)).code).toBe(2);
-    expect(Object.values(REPORTS).filter(existsSync)).toEqual([]);
+    expect(Object.values(REPORTS).filter(existsSync)).toEqual([REPORTS.junit]);
+    expect(read(REPORTS.junit)).toContain('tests="1" failures="0" errors="1"');
   });
 
   test.each(Object.keys(REPORTS))('keeps a spec that was given to --%s by mistake', async (name) => {

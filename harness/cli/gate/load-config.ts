@@ -23,16 +23,24 @@ export const findConfig = (option: string | false | undefined): string | undefin
 export async function loadConfig(
   io: Io,
   file: string,
-): Promise<{ readonly loaded: LoadedConfig | null; readonly reportFiles: readonly string[] }> {
+): Promise<{
+  readonly loaded: LoadedConfig | null;
+  readonly reportFiles: readonly string[];
+  readonly junitFile?: string;
+}> {
   const text = await readText(file);
   if (typeof text !== 'string') {
     tell(io, [text.problem], new Map());
     return { loaded: null, reportFiles: [] };
   }
   const { readConfig } = await import('../../config/index.ts');
-  const { value, diagnostics, reportFiles } = readConfig(text, file);
+  const { value, diagnostics, reportFiles, junitFile } = readConfig(text, file);
   tell(io, diagnostics, new Map([[file, text]]));
   const folder = dirname(file);
   const locate = (path: string): string => (isAbsolute(path) || path === '-' ? path : join(folder, path));
-  return { loaded: value && { ...value, folder, locate }, reportFiles: reportFiles.map(locate) };
+  return {
+    loaded: value && { ...value, folder, locate },
+    reportFiles: reportFiles.map(locate),
+    ...(junitFile !== undefined && { junitFile: locate(junitFile) }),
+  };
 }

@@ -3,6 +3,9 @@ import { lstat, open, rm, stat, truncate } from 'node:fs/promises';
 /** The reports that are written to a file. Each name is a reporter, a flag and a key under `reports` in the config. */
 export const FILE_REPORTS = ['html', 'junit', 'sarif', 'markdown'] as const;
 
+/** The commands whose reports are verdicts. */
+export const VERDICT_COMMANDS: ReadonlySet<string> = new Set(['check', 'conformance', 'listen', 'merge']);
+
 export type ReportPaths = Readonly<Partial<Record<(typeof FILE_REPORTS)[number], string>>>;
 
 /** The paths of all requested report files. */

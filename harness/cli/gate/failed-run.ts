@@ -1,0 +1,58 @@
+/** The reports of a run that ends with exit code 2 before it has a verdict. */
+import { stat } from 'node:fs/promises';
+import type { Diagnostic } from '../../diagnostics/index.ts';
+import { judgeRun } from '../../verdict/index.ts';
+import { problem, writeText } from '../files.ts';
+import type { Io } from '../io.ts';
+import { render } from '../write-reports.ts';
+import { findConfig, loadConfig } from './load-config.ts';
+import { FILE_REPORTS, removeStaleReports, VERDICT_COMMANDS } from './report-files.ts';
+
+/** What a run printed to the error stream. */
+export interface Failure {
+  readonly errors: readonly Diagnostic[];
+  /** The last text, which is the error if there are no diagnostics. */
+  readonly lastText: string;
+}
+
+/**
+ * Removes stale reports, and writes the errors as JSON and JUnit if those were requested. It reads the raw arguments,
+ * because the failure may be that they cannot be parsed.
+ */
+export async function reportFailedRun(io: Io, args: readonly string[], failure: Failure): Promise<void> {
+  const [name = ''] = args;
+  const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  const valuesOf = (flag: string): string[] =>
+    own.flatMap((arg, index) => {
+      if (arg === `--${flag}`) return own[index + 1] ?? [];
+      return arg.startsWith(`--${flag}=`) ? arg.slice(arg.indexOf('=') + 1) : [];
+    });
+  await removeStaleReports(FILE_REPORTS.flatMap(valuesOf));
+  if (!VERDICT_COMMANDS.has(name)) return;
+  const usesConfig =
+    name !== 'conformance' && !own.some((arg) => /^--(?:no-config|config-participants-only)$/.test(arg));
+  const config = usesConfig ? findConfig(valuesOf('config')[0]) : undefined;
+  const configured = config === undefined ? null : await loadConfig({ ...io, err: () => undefined }, config);
+  await removeStaleReports(configured?.reportFiles ?? []);
+
+  const errors = failure.errors.length > 0 ? [...failure.errors] : [usageError(failure.lastText)];
+  const input = {
+    run: { ...judgeRun([]), outcome: 'inconclusive' as const },
+    diagrams: [],
+    sources: new Map(),
+    errors,
+  };
+  const junit = valuesOf('junit')[0] ?? configured?.junitFile;
+  // A path that cannot be written has been reported already, or will be by the next run.
+  if (junit !== undefined && (await isFree(junit))) await writeText(junit, render('junit', input));
+  if (own.includes('--json')) io.out(render('json', input));
+}
+
+/** The path may be the very mistake that ended the run, so no file is replaced. */
+const isFree = async (file: string): Promise<boolean> =>
+  !file.startsWith('-') && ((await stat(file).catch(() => null))?.size ?? 0) === 0;
+
+function usageError(text: string): Diagnostic {
+  const [message = '', hint = 'see the error output'] = text.trim().split('\nhint: ');
+  return problem('CLI418', '<arguments>', message.replace(/^(?:asdrawn[ \w]*|error): /, ''), hint).problem;
+}
