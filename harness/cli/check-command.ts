@@ -11,6 +11,7 @@ import { frameSources } from './streaming/code-frames.ts';
 import { withProgress } from './streaming/progress-line.ts';
 import { tell } from './tell.ts';
 import { withTrace, type OpenedTrace, type TraceOptions } from './trace-input.ts';
+import { noteSurvivors } from './trace-sources/survivors.ts';
 import { conclude, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 
 export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Gate, LimitFlags {
@@ -45,7 +46,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     const sources = new Map([...loaded.sources, ...opened.sources]);
     if (tell(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
       return EXIT_AUTHOR_ERROR;
-    const { verdicts } = settleVerdicts(io, loaded, checked.verdicts, diagnostics);
+    const { verdicts } = settleVerdicts(io, loaded, noteSurvivors(checked.verdicts, diagnostics), diagnostics);
     // The sample is only used to suggest bindings for arrows that never matched.
     const needsSample = verdicts.some((verdict) => neverSeen(verdict).length > 0);
     const example = async (): Promise<Trace> => (await opened.sample()).value;

@@ -11,6 +11,8 @@ export interface Interruption {
   readonly signal: AbortSignal;
   /** The exit code if there was one, or null. */
   readonly code: () => number | null;
+  /** The first signal, or null. */
+  readonly name: () => NodeJS.Signals | null;
 }
 
 /**
@@ -18,20 +20,24 @@ export interface Interruption {
  */
 export async function interruptible<T>(work: (interruption: Interruption) => Promise<T>): Promise<T> {
   const controller = new AbortController();
-  let code: number | null = null;
+  let first: (typeof SIGNALS)[number] | null = null;
   let firstAt: number | undefined;
   const listeners = SIGNALS.map((name) => {
     const listener = (): void => {
       firstAt ??= performance.now();
       if (performance.now() - firstAt > DUPLICATE_MS) process.exit(codeOf(name));
-      code ??= codeOf(name);
+      first ??= name;
       controller.abort();
     };
     process.on(name, listener);
     return { name, listener };
   });
   try {
-    return await work({ signal: controller.signal, code: () => code });
+    return await work({
+      signal: controller.signal,
+      code: () => (first === null ? null : codeOf(first)),
+      name: () => first,
+    });
   } finally {
     for (const { name, listener } of listeners) process.off(name, listener);
   }

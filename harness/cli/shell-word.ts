@@ -1,3 +1,14 @@
-/** An argument as it can be pasted into a POSIX shell. */
-export const shellWord = (text: string): string =>
+/** An argument as it can be pasted into the platform's shell. */
+export const shellWord = (text: string): string => (process.platform === 'win32' ? windowsWord : posixWord)(text);
+
+const posixWord = (text: string): string =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+
+/** Quotes an argument for cmd.exe. PowerShell reads it the same way unless it contains `"`, `$`, `%` or a backtick. */
+export function windowsWord(text: string): string {
+  if (/^[\w+=:./-]+$/.test(text)) return text;
+  // Programs read backslashes as escapes only before a quote. A doubled quote does not end cmd.exe's own quoting.
+  const quote = (part: string): string => `"${part.replace(/\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`;
+  // cmd.exe expands %NAME% even inside quotes.
+  return /%.*%/.test(text) ? text.split('%').map(quote).join('^%') : quote(text);
+}

@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import picomatch from 'picomatch';
 import { applyPolicy, pathMatcher } from '../../config/index.ts';
 import type { Diagnostic } from '../../diagnostics/index.ts';
+import { shellCommand } from '../trace-sources/process-group.ts';
 import type { Gate, ReportFiles } from '../write-reports.ts';
 import type { LoadedConfig } from './load-config.ts';
 import { FILE_REPORTS } from './report-files.ts';
@@ -88,8 +89,7 @@ function traceSource({ config: { trace, endpoint, command }, locate }: LoadedCon
   if (trace !== undefined) return { trace: [trace].flat().map(locate) };
   if (endpoint !== undefined) return { endpoint };
   if (command === undefined) return {};
-  const shell = process.platform === 'win32' ? ['cmd.exe', '/d', '/s', '/c'] : ['sh', '-c'];
-  return { command: typeof command === 'string' ? [...shell, command] : command };
+  return { command: typeof command === 'string' ? shellCommand(command) : command };
 }
 
 function reportOptions({ config: { reports = {} }, locate }: LoadedConfig): ReportFiles {

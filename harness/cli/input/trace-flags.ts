@@ -23,7 +23,7 @@ export function withNativeTraceFlags(command: Command): Command {
     )
     .option(
       '--timeout <duration>',
-      'how long to read --endpoint, such as 90s or 5m (default: 30s, 10s per request)',
+      'time limit for the command, --listen or --endpoint, such as 90s or 5m (default for --endpoint: 30s, 10s per request)',
       parseTimeout,
     )
     .addOption(

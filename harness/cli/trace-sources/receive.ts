@@ -4,6 +4,7 @@ import { createWriteStream } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { setTimeout as delay } from 'node:timers/promises';
 import { createGzip } from 'node:zlib';
 import { RECEIVER_SOURCE, type Receiver } from '../../receiver/index.ts';
 import { isOtlpJson, lossDocument, type ByteInput } from '../../spans/index.ts';
@@ -16,7 +17,8 @@ import { openReceiver } from './open-receiver.ts';
 import { runCommand } from './run-command.ts';
 import { noSpansHint } from './sdk-hints.ts';
 import { Spool } from './spool.ts';
-import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
+import { survivorWarning } from './survivors.ts';
+import { COMMAND_SOURCE, rawTraceOf, type OpenContext, type RawTrace, type TraceOptions } from './types.ts';
 
 const QUIET_MS = 1000;
 /** Services started elsewhere do not get our variables, and SDKs export every 5 seconds by default. */
@@ -55,33 +57,52 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
     },
   });
   if ('problem' in receiver) return rawTraceOf(receiver);
-  const failure = await interruptible((interruption) => record(receiver, recording, interruption, context)).finally(
+  const recorded = await interruptible((interruption) => record(receiver, recording, interruption, context)).finally(
     receiver.close,
   );
-  if (failure !== undefined && 'problem' in failure) return rawTraceOf(failure);
-  if (recording.spanCount === 0) return { ...rawTraceOf(await noSpans(receiver, recording, options.command)), failure };
+  if ('problem' in recorded) return rawTraceOf(recorded);
+  const { failure, diagnostics } = recorded;
+  if (recording.spanCount === 0)
+    return { ...rawTraceOf(await noSpans(receiver, recording, options.command), diagnostics), failure };
   const input = await recording.spool.finish(saveTrace ?? RECEIVER_SOURCE);
-  if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input), failure };
-  return { ...rawTraceOf((await save(input, saveTrace)) ?? input), files: [saveTrace], failure };
+  if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input, diagnostics), failure };
+  return { ...rawTraceOf((await save(input, saveTrace)) ?? input, diagnostics), files: [saveTrace], failure };
 }
 
-/** Runs the command, or waits for a signal if there is none, and then waits for late spans. */
+/** Runs the command, or waits for a signal or the timeout if there is none, and then waits for late spans. */
 async function record(
   receiver: Receiver,
   recording: Recording,
-  { signal, code }: Interruption,
+  interruption: Interruption,
   { io, options }: OpenContext,
-): Promise<RawTrace['failure'] | Problem> {
-  const { command, listen, quietPeriod, maxWait } = options;
+): Promise<Pick<RawTrace, 'failure' | 'diagnostics'> | Problem> {
+  const { command, listen, timeout: timeoutMs } = options;
+  const afterExit = (): Promise<void> => awaitLateSpans(receiver, recording, options);
   if (listen !== undefined) io.err(`listening for OTLP on ${receiver.urls.join(', ')}\n`);
   if (command === undefined) {
     io.err('press Ctrl-C to stop recording and continue\n');
-    await once(signal, 'abort');
+    const { signal } = interruption;
+    await (timeoutMs === undefined ? once(signal, 'abort') : delay(timeoutMs, null, { signal }).catch(() => null));
+    await afterExit();
+    return { diagnostics: [] };
   }
-  const { env, warnings } = await commandEnvironment(command ?? [], receiver.env);
-  if (command !== undefined) tell(io, warnings, new Map());
-  const ended = command === undefined ? null : await runCommand(command, env, signal);
-  if (ended !== null && typeof ended !== 'string') return ended;
+  const { env, warnings } = await commandEnvironment(command, receiver.env);
+  tell(io, warnings, new Map());
+  const ended = await runCommand(command, { env, interruption, timeoutMs, err: io.err, afterExit });
+  if ('problem' in ended) return ended;
+  const diagnostics = ended.survivors.length === 0 ? [] : [survivorWarning(ended.survivors)];
+  if (ended.failure === null) return { diagnostics };
+  await recording.write(lossDocument(`${ended.failure}, so spans may be missing`));
+  const hint = 'see its output above; the run fails even if the spans conform';
+  const error = problem('CLI415', COMMAND_SOURCE, ended.failure, hint).problem;
+  return { diagnostics, failure: { error, exitCode: interruption.code() ?? EXIT_AUTHOR_ERROR } };
+}
+
+async function awaitLateSpans(
+  receiver: Receiver,
+  recording: Recording,
+  { listen, quietPeriod, maxWait }: TraceOptions,
+): Promise<void> {
   const quietMs = quietPeriod ?? (listen === undefined ? QUIET_MS : EXTERNAL_QUIET_MS);
   if (!(await receiver.settle({ quietMs, timeoutMs: maxWait === undefined ? undefined : quietMs + maxWait })))
     await recording.write(
@@ -89,16 +110,6 @@ async function record(
     );
   if (receiver.counts.unauthorized > 0)
     await recording.write(lossDocument('requests without a valid token were rejected'));
-  const message = command !== undefined && signal.aborted ? 'the command was interrupted' : ended;
-  if (message === null) return undefined;
-  await recording.write(lossDocument(`${message}, so spans may be missing`));
-  const error = problem(
-    'CLI415',
-    '<command>',
-    message,
-    'see its output above; the run fails even if the spans conform',
-  ).problem;
-  return { error, exitCode: code() ?? EXIT_AUTHOR_ERROR };
 }
 
 async function noSpans(

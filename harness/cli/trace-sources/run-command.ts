@@ -1,35 +1,115 @@
-import spawn from 'cross-spawn';
+import { once } from 'node:events';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Environment } from '../../receiver/index.ts';
 import { problem, reasonOf, type Problem } from '../files.ts';
+import type { Interruption } from '../interrupt.ts';
+import { startGroup, type ProcessGroup } from './process-group.ts';
 
-const STDERR = 2;
 const KILL_AFTER_MS = 10_000;
+const POLL_MS = 50;
 
-/**
- * Runs the user's command without a shell. Returns null if it succeeded, or else a sentence on how it ended.
- * Its output goes to standard error, which keeps standard output free for the verdict.
- */
-export function runCommand(
-  [program = '', ...args]: readonly string[],
-  env: Environment,
-  stop: AbortSignal,
-): Promise<string | null | Problem> {
-  return new Promise<string | null>((resolve, reject) => {
-    const child = spawn(program, args, { env, stdio: ['inherit', STDERR, STDERR] });
-    stop.addEventListener('abort', () => {
-      child.kill('SIGTERM');
-      setTimeout(() => child.kill('SIGKILL'), KILL_AFTER_MS).unref();
-    });
-    child.on('error', reject).on('exit', (code, signal) => {
-      if (code === null) resolve(`the command was ended by ${signal ?? 'a signal'}`);
-      else resolve(code === 0 ? null : `the command failed with exit code ${code}`);
-    });
-  }).catch((error: unknown) =>
-    problem(
-      'CLI413',
-      program,
-      `cannot run the command: ${reasonOf(error)}`,
-      "check its name; for pipes, && or VAR=value, use -- sh -c '...'",
-    ),
-  );
+export interface CommandOptions {
+  readonly env: Environment;
+  readonly interruption: Interruption;
+  readonly timeoutMs?: number | undefined;
+  /** How long the command may clean up after SIGTERM, SIGHUP or the timeout. After Ctrl-C there is no limit. */
+  readonly killAfterMs?: number;
+  readonly err: (text: string) => void;
+  /** Runs when the command has ended, while its remaining processes are still managed. */
+  readonly afterExit: () => Promise<void>;
 }
+
+export interface CommandResult {
+  /** Null if the command succeeded, or else a sentence on how it ended. */
+  readonly failure: string | null;
+  /** The processes that the command left running. */
+  readonly survivors: readonly string[];
+}
+
+/** Runs the user's command without a shell. An interruption or the timeout stops all its processes. */
+export async function runCommand(
+  command: readonly string[],
+  options: CommandOptions,
+): Promise<CommandResult | Problem> {
+  let group: ProcessGroup;
+  try {
+    group = startGroup(command, options.env);
+  } catch (error) {
+    return cannotRun(command, error);
+  }
+  const stopper = new Stopper(group, options);
+  try {
+    const failure = await failureOf(group).catch((error: unknown) => cannotRun(command, error));
+    if (failure !== null && typeof failure !== 'string') return failure;
+    await stopper.commandEnded();
+    await options.afterExit();
+    await stopper.commandEnded();
+    return { failure: stopper.reason ?? failure, survivors: group.members() };
+  } finally {
+    stopper.dispose();
+    group.release();
+  }
+}
+
+async function failureOf({ leader }: ProcessGroup): Promise<string | null> {
+  await once(leader, 'exit');
+  if (leader.exitCode === null) return `the command was ended by ${leader.signalCode ?? 'a signal'}`;
+  return leader.exitCode === 0 ? null : `the command failed with exit code ${leader.exitCode}`;
+}
+
+/** Stops a group on an interruption or the timeout. */
+class Stopper {
+  reason: string | undefined;
+  readonly #group: ProcessGroup;
+  readonly #options: CommandOptions;
+  readonly #timeout: NodeJS.Timeout | undefined;
+  #kill: NodeJS.Timeout | undefined;
+  #isKilled = false;
+
+  constructor(group: ProcessGroup, options: CommandOptions) {
+    this.#group = group;
+    this.#options = options;
+    const { timeoutMs, interruption } = options;
+    if (timeoutMs !== undefined)
+      this.#timeout = setTimeout(() => {
+        this.#stop('SIGTERM', `the command did not finish within ${timeoutMs / 1000}s (--timeout)`);
+      }, timeoutMs);
+    if (interruption.signal.aborted) this.#onInterrupt();
+    else interruption.signal.addEventListener('abort', this.#onInterrupt);
+  }
+
+  /** If the group is being stopped, waits for all of it: `npm` and `sh` exit while their children still clean up. */
+  async commandEnded(): Promise<void> {
+    clearTimeout(this.#timeout);
+    while (this.reason !== undefined && !this.#isKilled && this.#group.members().length > 0) await delay(POLL_MS);
+  }
+
+  dispose(): void {
+    clearTimeout(this.#timeout);
+    clearTimeout(this.#kill);
+    this.#options.interruption.signal.removeEventListener('abort', this.#onInterrupt);
+  }
+
+  readonly #onInterrupt = (): void => {
+    this.#stop(this.#options.interruption.name() ?? 'SIGTERM', 'the command was interrupted');
+  };
+
+  #stop(signal: NodeJS.Signals, reason: string): void {
+    this.reason ??= reason;
+    this.#group.signal(signal);
+    if (signal === 'SIGINT') this.#options.err('waiting for the command to clean up; press Ctrl-C again to kill it\n');
+    else
+      this.#kill ??= setTimeout(() => {
+        this.#isKilled = true;
+        this.#group.signal('SIGKILL');
+      }, this.#options.killAfterMs ?? KILL_AFTER_MS);
+  }
+}
+
+const cannotRun = ([program = '']: readonly string[], error: unknown): Problem =>
+  problem(
+    'CLI413',
+    program,
+    `cannot run the command: ${reasonOf(error)}`,
+    "check its name; for pipes, && or VAR=value, use -- sh -c '...'",
+  );

@@ -66,6 +66,8 @@ export interface OpenContext {
   readonly own: <T extends { readonly dispose: () => Promise<void> }>(resource: T) => T;
 }
 
+/** The source name of diagnostics about the command after `--`. */
+export const COMMAND_SOURCE = '<command>';
 export const MEBIBYTE = 1024 * 1024;
 
 export const rawTraceOf = (found: ByteInput | Problem, diagnostics: readonly Diagnostic[] = []): RawTrace => ({

@@ -1,0 +1,113 @@
+/** Starts a command so that it can be stopped together with every process that it starts. */
+import type { ChildProcess, SpawnOptions } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import spawn from 'cross-spawn';
+import type { Environment } from '../../receiver/index.ts';
+
+const STDERR = 2;
+const WINDOWS_SHELL = ['cmd.exe', '/d', '/s', '/c'];
+
+/** A command and its descendants. On POSIX systems, a descendant that starts its own group, as daemons do, is not included. */
+export interface ProcessGroup {
+  readonly leader: ChildProcess;
+  readonly signal: (name: NodeJS.Signals) => void;
+  /** Describes each process that is still running. On Windows, only the command itself is known. */
+  readonly members: () => readonly string[];
+  /** Until this is called, the group is killed if this process ends. */
+  readonly release: () => void;
+}
+
+/** The command that runs a line in the platform's shell. */
+export const shellCommand = (line: string, platform = process.platform): readonly string[] => [
+  ...(platform === 'win32' ? WINDOWS_SHELL : ['sh', '-c']),
+  line,
+];
+
+/** The command's output goes to standard error, which keeps standard output free for the verdict. */
+export function startGroup(
+  command: readonly string[],
+  env: Environment,
+  { platform, start } = { platform: process.platform, start: spawn },
+): ProcessGroup {
+  const [program = '', ...args] = command;
+  const options: SpawnOptions = { env, stdio: ['inherit', STDERR, STDERR] };
+  if (platform !== 'win32') return posixGroup(start(program, args, { ...options, detached: true }));
+  // cmd.exe does not understand Node's \" for a quote. With /s, it removes the outer quotes and runs the rest as it is.
+  const isShellLine = command.slice(0, -1).join(' ') === WINDOWS_SHELL.join(' ');
+  const leader = isShellLine
+    ? start(program, args.with(-1, `"${args.at(-1) ?? ''}"`), { ...options, windowsVerbatimArguments: true })
+    : start(program, args, options);
+  return windowsGroup(leader, start.sync);
+}
+
+function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGroup {
+  const isRunning = (): boolean => leader.pid !== undefined && leader.exitCode === null && leader.signalCode === null;
+  const kill = (): void => {
+    if (!isRunning()) return;
+    run('taskkill', ['/pid', String(leader.pid), '/t', '/f'], { stdio: 'ignore' });
+    leader.kill();
+  };
+  process.on('exit', kill);
+  return {
+    leader,
+    signal: (name) => {
+      // The console has already sent Ctrl-C to all its processes. Windows has no other way to ask a process to stop.
+      if (name !== 'SIGINT') kill();
+    },
+    members: () => (isRunning() ? [`pid ${String(leader.pid)}`] : []),
+    release: () => process.off('exit', kill),
+  };
+}
+
+function posixGroup(leader: ChildProcess): ProcessGroup {
+  const { pid } = leader;
+  if (pid === undefined) return { leader, signal: () => undefined, members: () => [], release: () => undefined };
+  const signal = (name: NodeJS.Signals | 0): boolean => {
+    try {
+      return process.kill(-pid, name);
+    } catch {
+      return false;
+    }
+  };
+  // No handler runs on SIGKILL, so another process waits for our end of a pipe to close.
+  const guard = spawn('/bin/sh', ['-c', `read line || kill -s KILL -- -${pid}`], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  }).on('error', () => undefined);
+  guard.stdin?.on('error', () => undefined);
+  // The group has left the terminal's session, so Ctrl-Z and resizing reach it only through us.
+  const handlers = Object.entries({
+    exit: () => signal('SIGKILL'),
+    SIGTSTP: () => signal('SIGSTOP') && process.kill(process.pid, 'SIGSTOP'),
+    SIGCONT: () => signal('SIGCONT'),
+    SIGWINCH: () => signal('SIGWINCH'),
+  });
+  for (const [event, handler] of handlers) process.on(event, handler);
+  return {
+    leader,
+    signal,
+    members: () => (signal(0) ? (linuxMembers(pid) ?? [`process group ${pid}`]) : []),
+    release: () => {
+      for (const [event, handler] of handlers) process.off(event, handler);
+      guard.stdin?.end('\n');
+    },
+  };
+}
+
+/** Leaves out zombies, which stay in their group for ever in a container without an init process. Null without /proc. */
+function linuxMembers(group: number): readonly string[] | null {
+  const statusOf = (pid: string): readonly string[] => {
+    try {
+      return /^\d+ \((.*)\) (\S) \d+ (\d+) /s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];
+    } catch {
+      return [];
+    }
+  };
+  if (statusOf('self').length === 0) return null;
+  return readdirSync('/proc')
+    .filter((entry) => /^\d+$/.test(entry))
+    .flatMap((pid) => {
+      const [, name = '', state, itsGroup] = statusOf(pid);
+      return Number(itsGroup) === group && state !== 'Z' ? [`${name} (pid ${pid})`] : [];
+    });
+}

@@ -1,0 +1,31 @@
+/** Processes that outlive the command. Their later spans are not checked. */
+import type { Diagnostic } from '../../diagnostics/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { warning } from '../files.ts';
+import { COMMAND_SOURCE } from './types.ts';
+
+const CODE = 'CLI417';
+const LISTED_MAX = 5;
+
+export function survivorWarning(survivors: readonly string[]): Diagnostic {
+  const more = survivors.length > LISTED_MAX ? ` and ${survivors.length - LISTED_MAX} more` : '';
+  return warning(
+    CODE,
+    COMMAND_SOURCE,
+    `the command left processes running, whose later spans are not checked: ${survivors.slice(0, LISTED_MAX).join(', ')}${more}`,
+    'make the command stop them and wait for them, or raise --quiet-period',
+  );
+}
+
+/** Adds the warning to each verdict as a note, which `--sure` counts. */
+export function noteSurvivors(
+  verdicts: readonly SpecVerdict[],
+  diagnostics: readonly Diagnostic[],
+): readonly SpecVerdict[] {
+  if (!diagnostics.some(({ code }) => code === CODE)) return verdicts;
+  return verdicts.map((verdict) => ({
+    ...verdict,
+    remarks: [...verdict.remarks, 'a process outlived the command, and its later spans were not checked'],
+    unchecked: (verdict.unchecked ?? 0) + 1,
+  }));
+}
