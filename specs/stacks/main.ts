@@ -1,0 +1,96 @@
+// Runs the Python, Java and Go examples live, from the packed package, without and with their planted bugs.
+// Usage: npm run test:stacks -- [--record] [NAME...]. With --record, it also replaces the committed recordings.
+import { chmodSync, cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { run, runOrThrow, stopAll } from './processes.ts';
+import { saveRecording } from './recordings.ts';
+import { installPrograms, startPostgres, startRedis } from './servers.ts';
+import { findDifferences, ROOT, STACKS, VARIANTS, type Stack, type Variant } from './stacks.ts';
+
+const args = process.argv.slice(2);
+const isRecording = args.includes('--record');
+const names = args.filter((arg) => arg !== '--record');
+const unknown = names.find((name) => !STACKS.some((stack) => stack.name === name));
+if (unknown !== undefined) {
+  console.error(`Unknown example "${unknown}".`);
+  console.error(`Usage: npm run test:stacks -- [--record] [${STACKS.map(({ name }) => name).join('|')}]...`);
+  console.log('0 passed, 1 failed');
+  process.exit(2);
+}
+
+const project = mkdtempSync(join(tmpdir(), 'asdrawn-stacks-'));
+chmodSync(project, 0o711); // PostgreSQL may run as another user.
+const counts = { passed: 0, failed: 0 };
+const interruption = new AbortController();
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+  process.on(signal, () => {
+    interruption.abort();
+    void stopAll();
+  });
+
+await reportErrors('package', async () => {
+  await installPackage();
+  for (const stack of STACKS.filter(({ name }) => names.length === 0 || names.includes(name)))
+    await reportErrors(stack.name, () => testStack(stack));
+});
+await stopAll();
+rmSync(project, { recursive: true, force: true });
+console.log(`${counts.passed} passed, ${counts.failed} failed`);
+process.exitCode = counts.failed > 0 ? 1 : 0;
+
+async function installPackage(): Promise<void> {
+  console.log('installing the package');
+  const output = await runOrThrow(['npm', 'pack', '--silent', '--pack-destination', project], { cwd: ROOT });
+  const tarball = join(project, output.trim().split('\n').at(-1) ?? '');
+  writeFileSync(join(project, 'package.json'), '{"private":true}');
+  await runOrThrow(['npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', tarball], { cwd: project });
+}
+
+async function testStack(stack: Stack): Promise<void> {
+  console.log(`${stack.name}: setting up`);
+  await installPrograms(stack, project);
+  const cwd = join(project, stack.name);
+  cpSync(join(project, 'node_modules/asdrawn/docs/examples', stack.name), cwd, { recursive: true });
+  const env = {
+    // The caller's settings could name another database or telemetry backend.
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(PG|OTEL_|BUG$)/.test(name))),
+    ...(await startPostgres(project)),
+    ...(stack.servers.includes('redis-server') && (await startRedis(project))),
+    PATH: [join(cwd, '.venv/bin'), process.env['PATH']].join(delimiter),
+  };
+  for (const command of stack.setUp) await runOrThrow(command, { cwd, env });
+  for (const variant of VARIANTS)
+    await reportErrors(`${stack.name}, ${variant}`, () => testVariant(stack, variant, { cwd, env }));
+}
+
+async function testVariant(stack: Stack, variant: Variant, { cwd, env }: { cwd: string; env: NodeJS.ProcessEnv }) {
+  const startMs = Date.now();
+  const spans = join(cwd, `${variant}.jsonl`);
+  const check = ['npx', '--no', 'asdrawn', 'check', stack.diagram];
+  const result = await run([...check, '--json', '--save-trace', spans, '--', ...stack.test], {
+    cwd,
+    env: variant === 'bug' ? { ...env, BUG: stack.bug.name } : env,
+  });
+  // Exit code 2 means that the example's own tests failed. A wrong verdict is recorded, so that it can be debugged.
+  if (isRecording && [0, 1, 3, 4].includes(result.code)) saveRecording(stack, variant, spans);
+
+  const differences = findDifferences(stack, variant, result);
+  if (differences.length > 0) {
+    const report = existsSync(spans) ? (await run([...check, '--trace', spans], { cwd })).stdout : '';
+    throw new Error([...differences, result.stderr, report].join('\n'));
+  }
+  counts.passed++;
+  const claim = variant === 'good' ? 'conforms' : `violates at the right arrow with BUG=${stack.bug.name}`;
+  console.log(`${stack.name}: ${claim}, ${Math.round((Date.now() - startMs) / 1000)} s`);
+}
+
+async function reportErrors(name: string, action: () => Promise<void>): Promise<void> {
+  try {
+    await action();
+  } catch (error) {
+    counts.failed++;
+    const message = error instanceof Error ? error.message : String(error);
+    console.log(`${name}: FAILED: ${interruption.signal.aborted ? 'interrupted' : message}`);
+  }
+}
