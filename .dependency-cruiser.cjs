@@ -96,6 +96,7 @@ module.exports = {
     mayOnlyUse('checker', 'contract', 'conventions', 'trace', 'verdict'),
     // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
     mayOnlyUse('scaffold', 'contract', 'conventions', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics'),
+    mayOnlyUse('requirements', 'contract', 'trace', 'checker'),
     mayOnlyUse('record', 'scaffold', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
     mayOnlyUse('spans', 'conventions', 'trace', 'diagnostics'),
     mayOnlyUse('receiver', 'spans'),

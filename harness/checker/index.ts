@@ -11,4 +11,5 @@ export { describeViolation, nameArrow } from './violations/messages.ts';
 export { compareContracts, type CompareOptions, type ComparedStep, type Comparison } from './equivalence/compare.ts';
 export { pairLifelines, type LifelinePairs } from './equivalence/pair-lifelines.ts';
 export { checkLogs, POSSIBLE, problemOfLogs, type CheckLogsOptions } from './multi-trace/check-logs.ts';
-export { arrowsOfEvents, arrowsSeen } from './adaptation/event-arrows.ts';
+export { arrowsOfEvents, arrowsSeen, matchEvents } from './adaptation/event-arrows.ts';
+export { EventMatcher } from './matching/pattern.ts';

@@ -12,6 +12,7 @@ import { addInitCommand } from './commands/init.ts';
 import { addListenCommand, addMergeCommand } from './commands/live.ts';
 import { addParseCommand } from './commands/parse.ts';
 import { addRecordCommand } from './commands/record.ts';
+import { addValidateCommand } from './commands/validate.ts';
 import { examples, type CommandContext } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, type Io } from './io.ts';
@@ -26,6 +27,7 @@ const COMMANDS = [
   addParseCommand,
   addConvertCommand,
   addDiffCommand,
+  addValidateCommand,
   addConformanceCommand,
   addFuzzCommand,
   addListenCommand,

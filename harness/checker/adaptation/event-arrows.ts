@@ -7,7 +7,7 @@ import { prepareEvents } from './prepare.ts';
 
 /** For each event of the trace, the indexes of the arrows that it matches, with any status. */
 export function arrowsOfEvents(contract: Contract, trace: Trace): readonly (readonly number[])[] {
-  return matchAll(contract, trace).map((match) =>
+  return matchEvents(contract, trace).map((match) =>
     arrowsOf(contract, [...(match?.messages ?? []), ...(match?.wrongStatus ?? [])]),
   );
 }
@@ -17,7 +17,7 @@ export function arrowsSeen(contract: Contract, trace: Trace): ReadonlySet<number
   return new Set(
     arrowsOf(
       contract,
-      matchAll(contract, trace).flatMap((match) => match?.messages ?? []),
+      matchEvents(contract, trace).flatMap((match) => match?.messages ?? []),
     ),
   );
 }
@@ -26,7 +26,8 @@ const arrowsOf = (contract: Contract, messages: readonly number[]): number[] => 
   ...new Set(messages.map((message) => contract.messages[message]?.drawn ?? -1)),
 ];
 
-function matchAll(contract: Contract, trace: Trace): (MatchResult | undefined)[] {
+/** The match result of each event of the trace. Undefined for an event that is dropped before matching. */
+export function matchEvents(contract: Contract, trace: Trace): (MatchResult | undefined)[] {
   const plan = planCheck(contract, trace);
   const { events } = plan.spans === null ? trace : prepareEvents(plan, trace.events);
   const traceMatcher = new TraceMatcher(plan.contract, matcherOptions({ ...trace, events }));

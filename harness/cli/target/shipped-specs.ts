@@ -9,6 +9,9 @@ const SCENARIO = join('specs', 'conformance.scenario.json');
 /** The scenario in the project's own `specs` folder, or else the one in the package. */
 export const defaultScenario = (): string => (existsSync(SCENARIO) ? SCENARIO : shippedScenario());
 
+/** The folder of the Kubernetes diagrams in the package. */
+export const shippedSpecs = (): string => dirname(shippedScenario());
+
 /**
  * Without spec arguments, selects the Kubernetes diagrams in the package. For a cluster with trace files, it also selects
  * their bindings for audit logs.
@@ -19,7 +22,7 @@ export function withShippedSpecs<T extends SpecOptions & TargetOptions>(
 ): { readonly paths: readonly string[]; readonly options: T } {
   if (paths.length > 0) return { paths, options };
   const usesAuditLog = options.kubeconfig !== undefined && options.trace !== undefined && options.binding === undefined;
-  return { paths: [dirname(shippedScenario())], options: usesAuditLog ? { bindings: 'audit', ...options } : options };
+  return { paths: [shippedSpecs()], options: usesAuditLog ? { bindings: 'audit', ...options } : options };
 }
 
 /** This file is at a different depth in the sources and in the bundle, so the package root is searched for. */

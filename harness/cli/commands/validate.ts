@@ -1,0 +1,31 @@
+import type { Command } from 'commander';
+import { addSampleOptions } from '../generate/sample-options.ts';
+import type { ValidateOptions } from '../validate-command.ts';
+import { examples, type CommandContext } from './definition.ts';
+import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
+
+const EXIT_CODES = `
+Exit codes:
+  0  the trace has an event for every arrow
+  2  error in a diagram, binding, trace or command line
+  3  some events or attributes are missing`;
+
+/** Adds `asdrawn validate`. */
+export function addValidateCommand(program: Command, { io, exitWith }: CommandContext): void {
+  const command = program
+    .command('validate')
+    .description('name the events and attributes that a trace lacks for each diagram')
+    .argument('[spec...]', `${SPECS_HELP} (default: the Kubernetes diagrams in this package)`)
+    .option('--json', 'print the result as JSON');
+  addSpecOptions(command);
+  addSampleOptions(command)
+    .addHelpText(
+      'after',
+      examples('validate --endpoint http://127.0.0.1:8001', 'validate docs/checkout.md --trace trace.ndjson'),
+    )
+    .addHelpText('after', EXIT_CODES)
+    .action(async (paths: string[], options: ValidateOptions) => {
+      const { validateCommand } = await import('../validate-command.ts');
+      await exitWith(validateCommand(io, paths, options));
+    });
+}

@@ -1,0 +1,8 @@
+export { findMissing, type MissingEvent, type SpecGaps } from './missing-events.ts';
+export {
+  attributesNeeded,
+  describeEvent,
+  describePattern,
+  requiredEvents,
+  type RequiredEvent,
+} from './required-events.ts';
