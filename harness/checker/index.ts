@@ -5,7 +5,9 @@ export type { CheckOptions, PartitionOptions, Progress } from './driver/options.
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { verdictOfResult } from './results/result-verdict.ts';
-export { planCheck, type CheckPlan } from './adaptation/plan.ts';
+export { planCheck, planFitted, type CheckPlan } from './adaptation/plan.ts';
+export { fitEvents } from './adaptation/fitting/passes.ts';
+export type { Drawing } from './adaptation/fitting/drawing.ts';
 export { nearMisses, type NearMiss } from './adaptation/near-misses.ts';
 export { describeViolation, nameArrow } from './violations/messages.ts';
 export { compareContracts, type CompareOptions, type ComparedStep, type Comparison } from './equivalence/compare.ts';

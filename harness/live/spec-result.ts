@@ -1,4 +1,4 @@
-import { planCheck, ResultBuilder, verdictOfResult, type CheckPlan, type PartitionResult } from '../checker/index.ts';
+import { planFitted, ResultBuilder, verdictOfResult, type CheckPlan, type PartitionResult } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
 import {
   hasSelfEvidentViolation,
@@ -41,7 +41,7 @@ export const planOfResult = (
   contract: Contract,
   { tables: { planned = [], unobservable = [] } }: PartitionResult,
 ): CheckPlan =>
-  planCheck(contract, {
+  planFitted(contract, {
     events: planned.map(({ first }) => first),
     unobservable: unobservable.map(({ first }) => first),
   });

@@ -49,7 +49,7 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     const { span, kind, parent, traceId } = event;
     if (kind === 'reply') continue;
     const { from, to } = span === undefined ? event : resolveParticipants(index, presence, event, span);
-    const isMessaging = conventionOf(span).peer === 'broker';
+    const isMessaging = conventionOf(span).peer === 'broker' && event.point !== 'both';
     const isDelivery = isMessaging && event.point === 'receive';
     const origin =
       span?.gap === 'missing-parent'
@@ -57,7 +57,7 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
         : (span?.startsTrace ?? parent === undefined)
           ? found.roots
           : found.caused;
-    // A delivery with a recorded publish also matches an arrow that comes straight from the producer.
+    // A stored result may hold a delivery that was not fitted, and stands for an arrow from the producer.
     const messages = index.matching(event, isDelivery && parent !== undefined ? null : from, to);
     for (const message of messages) {
       found.matched.add(message.index);

@@ -5,6 +5,8 @@ import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { maxOccurrences } from '../matching/reply-limits.ts';
 import { arrowIndexOf } from './arrow-index.ts';
+import type { Drawing } from './fitting/drawing.ts';
+import { drawingOf, fitEvents } from './fitting/passes.ts';
 import { observe, type Observations } from './observations.ts';
 import type { Presence } from './participants.ts';
 import { removeMessages } from './remove-messages.ts';
@@ -15,6 +17,8 @@ import { declaredUnobservable, unobservableInSpans, type Unobservable } from './
 export interface CheckPlan {
   /** The contract to check: without unobservable messages, and without a guessed key if trace IDs replace it. */
   readonly contract: Contract;
+  /** What the fitting passes know of the diagram, including its unobservable messages. */
+  readonly drawing: Drawing;
   /** Each trace ID is checked on its own. */
   readonly byTrace: boolean;
   /** `tree`: one request and its effects. `trace`: several requests in one trace. `flow`: anything else. */
@@ -29,8 +33,14 @@ export interface CheckPlan {
   readonly losses: readonly string[];
 }
 
-/** Plans a check. `events` may be just one example of each kind of event. */
-export function planCheck(original: Contract, trace: Pick<Trace, 'events' | 'unobservable' | 'losses'>): CheckPlan {
+type PlannedTrace = Pick<Trace, 'events' | 'unobservable' | 'losses'>;
+
+/** Plans the check of a trace. */
+export const planCheck = (contract: Contract, trace: PlannedTrace): CheckPlan =>
+  planFitted(contract, { ...trace, events: fitEvents(drawingOf(contract), trace.events) });
+
+/** Plans a check from events that are fitted already. One example of each kind of event is enough. */
+export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
   const { events, losses = [] } = trace;
   const index = arrowIndexOf(original);
   const hasSpans = events.length > 0 && events.every(({ event }) => event.span !== undefined);
@@ -50,6 +60,7 @@ export function planCheck(original: Contract, trace: Pick<Trace, 'events' | 'uno
   const isKeyedByTrace = shape !== 'flow' && !hasDeclaredKey;
   return {
     contract: isKeyedByTrace ? withoutKey(contract) : contract,
+    drawing: drawingOf(original),
     byTrace: isKeyedByTrace && contract.exclusive !== true && contract.standing.length === 0,
     shape,
     entries: entriesOf(contract),

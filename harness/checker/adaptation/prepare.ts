@@ -5,6 +5,7 @@ import { Warnings } from '../summary/counted.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
 import { withDomainsIfNeeded } from './clock-domains.ts';
+import { fitEvents } from './fitting/passes.ts';
 import { findGaps } from './gaps.ts';
 import type { Presence } from './participants.ts';
 import type { CheckPlan } from './plan.ts';
@@ -15,7 +16,7 @@ import { adjustTimes } from './ties.ts';
 
 /** The events to check, and what `reviewFindings` needs to know about them. */
 export interface Prepared extends Batch {
-  /** As many events as were given. Span events may be in another order, and refer to their `original`. */
+  /** Span events may be fewer or in another order than those that were given, and refer to their `original`. */
   readonly events: readonly (SourcedEvent & { readonly original?: SourcedEvent })[];
 }
 
@@ -29,14 +30,15 @@ export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[], 
 }
 
 function prepareSpans(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
-  const { contract, shape } = batch.plan;
+  const { contract, drawing, shape } = batch.plan;
   const isAcrossTraces = shape === 'flow' || contract.exclusive === true || contract.standing.length > 0;
   const prepared = [...groupBy(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
-    const drafts = draftsOf(arrowIndexOf(contract), presence, trace);
+    const fitted = fitEvents(drawing, trace);
+    const drafts = draftsOf(arrowIndexOf(contract), presence, fitted);
     scopeSpans(batch, drafts);
     if (drafts.every(({ entry }) => entry === undefined)) return drafts;
     findGaps(batch, drafts);
-    const isChanged = adjustTimes(batch, drafts);
+    const isChanged = adjustTimes(batch, drafts) || fitted.some(({ original }) => original !== undefined);
     return isAcrossTraces ? drafts : withDomainsIfNeeded(contract, isChanged ? resequence(batch, drafts) : drafts);
   });
   if (!isAcrossTraces) return prepared;

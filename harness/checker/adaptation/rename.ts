@@ -1,23 +1,21 @@
 /** Rewrites the span events of one trace in terms of the diagram's participants. */
-import type { SourcedEvent, SpanFacts, TraceEvent } from '../../trace/index.ts';
+import type { SpanFacts, TraceEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import type { Draft } from './batch.ts';
+import type { FittedEvent } from './fitting/drawing.ts';
 import { resolveParticipants, type Presence } from './participants.ts';
 
 /** Copies the events, renames their participants and looks up their messages. */
-export function draftsOf(index: ArrowIndex, presence: Presence, events: readonly SourcedEvent[]): Draft[] {
+export function draftsOf(index: ArrowIndex, presence: Presence, events: readonly FittedEvent[]): Draft[] {
   const byId = new Map<string | undefined, Draft>();
   const drafts: Draft[] = [];
-  for (const original of events) {
-    const {
-      source,
-      line,
-      event: { span, id, replyTo, parent },
-    } = original;
+  for (const fitted of events) {
+    const { source, line, original = fitted } = fitted;
+    const { span, id, replyTo, parent } = fitted.event;
     if (span === undefined) continue;
     const cause = byId.get(replyTo ?? parent);
     const draft: Draft = {
-      event: copyOf(original.event, span),
+      event: copyOf(fitted.event, span),
       source,
       line,
       original,
@@ -68,21 +66,10 @@ function copyOf(event: TraceEvent, span: SpanFacts): Draft['event'] {
 }
 
 function renameRequest(index: ArrowIndex, presence: Presence, draft: Draft): void {
-  const { event, cause } = draft;
+  const { event } = draft;
   const { from, to, assumed } = resolveParticipants(index, presence, event, event.span);
   event.from = from;
   event.to = to;
   draft.assumed = assumed;
   draft.messages = index.matching(event);
-  if (event.point !== 'receive' || cause === undefined || draft.messages.length > 0) return;
-  const direct = index.matching(event, cause.event.from);
-  if (direct.length === 0 && index.lifelinesNamed(from).length > 0) return;
-  // The diagram leaves the broker out, so the message goes from the producer to the consumer.
-  draft.messages = direct;
-  event.from = cause.event.from;
-  event.point = 'both';
-  event.span = { ...event.span, sender: cause.event.span.sender };
-  event.time = cause.event.span.sender.tickMs;
-  if (cause.event.parent === undefined) delete event.parent;
-  else event.parent = cause.event.parent;
 }

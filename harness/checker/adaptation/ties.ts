@@ -41,7 +41,7 @@ function isDrawnBefore(contract: Contract, earlier: Draft, later: Draft): boolea
 
 /** Corrects the reply times of one trace, and returns whether its events must be sequenced again. */
 export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
-  let isChanged = drafts.some(({ event, original }) => event.point !== original.event.point);
+  let isChanged = false;
   for (const ends of groupBy(matchedEnds(drafts), ({ at }) => at.clock).values())
     for (const [index, end] of ends.entries()) {
       const previous = ends[index - 1];

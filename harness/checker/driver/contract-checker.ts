@@ -1,10 +1,11 @@
 import type { Contract } from '../../contract/index.ts';
 import { indexEvents, type Projection, type SourcedEvent, type Trace, type TraceIndex } from '../../trace/index.ts';
 import { arrowIndexOf } from '../adaptation/arrow-index.ts';
-import { planCheck, type CheckPlan } from '../adaptation/plan.ts';
+import { matchingKeyOf, planningKeyOf } from '../adaptation/cache-keys.ts';
+import { drawingOf, fitEvents } from '../adaptation/fitting/passes.ts';
+import { planCheck, planFitted, type CheckPlan } from '../adaptation/plan.ts';
 import { prepareEvents } from '../adaptation/prepare.ts';
 import { withinLimits } from '../automaton/compile.ts';
-import type { ScopedEvent } from '../matching/matcher.ts';
 import { EventClasses } from '../partition/event-classes.ts';
 import { projectionOf } from '../partition/projection.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
@@ -61,12 +62,13 @@ export class ContractChecker {
   /** Updates the plan for further events. `plan` stays the same object unless they change it. */
   observe({ events, unobservable = [] }: Pick<Trace, 'events' | 'unobservable'>): void {
     const known = this.#examples.size;
-    for (const sourced of events) {
-      const kind = this.#kindOf(sourced);
-      if (!this.#examples.has(kind)) this.#examples.set(kind, sourced);
+    const arrows = arrowIndexOf(this.#contract);
+    for (const { event, source, line } of fitEvents(drawingOf(this.#contract), events)) {
+      const kind = planningKeyOf(arrows, event);
+      if (!this.#examples.has(kind)) this.#examples.set(kind, { event, source, line });
     }
     if (this.#examples.size === known) return;
-    const plan = planCheck(this.#contract, { events: [...this.#examples.values()], unobservable });
+    const plan = planFitted(this.#contract, { events: [...this.#examples.values()], unobservable });
     const { contract, byTrace, shape, spans } = plan;
     const presence = [spans?.instrumented, spans?.named].map((lifelines) => lifelines && [...lifelines].sort());
     const key = JSON.stringify([contract, byTrace, shape, presence, [...plan.unobservable]]);
@@ -77,7 +79,7 @@ export class ContractChecker {
   checkBatch(batch: Trace, builder: ResultBuilder): void {
     const plan = this.#planFor(batch);
     const prepared = plan.spans === null ? null : prepareEvents(plan, batch.events, this.#options.orderStatesMax);
-    const index = indexEvents(prepared?.events ?? batch.events, this.#projection, spanShapeOf);
+    const index = indexEvents(prepared?.events ?? batch.events, this.#projection, matchingKeyOf);
     const cacheKey = JSON.stringify([batch.begun, batch.ended, plan.losses]);
     if (cacheKey !== this.#cacheKey) [this.#cacheKey, this.#cache] = [cacheKey, new VariantCache()];
     for (const warning of prepared?.warnings.list ?? []) builder.count('warnings', warning.key, warning, warning.count);
@@ -115,33 +117,4 @@ export class ContractChecker {
     for (const [kind, example] of this.#examples) builder.count('planned', kind, example);
     for (const one of unobservable) builder.count('unobservable', one.participant, one);
   }
-
-  /** Equal for events that `planCheck` cannot tell apart. Names count only as far as the diagram uses them. */
-  #kindOf({ event }: SourcedEvent): string {
-    const { kind, from, to, point = '', parent, traceId, span } = event;
-    if (kind === 'reply') return `${span === undefined}`;
-    const arrows = arrowIndexOf(this.#contract);
-    const nameOf = (name: string): string => (arrows.lifelinesNamed(name).length > 0 ? name : '?');
-    const known = (name: string): string | null => (nameOf(name) === name ? name : null);
-    const messages = arrows
-      .matching(event, point === 'receive' ? null : known(from), known(to))
-      .map(({ index }) => index);
-    const key = `${nameOf(from)}>${nameOf(to)} ${kind} ${point} ${parent === undefined} ${traceId === undefined} ${messages.join()}`;
-    if (span === undefined) return key;
-    const aliases = [span.sender, span.receiver].map((end) => end.aliases?.map(nameOf).join() ?? '-');
-    return `${key} ${span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
-  }
 }
-
-/** What matching reads of a span event besides the fields of the trace format. */
-const spanShapeOf = ({ span, isOutOfScope }: ScopedEvent): string =>
-  span === undefined
-    ? ''
-    : JSON.stringify([
-        span.protocol,
-        span.failed,
-        isOutOfScope,
-        span.labels,
-        span.sender.aliases,
-        span.receiver.aliases,
-      ]);

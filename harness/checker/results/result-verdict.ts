@@ -1,7 +1,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict, Outcome, SpecVerdict } from '../../verdict/index.ts';
-import { planCheck } from '../adaptation/plan.ts';
+import { planFitted } from '../adaptation/plan.ts';
 import { groupBy } from '../base/group-by.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { assemble } from '../summary/assemble.ts';
@@ -15,7 +15,7 @@ const REPEATS_MAX = 10_000_000;
 /** Turns a merged result into a verdict. Coverage and vacuity are decided here, over all partitions. */
 export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
   const { planned, unobservable, unlisted = [] } = result.tables;
-  const plan = planCheck(contract, { events: firsts(planned), unobservable: firsts(unobservable) });
+  const plan = planFitted(contract, { events: firsts(planned), unobservable: firsts(unobservable) });
   const verdict = assemble(findingsOf(plan.contract, result));
   return withOmitted(
     verdict,

@@ -1,0 +1,32 @@
+/** Keys under which plans and verdicts are cached. Add a field of `SpanFacts` here when planning or matching starts to read it. */
+import type { TraceEvent } from '../../trace/index.ts';
+import type { ScopedEvent } from '../matching/matcher.ts';
+import type { ArrowIndex } from './arrow-index.ts';
+
+/** Equal for fitted events that `planCheck` cannot tell apart. Names count only as far as the diagram uses them. */
+export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
+  const { kind, from, to, point = '', parent, traceId, span } = event;
+  if (kind === 'reply') return `${span === undefined}`;
+  const nameOf = (name: string): string => (arrows.lifelinesNamed(name).length > 0 ? name : '?');
+  const known = (name: string): string | null => (nameOf(name) === name ? name : null);
+  const messages = arrows
+    .matching(event, point === 'receive' ? null : known(from), known(to))
+    .map(({ index }) => index);
+  const key = `${nameOf(from)}>${nameOf(to)} ${kind} ${point} ${parent === undefined} ${traceId === undefined} ${messages.join()}`;
+  if (span === undefined) return key;
+  const aliases = [span.sender, span.receiver].map((end) => end.aliases?.map(nameOf).join() ?? '-');
+  return `${key} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
+}
+
+/** What matching reads of a span event besides the fields of the trace format. */
+export const matchingKeyOf = ({ span, isOutOfScope }: ScopedEvent): string =>
+  span === undefined
+    ? ''
+    : JSON.stringify([
+        span.convention ?? span.protocol,
+        span.failed,
+        isOutOfScope,
+        span.labels,
+        span.sender.aliases,
+        span.receiver.aliases,
+      ]);
