@@ -1,9 +1,15 @@
-/** OTLP/gRPC. This file is loaded when the first HTTP/2 connection arrives. */
-import grpc from '@grpc/grpc-js';
+/**
+ * OTLP/gRPC, as unary calls on Node's HTTP/2 server (https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-HTTP2.md).
+ * A gRPC library would buffer and decompress each message itself, outside the limits of `Intake`.
+ * This file is loaded when the first HTTP/2 connection arrives.
+ */
+import { createServer, type IncomingHttpHeaders, type ServerHttp2Session, type ServerHttp2Stream } from 'node:http2';
 import type { Duplex } from 'node:stream';
 import { loadProtobuf } from '../spans/index.ts';
 import { UNAUTHORIZED } from './http.ts';
-import { REQUEST_TIMEOUT_MS, type Intake } from './intake.ts';
+import type { Framing, Intake } from './intake.ts';
+import { REQUEST_TIMEOUT_MS } from './limits.ts';
+import type { Refusal } from './refusal.ts';
 
 const TRACE_EXPORT = '/opentelemetry.proto.collector.trace.v1.TraceService/Export';
 const OTHER_EXPORTS = [
@@ -11,6 +17,10 @@ const OTHER_EXPORTS = [
   '/opentelemetry.proto.collector.logs.v1.LogsService/Export',
 ];
 const STREAMS_MAX = 100;
+/** Each message starts with a compression flag and its length. */
+const PREFIX_BYTES = 5;
+const RESPONSE_HEADERS = { 'content-type': 'application/grpc+proto', 'grpc-accept-encoding': 'identity,deflate,gzip' };
+const STATUSES = { malformed: 3, timeout: 4, 'too-large': 8, unsupported: 12, full: 14, unauthorized: 16 } as const;
 
 export interface GrpcService {
   /** Takes over a connection. TLS, if any, has already been handled. */
@@ -20,91 +30,93 @@ export interface GrpcService {
 
 export async function createGrpcService(intake: Intake): Promise<GrpcService> {
   const { encodeProtobuf } = await loadProtobuf();
-  const server = new grpc.Server({
-    'grpc.max_receive_message_length': intake.requestBytesMax,
-    'grpc.max_concurrent_streams': STREAMS_MAX,
-    'grpc.enable_channelz': 0,
-    interceptors: [({ path }, call) => intercept(intake, path, call)],
+  const sessions = new Set<ServerHttp2Session>();
+  const server = createServer({ settings: { maxConcurrentStreams: STREAMS_MAX } });
+  server.on('session', (session) => {
+    sessions.add(session.once('close', () => sessions.delete(session)));
   });
-  // Requests stay bytes here. A deserializer's failure would be INTERNAL, but OTLP asks for INVALID_ARGUMENT.
-  const register = (path: string, handler: grpc.handleUnaryCall<Buffer, object>): boolean =>
-    server.register<Buffer, object>(
-      path,
-      handler,
-      (response) => encodeProtobuf('response', response),
-      (bytes) => bytes,
-      'unary',
-    );
-  register(TRACE_EXPORT, ({ request }, reply) => {
-    void intake.export(request, 'protobuf').then((result) => {
-      if (result.kind === 'accepted') reply(null, result.response);
-      else
-        reply({
-          code: result.kind === 'full' ? grpc.status.UNAVAILABLE : grpc.status.INVALID_ARGUMENT,
-          details: result.message,
-        });
-    });
+  server.on('stream', (stream, headers) => {
+    serveCall(intake, stream, headers, (response) => encodeProtobuf('response', response));
   });
-  for (const path of OTHER_EXPORTS)
-    register(path, (_call, reply) => {
-      intake.counts.otherSignals++;
-      reply(null, {});
-    });
-  const injector = server.createConnectionInjector(grpc.ServerCredentials.createInsecure());
   return {
-    serve: (connection) => {
-      injector.injectConnection(connection);
-    },
+    serve: (connection) => server.emit('connection', connection),
     close: () => {
-      server.forceShutdown();
+      for (const session of sessions) session.destroy();
     },
   };
 }
 
-/** Checks the token before the body is read, and notices requests that grpc-js refuses without calling the handler. */
-function intercept(
+function serveCall(
   intake: Intake,
-  path: string,
-  call: grpc.ServerInterceptingCallInterface,
-): grpc.ServerInterceptingCall {
-  let release: (() => void) | undefined;
-  let timeout: NodeJS.Timeout | undefined;
-  let messages = 0;
-  let isRead = false;
-  const listener: grpc.ServerListener = {
-    onReceiveMetadata(metadata, next) {
-      if (!intake.authorize(metadata.get('authorization')[0]))
-        call.sendStatus({ code: grpc.status.UNAUTHENTICATED, details: UNAUTHORIZED.message });
-      else if (path !== TRACE_EXPORT) next(metadata);
-      else
-        release = intake.admit(() => {
-          timeout = setTimeout(() => {
-            call.sendStatus({ code: grpc.status.DEADLINE_EXCEEDED, details: 'the request took too long' });
-          }, REQUEST_TIMEOUT_MS).unref();
-          next(metadata);
-        });
-    },
-    onReceiveMessage(message, next) {
-      messages++;
-      next(message);
-    },
-    onReceiveHalfClose(next) {
-      isRead = messages === 1;
-      next();
-    },
-    // grpc-js calls this at the end of every call, successful or not.
-    onCancel() {
-      clearTimeout(timeout);
-      if (release !== undefined && !isRead)
-        intake.reject(
-          `the gRPC message was cut off, wrongly compressed or larger than ${intake.requestBytesMax} bytes (see --max-batch-mb)`,
-        );
-      release?.();
-    },
-  };
-  return new grpc.ServerInterceptingCall(call, {
-    start: (next) => {
-      next(listener);
-    },
+  stream: ServerHttp2Stream,
+  headers: IncomingHttpHeaders,
+  encode: (response: object) => Buffer,
+): void {
+  const path = headers[':path'] ?? '';
+  const timeout = setTimeout(() => {
+    if (stream.headersSent) stream.destroy();
+    else fail(stream, 'timeout', 'the request took too long');
+  }, REQUEST_TIMEOUT_MS).unref();
+  // A reset stream also closes, which is handled.
+  const closed = new Promise((resolve) => stream.on('error', () => undefined).once('close', resolve)).then(() => {
+    clearTimeout(timeout);
   });
+  if (headers['content-type']?.startsWith('application/grpc') !== true) {
+    if (canRespond(stream)) stream.respond({ ':status': 415 }, { endStream: true });
+  } else if (!intake.authorize(headers.authorization)) fail(stream, 'unauthorized', UNAUTHORIZED.message);
+  else if (path === TRACE_EXPORT)
+    void intake.receive(stream, framingOf(headers), (result) => {
+      if (result.kind === 'accepted') succeed(stream, encode(result.response));
+      else fail(stream, result.kind, result.message);
+      return closed;
+    });
+  else if (OTHER_EXPORTS.includes(path))
+    stream.resume().once('end', () => {
+      intake.counts.otherSignals++;
+      succeed(stream, encode({}));
+    });
+  else fail(stream, 'unsupported', `unknown method; send spans to ${TRACE_EXPORT}`);
+}
+
+function framingOf({ 'grpc-encoding': compression = 'identity' }: IncomingHttpHeaders): Framing {
+  const declaredBytes = (start: Buffer): number =>
+    start.length < PREFIX_BYTES ? 0 : PREFIX_BYTES + start.readUInt32BE(1);
+  const isSupported = compression === 'gzip' || compression === 'deflate';
+  const refusalOf = (bytes: Buffer): Refusal | undefined => {
+    if (bytes.length < PREFIX_BYTES || bytes.length !== declaredBytes(bytes))
+      return { kind: 'malformed', message: 'the gRPC call was cut off, or has more than one message' };
+    if (bytes[0] === 0 || isSupported || compression === 'identity') return undefined;
+    return { kind: 'unsupported', message: 'the gRPC compression must be gzip or none' };
+  };
+  return {
+    declaredBytes,
+    unwrap: ({ bytes, refusal }) => ({
+      bytes: bytes.subarray(PREFIX_BYTES),
+      refusal: refusal ?? refusalOf(bytes),
+      encoding: 'protobuf',
+      isCompressed: bytes[0] === 1 && isSupported,
+    }),
+  };
+}
+
+const canRespond = (stream: ServerHttp2Stream): boolean => !stream.destroyed && !stream.closed && !stream.headersSent;
+
+function succeed(stream: ServerHttp2Stream, message: Buffer): void {
+  if (!canRespond(stream)) return;
+  const prefix = Buffer.alloc(PREFIX_BYTES);
+  prefix.writeUInt32BE(message.length, 1);
+  stream.respond(RESPONSE_HEADERS, { waitForTrailers: true });
+  stream.once('wantTrailers', () => {
+    if (!stream.destroyed && !stream.closed) stream.sendTrailers({ 'grpc-status': 0 });
+  });
+  stream.end(Buffer.concat([prefix, message]));
+}
+
+/** Also closes the stream, which tells the client to stop sending. */
+function fail(stream: ServerHttp2Stream, kind: keyof typeof STATUSES, message: string): void {
+  if (!canRespond(stream)) return;
+  // The round trip through UTF-8 replaces lone surrogates, which encodeURI refuses.
+  const status = { 'grpc-status': STATUSES[kind], 'grpc-message': encodeURI(Buffer.from(message).toString()) };
+  stream.respond({ ...RESPONSE_HEADERS, ...status }, { endStream: true });
+  stream.resume().close();
 }

@@ -1,9 +1,9 @@
 /** OTLP/HTTP, with the responses of https://opentelemetry.io/docs/specs/otlp/#otlphttp-response. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { promisify } from 'node:util';
-import { unzip } from 'node:zlib';
+import { finished } from 'node:stream/promises';
 import { loadProtobuf } from '../spans/index.ts';
-import type { Encoding, Intake } from './intake.ts';
+import type { Encoding, Framing, Intake } from './intake.ts';
+import type { Refusal } from './refusal.ts';
 
 const CONTENT_TYPES = { json: 'application/json', protobuf: 'application/x-protobuf' } as const;
 const OTHER_SIGNALS = new Set(['/v1/metrics', '/v1/logs', '/v1development/profiles']);
@@ -20,6 +20,8 @@ const FAILURES = {
   500: { code: 13, headers: {} },
   503: { code: 14, headers: { 'retry-after': '1' } },
 } as const;
+
+const STATUSES = { malformed: 400, 'too-large': 413, unsupported: 415, full: 503 } as const;
 
 export interface Failure {
   readonly status: keyof typeof FAILURES;
@@ -40,11 +42,14 @@ export function serveOtlp(intake: Intake, request: IncomingMessage, response: Se
     void send(response, early);
     return;
   }
-  const release = intake.admit(() => void exportSpans(intake, request).then((reply) => send(response, reply)));
-  response.once('close', () => {
-    if (!request.readableEnded && !response.writableEnded)
-      intake.reject('the connection closed before the body was read');
-    release();
+  void intake.receive(request, framingOf(request), async (result) => {
+    await send(
+      response,
+      result.kind === 'accepted'
+        ? { status: 200, response: result.response }
+        : { status: STATUSES[result.kind], message: result.message },
+    );
+    if (!request.socket.destroyed) await finished(response).catch(() => undefined);
   });
 }
 
@@ -61,60 +66,34 @@ function replyFromHeaders(intake: Intake, request: IncomingMessage): Reply | nul
   return { status: 200, response: {} };
 }
 
-async function exportSpans(intake: Intake, request: IncomingMessage): Promise<Reply> {
-  const body = await bodyOf(request, intake.requestBytesMax);
-  if ('status' in body) {
-    intake.reject(body.message);
-    return body;
-  }
-  const result = await intake.export(body, encodingOf(request) ?? 'json');
-  if (result.kind === 'accepted') return { status: 200, response: result.response };
-  return { status: result.kind === 'full' ? 503 : 400, message: result.message };
+function framingOf(request: IncomingMessage): Framing {
+  const encoding = encodingOf(request);
+  const compression = request.headers['content-encoding']?.trim().toLowerCase() ?? '';
+  const isCompressed = compression === 'gzip' || compression === 'deflate';
+  let unsupported: Refusal | undefined;
+  if (encoding === null)
+    unsupported = {
+      kind: 'unsupported',
+      message: `Content-Type must be ${CONTENT_TYPES.json} or ${CONTENT_TYPES.protobuf}`,
+    };
+  else if (!isCompressed && compression !== '' && compression !== 'identity')
+    unsupported = { kind: 'unsupported', message: 'Content-Encoding must be gzip or absent' };
+  return {
+    declaredBytes: () => Number(request.headers['content-length'] ?? 0),
+    // An unsupported request is read too, to find the traces that it belongs to.
+    unwrap: ({ bytes, refusal }) => ({
+      bytes,
+      refusal: unsupported ?? refusal,
+      encoding: encoding ?? 'json',
+      isCompressed,
+    }),
+  };
 }
 
 function encodingOf(request: IncomingMessage): Encoding | null {
   const type = request.headers['content-type']?.split(';')[0]?.trim().toLowerCase();
   if (type === CONTENT_TYPES.json) return 'json';
   return type === CONTENT_TYPES.protobuf || type === 'application/protobuf' ? 'protobuf' : null;
-}
-
-async function bodyOf(request: IncomingMessage, bytesMax: number): Promise<Buffer | Failure> {
-  if (encodingOf(request) === null)
-    return { status: 415, message: `Content-Type must be ${CONTENT_TYPES.json} or ${CONTENT_TYPES.protobuf}` };
-  const compression = request.headers['content-encoding']?.trim().toLowerCase() ?? '';
-  const isCompressed = compression === 'gzip' || compression === 'deflate';
-  if (!isCompressed && compression !== '' && compression !== 'identity')
-    return { status: 415, message: 'Content-Encoding must be gzip or absent' };
-  const tooLarge: Failure = {
-    status: 413,
-    message: `the body is larger than ${bytesMax} bytes (send smaller batches, or raise --max-batch-mb)`,
-  };
-  const raw = Number(request.headers['content-length']) > bytesMax ? null : await readUpTo(request, bytesMax);
-  if (raw === null || !isCompressed) return raw ?? tooLarge;
-  return promisify(unzip)(raw, { maxOutputLength: bytesMax, chunkSize: 128 * 1024 }).catch((error: unknown): Failure =>
-    String(error).startsWith('RangeError')
-      ? tooLarge
-      : { status: 400, message: `the body is not valid ${compression}` },
-  );
-}
-
-/** Gives null for a larger body. The rest is read and discarded: closing the socket would hide the 413 from the client. */
-function readUpTo(request: IncomingMessage, bytesMax: number): Promise<Buffer | null> {
-  return new Promise((resolve) => {
-    const chunks: Buffer[] = [];
-    let bytes = 0;
-    request.on('data', (chunk: Buffer) => {
-      bytes += chunk.length;
-      if (bytes <= bytesMax) chunks.push(chunk);
-      else {
-        chunks.length = 0;
-        resolve(null);
-      }
-    });
-    request.on('end', () => {
-      resolve(Buffer.concat(chunks.splice(0)));
-    });
-  });
 }
 
 /** Replies in the encoding of the request. */

@@ -1,5 +1,18 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { decodeOtlpJson, loadProtobuf, MalformedSpans, parseJson, type Span } from '../spans/index.ts';
+import type { Readable } from 'node:stream';
+import {
+  decodeOtlpJson,
+  exceedsJsonValues,
+  loadProtobuf,
+  MalformedSpans,
+  parseJson,
+  type Span,
+} from '../spans/index.ts';
+import { inflate } from './inflate.ts';
+import { DECODERS_MAX, limitsOf, type Limits } from './limits.ts';
+import { tooLarge, type Refusal } from './refusal.ts';
+import { TraceIdSearch } from './trace-id-search.ts';
+import { Uploads, type Body } from './uploads.ts';
 
 /** What a receiver does with requests, whatever their transport. */
 export interface IntakeOptions {
@@ -10,17 +23,34 @@ export interface IntakeOptions {
   readonly onSpans: (spans: readonly Span[], document: unknown) => unknown;
   /** Called when spans are lost for good. `spans` is their number, or null if the entire request was unreadable. */
   readonly onRejected?: (reason: string, spans: number | null) => void;
-  /** The largest request, before and after decompression. Default: 64 MiB, as the OTLP specification recommends. */
+  /** Called with the IDs of the traces that have lost spans, as far as they can be found in the rejected request. */
+  readonly onDamaged?: (traceIds: readonly string[]) => void;
+  /** The largest request, before and after decompression. Default: 64 MiB, as OTLP recommends, or a 32nd of a small heap. */
   readonly requestBytesMax?: number | undefined;
+  /** The most JSON values or protobuf fields in a request. Default: one for every 16 bytes of the largest request. */
+  readonly valuesMax?: number | undefined;
+  /** The most bytes of all request bodies in memory. Default: 256 MiB, or twice the largest request. */
+  readonly uploadBytesMax?: number | undefined;
   /** If set, requests need the header `Authorization: Bearer TOKEN`. */
   readonly token?: string | undefined;
 }
 
 export type Encoding = 'json' | 'protobuf';
 
-export type ExportResult =
-  | { readonly kind: 'accepted'; readonly response: object }
-  | { readonly kind: 'malformed' | 'full'; readonly message: string };
+export type ExportResult = { readonly kind: 'accepted'; readonly response: object } | Refusal;
+
+/** A request body without the transport's framing. */
+export interface Message extends Body {
+  readonly encoding: Encoding;
+  readonly isCompressed: boolean;
+}
+
+/** How a transport wraps its messages. */
+export interface Framing {
+  /** The length that the headers or the first bytes announce, or 0. */
+  readonly declaredBytes: (start: Buffer) => number;
+  readonly unwrap: (body: Body) => Message;
+}
 
 /** Counters of a receiver's traffic. */
 export interface ReceiverCounts {
@@ -35,28 +65,27 @@ export interface ReceiverCounts {
 
 /** The source name of received spans. Their line is the number of their request. */
 export const RECEIVER_SOURCE = '<otlp>';
-export const REQUEST_TIMEOUT_MS = 30_000;
-const REQUEST_BYTES_MAX = 64 * 1024 * 1024;
-/** Request bodies read at the same time. Further requests wait, held back by the transport's flow control. */
-const READERS_MAX = 32;
 
-/** Admits, decodes and counts export requests. */
+/** Reads, decodes and counts export requests. */
 export class Intake {
   readonly counts: ReceiverCounts = { requests: 0, otherSignals: 0, unknownPaths: 0, unauthorized: 0 };
-  readonly requestBytesMax: number;
   /** When the last trace request ended, by `performance.now()`. */
   lastActiveMs = 0;
   readonly #options: IntakeOptions;
-  readonly #reading = new Set<() => void>();
-  readonly #waiting = new Set<() => void>();
+  readonly #limits: Limits;
+  readonly #uploads: Uploads;
+  readonly #waitingToDecode: (() => void)[] = [];
+  #decoding = 0;
+  #active = 0;
 
   constructor(options: IntakeOptions) {
     this.#options = options;
-    this.requestBytesMax = options.requestBytesMax ?? REQUEST_BYTES_MAX;
+    this.#limits = limitsOf(options);
+    this.#uploads = new Uploads(this.#limits);
   }
 
   get isBusy(): boolean {
-    return this.#reading.size > 0;
+    return this.#active > 0;
   }
 
   authorize(header: unknown): boolean {
@@ -68,52 +97,68 @@ export class Intake {
     return false;
   }
 
-  /** Calls `read` when the request may read its body. Call the returned function when the request ends. */
-  admit(read: () => void): () => void {
-    this.#waiting.add(read);
-    this.#startWaiting();
-    return () => {
-      this.#waiting.delete(read);
-      this.#reading.delete(read);
-      this.lastActiveMs = performance.now();
-      this.#startWaiting();
-    };
-  }
-
-  /** Records that a trace request was lost. */
-  reject(reason: string): void {
-    this.#options.onRejected?.(`an OTLP request was rejected: ${reason}`, null);
-  }
-
-  async export(body: Buffer, encoding: Encoding): Promise<ExportResult> {
+  /** Handles a trace request. The receiver is busy until `reply` has sent the response. */
+  async receive(source: Readable, framing: Framing, reply: (result: ExportResult) => Promise<unknown>): Promise<void> {
+    this.#active++;
     try {
-      const document = encoding === 'json' ? parseJson(body) : (await loadProtobuf()).otlpJsonOfProtobuf(body);
-      const { spans, rejected } = decodeOtlpJson(document, { source: RECEIVER_SOURCE, line: this.counts.requests + 1 });
-      this.counts.requests++;
-      if ((await this.#options.onSpans(spans, document)) === 'full')
-        return { kind: 'full', message: 'the receiver is full; retry later' };
-      const [errorMessage] = rejected;
-      if (errorMessage === undefined) return { kind: 'accepted', response: {} };
-      this.#options.onRejected?.(errorMessage, rejected.length);
-      return {
-        kind: 'accepted',
-        response: { partialSuccess: { rejectedSpans: String(rejected.length), errorMessage } },
-      };
+      await reply(
+        await this.#uploads.read(source, framing.declaredBytes, (body) => this.#inTurn(framing.unwrap(body))),
+      );
+    } finally {
+      this.#active--;
+      this.lastActiveMs = performance.now();
+    }
+  }
+
+  async #inTurn(message: Message): Promise<ExportResult> {
+    if (this.#decoding < DECODERS_MAX) this.#decoding++;
+    else await new Promise<void>((resolve) => this.#waitingToDecode.push(resolve));
+    try {
+      return await this.#export(message);
+    } finally {
+      const next = this.#waitingToDecode.shift();
+      if (next === undefined) this.#decoding--;
+      else next();
+    }
+  }
+
+  async #export({ bytes, refusal, encoding, isCompressed }: Message): Promise<ExportResult> {
+    const content = isCompressed ? await inflate(bytes, this.#limits.requestBytesMax) : bytes;
+    // The upload's own search saw compressed bytes.
+    const earlier = isCompressed && refusal !== undefined ? { ...refusal, traceIds: undefined } : refusal;
+    if ('kind' in content) return this.#reject({ ...(earlier ?? content), traceIds: content.traceIds }, bytes);
+    if (earlier !== undefined) return this.#reject(earlier, content);
+    try {
+      const { valuesMax } = this.#limits;
+      const protobuf = encoding === 'protobuf' ? await loadProtobuf() : undefined;
+      if ((protobuf?.exceedsProtobufFields ?? exceedsJsonValues)(content, valuesMax))
+        return this.#reject(tooLarge(`${valuesMax} values`), content);
+      return await this.#deliver((protobuf?.otlpJsonOfProtobuf ?? parseJson)(content));
     } catch (error) {
       // No request may stop the receiver, so unexpected errors are also counted as lost spans.
       const message = error instanceof MalformedSpans ? error.message : String(error);
-      this.reject(message);
-      return { kind: 'malformed', message };
+      return this.#reject({ kind: 'malformed', message }, content);
     }
   }
 
-  #startWaiting(): void {
-    for (const read of this.#waiting) {
-      if (this.#reading.size >= READERS_MAX) return;
-      this.#waiting.delete(read);
-      this.#reading.add(read);
-      read();
-    }
+  async #deliver(document: unknown): Promise<ExportResult> {
+    const origin = { source: RECEIVER_SOURCE, line: this.counts.requests + 1 };
+    const { spans, rejected, damagedTraceIds = [] } = decodeOtlpJson(document, origin);
+    this.counts.requests++;
+    if ((await this.#options.onSpans(spans, document)) === 'full')
+      return { kind: 'full', message: 'the receiver is full; retry later' };
+    const [errorMessage] = rejected;
+    if (errorMessage === undefined) return { kind: 'accepted', response: {} };
+    this.#options.onRejected?.(errorMessage, rejected.length);
+    this.#options.onDamaged?.(damagedTraceIds);
+    return { kind: 'accepted', response: { partialSuccess: { rejectedSpans: String(rejected.length), errorMessage } } };
+  }
+
+  /** Records that a trace request was lost. */
+  #reject(refusal: Refusal, content: Buffer): Refusal {
+    this.#options.onRejected?.(`an OTLP request was rejected: ${refusal.message}`, null);
+    this.#options.onDamaged?.([...(refusal.traceIds ?? new TraceIdSearch().add(content).found)]);
+    return refusal;
   }
 }
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import type { Address } from './address.ts';
-import { REQUEST_TIMEOUT_MS } from './intake.ts';
+import { REQUEST_TIMEOUT_MS } from './limits.ts';
 
 /** A certificate chain and its private key, in PEM format. */
 export interface TlsIdentity {

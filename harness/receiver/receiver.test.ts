@@ -3,11 +3,13 @@ import { afterEach, describe, expect, test } from '@jest/globals';
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import http from 'node:http';
+import http2 from 'node:http2';
 import https from 'node:https';
 import { connect } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { loadProtobuf, type Span } from '../spans/index.ts';
+import { OVERSIZED } from '../testing/oversized.ts';
 import { recordedSpans, toOtlpJson, toOtlpProtobuf } from '../testing/otlp.ts';
 import { exporterEnvironment, startReceiver, type Receiver, type ReceiverOptions } from './index.ts';
 
@@ -18,19 +20,22 @@ const partlyInvalid = toOtlpJson([...spans, { ...spans[0]!, traceId: '' }]);
 const large = Buffer.alloc(300_000, ' ');
 const { otlpMessages } = await loadProtobuf();
 const PROTOBUF = { 'content-type': 'application/x-protobuf' };
+const TRACE_EXPORT = '/opentelemetry.proto.collector.trace.v1.TraceService/Export';
 const GZIP = { 'content-encoding': 'gzip' };
 
 let receiver: Receiver;
 let received: Span[];
+let damaged: string[];
 let rejected: (number | null)[];
 let ca: string | undefined;
 
 async function start(options: Partial<ReceiverOptions> = {}) {
-  [received, rejected, ca] = [[], [], options.tls?.cert];
+  [received, rejected, damaged, ca] = [[], [], [], options.tls?.cert];
   receiver = await startReceiver({
     requestBytesMax: 100_000,
     onSpans: (more) => received.push(...more),
     onRejected: (_, count) => rejected.push(count),
+    onDamaged: (traceIds) => damaged.push(...traceIds),
     ...options,
   });
 }
@@ -55,9 +60,8 @@ function exportGrpc(body: Buffer, { gzip = false, authorization = '' } = {}) {
     'grpc.ssl_target_name_override': 'localhost',
   });
   return new Promise((resolve) => {
-    const path = '/opentelemetry.proto.collector.trace.v1.TraceService/Export';
     client.makeUnaryRequest(
-      path,
+      TRACE_EXPORT,
       () => body,
       (bytes) => otlpMessages.response.decode(bytes).toJSON(),
       null,
@@ -133,7 +137,7 @@ describe('OTLP/HTTP', () => {
     expect(rejected).toEqual([null]);
   });
 
-  test('serves more requests at once than it reads at once', async () => {
+  test('serves more requests at once than it decodes at once', async () => {
     await start();
     await Promise.all(Array.from({ length: 50 }, () => post(gzipSync(json), GZIP)));
     expect([rejected, received.length]).toEqual([[], 150]);
@@ -150,6 +154,76 @@ describe.each([false, true])('OTLP/gRPC, gzip %s', (gzip) => {
     expect(await exportGrpc(protobuf, { gzip })).toEqual({});
     await receiver.close();
     expect([rejected, received.length]).toEqual([[null], 3]);
+  });
+});
+
+describe('limits on work', () => {
+  test.each(OVERSIZED)('refuses many $name as $encoding, and accepts the next request', async ({ encoding, build }) => {
+    await start({ valuesMax: 5000 });
+    const body = build(6000);
+    expect((await post(gzipSync(body), { ...GZIP, ...(encoding === 'protobuf' && PROTOBUF) })).status).toBe(413);
+    if (encoding === 'protobuf') expect(await exportGrpc(body, { gzip: true })).toBe(grpc.status.RESOURCE_EXHAUSTED);
+    expect([(await post(json)).status, (await post(protobuf, PROTOBUF)).status, received.length]).toEqual([
+      200, 200, 6,
+    ]);
+  });
+
+  test('does not count the punctuation in strings', async () => {
+    await start({ valuesMax: 5000 });
+    expect((await post(toOtlpJson([{ ...spans[0]!, name: '"{[,\\'.repeat(5000) }]))).status).toBe(200);
+  });
+
+  async function stallHttp() {
+    const request = http.request(`${receiver.url}/v1/traces`, {
+      method: 'POST',
+      headers: { ...PROTOBUF, expect: '100-continue' },
+    });
+    await once(
+      request.on('error', () => undefined),
+      'continue',
+    );
+    return request;
+  }
+
+  test('stalled HTTP and gRPC uploads delay no other request', async () => {
+    await start();
+    const session = http2.connect(receiver.url);
+    const stalled = await Promise.all(Array.from({ length: 40 }, stallHttp));
+    const headers = { ':method': 'POST', ':path': TRACE_EXPORT, 'content-type': 'application/grpc' };
+    for (let count = 0; count < 40; count++) session.request(headers).on('error', () => undefined);
+    await new Promise((resolve) => session.ping(resolve));
+    expect([(await post(json)).status, await exportGrpc(protobuf), rejected]).toEqual([200, {}, []]);
+    for (const client of [session, ...stalled]) client.destroy();
+    await receiver.settle({ quietMs: 0 });
+    expect(rejected).toHaveLength(80);
+  });
+
+  test('when uploads fill their memory, the one that has been silent for longest is refused', async () => {
+    await start({ uploadBytesMax: 170_000 });
+    const [first, second] = [await stallHttp(), await stallHttp()];
+    const refusal = once(first, 'response');
+    expect((await post(json)).status).toBe(200);
+    expect(await refusal).toMatchObject([{ statusCode: 503 }]);
+    expect(await once(second.end(protobuf), 'response')).toMatchObject([{ statusCode: 200 }]);
+    expect(rejected).toEqual([null]);
+  });
+});
+
+describe('the traces of a rejected request are named', () => {
+  const traceIds = [...new Set(spans.map(({ traceId }) => traceId))];
+  const padded = Buffer.concat([Buffer.from(json), large, Buffer.from(json.replaceAll(traceIds[0]!, 'f'.repeat(32)))]);
+  test.each([
+    ['plain text', 'hello', { 'content-type': 'text/plain' }, []],
+    ['the wrong content type', json, { 'content-type': 'text/plain' }, traceIds],
+    ['truncated JSON', json.slice(0, -9), {}, traceIds],
+    ['truncated protobuf', protobuf.subarray(0, -9), PROTOBUF, traceIds],
+    ['a large body', padded, {}, [...traceIds, 'f'.repeat(32)]],
+    ['a large compressed body', gzipSync(padded), GZIP, [...traceIds, 'f'.repeat(32)]],
+    ['an invalid span', toOtlpJson([{ ...spans[0]!, spanId: '' }]), {}, [spans[0]!.traceId]],
+  ])('%s', async (_, body, headers, expected) => {
+    await start();
+    await post(body, headers);
+    expect(damaged).toEqual(expected);
   });
 });
 

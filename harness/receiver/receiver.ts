@@ -4,7 +4,8 @@ import { formatAddress, isLoopback, LOOPBACK, type Address } from './address.ts'
 import { exporterEnvironment, type Environment } from './environment.ts';
 import type { GrpcService } from './grpc.ts';
 import { pathOf, serveOtlp } from './http.ts';
-import { Intake, REQUEST_TIMEOUT_MS, type IntakeOptions, type ReceiverCounts } from './intake.ts';
+import { Intake, type IntakeOptions, type ReceiverCounts } from './intake.ts';
+import { REQUEST_TIMEOUT_MS } from './limits.ts';
 import { servePage, type Page } from './pages.ts';
 import { Ports, type TlsIdentity } from './ports.ts';
 

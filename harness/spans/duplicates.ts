@@ -1,4 +1,11 @@
+import type { Attribute } from '../trace/index.ts';
 import type { Span } from './span.ts';
+
+/** Operations that may share one ID. Further ones keep their own parent, because comparing them all takes quadratic time. */
+const PARTS_MAX = 256;
+
+/** The attributes of the spans that were merged from copies, which may be changed in place. */
+type MergedAttributes = Map<Span, Record<string, Attribute>>;
 
 /**
  * Makes span IDs unique within a group of traces. Copies of a span, as exporter retries produce, are merged. A server span
@@ -9,18 +16,38 @@ export function resolveDuplicates(spans: readonly Span[]): readonly Span[] {
   for (const { spanId } of spans) ids.add(spanId);
   if (ids.size === spans.length) return spans;
   const byId = new Map<string, Span[]>();
+  const merged: MergedAttributes = new Map();
   // Timed spans come first, so that fragments without a timestamp are merged into them whatever the input order.
   for (const span of [...spans].sort((a, b) => b.endMs - a.endMs)) {
-    const key = keyOf(span.traceId, span.spanId);
-    const parts = byId.get(key) ?? [];
-    byId.set(key, parts);
-    const index = parts.findIndex((part) => isSameSpan(part, span));
-    const part = parts[index];
-    if (part === undefined) parts.push(span);
-    else parts[index] = { ...part, attributes: { ...span.attributes, ...part.attributes } };
+    const parts = partsOf(byId, span);
+    if (mergeCopy(parts, span, merged)) continue;
+    if (parts.length < PARTS_MAX) parts.push(span);
+    else {
+      const renamed = { ...span, spanId: [span.spanId, span.resource.service, span.kind, span.startMs].join('-') };
+      const own = partsOf(byId, renamed);
+      if (!mergeCopy(own, renamed, merged)) own.push(renamed);
+    }
   }
   for (const [key, parts] of byId) byId.set(key, withOwnIds(parts));
   return [...byId.values()].flat().map((span) => withLocalParent(span, byId));
+}
+
+function partsOf(byId: Map<string, Span[]>, { traceId, spanId }: Span): Span[] {
+  const key = keyOf(traceId, spanId);
+  const parts = byId.get(key) ?? [];
+  byId.set(key, parts);
+  return parts;
+}
+
+/** If the span is a copy of a part, adds the attributes that the part lacks and returns true. */
+function mergeCopy(parts: Span[], span: Span, merged: MergedAttributes): boolean {
+  const index = parts.findIndex((part) => isSameSpan(part, span));
+  const part = parts[index];
+  if (part === undefined) return false;
+  const attributes = merged.get(part) ?? { ...part.attributes };
+  for (const [key, value] of Object.entries(span.attributes)) attributes[key] ??= value;
+  if (!merged.has(part)) merged.set((parts[index] = { ...part, attributes }), attributes);
+  return true;
 }
 
 const keyOf = (traceId: string, spanId = ''): string => `${traceId}/${spanId}`;

@@ -4,6 +4,7 @@ export { MalformedSpans } from './formats/fields.ts';
 export type { DecodedSpans } from './formats/fields.ts';
 export { decodeOtlpJson, isOtlpJson, lossDocument } from './formats/otlp-json.ts';
 export { loadProtobuf } from './formats/load-protobuf.ts';
+export { exceedsJsonValues } from './formats/value-count.ts';
 export { spanFormats } from './formats/table.ts';
 export type { SpanFormat } from './formats/table.ts';
 export { contentOf, decompressed, headOf } from './framing/bytes.ts';

@@ -35,7 +35,8 @@ type SpanContext = Pick<Span, 'resource' | 'scope' | 'source' | 'line'>;
 /** Decodes one parsed `TracesData` or `ExportTraceServiceRequest`. Throws `MalformedSpans` if it has another structure. */
 export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin): DecodedSpans {
   if (!isObject(document)) throw new MalformedSpans('expected a JSON object with "resourceSpans"');
-  const decoded: DecodedSpans = { spans: [], rejected: [] };
+  const damagedTraceIds: string[] = [];
+  const decoded: DecodedSpans = { spans: [], rejected: [], damagedTraceIds };
   for (const group of objectsOf(resourceSpansOf(document), 'resourceSpans')) {
     const resource = sharedResource(attributesOf(objectOf(group['resource'])['attributes']));
     const scopes =
@@ -46,7 +47,12 @@ export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin):
     for (const scoped of objectsOf(scopes, 'scopeSpans')) {
       const scope = textOf(objectOf(scoped['scope'] ?? scoped['instrumentationLibrary'])['name']);
       const context = { resource, scope, source, line };
-      for (const span of objectsOf(scoped['spans'], 'spans')) addSpan(decoded, spanOf(span, context));
+      for (const fields of objectsOf(scoped['spans'], 'spans')) {
+        const span = spanOf(fields, context);
+        addSpan(decoded, span);
+        const traceId = typeof span === 'string' ? traceIdOf(fields) : undefined;
+        if (typeof traceId === 'string') damagedTraceIds.push(traceId);
+      }
     }
   }
   const loss = document['status'] === 'PARTIAL' ? 'Tempo marked a trace as partial' : document[LOSS_FIELD];
@@ -67,9 +73,12 @@ function resourceSpansOf(document: JsonObject): unknown {
   return document['resourceSpans'] ?? inner['resourceSpans'] ?? inner['resource_spans'] ?? inner['batches'];
 }
 
+const traceIdOf = (fields: JsonObject): string | undefined | null =>
+  idOf(fields['traceId'] ?? fields['trace_id'], TRACE_ID_DIGITS);
+
 function spanOf(span: JsonObject, context: SpanContext): Span | string {
   const name = textOf(span['name']);
-  const traceId = idOf(span['traceId'] ?? span['trace_id'], TRACE_ID_DIGITS);
+  const traceId = traceIdOf(span);
   if (typeof traceId !== 'string') return invalidField(name, 'traceId');
   const spanId = idOf(span['spanId'] ?? span['span_id'], SPAN_ID_DIGITS);
   if (typeof spanId !== 'string') return invalidField(name, 'spanId');
@@ -126,7 +135,7 @@ function linksOf(value: unknown): readonly SpanLink[] {
   const links = objectsOf(value, 'links');
   if (links.length === 0) return NONE;
   return links.flatMap((link) => {
-    const traceId = idOf(link['traceId'] ?? link['trace_id'], TRACE_ID_DIGITS);
+    const traceId = traceIdOf(link);
     const spanId = idOf(link['spanId'] ?? link['span_id'], SPAN_ID_DIGITS);
     return typeof traceId === 'string' && typeof spanId === 'string' ? [{ traceId, spanId }] : [];
   });

@@ -52,6 +52,8 @@ const root = protobuf.Root.fromJSON({
   },
 });
 
+root.resolveAll();
+
 /** `ExportTraceServiceRequest`, `ExportTraceServiceResponse` and `google.rpc.Status`. */
 export const otlpMessages = {
   request: root.lookupType('Request'),
@@ -65,6 +67,43 @@ export function encodeProtobuf(message: keyof typeof otlpMessages, value: object
   return Buffer.from(type.encode(type.fromObject(value)).finish());
 }
 
+/** Even an empty span is decoded into several objects and arrays. */
+const FIELDS_PER_SPAN = 8;
+/** Deeper messages are refused by the decoder. */
+const DEPTH_MAX = 200;
+const LENGTH_DELIMITED = 2;
+const WIRE_TYPES: Readonly<Record<string, number>> = protobuf.types.basic;
+
+/** Whether a request has more than `fieldsMax` fields. It allocates nothing. Throws `MalformedSpans` for other bytes. */
+export function exceedsProtobufFields(bytes: Buffer, fieldsMax: number): boolean {
+  if (bytes.length * FIELDS_PER_SPAN <= fieldsMax) return false;
+  const reader = protobuf.Reader.create(bytes);
+  let fields = 0;
+  const count = (type: protobuf.Type, end: number, depth: number): void => {
+    if (depth > DEPTH_MAX) throw new Error('messages are nested too deeply');
+    fields += type.name === 'Span' ? FIELDS_PER_SPAN : 0;
+    while (reader.pos < end && ++fields <= fieldsMax) {
+      const tag = reader.uint32();
+      const field = type.fieldsById[tag >>> 3];
+      // The decoder reads a known field by its declared type, so another wire type could hide fields from this count.
+      if (field !== undefined && (tag & 7) !== (WIRE_TYPES[field.type] ?? LENGTH_DELIMITED))
+        throw new Error(`field ${field.name} has the wrong wire type`);
+      if (field?.resolvedType instanceof protobuf.Type)
+        count(field.resolvedType, reader.uint32() + reader.pos, depth + 1);
+      else reader.skipType(tag & 7);
+    }
+  };
+  try {
+    count(otlpMessages.request, bytes.length, 0);
+  } catch (error) {
+    throw invalidProtobuf(error);
+  }
+  return fields > fieldsMax;
+}
+
+const invalidProtobuf = (error: unknown): MalformedSpans =>
+  new MalformedSpans(`invalid OTLP protobuf (${String(error)})`);
+
 /** Translates an `ExportTraceServiceRequest` or `TracesData` to OTLP/JSON. Throws `MalformedSpans` for other bytes. */
 export function otlpJsonOfProtobuf(bytes: Buffer): JsonObject {
   try {
@@ -77,7 +116,7 @@ export function otlpJsonOfProtobuf(bytes: Buffer): JsonObject {
       })),
     };
   } catch (error) {
-    throw new MalformedSpans(`invalid OTLP protobuf (${String(error)})`);
+    throw invalidProtobuf(error);
   }
 }
 

@@ -1,6 +1,8 @@
 import { createResource, type SpanAttributes, type SpanResource } from '../span.ts';
 
 const RECENT_MAX = 32;
+/** Larger resources are not kept, because no limit on spans would cover their memory. */
+const KEPT_CHARS_MAX = 16_384;
 const recent: { readonly resource: SpanResource; readonly size: number }[] = [];
 
 /** Like `createResource`, but reuses a recent equal resource. Every request of a process repeats the same one. */
@@ -15,6 +17,7 @@ export function sharedResource(attributes: SpanAttributes): SpanResource {
   );
   if (known !== undefined) return known.resource;
   const resource = createResource(attributes);
-  if (recent.unshift({ resource, size: keys.length }) > RECENT_MAX) recent.pop();
+  const chars = keys.reduce((sum, key) => sum + key.length + String(attributes[key]).length, 0);
+  if (chars <= KEPT_CHARS_MAX && recent.unshift({ resource, size: keys.length }) > RECENT_MAX) recent.pop();
   return resource;
 }
