@@ -21,7 +21,7 @@ export class Doubts {
     this.#startMs = startMs;
   }
 
-  /** Records that spans of unknown traces were lost. */
+  /** Records that refused spans had to be forgotten, so that any recent trace may lack some. */
   noteLoss(nowMs: number): void {
     this.#lastLossMs = nowMs;
   }
@@ -37,7 +37,8 @@ export class Doubts {
     const { isSampled, quietMs, lateMs } = this.#options;
     const sinceMs = firstMs - quietMs - lateMs;
     if (isSampled) return 'spans may have been sampled out (--sampled)';
-    if (this.#lastLossMs >= sinceMs) return 'spans were rejected at about the time of this trace';
+    if (this.#lastLossMs >= sinceMs)
+      return 'more spans were refused at the time of this trace than the listener can track';
     if (this.#lastSplitMs >= sinceMs && spans.some(({ kind }) => kind === 'producer'))
       return 'a linked trace may have gone to another listener';
     // Older spans are a replayed recording, which is sent from its beginning.

@@ -4,6 +4,7 @@ import { compileContract, type Contract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
 import { createResource, type Span } from '../spans/index.ts';
 import { caseCount } from '../testing/index.ts';
+import type { SpecVerdict } from '../verdict/index.ts';
 import { GroupChecker, LiveChecker, verdictsOfShards, type LiveOptions } from './index.ts';
 
 const compile = (...lines: string[]): Contract =>
@@ -68,7 +69,7 @@ function listener(options: Partial<LiveOptions> = {}, contract = ORDER) {
   return { live, log, wait, verdict, stop };
 }
 
-test('a trace is checked and freed after its quiet period, which each span restarts', () => {
+test('a trace is checked after its quiet period, which each span restarts', () => {
   const { live, log, wait } = listener();
   for (const span of request('a')) {
     live.accept([span]);
@@ -84,10 +85,14 @@ test('a wrong message is reported at once, and a missing one after the late peri
   live.accept([...request('a'), child('a', 40), root('b'), ...request('c')]);
   wait(QUIET_MS);
   expect(log.splice(0)).toEqual(['reported violates', 'pending violates', 'reported conforms']);
-  expect(verdict().instances).toHaveLength(2);
+  const outcomes = () =>
+    verdict()
+      .instances.map(({ outcome }) => outcome)
+      .sort();
+  expect(outcomes()).toEqual(['conforms', 'inconclusive', 'violates']);
   wait(LATE_MS);
   expect(log).toEqual(['reported violates']);
-  expect(verdict().instances).toHaveLength(3);
+  expect(outcomes()).toEqual(['conforms', 'violates', 'violates']);
 });
 
 test.each([
@@ -105,9 +110,9 @@ test.each([
 });
 
 test('a span of a freed trace is counted as dropped and prevents a pass', () => {
-  const { live, wait, stop } = listener();
+  const { live, wait, stop } = listener({ spansMax: 10 });
   live.accept(request('a'));
-  wait(QUIET_MS);
+  wait(QUIET_MS + LATE_MS + 1);
   live.accept([child('a', 40)]);
   expect(stop()).toMatchObject({ outcome: 'inconclusive', reason: expect.stringContaining('dropped') });
   expect(live.counts).toMatchObject({ accepted: 3, checked: 2, dropped: 1 });
@@ -119,7 +124,7 @@ test.each<[string, Partial<LiveOptions>, (running: ReturnType<typeof listener>) 
     'rejected',
     {},
     ({ live }) => {
-      live.reject(null);
+      live.noteDamage(['a']);
     },
   ],
   ['refused', { spansMax: 1 }, ({ live }) => live.accept([child('a')])],
@@ -151,6 +156,97 @@ test.each<[string, Partial<LiveOptions>, (running: ReturnType<typeof listener>) 
   ]);
 });
 
+test('a rejected request prevents a pass, but changes only the traces that it names', () => {
+  const { live, stop } = listener();
+  live.accept([root('a'), root('b'), ...request('c')]);
+  live.reject(null);
+  live.noteDamage(['b']);
+  const outcomes = stop().instances.map(({ key, outcome }) => `${Object.values(key).join()} ${outcome}`);
+  expect(outcomes.sort()).toEqual(['a violates', 'b inconclusive', 'c conforms']);
+  const other = listener();
+  other.live.accept(request('a'));
+  other.live.reject(null);
+  expect(other.stop().outcome).toBe('inconclusive');
+});
+
+test.each([
+  ['kept', QUIET_MS],
+  ['freed', QUIET_MS + LATE_MS + 1],
+])('a repeated request is ignored, also by a full listener, if its trace is %s', (_, delayMs) => {
+  const { live, log, wait, stop } = listener({ spansMax: 4 });
+  live.accept(request('a'));
+  wait(delayMs);
+  if (delayMs > QUIET_MS) live.accept(request('b'));
+  live.accept(request('c'));
+  expect(live.accept(request('a'))).toBe('accepted');
+  expect(stop().outcome).toBe('conforms');
+  expect(live.counts).toMatchObject({ duplicates: 2, late: 0, dropped: 0, checked: live.counts.accepted });
+  expect(log).not.toContain('corrected conforms');
+});
+
+test.each([
+  ['a second write', child('b', 40), 'violates'],
+  [
+    'a span that the diagram does not show',
+    { ...child('b', 40), kind: 'internal', attributes: {} } as const,
+    'conforms',
+  ],
+])('a conforming trace is checked again for a late span: %s', (_, late, outcome) => {
+  const [early, delayed] = [listener(), listener()];
+  for (const { live } of [early, delayed]) live.accept(['a', 'b', 'c'].flatMap(request));
+  delayed.wait(QUIET_MS);
+  for (const { live } of [early, delayed]) live.accept([late]);
+  const { instances, arrows, counts } = early.stop();
+  expect(delayed.stop()).toMatchObject({ outcome, arrows, counts, instances: { length: instances.length } });
+});
+
+test('a violation stays in the result while a late span has reopened its trace', () => {
+  const { live, wait, verdict } = listener();
+  live.accept([...request('a'), child('a', 40)]);
+  wait(QUIET_MS);
+  live.accept([child('a', 60)]);
+  expect(verdict().instances).toMatchObject([{ outcome: 'violates' }]);
+});
+
+test('a large resource counts towards the limit once, until its spans are freed', () => {
+  const { live, wait } = listener();
+  const withResource = (traceId: string) => {
+    const large = createResource({ 'service.name': 'shop', note: 'x'.repeat(60 * 2048) });
+    return request(traceId).map((span) => ({ ...span, resource: large }));
+  };
+  expect([live.accept(withResource('a')), live.accept(withResource('b'))]).toEqual(['accepted', 'full']);
+  wait(QUIET_MS);
+  expect([live.accept(request('c')), live.accept(withResource('b'))]).toEqual(['accepted', 'accepted']);
+});
+
+test('while there is room, order, delays, repeats and snapshots do not change the result', () => {
+  const spans = [...['a', 'b', 'c', 'd'].flatMap(request), child('b', 40), root('e')];
+  const summary = ({ arrows, counts, instances }: SpecVerdict) => ({
+    arrows,
+    counts,
+    instances: instances.map(({ key, outcome }) => JSON.stringify([key, outcome])).sort(),
+  });
+  const atOnce = listener();
+  atOnce.live.accept(spans);
+  const expected = summary(atOnce.stop());
+  const all = [...spans, ...spans];
+  const steps = fc.array(fc.tuple(fc.constantFrom(0, 0, QUIET_MS, 2 * LATE_MS), fc.boolean()), {
+    minLength: all.length,
+  });
+  fc.assert(
+    fc.property(fc.shuffledSubarray(all, { minLength: all.length }), steps, (shuffled, plan) => {
+      const { live, wait, stop } = listener({ spansMax: 1000, ageMaxMs: Infinity });
+      for (const [at, span] of shuffled.entries()) {
+        live.accept([span]);
+        wait(plan[at]![0]);
+        if (plan[at]![1]) live.results();
+      }
+      expect(summary(stop())).toEqual(expected);
+    }),
+    { numRuns: caseCount(20, 3000) },
+  );
+});
+
 test('a parent that never arrives is counted, and is no violation', () => {
   const { live, stop } = listener();
   live.accept([...request('a'), child('b')]);
@@ -177,6 +273,12 @@ test('linked traces are checked together, and are no violation when they go to d
     links: [child(id)],
     resource: createResource({ 'service.name': 'mailer' }),
   });
+  const late = listener({}, contract);
+  for (const spans of [publish('a'), [consume('a')]]) {
+    late.live.accept(spans);
+    late.wait(QUIET_MS + LATE_MS);
+  }
+  expect(late.stop().instances).toMatchObject([{ outcome: 'conforms' }]);
   const outcomeOf = (...more: Span[]) => {
     const { live, stop } = listener({}, contract);
     live.accept([consume('a'), ...publish('a'), ...more]);

@@ -1,11 +1,13 @@
 import type { Span } from '../spans/index.ts';
-import type { InstanceVerdict } from '../verdict/index.ts';
+import { instanceWithMissingEvidence, type InstanceVerdict } from '../verdict/index.ts';
 import { countMissingParents, Doubts, type DoubtOptions } from './doubts.ts';
 import type { Checked, GroupChecker } from './group-checker.ts';
+import { RecentSet } from './recent-set.ts';
 import { RefusedSpans } from './refused-spans.ts';
+import { ResultLedger } from './result-ledger.ts';
 import { emptyCounts, type SpanCounts } from './span-counts.ts';
-import { ResultSum, type SpecResult } from './spec-result.ts';
-import { TraceBuffer, weightOf, type Group } from './trace-buffer.ts';
+import type { SpecResult } from './spec-result.ts';
+import { TraceBuffer, type Group, type Stage } from './trace-buffer.ts';
 
 export interface LiveOptions extends DoubtOptions {
   readonly ageMaxMs: number;
@@ -19,6 +21,8 @@ export interface LiveOptions extends DoubtOptions {
 export interface Announcement {
   readonly results: readonly Checked[];
   readonly kind: 'pending' | 'reported' | 'corrected';
+  /** For a correction, the results that it replaces. Empty if the trace had conformed. */
+  readonly previous: readonly SpecResult[];
   /** Traces that do not conform are announced one at a time. */
   readonly traceId: string;
 }
@@ -28,6 +32,8 @@ const REMEMBERED_MIN = 50_000;
 /** Shares of the buffer. Traces that are already checked must not crowd out new ones. */
 const WAITING_SHARE = 0.5;
 const REPORTED_SHARE = 0.1;
+/** In the order in which they are freed. A complete trace is the least likely to get another span. */
+const REPORTED_STAGES: readonly Stage[] = ['complete', 'reported'];
 
 /** Decides when each trace of an endless stream of spans is checked, and when its result is final. It does no I/O. */
 export class LiveChecker {
@@ -37,44 +43,60 @@ export class LiveChecker {
   readonly #refused: RefusedSpans;
   readonly #doubts: Doubts;
   readonly #counts = emptyCounts();
-  readonly #total = new ResultSum();
+  readonly #ledger: ResultLedger;
+  /** Traces with a span that was rejected for good. */
+  readonly #damaged: RecentSet<string>;
+  /** The last check of each waiting group. */
+  readonly #pending = new WeakMap<Group, readonly Checked[]>();
 
   constructor(checker: GroupChecker, options: LiveOptions) {
     const remembered = Math.max(REMEMBERED_MIN, options.spansMax / 2);
     this.#checker = checker;
     this.#options = options;
-    this.#buffer = new TraceBuffer(remembered);
+    this.#ledger = new ResultLedger(checker);
+    this.#buffer = new TraceBuffer({
+      releasedMax: remembered,
+      onJoin: (kept, removed) => {
+        this.#ledger.join(kept, removed);
+      },
+    });
+    this.#damaged = new RecentSet(remembered);
     this.#refused = new RefusedSpans(remembered);
     this.#doubts = new Doubts(options, options.now());
-    this.#total.add(checker.check([]));
   }
 
   get counts(): SpanCounts {
     return { ...this.#counts, notRetried: this.#refused.outstanding };
   }
 
-  /** The results so far, by contract. Traces that are open or waiting for late spans are not included. */
+  /** The results so far, by contract. Open traces are left out, and those that wait for late spans are inconclusive. */
   results(): readonly SpecResult[] {
-    const sum = new ResultSum().add(this.#total.build());
-    for (const { results } of this.#buffer.groups.reported) sum.add(results);
+    const sum = this.#ledger.sum();
+    for (const group of this.#buffer.groups.waiting)
+      if (!group.wasReported) sum.add((this.#pending.get(group) ?? []).map(asPending));
     return sum.build();
   }
 
   /** Takes all spans of a request, or none. */
-  accept(spans: readonly Span[]): 'accepted' | 'full' {
+  accept(request: readonly Span[]): 'accepted' | 'full' {
     const nowMs = this.#options.now();
-    if (!this.#makeRoom(spans.reduce((sum, span) => sum + weightOf(span), 0))) {
-      this.#counts.refused += spans.length;
+    const spans = request.filter((span) => !this.#buffer.isDuplicate(span));
+    if (spans.length > 0 && !this.#hasRoomFor(this.#buffer.weightOf(spans))) {
+      this.#counts.refused += request.length;
       if (!this.#refused.add(spans)) this.#doubts.noteLoss(nowMs);
       return 'full';
     }
-    this.#refused.remove(spans);
-    this.#counts.accepted += spans.length;
+    this.#refused.remove(request);
+    this.#counts.accepted += request.length;
+    this.#counts.duplicates += request.length - spans.length;
+    this.#counts.checked += request.length - spans.length;
     for (const span of spans) {
       const arrival = this.#buffer.add(span, nowMs);
       if (arrival !== 'on-time') this.#counts.late++;
       if (arrival === 'dropped') this.#counts.dropped++;
     }
+    // Reported traces are freed last, because these spans may have reopened some of them.
+    for (const stage of REPORTED_STAGES) this.#release(stage, () => this.#buffer.weight > this.#options.spansMax);
     return 'accepted';
   }
 
@@ -82,7 +104,11 @@ export class LiveChecker {
   reject(spans: number | null): void {
     if (spans === null) this.#counts.rejectedRequests++;
     else this.#counts.invalid += spans;
-    this.#doubts.noteLoss(this.#options.now());
+  }
+
+  /** Records that spans of these traces were rejected. Only these traces become inconclusive. */
+  noteDamage(traceIds: readonly string[]): void {
+    for (const traceId of traceIds) this.#damaged.add(traceId);
   }
 
   /** Checks one batch of the traces that are due. Returns false if there were none. */
@@ -94,11 +120,19 @@ export class LiveChecker {
     this.#checkQuiet(quiet);
     const overdue = batchOf(groups.waiting, nowMs - quietMs - lateMs);
     for (const group of overdue) this.#report(group);
-    this.#releaseReported(() => weights.reported > spansMax * REPORTED_SHARE);
+    const isOverShare = (stage: Stage): boolean => weights[stage] > spansMax * REPORTED_SHARE;
+    this.#release('reported', () => isOverShare('reported'));
+    this.#release('complete', ({ lastMs }) => isOverShare('complete') && lastMs < nowMs - quietMs - lateMs);
     if (quiet.length + overdue.length > 0) return true;
     for (const group of groups.open)
-      if (group.lastMs - group.firstMs > ageMaxMs)
-        this.#finish([group], this.#checker.check(group.spans, 'the trace was still active after --max-trace-age'));
+      if (group.lastMs - group.firstMs > ageMaxMs) {
+        this.#settle(
+          [group],
+          this.#checker.check(group.spans, 'the trace was still active after --max-trace-age'),
+          'complete',
+        );
+        this.#free(group);
+      }
     return false;
   }
 
@@ -108,7 +142,6 @@ export class LiveChecker {
     while (open.size > 0) this.#checkQuiet(batchOf(open, Infinity));
     for (const group of waiting)
       this.#report(group, isCutOff ? 'spans were still arriving when the listener stopped' : undefined);
-    this.#releaseReported(() => true);
   }
 
   /** Most traces conform, so they are first tried together. */
@@ -117,12 +150,12 @@ export class LiveChecker {
     for (const group of groups) {
       this.#doubts.noteLinks(group, this.#options.now());
       group.missingParents = countMissingParents(group.spans);
-      if (group.missingParents > 0 || group.wasReported || this.#awaitsRetry(group)) this.#checkAlone(group);
+      if (group.missingParents > 0 || group.wasReported || this.#lossOf(group) !== undefined) this.#checkAlone(group);
       else usual.push(group);
     }
     const together = usual.length > 1 ? this.#checker.checkIfConforming(usual.map(({ spans }) => spans)) : null;
     if (together === null) for (const group of usual) this.#checkAlone(group);
-    else this.#finish(usual, together);
+    else this.#settle(usual, together, 'complete');
   }
 
   #checkAlone(group: Group): void {
@@ -131,68 +164,88 @@ export class LiveChecker {
     const isFragment = group.missingParents > 0 && checked.every(({ partition }) => partition.instances.length === 0);
     if (
       isFragment ||
-      this.#awaitsRetry(group) ||
+      this.#lossOf(group) !== undefined ||
       checked.some(({ partition, spansTraces }) => !spansTraces && partition.instances.some(mayChange))
     ) {
       if (!group.wasChecked) this.#announce('pending', group, checked);
+      this.#pending.set(group, checked);
       this.#buffer.move(group, 'waiting');
-    } else this.#finish([group], checked);
+    } else this.#settle([group], checked, 'complete');
   }
 
   #report(group: Group, doubt?: string): void {
-    const reason = this.#awaitsRetry(group)
-      ? 'spans of this trace were refused while the listener was full'
-      : (doubt ?? this.#doubts.about(group));
-    group.results = this.#checker.check(group.spans, reason);
-    if (!group.wasReported) this.#counts.missingParents += group.missingParents;
-    this.#announce(group.wasReported ? 'corrected' : 'reported', group, group.results);
-    this.#buffer.move(group, 'reported');
+    const reason = this.#lossOf(group) ?? doubt ?? this.#doubts.about(group);
+    this.#settle([group], this.#checker.check(group.spans, reason), 'reported');
   }
 
-  #finish(groups: readonly Group[], checked: readonly Checked[]): void {
+  /** Reports a result. Several groups are only settled together when they conform on their first check. */
+  #settle(groups: readonly Group[], checked: readonly Checked[], stage: Stage): void {
     const [first] = groups;
     if (first === undefined) return;
     if (!first.wasReported) this.#counts.missingParents += first.missingParents;
     this.#announce(first.wasReported ? 'corrected' : 'reported', first, checked);
-    this.#release(groups, checked);
-  }
-
-  #release(groups: readonly Group[], results: readonly Checked[]): void {
-    this.#total.add(results);
+    this.#ledger.record(groups, checked);
     for (const group of groups) {
-      this.#counts.checked += group.spans.length;
-      this.#buffer.release(group);
+      this.#counts.checked += group.spans.length - group.checkedSpans;
+      group.checkedSpans = group.spans.length;
+      this.#pending.delete(group);
+      this.#buffer.move(group, stage);
     }
   }
 
-  #releaseReported(isNeeded: () => boolean): void {
-    for (const group of this.#buffer.groups.reported) {
-      if (!isNeeded()) return;
-      this.#release([group], group.results);
+  /** Frees the oldest groups of a stage. */
+  #release(stage: Stage, isNeeded: (oldest: Group) => boolean): void {
+    for (const group of this.#buffer.groups[stage]) {
+      if (!isNeeded(group)) return;
+      this.#free(group);
     }
   }
 
-  #makeRoom(needed: number): boolean {
+  #free(group: Group): void {
+    for (const final of this.#ledger.finalize(group)) this.#buffer.release(final);
+  }
+
+  /** Reported traces do not count, because they can be freed. */
+  #hasRoomFor(needed: number): boolean {
     const { spansMax } = this.#options;
     const { groups, weights } = this.#buffer;
-    const isFull = (): boolean => weights.open + weights.waiting + weights.reported + needed > spansMax;
-    if (!isFull()) return true;
+    const fits = (): boolean => this.#buffer.weight - weights.reported - weights.complete + needed <= spansMax;
+    // Resources belong to no stage, and only freeing their spans gives their room back.
+    const holdsResources = (): boolean => !fits() && this.#buffer.resourceWeight > 0;
+    if (fits()) return true;
     for (const group of groups.waiting) {
-      if (weights.waiting <= spansMax * WAITING_SHARE) break;
+      if (weights.waiting + this.#buffer.resourceWeight <= spansMax * WAITING_SHARE) break;
       this.#report(group, 'the listener was too full to wait for late spans');
+      this.#release('reported', holdsResources);
     }
-    this.#releaseReported(isFull);
+    for (const stage of REPORTED_STAGES) this.#release(stage, holdsResources);
     // With no open trace, a retry would find no more room than there is now.
-    return !isFull() || weights.open === 0;
+    return fits() || weights.open === 0;
   }
 
-  #awaitsRetry({ traceIds }: Group): boolean {
-    return traceIds.some((traceId) => this.#refused.hasTrace(traceId));
+  /** Why spans of this group are known to be missing. */
+  #lossOf({ traceIds }: Group): string | undefined {
+    if (traceIds.some((traceId) => this.#refused.hasTrace(traceId)))
+      return 'spans of this trace were refused while the listener was full';
+    return traceIds.some((traceId) => this.#damaged.has(traceId)) ? 'spans of this trace were rejected' : undefined;
   }
 
-  #announce(kind: Announcement['kind'], { traceIds: [traceId = ''] }: Group, checked: readonly Checked[]): void {
-    this.#options.onChecked({ results: checked, kind, traceId });
+  #announce(kind: Announcement['kind'], group: Group, results: readonly Checked[]): void {
+    const [traceId = ''] = group.traceIds;
+    this.#options.onChecked({ results, kind, traceId, previous: this.#ledger.resultsOf(group) });
   }
+}
+
+function asPending(result: SpecResult): SpecResult {
+  const instances = result.partition.instances.map((instance) =>
+    mayChange(instance) && instance.outcome === 'violates'
+      ? instanceWithMissingEvidence(
+          instance,
+          `late spans may still arrive; so far, ${instance.violations[0]?.text ?? ''}`,
+        )
+      : instance,
+  );
+  return { ...result, partition: { ...result.partition, instances } };
 }
 
 /** The first groups whose last span arrived by `untilMs`. */

@@ -11,6 +11,18 @@ export interface Shard {
   readonly counts?: SpanCounts | undefined;
 }
 
+export interface MergeOptions {
+  readonly listAll?: boolean;
+  /** Reasons why results are missing. They prevent a pass. */
+  readonly losses?: readonly string[];
+}
+
+/** Adds up one or more shards. */
+export const sumOfShards = (shards: readonly Shard[], options: MergeOptions = {}): Shard => ({
+  results: shards.reduce((sum, { results }) => sum.add(results), new ResultSum(options)).build(),
+  counts: countsOfShards(shards),
+});
+
 /** The summed counts of the listeners among the shards, if there are any. */
 export function countsOfShards(shards: readonly Shard[]): SpanCounts | undefined {
   const all = shards.flatMap(({ counts }) => counts ?? []);
@@ -21,11 +33,10 @@ export function countsOfShards(shards: readonly Shard[]): SpanCounts | undefined
 export function verdictsOfShards(
   contracts: readonly Contract[],
   shards: readonly Shard[],
-  options: { readonly listAll?: boolean } = {},
+  options: MergeOptions = {},
 ): SpecVerdict[] {
-  const merged = shards.reduce((sum, { results }) => sum.add(results), new ResultSum(options)).build();
-  const counts = countsOfShards(shards);
-  const losses = counts === undefined ? [] : lossesOf(counts);
+  const { results: merged, counts } = sumOfShards(shards, options);
+  const losses = [...(options.losses ?? []), ...(counts === undefined ? [] : lossesOf(counts))];
   return contracts.map((contract, index) => {
     const result = merged[index];
     if (result === undefined) throw new Error('every shard has a result for every contract');

@@ -2,12 +2,14 @@
 export interface SpanCounts {
   /** Acknowledged to the client. */
   accepted: number;
-  /** Part of the result, and freed. */
+  /** Part of the result. This includes duplicates. */
   checked: number;
   /** Acknowledged but not checked, because their trace had already been freed. */
   dropped: number;
   /** Arrived after the quiet period of their trace. They are either checked or dropped. */
   late: number;
+  /** Copies of spans that were already checked, as an exporter's retry sends them. */
+  duplicates: number;
   /** Refused with a retryable error, counting every attempt. */
   refused: number;
   /** Refused, and not seen again. */
@@ -24,6 +26,7 @@ export const emptyCounts = (): SpanCounts => ({
   checked: 0,
   dropped: 0,
   late: 0,
+  duplicates: 0,
   refused: 0,
   notRetried: 0,
   invalid: 0,
@@ -31,9 +34,10 @@ export const emptyCounts = (): SpanCounts => ({
   missingParents: 0,
 });
 
-export function addCounts(one: SpanCounts, other: SpanCounts): SpanCounts {
+/** Result files of earlier releases lack some counts. */
+export function addCounts(one: Partial<SpanCounts>, other: Partial<SpanCounts>): SpanCounts {
   const sum = emptyCounts();
-  for (const name of Object.keys(sum) as (keyof SpanCounts)[]) sum[name] = one[name] + other[name];
+  for (const name of Object.keys(sum) as (keyof SpanCounts)[]) sum[name] = (one[name] ?? 0) + (other[name] ?? 0);
   return sum;
 }
 
@@ -41,7 +45,7 @@ export function addCounts(one: SpanCounts, other: SpanCounts): SpanCounts {
 export function lossesOf({ dropped, notRetried, invalid, rejectedRequests }: SpanCounts): readonly string[] {
   return [
     dropped > 0 &&
-      `late spans dropped because their trace was already checked: ${dropped} (raise --quiet-period or --max-spans)`,
+      `late spans dropped because their trace was already freed: ${dropped} (raise --late-period or --max-spans)`,
     notRetried > 0 &&
       `spans refused while the listener was full, and not sent again: ${notRetried} (raise --max-spans, or add listeners)`,
     invalid > 0 && `invalid spans rejected: ${invalid}`,

@@ -1,11 +1,14 @@
 import { linkedTraceIds, type Span } from '../spans/index.ts';
-import type { Checked } from './group-checker.ts';
+import { RecentSet } from './recent-set.ts';
+import { fingerprintOf } from './span-fingerprint.ts';
+import { HeldResources, weightOf } from './span-weight.ts';
 
 /**
  * `open`: receiving spans. `waiting`: checked, but something is missing that late spans may supply.
- * `reported`: reported with something missing, and kept while there is room, so that a very late span can still correct the result.
+ * `reported`: reported with something missing. `complete`: reported with nothing missing.
+ * Groups in the last two stages are kept while there is room, so that a late span can still correct the result.
  */
-export type Stage = 'open' | 'waiting' | 'reported';
+export type Stage = 'open' | 'waiting' | 'reported' | 'complete';
 
 /** A trace and the traces linked to it. */
 export interface Group {
@@ -17,52 +20,80 @@ export interface Group {
   /** When the first and the latest span arrived. The first is reset when a reported group reopens. */
   firstMs: number;
   lastMs: number;
-  /** Set when the group is reported. */
-  results: readonly Checked[];
+  /** How many of its spans are already counted as checked. */
+  checkedSpans: number;
   /** As of the last check. */
   missingParents: number;
   wasChecked: boolean;
   wasReported: boolean;
 }
 
-const CHARS_PER_WEIGHT = 2048;
-
-/** A span counts once, and once more for every 2,048 characters of content, so that large spans cannot exhaust memory. */
-export function weightOf({ name, attributes, links }: Span): number {
-  let chars = name.length + 100 * links.length;
-  for (const key in attributes) {
-    const value = attributes[key];
-    chars += key.length + (typeof value === 'string' ? value.length : 8);
-  }
-  return 1 + Math.floor(chars / CHARS_PER_WEIGHT);
+export interface BufferOptions {
+  /** How many released trace IDs are remembered. */
+  readonly releasedMax: number;
+  /** Called when a span link makes `removed` a part of `kept`. */
+  readonly onJoin: (kept: Group, removed: Group) => void;
 }
 
-/** Holds spans by trace until they are released, and remembers recently released trace IDs. */
+/** Fingerprints are remembered for this many spans per trace ID. */
+const SPANS_PER_TRACE = 5;
+
+/** Holds spans by trace until they are released, and remembers recent trace IDs and spans for longer. */
 export class TraceBuffer {
   /** The groups of each stage, least recently changed first. */
-  readonly groups: Readonly<Record<Stage, Set<Group>>> = { open: new Set(), waiting: new Set(), reported: new Set() };
-  readonly weights: Record<Stage, number> = { open: 0, waiting: 0, reported: 0 };
+  readonly groups: Readonly<Record<Stage, Set<Group>>> = {
+    open: new Set(),
+    waiting: new Set(),
+    reported: new Set(),
+    complete: new Set(),
+  };
+  readonly weights: Record<Stage, number> = { open: 0, waiting: 0, reported: 0, complete: 0 };
   readonly #byTraceId = new Map<string, Group>();
-  readonly #releasedMax: number;
-  #released = new Set<string>();
-  #releasedEarlier = new Set<string>();
+  readonly #resources = new HeldResources();
+  readonly #released: RecentSet<string>;
+  readonly #fingerprints: RecentSet<number>;
+  readonly #onJoin: BufferOptions['onJoin'];
 
-  constructor(releasedMax: number) {
-    this.#releasedMax = releasedMax;
+  constructor({ releasedMax, onJoin }: BufferOptions) {
+    this.#released = new RecentSet(releasedMax);
+    this.#fingerprints = new RecentSet(SPANS_PER_TRACE * releasedMax);
+    this.#onJoin = onJoin;
+  }
+
+  get resourceWeight(): number {
+    return this.#resources.weight;
+  }
+
+  get weight(): number {
+    const { open, waiting, reported, complete } = this.weights;
+    return open + waiting + reported + complete + this.#resources.weight;
+  }
+
+  /** The weight that these spans would add. */
+  weightOf(spans: readonly Span[]): number {
+    return spans.reduce((sum, span) => sum + weightOf(span), this.#resources.addedBy(spans));
+  }
+
+  /** Whether the span repeats one of a checked trace. Copies within an unchecked trace are merged when it is checked. */
+  isDuplicate(span: Span): boolean {
+    const wasChecked = this.#byTraceId.get(span.traceId)?.wasChecked ?? this.#released.has(span.traceId);
+    return wasChecked && this.#fingerprints.has(fingerprintOf(span));
   }
 
   /** A late span reopens its trace. If that trace was already released, the span is dropped. */
   add(span: Span, nowMs: number): 'on-time' | 'late' | 'dropped' {
+    this.#fingerprints.add(fingerprintOf(span));
     let group = this.#groupOf(span.traceId, nowMs);
     if (group === null) return 'dropped';
     for (const traceId of linkedTraceIds(span)) group = this.#join(group, this.#groupOf(traceId, nowMs) ?? group);
-    if (group.stage === 'reported') group.firstMs = nowMs;
+    if (group.stage === 'reported' || group.stage === 'complete') group.firstMs = nowMs;
     if (group.stage !== 'open' || group.lastMs !== nowMs) this.move(group, 'open');
     const weight = weightOf(span);
     group.lastMs = nowMs;
     group.spans.push(span);
     group.weight += weight;
     this.weights.open += weight;
+    this.#resources.add(span);
     return group.wasChecked ? 'late' : 'on-time';
   }
 
@@ -70,24 +101,24 @@ export class TraceBuffer {
     this.#remove(group);
     group.stage = stage;
     group.wasChecked ||= stage !== 'open';
-    group.wasReported ||= stage === 'reported';
+    group.wasReported ||= stage === 'reported' || stage === 'complete';
     this.groups[stage].add(group);
     this.weights[stage] += group.weight;
   }
 
   release(group: Group): void {
     this.#remove(group);
+    for (const span of group.spans) this.#resources.remove(span);
     for (const traceId of group.traceIds) {
       this.#byTraceId.delete(traceId);
       this.#released.add(traceId);
     }
-    if (this.#released.size >= this.#releasedMax) [this.#releasedEarlier, this.#released] = [this.#released, new Set()];
   }
 
   #groupOf(traceId: string, nowMs: number): Group | null {
     const known = this.#byTraceId.get(traceId);
     if (known !== undefined) return known;
-    if (this.#released.has(traceId) || this.#releasedEarlier.has(traceId)) return null;
+    if (this.#released.has(traceId)) return null;
     const group: Group = {
       traceIds: [traceId],
       spans: [],
@@ -95,7 +126,7 @@ export class TraceBuffer {
       weight: 0,
       firstMs: nowMs,
       lastMs: nowMs,
-      results: [],
+      checkedSpans: 0,
       missingParents: 0,
       wasChecked: false,
       wasReported: false,
@@ -109,13 +140,16 @@ export class TraceBuffer {
     if (one === other) return one;
     const [larger, smaller] = one.weight >= other.weight ? [one, other] : [other, one];
     this.#remove(smaller);
+    this.#onJoin(larger, smaller);
     for (const span of smaller.spans) larger.spans.push(span);
     for (const traceId of smaller.traceIds) {
       larger.traceIds.push(traceId);
       this.#byTraceId.set(traceId, larger);
     }
     larger.weight += smaller.weight;
+    larger.checkedSpans += smaller.checkedSpans;
     larger.firstMs = Math.min(larger.firstMs, smaller.firstMs);
+    larger.wasChecked ||= smaller.wasChecked;
     larger.wasReported ||= smaller.wasReported;
     this.weights[larger.stage] += smaller.weight;
     return larger;

@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import type { ListenOptions } from '../live/listener.ts';
 import { addResultOption } from '../live/result-option.ts';
-import type { ConfigurableOptions } from '../live/with-config.ts';
+import type { MergeOptions } from '../live/merge-command.ts';
 import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
 import { examples, type CommandContext } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
@@ -23,9 +23,13 @@ export function addListenCommand(program: Command, { io, exitWith }: CommandCont
     .addOption(durationOption('--quiet-period', 'check a trace when none of its spans has arrived for this long', '7s'))
     .addOption(durationOption('--late-period', 'if something is missing, wait this much longer for late spans', '1m'))
     .addOption(durationOption('--max-trace-age', 'check a trace that is still active after this long', '10m'))
-    .option('--max-spans <n>', 'most spans in memory; when full, clients are asked to retry', positiveCount, 200_000)
+    .option(
+      '--max-spans <n>',
+      'most spans in memory; when full, clients are asked to retry (default: 200000, or less with a small heap)',
+      positiveCount,
+    )
     .option('--sampled', 'single spans may be dropped upstream: report missing messages as inconclusive');
-  addResultOption(command);
+  addResultOption(command, { keepsEarlier: true });
   addSpecOptions(command);
   addVerdictOptions(command);
   addLimitOptions(command);
@@ -46,7 +50,8 @@ export function addMergeCommand(program: Command, { io, exitWith }: CommandConte
   const command = program
     .command('merge')
     .description('combine the results of listeners or CI shards into one verdict')
-    .argument('<result...>', 'files written by --save-result, or folders of them');
+    .argument('<result...>', 'files written by --save-result, or folders of them')
+    .option('--shards <n>', 'fail unless there are exactly this many results', positiveCount);
   addVerdictOptions(command)
     .addHelpText(
       'after',
@@ -55,7 +60,7 @@ export function addMergeCommand(program: Command, { io, exitWith }: CommandConte
         'merge results/ --min-coverage 90 --html report.html',
       ),
     )
-    .action(async (paths: string[], options: ConfigurableOptions) => {
+    .action(async (paths: string[], options: MergeOptions) => {
       const { mergeCommand } = await import('../live/merge-command.ts');
       await exitWith(mergeCommand(io, paths, options));
     });

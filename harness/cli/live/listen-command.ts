@@ -6,7 +6,6 @@ import { loadSpecs } from '../specs.ts';
 import { tell } from '../tell.ts';
 import { conclude, reportFiles } from '../write-reports.ts';
 import { Listener, type ListenOptions } from './listener.ts';
-import { saveResult } from './save-result.ts';
 import { withConfig } from './with-config.ts';
 
 /** `asdrawn listen`: checks OTLP traffic until a signal arrives, then writes the reports and returns the exit code. */
@@ -35,7 +34,6 @@ export async function listenCommand(io: Io, named: readonly string[], flags: Lis
   if (failed !== null && tell(io, [failed.problem], sources)) return EXIT_AUTHOR_ERROR;
 
   io.err(`${countsText(listener.live.counts)}\n`);
-  const errors =
-    options.saveResult === undefined ? [] : await saveResult(io, options.saveResult, loaded, listener.result());
+  const errors = await listener.saveResult();
   return conclude(io, loaded, { verdicts: listener.verdicts(), sources, errors }, options);
 }

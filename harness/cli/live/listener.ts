@@ -1,7 +1,8 @@
-import { randomUUID } from 'node:crypto';
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
+import { getHeapStatistics } from 'node:v8';
+import type { Diagnostic } from '../../diagnostics/index.ts';
 import type { Contract } from '../../contract/index.ts';
-import { GroupChecker, LiveChecker, verdictsOfShards } from '../../live/index.ts';
+import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../live/index.ts';
 import { LOOPBACK, type Page, type Receiver } from '../../receiver/index.ts';
 import { reporters } from '../../report/index.ts';
 import { judgeRun, onlyIfSure, type SpecVerdict } from '../../verdict/index.ts';
@@ -11,9 +12,9 @@ import { settleVerdicts } from '../input/conclude.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { openReceiver } from '../trace-sources/open-receiver.ts';
+import { ListenerResult } from './listener-result.ts';
 import { LiveLog } from './live-log.ts';
 import { Metrics } from './metrics.ts';
-import { resultText, type RunResult } from './result-file.ts';
 import type { ConfigurableOptions } from './with-config.ts';
 
 /** The options of `asdrawn listen`. Durations are in milliseconds. */
@@ -21,12 +22,15 @@ export interface ListenOptions extends ConfigurableOptions {
   readonly quietPeriod: number;
   readonly latePeriod: number;
   readonly maxTraceAge: number;
-  readonly maxSpans: number;
+  readonly maxSpans?: number;
   readonly sampled?: boolean;
   readonly saveResult?: string;
 }
 
 const OTLP_HTTP_PORT = 4318;
+const SPANS_MAX = 200_000;
+/** A span of weight one takes up to 4 kB, and decoding and checking need the rest of the heap. */
+const HEAP_BYTES_PER_SPAN = 10_000;
 const TICK_MS = 250;
 /** Spans that still arrive this long after the stop signal mean that the traffic was cut off. */
 const STOP_GRACE_MS = 1000;
@@ -40,8 +44,9 @@ export class Listener {
   readonly #options: ListenOptions;
   readonly #log: LiveLog;
   readonly #metrics: Metrics;
-  readonly #runId = randomUUID();
+  readonly #store: ListenerResult;
   #receiver: Receiver | undefined;
+  #begun: Promise<Problem | null> | undefined;
   #lastSpanMs = -Infinity;
 
   constructor(io: Io, loaded: LoadedSpecs, options: ListenOptions) {
@@ -52,6 +57,7 @@ export class Listener {
     this.#contracts = loaded.specs.map(({ contract }) => contract);
     this.#log = new LiveLog(this.#contracts, options.json === true ? io.err : io.out);
     this.#metrics = new Metrics(this.#contracts);
+    this.#store = new ListenerResult(io, loaded, options.saveResult, () => this.#shard());
     const checker = new GroupChecker(this.#contracts, {
       ...limitOptions(options),
       resolveAlternatives:
@@ -61,12 +67,14 @@ export class Listener {
       quietMs: options.quietPeriod,
       lateMs: options.latePeriod,
       ageMaxMs: options.maxTraceAge,
-      spansMax: options.maxSpans,
+      spansMax:
+        options.maxSpans ?? Math.min(SPANS_MAX, Math.floor(getHeapStatistics().heap_size_limit / HEAP_BYTES_PER_SPAN)),
       isSampled: options.sampled === true,
       now: () => performance.timeOrigin + performance.now(),
       onChecked: (announcement) => {
         this.#log.announce(announcement);
-        if (announcement.kind === 'reported') this.#metrics.count(announcement.results);
+        this.#metrics.count(announcement);
+        this.#store.noteChange();
       },
     });
   }
@@ -76,6 +84,8 @@ export class Listener {
     const receiver = await this.#open();
     if ('problem' in receiver) return receiver;
     this.#receiver = receiver;
+    const failed = await (this.#begun = this.#store.begin());
+    if (failed !== null) return receiver.close().then(() => failed);
     this.#io.err(`listening for OTLP on ${receiver.urls.join(', ')}\nreport: ${receiver.url}/report\n`);
     const { quietPeriod } = this.#options;
     const isQuiet = (): boolean => performance.now() - this.#lastSpanMs >= quietPeriod;
@@ -93,21 +103,30 @@ export class Listener {
     return null;
   }
 
-  result(): RunResult {
-    return { runId: this.#runId, results: this.live.results(), counts: this.live.counts, diagnostics: [] };
+  /** Writes the finished result, if there is a result file. Prints and returns the error, if there is one. */
+  saveResult(): Promise<readonly Diagnostic[]> {
+    return this.#store.finish();
   }
 
   verdicts(): readonly SpecVerdict[] {
     return settleVerdicts(
       this.#io,
       { ...this.#loaded, passedOver: [] },
-      verdictsOfShards(this.#contracts, [this.result()]),
+      verdictsOfShards(this.#contracts, [this.#shard()]),
       [],
     ).verdicts;
   }
 
+  #shard(): Shard {
+    return { results: this.live.results(), counts: this.live.counts };
+  }
+
   async #checkUntil(isDone: () => boolean): Promise<void> {
-    while (!isDone()) await (this.live.step() ? nextTurn() : delay(TICK_MS));
+    while (!isDone()) {
+      await (this.live.step() ? nextTurn() : delay(TICK_MS));
+      const failed = await this.#store.checkpoint();
+      if (failed !== null) this.#log.print(`warning  ${failed.problem.file} ${failed.problem.message}`);
+    }
   }
 
   #open(): Promise<Receiver | Problem> {
@@ -115,7 +134,9 @@ export class Listener {
       { listen: [{ host: LOOPBACK, port: OTLP_HTTP_PORT }], ...this.#options },
       {
         pages: this.#pages(),
-        onSpans: (spans) => {
+        onSpans: async (spans) => {
+          // A kill must show in the result file once any span has been acknowledged.
+          if ((await this.#begun) !== null) return 'full';
           this.#lastSpanMs = performance.now();
           const isFirstRefusal = this.live.counts.refused === 0;
           const answer = this.live.accept(spans);
@@ -129,6 +150,9 @@ export class Listener {
           this.#log.print(`warning  ${reason}`);
           this.live.reject(spans);
         },
+        onDamaged: (traceIds) => {
+          this.live.noteDamage(traceIds);
+        },
       },
     );
   }
@@ -141,7 +165,7 @@ export class Listener {
       ['/', html],
       ['/report', html],
       ['/report.json', { contentType: 'application/json', render: () => this.#report('json') }],
-      ['/result.json', { contentType: 'application/json', render: () => resultText(this.#loaded, this.result()) }],
+      ['/result.json', { contentType: 'application/json', render: () => this.#store.currentText() }],
       ['/metrics', { contentType: this.#metrics.contentType, render: metrics }],
       ['/healthz', { contentType: 'text/plain', isPublic: true, render: () => 'ok\n' }],
     ]);

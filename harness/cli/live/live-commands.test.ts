@@ -2,9 +2,11 @@ import { afterAll, describe, expect, test } from '@jest/globals';
 import { BUILT_CLI } from '../../testing/built-cli.ts';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { gunzipSync } from 'node:zlib';
 import type { Span } from '../../spans/index.ts';
 import { captureIo } from '../../testing/index.ts';
 import { recordedSpans, recordingPath, toOtlpJson } from '../../testing/otlp.ts';
@@ -30,13 +32,16 @@ async function run(...args: string[]) {
   return { code: await runProgram(io, args, '0'), out: io.printed(), err: io.complained() };
 }
 
-type Launch = (args: string[], print: (text: unknown) => void) => { exited: Promise<unknown>; terminate: () => void };
+type Launch = (
+  args: string[],
+  print: (text: unknown) => void,
+) => { exited: Promise<unknown>; terminate: (signal: NodeJS.Signals) => void };
 
 const asProcess: Launch = (args, print) => {
   const child = spawn(process.execPath, [BUILT_CLI, ...args], { cwd: folder });
   children.push(child);
   for (const stream of [child.stdout, child.stderr]) stream.on('data', print);
-  return { exited: once(child, 'close').then(() => child.exitCode), terminate: () => child.kill('SIGTERM') };
+  return { exited: once(child, 'close').then(() => child.exitCode), terminate: (signal) => child.kill(signal) };
 };
 
 const inProcess: Launch = (args, print) => ({
@@ -60,16 +65,16 @@ async function startListener(launch: Launch, ...args: string[]) {
   return {
     printed,
     get: async (page: string) => (await fetch(url + page)).text(),
-    send: async (spans: readonly Span[]) =>
+    send: async (spans: readonly Span[], type = 'application/json') =>
       (
         await fetch(`${url}/v1/traces`, {
           method: 'POST',
-          headers: { 'content-type': 'application/json' },
+          headers: { 'content-type': type },
           body: toOtlpJson(spans),
         })
       ).status,
-    stop: async () => {
-      terminate();
+    stop: async (signal: NodeJS.Signals = 'SIGTERM') => {
+      terminate(signal);
       return { code: await exited, output };
     },
   };
@@ -141,7 +146,7 @@ describe('listen', () => {
       path('overload.json'),
     );
     const batches = Array.from({ length: 20 }, (_, batch) => good.filter((_span, at) => at % 20 === batch));
-    const statuses = await Promise.all(batches.map(listener.send));
+    const statuses = await Promise.all(batches.map((batch) => listener.send(batch)));
     expect(new Set(statuses)).toEqual(new Set([200, 503]));
     const { code, output } = await listener.stop();
     const [accepted, checked, dropped] = /(\d+) accepted, (\d+) checked, (\d+) dropped/
@@ -154,6 +159,60 @@ describe('listen', () => {
       code: 3,
       out: expect.stringContaining('not sent again'),
     });
+  });
+
+  test('a killed listener keeps its violations, and a restart does not erase them', async () => {
+    const args = [spec, '--quiet-period', '10ms', '--save-result', path('killed.json')];
+    const killed = await startListener(asProcess, ...args);
+    expect((await run('merge', path('killed.json'))).code).toBe(3);
+    await killed.send(recordedSpans('quotes/bug-early-publish'));
+    while (!readFileSync(path('killed.json'), 'utf8').includes('"violates"')) await delay(50);
+    await killed.stop('SIGKILL');
+    const copy = write('killed-copy.json', readFileSync(path('killed.json'), 'utf8'));
+    const before = countsOf(await run('merge', copy, '--json'));
+    const restarted = await startListener(inProcess, ...args);
+    await restarted.send(good);
+    expect((await restarted.stop()).code).toBe(0);
+    const after = await run('merge', path('killed.json'), '--json');
+    expect(after).toMatchObject({ code: 1, out: expect.stringContaining('this result is unfinished') });
+    expect(countsOf(after).instances).toEqual(expect.arrayContaining(before.instances));
+    expect(countsOf(after).instances.length).toBeGreaterThan(before.instances.length);
+    expect((await run('merge', path('killed.json'), copy)).err).toContain('CLI423');
+  });
+
+  test('a listener that cannot start prevents a pass until the next start, and other diagrams move its result aside', async () => {
+    const saving = ['--quiet-period', '0', '--save-result', path('restarts/1.json')];
+    const first = await startListener(inProcess, spec, ...saving);
+    await first.send(good);
+    await first.stop();
+    const finished = await run('merge', path('restarts'));
+    expect((await run('listen', path('absent.mmd'), ...saving)).code).toBe(2);
+    expect(await run('merge', path('restarts'))).toMatchObject({ code: 2, err: expect.stringContaining('CLI425') });
+    await (await startListener(inProcess, spec, ...saving)).stop();
+    expect(await run('merge', path('restarts'))).toEqual({ ...finished, code: 0 });
+    await (await startListener(inProcess, recordingPath('shop/technical.mmd'), ...saving)).stop();
+    expect(await run('merge', path(`restarts/${readdirSync(path('restarts')).sort()[0]!}`))).toEqual(finished);
+  });
+
+  test('a stray request and a retry change no trace, and a late second charge raises the metric', async () => {
+    const spans = recordedSpans('shop/good');
+    const charge = spans.find(
+      ({ kind, attributes }) => kind === 'client' && /charges/.test(JSON.stringify(attributes)),
+    )!;
+    const handler = spans.find(({ parentSpanId }) => parentSpanId === charge.spanId)!;
+    const again = [
+      { ...charge, spanId: 'a'.repeat(16) },
+      { ...handler, spanId: 'b'.repeat(16), parentSpanId: 'a'.repeat(16) },
+    ];
+    const listener = await startListener(inProcess, recordingPath('shop/technical.mmd'), '--quiet-period', '0');
+    await listener.send(spans);
+    while (!(await listener.get('/metrics')).includes('"conforms"} 20')) await delay(50);
+    expect([await listener.send(spans), await listener.send(again), await listener.send([], 'text/plain')]).toEqual([
+      200, 200, 415,
+    ]);
+    await listener.printed(/(violates \(corrected by late spans\))/);
+    expect(await listener.get('/metrics')).toContain('"violates"} 1\n');
+    expect(await listener.stop()).toMatchObject({ code: 1, output: expect.stringContaining('0 dropped') });
   });
 
   test('applies the alternatives of a config to each trace', async () => {
@@ -244,6 +303,37 @@ describe('merge', () => {
   test('does not accept an old result from a shard that failed', async () => {
     expect((await run('merge', await shard('stale', CHOICE, ['left']))).code).toBe(0);
     expect((await run('merge', await shard('stale', CHOICE, []))).code).toBe(2);
+  });
+
+  test('does not pass if a shard failed before it had a result, or is absent', async () => {
+    const first = write('lost/1.json', readFileSync(await shard('present', CHOICE, ['left']), 'utf8'));
+    expect((await run('merge', path('lost'), '--shards', '1')).code).toBe(0);
+    expect(await run('merge', path('lost'), '--shards', '2')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('CLI426'),
+    });
+    const failing = ['--quiet-period', '0', '--', process.execPath, '-e', 'process.exit(1)'];
+    await run('check', path('present/flow.mmd'), '--save-result', path('lost/0.json'), ...failing);
+    const merged = await run('merge', dirname(first), '--json');
+    expect(merged).toMatchObject({ code: 2, err: expect.stringMatching(/0\.json.*CLI425/) });
+    expect(countsOf(merged)).toMatchObject({ outcome: 'inconclusive', instances: { length: 1 } });
+  });
+
+  test('merges the result files of the previous release', async () => {
+    const files = ['check', 'listen'].map((name) =>
+      write(
+        `released/${name}.json`,
+        gunzipSync(readFileSync(new URL(`testdata/released/${name}.json.gz`, import.meta.url))).toString(),
+      ),
+    );
+    const merged = await run('merge', ...files, '--json');
+    expect(merged.err).toContain('1507 accepted, 1507 checked');
+    expect(countsOf(merged)).toMatchObject({
+      code: 1,
+      counts: { events: 1482, taken: 534 },
+      instances: { length: 40 },
+    });
+    expect((await run('merge', files[0]!)).code).toBe(0);
   });
 
   test('result files hold no secrets from the trace', async () => {

@@ -19,7 +19,7 @@ export class LiveLog {
     this.#write = write;
   }
 
-  announce({ kind, traceId, results }: Announcement): void {
+  announce({ kind, traceId, results, previous }: Announcement): void {
     for (const [index, { partition, spansTraces }] of results.entries()) {
       const name = this.#contracts[index]?.spec.name ?? '';
       if (spansTraces && partition.instances.length > 0 && !this.#flagged.has(index)) {
@@ -28,13 +28,12 @@ export class LiveLog {
           `warning  ${name} spans traces, so listen cannot give a definite verdict; use check on all the spans`,
         );
       }
+      const isCorrection =
+        kind === 'corrected' &&
+        previous[index]?.partition.instances.some(({ outcome }) => outcome !== 'conforms') === true;
       for (const instance of partition.instances) {
         const { outcome } = instance;
-        if (
-          outcome !== 'violates' &&
-          kind !== 'corrected' &&
-          (outcome === 'conforms' || kind === 'pending' || spansTraces)
-        )
+        if (outcome !== 'violates' && !isCorrection && (outcome === 'conforms' || kind === 'pending' || spansTraces))
           continue;
         const {
           violations: [violation],

@@ -1,19 +1,27 @@
-import { basename } from 'node:path';
 import type { Diagnostic, Read } from '../../diagnostics/index.ts';
 import { countsOfShards, countsText, verdictsOfShards } from '../../live/index.ts';
+import { judgeRun } from '../../verdict/index.ts';
 import { filesBelow, outputProblem, problem, type Problem } from '../files.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
+import type { LoadedSpecs } from '../specs.ts';
 import { tell } from '../tell.ts';
 import { conclude, reportFiles } from '../write-reports.ts';
-import { readResult, type SavedResult } from './result-file.ts';
+import { alignResults } from './align-results.ts';
+import { readResult, runIdsOf, type SavedResult } from './result-file.ts';
+import { NOT_STARTED, withoutStartMark } from './save-result.ts';
 import { withConfig, type ConfigurableOptions } from './with-config.ts';
 
 type NamedResult = SavedResult & { readonly file: string };
 
+/** The options of `asdrawn merge`. */
+export interface MergeOptions extends ConfigurableOptions {
+  /** The expected number of result files. */
+  readonly shards?: number;
+}
+
 /** `asdrawn merge RESULT...`: combines saved results into one verdict, writes the reports and returns the exit code. */
-export async function mergeCommand(io: Io, paths: readonly string[], flags: ConfigurableOptions): Promise<number> {
+export async function mergeCommand(io: Io, paths: readonly string[], flags: MergeOptions): Promise<number> {
   const options = (await withConfig(io, paths, flags))?.options;
   if (options === undefined) return EXIT_AUTHOR_ERROR;
   const { value: shards, diagnostics: problems } = await readShards(paths);
@@ -21,14 +29,17 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Conf
     reportFiles(options),
     shards.map(({ file }) => file),
   );
-  const [first] = shards;
-  if (tell(io, blocked === null ? problems : [...problems, blocked.problem], new Map()) || first === undefined)
+  if (tell(io, blocked === null ? problems : [...problems, blocked.problem], new Map())) return EXIT_AUTHOR_ERROR;
+  const absences = [...shards.flatMap(failureToStart), ...wrongCount(paths, shards.length, options.shards)];
+  const first = shards.find(hasSpecs);
+  if (first === undefined) {
+    tell(io, absences, new Map());
     return EXIT_AUTHOR_ERROR;
+  }
 
   const { specs } = first;
-  const diagnostics = [
-    ...new Map(shards.flatMap((shard) => shard.diagnostics).map((one) => [JSON.stringify(one), one])).values(),
-  ];
+  const carried = shards.flatMap((shard) => withoutStartMark(shard).diagnostics);
+  const diagnostics = [...new Map(carried.map((one) => [JSON.stringify(one), one])).values(), ...absences];
   const loaded: LoadedSpecs = {
     specs,
     diagrams: specs.map(({ diagram }) => diagram),
@@ -41,13 +52,38 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Conf
   io.err(
     `merged ${shards.length} ${shards.length === 1 ? 'result' : 'results'}\n${counts === undefined ? '' : `${countsText(counts)}\n`}`,
   );
+  const unfinished = shards.filter(({ unfinishedRuns = 0 }) => unfinishedRuns > 0).map(unfinishedError);
+  const losses = [...absences, ...unfinished].map(({ file, message }) => `${file}: ${message}`);
   const merged = verdictsOfShards(
     specs.map(({ contract }) => contract),
-    shards,
-    options,
+    shards.filter(hasSpecs),
+    { ...options, losses },
   );
-  return conclude(io, loaded, { ...settleVerdicts(io, loaded, merged, diagnostics), sources: loaded.sources }, options);
+  const { verdicts } = settleVerdicts(io, loaded, merged, diagnostics);
+  // If every diagram is expected to fail, no verdict is left to show the loss.
+  const errors = judgeRun(options.policy?.(verdicts, false).value ?? verdicts).exitCode === 0 ? unfinished : [];
+  tell(io, errors, new Map());
+  return conclude(io, loaded, { verdicts, sources: loaded.sources, errors }, options);
 }
+
+/** The file may have been copied from another machine, so the error gets its present name. */
+const failureToStart = ({ file, diagnostics }: NamedResult): readonly Diagnostic[] =>
+  diagnostics.filter(({ code }) => code === NOT_STARTED).map((error) => ({ ...error, file }));
+
+function wrongCount([path = '']: readonly string[], found: number, expected = found): readonly Diagnostic[] {
+  if (found === expected) return [];
+  const hint =
+    found < expected ? 'find the shard that wrote no result, and repeat it' : 'remove the results of earlier runs';
+  return [problem('CLI426', path, `--shards is ${expected}, but the number of results is ${found}`, hint).problem];
+}
+
+const unfinishedError = ({ file }: NamedResult): Diagnostic =>
+  problem(
+    'CLI427',
+    file,
+    'this result is unfinished: its listener was killed or is still running, so traces may be missing',
+    'stop listeners with SIGTERM before merging',
+  ).problem;
 
 async function readShards(paths: readonly string[]): Promise<Read<readonly NamedResult[]>> {
   const shards: NamedResult[] = [];
@@ -73,7 +109,8 @@ async function resultFiles(path: string): Promise<readonly (string | Problem)[]>
 async function readShard(file: string, earlier: readonly NamedResult[]): Promise<NamedResult | Problem> {
   const shard = await readResult(file);
   if ('problem' in shard) return shard;
-  const same = earlier.find(({ runId }) => runId === shard.runId);
+  const runIds = new Set(runIdsOf(shard));
+  const same = earlier.find((other) => runIdsOf(other).some((id) => runIds.has(id)));
   if (same !== undefined)
     return problem(
       'CLI423',
@@ -81,24 +118,13 @@ async function readShard(file: string, earlier: readonly NamedResult[]): Promise
       `this result is from the same run as ${same.file}`,
       'give each run once, or its instances would be counted twice',
     );
-  const [first = { ...shard, file }] = earlier;
-  const unused: (string | null)[] = shard.specs.map(fingerprintOf);
-  const positions = first.specs.map((spec) => {
-    const position = unused.indexOf(fingerprintOf(spec));
-    if (position >= 0) unused[position] = null;
-    return position;
-  });
-  const different = first.specs[positions.indexOf(-1)] ?? shard.specs.find((_, at) => unused[at] !== null);
-  if (different === undefined)
-    return { ...shard, file, specs: first.specs, results: positions.flatMap((at) => shard.results[at] ?? []) };
-  const message = `this result and ${first.file} are from different specs: "${different.contract.spec.name}" is not the same in both`;
+  const first = earlier.find(hasSpecs);
+  if (first === undefined || !hasSpecs(shard)) return { ...shard, file };
+  const results = alignResults(shard, first.specs);
+  if (typeof results !== 'string') return { ...shard, file, specs: first.specs, results };
+  const message = `this result and ${first.file} are from different specs: "${results}" is not the same in both`;
   return problem('CLI424', file, message, 'run every shard with the same diagrams, bindings and options');
 }
 
-/** Ignores folders, because each shard may have its checkout in a different place. */
-const fingerprintOf = ({ contract }: LoadedSpec): string =>
-  JSON.stringify({ ...contract, inlined: undefined }, (name, value: unknown) =>
-    (name === 'file' || name === 'binding') && typeof value === 'string'
-      ? basename(value.replaceAll('\\', '/'))
-      : value,
-  );
+/** A run that ended before it checked anything leaves a result without specs. */
+const hasSpecs = ({ specs }: SavedResult): boolean => specs.length > 0;

@@ -1,12 +1,13 @@
 import { Counter, Gauge, Registry } from 'prom-client';
 import type { Contract } from '../../contract/index.ts';
-import type { Checked, SpanCounts } from '../../live/index.ts';
+import type { Announcement, SpanCounts, SpecResult } from '../../live/index.ts';
 
 type Counts = SpanCounts & { readonly unauthorized: number };
 
 const COUNTERS: readonly (readonly [name: string, count: keyof Counts, help: string])[] = [
   ['asdrawn_spans_accepted_total', 'accepted', 'Acknowledged spans.'],
-  ['asdrawn_spans_checked_total', 'checked', 'Spans that were checked and freed.'],
+  ['asdrawn_spans_checked_total', 'checked', 'Spans that were checked, including duplicates.'],
+  ['asdrawn_spans_duplicate_total', 'duplicates', 'Copies of spans that were already checked.'],
   ['asdrawn_spans_dropped_total', 'dropped', 'Acknowledged spans that arrived too late to be checked.'],
   ['asdrawn_spans_late_total', 'late', 'Spans that arrived after the quiet period of their trace.'],
   ['asdrawn_spans_missing_total', 'missingParents', 'Parent spans that never arrived.'],
@@ -17,10 +18,17 @@ const COUNTERS: readonly (readonly [name: string, count: keyof Counts, help: str
 ];
 
 const GAUGES: readonly (readonly [name: string, read: (counts: Counts) => number, help: string])[] = [
-  ['asdrawn_spans_buffered', ({ accepted, checked, dropped }) => accepted - checked - dropped, 'Spans in memory.'],
+  [
+    'asdrawn_spans_buffered',
+    ({ accepted, checked, dropped }) => accepted - checked - dropped,
+    'Spans in memory that are not checked yet.',
+  ],
   ['asdrawn_spans_not_retried', ({ notRetried }) => notRetried, 'Refused spans that have not been sent again.'],
   ['process_resident_memory_bytes', () => process.memoryUsage.rss(), 'Resident memory size in bytes.'],
 ];
+
+const countViolations = (result: SpecResult | undefined): number =>
+  result?.partition.instances.filter(({ outcome }) => outcome === 'violates').length ?? 0;
 
 /** A listener's Prometheus metrics. */
 export class Metrics {
@@ -28,7 +36,7 @@ export class Metrics {
   readonly #contracts: readonly Contract[];
   readonly #instances = new Counter({
     name: 'asdrawn_instances_total',
-    help: 'Instances, by the outcome that was first reported.',
+    help: 'Instances, by the outcome that was first reported, plus violations that late spans revealed.',
     labelNames: ['file', 'diagram', 'outcome'],
     registers: [],
   });
@@ -41,10 +49,15 @@ export class Metrics {
         this.#instances.labels(spec.file, spec.name, outcome).inc(0);
   }
 
-  count(results: readonly Checked[]): void {
-    for (const [index, { spec }] of this.#contracts.entries())
-      for (const { outcome } of results[index]?.partition.instances ?? [])
-        this.#instances.labels(spec.file, spec.name, outcome).inc();
+  /** A counter cannot go down, so a correction only adds the violations that it reveals. */
+  count({ kind, results, previous }: Announcement): void {
+    for (const [index, { spec }] of this.#contracts.entries()) {
+      const counter = (outcome: string): Counter.Internal => this.#instances.labels(spec.file, spec.name, outcome);
+      if (kind === 'reported')
+        for (const { outcome } of results[index]?.partition.instances ?? []) counter(outcome).inc();
+      if (kind === 'corrected')
+        counter('violates').inc(Math.max(0, countViolations(results[index]) - countViolations(previous[index])));
+    }
   }
 
   render(counts: Counts): Promise<string> {

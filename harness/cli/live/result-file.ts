@@ -14,6 +14,10 @@ const FORMAT = 'asdrawn-result';
 export interface RunResult extends Shard {
   /** Identifies the run, so that it cannot be counted twice. */
   readonly runId: string;
+  /** The runs of a restarted listener whose results are included in this one. */
+  readonly earlierRunIds?: readonly string[];
+  /** How many of the included runs had not stopped cleanly when this was written. Any prevents a pass. */
+  readonly unfinishedRuns?: number;
   /** Warnings about the trace, and errors that fail the run. */
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -24,13 +28,16 @@ export interface SavedResult extends RunResult {
   readonly sources: readonly (readonly [string, string])[];
 }
 
+/** The IDs of all runs that a result includes. */
+export const runIdsOf = ({ runId, earlierRunIds = [] }: RunResult): readonly string[] => [...earlierRunIds, runId];
+
 /** Recognizes a result file by its first bytes. */
 export const isResultText = (text: string): boolean => text.slice(0, 100).includes(`"${FORMAT}"`);
 
 export function resultText({ specs, sources, diagnostics }: LoadedSpecs, run: RunResult): string {
   const files = new Set(specs.flatMap(({ contract }) => contract.drawn.map(({ file }) => file)));
   const specErrors = diagnostics.filter(({ severity }) => severity === 'error');
-  const result: SavedResult = {
+  return savedResultText({
     specs,
     sources: [...sources]
       .filter(([file]) => files.has(file))
@@ -39,8 +46,13 @@ export function resultText({ specs, sources, diagnostics }: LoadedSpecs, run: Ru
       ...run,
       diagnostics: [...specErrors, ...skippedDiagrams({ specs, diagnostics }), ...run.diagnostics],
     }),
-  };
-  return `${JSON.stringify({ v: FORMAT_VERSION, format: FORMAT, sha256: checksumOf(result), result })}\n`;
+  });
+}
+
+/** The text of a result whose secrets are already masked. */
+export function savedResultText(result: SavedResult): string {
+  const json = JSON.stringify(result);
+  return `{"v":${FORMAT_VERSION},"format":"${FORMAT}","sha256":"${checksumOf(json)}","result":${json}}\n`;
 }
 
 export async function readResult(file: string): Promise<SavedResult | Problem> {
@@ -62,7 +74,7 @@ export async function readResult(file: string): Promise<SavedResult | Problem> {
       'use the same version to check and to merge',
     );
   // The checksum shows that this is exactly what resultText wrote.
-  if (sha256 === checksumOf(result)) return result as SavedResult;
+  if (sha256 === checksumOf(JSON.stringify(result))) return result as SavedResult;
   return problem(
     'CLI422',
     file,
@@ -79,4 +91,4 @@ function parseObject(text: string): Readonly<Record<string, unknown>> {
   }
 }
 
-const checksumOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
+const checksumOf = (json: string): string => createHash('sha256').update(json).digest('hex');

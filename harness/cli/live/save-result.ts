@@ -1,20 +1,58 @@
 import { randomUUID } from 'node:crypto';
-import { truncate } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { emptyResult, type StreamedCheck } from '../../checker/index.ts';
 import type { Diagnostic } from '../../diagnostics/index.ts';
 import { planOfResult, specResultOf } from '../../live/index.ts';
+import { exists, problem, writeText } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import { readStart } from '../input/file-start.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { tell } from '../tell.ts';
-import { isResultText, resultText, type RunResult } from './result-file.ts';
+import {
+  isResultText,
+  readResult,
+  resultText,
+  savedResultText,
+  type RunResult,
+  type SavedResult,
+} from './result-file.ts';
 
-/** Empties the result of an earlier run. If this run writes none, `merge` then fails instead of using the old one. */
-export async function clearStaleResult(file: string): Promise<void> {
-  // An unwritable file is reported when the result is written.
-  if (isResultText((await readStart(file, 100)).toString())) await truncate(file).catch(() => undefined);
+/** The error in the result of a run that has not checked anything yet. */
+export const NOT_STARTED = 'CLI425';
+
+/**
+ * Marks the result file as unfinished before anything else can fail, so that `merge` notices a run that writes no result.
+ * A file that is not a result is left alone: the path may be a mistake, and `merge` refuses such a file anyway.
+ */
+export async function markUnfinished(
+  file: string,
+  { keepsEarlier }: { readonly keepsEarlier: boolean },
+): Promise<void> {
+  const isNew = !(await exists(file));
+  if (!isNew && !(await isResultFile(file))) return;
+  const empty: SavedResult = { runId: randomUUID(), specs: [], sources: [], results: [], diagnostics: [] };
+  const result = isNew || !keepsEarlier ? empty : await readResult(file);
+  if ('problem' in result) return;
+  const { problem: error } = problem(
+    NOT_STARTED,
+    file,
+    'the run that writes this result failed, was killed or is still running',
+    'see the output of that run, and repeat it',
+  );
+  const diagnostics = [...withoutStartMark(result).diagnostics, error];
+  // An unwritable file is reported when the run checks its outputs.
+  await writeText(file, savedResultText({ ...result, diagnostics }));
 }
+
+export const withoutStartMark = (result: SavedResult): SavedResult => ({
+  ...result,
+  diagnostics: result.diagnostics.filter(({ code }) => code !== NOT_STARTED),
+});
+
+/** Whether a regular file begins like a result. Opening a named pipe to read it would block. */
+export const isResultFile = async (file: string): Promise<boolean> =>
+  (await stat(file).catch(() => null))?.isFile() === true && isResultText((await readStart(file, 100)).toString());
 
 /** Writes a result file. Prints and returns the error, if there is one. */
 export async function saveResult(
