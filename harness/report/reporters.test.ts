@@ -598,7 +598,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     });
     const input = inputOf([spec({ outcome: 'violates', instances: [stray] })]);
     expect(render('text', input)).toContain('messages that are not in the diagram  1 event\n');
-    expect(render('junit', input)).toContain('name="messages that are not in the diagram"');
+    expect(render('junit', input)).toContain('&#10;messages that are not in the diagram&#10;');
   });
 
   test('a verdict that is red anyway keeps its exit code', () => {
@@ -618,6 +618,38 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
         expect(render('text', input).replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
       }),
     );
+  });
+});
+
+test('every SARIF rule has the texts that GitHub requires', () => {
+  const text = { text: expect.stringMatching(/\w/) };
+  const errors = [
+    { code: 'MER104', severity: 'error', message: 'm', hint: 'h', file: 'a', line: 1, column: 1 },
+  ] as const;
+  const input = { ...inputOf([RED, spec({ outcome: 'vacuous', instances: [] })]), errors };
+  const { runs } = JSON.parse(render('sarif', input)) as { runs: unknown };
+  const rule = { id: expect.any(String), shortDescription: text, fullDescription: text, help: text };
+  expect(runs).toMatchObject([{ tool: { driver: { rules: [rule, rule, rule] } } }]);
+});
+
+describe('GitHub annotations', () => {
+  const copies = (verdict: SpecVerdict, count: number): SpecVerdict[] =>
+    Array.from({ length: count }, (_, index) => ({
+      ...verdict,
+      spec: { ...verdict.spec, file: `${index}.mmd` },
+      arrows: verdict.arrows.map((arrow) => ({ ...arrow, file: `${index}.mmd` })),
+    }));
+  const errorsOf = (specs: SpecVerdict[]) => render('github', inputOf(specs)).match(/^::error.*/gm);
+
+  test('diagrams with one cause share an annotation, which follows the violations', () => {
+    expect(
+      errorsOf([...copies(spec({ outcome: 'vacuous', instances: [] }), 30), { ...RED, omitted: { violates: 5 } }]),
+    ).toEqual([expect.stringContaining('::at least 1 of'), expect.stringMatching(/file=0.mmd.*Also at 1.mmd.*29.mmd/)]);
+  });
+
+  test('beyond ten causes, the last annotation counts the rest', () => {
+    expect(errorsOf(copies(RED, 10))?.at(-1)).toContain('file=9.mmd');
+    expect(errorsOf(copies(RED, 12))?.slice(9)).toEqual([expect.stringContaining('::3 more causes')]);
   });
 });
 
@@ -658,18 +690,19 @@ describe('junit', () => {
     expect(render('junit', inputOf([]))).toContain('<failure type="vacuous" message="no spec was checked">');
   });
 
-  test('a failing instance tells what happened; of many, the failing ones come first', () => {
-    const green = Array.from({ length: 10_100 }, (_, index) => instance(`p${index}`));
-    const { testsuites } = parse(render('junit', inputOf([spec({ ...RED, instances: [...green, VIOLATING] })])));
-    const suite = testsuites.testsuite[0]!;
-    expect(suite.testcase).toHaveLength(10_000);
-    expect(suite.testcase[0]).toMatchObject({
-      classname: 'pod',
-      name: 'pod=web-2',
-      failure: { type: 'violates', message: VIOLATING.violations[0]?.text },
-    });
-    expect(JSON.stringify(suite.testcase[0])).toContain('smallest fix: 1 edit');
-    expect(suite['system-out']).toContain('101 more instances are counted but have no test case');
+  test('a failure describes each cause, with a few of its instances', () => {
+    const many = Array.from({ length: 50 }, (_, index) => ({ ...VIOLATING, key: { pod: `web-${index}` } }));
+    const { testsuites } = parse(render('junit', inputOf([spec({ ...RED, instances: [instance('p'), ...many] })])));
+    const cases = testsuites.testsuite[0]!.testcase;
+    expect(cases).toMatchObject([{ failure: { type: 'violates', message: expect.stringMatching(/^50 of 51 /) } }]);
+    expect(JSON.stringify(cases).match(/;pod=web-\d+&|smallest fix: 1 edit/g)).toHaveLength(6);
+  });
+
+  test('test names are the same in a passing and a failing run, so each has a history', () => {
+    const namesOf = (verdict: SpecVerdict) => render('junit', inputOf([verdict])).match(/classname=".*?" name=".*?"/g);
+    expect([namesOf(RED), namesOf({ ...GREEN, spec: RED.spec })]).toEqual(
+      Array(2).fill(['classname="pod" name="as drawn"']),
+    );
   });
 
   test('an incomplete instance tells what is expected and, where that was asked for, what is still to come', () => {
@@ -683,12 +716,11 @@ describe('junit', () => {
       const { testsuites } = parse(
         render('junit', inputOf([spec({ outcome: 'incomplete', instances: [unfinished] })])),
       );
-      return (testsuites.testsuite[0]!.testcase[0] as { failure: { '#text': string } }).failure['#text'].replaceAll(
-        '&#10;',
-        '\n',
-      );
+      return (testsuites.testsuite[0]!.testcase[0] as { failure: { '#text': string } }).failure['#text']
+        .replaceAll('&#10;', '\n')
+        .replace(/^[^]*\npod=p\n/, '');
     };
-    const expected = 'required messages are missing, but the trace may continue\n\nexpected: docs/pod.mmd:7 OK';
+    const expected = 'expected: docs/pod.mmd:7 OK';
     expect(bodyOf({})).toBe(expected);
     expect(bodyOf({ alignment })).toBe(
       [
@@ -721,8 +753,15 @@ describe('json', () => {
 });
 
 describe('the published schema of verdicts', () => {
-  const validate = new Ajv({ allowUnionTypes: true, strictRequired: false }).compile(
-    JSON.parse(readFileSync(new URL('../../specs/verdict.schema.json', import.meta.url), 'utf8')) as object,
+  const compile = (reviver?: (name: string, value: object | null) => unknown) =>
+    new Ajv({ allowUnionTypes: true, strictRequired: false }).compile(
+      JSON.parse(readFileSync(new URL('../../specs/verdict.schema.json', import.meta.url), 'utf8'), reviver) as object,
+    );
+  // Closed here, so that a field that the schema does not describe fails the tests.
+  const validate = compile((name, value) =>
+    value !== null && Object.hasOwn(value, 'properties') && Object.hasOwn(value, 'type') && name !== 'properties'
+      ? { additionalProperties: false, ...value }
+      : value,
   );
   const accepts = (run: object): boolean => validate(JSON.parse(JSON.stringify(run)));
 
@@ -735,10 +774,18 @@ describe('the published schema of verdicts', () => {
     expect([accepts(inputOf([GREEN, RED]).run), validate.errors]).toEqual([true, null]);
   });
 
+  test('accepts fields that a later release adds to any object', () => {
+    const later: unknown = JSON.parse(render('json', inputOf([GREEN, RED])), (name, value: unknown) =>
+      typeof value === 'object' && value !== null && !Array.isArray(value) && !/^(?:key|taken|attributes)$/.test(name)
+        ? { ...value, added: {} }
+        : value,
+    );
+    expect([compile()(later), validate(later)]).toEqual([true, false]);
+  });
+
   test.each<[string, (run: ReportInput['run']) => object]>([
     ['an exit code that no verdict has', (run) => ({ ...run, exitCode: 2 })],
     ['an outcome that does not exist', (run) => ({ ...run, outcome: 'passed' })],
-    ['a field that it does not know', (run) => ({ ...run, extra: 1 })],
     [
       'a spec without its arrows',
       (run) => ({ ...run, specs: run.specs.map((own) => ({ ...own, arrows: undefined })) }),

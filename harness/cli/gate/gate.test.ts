@@ -89,7 +89,7 @@ async function gate() {
   expect(sum(sarif, /"occurrenceCount": (\d+)/g)).toBe(failing);
   expect(sum(out, /::(\d+) of \d+ /g)).toBe(failing);
   expect(sum(markdown, /` ?(\d+) of \d+ /g)).toBe(failing);
-  expect(junit.match(/<testcase [^>]* name="\w+=[^"]*">/g) ?? []).toHaveLength(failing);
+  expect(sum(junit, /&#10;(\d+) of \d+ /g)).toBe(failing);
   expect(read('summary.md')).toContain(markdown);
   return { code, all, verdict, html, junit, sarif, markdown };
 }
@@ -130,7 +130,7 @@ describe('all formats agree with the exit code', () => {
       ruleId: 'out-of-order',
       locations: [{ physicalLocation: { artifactLocation: { uri: 'docs/paid.mmd' }, region: { startLine: 4 } } }],
     });
-    expect(junit).toContain('<testsuites name="asdrawn" tests="4" failures="3" errors="0">');
+    expect(junit).toContain('<testsuites name="asdrawn" tests="1" failures="1" errors="0">');
     expect(html).toContain('>✗ 3<');
   });
 
@@ -327,12 +327,12 @@ describe('secrets', () => {
     expect(JSON.stringify([checked, bound, read('docs/paid.bindings.yaml'), broken]).match(/.{0,80}fake/gi)).toBeNull();
   });
 
-  test('in instance keys are masked, and JUnit names stay unique', async () => {
+  test('in instance keys are masked', async () => {
     write('docs/paid.bindings.yaml', 'parameters: { token: token }\ninstance: token\n');
     trace([[201], [201], ['save', 201]], (index) => ({ token: `FAKE${index}` }));
     const checked = await gate();
     expect(JSON.stringify(checked)).not.toContain('FAKE');
-    expect(new Set(checked.junit.match(/ name="token=[^"]*"/g)).size).toBe(3);
+    expect(checked.junit).toContain('token=•••');
   });
 
   test('in an endpoint URL or error response are masked', async () => {

@@ -25,6 +25,8 @@ export interface Finding {
   readonly detail?: string;
   /** The number of instances with this problem. */
   readonly count?: number;
+  /** Counts the instances that the other findings of its diagram leave out. It is not a cause of its own. */
+  readonly isRemainder?: boolean;
   readonly location: { readonly file: string; readonly line: number; readonly column: number } | undefined;
 }
 
@@ -103,6 +105,7 @@ function specFindings(spec: SpecVerdict, subject: string): readonly Finding[] {
     causes.push({
       ...base,
       count: omitted,
+      isRemainder: causes.length > 0,
       message: `${counted(omitted, `more failing ${instanceNoun(spec)}`)}, not listed${suffix}`,
     });
   return causes.length > 0 ? causes : [{ ...base, message: (spec.reason ?? OUTCOME_MEANING[outcome]) + suffix }];

@@ -1,17 +1,57 @@
-import { printable } from '../../diagnostics/index.ts';
+import { printable, withoutWorkflowCommands } from '../../diagnostics/index.ts';
 import { shortened } from '../long-text.ts';
-import { resultLine } from '../summary.ts';
+import { counted, OUTCOME_MEANING, resultLine, VIOLATION_WORDS } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { findingsOf, type Finding } from './findings.ts';
-import { withoutWorkflowCommands } from '../../diagnostics/index.ts';
 
 const MESSAGE_MAX = 1_500;
+/** GitHub shows this many annotations of each level for a step, and drops the rest silently. */
+const SHOWN_MAX = 10;
 
 /** GitHub Actions workflow commands: one annotation per cause on the diagram's line, then the result of the run. */
 export function renderGithub(input: ReportInput): string {
-  const lines = findingsOf(input).map((finding) => annotation(finding, input));
+  const causes = distinctCauses(findingsOf(input));
+  const ofLevel = (wanted: Finding['level']): Finding[] => causes.filter(({ level }) => level === wanted);
+  // The result line is a notice too.
+  const shown = [...limited(ofLevel('error'), SHOWN_MAX), ...limited(ofLevel('note'), SHOWN_MAX - 1)];
+  const lines = shown.map((finding) => annotation(finding, input));
   return [...lines, `::notice title=asdrawn::${escapeData(resultLine(input))}`, ''].join('\n');
 }
+
+const isViolation = ({ rule }: Finding): boolean => rule in VIOLATION_WORDS;
+
+/** Errors and violations come first. A problem that several files share, such as lost spans, becomes one finding that names them. */
+function distinctCauses(findings: readonly Finding[]): readonly Finding[] {
+  const groups = new Map<string, [Finding, ...Finding[]]>();
+  for (const finding of findings.filter((one) => one.isRemainder !== true)) {
+    const { level, rule, message, location } = finding;
+    const place = isViolation(finding) && [location?.file, location?.line];
+    const key = JSON.stringify([level, rule, rule === 'vacuous' || message, place]);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [finding]);
+    else group.push(finding);
+  }
+  return [...groups.values()]
+    .map(([first, ...others]): Finding => {
+      if (others.length === 0) return first;
+      const also = `Also at ${placesOf(others)}`;
+      return { ...first, detail: first.detail === undefined ? also : `${first.detail}. ${also}` };
+    })
+    .sort((a, b) => Number(a.rule in OUTCOME_MEANING) - Number(b.rule in OUTCOME_MEANING));
+}
+
+function limited(findings: readonly Finding[], max: number): readonly Finding[] {
+  const [next, ...rest] = findings.slice(max - 1);
+  if (next === undefined || rest.length === 0) return findings;
+  const message = `${counted(rest.length + 1, 'more cause')}: see the job summary`;
+  const detail = `At ${placesOf([next, ...rest])}`;
+  return [...findings.slice(0, max - 1), { ...next, subject: 'asdrawn', message, detail, location: undefined }];
+}
+
+const placesOf = (findings: readonly Finding[]): string =>
+  [
+    ...new Set(findings.map(({ location, subject }) => (location ? `${location.file}:${location.line}` : subject))),
+  ].join(', ');
 
 function annotation({ level, subject, message, detail, location }: Finding, { repositoryPath }: ReportInput): string {
   const place =

@@ -1,14 +1,14 @@
 import { gateOutcome, type InstanceVerdict, type SpecVerdict } from '../../verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
+import { causeLine, causesOf, type Cause } from '../causes.ts';
 import { shortened } from '../long-text.ts';
 import {
   arrowCounts,
+  counted,
   coverageGate,
-  failingInstances,
   instanceName,
   instanceCounts,
   instancesLine,
-  instanceTotal,
   OUTCOME_MEANING,
   specNames,
   waiverText,
@@ -16,13 +16,14 @@ import {
 import type { ReportInput } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
 
-/** Test cases per spec. CI servers store every case, and a run may have millions of instances. */
-const CASES_MAX = 10_000;
-/** Failures per spec that list their events and edits. Later ones give only the reason. */
-const DETAILED_MAX = 200;
-const BRIEF_LENGTH_MAX = 500;
+/** Causes that a failure describes, and instances of each. */
+const CAUSES_MAX = 20;
+const EXAMPLES_MAX = 3;
 /** Expected arrows listed per violation. */
 const EXPECTED_MAX = 20;
+
+const CASE_NAME = 'as drawn';
+const COVERAGE_NAME = 'enough was seen';
 
 interface Case {
   readonly name: string;
@@ -39,15 +40,16 @@ interface Suite {
 }
 
 /**
- * JUnit XML with a suite per spec and a test case per instance. Every outcome except `conforms` is a failure, or is
- * skipped if the spec has a waiver, so CI fails exactly when the exit code is not 0.
+ * JUnit XML with one suite and test case per spec. Names never depend on the trace, so CI servers can keep a history.
+ * Every outcome except `conforms` is a failure, or is skipped if the spec has a waiver, so CI fails exactly when the exit
+ * code is not 0.
  */
 export function renderJunit(input: ReportInput): string {
   const { specs } = input.run;
   const names = specNames(specs);
   const suites = withUniqueNames<Suite>(
     [
-      ...specs.map((spec, index) => ({ name: names[index] ?? spec.spec.name, cases: casesOf(spec), spec })),
+      ...specs.map((spec, index) => ({ name: names[index] ?? spec.spec.name, cases: [caseOf(spec)], spec })),
       ...runSuites(input),
     ],
     xml,
@@ -64,6 +66,7 @@ export function renderJunit(input: ReportInput): string {
 /** Suites for the problems that belong to no spec. */
 function runSuites({ run, errors = [] }: ReportInput): readonly Suite[] {
   const gate = coverageGate(run);
+  const coverage = gate === null ? passed(COVERAGE_NAME) : failure(COVERAGE_NAME, 'violates', gate);
   const isEmpty = errors.length === 0 && run.specs.every((spec) => gateOutcome(spec) === null);
   const errorCases = errors.map(({ file, line, code, message, hint }): Case => ({
     name: file,
@@ -74,8 +77,8 @@ function runSuites({ run, errors = [] }: ReportInput): readonly Suite[] {
   }));
   return [
     { name: 'invariants', cases: invariantCases(run) },
-    { name: 'coverage', cases: gate === null ? [] : [failure('enough was seen', 'violates', gate)] },
-    { name: 'asdrawn', cases: isEmpty ? [failure('as drawn', 'vacuous', 'no spec was checked')] : errorCases },
+    { name: 'coverage', cases: run.minCoverage === undefined ? [] : [coverage] },
+    { name: 'asdrawn', cases: isEmpty ? [failure(CASE_NAME, 'vacuous', 'no spec was checked')] : errorCases },
   ].filter(({ cases }) => cases.length > 0);
 }
 
@@ -86,6 +89,8 @@ const invariantCases = ({ failedInvariants = [], notChecked = [] }: ReportInput[
     result: 'skipped',
   })),
 ];
+
+const passed = (name: string): Case => ({ name, result: 'passed', type: 'conforms', message: '', body: '' });
 
 const failure = (name: string, type: string, message: string): Case => ({
   name,
@@ -109,7 +114,7 @@ const suiteLines = ({ name, cases, spec }: Suite): readonly string[] => [
   '  </testsuite>',
 ];
 
-/** Exact counts, also when not every instance has a test case. */
+/** The number of instances with each outcome. */
 const propertyLines = (spec: SpecVerdict): readonly string[] => [
   '    <properties>',
   ...Object.entries(instanceCounts([spec])).map(
@@ -118,44 +123,30 @@ const propertyLines = (spec: SpecVerdict): readonly string[] => [
   '    </properties>',
 ];
 
-function casesOf(spec: SpecVerdict): readonly Case[] {
+function caseOf(spec: SpecVerdict): Case {
   const { outcome, waiver } = spec;
-  const instances = [...failingInstances(spec), ...spec.instances.filter((one) => one.outcome === 'conforms')];
-  const cases = instances.slice(0, CASES_MAX).map((instance, index) => caseOf(spec, instance, index < DETAILED_MAX));
-  // The spec gets a case of its own only if no instance has its outcome, so that one fault is one failure.
-  if (!cases.some(({ type }) => type === outcome)) {
-    const message = shortened(spec.reason ?? OUTCOME_MEANING[outcome]);
-    const body = `${message}\n${spec.spec.file}\n${instancesLine(spec)}`;
-    cases.unshift({
-      name: 'as drawn',
-      result: outcome === 'conforms' ? 'passed' : 'failure',
-      type: outcome,
-      message,
-      body,
-    });
-  }
-  if (waiver === undefined) return cases;
-  const message = waiverText(waiver);
-  if (waiver.kind === 'unexpected-pass') return [failure('fails as expected', waiver.kind, message), ...cases];
-  return cases.map((one) => (one.result === 'failure' ? { ...one, result: 'skipped', message } : one));
+  if (waiver?.kind === 'unexpected-pass') return failure(CASE_NAME, waiver.kind, waiverText(waiver));
+  if (outcome === 'conforms') return passed(CASE_NAME);
+  const causes = causesOf(spec);
+  const main = causes.find((cause) => cause.outcome === outcome);
+  const message = shortened(main === undefined ? (spec.reason ?? OUTCOME_MEANING[outcome]) : causeLine(spec, main));
+  // GitLab shows only the body, so it repeats the message.
+  const body = [
+    `${main === undefined ? `${message}\n` : ''}${spec.spec.file}: ${instancesLine(spec)}`,
+    ...causes.slice(0, CAUSES_MAX).map((cause) => causeText(spec, cause)),
+    ...(causes.length > CAUSES_MAX ? [`and ${counted(causes.length - CAUSES_MAX, 'more cause')}`] : []),
+  ].join('\n\n');
+  return waiver === undefined
+    ? { name: CASE_NAME, result: 'failure', type: outcome, message, body }
+    : { name: CASE_NAME, result: 'skipped', type: outcome, message: waiverText(waiver), body };
 }
 
-function caseOf(spec: SpecVerdict, instance: InstanceVerdict, isDetailed: boolean): Case {
-  const {
-    outcome,
-    violations: [first],
-  } = instance;
-  const max = isDetailed ? undefined : BRIEF_LENGTH_MAX;
-  const reason = instance.reason ?? (first === undefined ? OUTCOME_MEANING[outcome] : '');
-  const message = shortened(first?.text ?? reason, max);
-  return {
-    name: shortened(instanceName(instance), max),
-    result: outcome === 'conforms' ? 'passed' : 'failure',
-    type: outcome,
-    message,
-    // GitLab shows only the body, so it repeats the reason.
-    body: isDetailed ? `${shortened(reason)}\n\n${bodyOf(spec, instance)}`.trim() : message,
-  };
+function causeText(spec: SpecVerdict, cause: Cause): string {
+  const examples = cause.instances.slice(0, EXAMPLES_MAX).map((instance) => {
+    const lines = [instanceName(instance), instance.reason ?? ''].map((text) => shortened(text));
+    return [...lines, bodyOf(spec, instance)].filter((line) => line !== '').join('\n');
+  });
+  return [shortened(causeLine(spec, cause)), ...examples].join('\n\n');
 }
 
 function bodyOf(spec: SpecVerdict, { violations, expected, alignment }: InstanceVerdict): string {
@@ -183,17 +174,13 @@ function bodyOf(spec: SpecVerdict, { violations, expected, alignment }: Instance
 const alignmentText = ({ head, sentences }: AlignmentWords): string =>
   [`smallest fix: ${head}`, ...sentences.map((sentence) => `  ${sentence}`)].join('\n');
 
-function noteOf(spec: SpecVerdict): string {
-  const left = instanceTotal(spec) - Math.min(spec.instances.length, CASES_MAX);
-  const bound = left > 0 ? [`${left} more instances are counted but have no test case.`] : [];
-  return [
+const noteOf = (spec: SpecVerdict): string =>
+  [
     arrowCounts(spec)
       .map(([word, count]) => `${word} ${count}`)
       .join(', '),
     ...spec.remarks.map((remark) => shortened(remark)),
-    ...bound,
   ].join('\n');
-}
 
 function caseLines(suite: string, { name, result, type, message, body }: Case): readonly string[] {
   const open = `    <testcase classname="${xml(suite)}" name="${xml(name)}"`;

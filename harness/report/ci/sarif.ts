@@ -3,6 +3,7 @@ import { shortened } from '../long-text.ts';
 import { instanceCounts, reportExitCode } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { findingsOf, type Finding } from './findings.ts';
+import { helpOf } from './rules.ts';
 
 /** SARIF 2.1.0 with one result per cause, located at the arrow in the diagram. */
 export function renderSarif(input: ReportInput): string {
@@ -10,7 +11,7 @@ export function renderSarif(input: ReportInput): string {
   const rules = [...new Map(findings.map(({ rule, ruleDescription }) => [rule, ruleDescription]))];
   const exitCode = reportExitCode(input);
   const run = {
-    tool: { driver: { name: 'asdrawn', rules: rules.map(([id, text]) => ({ id, shortDescription: { text } })) } },
+    tool: { driver: { name: 'asdrawn', rules: rules.map(ruleOf) } },
     invocations: [{ executionSuccessful: exitCode !== 2, exitCode }],
     columnKind: 'utf16CodeUnits',
     results: findings.map((finding) => resultOf(finding, input)),
@@ -18,6 +19,14 @@ export function renderSarif(input: ReportInput): string {
   };
   return `${printableJson({ $schema: 'https://json.schemastore.org/sarif-2.1.0.json', version: '2.1.0', runs: [run] })}\n`;
 }
+
+/** GitHub code scanning requires all three texts. */
+const ruleOf = ([id, text]: readonly [string, string]): object => ({
+  id,
+  shortDescription: { text },
+  fullDescription: { text: `A trace was checked against a sequence diagram, with this result: ${text}.` },
+  help: { text: helpOf(id) },
+});
 
 function resultOf({ rule, level, message, detail, count, location }: Finding, { repositoryPath }: ReportInput): object {
   const physicalLocation = location && {
