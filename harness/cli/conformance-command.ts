@@ -123,7 +123,12 @@ async function checkAndReport(
   if (code !== 0 && isAuditLog && (options.bindings ?? options.binding) === undefined) {
     io.err('hint: the trace is an audit log; for the Kubernetes diagrams, add --bindings audit\n');
   }
-  if (code !== 0 && options.endpoint !== undefined && run.specs.some((spec) => neverSeen(spec).length > 0))
+  if (
+    code !== 0 &&
+    options.endpoint !== undefined &&
+    run.failedInvariants === undefined &&
+    run.specs.some((spec) => neverSeen(spec).length > 0)
+  )
     io.err(`hint: ${io.command} validate --endpoint URL names the events and attributes that the trace lacks\n`);
   return code;
 }

@@ -96,7 +96,7 @@ function skippedChecks(contracts: readonly Contract[], { events }: Trace): reado
   const invariants = Object.entries(isControlPlane ? INVARIANT_TABLE : {}).map(([name, { needs }]) => ({
     name,
     // The other needs are capabilities of the system, which a trace does not show.
-    needs: needs.filter((need: string) => /^\w+(\.\w+)+$/.test(need)),
+    needs: needs.filter((need: string) => need.startsWith('k8s.')),
   }));
   return [...guards, ...invariants]
     .map(({ name, needs }) => ({ name, needs: needs.filter((need) => !recorded.has(need)) }))

@@ -1,7 +1,7 @@
 """The API server and its store. Every request is recorded with the store call that it causes."""
 
 from collections import deque
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from http import HTTPStatus
 
@@ -11,17 +11,18 @@ from recorder import Attributes, Recorder
 
 @dataclass(frozen=True)
 class Caller:
-    """Who sends a request, and the ID of the event that it is handling."""
+    """Who sends a request, the ID of the event that it is handling, and attributes for its writes."""
 
     name: str
     cause: str | None = None
+    attributes: Attributes = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
 class Change:
     """A write that the components have yet to learn of."""
 
-    action: str  # created, scaled, bound, terminating or removed
+    action: str  # created, scaled, bound, reported, terminating or removed
     subject: ApiObject
     attributes: Attributes
 
@@ -43,6 +44,8 @@ class ApiServer:
 
     def scale(self, caller: Caller, workload: ApiObject, replicas: int) -> None:
         """Set the replica count of a replica set or deployment."""
+        if replicas != workload.spec["replicas"]:
+            workload.generation += 1
         workload.spec["replicas"] = replicas
         self._write(caller, f"PATCH {workload.path}/scale", workload, "scaled")
 
@@ -96,8 +99,9 @@ class ApiServer:
         written: Attributes = {**subject.attributes(), "db.operation.name": operation, "etcd.revision": self._revision}
         if action == "terminating":
             written["k8s.deletion.started"] = True
+        sent = subject.attributes() | caller.attributes
         with (
-            self._recorder.call(caller.name, "ApiServer", request, subject.attributes(), caller.cause, status) as call,
+            self._recorder.call(caller.name, "ApiServer", request, sent, caller.cause, status) as call,
             self._recorder.call("ApiServer", "Etcd", f"{operation} {subject.key}", written, call),
         ):
             if action == "removed":

@@ -51,9 +51,10 @@ class Components:
         replica_set = change.subject
         manager = self._api.notify("ControllerManager", change, watch_type(change))
         job = self._recorder.send(manager.name, "ReplicaSetController", "sync", replica_set.attributes(), manager.cause)
-        controller = Caller("ReplicaSetController", job)
-        pods = self._api.list_pods(controller, replica_set)
+        pods = self._api.list_pods(Caller("ReplicaSetController", job), replica_set)
         desired = replica_set.spec["replicas"]
+        counts: Attributes = {"k8s.replicas.desired": desired, "k8s.replicas.current": len(pods)}
+        controller = Caller("ReplicaSetController", job, counts)
         for _ in range(desired - len(pods)):
             self._api.create(controller, dependent_of(replica_set, "pods", replica_set.spec["template"]["spec"]))
         for pod in pods[desired:]:

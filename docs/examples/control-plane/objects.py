@@ -24,6 +24,7 @@ class ApiObject:
     status: Json = field(default_factory=dict)
     uid: str = field(default_factory=lambda: str(uuid.uuid4()))
     revision: int = 0
+    generation: int = 1
     deletion_timestamp: str | None = None
 
     @property
@@ -54,16 +55,18 @@ class ApiObject:
             current = current.owner
         if "phase" in self.status:
             attributes["k8s.pod.phase"] = self.status["phase"]
+            attributes["k8s.pod.ready"] = self.status["phase"] == "Running"
         if "nodeName" in self.spec:
             attributes["k8s.node.name"] = self.spec["nodeName"]
         if "replicas" in self.spec:
             attributes["k8s.replicas.desired"] = self.spec["replicas"]
+            attributes["k8s.object.generation"] = self.generation
         return attributes
 
     def to_json(self) -> Json:
         """Return the object as the API serves it."""
         metadata: Json = {"name": self.name, "namespace": self.namespace, "uid": self.uid, "labels": self.labels}
-        metadata["resourceVersion"] = str(self.revision)
+        metadata |= {"resourceVersion": str(self.revision), "generation": self.generation}
         if self.owner is not None:
             owner = {"kind": KINDS[self.owner.resource], "name": self.owner.name, "uid": self.owner.uid}
             metadata["ownerReferences"] = [{**owner, "controller": True}]
