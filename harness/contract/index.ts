@@ -18,7 +18,7 @@ export { lateMessages, overtakenPairs } from './ordering/overtaking.ts';
 export { holdsConcurrent, messagesIn, nodesOf, placeName } from './walk-term.ts';
 export { printWords, wordsMatcher } from './patterns/label-words.ts';
 export { foldLabel, foldName, mistypedFrom } from './patterns/names.ts';
-export { matchTemplate, printTemplate } from './patterns/template.ts';
+export { hasRedactedValue, matchTemplate, printTemplate } from './patterns/template.ts';
 export { printStatusRule, readStatusRule } from './patterns/status-rule.ts';
 export { readPattern } from './patterns/pattern.ts';
 export { readRequestLine } from './patterns/request-line.ts';

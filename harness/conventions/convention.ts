@@ -1,7 +1,7 @@
 /** The interface that every convention implements. */
 import type { Attribute, SpanFacts } from '../trace/index.ts';
 
-/** Span attributes, under their recorded names. */
+/** The attributes of a span. */
 export type Attributes = Readonly<Record<string, Attribute>>;
 
 /** The labels that an arrow's text asks for. An event matches if it has all the labels of one of the lists. */
@@ -21,30 +21,65 @@ export interface ReplyStatus {
   readonly label: string;
 }
 
-/** Knows one kind of span. Except in `recognizes`, attributes have their current names. */
+/** Knows one kind of span. Its functions receive attributes that include the current name of each renamed one. */
 export interface Convention {
   /** Unique, and stored in `SpanFacts.convention`. */
   readonly name: string;
   /** The value of `SpanFacts.protocol`. */
   readonly protocol: SpanFacts['protocol'];
-  /** A service may record spans of its own. A store or a broker is known only from the spans of its clients. */
-  readonly peer: 'service' | 'store' | 'broker';
-  /** Whether the peer is named after an interface, so that it may be a service with another name. */
-  readonly hasLogicalPeer?: boolean;
-  /** Whether an HTTP span inside such a span is only its transport. */
-  readonly absorbsHttp?: boolean;
-  /** Whether a span with these attributes follows this convention. */
+  /**
+   * A `service` may record spans of its own. A `store` or `broker` is known only from the spans of its clients.
+   * A `component` runs inside its caller's process.
+   */
+  readonly peer: 'service' | 'store' | 'broker' | 'component';
+  /** Whether a span follows this convention. */
   recognizes(attributes: Attributes, spanName: string): boolean;
-  /** The labels that people write on an arrow for this span, the best first. The span's name always matches too. */
+  /** The labels that people write on an arrow for this span, the best first. The span's name matches too. */
   labels(attributes: Attributes, spanName: string): string[];
+
+  // Attributes
+
+  /** Each current attribute name, with its older and library-specific names. */
+  readonly renamed?: Readonly<Record<string, readonly string[]>>;
+  /** Adds current attributes that need more than a new name. */
+  normalize?(attributes: Record<string, Attribute>): void;
+
+  // Participants and outcome
+
   peerNames?(attributes: Attributes, spanName: string): PeerNames;
+  /** `logical`: the peer is named after an interface, so it may be any service. `exact`: it has only the given names. */
+  readonly peerNaming?: 'logical' | 'exact';
   status?(attributes: Attributes): ReplyStatus | undefined;
   /** Whether a failed client span received no reply. Undefined if this convention cannot tell. */
   hasNoReply?(attributes: Attributes): boolean | undefined;
+
+  // Spans and operations
+
+  /** What a span of kind internal is: a `call` to the peer, or a description of the `request` that encloses it. */
+  readonly internalSpan?: 'call' | 'request';
+  /** The names of the in-process participant that runs this span, such as a tool, the most specific first. */
+  componentNames?(attributes: Attributes, spanName: string): readonly string[] | undefined;
+  /** Whether an HTTP span below such a span is only its transport. */
+  readonly absorbsHttp?: boolean;
+  /** Whether a client span that ran during this one, as its child or sibling, recorded the same operation. */
+  isSameOperation?(attributes: Attributes, inner: Attributes): boolean;
+  /** Whether the caller may act on a streamed reply before the span ends. */
+  readonly isStreamed?: boolean;
+  /** Whether the span only prepares for an operation, so that it is never a message. */
+  isPreparation?(attributes: Attributes, spanName: string): boolean;
+  /** Whether libraries send this on their own, so that it counts only if it is drawn. */
+  isHousekeeping?(attributes: Attributes, spanName: string): boolean;
+  /** The attributes of each operation, if the span holds several. */
+  split?(attributes: Attributes): readonly Attributes[] | undefined;
+
+  // Labels
+
   /** Other ways to read the text of an arrow. The second argument lacks trailing details in parentheses. */
   phrasing?(text: string, withoutDetails: string): Phrasing;
+  /** Whether the span's name could be mistaken for another operation's label. */
+  isNameMisleading?(attributes: Attributes, spanName: string): boolean;
   /** Whether the label names the operation better than the URL of its transport does. */
-  hidesUrl?(attributes: Attributes): boolean;
+  readonly hidesUrl?: boolean;
   /** Whether the label consists of names only, so that no part of it is an ID. */
   hasFixedLabel?(attributes: Attributes, label: string): boolean;
 }

@@ -2,9 +2,8 @@
 import { allTexts, firstText, unqualified } from './attributes.ts';
 import type { Attributes, Convention } from './convention.ts';
 import { memoize } from './memoize.ts';
-import { summarizeSql } from './sql-summary.ts';
-
-const DATABASE_KEYS = ['db.system.name', 'db.system', 'db.type', 'db.query.text', 'db.statement', 'sql.query'];
+import { serviceNames } from './rpc.ts';
+import { housekeepingLabel, splitStatements, summarizeSql } from './sql-summary.ts';
 
 const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
   ['postgresql', ['postgres', 'pg']],
@@ -17,49 +16,116 @@ const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
   ['dynamodb', ['dynamo']],
   ['elasticsearch', ['elastic', 'es']],
 ]);
+const BATCH_PREFIX = /^(?:BATCH|PIPELINE|MULTI)\s+(?=\S)/iu;
+/** Drivers record a statement's text on both its preparation and its execution. `PREPARE TRANSACTION` is a real statement. */
+const PREPARATION = /^(?:[\w.]+[./:])?prepare(?:context|statement|d)?(?:$|\s(?!transaction\b))/iu;
+const CONNECTION_COMMAND =
+  /^(?:PING|AUTH|HELLO|SELECT|CLIENT|INFO|QUIT|COMMAND|CONFIG|CLUSTER|READONLY|SCRIPT|MULTI|EXEC|VERSION)$/u;
+const CONNECTION_OPERATION = /^(?:hello|isMaster|ping|sasl\w+|endSessions|buildInfo|killCursors)$/iu;
+/** Go's drivers record these without a statement, as in `sql.tx.commit`. */
+const CONTROL_SPAN = /(?:^|[./ ])(begin|commit|rollback|ping)(?:_?tx)?$/iu;
 
 /** Labels a query by its verb and table, and a cache command by its name and key. */
 export const database: Convention = {
   name: 'database',
   protocol: 'database',
   peer: 'store',
-  absorbsHttp: true,
-  recognizes: (attributes) => firstText(attributes, DATABASE_KEYS) !== undefined,
-  labels: databaseLabels,
+  renamed: {
+    'db.system.name': ['db.system', 'db.type'],
+    'db.query.text': ['db.statement', 'sql.query', 'jdbc.query[0]'],
+    'db.operation.name': ['db.operation'],
+    'db.collection.name': ['db.sql.table', 'db.mongodb.collection', 'db.cassandra.table', 'aws.dynamodb.table_names'],
+    'db.namespace': ['db.name', 'db.instance'],
+  },
+  recognizes: (attributes) => firstText(attributes, ['db.system.name', 'db.query.text']) !== undefined,
+  labels(attributes, spanName) {
+    if (isCache(attributes)) return cacheLabels(commandOf(attributes, spanName));
+    const housekeeping = housekeepingOf(attributes, spanName);
+    return housekeeping === undefined ? queryLabels(attributes) : [housekeeping];
+  },
   peerNames(attributes) {
     const system = firstText(attributes, ['db.system.name']);
+    const names = isCache(attributes) ? [] : allTexts(attributes, ['db.namespace']);
     return {
       own: [system, ...(COMMON_NAMES.get(system) ?? [])],
-      generic: isCache(system) ? ['cache'] : ['database', 'db'],
+      generic: [
+        ...serviceNames(firstText(attributes, ['rpc.service'])),
+        ...(isCache(attributes) ? ['cache'] : ['database', 'db']),
+        ...names.flatMap((name) => [`${name} db`, `${name} database`, name]),
+      ],
     };
   },
+  internalSpan: 'call',
+  absorbsHttp: true,
+  isSameOperation: (attributes, inner) =>
+    inner['db.query.text'] !== undefined && database.labels(attributes, '')[0] === database.labels(inner, '')[0],
+  isPreparation: (_, spanName) => PREPARATION.test(spanName),
+  isHousekeeping: (attributes, spanName) =>
+    isCache(attributes)
+      ? CONNECTION_COMMAND.test(cacheLabels(commandOf(attributes, spanName))[0]?.split(' ')[0] ?? '')
+      : housekeepingOf(attributes, spanName) !== undefined,
+  split: splitBatch,
   /** Only the verb and table of a statement count, or the command and key of a cache operation. */
   phrasing(statement, withoutDetails) {
     const sql = summarizeSql(statement);
     const words = sql?.table === undefined ? withoutDetails.split(/\s+/u, 2) : [sql.verb, sql.table];
     // Some SDKs hide keys and statements. Such a span has the label `GET ?`.
-    return [[words.join(' ')], [`${words[0] ?? ''} ?`]];
+    return [[words.join(' ')], [`${words[0] ?? ''} ?`], [housekeepingLabel(statement) ?? withoutDetails]];
   },
-  hidesUrl: (attributes) => attributes['rpc.system.name'] === 'aws-api',
+  /** Many drivers name a span after the verb and the database, which may share its name with another table. */
+  isNameMisleading(attributes, spanName) {
+    const query = firstText(attributes, ['db.query.text']);
+    const verb = query === undefined ? undefined : summaryOf(query)?.verb;
+    const namespace = firstText(attributes, ['db.namespace']) ?? '';
+    return verb !== undefined && [verb, `${verb} ${namespace}`.toUpperCase()].includes(spanName.toUpperCase());
+  },
+  hidesUrl: true,
   hasFixedLabel: (_, label) => /^(?:SELECT|INSERT|UPDATE|DELETE) [a-z_][\w.]*$/u.test(label),
 };
 
 /** Whether a database system takes a command and a key instead of queries. */
-const isCache = (system: string | undefined): boolean => /^(?:redis|valkey|memcached)$/u.test(system ?? '');
+export const isCache = (attributes: Attributes): boolean =>
+  /^(?:redis|valkey|memcached)$/u.test(String(attributes['db.system.name']));
 
 const summaryOf = memoize(summarizeSql);
+const statementsOf = memoize(splitStatements);
+const housekeepingOfQuery = memoize((query) => ({ label: housekeepingLabel(query) }));
 
-function databaseLabels(attributes: Attributes, name: string): string[] {
+/** The operation without a batch prefix. The AWS SDKs record it as an RPC method. */
+const operationOf = (attributes: Attributes): string | undefined =>
+  firstText(attributes, ['db.operation.name', 'rpc.method'])?.replace(BATCH_PREFIX, '').split('/').at(-1);
+
+const commandOf = (attributes: Attributes, spanName: string): string =>
+  firstText(attributes, ['db.query.text']) ?? operationOf(attributes) ?? spanName;
+
+function housekeepingOf(attributes: Attributes, spanName: string): string | undefined {
+  const operation = operationOf(attributes);
+  if (CONNECTION_OPERATION.test(operation ?? '')) return operation;
   const query = firstText(attributes, ['db.query.text']);
-  const operation = firstText(attributes, ['db.operation.name']);
-  if (isCache(firstText(attributes, ['db.system.name']))) return cacheLabels(query ?? operation ?? name);
+  if (query !== undefined) return housekeepingOfQuery(query).label;
+  return CONTROL_SPAN.exec(operation ?? spanName)?.[1]?.toUpperCase();
+}
+
+function queryLabels(attributes: Attributes): string[] {
+  const query = firstText(attributes, ['db.query.text']);
+  const summary = allTexts(attributes, ['db.query.summary']).map((text) => text.replace(BATCH_PREFIX, ''));
   const sql = query === undefined ? null : summaryOf(query);
-  const verb = sql?.verb ?? operation;
-  const table = firstText(attributes, ['db.collection.name']) ?? sql?.table;
-  const summary = allTexts(attributes, ['db.query.summary']);
-  if (verb === undefined) return summary;
-  if (table === undefined) return query === undefined ? [...summary, verb, `${verb} ?`] : [...summary, verb];
-  return [`${verb} ${unqualified(table)}`, `${verb} ${table}`, `${table}.${verb}`, verb, ...summary];
+  const [summaryVerb, summaryTable] = summary[0]?.split(' ') ?? [];
+  const verb = sql?.verb ?? operationOf(attributes) ?? summaryVerb;
+  if (verb === undefined) return [];
+  const procedures = allTexts(attributes, ['db.stored_procedure.name']);
+  const named = [...allTexts(attributes, ['db.collection.name']), ...procedures];
+  // The statement comes first, because some libraries put an SQL keyword into the attribute.
+  const tables = [...new Set([sql?.table ?? named[0] ?? summaryTable ?? [], named].flat())];
+  if (tables.length === 0) return query === undefined ? [...summary, verb, `${verb} ?`] : [...summary, verb];
+  const isCall = procedures.length > 0 || /^(?:CALL|EXEC|EXECUTE)$/u.test(verb);
+  const labelsFor = (table: string): string[] => [
+    `${verb} ${unqualified(table)}`,
+    `${verb} ${table}`,
+    `${table}.${verb}`,
+    ...(isCall ? ['CALL ', 'EXEC ', 'EXECUTE ', ''].map((prefix) => prefix + unqualified(table)) : []),
+  ];
+  return [...tables.flatMap(labelsFor), verb, ...summary];
 }
 
 function cacheLabels(statement: string): string[] {
@@ -69,4 +135,17 @@ function cacheLabels(statement: string): string[] {
   return key === undefined || /^[?[]/u.test(key)
     ? [command, `${command} ?`]
     : [`${command} ${key}`, command, statement];
+}
+
+/** The attributes that describe a whole batch, and so none of its statements. */
+const BATCH_KEYS = /^db\.(?:operation(?:\.name)?|collection\.name|sql\.table|query\.summary|statement)$/u;
+
+function splitBatch(attributes: Attributes): readonly Attributes[] | undefined {
+  const query = firstText(attributes, ['db.query.text']) ?? '';
+  if (!/[;\n]/u.test(query)) return undefined;
+  // A value may contain line breaks too, so each line must start with a command.
+  const statements = isCache(attributes) ? query.split(/[\n;](?=[A-Z]{3,}\b|[a-z]{3,} \S)/u) : statementsOf(query);
+  if (statements.length < 2) return undefined;
+  const shared = Object.fromEntries(Object.entries(attributes).filter(([key]) => !BATCH_KEYS.test(key)));
+  return statements.map((statement) => ({ ...shared, 'db.query.text': statement }));
 }

@@ -27,6 +27,7 @@ export const GRPC_STATUS_KEYS: readonly string[] = [
   'rpc.response.status_code',
   'rpc.status_code',
   'grpc.status_code',
+  'rpc.connect_rpc.error_code',
 ];
 
 const CODES = new Map<string, number>([

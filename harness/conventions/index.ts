@@ -1,5 +1,6 @@
 export type * from './convention.ts';
-export { firstText, mergeAttributes } from './attributes.ts';
+export { firstText } from './attributes.ts';
+export { isCache } from './database.ts';
 export { GRPC_STATUS_KEYS, GRPC_STATUS_NAMES, grpcStatusOf } from './grpc-status.ts';
 export { http } from './http.ts';
 export { memoize } from './memoize.ts';
@@ -7,4 +8,4 @@ export { messaging, messagingOperationOf } from './messaging.ts';
 export { other } from './other.ts';
 export { peerOf } from './peers.ts';
 export { rpc } from './rpc.ts';
-export { CONVENTIONS, conventionOf, recognize } from './table.ts';
+export { CONVENTIONS, conventionOf, labelsOf, normalizeAttributes, recognize } from './table.ts';

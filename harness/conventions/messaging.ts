@@ -1,5 +1,5 @@
 /** Message brokers and task queues. */
-import { allTexts, firstText } from './attributes.ts';
+import { allTexts, firstText, unqualified } from './attributes.ts';
 import type { Attributes, Convention } from './convention.ts';
 
 /** `receive` fetches messages, `process` handles one, and `settle` acknowledges one. */
@@ -39,7 +39,7 @@ const DESTINATION_KEYS = [
   'jms.queue',
   'jms.topic',
 ];
-const UNNAMED_DESTINATION = /^(?:<default>|amq\.default)$/u;
+const UNNAMED_DESTINATION = /^(?:<default>|amq\.default|)$/u;
 const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
   ['rabbitmq', ['rabbit', 'amqp']],
   ['aws_sqs', ['sqs']],
@@ -49,25 +49,47 @@ const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
 ]);
 const BROKER_NAMES = ['broker', 'message broker', 'queue', 'message queue', 'mq', 'bus', 'event bus', 'message bus'];
 const MESSAGING_WORD =
-  /^(?:publish(?:es)?|(?:send|emit|produce|enqueue|dequeue|consume|deliver|receive|handle|event|message)s?|process|push|topic|queue|exchange|to|from|on|via|an?|the):?$/iu;
+  /^(?:publish(?:es)?|(?:send|emit|produce|enqueue|dequeue|consume|deliver|receive|handle|event|message|task|job)s?|process|push|run|schedule|dispatch|topic|queue|exchange|to|from|on|via|an?|the):?$/iu;
 
 /** Labels a message by its destination. It applies to producer and consumer spans, whatever their attributes. */
 export const messaging: Convention = {
   name: 'messaging',
   protocol: 'messaging',
   peer: 'broker',
+  renamed: {
+    'messaging.destination.name': ['messaging.destination', 'messaging.source.name', 'message_bus.destination'],
+  },
   recognizes: () => false,
-  labels: (attributes) => allTexts(attributes, DESTINATION_KEYS).filter((text) => !UNNAMED_DESTINATION.test(text)),
+  labels(attributes) {
+    const names = allTexts(attributes, DESTINATION_KEYS);
+    return [...names, ...partsOf(attributes)].filter((text) => !UNNAMED_DESTINATION.test(text));
+  },
   peerNames(attributes) {
     const system = firstText(attributes, ['db.system.name', 'messaging.system']);
-    return { own: [system, ...(COMMON_NAMES.get(system) ?? [])], generic: BROKER_NAMES };
+    const celery = attributes['celery.task_name'] === undefined ? [] : ['celery'];
+    return { own: [system, ...(COMMON_NAMES.get(system) ?? [])], generic: [...BROKER_NAMES, 'task queue', ...celery] };
   },
   /** Apart from words such as `publish` and `to`, every word must be the topic, queue, exchange or routing key. */
   phrasing(text, withoutDetails) {
-    const described = MESSAGING_WORD.test(withoutDetails) ? text.replace(/[()]|,.*/gu, ' ') : withoutDetails;
+    const name = withoutDetails.replace(/\.(?:delay|apply_async)$/u, '');
+    const described = MESSAGING_WORD.test(name) ? text.replace(/[()]|,.*/gu, ' ') : name;
     const words = described.split(/[\s']+/u).filter((word) => word !== '');
     const names = words.filter((word) => !MESSAGING_WORD.test(word));
     // `publish events` names a topic, while a bare `publish` or `publish event` matches any message.
-    return [names.length > 0 ? names : words.filter((word) => /^(?:events|messages)$/iu.test(word))];
+    return [
+      names.length > 0
+        ? names
+        : words.filter((word) => /^(?:events|messages|tasks?|jobs?|run|schedule|dispatch)$/iu.test(word)),
+    ];
   },
 };
+
+/** The short names in a compound one: a task without its module, `exchange:key:queue`, or a queue's URL or ARN. */
+function partsOf(attributes: Attributes): string[] {
+  const destination = firstText(attributes, ['messaging.destination.name']) ?? '';
+  const tasks = allTexts(attributes, ['celery.task_name']).map(unqualified);
+  if (attributes['messaging.system'] === 'rabbitmq') return [...tasks, ...destination.split(':')];
+  return /^(?:arn:|\w+:\/\/|projects\/)/u.test(destination)
+    ? [...tasks, ...destination.split(/[:/]/u).slice(-1)]
+    : tasks;
+}

@@ -1,11 +1,11 @@
 /** Spans that follow no known convention. Only their name describes them. */
 import type { Convention } from './convention.ts';
 
-/** The fallback for all other spans. */
+/** The fallback for all other spans. `Stock.reserve` and `Stock::reserve` also have the label `reserve`. */
 export const other: Convention = {
   name: 'other',
   protocol: 'other',
   peer: 'service',
   recognizes: () => true,
-  labels: () => [],
+  labels: (_, spanName) => [spanName, /^[\w.]+(?:\.|::)(\w+)$/u.exec(spanName)?.[1] ?? spanName],
 };

@@ -1,5 +1,5 @@
 /** Names a participant that recorded no spans, from the attributes of the span that observed it. */
-import { allTexts, authorityOf, firstText, unqualified } from './attributes.ts';
+import { allTexts, firstText, urlParts } from './attributes.ts';
 import type { Attributes, Convention } from './convention.ts';
 
 /** A participant's name in events, and every name that a diagram may use for it, most specific first. A bare address has none. */
@@ -19,18 +19,15 @@ export function peerOf(convention: Convention, attributes: Attributes, spanName:
     convention.peerNames?.(attributes, spanName) ?? {};
   const host =
     firstText(attributes, HOST_KEYS) ??
-    authorityOf(firstText(attributes, ['url.full'])) ??
+    urlParts(firstText(attributes, ['url.full']) ?? '').authority ??
     firstText(attributes, ADDRESS_KEYS);
   const hostName = host === undefined || BARE_ADDRESS.test(host) ? undefined : host.replace(/:\d+$/u, '');
-  const service = firstText(attributes, ['rpc.service']);
   const port = firstText(attributes, PORT_KEYS);
   const [name = '(unknown)', ...aliases] = [
     ...allTexts(attributes, ['service.peer.name', 'peer.service']),
     ...own,
     hostName,
     hostName?.split('.')[0],
-    service,
-    service && unqualified(service),
     ...generic,
     host === undefined || port === undefined || host.endsWith(`:${port}`) ? host : `${host}:${port}`,
   ].filter((one) => one !== undefined);

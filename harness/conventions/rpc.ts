@@ -1,9 +1,11 @@
 /** Remote procedure calls: gRPC, Connect, JSON-RPC, Thrift and the AWS SDKs. */
 import { firstText, unqualified } from './attributes.ts';
-import type { Convention } from './convention.ts';
+import type { Attributes, Convention } from './convention.ts';
 import { GRPC_STATUS_NAMES, grpcStatusOf } from './grpc-status.ts';
 
-const RPC_KEYS = ['rpc.system.name', 'rpc.system', 'rpc.method', 'grpc.method'];
+const RPC_KEYS = ['rpc.system.name', 'rpc.method', 'grpc.method'];
+/** Tracers that predate the conventions record only a name such as `/shop.Stock/Reserve`. */
+const GRPC_NAME = /^\/?(?:\w+\.)+[A-Z]\w*\/[A-Z]\w*$/u;
 const RPC_PREFIX = /^(?:g?rpc|call):?\s+/iu;
 
 /** Labels a call by its method, with or without the service. */
@@ -11,17 +13,22 @@ export const rpc: Convention = {
   name: 'rpc',
   protocol: 'rpc',
   peer: 'service',
-  hasLogicalPeer: true,
-  absorbsHttp: true,
-  recognizes: (attributes) => firstText(attributes, RPC_KEYS) !== undefined,
+  renamed: { 'rpc.system.name': ['rpc.system'] },
+  normalize(attributes) {
+    const original = attributes['rpc.method_original'];
+    if (original !== undefined && attributes['rpc.method'] === '_OTHER') attributes['rpc.method'] = original;
+  },
+  recognizes: (attributes, spanName) =>
+    firstText(attributes, RPC_KEYS) !== undefined ||
+    (attributes['http.request.method'] === undefined && GRPC_NAME.test(spanName)),
   labels(attributes, spanName) {
-    const parts = (firstText(attributes, ['rpc.method', 'grpc.method']) ?? spanName).split('/');
-    const method = parts.at(-1) ?? spanName;
-    const service = firstText(attributes, ['rpc.service']) ?? parts.at(-2);
+    const { service, method } = procedureOf(attributes, spanName);
     if (service === undefined) return [method];
     const qualified = [service, unqualified(service)].flatMap((one) => [`${one}/${method}`, `${one}.${method}`]);
     return [...qualified, `/${service}/${method}`, method];
   },
+  peerNames: (attributes, spanName) => ({ generic: serviceNames(procedureOf(attributes, spanName).service) }),
+  peerNaming: 'logical',
   status(attributes) {
     const code = grpcStatusOf(attributes);
     return code === undefined ? undefined : { code, label: GRPC_STATUS_NAMES[code] ?? String(code) };
@@ -30,8 +37,22 @@ export const rpc: Convention = {
     const name = GRPC_STATUS_NAMES[grpcStatusOf(attributes) ?? -1];
     return name === undefined ? undefined : name === 'CANCELLED' || name === 'DEADLINE_EXCEEDED';
   },
+  absorbsHttp: true,
   phrasing: (_, withoutDetails) => [[withoutDetails.replace(RPC_PREFIX, '')]],
-  // The URL of an AWS call is `/` or an object key.
-  hidesUrl: (attributes) => attributes['rpc.system.name'] === 'aws-api',
+  hidesUrl: true,
   hasFixedLabel: (attributes) => attributes['rpc.method'] !== undefined,
 };
+
+/** Current conventions put the service into `rpc.method`, and older ones into `rpc.service`. */
+function procedureOf(attributes: Attributes, spanName: string): { service: string | undefined; method: string } {
+  const parts = (firstText(attributes, ['rpc.method', 'grpc.method']) ?? spanName).split('/');
+  const service = firstText(attributes, ['rpc.service']) ?? parts.at(-2);
+  return { service: service === '' ? undefined : service, method: parts.at(-1) ?? spanName };
+}
+
+/** `shop.StockService` may be drawn as `StockService` or `Stock`. */
+export function serviceNames(service: string | undefined): string[] {
+  if (service === undefined) return [];
+  const short = unqualified(service);
+  return [...new Set([service, short, short.replace(/(?<=.)Service$/u, '')])];
+}

@@ -40,3 +40,37 @@ function withoutParentheses(text: string): string {
     return part;
   });
 }
+
+const SESSION_COMMAND =
+  /^(BEGIN|START(?= TRANSACTION)|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET|RESET|SHOW|USE|PRAGMA|DISCARD|DEALLOCATE|UNLISTEN|CLOSE)\b/iu;
+/** Queries with which drivers test a connection, read settings or reserve IDs. */
+const SESSION_QUERY =
+  /^SELECT\s+(?:pg_catalog\.)?([\d?]+(?=\s*(?:as \w+\s*)?(?:from dual\s*)?$)|@@\w+|(?:set_config|version|current_(?:schema|database|setting)|database|nextval|currval|last_insert_\w+|pg_advisory_unlock_all)(?=\s*\()|next value)/iu;
+const CATALOG_TABLE = /^(?:pg_|information_schema\.|sqlite_|sys\.|system\.)/iu;
+
+/** The label of a statement that only manages a connection or a transaction. Undefined for any other. */
+export function housekeepingLabel(statement: string): string | undefined {
+  const text = statement.slice(0, STATEMENT_MAX).replace(COMMENT_OR_STRING, ' ').replace(/;\s*$/u, '').trim();
+  if (text === '') return 'PING';
+  // `BEGIN ... END` is a procedural block.
+  const command = /\bEND$/iu.test(text) ? undefined : SESSION_COMMAND.exec(text)?.[1]?.toUpperCase();
+  if (command !== undefined) return command === 'START' ? 'BEGIN' : command;
+  const { verb, table = '' } = summarizeSql(statement) ?? {};
+  const target = SESSION_QUERY.exec(text)?.[1] ?? (verb === 'SELECT' && CATALOG_TABLE.test(table) ? table : undefined);
+  return target === undefined ? undefined : `SELECT ${target}`;
+}
+
+const STATEMENT_START = /^(?:[a-z(]|--|\/\*)/iu;
+const VERB_ANYWHERE = /(?:^|;)\s*(?:SELECT|INSERT|UPDATE|DELETE|MERGE|WITH|CALL|EXEC|SET|BEGIN)\b/iu;
+
+/** Splits SQL at its semicolons. A procedural block, or a text that is too long, stays whole. */
+export function splitStatements(text: string): readonly string[] {
+  if (text.length > STATEMENT_MAX || /\$\w*\$|\bEND\s*;?\s*$/iu.test(text)) return [text];
+  const masked = text.replace(COMMENT_OR_STRING, (part) => ' '.repeat(part.length));
+  const parts = [...masked.matchAll(/[^;]+/gu)].filter(([part]) => part.trim() !== '');
+  const statements = parts.map(({ 0: part, index }) => text.slice(index, index + part.length).trim());
+  // Other query languages may have semicolons in their values.
+  return statements.every((statement) => STATEMENT_START.test(statement)) && VERB_ANYWHERE.test(masked)
+    ? statements
+    : [text];
+}

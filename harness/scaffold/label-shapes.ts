@@ -58,7 +58,7 @@ function shapeOf(event: TraceEvent): LabelShape {
 }
 
 function requestOf({ attributes, label, span }: TraceEvent): { readonly method: string; readonly path: string } | null {
-  if (conventionOf(span).hidesUrl?.(attributes ?? {}) === true) return readRequestLine(label);
+  if (conventionOf(span).hidesUrl === true) return readRequestLine(label);
   const [method, path] = [attributes?.['http.request.method'], attributes?.['url.path']];
   return typeof method === 'string' && typeof path === 'string' ? { method, path } : readRequestLine(label);
 }

@@ -80,12 +80,35 @@ export interface SpanFacts {
   readonly failed?: boolean;
   /** `missing-parent`: a parent or linked span was not recorded. `batch`: one span processed messages of several traces. */
   readonly gap?: 'missing-parent' | 'batch' | undefined;
+  /** A library sent it on its own, as with `PING` or `BEGIN`, so it counts only if an arrow names it. */
+  readonly isHousekeeping?: boolean | undefined;
+  /** The ID of a span that held this operation and others, such as a pipeline. */
+  readonly batch?: string | undefined;
+  /** The caller recorded no client span, so its times come from the receiver, whose clock may differ. */
+  readonly hasBorrowedTimes?: boolean | undefined;
+  /** On a self-message: the in-process participant that it starts, such as a tool. */
+  readonly component?: SpanComponent | undefined;
+  /** The `id` of the self-message of the innermost component that sent this event. */
+  readonly within?: string | undefined;
+  /** The proxies that forwarded this call, and that the diagram leaves out. */
+  readonly proxies?: readonly string[];
+}
+
+/** A part of a process that a diagram may show as a participant. */
+export interface SpanComponent {
+  /** The names that a diagram may use for it, the most specific first. */
+  readonly names: readonly string[];
+  /** When it returned. */
+  readonly end: SpanEnd;
+  readonly failed: boolean;
 }
 
 /** The sending or receiving end of an event that was converted from spans. */
 export interface SpanEnd {
   /** The process whose clock timed this end. A participant without spans takes its observer's clock. */
   readonly clock: string;
+  /** The machine of that process, if it is known. Processes on one machine share a clock. */
+  readonly host?: string | undefined;
   /** The time on that clock, rounded down to its resolution. */
   readonly tickMs: number;
   /** Present only if the participant recorded no span here: other names that a diagram may use for it. */

@@ -1,18 +1,34 @@
 /**
  * Span events arrive as one sequence, part of whose order is arbitrary. Where that part could decide a verdict, the events get
- * one clock domain per process, so that the checker considers every order that the spans allow.
+ * one clock domain per host or process, so that the checker considers every order that the spans allow.
  */
 import type { Contract } from '../../contract/index.ts';
-import { proveOrder, receiptEnd, type SpanFacts } from '../../trace/index.ts';
+import { proveOrder, receiptEnd, type SpanEnd } from '../../trace/index.ts';
 import { groupBy } from '../base/group-by.ts';
-import type { Draft } from './batch.ts';
+import type { Batch, Draft } from './batch.ts';
+import { resequence } from './tie-order.ts';
 
 /** Returns the events unchanged if their sequence is safe to check, and otherwise with clock domains. */
-export function withDomainsIfNeeded(contract: Contract, drafts: readonly Draft[]): readonly Draft[] {
-  if (comparesAcrossLifelines(contract)) return drafts.map(withDomains);
-  if (hasOneClockPerLifeline(drafts)) return drafts;
-  const separated = drafts.map(withDomains);
-  return isEachLifelineOrdered(separated) ? drafts : separated;
+export function withDomainsIfNeeded(batch: Batch, drafts: readonly Draft[]): readonly Draft[] {
+  const isStrict = comparesAcrossLifelines(batch.plan.contract);
+  if (!isStrict && (hasOneClockPerLifeline(drafts) || isEachLifelineOrdered(drafts.map(withDomains)))) return drafts;
+  return (shareHostClocks(drafts) ? resequence(batch, drafts) : drafts).map(withDomains);
+}
+
+/** Gives the processes of one host the same clock. Returns false if no two of them share a host. */
+function shareHostClocks(drafts: readonly Draft[]): boolean {
+  const ends = drafts.flatMap(({ event: { span } }) => [span.sender, span.receiver]);
+  const clockOf = ({ clock, host }: SpanEnd): string => (host === undefined ? clock : `host ${host}`);
+  if (new Set(ends.map(clockOf)).size === new Set(ends.map(({ clock }) => clock)).size) return false;
+  for (const { event } of drafts) {
+    const { sender, receiver } = event.span;
+    event.span = {
+      ...event.span,
+      sender: { ...sender, clock: clockOf(sender) },
+      receiver: { ...receiver, clock: clockOf(receiver) },
+    };
+  }
+  return true;
 }
 
 const comparesAcrossLifelines = ({
@@ -32,7 +48,7 @@ const comparesAcrossLifelines = ({
 /** False if replicas, or several observers of one database, share a lifeline. */
 function hasOneClockPerLifeline(drafts: readonly Draft[]): boolean {
   const clocks = new Map<number | null, string>();
-  const agrees = (lifeline: number | null, { clock }: SpanFacts['sender']): boolean => {
+  const agrees = (lifeline: number | null, { clock }: SpanEnd): boolean => {
     if (!clocks.has(lifeline)) clocks.set(lifeline, clock);
     return clocks.get(lifeline) === clock;
   };

@@ -1,4 +1,5 @@
 /** Reports what is missing from the spans of a trace, so that it is not mistaken for a fault of the system. */
+import { hasRedactedValue } from '../../contract/index.ts';
 import { conventionOf } from '../../conventions/index.ts';
 import { readStatus } from '../matching/status.ts';
 import { messageText } from '../summary/arrow-names.ts';
@@ -13,6 +14,8 @@ export function findGaps(batch: Batch, drafts: readonly Draft[]): void {
     if (draft.entry === undefined) continue;
     notePeer(batch, draft);
     noteHiddenTarget(batch, draft);
+    noteHiddenQuery(batch, draft);
+    noteRoute(batch, draft);
     const gap = gapOf(batch, draft);
     if (gap === undefined) continue;
     if (!batch.gaps.has(draft.event.traceId)) batch.gaps.set(draft.event.traceId, gap.key);
@@ -49,6 +52,7 @@ function gapOf(
     };
   if (
     event.kind !== 'reply' ||
+    conventionOf(event.span).peer === 'component' ||
     cause?.event.span.receiver.aliases === undefined ||
     !cause.messages.some(({ to }) => isInstrumented(to))
   )
@@ -95,3 +99,30 @@ function noteHiddenTarget({ plan, warnings }: Batch, { event, messages: [message
     isUnchecked: true,
   });
 }
+
+function noteHiddenQuery({ plan, warnings }: Batch, { event, messages: [message] }: Draft): void {
+  const template = message?.match.template;
+  if (template === undefined || !hasRedactedValue(template, String(event.attributes?.['url.query'] ?? ''))) return;
+  warnings.add({
+    key: `the query of ${messageText(plan.contract, message?.index)} was not checked, because the span hides its values`,
+    fix: 'let the instrumentation record `url.query` in full',
+    isUnchecked: true,
+  });
+}
+
+/** Names the proxies that a checked call passed through, and callers whose order rests on other clocks. */
+function noteRoute({ warnings }: Batch, { event, messages }: Draft): void {
+  if (messages.length === 0) return;
+  for (const proxy of event.span.proxies ?? [])
+    warnings.add({ key: `requests passed through ${proxy}, which was treated as a proxy`, isUnchecked: false });
+  if (event.span.hasBorrowedTimes === true)
+    warnings.add({
+      key: borrowedTimesText(event.from),
+      fix: 'instrument its clients, or record `host.name` if the services share a machine',
+      isUnchecked: true,
+    });
+}
+
+/** Why the order of a service's calls is not certain. */
+export const borrowedTimesText = (caller: string): string =>
+  `${caller} recorded no client spans, so the order of its calls comes from the clocks of their receivers`;

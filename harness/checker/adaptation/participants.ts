@@ -43,7 +43,7 @@ export function resolveParticipants(
   event: TraceEvent,
   span: SpanFacts,
 ): Resolved {
-  const { peer, hasLogicalPeer } = conventionOf(span);
+  const { peer, peerNaming } = conventionOf(span);
   const isService = peer === 'service';
   const nameOf = (name: string, { aliases }: SpanEnd): string | undefined =>
     index.lifelinesNamed(name).length > 0
@@ -52,11 +52,11 @@ export function resolveParticipants(
           index.lifelinesNamed(alias).some((one) => isService || !presence.instrumented.has(one)),
         );
   const [from, to] = [nameOf(event.from, span.sender), nameOf(event.to, span.receiver)];
-  if (from !== undefined && to === undefined && span.receiver.aliases !== undefined) {
+  if (from !== undefined && to === undefined && span.receiver.aliases !== undefined && peerNaming !== 'exact') {
     const lifelines = endsOf(index.matching(event, from, null).filter(hasContent), 'to');
     const unknown = lifelines.filter((one) => isUnknown(index, presence, one));
     // A call to a bare address may have reached an instrumented service whose span was lost.
-    const isAnonymous = isService && (hasLogicalPeer === true || span.receiver.aliases.length === 0);
+    const isAnonymous = isService && (peerNaming === 'logical' || span.receiver.aliases.length === 0);
     const assumed = unknown.length > 0 || !isAnonymous ? unknown : lifelines;
     return { from, to: tracedName(index, assumed[0]) ?? event.to, assumed };
   }
@@ -85,12 +85,14 @@ function callerOf(index: ArrowIndex, { instrumented }: Presence, event: TraceEve
 const isUnknown = ({ contract }: ArrowIndex, { instrumented, named }: Presence, lifeline: number): boolean =>
   !instrumented.has(lifeline) && !named.has(lifeline) && contract.lifelines[lifeline]?.isActor !== true;
 
-const hasContent = ({ match }: ContractMessage): boolean =>
+/** Whether the arrow says which events it stands for. */
+export const hasContent = ({ match }: ContractMessage): boolean =>
   (match.template ?? match.words ?? match.label ?? match.when) !== undefined;
 
 const endsOf = (messages: readonly ContractMessage[], end: 'from' | 'to'): number[] => [
   ...new Set(messages.flatMap((message) => message[end] ?? [])),
 ];
 
-const tracedName = ({ contract }: ArrowIndex, lifeline: number | undefined): string | undefined =>
+/** The name that a lifeline has in events. */
+export const tracedName = ({ contract }: ArrowIndex, lifeline: number | undefined): string | undefined =>
   contract.lifelines[lifeline ?? -1]?.traced.at(-1)?.name;

@@ -39,10 +39,10 @@ function prepareSpans(batch: Batch, presence: Presence, events: readonly Sourced
     if (drafts.every(({ entry }) => entry === undefined)) return drafts;
     findGaps(batch, drafts);
     const isChanged = adjustTimes(batch, drafts) || fitted.some(({ original }) => original !== undefined);
-    return isAcrossTraces ? drafts : withDomainsIfNeeded(contract, isChanged ? resequence(batch, drafts) : drafts);
+    return isAcrossTraces ? drafts : withDomainsIfNeeded(batch, isChanged ? resequence(batch, drafts) : drafts);
   });
   if (!isAcrossTraces) return prepared;
-  const merged = withDomainsIfNeeded(contract, resequence(batch, prepared));
+  const merged = withDomainsIfNeeded(batch, resequence(batch, prepared));
   // Without a key, trace IDs would split the flow into its requests.
   if (shape === 'flow' && contract.key.length === 0) for (const { event } of merged) delete event.traceId;
   return merged;

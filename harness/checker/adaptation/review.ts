@@ -13,6 +13,7 @@ import { TRACE_KEY } from '../slicing/slices.ts';
 import { arrowsText, messageText } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
 import { excerptAround, quote } from '../violations/excerpt.ts';
+import { borrowedTimesText } from './gaps.ts';
 import type { Prepared } from './prepare.ts';
 import { findUnawaited, type Unawaited } from './unawaited.ts';
 
@@ -91,7 +92,11 @@ function reviewFailure(
   const loss = violations.some(({ kind }) => kind === 'missing' || kind === 'wrong-participant')
     ? plan.losses[0]
     : undefined;
-  const why = gap ?? loss ?? (isUncorrelated(prepared, events) ? NO_KEY : undefined);
+  const skewed = violations.every(({ kind }) => kind === 'out-of-order')
+    ? events.find(({ sourced }) => sourced.event.span?.hasBorrowedTimes === true)?.sourced.event.from
+    : undefined;
+  const why =
+    gap ?? loss ?? (skewed && borrowedTimesText(skewed)) ?? (isUncorrelated(prepared, events) ? NO_KEY : undefined);
   if (why === undefined || hasSelfEvidentViolation(instance)) {
     offerEntryStatus(prepared, events);
     return instance;

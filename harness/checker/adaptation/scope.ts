@@ -2,6 +2,7 @@
 import type { SourcedEvent } from '../../trace/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { callsOfReplies } from '../matching/call-pairs.ts';
+import { maxOccurrences } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';
 import { messageText } from '../summary/arrow-names.ts';
 import { arrowIndexOf } from './arrow-index.ts';
@@ -28,6 +29,7 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
     if (draft.entry === draft && ++count > 1) event.traceId = `${event.traceId ?? ''}#${count}`;
     else if (draft.entry?.event.traceId !== undefined) event.traceId = draft.entry.event.traceId;
   }
+  excludeRepeatsInBatches(batch, drafts);
   const excluded = new Set(
     drafts
       .filter((draft) => draft.cause !== undefined && draft.cause === draft.entry && isExcludedByStatus(batch, draft))
@@ -43,6 +45,21 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
     draft.event.isOutOfScope ??= draft.cause !== undefined || draft.messages.length > 0 || contract.closed;
     draft.messages = [];
     draft.entry = undefined;
+  }
+}
+
+/** One arrow may stand for a whole batch of equal commands, so a batch counts only as often as the diagram draws it. */
+function excludeRepeatsInBatches({ plan: { contract } }: Batch, drafts: readonly Draft[]): void {
+  const counts = new Map<string, number>();
+  for (const draft of drafts) {
+    const { event, messages, cause } = draft;
+    if (event.kind === 'reply' && cause?.event.span.batch !== undefined) draft.entry = cause.entry;
+    if (event.span.batch === undefined || messages.length === 0) continue;
+    const indexes = messages.map(({ index }) => index);
+    const key = `${event.span.batch} ${indexes.join()}`;
+    const count = (counts.get(key) ?? 0) + 1;
+    counts.set(key, count);
+    if (count > maxOccurrences(contract.term, new Set(indexes))) draft.entry = undefined;
   }
 }
 

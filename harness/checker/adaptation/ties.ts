@@ -41,7 +41,7 @@ function isDrawnBefore(contract: Contract, earlier: Draft, later: Draft): boolea
 
 /** Corrects the reply times of one trace, and returns whether its events must be sequenced again. */
 export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
-  let isChanged = false;
+  let isChanged = orderConcurrentArrivals(batch.plan.contract, drafts);
   for (const ends of groupBy(matchedEnds(drafts), ({ at }) => at.clock).values())
     for (const [index, end] of ends.entries()) {
       const previous = ends[index - 1];
@@ -51,6 +51,30 @@ export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
       warnOfTie(batch, previous.isSend ? previous : (ends[index - 2] ?? previous), end);
       isChanged ||= isOpenTie(batch.plan.contract, previous, end);
     }
+  return isChanged;
+}
+
+/** A tick is never this short, so times that differ by it keep their order without passing any other. */
+const EPSILON_MS = 0.0005;
+
+/** Concurrent calls of one loop arrow may arrive in any order. Moves their receipts into the order of their sends. */
+function orderConcurrentArrivals(contract: Contract, drafts: readonly Draft[]): boolean {
+  const isRepeated = ({ event, messages }: Draft): boolean =>
+    event.kind === 'call' &&
+    event.span.receiver.aliases === undefined &&
+    messages.some(({ index }) => (loopsOf(contract).get(index) ?? []).length > 0);
+  const keyOf = ({ event: { parent, span }, messages }: Draft): string =>
+    [parent, span.sender.clock, span.receiver.clock, ...messages.map(({ index }) => index)].join();
+  let isChanged = false;
+  for (const calls of groupBy(drafts.filter(isRepeated), keyOf).values())
+    calls.reduceRight((later, call) => {
+      const { span } = call.event;
+      const { sender, receiver } = later.event.span;
+      if ((call.returnedMs ?? -Infinity) <= sender.tickMs || span.receiver.tickMs <= receiver.tickMs) return call;
+      call.event.span = { ...span, receiver: { ...span.receiver, tickMs: receiver.tickMs - EPSILON_MS } };
+      isChanged = true;
+      return call;
+    });
   return isChanged;
 }
 
@@ -100,7 +124,7 @@ function advanceReply(
     passed = end.draft;
     tickMs = Math.min(tickMs, end.at.tickMs);
   }
-  draft.event.span = { ...draft.event.span, sender: { clock: at.clock, tickMs } };
+  draft.event.span = { ...draft.event.span, sender: { ...at, tickMs } };
   if (passed === undefined) return false;
   const [reply, other] = [draft, passed].map(({ messages }) => messageText(contract, messages[0]?.index));
   warnings.add(

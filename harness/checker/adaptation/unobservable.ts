@@ -71,12 +71,23 @@ function ofRequest(message: ContractMessage, index: ArrowIndex, seen: Observatio
   if (index.contract.bound?.includes(drawn) === true || match.template !== undefined) return undefined;
   if (from === to) return { reason: 'no internal span has this name' };
   const text = textOf(index, message);
+  if (TRANSACTION_CONTROL.test(text) && !seen.instrumented.has(to) && !seen.brokers.has(to))
+    return recordsTransactions(from, index, seen) ? undefined : UNRECORDED_TRANSACTIONS;
   if (seen.brokers.has(to) && POLL.test(text))
     return { reason: BROKER_PROTOCOL, keepsReply: !/^\W*subscribe/iu.test(text) };
   if ((seen.brokers.has(to) || seen.brokers.has(from)) && BARE_ACKNOWLEDGEMENT.test(text))
     return { reason: BROKER_PROTOCOL };
   return isHumanAction(message, index, seen) ? HUMAN_ACTION : undefined;
 }
+
+const TRANSACTION_CONTROL = /^\W*(?:begin|start(?= t)|commit|rollback)(?: (?:transaction|tx|txn))?\W*$/iu;
+const UNRECORDED_TRANSACTIONS: Unobservable = { reason: 'the database driver records no span for it' };
+
+/** Many drivers record only statements. One that recorded a `BEGIN` or `COMMIT` would record the others too. */
+const recordsTransactions = (client: number, index: ArrowIndex, seen: Observations): boolean =>
+  index.messages.some(
+    (one) => one.from === client && seen.matched.has(one.index) && TRANSACTION_CONTROL.test(textOf(index, one)),
+  );
 
 const BARE_ACKNOWLEDGEMENT =
   /^\W*(?:(?:basic\.)?n?ack(?:nowledge)?|commit|confirm|delete(?= message))(?: message| offsets?)?\W*$/iu;

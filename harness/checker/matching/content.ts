@@ -46,7 +46,8 @@ function textTest(match: Matcher): ContentTest {
   const { template, words, label, also = [] } = match;
   if (template !== undefined) return requestTest(template, also[0]?.label ?? printTemplate(template));
   const text = words === undefined ? label : printWords(words);
-  if (text === undefined) return () => NOTHING_CAPTURED;
+  if (text === undefined)
+    return ({ span }) => (span?.isHousekeeping === true && match.when === undefined ? null : NOTHING_CAPTURED);
   const byLabel = labelTest([match, ...also]);
   let byPhrasing: ContentTest | undefined;
   return (event) => {
@@ -76,15 +77,16 @@ function labelTest(spellings: NonNullable<Matcher['also']>): LabelTest {
 function requestTest(template: UrlTemplate, text: string): ContentTest {
   const match = (request: RequestLine | null): Values | null =>
     request === null ? null : matchTemplate(template, request.method, request.path, request.query);
+  const isRequest = (label: string): boolean =>
+    label.startsWith(`${template.method} /`) &&
+    match({ method: template.method, path: label.slice(template.method.length + 1), query: null }) !== null;
   return (event) => {
     const captures = match(requestOf(event));
     if (captures !== null) return captures;
     if (event.label === text) return NOTHING_CAPTURED;
-    // Behind a proxy that rewrites paths, the server's route differs from the path that the client requested.
-    const route = event.span?.protocol === 'http' && template.except === undefined ? event.span.labels[0] : undefined;
-    return route?.startsWith(template.method) === true && match(readRequestLine(route)) !== null
-      ? NOTHING_CAPTURED
-      : null;
+    // Behind a proxy that rewrites paths, the server's path and route differ from the path that the client requested.
+    if (event.span === undefined || template.except !== undefined) return null;
+    return event.span.labels.some(isRequest) ? NOTHING_CAPTURED : null;
   };
 }
 

@@ -217,6 +217,7 @@ export class TraceMatcher {
    * unmatched events.
    */
   isBetweenDrawn(event: TraceEvent): boolean {
+    if (event.span?.isHousekeeping === true) return false;
     return this.#isInScope(event) && this.#isDrawn(event.from, event) && this.#isDrawn(event.to, event);
   }
 

@@ -88,9 +88,23 @@ function matchPath(segments: readonly TemplateSegment[], values: readonly string
 }
 
 function hasQuery(wanted: UrlTemplate['query'], query: string | null): boolean {
+  if (query === REDACTED_QUERY) return true;
   const given = queryOf(query);
   return wanted.every(({ key, value }) =>
-    given.some((one) => one.key === key && (value === null || one.value === value)),
+    given.some((one) => one.key === key && (value === null || one.value === value || isRedacted(one.value))),
+  );
+}
+
+/** .NET replaces the whole query. Other SDKs keep its keys. */
+const REDACTED_QUERY = '*';
+const isRedacted = (value: string | null): boolean => value === 'Redacted' || value === 'REDACTED';
+
+/** Whether the SDK hid a part of the query that the template requires. Such a query matches. */
+export function hasRedactedValue({ query: wanted }: UrlTemplate, query: string): boolean {
+  if (wanted.length === 0) return false;
+  const hidden = queryOf(query).filter(({ value }) => isRedacted(value));
+  return (
+    query === REDACTED_QUERY || wanted.some(({ key, value }) => value !== null && hidden.some((one) => one.key === key))
   );
 }
 

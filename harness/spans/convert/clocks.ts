@@ -1,6 +1,6 @@
 /** Rounds span times to the resolution of the clock that recorded them. */
 import type { SpanEnd } from '../../trace/index.ts';
-import type { Span } from '../span.ts';
+import type { Span, SpanResource } from '../span.ts';
 
 /** Epoch milliseconds in a double are exact to about a quarter of a microsecond. */
 const ROUNDING_MS = 0.0009;
@@ -25,19 +25,28 @@ export class Clocks {
   }
 
   start(span: Span): SpanEnd {
-    return this.#at(span, span.startMs, 0);
+    return this.at(span, span.startMs);
   }
 
   /** A server span's end counts one tick later: a truncated start makes it seem to end before its last child. */
   end(span: Span): SpanEnd {
-    return this.#at(span, span.endMs, span.kind === 'server' ? 1 : 0);
+    return this.at(span, span.endMs, span.kind === 'server' ? 1 : 0);
   }
 
-  #at({ resource: { process: clock } }: Span, timeMs: number, extraTicks: number): SpanEnd {
+  /** Any time on the clock of the span's process. */
+  at({ resource }: Span, timeMs: number, extraTicks = 0): SpanEnd {
+    const clock = resource.process;
     const origin = this.#origins.get(clock) ?? null;
     return {
       clock,
+      host: hostOf(resource),
       tickMs: origin === null ? timeMs : origin + Math.floor(timeMs - origin + ROUNDING_MS) + extraTicks,
     };
   }
+}
+
+/** The machine or container of a process, if its resource names one. */
+export function hostOf({ attributes }: SpanResource): string | undefined {
+  const host = attributes['host.name'] ?? attributes['host.id'] ?? attributes['hostname'];
+  return host === undefined || host === 'localhost' ? undefined : String(host);
 }

@@ -1,8 +1,8 @@
 /** Creates the events of one message from its spans. Positions are assigned later. */
 import {
   http,
+  labelsOf,
   memoize,
-  mergeAttributes,
   messaging,
   other,
   peerOf,
@@ -11,9 +11,10 @@ import {
   type Convention,
 } from '../../conventions/index.ts';
 import { EXTERNAL_CALLER, type SpanEvent, type SpanEnd, type SpanFacts } from '../../trace/index.ts';
+import { LATE_END_MS } from '../operations/late-ends.ts';
+import type { SpanNode } from '../operations/span-tree.ts';
 import type { Span, SpanAttributes } from '../span.ts';
-import type { Clocks } from './clocks.ts';
-import type { SpanNode } from './span-tree.ts';
+import { hostOf, type Clocks } from './clocks.ts';
 
 /** Where a message stands in its trace. */
 export interface Context {
@@ -21,6 +22,7 @@ export interface Context {
   readonly traceId: string;
   readonly parent: SpanEvent | undefined;
   readonly gap: SpanFacts['gap'];
+  readonly within: SpanFacts['within'];
 }
 
 type Message = Pick<SpanEvent['event'], 'from' | 'to' | 'kind'> &
@@ -31,12 +33,12 @@ type Message = Pick<SpanEvent['event'], 'from' | 'to' | 'kind'> &
 
 const NONE: readonly string[] = [];
 
-const observed = ({ clock, tickMs }: SpanEnd, aliases = NONE): SpanEnd => ({ clock, tickMs, aliases });
+const observed = ({ clock, host, tickMs }: SpanEnd, aliases = NONE): SpanEnd => ({ clock, host, tickMs, aliases });
 
-function eventOf(span: Span, { traceId, parent, gap }: Context, message: Message): SpanEvent {
+function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, message: Message): SpanEvent {
+  const { span, isHousekeeping, batch } = node;
   const { from, to, kind, attributes, convention, sender, receiver } = message;
-  const label = message.labels[0] ?? span.name;
-  const labels = [...message.labels, span.name].filter((one, index, all) => index > 0 && all.indexOf(one) === index);
+  const [label = span.name, ...labels] = new Set(message.labels);
   const event: SpanEvent['event'] = {
     seq: 0,
     from,
@@ -49,30 +51,52 @@ function eventOf(span: Span, { traceId, parent, gap }: Context, message: Message
     attributes,
     span: {
       protocol: convention.protocol,
+      convention: convention.name === convention.protocol ? undefined : convention.name,
       labels,
       sender,
       receiver,
       gap,
       startsTrace: parent === undefined && span.parentSpanId === undefined,
+      isHousekeeping,
+      batch,
+      within,
     },
   };
   if (parent?.event.id !== undefined) event.parent = parent.event.id;
   return { event, source: span.source, line: span.line };
 }
 
+/** The labels of a span by itself, including its name. */
+function ownLabels({ span: { attributes, name }, convention }: SpanNode): string[] {
+  const labels = labelsOf(convention, attributes, name);
+  return convention.isNameMisleading?.(attributes, name) === true ? labels : [...labels, name];
+}
+
+/** A call has the labels of all the layers that recorded it. */
+const clientLabels = (node: SpanNode): string[] =>
+  node.layers.length === 0 ? ownLabels(node) : [node, ...node.layers].flatMap(ownLabels);
+
+/** The transport of a call to a service often holds its address and status. */
+function clientAttributes({ span, layers, convention }: SpanNode): SpanAttributes {
+  const transport = convention.peer === 'store' ? undefined : layers.findLast((layer) => layer.convention === http);
+  return transport === undefined || convention === http
+    ? span.attributes
+    : { ...transport.span.attributes, ...span.attributes };
+}
+
 /** The call and reply of a client span whose server recorded no span. */
-export function outgoingCall({ span }: SpanNode, context: Context): [SpanEvent, SpanEvent] {
-  const attributes = mergeAttributes([span.attributes]);
-  const convention = recognize(attributes, span.name);
+export function outgoingCall(node: SpanNode, context: Context): [SpanEvent, SpanEvent] {
+  const { span, convention } = node;
+  const attributes = clientAttributes(node);
   const peer = peerOf(convention, attributes, span.name);
   const [start, end] = [context.clocks.start(span), context.clocks.end(span)];
-  const call = eventOf(span, context, {
+  const call = eventOf(node, context, {
     from: span.resource.service,
     to: peer.name,
     kind: 'call',
     convention,
     attributes,
-    labels: convention.labels(attributes, span.name),
+    labels: clientLabels(node),
     sender: start,
     receiver: observed(start, peer.aliases),
   });
@@ -83,37 +107,57 @@ export function outgoingCall({ span }: SpanNode, context: Context): [SpanEvent, 
 export function incomingCall(node: SpanNode, context: Context): [SpanEvent, SpanEvent] {
   const { span, merged, parent } = node;
   const { clocks } = context;
-  const client = node.senders[0]?.span;
-  const attributes = mergeAttributes([applicationAttributes(merged), span.attributes, client?.attributes ?? {}]);
+  const [sender] = node.senders;
+  const client = sender?.span;
+  const own = merged.length === 0 ? span.attributes : { ...applicationAttributes(merged), ...span.attributes };
+  const attributes = sender === undefined ? own : { ...own, ...clientAttributes(sender) };
   const convention = recognize(attributes, span.name);
   const caller = client ?? (parent?.span.resource.service === span.resource.service ? undefined : parent?.span);
   const [start, end] = [clocks.start(span), clocks.end(span)];
-  const call = eventOf(span, context, {
+  const borrowed = client === undefined && caller !== undefined ? borrowedEnds(span, caller, clocks) : undefined;
+  const call = eventOf(node, context, {
     from: caller?.resource.service ?? EXTERNAL_CALLER,
     to: span.resource.service,
     kind: 'call',
     convention,
     attributes,
-    labels: [...convention.labels(attributes, span.name), span.name, client?.name ?? span.name],
-    sender: client === undefined ? observed(start) : clocks.start(client),
+    labels: [
+      ...labelsOf(convention, attributes, span.name),
+      ...ownLabels(node),
+      ...(sender === undefined ? NONE : clientLabels(sender)),
+    ],
+    sender: client === undefined ? (borrowed?.sent ?? observed(start)) : clocks.start(client),
     receiver: start,
   });
-  if (client === undefined) return [call, replyTo(call, span, end, observed(end))];
+  if (borrowed?.mayBeSkewed === true) call.event.span = { ...call.event.span, hasBorrowedTimes: true };
+  if (client === undefined) return [call, replyTo(call, span, end, borrowed?.received ?? observed(end))];
   call.event.time = client.startMs;
   if (client.parentSpanId === undefined) call.event.span = { ...call.event.span, startsTrace: true };
   const received = clocks.end(client);
   if (hasGivenUp(client)) {
-    const reply = replyTo(
-      { ...call, event: { ...call.event, attributes: mergeAttributes([client.attributes]) } },
-      client,
-      observed(received),
-      received,
-    );
-    return [call, reply];
+    const unanswered = { ...call, event: { ...call.event, attributes: client.attributes } };
+    return [call, replyTo(unanswered, client, observed(received), received)];
   }
   const reply = replyTo(call, client.status === 'error' ? client : span, end, received);
   reply.event.time = span.endMs;
   return [call, reply];
+}
+
+/** Places a call on the clock of a caller that recorded no client span, if the two clocks seem to agree. */
+function borrowedEnds(
+  { startMs, endMs, resource }: Span,
+  caller: Span,
+  clocks: Clocks,
+): { sent: SpanEnd; received: SpanEnd; mayBeSkewed: boolean } | undefined {
+  if (caller.kind === 'producer' || startMs < caller.startMs - 1 || startMs > caller.endMs) return undefined;
+  const sentMs = Math.max(startMs, caller.startMs);
+  const receivedMs = endMs > caller.endMs + LATE_END_MS ? endMs : Math.max(sentMs, Math.min(endMs, caller.endMs));
+  const host = hostOf(resource);
+  return {
+    sent: clocks.at(caller, sentMs),
+    received: clocks.at(caller, receivedMs),
+    mayBeSkewed: host === undefined || host !== hostOf(caller.resource),
+  };
 }
 
 const FRAMEWORK_ATTRIBUTE = /^(?:express|router|koa|fastify|hapi|connect|restify|asgi|http)\./u;
@@ -134,6 +178,7 @@ const hasGivenUp = ({ status, attributes, name }: Span): boolean =>
 
 function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiver: SpanEnd): SpanEvent {
   const { id = '', traceId = '', attributes = {} } = call;
+  const { protocol, convention, isHousekeeping } = call.span;
   const status = rpc.status?.(attributes) ?? http.status?.(attributes);
   const failed = span.status === 'error' || attributes['http.response.status_code'] === 0;
   const label = status?.label ?? (failed ? 'error' : 'OK');
@@ -147,45 +192,47 @@ function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiv
     traceId,
     time: span.endMs,
     attributes,
-    span: { protocol: call.span.protocol, labels: NONE, sender, receiver, failed },
+    span: { protocol, convention, labels: NONE, sender, receiver, failed, isHousekeeping },
   };
   if (status !== undefined) event.status = status.code;
   return { event, source: span.source, line: span.line };
 }
 
 /** The message from a producer to its broker. A failed publish that no consumer received is a lost message. */
-export function publish({ span, receivers }: SpanNode, context: Context): SpanEvent {
-  const attributes = mergeAttributes([span.attributes]);
+export function publish(node: SpanNode, context: Context): SpanEvent {
+  const { span, receivers } = node;
+  const { attributes } = span;
   const broker = peerOf(messaging, attributes, span.name);
   const sender = context.clocks.start(span);
-  return eventOf(span, context, {
+  return eventOf(node, context, {
     from: span.resource.service,
     to: broker.name,
     kind: span.status === 'error' && receivers.length === 0 ? 'lost' : 'async',
     convention: messaging,
     attributes,
-    labels: messaging.labels(attributes, span.name),
+    labels: [...messaging.labels(attributes, span.name), span.name],
     sender,
     receiver: observed(sender, broker.aliases),
   });
 }
 
 /** The message from a broker to a consumer. No span records when the broker sent it. */
-export function delivery({ span, role, children }: SpanNode, producer: Span | undefined, context: Context): SpanEvent {
-  const attributes = mergeAttributes([producer?.attributes ?? {}, span.attributes]);
-  const published = producer === undefined ? attributes : mergeAttributes([producer.attributes]);
+export function delivery(node: SpanNode, producer: Span | undefined, context: Context): SpanEvent {
+  const { span, role, children } = node;
+  const attributes = { ...producer?.attributes, ...span.attributes };
+  const published = producer?.attributes ?? attributes;
   const broker = peerOf(messaging, published, span.name);
   // A poll may start long before the message exists.
   const isPoll = role === 'receive' && children.length === 0;
   const receiver = isPoll ? context.clocks.end(span) : context.clocks.start(span);
   const queue = span.name.replace(/^(?:process|receive) | (?:process|receive)$/u, '');
-  const sourced = eventOf(span, context, {
+  const sourced = eventOf(node, context, {
     from: broker.name,
     to: span.resource.service,
     kind: 'async',
     convention: messaging,
     attributes,
-    labels: [...messaging.labels(published, span.name), ...messaging.labels(attributes, span.name), queue],
+    labels: [...messaging.labels(published, span.name), ...messaging.labels(attributes, span.name), queue, span.name],
     sender: observed(receiver, broker.aliases),
     receiver,
   });
@@ -196,18 +243,22 @@ export function delivery({ span, role, children }: SpanNode, producer: Span | un
 }
 
 /** The self-message of an internal span. */
-export function selfMessage({ span }: SpanNode, context: Context): SpanEvent {
+export function selfMessage(node: SpanNode, context: Context): SpanEvent {
+  const { span, componentNames: names } = node;
   const { service } = span.resource;
   const at = context.clocks.start(span);
-  const method = /^[\w.]+\.(\w+)$/u.exec(span.name)?.[1] ?? span.name;
-  return eventOf(span, context, {
+  const sourced = eventOf(node, context, {
     from: service,
     to: service,
     kind: 'self',
-    convention: other,
+    convention: names === undefined ? other : node.convention,
     attributes: span.attributes,
-    labels: [span.name, method],
+    labels: names === undefined ? other.labels(span.attributes, span.name) : ownLabels(node),
     sender: at,
     receiver: at,
   });
+  if (names === undefined) return sourced;
+  const component = { names, end: context.clocks.end(span), failed: span.status === 'error' };
+  sourced.event.span = { ...sourced.event.span, component };
+  return sourced;
 }

@@ -1,9 +1,9 @@
 /** Converts spans to trace events. The conversion is pure and does not depend on any diagram. */
 import { sequenceEvents, type SourcedEvent } from '../../trace/index.ts';
+import { linkedTraceIds } from '../operations/messaging.ts';
+import { operationsOf } from '../operations/passes.ts';
 import type { Span } from '../span.ts';
 import { Clocks } from './clocks.ts';
-import { connectConsumers, linkedTraceIds } from './messaging.ts';
-import { buildTree } from './span-tree.ts';
 import { collectEvents } from './walk.ts';
 
 export { linkedTraceIds };
@@ -21,10 +21,9 @@ export function spansToEvents(spans: Iterable<Span>): SourcedEvent[] {
  * adjacent in the result. They use at most two positions each, starting at `firstSeq`.
  */
 export function convertTrace(spans: readonly Span[], firstSeq = 1): SourcedEvent[] {
-  const { nodes, find } = buildTree(spans);
-  connectConsumers(nodes, find);
+  const nodes = operationsOf(spans);
   const events: SourcedEvent[] = [];
-  for (const trace of collectEvents(nodes, new Clocks(nodes.map(({ span }) => span))))
+  for (const trace of collectEvents(nodes, new Clocks(spans)))
     for (const event of sequenceEvents(trace, firstSeq + 2 * events.length)) events.push(event);
   return events;
 }

@@ -1,9 +1,9 @@
 /** Walks span trees from causes to effects and collects the events of each trace. */
 import type { SpanEvent } from '../../trace/index.ts';
+import { isConsumer } from '../operations/messaging.ts';
+import type { SpanNode } from '../operations/span-tree.ts';
 import type { Clocks } from './clocks.ts';
 import { delivery, incomingCall, outgoingCall, publish, selfMessage, type Context } from './events.ts';
-import { isConsumer } from './messaging.ts';
-import type { SpanNode } from './span-tree.ts';
 
 interface Visit {
   readonly node: SpanNode;
@@ -30,7 +30,7 @@ export function collectEvents(nodes: readonly SpanNode[], clocks: Clocks): SpanE
     const { traceId } = root.span;
     const trace = traces.get(traceId) ?? { events: [], consumers: new Set<SpanNode>() };
     traces.set(traceId, trace);
-    const pending: Visit[] = [{ node: root, context: { clocks, traceId, parent: undefined, gap } }];
+    const pending: Visit[] = [{ node: root, context: { clocks, traceId, parent: undefined, gap, within: undefined } }];
     for (let visit = pending.pop(); visit !== undefined; visit = pending.pop()) {
       if (isDelivered(visit.node)) reached.add(visit.node);
       expand(visit, trace, pending);
@@ -50,12 +50,13 @@ function expand({ node, context: outer, producer }: Visit, trace: TraceEvents, p
   const caused =
     events.length === 0
       ? context
-      : { clocks: context.clocks, traceId: context.traceId, parent: events[0], gap: undefined };
+      : { clocks: context.clocks, traceId: context.traceId, parent: events[0], gap: undefined, within: undefined };
   if (isConsumer(node.role)) {
     if (trace.consumers.has(node) || node.senders.length * node.children.length > BATCH_COPIES_MAX) return;
     trace.consumers.add(node);
   }
-  const inner = node.role === 'server' || isConsumer(node.role) ? caused : context;
+  const local = node.componentNames === undefined ? context : { ...context, within: events[0]?.event.id };
+  const inner = node.role === 'server' || isConsumer(node.role) ? caused : local;
   for (const child of node.children)
     if (child.parent === node && !isDelivered(child)) pending.push({ node: child, context: inner });
   if (node.role === 'publish')

@@ -5,6 +5,10 @@ import type { SourcedEvent, SpanEnd, TraceEvent } from '../../../trace/index.ts'
 export interface Drawing {
   /** The first of these names that a participant of the diagram has. */
   readonly nameOf: (names: readonly string[]) => string | undefined;
+  /** Whether two different names stand for one participant of the diagram. */
+  readonly isSameParticipant: (one: string, other: string) => boolean;
+  /** The name of another participant to which an arrow from this sender with the event's label leads. */
+  readonly receiverOf: (event: TraceEvent, from: string) => string | undefined;
   /** Whether an arrow between these participants matches the event. Null stands for any participant. */
   readonly hasArrow: (event: TraceEvent, from: string | null, to: string | null) => boolean;
 }

@@ -1,12 +1,18 @@
-/** Fits span events to a diagram: removes what it leaves out. Planning, checking and `bind` all read the result. */
+/**
+ * Fits span events to a diagram: removes the participants that it leaves out, and adds those that it shows inside a process.
+ * Planning, checking and `bind` all read the result.
+ */
 import type { Contract } from '../../../contract/index.ts';
 import type { SourcedEvent } from '../../../trace/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import { arrowIndexOf } from '../arrow-index.ts';
+import { hasContent, tracedName } from '../participants.ts';
 import { collapseBrokers } from './brokers.ts';
+import { expandComponents } from './components.ts';
 import type { Drawing, FittedEvent, FittingPass } from './drawing.ts';
+import { collapseProxies } from './proxies.ts';
 
-const PASSES: readonly FittingPass[] = [collapseBrokers];
+const PASSES: readonly FittingPass[] = [expandComponents, collapseProxies, collapseBrokers];
 
 /** Applies every pass to the events of complete traces. Events that were not made from spans are returned as they are. */
 export function fitEvents(drawing: Drawing, events: readonly SourcedEvent[]): readonly FittedEvent[] {
@@ -19,6 +25,12 @@ export const drawingOf = perContract((contract: Contract): Drawing => {
   const index = arrowIndexOf(contract);
   return {
     nameOf: (names) => names.find((name) => index.lifelinesNamed(name).length > 0),
+    isSameParticipant: (one, other) =>
+      one !== other && index.lifelinesNamed(one).some((lifeline) => index.lifelinesNamed(other).includes(lifeline)),
+    receiverOf(event, from) {
+      const arrow = index.matching(event, from, null).find((one) => one.from !== one.to && hasContent(one));
+      return tracedName(index, arrow?.to ?? undefined);
+    },
     hasArrow: (event, from, to) => index.matching(event, from, to).length > 0,
   };
 });

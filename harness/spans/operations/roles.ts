@@ -1,14 +1,12 @@
 /** Classifies a span by what it contributes to a sequence diagram. */
-import { firstText, messagingOperationOf, recognize } from '../../conventions/index.ts';
+import { firstText, messagingOperationOf, type Convention } from '../../conventions/index.ts';
 import type { Span } from '../span.ts';
 
 /** `receive` fetches messages and `process` handles one. `framework` and `ignored` spans only connect their children. */
 export type Role = 'client' | 'server' | 'publish' | 'receive' | 'process' | 'internal' | 'framework' | 'ignored';
 
 const CONNECTION_SET_UP =
-  /^(?:dns\.\w+|(?:tcp|tls|ipc|pg|pg-pool|redis|sql\.connector)[.-]connect|connect|(?:generic-)?pool\.acquire|sql\.conn\.reset_session|sql\.rows|http\.(?:getconn|dns|connect|tls|headers|send|receive)|(?:DNS lookup|socket connect|TLS client handshake|HTTP (?:wait_for_connection|connection_setup))\b.*|\w*DataSource\.getConnection)$/u;
-/** Go drivers record a statement's text on both its preparation and its execution. `PREPARE TRANSACTION` is a real statement. */
-const PREPARATION = /^(?:(?:sql\.conn\.prepare|db\.Prepare|prepare)$|prepare\s(?!transaction\b))/u;
+  /^(?:dns\.\w+|(?:tcp|tls|ipc|pg|pg-pool|redis|sql\.connector)[.-]connect|connect|(?:generic-)?pool\.acquire|sql\.conn\.reset_session|sql\.rows|result-set|generated-keys|http\.(?:getconn|dns|connect|tls|headers|send|receive)|(?:DNS lookup|socket connect|TLS client handshake|HTTP (?:wait_for_connection|connection_setup))\b.*|\w*DataSource\.getConnection)$/u;
 const FRAMEWORK_KEYS = [
   'express.type',
   'router.type',
@@ -21,7 +19,7 @@ const FRAMEWORK_KEYS = [
 ];
 
 /** The messaging operation takes priority over the span kind, because `send` and `receive` spans may be of kind client. */
-export function roleOf({ kind, name, status, attributes }: Span): Role {
+export function roleOf({ kind, name, status, attributes }: Span, convention: Convention): Role {
   if (kind === 'internal' && firstText(attributes, FRAMEWORK_KEYS) !== undefined) return 'framework';
   const messaging = messagingOperationOf(attributes);
   if (messaging !== undefined) return messaging === 'settle' ? 'ignored' : messaging;
@@ -29,8 +27,9 @@ export function roleOf({ kind, name, status, attributes }: Span): Role {
   if (kind === 'consumer') return 'process';
   if (kind === 'server') return 'server';
   if (CONNECTION_SET_UP.test(name)) return 'ignored';
-  const isQuery = recognize(attributes, name).peer === 'store';
   // A failed preparation stays, because it may be the only record of the failed query.
-  if (status !== 'error' && PREPARATION.test(name) && isQuery) return 'ignored';
-  return kind === 'client' || isQuery ? 'client' : 'internal';
+  if (status !== 'error' && convention.isPreparation?.(attributes, name) === true) return 'ignored';
+  // Some libraries give an agent or a tool the kind client, although it runs in their own process.
+  if (convention.peer === 'component' && attributes['server.address'] === undefined) return 'internal';
+  return kind === 'client' || convention.internalSpan === 'call' ? 'client' : 'internal';
 }

@@ -1,32 +1,49 @@
-/** Builds the tree of a trace's spans and decides which spans describe the same message. */
-import { http, other, recognize, type Convention } from '../../conventions/index.ts';
+/** Builds the tree of a trace's spans. */
+import { normalizeAttributes, recognize, type Convention } from '../../conventions/index.ts';
 import type { Span, SpanLink } from '../span.ts';
 import { roleOf, type Role } from './roles.ts';
 
-/** A span with its resolved references. */
+/** A span with its resolved references. The passes in `passes.ts` fill in and change the fields. */
 export interface SpanNode {
-  readonly span: Span;
+  /** Its attributes include the current name of each older one. */
+  span: Span;
+  convention: Convention;
   role: Role;
   parent: SpanNode | undefined;
-  readonly children: SpanNode[];
+  /** The latest first. */
+  children: SpanNode[];
   /** The nearest ancestor that is one end of a message. */
   owner: SpanNode | undefined;
   /** For a client, the server spans that handled it. For a publish, its consumers. */
-  readonly receivers: SpanNode[];
+  receivers: SpanNode[];
   /** For a server, its client span. For a consumer, the publishes that it consumed. */
   senders: SpanNode[];
-  /** Spans that add only their attributes to this one. */
+  /** Spans that add only their attributes to this server span. */
   readonly merged: Span[];
+  /** Other spans that recorded the operation of this client span. They add their labels. */
+  readonly layers: SpanNode[];
+  /** For an internal span, the names of the participant that it stands for, such as a tool. */
+  componentNames: readonly string[] | undefined;
+  /** The ID of the span that this operation was split from. */
+  batch: string | undefined;
+  isHousekeeping: boolean;
   /** Whether an ancestor below the owner, or a linked span, was not recorded. */
   isOrphan: boolean;
   isVisited: boolean;
+}
+
+/** The spans of linked traces. */
+export interface SpanTree {
+  /** Parents come before their children. */
+  nodes: readonly SpanNode[];
+  readonly find: SpanIndex;
 }
 
 /** Finds the node of a span ID. */
 export type SpanIndex = (link: SpanLink) => SpanNode | undefined;
 
 /** Returns the distinct spans, parents first, in an order that does not depend on the input order. */
-export function buildTree(spans: readonly Span[]): { readonly nodes: readonly SpanNode[]; readonly find: SpanIndex } {
+export function buildTree(spans: readonly Span[]): SpanTree {
   const traces = new Map<string, Map<string, SpanNode>>();
   for (const span of spans) {
     let byId = traces.get(span.traceId);
@@ -41,23 +58,32 @@ export function buildTree(spans: readonly Span[]): { readonly nodes: readonly Sp
       node.parent?.children.push(node);
       all.push(node);
     }
-  const nodes = parentsFirst(all);
-  for (const node of nodes) attach(node);
-  return { nodes, find: ({ traceId, spanId }) => traces.get(traceId)?.get(spanId) };
+  return { nodes: parentsFirst(all), find: ({ traceId, spanId }) => traces.get(traceId)?.get(spanId) };
 }
 
-const nodeOf = (span: Span): SpanNode => ({
-  span,
-  role: roleOf(span),
-  parent: undefined,
-  children: [],
-  owner: undefined,
-  receivers: [],
-  senders: [],
-  merged: [],
-  isOrphan: false,
-  isVisited: false,
-});
+/** A node without references. */
+export function nodeOf(recorded: Span): SpanNode {
+  const span = { ...recorded, attributes: normalizeAttributes(recorded.attributes) };
+  const convention = recognize(span.attributes, span.name);
+  const role = roleOf(span, convention);
+  return {
+    span,
+    convention,
+    role,
+    parent: undefined,
+    children: [],
+    owner: undefined,
+    receivers: [],
+    senders: [],
+    merged: [],
+    layers: [],
+    componentNames: role === 'internal' ? convention.componentNames?.(span.attributes, span.name) : undefined,
+    batch: undefined,
+    isHousekeeping: false,
+    isOrphan: false,
+    isVisited: false,
+  };
+}
 
 const compareText = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
 
@@ -96,50 +122,10 @@ function parentsFirst(all: readonly SpanNode[]): SpanNode[] {
 export const isMessageEnd = ({ role }: SpanNode): boolean =>
   role !== 'internal' && role !== 'framework' && role !== 'ignored';
 
-function attach(node: SpanNode): void {
-  const { parent, span } = node;
-  const isDirect = parent !== undefined && isMessageEnd(parent);
-  const owner = isDirect ? parent : parent?.owner;
-  node.owner = owner;
-  node.isOrphan = parent === undefined ? span.parentSpanId !== undefined : !isDirect && parent.isOrphan;
-  if (owner !== undefined && isPartOf(node, owner)) {
-    if (owner.role === 'server') owner.merged.push(span);
-    node.role = 'ignored';
-  } else if (isWrapper(node)) node.role = 'ignored';
-  else if (node.role === 'server' && owner?.role === 'client') {
-    owner.receivers.push(node);
-    node.senders.push(owner);
-  }
-}
+/** Whether the same service recorded both spans. */
+export const isSameService = (one: SpanNode, other: SpanNode): boolean =>
+  one.span.resource.service === other.span.resource.service;
 
-const isWithin = (inner: Span, outer: Span): boolean =>
+/** Whether the first span ran during the second, in the same process. The JavaScript SDK may be 1 ms off. */
+export const isWithin = (inner: Span, outer: Span): boolean =>
   inner.resource.process === outer.resource.process && inner.startMs < outer.endMs && inner.endMs <= outer.endMs + 1;
-
-/** Whether a second instrumentation layer recorded the owner's operation, such as the HTTP request under a gRPC call. */
-function isPartOf({ role, span }: SpanNode, owner: SpanNode): boolean {
-  if (role === 'framework') return true;
-  if (!isWithin(span, owner.span)) return false;
-  if (owner.role === 'server') return role === 'server';
-  if (owner.role === 'publish')
-    return role === 'client'
-      ? conventionOf(span).peer !== 'store'
-      : role === 'publish' && span.scope !== owner.span.scope;
-  return owner.role === 'client' && role === 'client' && isTransport(span, owner.span);
-}
-
-const isTransport = (inner: Span, outer: Span): boolean =>
-  conventionOf(inner) === http && conventionOf(outer).absorbsHttp === true;
-
-const conventionOf = ({ attributes, name }: Span): Convention => recognize(attributes, name);
-
-/** Whether a client span only wraps the real calls, as an ORM or a retrying HTTP client does. */
-function isWrapper({ role, span, children }: SpanNode): boolean {
-  if (role !== 'client' || children.length === 0 || children.some((child) => child.role === 'server')) return false;
-  const convention = conventionOf(span);
-  return children.some(
-    (child) =>
-      child.role === 'client' &&
-      isWithin(child.span, span) &&
-      (convention === other || (convention === conventionOf(child.span) && child.span.scope !== span.scope)),
-  );
-}

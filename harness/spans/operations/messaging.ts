@@ -1,7 +1,8 @@
 /** Connects consumer spans to the publishes that they consumed, by span link or by parent. */
+import { other } from '../../conventions/index.ts';
 import type { Span } from '../span.ts';
 import { roleOf, type Role } from './roles.ts';
-import type { SpanIndex, SpanNode } from './span-tree.ts';
+import { isSameService, type SpanNode, type SpanTree } from './span-tree.ts';
 
 /** Whether spans of this role take a message from a broker. */
 export const isConsumer = (role: Role | undefined): boolean => role === 'receive' || role === 'process';
@@ -9,13 +10,13 @@ export const isConsumer = (role: Role | undefined): boolean => role === 'receive
 /** The other traces that must be converted together with this span's trace, because it handles their messages. */
 export function linkedTraceIds(span: Span): string[] {
   if (span.links.length === 0) return [];
-  const role = roleOf(span);
+  const role = roleOf(span, other);
   if (!isConsumer(role) && role !== 'publish') return [];
   return span.links.map(({ traceId }) => traceId).filter((traceId) => traceId !== span.traceId);
 }
 
 /** Fills in `senders` and `receivers`, so that each delivery is represented by exactly one consumer span. */
-export function connectConsumers(nodes: readonly SpanNode[], find: SpanIndex): void {
+export function connectConsumers({ nodes, find }: SpanTree): void {
   if (!nodes.some(({ role }) => role === 'publish' || isConsumer(role))) return;
   const linkedPublishes = ({ span }: SpanNode): SpanNode[] =>
     [
@@ -26,7 +27,12 @@ export function connectConsumers(nodes: readonly SpanNode[], find: SpanIndex): v
       ),
     ].filter(({ role }) => role === 'publish');
   // A batch `send` span links to one `create` span per message. Those are the publishes.
-  for (const node of nodes) if (node.role === 'publish' && linkedPublishes(node).length > 0) node.role = 'ignored';
+  for (const node of nodes) {
+    const messages = node.role === 'publish' ? linkedPublishes(node) : [];
+    if (messages.length > 0) node.role = 'ignored';
+    if (node.span.status === 'error')
+      for (const message of messages) message.span = { ...message.span, status: 'error' };
+  }
   const consumers = nodes.filter(({ role }) => isConsumer(role));
   for (const node of consumers) {
     node.senders = linkedPublishes(node);
@@ -36,9 +42,6 @@ export function connectConsumers(nodes: readonly SpanNode[], find: SpanIndex): v
   for (const node of consumers.filter(({ role }) => role === 'process')) connectProcess(node);
   for (const node of consumers.filter(({ role }) => role === 'receive')) connectReceive(node);
 }
-
-const isSameService = (one: SpanNode, other: SpanNode): boolean =>
-  one.span.resource.service === other.span.resource.service;
 
 function connectProcess(node: SpanNode): void {
   const { owner, senders } = node;
@@ -59,7 +62,7 @@ function connectProcess(node: SpanNode): void {
 function connectReceive(node: SpanNode): void {
   const isRoot = node.senders.length === 0 && node.span.kind === 'consumer' && node.children.length > 0;
   node.senders = node.senders.filter(
-    ({ receivers }) => !receivers.some((other) => other.role === 'process' && isSameService(node, other)),
+    ({ receivers }) => !receivers.some((one) => one.role === 'process' && isSameService(node, one)),
   );
   for (const sender of node.senders) sender.receivers.push(node);
   if (node.senders.length === 0 && (!isRoot || node.children.some(({ role }) => role === 'process')))

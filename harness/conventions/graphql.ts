@@ -1,0 +1,34 @@
+/** GraphQL operations. All of them share one URL, so only the operation distinguishes requests. */
+import { firstText } from './attributes.ts';
+import type { Convention } from './convention.ts';
+
+/** The type, the name and the first field of an operation. */
+const OPERATION = /^\s*(query|mutation|subscription)?\s*(\w+)?\s*(?:\([^)]*\))?\s*\{\s*(?:\w+\s*:\s*)?(\w+)/iu;
+/** Only this many characters of a document are read. */
+const DOCUMENT_MAX = 1_000;
+
+/** Labels a request by the operation's name or its first field, with or without the type. */
+export const graphql: Convention = {
+  name: 'graphql',
+  protocol: 'http',
+  peer: 'service',
+  renamed: { 'graphql.document': ['graphql.source'] },
+  recognizes: (attributes) => firstText(attributes, ['graphql.operation.type', 'graphql.operation.name']) !== undefined,
+  labels(attributes) {
+    const document = firstText(attributes, ['graphql.document'])?.slice(0, DOCUMENT_MAX) ?? '';
+    const [, written, operation, field] = OPERATION.exec(document) ?? [];
+    const type = firstText(attributes, ['graphql.operation.type']) ?? written ?? 'query';
+    const names = [firstText(attributes, ['graphql.operation.name']) ?? operation, field];
+    return names.flatMap((name) => (name === undefined ? [] : [`${type} ${name}`, name]));
+  },
+  internalSpan: 'request',
+  absorbsHttp: true,
+  phrasing(text, withoutDetails) {
+    const [, type = 'query', name, field] = OPERATION.exec(text) ?? [];
+    if (field !== undefined) return [[`${type} ${name ?? field}`]];
+    const words = withoutDetails.replace(/^graphql:?\s+|:(?=\s)/giu, '');
+    return [[words.replace(/^(\w+) (query|mutation|subscription)$/iu, '$2 $1')]];
+  },
+  hidesUrl: true,
+  hasFixedLabel: (attributes) => attributes['graphql.operation.name'] !== undefined,
+};

@@ -1,0 +1,34 @@
+/** The Model Context Protocol. */
+import { firstText } from './attributes.ts';
+import type { Convention } from './convention.ts';
+import { genAiComponent, TOOL_PREFIX } from './gen-ai.ts';
+
+const SESSION_UPKEEP = /^(?:initialize|ping|notifications\/.*|logging\/setLevel)$/u;
+
+/** Labels a request by its method and its tool, prompt or resource. */
+export const mcp: Convention = {
+  name: 'mcp',
+  protocol: 'rpc',
+  peer: 'service',
+  recognizes: (attributes) => attributes['mcp.method.name'] !== undefined,
+  labels(attributes) {
+    const method = String(attributes['mcp.method.name']);
+    const target = firstText(attributes, ['gen_ai.tool.name', 'gen_ai.prompt.name', 'mcp.resource.uri']);
+    if (target === undefined) return [method];
+    return [`${method} ${target}`, target, method, ...(method === 'tools/call' ? [`execute_tool ${target}`] : [])];
+  },
+  peerNames: () => ({ generic: ['mcp', 'mcp server', 'tool server', 'tools', 'tool'] }),
+  peerNaming: 'logical',
+  internalSpan: 'request',
+  componentNames: (attributes, spanName) => genAiComponent.componentNames?.(attributes, spanName),
+  absorbsHttp: true,
+  isHousekeeping: (attributes) => SESSION_UPKEEP.test(String(attributes['mcp.method.name'])),
+  phrasing(text, withoutDetails) {
+    const plain = withoutDetails.replace(/^mcp:?\s+|:(?=\s)/giu, '');
+    // In `tools/call (get_weather)`, the parentheses name the tool.
+    const [, method, target] = /^(\w+\/\w+)\s*\(\s*([\w.-]+)\s*\)$/u.exec(text) ?? [];
+    return [[method === undefined ? plain.replace(TOOL_PREFIX, '') : `${method} ${target ?? ''}`]];
+  },
+  hidesUrl: true,
+  hasFixedLabel: (attributes) => attributes['mcp.method.name'] !== undefined && !('mcp.resource.uri' in attributes),
+};

@@ -1,0 +1,17 @@
+/** Marks the calls that libraries make on their own. Such a call counts only if an arrow names it. */
+import { isCache } from '../../conventions/index.ts';
+import type { SpanNode, SpanTree } from './span-tree.ts';
+
+/** Marks connection upkeep, and the commands with which a task queue uses a store as its broker. */
+export function markHousekeeping({ nodes }: SpanTree): void {
+  for (const node of nodes) {
+    if (node.role !== 'client' && node.role !== 'server') continue;
+    const { span, convention } = node;
+    node.isHousekeeping = convention.isHousekeeping?.(span.attributes, span.name) === true || isBrokerTraffic(node);
+  }
+}
+
+/** A cache command that is part of a publish, or that belongs to no request at all, as a worker's polls do. */
+const isBrokerTraffic = ({ span, owner }: SpanNode): boolean =>
+  (owner?.role === 'publish' ? span.endMs <= owner.span.endMs + 1 : span.parentSpanId === undefined) &&
+  isCache(span.attributes);

@@ -1,0 +1,28 @@
+/** Corrects spans that end later than the operation that they record. */
+import type { SpanNode, SpanTree } from './span-tree.ts';
+
+/** Libraries end a client span in a callback, which may run just after the handler has returned. */
+export const LATE_END_MS = 2;
+
+/** Moves end times so that replies come when their callers received them. */
+export function correctLateEnds({ nodes }: SpanTree): void {
+  for (const node of nodes) {
+    if (node.role === 'client' && node.owner?.role === 'server') coverLateChild(node.owner, node);
+    if (node.role === 'client' && node.convention.isStreamed === true) endAtFirstTool(node);
+  }
+}
+
+/** A call that was not awaited starts just before the reply, so most of its time is after the server span's end. */
+function coverLateChild(server: SpanNode, { span }: SpanNode): void {
+  const { endMs, resource } = server.span;
+  const lateMs = span.endMs - endMs;
+  if (lateMs <= 0 || lateMs > LATE_END_MS || resource.process !== span.resource.process) return;
+  if (3 * lateMs <= endMs - span.startMs) server.span = { ...server.span, endMs: span.endMs };
+}
+
+/** A framework may run the tool that a model asked for while the span of that reply is still open. */
+function endAtFirstTool(call: SpanNode): void {
+  for (const { span, componentNames } of [...call.children, ...(call.parent?.children ?? [])])
+    if (componentNames !== undefined && span.startMs > call.span.startMs && span.startMs < call.span.endMs)
+      call.span = { ...call.span, endMs: span.startMs };
+}

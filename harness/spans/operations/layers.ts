@@ -1,0 +1,99 @@
+/** Merges the spans that several instrumentation layers record for one operation. */
+import { http, other } from '../../conventions/index.ts';
+import { isMessageEnd, isWithin, type SpanNode, type SpanTree } from './span-tree.ts';
+
+/** Finds each span's owner, merges the layers below it, and pairs client spans with server spans. */
+export function mergeNestedLayers({ nodes }: SpanTree): void {
+  for (const node of nodes) {
+    const { parent, span } = node;
+    const isDirect = parent !== undefined && isMessageEnd(parent);
+    const owner = isDirect ? parent : parent?.owner;
+    node.owner = owner;
+    node.isOrphan = parent === undefined ? span.parentSpanId !== undefined : !isDirect && parent.isOrphan;
+    if (owner !== undefined && isPartOf(node, owner)) {
+      if (owner.role === 'server') owner.merged.push(span);
+      if (owner.role === 'client' && node.role === 'client') owner.layers.push(...node.layers, node);
+      node.role = 'ignored';
+    } else if (node.role === 'client') unwrap(node);
+    else if (node.role === 'server' && owner?.role === 'client') {
+      owner.receivers.push(node);
+      node.senders.push(owner);
+    } else if (node.role === 'internal' && node.convention.internalSpan === 'request' && owner?.role === 'server')
+      owner.merged.push(span);
+    if (node.convention.componentNames !== undefined) dropRepeatedComponent(node);
+  }
+}
+
+/** Whether a second instrumentation layer recorded the owner's operation, such as the HTTP request under a gRPC call. */
+function isPartOf(node: SpanNode, owner: SpanNode): boolean {
+  const { role, span, convention } = node;
+  if (role === 'framework') return true;
+  if (!isWithin(span, owner.span)) return false;
+  if (owner.role === 'server') return role === 'server';
+  if (owner.role === 'publish')
+    return role === 'client' ? convention.peer !== 'store' : role === 'publish' && span.scope !== owner.span.scope;
+  if (owner.role !== 'client' || role !== 'client') return false;
+  return (convention === http && owner.convention.absorbsHttp === true) || isSameOperation(node, owner);
+}
+
+/** A store's own library may run one statement twice, as a batch does, so its spans must come from another one. */
+const isSameOperation = ({ span }: SpanNode, outer: SpanNode): boolean =>
+  (span.scope !== outer.span.scope || outer.convention.peer !== 'store') &&
+  outer.convention.isSameOperation?.(outer.span.attributes, span.attributes) === true;
+
+/** Ignores a client span that only wraps the real calls, as an ORM or a retrying HTTP client does. */
+function unwrap(node: SpanNode): void {
+  const { span, convention, children } = node;
+  if (children.length === 0 || children.some(({ role }) => role === 'server')) return;
+  const calls = children.filter((child) => child.role === 'client' && isWithin(child.span, span));
+  const isWrapped = (call: SpanNode): boolean =>
+    convention === other ||
+    (convention === call.convention && call.span.scope !== span.scope && convention.isStreamed !== true);
+  if (!calls.some(isWrapped)) return;
+  node.role = 'ignored';
+  // The wrapper describes its only call, or the last of several attempts.
+  if (calls.length === 1 || calls.every((call) => call.convention === http))
+    calls[0]?.layers.push(...node.layers, node);
+}
+
+/** A tool that calls itself on an MCP server, or that two libraries record, is one operation: the inner one. */
+function dropRepeatedComponent(node: SpanNode): void {
+  const [name] = node.convention.componentNames?.(node.span.attributes, node.span.name) ?? [];
+  let outer = node.parent;
+  while (outer !== undefined && outer !== node.owner && outer.componentNames === undefined) outer = outer.parent;
+  if (name === undefined || outer?.componentNames?.[0] !== name || !isWithin(node.span, outer.span)) return;
+  outer.componentNames = undefined;
+  outer.role = 'ignored';
+}
+
+/** Merges a client span into an enclosing sibling from another library, as with SQLAlchemy and its driver. */
+export function mergeSiblingLayers({ nodes }: SpanTree): void {
+  const calls = nodes.filter(({ role }) => role === 'client');
+  if (new Set(calls.map(({ span }) => span.scope)).size < 2) return;
+  let open: SpanNode[] = [];
+  for (const node of calls.sort(byProcessAndStart)) {
+    const { span } = node;
+    open = open.filter((one) => one.span.resource.process === span.resource.process && one.span.endMs > span.startMs);
+    const outer = open.findLast(
+      (one) =>
+        one.owner === node.owner &&
+        isWithin(span, one.span) &&
+        [one, ...one.layers].every((layer) => layer.span.scope !== span.scope) &&
+        isSameOperation(node, one),
+    );
+    if (outer === undefined) {
+      if (node.convention.isSameOperation !== undefined) open.push(node);
+      continue;
+    }
+    node.role = 'ignored';
+    outer.layers.push(...node.layers, node);
+    outer.receivers.push(...node.receivers);
+    for (const receiver of node.receivers) receiver.senders = [outer];
+  }
+}
+
+function byProcessAndStart({ span: one }: SpanNode, { span: another }: SpanNode): number {
+  if (one.resource.process !== another.resource.process)
+    return one.resource.process < another.resource.process ? -1 : 1;
+  return one.startMs - another.startMs || another.endMs - one.endMs;
+}

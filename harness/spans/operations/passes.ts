@@ -1,0 +1,28 @@
+/** Turns spans into operations: the things that a person would draw. No pass depends on a diagram. */
+import type { Span } from '../span.ts';
+import { splitBatches } from './batches.ts';
+import { markHousekeeping } from './housekeeping.ts';
+import { correctLateEnds } from './late-ends.ts';
+import { mergeNestedLayers, mergeSiblingLayers } from './layers.ts';
+import { connectConsumers } from './messaging.ts';
+import { separateAttempts } from './receivers.ts';
+import { inferCalls } from './service-links.ts';
+import { buildTree, type SpanNode, type SpanTree } from './span-tree.ts';
+
+const PASSES: readonly ((tree: SpanTree) => void)[] = [
+  inferCalls,
+  mergeNestedLayers,
+  mergeSiblingLayers,
+  separateAttempts,
+  splitBatches,
+  connectConsumers,
+  markHousekeeping,
+  correctLateEnds,
+];
+
+/** The operations of linked traces, parents first. The order of the spans does not matter. */
+export function operationsOf(spans: readonly Span[]): readonly SpanNode[] {
+  const tree = buildTree(spans);
+  for (const pass of PASSES) pass(tree);
+  return tree.nodes;
+}
