@@ -1,6 +1,7 @@
 import { maskData } from '../secrets/index.ts';
-import type { Trace } from '../trace/index.ts';
+import type { Trace, TraceEvent } from '../trace/index.ts';
 import { callTreeOf, type CallTree } from './structure/call-tree.ts';
+import { withoutHousekeeping } from './structure/fittings.ts';
 
 /** The part of a trace that inference reads. */
 export interface Sample {
@@ -11,9 +12,11 @@ export interface Sample {
   /** Some event has a parent or a trace ID. */
   readonly hasStructure: boolean;
   readonly hasSpans: boolean;
-  /** The call tree of the masked events, built on first use. */
+  /** The call tree of the masked events without their requests' housekeeping, built on first use. */
   readonly tree: () => CallTree;
 }
+
+const isRoot = ({ parent }: TraceEvent): boolean => parent === undefined;
 
 /** By default, inference reads this many events. */
 export const SAMPLE_EVENTS = 50_000;
@@ -40,6 +43,6 @@ export function sampleOf(source: Trace, count = SAMPLE_EVENTS): Sample {
     masked,
     hasStructure,
     hasSpans: trace.events[0]?.event.span !== undefined,
-    tree: () => (tree ??= callTreeOf(masked.events.map(({ event }) => event))),
+    tree: () => (tree ??= callTreeOf(withoutHousekeeping(masked.events, isRoot).map(({ event }) => event))),
   };
 }

@@ -10,8 +10,9 @@ import { compileLines, conformingShare, isUnrelated, verify, type Inferred } fro
 import { draftLines, isOpen, isOrderOnly, type Draft } from './binding-lines.ts';
 import { callTreeOf } from './call-tree.ts';
 import { entriesFor, type ArrowEntry } from './entries.ts';
+import { fittingsOf } from './fittings.ts';
 import { instanceKeys, sharedIdAttribute } from './instance-key.ts';
-import { MappingProblem } from './problem.ts';
+import { MappingProblem, type Mapping } from './problem.ts';
 import { undrawnCalls } from './scoring.ts';
 import { SEARCH_WIDTH, searchMappings } from './search.ts';
 
@@ -24,8 +25,9 @@ const MAPPINGS_VERIFIED = 4;
 /** Maps arrows to events by participants, position in the call tree and order. Returns null if nothing fits. */
 export function inferFromStructure(diagram: Diagram, sample: Sample, searchWidth = SEARCH_WIDTH): Inferred | null {
   if (diagram.messages.length > ARROWS_MAX) return null;
-  const problem = problemOf(diagram, sample, 5 * Math.max(searchWidth, SEARCH_WIDTH));
-  const mappings = searchMappings(problem, searchWidth);
+  const { problem, mappings } = problemsOf(diagram, sample, 5 * Math.max(searchWidth, SEARCH_WIDTH))
+    .map((one) => ({ problem: one, mappings: searchMappings(one, searchWidth) }))
+    .reduce((best, one) => (bestScore(one.mappings) > bestScore(best.mappings) + NEAR_TIE ? one : best));
   const close = mappings
     .filter(({ score }) => score > (mappings[0]?.score ?? 0) - NEAR_TIE)
     .slice(0, MAPPINGS_VERIFIED);
@@ -47,13 +49,17 @@ export function inferFromStructure(diagram: Diagram, sample: Sample, searchWidth
   return best;
 }
 
-function problemOf(diagram: Diagram, sample: Sample, nodesMax: number): MappingProblem {
+const bestScore = ([best]: readonly Mapping[]): number => best?.score ?? -Infinity;
+
+function problemsOf(diagram: Diagram, sample: Sample, nodesMax: number): MappingProblem[] {
   const contract = compileContract(diagram, []).value;
   const pools = poolsOf(contract, sample.masked);
   const trace = withPools(sample.masked, pools);
-  const tree = pools.size === 0 ? sample.tree() : callTreeOf(trace.events.map(({ event }) => event));
-  const keyAttribute = sample.hasSpans ? sharedIdAttribute(tree) : guessedAttribute(contract, trace);
-  return new MappingProblem({ diagram, contract, pools, keyAttribute, nodesMax, tree });
+  const isShared = pools.size === 0 && !sample.hasSpans;
+  return (isShared ? [sample.tree()] : fittingsOf(contract, trace.events).map(callTreeOf)).map((tree) => {
+    const keyAttribute = sample.hasSpans ? sharedIdAttribute(tree) : guessedAttribute(contract, trace);
+    return new MappingProblem({ diagram, contract, pools, keyAttribute, nodesMax, tree });
+  });
 }
 
 function guessedAttribute(contract: Contract, trace: Trace): string | undefined {

@@ -75,6 +75,8 @@ function clocksOf(events: readonly SpanEvent[]): Iterable<Clock> {
     let end = lastEnds.get(replyTo ?? parent);
     if (span.sender.aliases === undefined) end = add(sourced, false, end);
     if (span.receiver.aliases === undefined && kind !== 'self') end = add(sourced, true, end);
+    // Fitting may have removed one of the two ends.
+    if (end?.isSecond === false && sourced.event.receivedSeq !== undefined) delete sourced.event.receivedSeq;
     if (id !== undefined && end !== undefined) lastEnds.set(id, end);
   }
   for (const { ends } of clocks.values()) ends.sort((one, other) => one.at.tickMs - other.at.tickMs);

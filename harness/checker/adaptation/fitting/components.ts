@@ -69,7 +69,7 @@ function expand(
   if (isSeparate(to) && (!isEntry || drawing.nameOf([from]) !== undefined))
     return { host: { name: to, parent: id }, messages: callAndReply({ ...event, to, span }, component, 'receiver') };
   if (!isEntry) return {};
-  const name = named ?? from;
+  const name = to ?? from;
   if (!drawing.hasArrow(event, null, name)) return isSeparate(name) ? { host: { name, parent: undefined } } : {};
   const entry = { ...event, from: EXTERNAL_CALLER, to: name, span };
   return { host: { name, parent: id }, messages: callAndReply(entry, component, 'sender') };

@@ -1,0 +1,77 @@
+/** Fits a sample to a diagram whose participants are not mapped yet, with the passes that `check` uses. */
+import { fitEvents, type Drawing } from '../../checker/index.ts';
+import type { Contract } from '../../contract/index.ts';
+import { sequenceEvents, type SourcedEvent, type SpanEvent, type TraceEvent } from '../../trace/index.ts';
+import { hasName, nameSimilarity } from './name-similarity.ts';
+
+/** Which in-process components have lifelines of their own. */
+type Components = 'none' | 'tool' | 'all';
+
+/** The distinct ways to fit the events, the likeliest first. Names alone do not say whether a proxy or a tool is drawn. */
+export function fittingsOf(contract: Contract, all: readonly SourcedEvent[]): (readonly TraceEvent[])[] {
+  const words = new Set(contract.drawn.flatMap(({ text }) => text.toUpperCase().split(/[^\w/]+/u)));
+  const events = withoutHousekeeping(all, ({ label }) => words.has(label.toUpperCase()));
+  const hasComponents = events.some(({ event }) => event.span?.component !== undefined);
+  const found = new Map<string, readonly TraceEvent[]>();
+  for (const hidesProxies of [true, false])
+    for (const components of hasComponents ? (['tool', 'all', 'none'] as const) : (['none'] as const)) {
+      const fitted = fitEvents(guessedDrawing(contract, hidesProxies, components), events);
+      const key = [...new Set(fitted.map(({ event: { from, to, kind } }) => `${from}>${to} ${kind}`))].join();
+      const isChanged = fitted.some(({ original }) => original !== undefined);
+      if (!found.has(key))
+        found.set(
+          key,
+          (isChanged ? sequenced(fitted) : fitted).map(({ event }) => event),
+        );
+    }
+  return [...found.values()];
+}
+
+/** Leaves out the housekeeping calls that are not wanted, and their replies. */
+export function withoutHousekeeping(
+  events: readonly SourcedEvent[],
+  isWanted: (call: TraceEvent) => boolean,
+): readonly SourcedEvent[] {
+  const wanted = new Set<string | undefined>();
+  return events.filter(({ event }) => {
+    if (event.span?.isHousekeeping !== true) return true;
+    if (event.kind !== 'reply' && isWanted(event)) wanted.add(event.id);
+    return wanted.has(event.replyTo ?? event.id);
+  });
+}
+
+/** Brokers always stay, because the search considers each delivery with and without its broker. */
+function guessedDrawing({ lifelines }: Contract, hidesProxies: boolean, components: Components): Drawing {
+  const isDrawn = (name: string): boolean => lifelines.some((lifeline) => nameSimilarity(lifeline, name) >= 0.5);
+  const drawnServices = new Map<string, boolean>();
+  return {
+    // A component has several names, and a service only one.
+    nameOf([name = '', ...aliases]) {
+      if (aliases.length > 0) return undefined;
+      if (!drawnServices.has(name)) drawnServices.set(name, !hidesProxies || isDrawn(name));
+      return drawnServices.get(name) === true ? name : undefined;
+    },
+    isSameParticipant: () => false,
+    receiverOf({ span }) {
+      const names = span?.component?.names ?? [];
+      if (components !== 'all' && !names.includes(components)) return undefined;
+      return names.find((name) => lifelines.some((lifeline) => hasName(lifeline, name))) ?? names[0];
+    },
+    hasArrow: ({ kind }, from, to) => kind !== 'self' || from !== to,
+  };
+}
+
+/** Copies of the events with new positions, trace by trace. */
+function sequenced(events: readonly SourcedEvent[]): readonly SourcedEvent[] {
+  const traces = new Map<string | undefined, SpanEvent[]>();
+  for (const { event, source, line } of events) {
+    if (event.span === undefined) continue;
+    const trace = traces.get(event.traceId) ?? [];
+    traces.set(event.traceId, trace);
+    trace.push({ event: { ...event, span: event.span }, source, line });
+  }
+  let count = 0;
+  return [...traces.values()].flatMap((trace) =>
+    sequenceEvents(trace, 2 * ((count += trace.length) - trace.length) + 1),
+  );
+}
