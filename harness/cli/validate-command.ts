@@ -43,8 +43,7 @@ interface Gap {
   readonly closest?: string;
 }
 
-const EMPTY_HINT =
-  'hint: the trace has no events; exercise the system first, for example with conformance --target URL --endpoint URL';
+const TEXT_MAX = 60;
 
 /** `asdrawn validate`: names what a trace lacks for each diagram. Returns the exit code. */
 export async function validateCommand(io: Io, paths: readonly string[], options: ValidateOptions): Promise<number> {
@@ -80,7 +79,7 @@ function toGap({ required, problem, attributes, closest }: MissingEvent): Gap {
   return {
     file,
     line,
-    event: `${participants}, ${kind}${label === undefined ? ` (${text})` : `: ${label}`}`,
+    event: `${participants}, ${kind}${label === undefined ? ` (${text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text})` : `: ${label}`}`,
     problem,
     attributes,
     ...(closest && { closest: `${closest.source}:${closest.line} ${closest.event.label}` }),
@@ -104,7 +103,7 @@ function skippedChecks(contracts: readonly Contract[], { events }: Trace): reado
 }
 
 function validationText(result: Validation): string {
-  const lines = result.events === 0 ? [] : [...result.specs.flatMap(specLines), '', ...notCheckedLines(result)];
+  const lines = [...result.specs.flatMap(specLines), '', ...notCheckedLines(result)];
   return shortenedLines(
     [...lines, ...conclusion(result)].map((line) => `${withoutWorkflowCommands(printable(line))}\n`).join(''),
   );
@@ -127,15 +126,13 @@ function specLines({ name, file, required, present, missing }: Validation['specs
   ];
 }
 
-function conclusion({ specs, events, exitCode }: Validation): readonly string[] {
+function conclusion({ specs, exitCode }: Validation): readonly string[] {
   if (exitCode === 0) return ['✓ the trace has an event for every arrow; their order was not checked (exit code 0)'];
   const lacking = specs.filter(({ required, present }) => present < required).length;
   const attributes = [...new Set(specs.flatMap(({ missing }) => missing.flatMap((gap) => gap.attributes)))];
   return [
     `✗ events are missing for ${lacking} of ${specs.length} diagrams (exit code ${exitCode})`,
     ...(attributes.length === 0 ? [] : [`missing attributes: ${attributes.join(', ')}`]),
-    events === 0
-      ? EMPTY_HINT
-      : 'hint: an event is also missing if the system has not yet performed that flow or branch',
+    'hint: an event is also missing if the system has not yet performed that flow or branch',
   ];
 }

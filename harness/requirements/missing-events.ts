@@ -106,8 +106,8 @@ const kindTest = ({ message: { kind, receipt } }: RequiredEvent): Test => ({
   }),
 });
 
-const labelTest = ({ when: _when, ...match }: Matcher): Test => ({
-  passes: matcherOf(match),
+const labelTest = (match: Matcher): Test => ({
+  passes: matcherOf({ ...match, when: 'true' }),
   explain: (events) => ({
     problem: `no event has this label; found ${examples(similarFirst(events, labelOf(match) ?? ''), (event) => event.label)}`,
     closest: undefined,

@@ -90,7 +90,7 @@ class Handler(BaseHTTPRequestHandler):
         try:
             body = json.loads(self.rfile.read(int(self.headers.get("content-length", 0))) or "{}")
             status, content = self.server.respond(self.command, url.path, dict(parse_qsl(url.query)), body)
-        except (KeyError, TypeError, ValueError) as error:
+        except (AttributeError, KeyError, TypeError, ValueError) as error:
             status, content = failure(HTTPStatus.BAD_REQUEST, f"invalid request: {error!r}")
         data = (content if isinstance(content, str) else json.dumps(content)).encode()
         self.send_response(status)
