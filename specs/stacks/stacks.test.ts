@@ -20,14 +20,11 @@ async function checkRecording(stack: Stack, variant: Variant) {
 }
 
 describe.each(STACKS)('the $name example', (stack) => {
-  // The Python example needs support for undrawn proxies.
-  const verdictTest = stack.name === 'python' ? test.skip : test;
-
-  verdictTest('conforms without its bug', async () => {
+  test('conforms without its bug', async () => {
     expect(findDifferences(stack, 'good', await checkRecording(stack, 'good'))).toEqual([]);
   });
 
-  verdictTest('violates at the right arrow with its bug', async () => {
+  test('violates at the right arrow with its bug', async () => {
     const result = await checkRecording(stack, 'bug');
     expect(findDifferences(stack, 'bug', result)).toEqual([]);
     expect(findDifferences({ ...stack, bug: { ...stack.bug, arrow: 'another arrow' } }, 'bug', result)).not.toEqual([]);
