@@ -1,6 +1,6 @@
 import { Command, CommanderError } from 'commander';
 import { printableLines, withoutWorkflowCommands, type Diagnostic } from '../diagnostics/index.ts';
-import { maskOutput } from '../secrets/index.ts';
+import { maskOutput, setCustomSecrets } from '../secrets/index.ts';
 import { addBindCommand } from './commands/bind.ts';
 import { addCheckCommand } from './commands/check.ts';
 import { addConformanceCommand } from './commands/conformance.ts';
@@ -51,10 +51,17 @@ export async function runProgram(world: Io, args: readonly string[], version: st
     onErrors: (errors) => (run.errors = run.errors.concat(errors)),
     onReported: () => (run.isReported = true),
   };
-  const code = await parseAndRun({ io: observed, unmaskedOut: world.out }, args, version);
-  if (code === 'usage-error' || (code === EXIT_AUTHOR_ERROR && !run.isReported && VERDICT_COMMANDS.has(args[0] ?? '')))
-    await (await import('./gate/failed-run.ts')).reportFailedRun(io, args, run);
-  return code === 'usage-error' ? EXIT_AUTHOR_ERROR : code;
+  try {
+    const code = await parseAndRun({ io: observed, unmaskedOut: world.out }, args, version);
+    if (
+      code === 'usage-error' ||
+      (code === EXIT_AUTHOR_ERROR && !run.isReported && VERDICT_COMMANDS.has(args[0] ?? ''))
+    )
+      await (await import('./gate/failed-run.ts')).reportFailedRun(io, args, run);
+    return code === 'usage-error' ? EXIT_AUTHOR_ERROR : code;
+  } finally {
+    setCustomSecrets();
+  }
 }
 
 async function parseAndRun(

@@ -11,6 +11,7 @@ import type { Diagram } from '../diagram/index.ts';
 import { problem } from './files.ts';
 import { BindingFiles, type BindingOptions, type BindingsRead } from './input/binding-files.ts';
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';
+import { withoutPrivateText } from './input/project.ts';
 
 /** Options that select diagrams and say how to compile them. */
 export interface SpecOptions extends BindingOptions, SearchOptions, CompileOptions {
@@ -58,7 +59,7 @@ export async function loadSpecs(paths: readonly string[], options: SpecOptions):
   return {
     specs: compiled.flatMap(({ value }) => value ?? []),
     diagrams: wanted.map(({ value }) => value),
-    diagnostics: unique([...diagnostics, ...compiled.flatMap((read) => read.diagnostics)]),
+    diagnostics: unique(withoutPrivateText([...diagnostics, ...compiled.flatMap((read) => read.diagnostics)])),
     passedOver,
     sources,
   };

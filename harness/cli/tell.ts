@@ -1,4 +1,5 @@
 import { hasErrors, printable, renderDiagnostic, type Diagnostic } from '../diagnostics/index.ts';
+import { isLinkToPrivateFile, withoutPrivateText } from './input/project.ts';
 import type { Io } from './io.ts';
 
 /** How many distinct diagnostics are printed in full: a trace's first 20, plus the one that counts the rest. */
@@ -15,13 +16,14 @@ export function tell(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<st
 }
 
 /** Prints diagnostics of every severity, errors first. Repeats are printed once, with their count and locations. */
-export function tellAll(io: Io, diagnostics: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
+export function tellAll(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
+  const diagnostics = withoutPrivateText(all);
   const errorsFirst = diagnostics.toSorted((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'));
   const groups = groupBy(errorsFirst, ({ code, severity, message, hint }) =>
     JSON.stringify([code, severity, message, hint]),
   );
   for (const [first, ...repeats] of groups.slice(0, PRINTED_MAX)) {
-    io.err(`${renderDiagnostic(first, sources.get(first.file))}\n`);
+    io.err(`${renderDiagnostic(first, isLinkToPrivateFile(first.file) ? undefined : sources.get(first.file))}\n`);
     if (repeats.length > 0) io.err(`(${repeats.length + 1} times; also at ${locationsOf(repeats)})\n`);
   }
   for (const rest of groupBy(groups.slice(PRINTED_MAX).flat(), ({ code }) => code))

@@ -49,6 +49,11 @@ export function readConfig(text: string, file: string): ConfigRead {
   // The schema uses only built-in keywords, so every error is a DefinedError.
   if (!validate(config)) return failed((validate.errors as DefinedError[]).map((error) => errorAt(...explain(error))));
 
+  const invalid = Object.entries(config.mask ?? {}).flatMap(([key, sources]) =>
+    sources.flatMap((source, index) => expressionProblems(source).map((one) => errorAt(['mask', key, index], one))),
+  );
+  if (invalid.length > 0) return failed(invalid);
+
   const [first, second] = ['trace', 'endpoint', 'command'].filter((key) => key in config);
   if (first === undefined || second === undefined) return { value: { config, errorAt }, diagnostics: [], ...paths };
   const message = `"${first}" and "${second}" are both trace sources`;
@@ -60,6 +65,16 @@ const invalidYaml = (reason: string): Problem => ({
   message: `invalid YAML: ${reason}`,
   hint: 'check the indentation, and quote values that start with * or { or contain ": "',
 });
+
+function expressionProblems(source: string): readonly Problem[] {
+  try {
+    RegExp(source);
+    return [];
+  } catch (error) {
+    const message = `invalid regular expression: ${String(error).replace(/^[^]*: /, '')}`;
+    return [{ code: 'CFG103', message, hint: 'write it in single quotes, without slashes or flags' }];
+  }
+}
 
 function explain(error: DefinedError): readonly [ConfigPath, Problem] {
   const path = error.instancePath

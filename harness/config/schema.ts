@@ -17,6 +17,7 @@ export interface Config {
     readonly github?: boolean;
     readonly traceUrl?: string;
   };
+  readonly mask?: { readonly values?: readonly string[]; readonly attributes?: readonly string[] };
   readonly minCoverage?: number;
   readonly sure?: boolean;
   readonly partial?: boolean;
@@ -72,6 +73,10 @@ export const CONFIG_SCHEMA = {
           ...text('A link to your trace viewer: an http or https URL that contains {traceId}.'),
           pattern: '^https?://[^/{]+/.*\\{traceId\\}',
         },
+      }),
+      mask: mapping('Further secrets to mask in reports and result files, as JavaScript regular expressions.', {
+        values: list('A list of expressions. Every match is masked.', TEXT),
+        attributes: list('A list of expressions. An attribute whose name contains a match is masked entirely.', TEXT),
       }),
       minCoverage: {
         description: 'Fail if diagram coverage is below this percentage (0 to 100).',

@@ -1,3 +1,4 @@
+import { customRanges } from './custom.ts';
 import { isPlaceholder, SECRET_PATTERNS } from './patterns.ts';
 
 /** The text that replaces a secret. */
@@ -9,14 +10,15 @@ const KNOWN_LENGTH_MIN = 4;
 type Range = readonly [start: number, end: number];
 
 /** Masks the secrets in a text. `known` lists further values to mask wherever they occur, such as header values. */
-export const maskText = (text: string, known: Iterable<string> = []): string => createMasker(known)(text);
+export const maskText = (text: string, known: Iterable<string> = []): string =>
+  createMasker(known)(text, customRanges(text));
 
 /** Masks each character of a secret separately, so that columns stay valid. Use it for code frames. */
 export const maskKeepingLength = (text: string): string =>
-  replaceRanges(text, patternRanges(text), (secret) => secret.replace(/[^\n]/g, '•'));
+  replaceRanges(text, [...patternRanges(text), ...customRanges(text)], (secret) => secret.replace(/[^\n]/g, '•'));
 
 /** Whether `maskText` would change the text. */
-export const hasSecret = (text: string): boolean => patternRanges(text).length > 0;
+export const hasSecret = (text: string): boolean => patternRanges(text).length + customRanges(text).length > 0;
 
 interface Output {
   readonly out: (text: string) => void;
@@ -27,30 +29,33 @@ interface Output {
 export const maskOutput = <T extends Output>(output: T): T => ({
   ...output,
   out: (text: string) => {
-    output.out(maskText(text));
+    // A custom pattern could break JSON. Reports have applied those to their data.
+    output.out(createMasker([])(text));
   },
   err: (text: string) => {
     output.err(maskText(text));
   },
 });
 
-/** Like `maskText`, but indexes the known values once for many texts. */
-export function createMasker(known: Iterable<string>): (text: string) => string {
+/** Indexes the known values once for many texts. The result masks them, the built-in secrets, and any `more` ranges. */
+export function createMasker(known: Iterable<string>): (text: string, more?: readonly Range[]) => string {
   const values = new Set([...known].filter((value) => value.length >= KNOWN_LENGTH_MIN));
   const lengthsByPrefix = new Map<string, Set<number>>();
   for (const value of values) {
     const prefix = value.slice(0, KNOWN_LENGTH_MIN);
     lengthsByPrefix.set(prefix, (lengthsByPrefix.get(prefix) ?? new Set<number>()).add(value.length));
   }
-  return (text) => {
-    const ranges = patternRanges(text);
+  return (text, more = []) => {
+    const ranges = [...patternRanges(text), ...more];
     for (let start = 0; values.size > 0 && start < text.length; start++)
       for (const length of lengthsByPrefix.get(text.slice(start, start + KNOWN_LENGTH_MIN)) ?? [])
         if (values.has(text.slice(start, start + length))) ranges.push([start, start + length]);
-    // Line breaks stay, so that line numbers after a multi-line key remain correct.
-    return replaceRanges(text, ranges, (secret) => MASK + secret.replace(/[^\n]+/g, ''));
+    return replaceRanges(text, ranges, keepLineBreaks);
   };
 }
+
+/** Line breaks stay, so that line numbers after a multi-line key remain correct. */
+const keepLineBreaks = (secret: string): string => MASK + secret.replace(/[^\n]+/g, '');
 
 function patternRanges(text: string): Range[] {
   const ranges: Range[] = [];

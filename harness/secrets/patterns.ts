@@ -89,11 +89,15 @@ export const SECRET_PATTERNS: readonly SecretPattern[] = [
   },
   { pattern: /\b(?:password|identified by) '(?<value>[^'"\\\n]{1,200})'/dgi },
   { pattern: /\bAUTH (?:[a-z]{1,40} )?(?<value>[^\s"'\\]+)/dg, accepts: (_name, value) => looksGenerated(value) },
-  // Credentials with a recognizable format: JWT, AWS, GitHub, GitLab, Slack, Stripe, Google, PEM
+  // Credentials with a recognizable format: JWT, AWS, GitHub, GitLab, Slack, Stripe, Google, AI services, npm, PyPI, PEM
   { pattern: /(?<![\w-])(?<value>eyJ[\w-]{6,}\.[\w-]{2,}\.[\w-]*)/dg },
   {
     pattern:
       /(?<![\w-])(?<value>(?:AKIA|ASIA)[A-Z\d]{16}|(?:gh[pousr]_|github_pat_|glpat-|xox[abprs]-|[sr]k_(?:live|test)_|AIza)[\w-]{10,})/dg,
+  },
+  {
+    pattern: /(?<![\w-])(?<value>(?:sk-|hf_|gsk_|xai-|npm_|pypi-)[\w-]{20,})/dg,
+    accepts: (_name, value) => /^sk-(?:proj|ant|svcacct|admin)-/.test(value) || /[a-z\d]{20}/i.test(value),
   },
   { pattern: /BEGIN [A-Z ]{0,20}PRIVATE KEY-----(?<value>(?:[A-Za-z\d+/=\s]|\\[nr]){1,16384})/dg },
 ];

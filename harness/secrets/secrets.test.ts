@@ -28,6 +28,8 @@ const SECRETS = [
   ['run --db-password FAKE12', 'run --db-password •••'],
   ['GET /verify/eyJhbGciOi.eyJFAKE.FAKE', 'GET /verify/•••'],
   ['with ghp_FAKEFAKEFAKE', 'with •••'],
+  ['rejected sk-proj-FAKE_0000-fake-1111-FAKE', 'rejected •••'],
+  ['with sk-FAKE0000fake1111FAKE2222', 'with •••'],
   ['BEGIN PRIVATE KEY-----\nFAKE\n-----END', 'BEGIN PRIVATE KEY-----•••\n\n-----END'],
 ];
 
@@ -54,6 +56,7 @@ test.each([
   'http://localhost:3000/users/ann@example.com',
   'k8s.secret.name=registry usage.input_tokens=12',
   'UPDATE users SET password=$1',
+  'GET /docs/sk-learn-model-selection-guide',
   'GET /x?withCredentials=true',
 ])('leaves %j alone', (text) => {
   expect(maskText(text)).toBe(text);
@@ -94,4 +97,57 @@ test('masks both output streams', () => {
   io.out('token=a');
   io.err('token=b');
   expect(written).toEqual(['token=•••', 'token=•••']);
+});
+
+test.each([
+  [
+    'postgresql',
+    "SELECT a1 FROM t WHERE b = 'it''s' AND c > 4.5 AND d = $1",
+    "SELECT a1 FROM t WHERE b = '•••' AND c > ••• AND d = $1",
+  ],
+  [
+    'postgresql',
+    `/* don't */ UPDATE "t's" SET a = $x$b$x$, c = 'cut off`,
+    `/* don't */ UPDATE "t's" SET a = •••, c = '•••'`,
+  ],
+  ['postgresql', "INSERT INTO t VALUES ('a\\', 'b')", "INSERT INTO t VALUES ('•••'"],
+  ['postgresql', `INSERT INTO t VALUES ('{"a": "b"}', ?)`, "INSERT INTO t VALUES ('•••', ?)"],
+  ['mysql', 'UPDATE `t` SET a = "b", c = 0xFF', 'UPDATE `t` SET a = "•••", c = •••'],
+  ['sqlite', 'SELECT "t"."a" FROM "t" WHERE "t"."b" = "c"', 'SELECT "t"."a" FROM "t" WHERE "t"."b" = "•••"'],
+  ['mongodb', '{"find":"?","filter":{"email":"a\\"b","age":41}}', '{"find":"?","filter":{"email":"•••","age":•••}}'],
+  ['redis', 'SET cart:1 two\nlines EX 60\nGET cart:2', 'SET cart:1 •••\nGET cart:2'],
+  ['redis', 'SET cart:1 [1 other arguments]', 'SET cart:1 [1 other arguments]'],
+  ['redis', 'auth word', 'auth •••'],
+])('masks the data in a statement for %s: %j', (system, statement, masked) => {
+  const event = (text: string) => ({
+    attributes: { 'db.system': system, 'db.statement': text, 'db.query.text': text },
+  });
+  expect(maskData(event(statement))).toEqual(event(masked));
+  expect(maskData(event(masked))).toEqual(event(masked));
+});
+
+test.each([
+  ['db.query.parameter.0', '•••'],
+  ['db.query.parameter.name', '•••'],
+  ['db.statement.parameters', '•••'],
+  ['jdbc.params[0]', '•••'],
+  ['gen_ai.input.messages', '•••'],
+  ['gen_ai.prompt.0.content', '•••'],
+  ['gen_ai.tool.call.arguments', '•••'],
+  ['llm.output_messages.0.message.content', '•••'],
+  ['input.value', '•••'],
+  ['gen_ai.prompt.name', 'text'],
+  ['gen_ai.request.model', 'text'],
+  ['db.query.summary', 'text'],
+])('the attribute %s is shown as %s', (name, shown) => {
+  expect(maskData({ attributes: { [name]: 'text' } }).attributes[name]).toBe(shown);
+});
+
+test('masks the literals of SQL in labels and messages, but not in the diagram', () => {
+  const data = (value: string) => ({
+    label: `update t set a = '${value}'`,
+    text: `"SELECT a FROM t WHERE b='${value}'" isn't drawn`,
+    arrows: [{ text: "UPDATE t SET a = 'paid'" }],
+  });
+  expect(maskData(data('paid'))).toEqual(data('•••'));
 });

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { ConfigFile } from '../../config/index.ts';
+import { setCustomSecrets } from '../../secrets/index.ts';
 import { readText } from '../files.ts';
 import type { Io } from '../io.ts';
 import { tell } from '../tell.ts';
@@ -19,7 +20,7 @@ export interface LoadedConfig extends ConfigFile {
 export const findConfig = (option: string | false | undefined): string | undefined =>
   option === false ? undefined : (option ?? [DEFAULT_FILE, ALTERNATIVE_FILE].find((file) => existsSync(file)));
 
-/** Reads a config file and prints its errors. `reportFiles` is filled even if `loaded` is null because of errors. */
+/** Reads a config file, prints its errors and starts to mask its secrets. `reportFiles` is filled even if `loaded` is null because of errors. */
 export async function loadConfig(
   io: Io,
   file: string,
@@ -36,6 +37,7 @@ export async function loadConfig(
   const { readConfig } = await import('../../config/index.ts');
   const { value, diagnostics, reportFiles, junitFile } = readConfig(text, file);
   tell(io, diagnostics, new Map([[file, text]]));
+  setCustomSecrets(value?.config.mask);
   const folder = dirname(file);
   const locate = (path: string): string => (isAbsolute(path) || path === '-' ? path : join(folder, path));
   return {

@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, sep } from 'node:path';
 import type { IncludeResolver } from '../../dialects/lazy.ts';
 import { reasonOf } from '../files.ts';
+import { isInside, projectRootOf } from './project.ts';
 
 const INCLUDE_BYTES_MAX = 16 * 1024 * 1024;
 
@@ -15,7 +16,9 @@ export function createIncludeResolver(path: string, texts: Map<string, string>):
     const file = isAbsolute(target) ? target : join(dirname(from), target.replaceAll('\\', '/'));
     try {
       root ??= projectRootOf(realpathSync(path));
-      if (!isInside(realpathSync(file), root)) return { error: 'it is outside the project' };
+      const real = realpathSync(file);
+      // CI jobs keep their access token in .git/config.
+      if (!isInside(real, root) || real.split(sep).includes('.git')) return { error: 'it is outside the project' };
       const stats = statSync(file);
       if (!stats.isFile() || stats.size > INCLUDE_BYTES_MAX)
         return { error: 'it is not a regular file of at most 16 MiB' };
@@ -26,18 +29,4 @@ export function createIncludeResolver(path: string, texts: Map<string, string>):
       return { error: reasonOf(error) };
     }
   };
-}
-
-/** The enclosing Git repository; else the current folder if it contains the path; else the path's own folder. */
-function projectRootOf(path: string): string {
-  const start = statSync(path).isDirectory() ? path : dirname(path);
-  for (let folder = start; folder !== dirname(folder); folder = dirname(folder))
-    if (existsSync(join(folder, '.git'))) return folder;
-  const current = realpathSync(resolve());
-  return current !== dirname(current) && isInside(start, current) ? current : start;
-}
-
-function isInside(path: string, folder: string): boolean {
-  const route = relative(folder, path);
-  return route.split(sep)[0] !== '..' && !isAbsolute(route);
 }

@@ -1,0 +1,28 @@
+/** The secrets that the config adds. They are set for the whole process, so that no output can miss them. */
+
+/** Regular expressions. */
+export interface CustomSecrets {
+  /** Every match in a text is masked. */
+  readonly values?: readonly string[];
+  /** An attribute is masked entirely if its name contains a match. */
+  readonly attributes?: readonly string[];
+}
+
+let values: readonly RegExp[] = [];
+let attributes: readonly RegExp[] = [];
+
+/** Replaces the custom secrets. Throws if an expression is invalid. */
+export function setCustomSecrets(secrets: CustomSecrets = {}): void {
+  values = (secrets.values ?? []).map((source) => new RegExp(source, 'g'));
+  attributes = (secrets.attributes ?? []).map((source) => new RegExp(source));
+}
+
+export const isCustomSecretName = (name: string): boolean => attributes.some((pattern) => pattern.test(name));
+
+/** The start and end of each custom secret in a text. */
+export const customRanges = (text: string): (readonly [number, number])[] =>
+  values.flatMap((pattern) =>
+    [...text.matchAll(pattern)]
+      .filter(([match]) => match !== '')
+      .map(({ 0: match, index }) => [index, index + match.length] as const),
+  );
