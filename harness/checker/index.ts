@@ -15,3 +15,4 @@ export { pairLifelines, type LifelinePairs } from './equivalence/pair-lifelines.
 export { checkLogs, POSSIBLE, problemOfLogs, type CheckLogsOptions } from './multi-trace/check-logs.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './adaptation/event-arrows.ts';
 export { EventMatcher } from './matching/pattern.ts';
+export { labelTestOf } from './adaptation/label-test.ts';

@@ -1,3 +1,4 @@
+import { labelTestOf } from '../../checker/index.ts';
 import {
   readStatusRule,
   type Contract,
@@ -6,6 +7,7 @@ import {
   type UrlTemplate,
 } from '../../contract/index.ts';
 import type { Diagram, FragmentKind } from '../../diagram/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
 
 /** One operand of a fragment that encloses an arrow. */
 export interface Scope {
@@ -28,6 +30,8 @@ export interface Arrow {
   readonly status: StatusRule | undefined;
   /** The HTTP request that its label names. */
   readonly template: UrlTemplate | undefined;
+  /** Whether `check` accepts the event's label for this arrow without a binding. */
+  readonly matchesAsDrawn: (event: TraceEvent) => boolean;
 }
 
 /** The arrows between two lifelines, from top to bottom. */
@@ -37,9 +41,14 @@ export function arrowsOf(diagram: Diagram, contract: Contract): readonly Arrow[]
   return diagram.messages.flatMap(({ from: sender, to: receiver, head, text }, index) => {
     const [drawn, from, to] = [contract.drawn[index], lifelines.get(sender), lifelines.get(receiver)];
     if (drawn === undefined || from === undefined || to === undefined) return [];
-    const template = contract.messages.find((message) => message.drawn === index)?.match.template;
+    const match = contract.messages.find((message) => message.drawn === index)?.match;
+    const label = {
+      status: readStatusRule(text),
+      template: match?.template,
+      matchesAsDrawn: match === undefined ? () => false : labelTestOf(match),
+    };
     const isOneWay = head === 'open' || head === 'cross';
-    return [{ drawn, from, to, scopes: scopes.get(index) ?? [], isOneWay, status: readStatusRule(text), template }];
+    return [{ drawn, from, to, scopes: scopes.get(index) ?? [], isOneWay, ...label }];
   });
 }
 

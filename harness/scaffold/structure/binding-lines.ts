@@ -3,6 +3,7 @@ import { addressOf } from '../scaffold.ts';
 import { comment, plural, scalar, section } from '../yaml-text.ts';
 import type { ArrowEntry, EntryDetails } from './entries.ts';
 import type { InstanceKey } from './instance-key.ts';
+import { shareProcess } from './layers.ts';
 import { hasName } from './name-similarity.ts';
 import { cached } from './occurrences.ts';
 import type { Mapping, MappingProblem } from './problem.ts';
@@ -12,11 +13,14 @@ export interface Draft {
   readonly mapping: Mapping;
   readonly key: InstanceKey;
   readonly entries: readonly ArrowEntry[];
+  /** Top-level keys, such as `unawaited`, as lines of YAML. */
+  readonly rules: readonly string[];
 }
 
 /** The draft as lines of YAML. */
-export const draftLines = (problem: MappingProblem, { mapping, key, entries }: Draft): readonly string[] => [
+export const draftLines = (problem: MappingProblem, { mapping, key, entries, rules }: Draft): readonly string[] => [
   ...keyLines(key),
+  ...rules,
   ...participantLines(problem, mapping),
   ...section(
     'messages',
@@ -44,8 +48,9 @@ function keyLines(key: InstanceKey): readonly string[] {
   ];
 }
 
-function participantLines(problem: MappingProblem, { names }: Mapping): readonly string[] {
+function participantLines(problem: MappingProblem, mapping: Mapping): readonly string[] {
   const { contract, arrows, pools } = problem;
+  const { names } = mapping;
   const [mapped, missing]: [string[], string[]] = [[], []];
   for (const [index, lifeline] of contract.lifelines.entries()) {
     const name = names.get(index);
@@ -56,18 +61,21 @@ function participantLines(problem: MappingProblem, { names }: Mapping): readonly
       if (isExpected) missing.push(comment(`${key}: not found in the trace`, 2));
     } else if (!hasName(lifeline, name)) {
       const pool = pools.get(name);
-      const reason =
-        name === EXTERNAL_CALLER
-          ? 'any caller that records no spans'
-          : problem.nameSimilarity(index, name) >= 0.5
-            ? 'similar name'
-            : 'same position in the call tree';
+      const reason = reasonForName(problem, mapping, index, name);
       mapped.push(
         `  ${key}: ${pool === undefined ? scalar(name) : `[${pool.map(scalar).join(', ')}]`} ${comment(reason)}`,
       );
     }
   }
   return section('participants', mapped, missing);
+}
+
+function reasonForName(problem: MappingProblem, mapping: Mapping, lifeline: number, name: string): string {
+  if (name === EXTERNAL_CALLER) return 'any caller that records no spans';
+  const first = problem.arrows.find(({ from, to }) => from === lifeline || to === lifeline);
+  if (first?.to === lifeline && first.from !== lifeline && shareProcess(problem, mapping, first.from, lifeline))
+    return `same process as ${problem.labelOf(first.from)}`;
+  return problem.nameSimilarity(lifeline, name) >= 0.5 ? 'similar name' : 'same position in the call tree';
 }
 
 /** The key under `messages` for an arrow, and all arrows that this key addresses. */
@@ -107,7 +115,8 @@ function noteOn(group: readonly ArrowEntry[]): string {
   const events = new Set(group.flatMap(({ choice }) => (choice.kind === 'message' ? choice.node.events : []))).size;
   const others = [...new Set(group.flatMap(({ alternatives }) => alternatives))].join(' or ');
   const doubt = others === '' ? '' : `; ${group.some(isOrderOnly) ? 'ORDER ONLY, ' : ''}could also be ${others}`;
-  return comment(`${lines}${events === 0 ? '' : `: ${plural(events, 'event')}`}${doubt}`);
+  const repeats = group.some(({ details }) => details.times?.endsWith('+')) ? '; REPEATS in the sample' : '';
+  return comment(`${lines}${events === 0 ? '' : `: ${plural(events, 'event')}`}${repeats}${doubt}`);
 }
 
 function openLines(problem: MappingProblem, entry: ArrowEntry): readonly string[] {

@@ -1,17 +1,19 @@
 import { readPattern } from '../../contract/index.ts';
 import { MASK } from '../../secrets/index.ts';
-import { EXTERNAL_CALLER } from '../../trace/index.ts';
 import { printShape } from '../label-shapes.ts';
 import { escapeRegExp, exactPattern } from '../patterns.ts';
-import { isConditional, isDrawnAsCall, type Arrow } from './arrows.ts';
+import { isDrawnAsCall, type Arrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import type { InstanceKey } from './instance-key.ts';
 import type { Choice, Mapping, MappingProblem } from './problem.ts';
 import { isHealthCheck } from './scoring.ts';
+import { unobservableReasons } from './unobservable.ts';
 
 /** The keys of an entry under `messages` that structure can infer. */
 export interface EntryDetails {
   readonly match?: string;
+  readonly when?: string;
+  readonly times?: '0..1' | '0+' | '1+';
   readonly reply?: boolean;
   readonly call?: true;
   readonly inside?: false;
@@ -31,55 +33,31 @@ const ALTERNATIVES_MAX = 3;
 
 /** Translates a mapping into one binding entry per arrow. */
 export function entriesFor(problem: MappingProblem, mapping: Mapping, key: InstanceKey): readonly ArrowEntry[] {
+  const reasons = unobservableReasons(problem, mapping);
   return problem.arrows.flatMap((arrow, at) => {
     const choice = mapping.choices[at];
     if (choice === undefined) return [];
     const others = alternativesTo(problem, mapping, arrow, choice).map((node) => patternOf(node, key));
-    const isAnswered = mapping.choices.some((other) => other.kind === 'reply' && other.call === at);
     const details: EntryDetails =
       choice.kind === 'message'
-        ? { match: patternOf(choice.node, key), ...(isAnswered && !isDrawnAsCall(arrow) ? { call: true } : {}) }
-        : otherDetails(problem, mapping, arrow, choice);
+        ? { match: patternOf(choice.node, key), ...messageDetails(problem, mapping, arrow, at) }
+        : otherDetails(arrow, choice, reasons[at]);
     return [{ arrow, choice, details, alternatives: [...new Set(others)].slice(0, ALTERNATIVES_MAX) }];
   });
 }
 
-function otherDetails(problem: MappingProblem, mapping: Mapping, arrow: Arrow, choice: Choice): EntryDetails {
-  if (choice.kind === 'reply') {
-    const call = mapping.choices[choice.call]?.kind === 'none' ? problem.arrows[choice.call] : undefined;
-    if (call !== undefined && whyUnobservable(problem, mapping, call) !== undefined)
-      return { unobservable: 'reply to an unobservable call' };
-    return arrow.drawn.style === 'solid' || arrow.isOneWay ? { reply: true } : {};
-  }
-  const unobservable = whyUnobservable(problem, mapping, arrow);
-  return unobservable === undefined ? {} : { unobservable };
+function messageDetails({ arrows }: MappingProblem, { choices }: Mapping, arrow: Arrow, at: number): EntryDetails {
+  if (choices.some((other) => other.kind === 'reply' && other.call === at))
+    return isDrawnAsCall(arrow) ? {} : { call: true };
+  const opposite = arrows.slice(0, at).findLastIndex(({ from, to }) => from === arrow.to && to === arrow.from);
+  // A delivery is no reply to the unobservable poll above it.
+  return arrow.drawn.style === 'dashed' && choices[opposite]?.kind === 'none' ? { reply: false } : {};
 }
 
-/** Only what a trace cannot show is excused. Any other arrow without events may be a bug, and stays in the contract. */
-function whyUnobservable(problem: MappingProblem, { names, choices }: Mapping, arrow: Arrow): string | undefined {
-  const { from, to, scopes, drawn, template } = arrow;
-  const above = problem.arrows.slice(0, problem.arrows.indexOf(arrow));
-  if (from === to) {
-    const tracesSteps = problem.arrows.some(
-      (other, at) => other.from === from && other.to === from && choices[at]?.seen,
-    );
-    return tracesSteps && scopes.some(isConditional) ? undefined : 'internal step that the sample does not record';
-  }
-  const opposite = choices[above.findLastIndex((other) => other.from === to && other.to === from)];
-  if (opposite?.kind === 'message') {
-    const isAcknowledgement =
-      opposite.node.kind === 'async' && drawn.style === 'dashed' && ACKNOWLEDGEMENT.test(drawn.text);
-    return isAcknowledgement ? 'acknowledgement of an asynchronous message' : undefined;
-  }
-  if (template !== undefined) return undefined;
-  if (problem.people.has(from) && !(names.has(from) && names.has(to))) return 'human action';
-  if (problem.people.has(to)) return 'shown to a person';
-  return opposite === undefined && names.get(to) === EXTERNAL_CALLER
-    ? 'sent to a caller that records no spans'
-    : undefined;
+function otherDetails(arrow: Arrow, { kind }: Choice, unobservable: string | undefined): EntryDetails {
+  if (unobservable !== undefined) return { unobservable };
+  return kind === 'reply' && (arrow.drawn.style === 'solid' || arrow.isOneWay) ? { reply: true } : {};
 }
-
-const ACKNOWLEDGEMENT = /^\s*$|\b(?:ack\w*|ok|accepted|(?:en)?queued|published|confirm\w*|stored|offset)\b/iu;
 
 function alternativesTo(
   problem: MappingProblem,
@@ -87,7 +65,7 @@ function alternativesTo(
   arrow: Arrow,
   choice: Choice,
 ): readonly CallNode[] {
-  if (choice.kind === 'reply') return [];
+  if (choice.kind === 'reply' || choice.kind === 'local') return [];
   const mapped = new Set<CallNode | null>(choices.flatMap((other) => (other.kind === 'message' ? [other.node] : [])));
   if (choice.kind === 'none')
     return problem.nodes.filter(
@@ -100,6 +78,7 @@ function alternativesTo(
   return problem
     .rivalsOf(choice.node)
     .filter((rival) => !isHealthCheck(rival.text))
+    .filter((rival) => problem.labelSimilarity(arrow, rival).access >= 0)
     .filter((rival) =>
       callees.every((callee) => problem.nodes.some(({ parent, to }) => parent === rival && to === callee)),
     );

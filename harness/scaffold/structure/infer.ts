@@ -1,4 +1,3 @@
-import { arrowsOfEvents } from '../../checker/index.ts';
 import { compileContract, type Contract } from '../../contract/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import type { Trace } from '../../trace/index.ts';
@@ -13,6 +12,8 @@ import { entriesFor, type ArrowEntry } from './entries.ts';
 import { fittingsOf } from './fittings.ts';
 import { instanceKeys, sharedIdAttribute } from './instance-key.ts';
 import { MappingProblem, type Mapping } from './problem.ts';
+import { refine } from './refine.ts';
+import { repaired } from './repairs.ts';
 import { undrawnCalls } from './scoring.ts';
 import { SEARCH_WIDTH, searchMappings } from './search.ts';
 
@@ -39,10 +40,10 @@ export function inferFromStructure(diagram: Diagram, sample: Sample, searchWidth
       const draft = refine(
         diagram,
         problem,
-        { mapping, key, entries: entriesFor(problem, mapping, key) },
+        { mapping, key, entries: entriesFor(problem, mapping, key), rules: [] },
         sample.trace,
       );
-      const found = verified(diagram, problem, draft, sample.trace);
+      const found = repaired(problem, draft, (one) => verified(diagram, problem, one, sample.trace));
       if (found !== null && (best === null || conformingShare(found) > conformingShare(best))) best = found;
       if (best !== null && (best.sample.outcome === 'conforms' || isUnrelated(best))) return best;
     }
@@ -82,7 +83,7 @@ function verified(diagram: Diagram, problem: MappingProblem, draft: Draft, trace
   };
 }
 
-/** Two signs must show that the sample is this flow: the first label, the other labels, few undrawn calls, a large exact fit. */
+/** Two signs must show that the sample is this flow: the first label, the other labels, few undrawn calls, a large exact fit, the participants. */
 function isShapeOnly(problem: MappingProblem, { mapping, entries }: Draft): boolean {
   const labels = problem.arrows.flatMap((arrow, at) => {
     const choice = mapping.choices[at];
@@ -93,54 +94,9 @@ function isShapeOnly(problem: MappingProblem, { mapping, entries }: Draft): bool
     similar[0],
     similar.filter(Boolean).length * 3 >= labels.length,
     undrawnCalls(problem, mapping) * 3 <= labels.length,
+    [...mapping.names].filter(([lifeline, name]) => problem.nameSimilarity(lifeline, name) >= 0.5).length >= 4 &&
+      !entries.some(isOpen),
     labels.length >= 5 && undrawnCalls(problem, mapping) === 0 && !entries.some(isOpen),
   ];
   return labels[0]?.isExact !== true && signs.filter(Boolean).length < 2;
-}
-
-/** Asks the real matcher which entries need another key, and which patterns are redundant. */
-function refine(diagram: Diagram, problem: MappingProblem, draft: Draft, trace: Trace): Draft {
-  const compile = (entries: readonly ArrowEntry[]): Contract =>
-    compileLines(diagram, draftLines(problem, { ...draft, entries })) ?? problem.contract;
-  const paired = withoutFalsePairs(draft.entries, compile(draft.entries));
-  const entries = withoutFalseNesting(paired, compile(paired));
-  const bare = entries.map((entry) => {
-    const {
-      arrow,
-      choice,
-      details: { match = '', ...details },
-    } = entry;
-    const isRedundant = choice.kind === 'message' && problem.labelSimilarity(arrow, choice.node).isExact;
-    // A drawn placeholder would become the instance key, unless the binding names one.
-    const affectsKey = match.includes('{') || (draft.key.kind !== 'traceId' && match.includes('*'));
-    return isRedundant && !affectsKey ? { ...entry, details } : entry;
-  });
-  if (bare.every((entry, at) => entry === entries[at])) return { ...draft, entries };
-  const [bound, asDrawn] = [arrowsOfEvents(compile(entries), trace), arrowsOfEvents(compile(bare), trace)];
-  const isSame = ({ arrow: { drawn } }: ArrowEntry): boolean =>
-    bound.every((arrows, event) => arrows.includes(drawn.index) === asDrawn[event]?.includes(drawn.index));
-  return { ...draft, entries: entries.map((entry, at) => (isSame(entry) ? (bare[at] ?? entry) : entry)) };
-}
-
-/** A dashed arrow reads as a reply, but a broker's delivery is no reply to the publish above it. */
-function withoutFalsePairs(entries: readonly ArrowEntry[], { messages }: Contract): readonly ArrowEntry[] {
-  return entries.map((entry) => {
-    const { arrow, choice, details } = entry;
-    const kind = messages.find(({ drawn }) => drawn === arrow.drawn.index)?.kind;
-    const isWrong = choice.kind === 'message' && kind !== 'send' && (kind !== 'call' || choice.node.kind !== 'call');
-    return isWrong ? { ...entry, details: { ...details, reply: false } } : entry;
-  });
-}
-
-/** An arrow drawn during a call must be its child. A separate request, or work for another drawn arrow, is not. */
-function withoutFalseNesting(entries: readonly ArrowEntry[], { messages }: Contract): readonly ArrowEntry[] {
-  return entries.map((entry) => {
-    const { arrow, choice, details } = entry;
-    const inside = messages.find(({ drawn }) => drawn === arrow.drawn.index)?.match.inside;
-    if (choice.kind !== 'message' || inside?.kind !== 'caller') return entry;
-    const call = entries.find((other) => other.arrow.drawn.index === messages[inside.call ?? -1]?.drawn)?.choice;
-    const { parent } = choice.node;
-    const isElsewhere = call?.kind === 'message' && parent !== null && parent !== call.node;
-    return isElsewhere ? { ...entry, details: { ...details, inside: false } } : entry;
-  });
 }

@@ -1,4 +1,5 @@
 import { foldLabel, type UrlTemplate } from '../../contract/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
 import { likenessOfWords, wordsOf } from '../words.ts';
 import type { Arrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
@@ -12,6 +13,8 @@ export interface LabelSimilarity {
   /** The label has a word of this node that its rivals lack. */
   readonly isDistinctive: boolean;
   readonly sharesWord: boolean;
+  /** 1 if both are reads or both are writes, -1 if one is a read and the other a write, and else 0. */
+  readonly access: number;
   /** From 0 to 1, with partial credit for synonyms. */
   readonly words: number;
 }
@@ -22,9 +25,10 @@ const PROTOCOL_VERBS: ReadonlySet<string> = new Set(wordsOf('get put post set se
 
 /** Compares a label with a node. Its rivals are the other nodes between the same participants under the same parent. */
 export function labelSimilarity(
-  { drawn: { text }, template }: Arrow,
+  { drawn: { text }, template, matchesAsDrawn }: Arrow,
   node: CallNode,
   rivals: readonly CallNode[],
+  example: TraceEvent | undefined,
 ): LabelSimilarity {
   const [drawn, traced] = [wordsOf(text), wordsOf(node.text)];
   const joined = drawn.slice(1).map((word, at) => `${drawn[at] ?? ''}${word}`);
@@ -34,16 +38,54 @@ export function labelSimilarity(
   const ofRivals = new Set(rivals.flatMap((rival) => wordsOf(rival.text)));
   const [drawnVerb, tracedVerb] = [text, node.text].map((label) => SQL_VERB.exec(label.trim())?.[0]);
   const isSameRequest = template !== undefined && isRequest(template, node);
+  const isMatched = example !== undefined && matchesAsDrawn(example);
+  const isOtherOperation =
+    template !== undefined && node.shape.method !== null
+      ? !isSameRequest
+      : (drawnVerb !== undefined && tracedVerb !== undefined && drawnVerb !== tracedVerb) ||
+        (isTransactionControl(text) &&
+          node.shape.method === null &&
+          shared.length === 0 &&
+          !isTransactionControl(node.text));
+  const accesses = new Set([accessOfLabel(text), accessOfNode(node)]);
   return {
-    isExact: isSameRequest || foldLabel(text.replace(/\{\w+\}/gu, '*')) === foldLabel(node.text),
-    contradicts:
-      template !== undefined && node.shape.method !== null
-        ? !isSameRequest
-        : drawnVerb !== undefined && tracedVerb !== undefined && drawnVerb !== tracedVerb,
+    isExact: isMatched || isSameRequest || foldLabel(text.replace(/\{\w+\}/gu, '*')) === foldLabel(node.text),
+    contradicts: isOtherOperation && !isMatched,
+    access: accesses.has(undefined) ? 0 : accesses.size === 1 ? 1 : -1,
     isDistinctive: shared.some((word) => !ofRivals.has(word)),
     sharesWord: shared.length > 0,
     words: (likenessOfWords(drawn, traced) + likenessOfWords(traced, [...drawn, ...shared])) / 2,
   };
+}
+
+/** Whether the label only begins or ends a database transaction. */
+export const isTransactionControl = (label: string): boolean =>
+  /^\W*(?:(?:begin|commit|roll ?back)|(?:begin|commit|roll ?back|start|open|end|close)(?: an?| the)?(?: db| database)? (?:transaction|txn?))\W*$/iu.test(
+    label,
+  );
+
+type Access = 'read' | 'write' | undefined;
+
+const READ_VERB =
+  /^\W*(?:read|get|list|fetch|find|select|query|look|search|load|retrieve|check|verify|count)(?:s|es|up)?(?![a-z])/u;
+const WRITE_VERB =
+  /^\W*(?:write|save|store|persist|create|insert|add|update|upsert|set|mark|flag|record|delete|remove|invalidate|evict|increment|decrement)s?(?![a-z])/u;
+const READ_OPERATION = /^(?:SELECT|GET|HEAD|MGET|HGET(?:ALL)?|HMGET|EXISTS|SMEMBERS|LRANGE|find(?:One)?|aggregate)\b/u;
+const WRITE_OPERATION =
+  /^(?:INSERT|UPDATE|DELETE|MERGE|PUT|PATCH|SET(?:EX|NX)?|HSET|DEL|UNLINK|INCR(?:BY)?|DECR(?:BY)?|insert|update|delete)\b/u;
+
+/** By the first word. `Find or create the user` may be either. */
+export function accessOfLabel(label: string): Access {
+  const text = label.replace(/\p{Lu}/u, (first, at: number) => (at === 0 ? first.toLowerCase() : first));
+  if (/\b(?:and|or)\b|[a-z](?:And|Or)[A-Z]|[&+/]/u.test(text)) return undefined;
+  return READ_VERB.test(text) ? 'read' : WRITE_VERB.test(text) ? 'write' : undefined;
+}
+
+/** By the SQL verb, cache command, HTTP method or RPC method. `POST` may be either. */
+export function accessOfNode({ text, shape }: CallNode): Access {
+  if (READ_OPERATION.test(text)) return 'read';
+  if (WRITE_OPERATION.test(text)) return 'write';
+  return shape.method === null ? accessOfLabel(text.slice(text.lastIndexOf('/') + 1)) : undefined;
 }
 
 /** `reserv` and `reservation`, `decrement` and `decrby`. */

@@ -10,6 +10,11 @@ const ROLES = [
     /\b(?:db|database|datastore|postgres\w*|\w*sql\w*|maria\w*|mongo\w*|dynamo\w*|cassandra|oracle|etcd)\b/u,
   ],
   ['broker', /\b(?:broker|queue|bus|topic|exchange|\w*mq|kafka|rabbit|nats|sqs|sns|pub ?sub|pulsar)\b/u],
+  [
+    'model',
+    /\b(?:llm|(?<!view |domain |data )model|gpt\w*|open ?ai|anthropic|claude|gemini|\w*llama\w*|mistral|bedrock)\b/u,
+  ],
+  ['tool', /\btools?\b/u],
   ['person', /\b(?:user|customer|admin|administrator|developer|visitor|shopper|buyer|guest|human|person)$/u],
   ['client', /\b(?:client|caller|^external|browser|mobile app|spa|ui|cli)$/u],
 ] as const;
@@ -24,7 +29,28 @@ const spaced = (name: string): string =>
     .toLowerCase();
 
 /** The kind of participant that a name suggests, if any. */
-export const roleOf = (name: string): Role | undefined => ROLES.find(([, words]) => words.test(spaced(name)))?.[0];
+export const roleOf = (name: string): Role | undefined =>
+  ADAPTER.test(spaced(name)) ? undefined : ROLES.find(([, words]) => words.test(spaced(name)))?.[0];
+
+/** Classes that wrap a peer. A diagram may draw the peer too, or let the class stand for it. */
+const ADAPTER =
+  /\b(?:repo|repository|dao|orm|adapter|sdk|template|publisher|producer|driver)$|(?<!\b(?:web|mobile|desktop|browser|test|api|http|rest|grpc|external|mcp)) client$/u;
+const COMPONENT =
+  /\b(?:controller|handler|view|resolver|routes?|middleware|filter|interceptor|guard|validator|mapper|serializer|parser|factory|builder|helper|utils?|manager|facade|use ?case|interactor|domain|entity|aggregate|listener|consumer|executor|runner|planner|calculator|formatter|encoder|hasher|generator|renderer|memory|layer|module|impl)$|^(?:service|in memory .*|local cache)$/u;
+
+/** Whether the name suggests a class or module, not a process of its own. */
+export const isComponent = (name: string): boolean => COMPONENT.test(spaced(name)) || isAdapter(name);
+
+export const isAdapter = (name: string): boolean => ADAPTER.test(spaced(name));
+
+/** Whether the name suggests a user interface or a proxy, whose callees are other processes. */
+export const isFrontTier = (name: string): boolean =>
+  roleOf(name) === 'client' ||
+  /\b(?:front ?end|web ?app|gateway|proxy|load balancer|lb|ingress|nginx|cdn)$/u.test(spaced(name));
+
+/** The usual instrumentation records no spans for mail, files and logs. */
+export const isRarelyTraced = (name: string): boolean =>
+  /\b(?:smtp|e?mail (?:server|relay)|file ?system|disk|log|logs|logger|console|metrics)\b/u.test(spaced(name));
 
 /** Whether the lifeline matches this traced name without a binding. */
 export const hasName = ({ traced }: Lifeline, name: string): boolean =>
@@ -40,6 +66,6 @@ export function nameSimilarity(lifeline: Lifeline, name: string): number {
   const bySpelling =
     name === EXTERNAL_CALLER ? 0 : 0.9 * likenessOfNames(withoutSuffix(lifeline.label), withoutSuffix(name));
   if (isCaller(drawn) && isCaller(traced)) return Math.max(bySpelling, drawn === 'client' ? 0.6 : 0.5);
-  if (drawn !== traced) return bySpelling / 2;
+  if (drawn !== traced || isAdapter(lifeline.label)) return bySpelling / 2;
   return drawn === undefined ? bySpelling : 0.6 + bySpelling / 3;
 }

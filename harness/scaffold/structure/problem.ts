@@ -1,5 +1,6 @@
 import type { Contract, StatusRule } from '../../contract/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
+import { EXTERNAL_CALLER, type TraceEvent } from '../../trace/index.ts';
 import type { Pools } from '../pools.ts';
 import { arrowsOf, relationsOf, type Arrow, type Relation } from './arrows.ts';
 import { brokerShortcuts, type CallNode, type CallTree } from './call-tree.ts';
@@ -17,6 +18,8 @@ export type Choice =
       readonly isShared: boolean;
     }
   | { readonly kind: 'reply'; readonly call: number; readonly seen: Occurrences | null }
+  /** A call or return between two layers of one process. `needsProof`: only position suggests that. */
+  | { readonly kind: 'local'; readonly seen: null; readonly needsProof: boolean }
   | { readonly kind: 'none'; readonly seen: null };
 
 /** Choices for the first arrows of a diagram, or for all of them, and the participant names that they imply. */
@@ -50,7 +53,11 @@ export class MappingProblem {
   readonly names: readonly string[];
   /** Lifelines that stand for people. */
   readonly people: ReadonlySet<number>;
+  /** The traced names that record events of their own, unlike a database or an external caller. */
+  readonly processes: ReadonlySet<string>;
+  readonly brokers: ReadonlySet<string>;
   readonly hasParents: boolean;
+  readonly hasSpans: boolean;
   readonly #nameSimilarities: readonly ReadonlyMap<string, number>[];
   readonly #nameScores = new Map<string, number>();
   readonly #labels = new Map<Arrow, Map<CallNode, LabelSimilarity>>();
@@ -69,6 +76,14 @@ export class MappingProblem {
     this.statistics = new Statistics(tree, keyAttribute);
     this.names = [...new Set(this.nodes.flatMap(({ from, to }) => [from, to]))];
     this.hasParents = tree.nodes.some(({ parent }) => parent !== null);
+    this.hasSpans = tree.events[0]?.span !== undefined;
+    const examples = tree.nodes.flatMap(({ events }) => tree.events[events[0] ?? -1] ?? []);
+    this.processes = new Set(examples.flatMap(recordersOf).filter((name) => name !== EXTERNAL_CALLER));
+    this.brokers = new Set(
+      examples.flatMap(({ span, point, from, to }) =>
+        span?.protocol === 'messaging' ? [point === 'receive' ? from : to] : [],
+      ),
+    );
     const actors = new Set(diagram.participants.filter(({ kind }) => kind === 'actor').map(({ id }) => id));
     this.people = new Set(
       contract.lifelines.flatMap(({ id, label }, index) =>
@@ -88,6 +103,10 @@ export class MappingProblem {
         return name === undefined ? [] : [[index, name] as const];
       }),
     );
+  }
+
+  labelOf(lifeline: number): string {
+    return this.contract.lifelines[lifeline]?.label ?? '';
   }
 
   nameSimilarity(lifeline: number, name: string): number {
@@ -115,7 +134,9 @@ export class MappingProblem {
 
   labelSimilarity(arrow: Arrow, node: CallNode): LabelSimilarity {
     const known = cached(this.#labels, arrow, () => new Map<CallNode, LabelSimilarity>());
-    return cached(known, node, () => labelSimilarity(arrow, node, this.rivalsOf(node)));
+    return cached(known, node, () =>
+      labelSimilarity(arrow, node, this.rivalsOf(node), this.tree.events[node.events[0] ?? -1]),
+    );
   }
 
   /** The replies to these calls that have the status named by the arrow, or null if there are none. */
@@ -128,6 +149,12 @@ export class MappingProblem {
     });
     return found.events.length === 0 ? null : found;
   }
+}
+
+/** Without spans, a participant counts as recording if it sends a nested call. */
+function recordersOf({ from, to, parent, span }: TraceEvent): readonly string[] {
+  if (span === undefined) return parent === undefined ? [] : [from];
+  return [...(span.sender.aliases === undefined ? [from] : []), ...(span.receiver.aliases === undefined ? [to] : [])];
 }
 
 function allowsStatus(rule: StatusRule | undefined, status: number | undefined): boolean {

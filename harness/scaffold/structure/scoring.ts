@@ -1,5 +1,6 @@
 import { isInLoop, type Arrow, type Relation } from './arrows.ts';
 import { asParent, type CallNode } from './call-tree.ts';
+import { isFrontTier } from './name-similarity.ts';
 import { isErrorStatus, type Choice, type Mapping, type MappingProblem } from './problem.ts';
 
 /**
@@ -12,9 +13,18 @@ export const WEIGHTS = {
   sharedEvents: -0.1,
   name: 1.5,
   sharedName: -1.2,
+  namedLayer: 0.1,
+  /** A layer that only its position suggests. It is slightly worse than leaving a required arrow unmapped. */
+  unnamedLayer: -1.1,
+  /** A name such as `Validator` is mapped to another process that it does not resemble. */
+  remoteComponent: -3,
+  /** A person's first arrow is the entry request, unless it goes to a user interface or a proxy. */
+  actorEntry: 1,
   exactLabel: 3,
   distinctiveWord: 1,
   similarWords: 0.5,
+  sameAccess: 0.2,
+  otherAccess: -1,
   /** The node is not an entry point, and no arrow above stands for any of its callers. */
   foreignParent: -3,
   startsMidRequest: -0.6,
@@ -51,7 +61,7 @@ export const isHealthCheck = (label: string): boolean => HEALTH_CHECK.test(label
 
 /** The evidence that depends only on the arrow and the node. */
 export function ownScore(problem: MappingProblem, arrow: Arrow, node: CallNode): number {
-  const { isExact, isDistinctive, sharesWord, words } = problem.labelSimilarity(arrow, node);
+  const { isExact, isDistinctive, access, sharesWord, words } = problem.labelSimilarity(arrow, node);
   const repeats = node.parent !== null && problem.statistics.repetitionsOf(node).length > 1;
   const isOneWay = arrow.isOneWay || arrow.drawn.style === 'dashed';
   return (
@@ -59,12 +69,22 @@ export function ownScore(problem: MappingProblem, arrow: Arrow, node: CallNode):
     WEIGHTS.exactLabel * Number(isExact) +
     WEIGHTS.distinctiveWord * Number(isDistinctive) +
     WEIGHTS.similarWords * words +
+    WEIGHTS.sameAccess * Number(access > 0) +
+    WEIGHTS.otherAccess * Number(access < 0 && !isExact) +
+    WEIGHTS.actorEntry * Number(isActorEntry(problem, arrow, node)) +
     WEIGHTS.wrongRepetition * Number(repeats !== isInLoop(arrow)) +
     WEIGHTS.wrongArrowStyle * Number(isOneWay && node.kind === 'call') +
     WEIGHTS.healthCheck * Number(!sharesWord && isHealthCheck(node.text)) +
     WEIGHTS.branchOutcome * outcomeAgreement(problem, arrow, node)
   );
 }
+
+const isActorEntry = (problem: MappingProblem, arrow: Arrow, { parent, kind }: CallNode): boolean =>
+  arrow === problem.arrows[0] &&
+  problem.people.has(arrow.from) &&
+  parent === null &&
+  kind === 'call' &&
+  !isFrontTier(problem.labelOf(arrow.to));
 
 const FAILURE = /\b(?:fail|error|declin|den[iy]|reject|invalid|refus|unauthori|forbid|insufficient|out of|not found)/iu;
 

@@ -1,6 +1,8 @@
-import { EXTERNAL_CALLER } from '../../trace/index.ts';
 import { isDrawnAsCall, isInLoop, type Arrow } from './arrows.ts';
 import { asParent, type CallNode } from './call-tree.ts';
+import { hasProvenLayers, layerEvidence, shareProcess } from './layers.ts';
+import { isFrontTier } from './name-similarity.ts';
+import { namesScore } from './naming.ts';
 import { cached } from './occurrences.ts';
 import type { Choice, Mapping, MappingProblem } from './problem.ts';
 import { consistencyScore, coverageScore, ownScore, positionScorer, WEIGHTS, type Step } from './scoring.ts';
@@ -34,21 +36,28 @@ export function searchMappings(problem: MappingProblem, searchWidth: number): re
       .slice(0, width)
       .map(({ mapping, choice, score }) => ({ ...extend(mapping, arrow, choice), score }));
   }
-  return beam.map((mapping) => ({ ...mapping, score: mapping.score + coverageScore(problem, mapping) })).sort(byScore);
+  return beam
+    .filter((mapping) => hasProvenLayers(problem, mapping))
+    .map((mapping) => ({ ...mapping, score: mapping.score + coverageScore(problem, mapping) }))
+    .sort(byScore);
 }
 
 const byScore = (a: { readonly score: number }, b: { readonly score: number }): number => b.score - a.score;
 
-const extend = ({ choices, names }: Mapping, { from, to }: Arrow, choice: Choice): Omit<Mapping, 'score'> => ({
-  choices: [...choices, choice],
-  names: choice.kind === 'message' ? new Map(names).set(from, choice.node.from).set(to, choice.node.to) : names,
-});
+function extend({ choices, names }: Mapping, { from, to }: Arrow, choice: Choice): Omit<Mapping, 'score'> {
+  const extended = { choices: [...choices, choice], names };
+  if (choice.kind === 'local') return { ...extended, names: new Map(names).set(to, names.get(from) ?? '') };
+  if (choice.kind !== 'message') return extended;
+  return { ...extended, names: new Map(names).set(from, choice.node.from).set(to, choice.node.to) };
+}
 
 function optionsFor(step: Step, ownScores: Map<CallNode, number>): readonly Option[] {
   const incoming = openIncoming(step);
   const handled = incoming.map((at) => step.mapping.choices[at]).findLast((choice) => choice?.kind === 'message');
   const positionScore = positionScorer(step, handled && asParent(handled.node));
-  const reply = replyOption(step, incoming);
+  const { from, to } = step.arrow;
+  const isLocal = from !== to && shareProcess(step.problem, step.mapping, from, to);
+  const reply = isLocal ? LOCAL : replyOption(step, incoming);
   const replyScore = step.arrow.drawn.style === 'dashed' && reply?.choice.seen ? WEIGHTS.ignoredReply : 0;
   const messages = step.problem.nodes.flatMap((node): Option[] => {
     const names = namesScore(step, node);
@@ -59,19 +68,36 @@ function optionsFor(step: Step, ownScores: Map<CallNode, number>): readonly Opti
     const own = cached(ownScores, node, () => ownScore(step.problem, step.arrow, node));
     const isShared = step.mapping.choices.some((other) => other.seen === seen);
     const choice = { kind: 'message', node, seen, isShared } as const;
-    return [{ choice, gain: (isShared ? sharedScore(step, node) : own) + names + positionScore(node) + replyScore }];
+    const context = names + positionScore(node) + replyScore + forwardScore(step, incoming, node);
+    return [{ choice, gain: (isShared ? sharedScore(step, node) : own) + context }];
   });
-  return [reply ?? { choice: { kind: 'none', seen: null }, gain: 0 }, ...messages];
+  return [reply ?? { choice: { kind: 'none', seen: null }, gain: 0 }, ...newLayerOptions(step), ...messages];
+}
+
+const LOCAL: Option = { choice: { kind: 'local', seen: null, needsProof: false }, gain: 0 };
+
+/** Reads the arrow as the first call to another layer of its sender's process. */
+function newLayerOptions({ problem, mapping, arrow }: Step): readonly Option[] {
+  const evidence = layerEvidence(problem, mapping, arrow);
+  if (evidence === 'none') return [];
+  // In a branch that the sample lacks, a layer is still a better explanation than none.
+  if (evidence === 'named') return [{ ...LOCAL, gain: WEIGHTS.namedLayer }];
+  return [{ choice: { kind: 'local', seen: null, needsProof: true }, gain: WEIGHTS.unnamedLayer }];
 }
 
 /** The arrows above that lead to this arrow's sender on its path, and have no reply yet. */
-function openIncoming({ problem, mapping: { choices }, arrow, relations }: Step): readonly number[] {
+function openIncoming({ problem, mapping, arrow, relations }: Step): readonly number[] {
+  const { choices } = mapping;
   const open = new Set<number>();
   for (const [at, choice] of choices.entries()) {
     const earlier = problem.arrows[at];
     if (earlier === undefined || relations[at]?.kind !== 'sequential') continue;
     if (choice.kind !== 'reply') {
-      if (earlier.to === arrow.from && earlier.from !== earlier.to) open.add(at);
+      if (
+        shareProcess(problem, mapping, earlier.to, arrow.from) &&
+        !shareProcess(problem, mapping, earlier.from, earlier.to)
+      )
+        open.add(at);
     } else if (relations[at].needsEarlier || isInEveryBranch(problem, choices, at)) open.delete(choice.call);
   }
   return [...open];
@@ -90,7 +116,7 @@ function replyOption({ problem, mapping, arrow }: Step, incoming: readonly numbe
   const isDashed = arrow.drawn.style === 'dashed';
   const call = incoming.findLast((at) => {
     const [earlier, choice] = [problem.arrows[at], mapping.choices[at]];
-    if (earlier?.from !== arrow.to) return false;
+    if (earlier === undefined || !shareProcess(problem, mapping, earlier.from, arrow.to)) return false;
     return choice?.kind === 'message' ? choice.node.kind === 'call' : isDrawnAsCall(earlier);
   });
   if (call === undefined || (!isDashed && arrow.template !== undefined)) return undefined;
@@ -102,30 +128,18 @@ function replyOption({ problem, mapping, arrow }: Step, incoming: readonly numbe
   return { choice: { kind: 'reply', call, seen }, gain: isNew ? WEIGHTS.reply : 0 };
 }
 
-/** The score for the participant names that this node implies, or null if they conflict with earlier choices. */
-function namesScore({ problem, mapping: { names }, arrow }: Step, node: CallNode): number | null {
-  if ((arrow.from === arrow.to) !== (node.from === node.to)) return null;
-  if ((names.get(arrow.from) ?? node.from) !== node.from || (names.get(arrow.to) ?? node.to) !== node.to) return null;
-  if (node.delivery !== undefined && [...names.values()].includes(node.delivery.from)) return null;
-  let score = 0;
-  for (const [lifeline, name] of new Map([
-    [arrow.from, node.from],
-    [arrow.to, node.to],
-  ])) {
-    if (names.has(lifeline)) continue;
-    score += WEIGHTS.name * problem.nameScore(lifeline, name);
-    if (![...names.values()].includes(name)) continue;
-    // Two databases can both be traced as `postgresql`, and all callers without spans have one name.
-    if (problem.nameSimilarity(lifeline, name) < 0.5 && name !== EXTERNAL_CALLER) return null;
-    score += WEIGHTS.sharedName;
-  }
-  return score;
+/** A proxy without spans forwards the request that the arrow into it names. */
+function forwardScore({ problem, mapping, arrow }: Step, incoming: readonly number[], node: CallNode): number {
+  const at = incoming.at(-1) ?? -1;
+  const request = mapping.choices[at]?.kind === 'none' ? problem.arrows[at] : undefined;
+  if (request === undefined || arrow.template !== undefined || !isFrontTier(problem.labelOf(arrow.from))) return 0;
+  return WEIGHTS.exactLabel * Number(problem.labelSimilarity(request, node).isExact);
 }
 
 /** Frameworks emit many internal spans, so position alone is not enough for a self-message. */
 function isPlausible({ problem, arrow }: Step, node: CallNode): boolean {
   const { contradicts, sharesWord, isExact } = problem.labelSimilarity(arrow, node);
-  return !contradicts && (arrow.from !== arrow.to || sharesWord || isExact);
+  return !contradicts && (node.from !== node.to || sharesWord || isExact);
 }
 
 /** How many occurrences of the node the arrows above consume on this arrow's path. A loop consumes all of them. */

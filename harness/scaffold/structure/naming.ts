@@ -1,0 +1,60 @@
+/** Scores the participant names that mapping an arrow to a node implies. */
+import { EXTERNAL_CALLER } from '../../trace/index.ts';
+import { isDrawnAsCall } from './arrows.ts';
+import type { CallNode } from './call-tree.ts';
+import { accessOfLabel } from './label-similarity.ts';
+import { layerEvidence, shareProcess } from './layers.ts';
+import { isAdapter, isComponent, roleOf } from './name-similarity.ts';
+import { WEIGHTS, type Step } from './scoring.ts';
+
+/** Returns null if the names conflict with earlier choices. */
+export function namesScore(step: Step, node: CallNode): number | null {
+  const { mapping, arrow } = step;
+  const { names } = mapping;
+  if ((names.get(arrow.from) ?? node.from) !== node.from || (names.get(arrow.to) ?? node.to) !== node.to) return null;
+  if ((arrow.from === arrow.to) !== (node.from === node.to))
+    return node.from === node.to && isLayerCall(step, node) ? 0 : null;
+  if (node.delivery !== undefined && [...names.values()].includes(node.delivery.from)) return null;
+  let score = 0;
+  for (const [lifeline, name] of new Map([
+    [arrow.from, node.from],
+    [arrow.to, node.to],
+  ]))
+    if (!names.has(lifeline)) score += newNameScore(step, node, lifeline, name);
+  return score === -Infinity ? null : score;
+}
+
+const STORAGE = /stor(?:e|age)|table|ledger|index|data|persist|bucket/iu;
+
+function newNameScore(step: Step, node: CallNode, lifeline: number, name: string): number {
+  const { problem, mapping, arrow } = step;
+  const [label, similarity] = [problem.labelOf(lifeline), problem.nameSimilarity(lifeline, name)];
+  let score = WEIGHTS.name * problem.nameScore(lifeline, name);
+  const isPeer = problem.hasSpans && lifeline === arrow.to && node.kind === 'call' && !problem.processes.has(name);
+  if (isPeer && similarity === 0 && !isAdapter(label) && !problem.labelSimilarity(arrow, node).sharesWord) {
+    const isStore = roleOf(name) === 'database' || roleOf(name) === 'cache';
+    const mayBeStore =
+      STORAGE.test(label) || roleOf(label) !== undefined || accessOfLabel(arrow.drawn.text) !== undefined;
+    if (isStore && !mayBeStore) return -Infinity;
+    if (isComponent(label)) score += WEIGHTS.remoteComponent;
+  }
+  if (![...mapping.names.values()].includes(name)) return score;
+  // A controller receives the requests of a service that is drawn under its traced name.
+  if (isComponent(label) && problem.processes.has(name)) return score;
+  // Two databases can both be traced as `postgresql`, and all callers without spans have one name.
+  return similarity < 0.5 && name !== EXTERNAL_CALLER ? -Infinity : score + WEIGHTS.sharedName;
+}
+
+/**
+ * Whether an internal span may record this call to a layer. A layer that makes calls is checked through those, unless it is
+ * a tool or the label names the span. Its return arrow is then needed, to link it to its caller.
+ */
+function isLayerCall({ problem, mapping, arrow }: Step, node: CallNode): boolean {
+  const { from, to } = arrow;
+  if (!isDrawnAsCall(arrow) || mapping.names.get(from) !== node.from) return false;
+  if (!shareProcess(problem, mapping, from, to) && layerEvidence(problem, mapping, arrow) === 'none') return false;
+  const sent = problem.arrows.filter((other) => other.from === to && other.to !== to);
+  const returns = sent.filter((other) => other.to === from);
+  const isNamed = roleOf(problem.labelOf(to)) === 'tool' || problem.labelSimilarity(arrow, node).isExact;
+  return sent.length === returns.length || (isNamed && returns.length > 0);
+}

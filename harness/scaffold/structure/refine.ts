@@ -1,0 +1,66 @@
+/** Corrects the entries of a draft with the real compiler and matcher. */
+import { arrowsOfEvents } from '../../checker/index.ts';
+import type { Contract } from '../../contract/index.ts';
+import type { Diagram } from '../../diagram/index.ts';
+import type { Trace } from '../../trace/index.ts';
+import { compileLines, conformingShare, verify } from '../verify.ts';
+import { draftLines, type Draft } from './binding-lines.ts';
+import type { ArrowEntry } from './entries.ts';
+import type { MappingProblem } from './problem.ts';
+
+/** Adds the keys that entries need, and removes the patterns of labels that already match. */
+export function refine(diagram: Diagram, problem: MappingProblem, draft: Draft, trace: Trace): Draft {
+  const compile = (entries: readonly ArrowEntry[]): Contract =>
+    compileLines(diagram, draftLines(problem, { ...draft, entries })) ?? problem.contract;
+  const paired = withoutFalsePairs(draft.entries, compile(draft.entries));
+  const entries = withoutFalseNesting(paired, compile(paired));
+  const bare = entries.map((entry) => {
+    const {
+      arrow,
+      choice,
+      details: { match = '', ...details },
+    } = entry;
+    const isRedundant = choice.kind === 'message' && problem.labelSimilarity(arrow, choice.node).isExact;
+    // A drawn placeholder would become the instance key, unless the binding names one.
+    const affectsKey = match.includes('{') || (draft.key.kind !== 'traceId' && match.includes('*'));
+    return isRedundant && !affectsKey ? { ...entry, details } : entry;
+  });
+  if (bare.every((entry, at) => entry === entries[at])) return { ...draft, entries };
+  const [bound, asDrawn] = [arrowsOfEvents(compile(entries), trace), arrowsOfEvents(compile(bare), trace)];
+  const isCovered = ({ arrow: { drawn } }: ArrowEntry): boolean =>
+    bound.every((arrows, event) => !arrows.includes(drawn.index) || asDrawn[event]?.includes(drawn.index));
+  const isSame = ({ arrow: { drawn } }: ArrowEntry): boolean =>
+    bound.every((arrows, event) => arrows.includes(drawn.index) === asDrawn[event]?.includes(drawn.index));
+  const narrowed = entries.map((entry, at) => (isSame(entry) ? (bare[at] ?? entry) : entry));
+  if (narrowed.every((entry, at) => entry === bare[at])) return { ...draft, entries: bare };
+  // A label such as `INSERT` may match more events than its pattern. It stays as drawn unless the sample needs the pattern.
+  const broader = entries.map((entry, at) => (isCovered(entry) ? (bare[at] ?? entry) : entry));
+  const [broad, narrow] = [broader, narrowed].map((one) => conformingShare(verify(compile(one), trace)));
+  return { ...draft, entries: (broad ?? 0) >= (narrow ?? 0) && broad !== 0 ? broader : narrowed };
+}
+
+/** A dashed arrow reads as a reply, but a broker's delivery is no reply to the publish above it. */
+function withoutFalsePairs(entries: readonly ArrowEntry[], { messages }: Contract): readonly ArrowEntry[] {
+  return entries.map((entry) => {
+    const { arrow, choice, details } = entry;
+    const kind = messages.find(({ drawn }) => drawn === arrow.drawn.index)?.kind;
+    const isWrong =
+      choice.kind === 'message' &&
+      kind !== 'send' &&
+      (kind !== 'call' || choice.node.kind === 'async' || (choice.node.kind !== 'call' && arrow.from === arrow.to));
+    return isWrong ? { ...entry, details: { ...details, reply: false } } : entry;
+  });
+}
+
+/** An arrow drawn during a call must be its child. A separate request, or work for another drawn arrow, is not. */
+function withoutFalseNesting(entries: readonly ArrowEntry[], { messages }: Contract): readonly ArrowEntry[] {
+  return entries.map((entry) => {
+    const { arrow, choice, details } = entry;
+    const inside = messages.find(({ drawn }) => drawn === arrow.drawn.index)?.match.inside;
+    if (choice.kind !== 'message' || inside?.kind !== 'caller') return entry;
+    const call = entries.find((other) => other.arrow.drawn.index === messages[inside.call ?? -1]?.drawn)?.choice;
+    const { parent } = choice.node;
+    const isElsewhere = call?.kind === 'message' && parent !== null && parent !== call.node;
+    return isElsewhere ? { ...entry, details: { ...details, inside: false } } : entry;
+  });
+}

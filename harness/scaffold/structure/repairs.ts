@@ -1,0 +1,87 @@
+/** Adjusts a draft to its sample, where the difference comes from how a prose arrow was mapped and not from the system. */
+import { conformingShare, type Inferred } from '../verify.ts';
+import { comment, scalar } from '../yaml-text.ts';
+import type { Draft } from './binding-lines.ts';
+import type { ArrowEntry } from './entries.ts';
+import type { MappingProblem } from './problem.ts';
+import { withRepeats } from './repeats.ts';
+
+/** Each repair returns the draft itself if it does not apply. */
+type Repair = (problem: MappingProblem, draft: Draft) => Draft;
+
+/** Tried in this order while the sample does not conform. The first follows from counts, and the others must help. */
+const REPAIRS: readonly Repair[] = [allowRepeats, allowLateRepeats, dropInternalSteps];
+
+/** Checks the sample with the draft, and returns the result of the best repaired draft. */
+export function repaired(
+  problem: MappingProblem,
+  original: Draft,
+  verify: (draft: Draft) => Inferred | null,
+): Inferred | null {
+  let [draft, best] = [original, verify(original)];
+  if (best === null) return null;
+  for (const repair of REPAIRS) {
+    if (best.sample.outcome === 'conforms') break;
+    const changed = repair(problem, draft);
+    const found = changed === draft ? null : verify(changed);
+    const gain = found === null ? -1 : conformingShare(found) - conformingShare(best);
+    if (found !== null && (gain > 0 || (gain === 0 && repair === allowRepeats))) [draft, best] = [changed, found];
+  }
+  if (best.sample.conforming === 0 || !hasUnansweredCall(problem, draft)) return best;
+  const strict = verify({ ...draft, rules: [AWAIT_CALLS, ...draft.rules] });
+  return strict?.sample.conforming === best.sample.conforming ? strict : best;
+}
+
+const AWAIT_CALLS = `unawaited: violate ${comment('a reply must wait for the calls above it, as in the sample')}`;
+
+/** Without a reply arrow, only `unawaited` catches a reply that is sent before the call returns. */
+const hasUnansweredCall = ({ hasSpans }: MappingProblem, { entries }: Draft): boolean =>
+  hasSpans &&
+  entries.some(
+    ({ choice }, at) =>
+      choice.kind === 'message' &&
+      choice.node.kind === 'call' &&
+      choice.node.parent !== null &&
+      !entries.some(
+        (other) => other.choice.kind === 'reply' && other.choice.call === at && !other.details.unobservable,
+      ),
+  );
+
+const withEntries = (draft: Draft, entries: readonly ArrowEntry[]): Draft =>
+  entries.every((entry, at) => entry === draft.entries[at]) ? draft : { ...draft, entries };
+
+function allowRepeats(problem: MappingProblem, draft: Draft): Draft {
+  return withEntries(draft, withRepeats(problem, draft.entries));
+}
+
+/** An ORM may read a row again after later steps. Such a read need not precede those steps. */
+function allowLateRepeats({ statistics }: MappingProblem, draft: Draft): Draft {
+  const lists = draft.entries.flatMap(({ arrow, choice, details }, at) => {
+    if (choice.kind !== 'message' || details.times?.endsWith('+') !== true) return [];
+    const repetitions = statistics.repetitionsOf(choice.node);
+    const overtaking = draft.entries
+      .slice(at + 1)
+      .filter(({ choice: { seen }, details: { unobservable } }) =>
+        seen === null || unobservable !== undefined
+          ? false
+          : repetitions.some((one) => statistics.compare(one, seen).reversed > 0),
+      );
+    const lines = [arrow, ...overtaking.map((entry) => entry.arrow)].map(({ drawn }) => scalar(`line ${drawn.line}`));
+    return overtaking.length === 0
+      ? []
+      : [`  - [${lines.join(', ')}] ${comment('the first arrow repeats after the others')}`];
+  });
+  return lists.length === 0 ? draft : { ...draft, rules: [...draft.rules, 'unordered:', ...lists] };
+}
+
+/** An internal span that only shares a word with its arrow may record another step. */
+function dropInternalSteps(problem: MappingProblem, draft: Draft): Draft {
+  const entries = draft.entries.map((entry): ArrowEntry => {
+    const { arrow, choice } = entry;
+    if (choice.kind !== 'message' || choice.node.kind !== 'self') return entry;
+    if (problem.labelSimilarity(arrow, choice.node).isExact) return entry;
+    const details = { unobservable: 'internal step whose span is not at this position in the sample' };
+    return { arrow, choice: { kind: 'none', seen: null }, details, alternatives: [] };
+  });
+  return withEntries(draft, entries);
+}
