@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { startReceiver } from '../receiver/index.ts';
+import { canReadZstd } from '../spans/index.ts';
 import { captureIo } from '../testing/index.ts';
 import {
   recordedSpans,
@@ -142,7 +143,7 @@ describe('-- COMMAND', () => {
 test.each([
   ['CLI401', '--trace', dirname(write('none/notes.txt', 'text'))],
   ['CLI403', '--trace', good, write('native.ndjson', ASK)],
-  ['CLI404', '--trace', write('spans.zst', Buffer.from('28b52ffd00', 'hex'))],
+  [canReadZstd ? 'truncated' : 'CLI404', '--trace', write('spans.zst', Buffer.from('28b52ffd00', 'hex'))],
   ['OTLP, Jaeger, Zipkin', '--trace', write('spans.csv', 'trace,span,name\n1,2,GET\n')],
   ['CLI406', '--trace', good, write('other.json', '{\n  "context": {"trace_id": "0x1"}\n}\n')],
   ['CLI101', '--trace', write('cut.gz', gzipSync(ASK).subarray(0, 30))],
@@ -157,6 +158,7 @@ test.each([
   ['two sources', '--trace', good, '--', 'some-command'],
   ['no command follows', '--'],
   ['no receiver is started', '--trace', good, '--save-trace', join(folder, 'unused')],
+  ['SCHEME://HOST', '--listen', '0', '--cors-origin', 'localhost:3000'],
   ['HOST:PORT', '--listen', '99999'],
 ])('a wrong source is reported with %s', async (text, ...args) => {
   expect(await check(spec, ...args)).toMatchObject({ code: 2, err: expect.stringContaining(text) });

@@ -1,6 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import { setTimeout as delay } from 'node:timers/promises';
 import { formatAddress, isLoopback, LOOPBACK, type Address } from './address.ts';
+import { handleCors, type CorsOptions } from './cors.ts';
 import { exporterEnvironment, type Environment } from './environment.ts';
 import type { GrpcService } from './grpc.ts';
 import { pathOf, serveOtlp } from './http.ts';
@@ -10,7 +11,7 @@ import { servePage, type Page } from './pages.ts';
 import { Ports, type TlsIdentity } from './ports.ts';
 
 /** Options for `startReceiver`. */
-export interface ReceiverOptions extends IntakeOptions {
+export interface ReceiverOptions extends IntakeOptions, CorsOptions {
   /** Default: a free port on loopback. */
   readonly addresses?: readonly Address[] | undefined;
   readonly tls?: TlsIdentity | undefined;
@@ -86,14 +87,14 @@ export async function startReceiver(options: ReceiverOptions): Promise<Receiver>
   return {
     url,
     urls,
-    env: exporterEnvironment(url, process.env),
+    env: exporterEnvironment(url, process.env, options.token),
     counts: intake.counts,
     settle: (wait) => settle(intake, wait),
     close,
   };
 }
 
-function createHttpServer(intake: Intake, { pages, token, addresses = [] }: ReceiverOptions): Server {
+function createHttpServer(intake: Intake, { pages, token, addresses = [], ...cors }: ReceiverOptions): Server {
   const isLocalOnly = token === undefined && addresses.every(({ host }) => isLoopback(host));
   const timeouts = {
     requestTimeout: REQUEST_TIMEOUT_MS,
@@ -101,6 +102,7 @@ function createHttpServer(intake: Intake, { pages, token, addresses = [] }: Rece
     connectionsCheckingInterval: DRAIN_MS,
   };
   const server = createServer(timeouts, (request, response) => {
+    if (handleCors(cors, request, response)) return;
     const page = request.method === 'GET' || request.method === 'HEAD' ? pages?.get(pathOf(request)) : undefined;
     if (page === undefined) serveOtlp(intake, request, response);
     else void servePage(page, { intake, isLocalOnly }, request, response);

@@ -8,6 +8,7 @@ export { exceedsJsonValues } from './formats/value-count.ts';
 export { spanFormats } from './formats/table.ts';
 export type { SpanFormat } from './formats/table.ts';
 export { contentOf, decompressed, headOf } from './framing/bytes.ts';
+export { canReadZstd, isZstd } from './framing/zstd.ts';
 export type { ByteInput } from './framing/bytes.ts';
 export { parseJson } from './framing/documents.ts';
 export { holdsSpans, readSpans } from './span-reader.ts';

@@ -13,7 +13,7 @@ export function addTraceOptions(command: Command): Command {
     .optionsGroup('Trace input:')
     .option(
       '--trace <path>',
-      'trace file or folder (OTLP, Jaeger, Zipkin, Kubernetes audit log or native; may be gzipped), or - for standard input; repeatable',
+      'trace file or folder (OTLP, Jaeger, Zipkin, Kubernetes audit log or native; may be gzip or zstd), or - for standard input; repeatable',
       append,
     )
     .option('--endpoint <url>', 'trace endpoint of a running system', once);

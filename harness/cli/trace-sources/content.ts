@@ -1,5 +1,5 @@
 import type { Diagnostic, Read } from '../../diagnostics/index.ts';
-import { headOf, holdsSpans, openSpanSource, type ByteInput } from '../../spans/index.ts';
+import { canReadZstd, headOf, holdsSpans, isZstd, openSpanSource, type ByteInput } from '../../spans/index.ts';
 import { collectTrace, type EventSource, type Trace } from '../../trace/index.ts';
 import { problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
@@ -12,7 +12,6 @@ import { watchForUnnamedServices } from './unnamed-services.ts';
 
 const SAMPLE_EVENTS = 20_000;
 const LOADED_EVENTS_MAX = 1_000_000;
-const ZSTD_MAGIC = Buffer.from('28b52ffd', 'hex');
 
 /** Detects the format of the inputs and opens them as one trace. */
 export async function openContent(
@@ -50,12 +49,12 @@ async function kindOf(input: ByteInput): Promise<InputKind | Problem> {
   try {
     const head = (await headOf(input.read(), 8)).subarray(0, 8);
     if (head.length === 0) return 'empty';
-    if (head.includes(ZSTD_MAGIC))
+    if (isZstd(head) && !canReadZstd)
       return problem(
         'CLI404',
         input.name,
-        'zstd compression is not supported',
-        'decompress the file, or export it with gzip or no compression',
+        'zstd compression needs Node.js 22.15 or later',
+        'use a newer Node.js, or export the file without compression',
       );
     return (await holdsSpans(input, { formats })) ? 'spans' : 'native';
   } catch (error) {

@@ -1,5 +1,4 @@
 import {
-  exporterEnvironment,
   formatAddress,
   isLoopback,
   RECEIVER_SOURCE,
@@ -15,7 +14,7 @@ type Credentials = Pick<ReceiverOptions, 'token' | 'tls'>;
 /** Starts a receiver as the flags describe. Off loopback it needs a token and TLS, or `--insecure`. */
 export async function openReceiver(
   flags: ReceiverFlags,
-  handlers: Pick<ReceiverOptions, 'onSpans' | 'onRejected' | 'onDamaged' | 'pages'>,
+  handlers: Pick<ReceiverOptions, 'onSpans' | 'onRejected' | 'onRefusedOrigin' | 'onDamaged' | 'pages'>,
 ): Promise<Receiver | Problem> {
   const credentials = await readCredentials(flags);
   if ('problem' in credentials) return credentials;
@@ -33,8 +32,8 @@ export async function openReceiver(
     );
   const requestBytesMax = flags.maxBatchMb === undefined ? undefined : flags.maxBatchMb * MEBIBYTE;
   try {
-    const receiver = await startReceiver({ ...handlers, ...credentials, addresses: flags.listen, requestBytesMax });
-    return { ...receiver, env: exporterEnvironment(receiver.url, process.env, credentials.token) };
+    const { listen: addresses, corsOrigin: corsOrigins } = flags;
+    return await startReceiver({ ...handlers, ...credentials, addresses, corsOrigins, requestBytesMax });
   } catch (error) {
     const hint = /\b(?:listen|getaddrinfo)\b/.test(String(error))
       ? 'choose another address with --listen; port 0 picks a free port'

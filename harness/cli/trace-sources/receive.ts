@@ -28,6 +28,7 @@ const EXTERNAL_QUIET_MS = 6000;
 class Recording {
   spanCount = 0;
   firstRejection: string | undefined;
+  refusedOrigin: string | undefined;
   readonly spool: Spool;
 
   constructor(spool: Spool) {
@@ -49,6 +50,11 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
     onSpans: (spans, document) => {
       recording.spanCount += spans.length;
       return recording.write(document);
+    },
+    onRefusedOrigin: (origin) => {
+      if (recording.refusedOrigin === undefined)
+        io.err(`spans from a web page at ${origin} were refused; to accept them, add --cors-origin\n`);
+      recording.refusedOrigin = origin;
     },
     onRejected: (reason, spans) => {
       recording.firstRejection ??= reason;

@@ -17,6 +17,11 @@ export function addReceiverOptions(command: Command, defaultAddress: string): Co
     .option('--token-file <file>', 'require the bearer token in this file from OTLP clients', once)
     .option('--tls-cert <file>', 'serve TLS with this PEM certificate', once)
     .option('--tls-key <file>', 'private key for --tls-cert', once)
+    .option(
+      '--cors-origin <origin>',
+      'accept spans from web pages at this origin, such as http://localhost:3000; the port may be *; repeatable',
+      (text: string, before: readonly string[] | undefined) => [...(before ?? []), parseOrigin(text)],
+    )
     .option('--insecure', 'allow an address other than loopback without a token and TLS')
     .option(
       '--max-batch-mb <n>',
@@ -32,6 +37,13 @@ function parseAddress(text: string): Address {
   if (match === null || port > 65_535)
     throw new InvalidArgumentError('Use PORT or HOST:PORT, such as 4318 or 127.0.0.1:4318.');
   return { host: match[1] ?? match[2] ?? '127.0.0.1', port };
+}
+
+/** Writes an origin as browsers send it. */
+function parseOrigin(text: string): string {
+  const [, origin = '', anyPort = ''] = /^(https?:\/\/[^/*?#@]+?)(:\*)?\/?$/i.exec(text) ?? [];
+  if (!URL.canParse(origin)) throw new InvalidArgumentError('Use SCHEME://HOST[:PORT], such as http://localhost:3000.');
+  return new URL(origin).origin + anyPort;
 }
 
 /** Parses a duration into milliseconds. */

@@ -12,6 +12,7 @@ export interface ReceiverFlags {
   readonly tokenFile?: string;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
+  readonly corsOrigin?: readonly string[];
   readonly insecure?: boolean;
   readonly maxBatchMb?: number;
 }

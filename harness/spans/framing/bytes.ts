@@ -1,5 +1,6 @@
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { isZstd, zstdContent } from './zstd.ts';
 
 /** A named stream of bytes, such as a file. */
 export interface ByteInput {
@@ -27,9 +28,11 @@ export async function headOf(
   return Buffer.concat(head);
 }
 
-/** The bytes of an input, decompressed if they are gzip. */
+/** The bytes of an input, decompressed if they are gzip or zstd. */
 export async function* decompressed(input: ByteInput): AsyncGenerator<Buffer> {
-  const [first, second] = await headOf(input.read(), 2);
+  const head = await headOf(input.read(), 8);
+  if (isZstd(head)) return yield* zstdContent(input.read(), head);
+  const [first, second] = head;
   const chunks: ReturnType<ByteInput['read']> =
     first === 0x1f && second === 0x8b
       ? // Errors reach the caller through the returned stream.
