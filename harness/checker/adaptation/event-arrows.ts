@@ -31,11 +31,13 @@ export function matchEvents(contract: Contract, trace: Trace): (MatchResult | un
   const plan = planCheck(contract, trace);
   const { events } = plan.spans === null ? trace : prepareEvents(plan, trace.events);
   const traceMatcher = new TraceMatcher(plan.contract, matcherOptions({ ...trace, events }));
-  const matches = new Map(
-    events.map((one: SourcedEvent & { readonly original?: SourcedEvent }) => [
-      one.original ?? one,
-      traceMatcher.label(one.event),
-    ]),
-  );
+  const matches = new Map<SourcedEvent, MatchResult | undefined>();
+  const prepared: readonly (SourcedEvent & { readonly original?: SourcedEvent })[] = events;
+  for (const one of prepared) {
+    // The span of a tool becomes a call and a reply.
+    const [call, match] = [matches.get(one.original ?? one), traceMatcher.label(one.event)];
+    const messages = [...(call?.messages ?? []), ...(match?.messages ?? [])];
+    matches.set(one.original ?? one, call === undefined ? match : { ...call, messages });
+  }
   return trace.events.map((sourced) => matches.get(sourced));
 }

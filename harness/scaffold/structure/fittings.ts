@@ -2,10 +2,10 @@
 import { fitEvents, type Drawing } from '../../checker/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { sequenceEvents, type SourcedEvent, type SpanEvent, type TraceEvent } from '../../trace/index.ts';
-import { hasName, nameSimilarity } from './name-similarity.ts';
+import { hasName, isToolbox, nameSimilarity } from './name-similarity.ts';
 
-/** Which in-process components have lifelines of their own. */
-type Components = 'none' | 'tool' | 'all';
+/** Which in-process components have lifelines of their own. `similar`: the tools whose names resemble a lifeline. */
+type Components = 'none' | 'similar' | 'tool' | 'all';
 
 /** The distinct ways to fit the events, the likeliest first. Names alone do not say whether a proxy or a tool is drawn. */
 export function fittingsOf(contract: Contract, all: readonly SourcedEvent[]): (readonly TraceEvent[])[] {
@@ -14,7 +14,7 @@ export function fittingsOf(contract: Contract, all: readonly SourcedEvent[]): (r
   const hasComponents = events.some(({ event }) => event.span?.component !== undefined);
   const found = new Map<string, readonly TraceEvent[]>();
   for (const hidesProxies of [true, false])
-    for (const components of hasComponents ? (['tool', 'all', 'none'] as const) : (['none'] as const)) {
+    for (const components of hasComponents ? (['tool', 'all', 'similar', 'none'] as const) : (['none'] as const)) {
       const fitted = fitEvents(guessedDrawing(contract, hidesProxies, components), events);
       const key = [...new Set(fitted.map(({ event: { from, to, kind } }) => `${from}>${to} ${kind}`))].join();
       const isChanged = fitted.some(({ original }) => original !== undefined);
@@ -24,7 +24,27 @@ export function fittingsOf(contract: Contract, all: readonly SourcedEvent[]): (r
           (isChanged ? sequenced(fitted) : fitted).map(({ event }) => event),
         );
     }
-  return [...found.values()];
+  return [...found.values()].flatMap((fitted) =>
+    fitted.some(isAnyTool) ? [fitted.map(withoutToolName), fitted] : [fitted],
+  );
+}
+
+const ANY_TOOL = 'tool';
+const TOOL_CALL = 'execute_tool';
+
+/** A tool call whose arrow need not say which tool it is. */
+const isAnyTool = ({ kind, label, to }: TraceEvent): boolean =>
+  label.startsWith(`${TOOL_CALL} `) && (kind === 'self' || (kind === 'call' && isToolbox(to)));
+
+/** The model chooses the tools, so `Run the tool` stands for any of them. Only words that name one tool score higher. */
+function withoutToolName(event: TraceEvent): TraceEvent {
+  if (!isAnyTool(event) || event.span === undefined) return event;
+  const name = event.label.slice(TOOL_CALL.length + 1);
+  return {
+    ...event,
+    label: TOOL_CALL,
+    span: { ...event.span, labels: event.span.labels.filter((one) => !one.includes(name)) },
+  };
 }
 
 /** Leaves out the housekeeping calls that are not wanted, and their replies. */
@@ -54,10 +74,19 @@ function guessedDrawing({ lifelines }: Contract, hidesProxies: boolean, componen
     isSameParticipant: () => false,
     receiverOf({ span }) {
       const names = span?.component?.names ?? [];
-      if (components !== 'all' && !names.includes(components)) return undefined;
-      return names.find((name) => lifelines.some((lifeline) => hasName(lifeline, name))) ?? names[0];
+      const [own = ''] = names;
+      if (components === 'none' || (components !== 'all' && !names.includes(ANY_TOOL))) return undefined;
+      const named = names.find((name) => lifelines.some((lifeline) => hasName(lifeline, name)));
+      if (named !== undefined && !isToolbox(named)) return named;
+      if (!names.includes(ANY_TOOL) || isDrawn(own)) return names[0];
+      if (components === 'similar') return undefined;
+      // A lifeline such as `Toolbox` stands for every tool that has none of its own.
+      return named ?? (lifelines.some(({ label }) => isToolbox(label)) ? ANY_TOOL : own);
     },
-    hasArrow: ({ kind }, from, to) => kind !== 'self' || from !== to,
+    hasArrow: (event, from, to) =>
+      event.point === 'receive' && event.kind === 'async'
+        ? from === null || from === event.from
+        : event.kind !== 'self' || from !== to,
   };
 }
 

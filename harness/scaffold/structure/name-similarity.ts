@@ -14,7 +14,8 @@ const ROLES = [
     'model',
     /\b(?:llm|(?<!view |domain |data )model|gpt\w*|open ?ai|anthropic|claude|gemini|\w*llama\w*|mistral|bedrock)\b/u,
   ],
-  ['tool', /\btools?\b/u],
+  ['tool', /\btool(?:s|box|kit|set)?\b|^functions$/u],
+  ['proxy', /\b(?:proxy|load balancer|lb|ingress|nginx|envoy|traefik|haproxy|caddy|kong)\b/u],
   ['person', /\b(?:user|customer|admin|administrator|developer|visitor|shopper|buyer|guest|human|person)$/u],
   ['client', /\b(?:client|caller|^external|browser|mobile app|spa|ui|cli)$/u],
 ] as const;
@@ -45,8 +46,13 @@ export const isAdapter = (name: string): boolean => ADAPTER.test(spaced(name));
 
 /** Whether the name suggests a user interface or a proxy, whose callees are other processes. */
 export const isFrontTier = (name: string): boolean =>
-  roleOf(name) === 'client' ||
-  /\b(?:front ?end|web ?app|gateway|proxy|load balancer|lb|ingress|nginx|cdn)$/u.test(spaced(name));
+  roleOf(name) === 'client' || roleOf(name) === 'proxy' || /\b(?:front ?end|web ?app|gateway|cdn)$/u.test(spaced(name));
+
+/** Whether the name stands for an agent's tools in general, such as `Tools` or `Tool Registry`, and not for one of them. */
+export const isToolbox = (name: string): boolean =>
+  /^(?:(?:the|agent|available|local|mcp) )?(?:tool(?:s|box|kit|set)?|functions)(?: (?:s|node|executor|registry|runner|runtime|layer|functions?|calls?))?$/u.test(
+    spaced(name),
+  );
 
 /** The usual instrumentation records no spans for mail, files and logs. */
 export const isRarelyTraced = (name: string): boolean =>
@@ -56,7 +62,7 @@ export const isRarelyTraced = (name: string): boolean =>
 export const hasName = ({ traced }: Lifeline, name: string): boolean =>
   traced.some((selector) => foldName(selector.name) === foldName(name));
 
-const withoutSuffix = (name: string): string => spaced(name).replace(/(?<=.) ?(?:service|svc|server|api)$/u, '');
+const withoutSuffix = (name: string): string => spaced(name).replace(/(?<=.) ?(?:service|svc|server|api|tool)$/u, '');
 const isCaller = (role: Role | undefined): boolean => role === 'person' || role === 'client';
 
 /** From 0 to 1. `Orders DB` is closer to `postgresql` than to `orders`. */
@@ -66,6 +72,9 @@ export function nameSimilarity(lifeline: Lifeline, name: string): number {
   const bySpelling =
     name === EXTERNAL_CALLER ? 0 : 0.9 * likenessOfNames(withoutSuffix(lifeline.label), withoutSuffix(name));
   if (isCaller(drawn) && isCaller(traced)) return Math.max(bySpelling, drawn === 'client' ? 0.6 : 0.5);
+  // A tool is traced under its own name, and a gateway may be any proxy.
+  if (drawn === 'tool' && traced === undefined) return bySpelling;
+  if (traced === 'proxy' && isFrontTier(lifeline.label) && drawn === undefined) return Math.max(bySpelling, 0.4);
   if (drawn !== traced || isAdapter(lifeline.label)) return bySpelling / 2;
   return drawn === undefined ? bySpelling : 0.6 + bySpelling / 3;
 }

@@ -29,6 +29,8 @@ const STORAGE = /stor(?:e|age)|table|ledger|index|data|persist|bucket/iu;
 function newNameScore(step: Step, node: CallNode, lifeline: number, name: string): number {
   const { problem, mapping, arrow } = step;
   const [label, similarity] = [problem.labelOf(lifeline), problem.nameSimilarity(lifeline, name)];
+  if (roleOf(label) === 'model' && problem.models.size > 0 && !problem.models.has(name) && similarity < 0.5)
+    return -Infinity;
   let score = WEIGHTS.name * problem.nameScore(lifeline, name);
   const isPeer = problem.hasSpans && lifeline === arrow.to && node.kind === 'call' && !problem.processes.has(name);
   if (isPeer && similarity === 0 && !isAdapter(label) && !problem.labelSimilarity(arrow, node).sharesWord) {

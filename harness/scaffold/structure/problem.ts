@@ -1,4 +1,4 @@
-import type { Contract, StatusRule } from '../../contract/index.ts';
+import type { Contract, Lifeline, StatusRule } from '../../contract/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import { EXTERNAL_CALLER, type TraceEvent } from '../../trace/index.ts';
 import type { Pools } from '../pools.ts';
@@ -41,6 +41,9 @@ interface ProblemInput {
   readonly nodesMax: number;
 }
 
+/** A peer's other names, such as its host or `database`, are weaker evidence than its own. */
+const ALIAS_WORTH = 0.9;
+
 /** A diagram and a sample, with the cached comparisons that the search needs. */
 export class MappingProblem {
   readonly contract: Contract;
@@ -56,6 +59,8 @@ export class MappingProblem {
   /** The traced names that record events of their own, unlike a database or an external caller. */
   readonly processes: ReadonlySet<string>;
   readonly brokers: ReadonlySet<string>;
+  /** The traced names of language models. */
+  readonly models: ReadonlySet<string>;
   readonly hasParents: boolean;
   readonly hasSpans: boolean;
   readonly #nameSimilarities: readonly ReadonlyMap<string, number>[];
@@ -90,8 +95,21 @@ export class MappingProblem {
         actors.has(id) || roleOf(label) === 'person' ? [index] : [],
       ),
     );
+    const aliases = new Map(
+      examples.flatMap(({ to, span }) =>
+        span?.receiver.aliases === undefined ? [] : [[to, span.receiver.aliases] as const],
+      ),
+    );
+    this.models = new Set(
+      [...aliases].flatMap(([name, others]) => (others.includes('llm') || name === 'llm' ? [name] : [])),
+    );
+    const similarityOf = (lifeline: Lifeline, name: string): number =>
+      Math.max(
+        nameSimilarity(lifeline, name),
+        ...(aliases.get(name) ?? []).map((alias) => ALIAS_WORTH * nameSimilarity(lifeline, alias)),
+      );
     this.#nameSimilarities = contract.lifelines.map(
-      (lifeline) => new Map(this.names.map((name) => [name, nameSimilarity(lifeline, name)])),
+      (lifeline) => new Map(this.names.map((name) => [name, similarityOf(lifeline, name)])),
     );
   }
 

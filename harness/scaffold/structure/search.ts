@@ -151,7 +151,9 @@ function timesUsed({ problem, mapping, arrow, relations }: Step, node: CallNode)
     // Repeated requests to an entry point are usually separate runs.
     const isExhausted = node.parent === null || (earlier !== undefined && isInLoop(earlier));
     const isNamed = earlier?.drawn.text === arrow.drawn.text || problem.labelSimilarity(arrow, node).isExact;
-    if (isExhausted && !isNamed) return Infinity;
+    // Every call to a model has the same label, whatever it is for.
+    const isModel = node.parent !== null && problem.models.has(node.to);
+    if (isExhausted && !isNamed && !isModel) return Infinity;
     used.add(choice.seen);
   }
   return used.size;
