@@ -31,7 +31,9 @@ export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): 
   for (const { event } of events) {
     if (event.span === undefined || event.kind === 'reply') continue;
     add(event.from, event.span.sender);
-    add(event.to, event.span.receiver);
+    // The span of a tool or an agent is its own record of the call.
+    if (conventionOf(event.span).peer !== 'component') add(event.to, event.span.receiver);
+    else for (const lifeline of index.lifelinesNamed(event.to)) instrumented.add(lifeline);
   }
   return { instrumented, named };
 }

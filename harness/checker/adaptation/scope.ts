@@ -7,6 +7,7 @@ import { statusFits } from '../matching/status.ts';
 import { messageText } from '../summary/arrow-names.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
+import { undrawnReplies } from './undrawn-replies.ts';
 
 /** Assigns the span events of one trace to entry requests. Each further entry in a trace becomes an instance of its own. */
 export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
@@ -30,6 +31,7 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
     else if (draft.entry?.event.traceId !== undefined) event.traceId = draft.entry.event.traceId;
   }
   excludeRepeatsInBatches(batch, drafts);
+  undrawnReplies(batch, drafts).forEach(exclude);
   const excluded = new Set(
     drafts
       .filter((draft) => draft.cause !== undefined && draft.cause === draft.entry && isExcludedByStatus(batch, draft))
@@ -53,14 +55,19 @@ function excludeRepeatsInBatches({ plan: { contract } }: Batch, drafts: readonly
   const counts = new Map<string, number>();
   for (const draft of drafts) {
     const { event, messages, cause } = draft;
-    if (event.kind === 'reply' && cause?.event.span.batch !== undefined) draft.entry = cause.entry;
+    if (event.kind === 'reply' && cause?.event.isOutOfScope === true) exclude(draft);
     if (event.span.batch === undefined || messages.length === 0) continue;
     const indexes = messages.map(({ index }) => index);
     const key = `${event.span.batch} ${indexes.join()}`;
     const count = (counts.get(key) ?? 0) + 1;
     counts.set(key, count);
-    if (count > maxOccurrences(contract.term, new Set(indexes))) draft.entry = undefined;
+    if (count > maxOccurrences(contract.term, new Set(indexes))) exclude(draft);
   }
+}
+
+function exclude(draft: Draft): void {
+  draft.event.isOutOfScope = true;
+  draft.messages = [];
 }
 
 /** The same for events in the trace format, where a trace is in or out of scope as a unit. */

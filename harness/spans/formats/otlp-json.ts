@@ -27,6 +27,8 @@ export const OTLP_KINDS: readonly SpanKind[] = ['internal', 'internal', 'server'
 export const OTLP_STATUSES: readonly SpanStatus[] = ['unset', 'ok', 'error'];
 /** How deeply attribute values may be nested. */
 const VALUE_DEPTH_MAX = 32;
+/** The traces whose messages the consumer processed are unknown, so the loss concerns all traces. */
+const DROPPED_LINKS = 'a consumer span dropped some of its links (raise OTEL_SPAN_LINK_COUNT_LIMIT)';
 const LOSS_FIELD = 'asdrawnLoss';
 
 /** What the spans of one instrumentation scope have in common. */
@@ -36,6 +38,7 @@ type SpanContext = Pick<Span, 'resource' | 'scope' | 'source' | 'line'>;
 export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin): DecodedSpans {
   if (!isObject(document)) throw new MalformedSpans('expected a JSON object with "resourceSpans"');
   const damagedTraceIds: string[] = [];
+  let hasDroppedLinks = false;
   const decoded: DecodedSpans = { spans: [], rejected: [], damagedTraceIds };
   for (const group of objectsOf(resourceSpansOf(document), 'resourceSpans')) {
     const resource = sharedResource(attributesOf(objectOf(group['resource'])['attributes']));
@@ -50,19 +53,27 @@ export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin):
       for (const fields of objectsOf(scoped['spans'], 'spans')) {
         const span = spanOf(fields, context);
         addSpan(decoded, span);
+        hasDroppedLinks ||=
+          typeof span !== 'string' && span.kind === 'consumer' && Number(fields['droppedLinksCount']) > 0;
         const traceId = typeof span === 'string' ? traceIdOf(fields) : undefined;
         if (typeof traceId === 'string') damagedTraceIds.push(traceId);
       }
     }
   }
   const loss = document['status'] === 'PARTIAL' ? 'Tempo marked a trace as partial' : document[LOSS_FIELD];
-  return typeof loss === 'string' ? { ...decoded, loss } : decoded;
+  if (typeof loss === 'string') return { ...decoded, loss };
+  return hasDroppedLinks ? { ...decoded, loss: DROPPED_LINKS } : decoded;
 }
 
-/** True for OTLP spans, and for logs and metrics, which the Collector may write to the same file. */
+/** True for OTLP spans, and for logs, metrics and profiles, which the Collector may write to the same file. */
 export const isOtlpJson = (document: unknown): boolean =>
   isObject(document) &&
-  Array.isArray(resourceSpansOf(document) ?? document['resourceLogs'] ?? document['resourceMetrics']);
+  Array.isArray(
+    resourceSpansOf(document) ??
+      document['resourceLogs'] ??
+      document['resourceMetrics'] ??
+      document['resourceProfiles'],
+  );
 
 /** A document that records lost spans in a saved trace. Other OTLP readers ignore the extra field. */
 export const lossDocument = (loss: string): JsonObject => ({ resourceSpans: [], [LOSS_FIELD]: loss });

@@ -35,6 +35,7 @@ const root = protobuf.Root.fromJSON({
         attributes: many(9, 'KeyValue'),
         events: many(11, 'Event'),
         links: many(13, 'Link'),
+        droppedLinksCount: one(14, 'uint32'),
         status: one(15, 'SpanStatus'),
         flags: one(16, 'fixed32'),
       },
@@ -145,6 +146,7 @@ interface WireSpan extends WireLink {
   readonly events: readonly (WireAttributes & { readonly timeUnixNano: protobuf.Long; readonly name: string })[];
   readonly links: readonly WireLink[];
   readonly status: object | null;
+  readonly droppedLinksCount: number;
   readonly flags: number;
 }
 
@@ -184,6 +186,7 @@ function spanOf(span: WireSpan): JsonObject {
       spanId: spanId.toString('hex'),
       attributes: attributes.map(pairOf),
     })),
+    droppedLinksCount: span.droppedLinksCount || undefined,
     status: span.status ?? undefined,
     flags: span.flags,
   };
