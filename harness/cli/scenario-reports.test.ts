@@ -81,6 +81,18 @@ test('the earliest wrong event is the cause, and a wrong final state comes last'
   expect(firstLine(inputFor(['first']))).toMatch(/failed spec d.mmd:3: .*"second" is missing/);
 });
 
+test.each([
+  [['A -> B  pull  call=1', 'A -> B  create  call=2', 'B -> A  200  reply=1'], '"create" sent before "pull" completed'],
+  [['A -> B  create  call=2', 'A -> B  pull  call=1', 'B -> A  200  reply=1'], '"create" sent too early'],
+])('the messages of one step are named by their labels: %j', (events, title) => {
+  const [steps] = readDocument('1. A starts the container.\n2. A reports it.\n', 'steps.md').value;
+  const binding = 'steps:\n  1: [A -> B: pull, B --> A: status < 300, A -> B: create]\n  2: [A -> B: done]';
+  const compiled = compileContract(steps!, readBinding(binding, 'steps.bindings.yaml').value).value;
+  const trace = readShorthand(['begin', ...events, 'A -> B  done', 'end'].join('\n'));
+  const run = judgeRun([check(compiled, trace, { complete: true })]);
+  expect(firstLine({ ...inputFor([]), run })).toContain(`${title}, within "A starts the container."`);
+});
+
 test('the scenario of a custom system is shown by field, without its secrets', () => {
   const scenario = { items: [1, 2], password: 'hunter2', user: { token: 'hunter2' } };
   expect(scenarioView(scenario, '').settings[0]).toEqual(['items', '[1,2]']);

@@ -1,4 +1,4 @@
-import type { ArrowVerdict, InstanceVerdict, Outcome, SpecVerdict, Violation } from '../verdict/index.ts';
+import type { ArrowVerdict, Excerpt, InstanceVerdict, Outcome, SpecVerdict, Violation } from '../verdict/index.ts';
 import {
   arrowName,
   counted,
@@ -70,11 +70,36 @@ function signatureOf(
   ]);
 }
 
-function titleOf(spec: SpecVerdict, { outcome, violations: [first], reason, expected }: InstanceVerdict): string {
-  if (first !== undefined && outcome === 'violates') return violationTitle(spec, first);
+function titleOf(
+  spec: SpecVerdict,
+  { outcome, violations: [first], reason, expected, excerpt }: InstanceVerdict,
+): string {
+  if (first !== undefined && outcome === 'violates')
+    return partOrderTitle(spec, first, excerpt) ?? violationTitle(spec, first);
   const awaited = spec.arrows[expected[0] ?? -1];
   if (reason !== undefined || awaited === undefined) return reason ?? OUTCOME_MEANING[outcome];
   return `the trace ends before ${describeArrow(awaited)}`;
+}
+
+/** A step or a folded arrow has several messages. If they are out of order, only their labels tell them apart. */
+function partOrderTitle(
+  spec: SpecVerdict,
+  { kind, arrow, mustFollow, event }: Violation,
+  excerpt: readonly Excerpt[],
+): string | undefined {
+  const drawn = spec.arrows[arrow ?? -1];
+  if (kind !== 'out-of-order' || arrow !== mustFollow || event === null || drawn === undefined) return undefined;
+  const earlier = excerpt.slice(
+    0,
+    Math.max(
+      0,
+      excerpt.findIndex(({ violating }) => violating),
+    ),
+  );
+  const isOpen = ({ kind: eventKind, id }: Excerpt['event']): boolean =>
+    eventKind === 'call' && id !== undefined && !earlier.some((row) => row.event.replyTo === id);
+  const open = earlier.findLast((row) => row.arrow === arrow && isOpen(row.event))?.event;
+  return `${quote(event.label)} sent ${open === undefined ? 'too early' : `before ${quote(open.label)} completed`}, within ${quoteArrow(drawn)}`;
 }
 
 function violationTitle(spec: SpecVerdict, violation: Violation): string {
@@ -126,10 +151,8 @@ function pendingCall({ arrows }: SpecVerdict, violation: Violation | undefined):
   return isCall(last) && !isCall(previous) ? last : undefined;
 }
 
-function quoteArrow(arrow: ArrowVerdict): string {
-  const text = arrow.text === '' ? arrowName(arrow) : arrow.text;
-  return `"${text.length > LABEL_MAX ? `${text.slice(0, LABEL_MAX - 1)}…` : text}"`;
-}
+const quote = (text: string): string => `"${text.length > LABEL_MAX ? `${text.slice(0, LABEL_MAX - 1)}…` : text}"`;
+const quoteArrow = (arrow: ArrowVerdict): string => quote(arrow.text === '' ? arrowName(arrow) : arrow.text);
 
 /** A reply label such as "ok" says little without its sender. */
 const describeArrow = (arrow: ArrowVerdict): string =>
