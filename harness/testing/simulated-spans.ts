@@ -95,5 +95,9 @@ export const simulatedSpans = {
   traceOf,
   sql: (query: string): Action => span('client', 'query', { 'db.system.name': 'postgresql', 'db.query.text': query }),
   redis: (query: string): Action => span('client', 'command', { 'db.system.name': 'redis', 'db.query.text': query }),
+  chat: (model: string): Action =>
+    span('client', `chat ${model}`, { 'gen_ai.operation.name': 'chat', 'gen_ai.request.model': model }),
+  tool: (name: string, ...body: readonly Action[]): Action =>
+    span('internal', name, { 'gen_ai.operation.name': 'execute_tool', 'gen_ai.tool.name': name }, seq(...body)),
   internal: (name: string): Action => span('internal', name, {}),
 };

@@ -31,10 +31,12 @@ function newNameScore(step: Step, node: CallNode, lifeline: number, name: string
   const [label, similarity] = [problem.labelOf(lifeline), problem.nameSimilarity(lifeline, name)];
   if (roleOf(label) === 'model' && problem.models.size > 0 && !problem.models.has(name) && similarity < 0.5)
     return -Infinity;
+  const isStore = problem.hasSpans && (roleOf(node.to) === 'database' || roleOf(node.to) === 'cache');
+  // A service's start-up queries are roots too, but no person sends them.
+  if (isStore && lifeline === arrow.from && problem.people.has(lifeline)) return -Infinity;
   let score = WEIGHTS.name * problem.nameScore(lifeline, name);
   const isPeer = problem.hasSpans && lifeline === arrow.to && node.kind === 'call' && !problem.processes.has(name);
   if (isPeer && similarity === 0 && !isAdapter(label) && !problem.labelSimilarity(arrow, node).sharesWord) {
-    const isStore = roleOf(name) === 'database' || roleOf(name) === 'cache';
     const mayBeStore =
       STORAGE.test(label) || roleOf(label) !== undefined || accessOfLabel(arrow.drawn.text) !== undefined;
     if (isStore && !mayBeStore) return -Infinity;

@@ -6,7 +6,7 @@ import { readDocument } from '../../dialects/index.ts';
 import { simulatedSpans } from '../../testing/index.ts';
 import { firstBinding } from '../index.ts';
 
-const { http, internal, publish, redis, seq, sql, traceOf } = simulatedSpans;
+const { chat, http, internal, publish, redis, seq, sql, tool, traceOf } = simulatedSpans;
 type Action = ReturnType<typeof seq>;
 
 const runs = (request: (n: number) => Action) => traceOf([0, 1, 2].map(request));
@@ -138,6 +138,43 @@ describe('a correct sample conforms', () => {
     expect([outcome, result(post(insert))]).toEqual(['conforms', 'Check for a duplicate']);
     expect(result(post(insert, lookup, reload))).toBe(swapped);
   });
+});
+
+describe('agents', () => {
+  const model = chat('small-1');
+  const [weather, hotel] = [tool('get_weather'), tool('book_hotel')];
+  const turn = (...tools: Action[]) => post(model, ...tools.flatMap((one) => [one, model]));
+
+  test.each(['Tool', 'Toolbox'])(
+    'a generic arrow to %s stands for any tool, and the model is called after the loop',
+    (name) => {
+      const source = `User->>Agent: Ask\nloop\nAgent->>LLM: Think\nAgent->>${name}: Act\nend\nAgent->>LLM: Conclude\nAgent-->>User: Text`;
+      const { yaml, matched, outcome, result } = bind(source, turn(weather, weather));
+      expect([yaml.messages.Act, matched, outcome]).toEqual(['execute_tool', 5, 'conforms']);
+      expect(result(turn(hotel, weather, hotel))).toBe('conforms');
+      expect(result(post(model, hotel))).toBe('Conclude');
+    },
+  );
+
+  test.each([
+    ['labels', 'Tools: Check the weather', 'Tools: Book a hotel'],
+    ['participants', 'Weather Tool: First', 'Hotel Tool: Second'],
+    ['a self-message and a participant', 'Agent: Get the weather', 'Booking: Second'],
+  ])('tools that %s name are checked in order', (_, first, second) => {
+    const source = `User->>Agent: Ask\nAgent->>LLM: Think\nAgent->>${first}\nAgent->>LLM: Think\nAgent->>${second}\nAgent->>LLM: Think`;
+    const { matched, outcome, result } = bind(source, turn(weather, hotel));
+    expect([matched, outcome]).toEqual([6, 'conforms']);
+    expect([first, second].map((one) => one.split(': ')[1])).toContain(result(turn(hotel, weather)));
+  });
+});
+
+test('a person is never mapped to a query outside any request', () => {
+  const startUp: Action = (context, startMs) => sql('TRUNCATE notes')({ ...context, service: 'notes' }, startMs);
+  const { yaml, outcome } = bind(
+    'actor User\nUser->>Shop Window: Click\nShop Window->>Gateway: Submit\nGateway->>NotesController: Create\nNotesController->>DB: Save',
+    traceOf([startUp, http('gateway POST /notes', http('notes POST /items', insert))]),
+  );
+  expect([yaml.messages.Click, outcome]).toEqual([{ unobservable: 'human action' }, 'conforms']);
 });
 
 test('labels that already match get no entry', () => {
