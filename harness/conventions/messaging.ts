@@ -1,6 +1,7 @@
 /** Message brokers and task queues. */
 import { allTexts, firstText, unqualified } from './attributes.ts';
 import type { Attributes, Convention } from './convention.ts';
+import { memoize } from './memoize.ts';
 
 /** `receive` fetches messages, `process` handles one, and `settle` acknowledges one. */
 export type MessagingOperation = 'publish' | 'receive' | 'process' | 'settle';
@@ -25,8 +26,6 @@ export const messagingOperationOf = (attributes: Attributes): MessagingOperation
   OPERATIONS.get(firstText(attributes, OPERATION_KEYS));
 
 const DESTINATION_KEYS = [
-  // Celery sends all tasks to one queue by default, so only the task name distinguishes them.
-  'celery.task_name',
   'messaging.rabbitmq.destination.routing_key',
   'messaging.rabbitmq.routing_key',
   'rabbit.routing_key',
@@ -49,7 +48,7 @@ const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
 ]);
 const BROKER_NAMES = ['broker', 'message broker', 'queue', 'message queue', 'mq', 'bus', 'event bus', 'message bus'];
 const MESSAGING_WORD =
-  /^(?:publish(?:es)?|(?:send|emit|produce|enqueue|dequeue|consume|deliver|receive|handle|event|message|task|job)s?|process|push|run|schedule|dispatch|topic|queue|exchange|to|from|on|via|an?|the):?$/iu;
+  /^(?:publish(?:es)?|(?:send|emit|produce|enqueue|dequeue|consume|deliver|receive|handle|event|message|task|job)s?|process|push|add|run|schedule|dispatch|topic|queue|exchange|to|from|on|via|an?|the):?$/iu;
 
 /** Labels a message by its destination. It applies to producer and consumer spans, whatever their attributes. */
 export const messaging: Convention = {
@@ -61,13 +60,19 @@ export const messaging: Convention = {
   },
   recognizes: () => false,
   labels(attributes) {
-    const names = allTexts(attributes, DESTINATION_KEYS);
-    return [...names, ...partsOf(attributes)].filter((text) => !UNNAMED_DESTINATION.test(text));
+    const [tasks, destinations] = [textsOf(attributes, isTaskKey), destinationsOf(attributes)];
+    const [celery = []] = allTexts(attributes, ['celery.task_name']);
+    // Celery sends all tasks to one queue by default, so its task name comes first.
+    return [celery, destinations, tasks, tasks.map(unqualified), partsOf(attributes)].flat();
   },
   peerNames(attributes) {
     const system = firstText(attributes, ['db.system.name', 'messaging.system']);
     const celery = attributes['celery.task_name'] === undefined ? [] : ['celery'];
-    return { own: [system, ...(COMMON_NAMES.get(system) ?? [])], generic: [...BROKER_NAMES, 'task queue', ...celery] };
+    const destinations = destinationsOf(attributes).flatMap((name) => [`${name} queue`, `${name} topic`]);
+    return {
+      own: [system, ...(COMMON_NAMES.get(system) ?? [])],
+      generic: [...BROKER_NAMES, 'task queue', 'job queue', ...celery, ...destinations],
+    };
   },
   /** Apart from words such as `publish` and `to`, every word must be the topic, queue, exchange or routing key. */
   phrasing(text, withoutDetails) {
@@ -84,12 +89,21 @@ export const messaging: Convention = {
   },
 };
 
-/** The short names in a compound one: a task without its module, `exchange:key:queue`, or a queue's URL or ARN. */
+/** No convention covers task queues, so each has attributes of its own, such as `rq.job.function` or `bullmq.queue.name`. */
+const isTaskKey = memoize((key) => /[._](?:job|task|actor)(?:[._](?:name|function|class|type))?$/u.test(key));
+const isQueueKey = memoize((key) => /\.(?:queue|topic|subject|stream)(?:[._]name)?$/u.test(key));
+
+const textsOf = (attributes: Attributes, isKey: (key: string) => boolean): string[] =>
+  allTexts(attributes, Object.keys(attributes).filter(isKey));
+
+const destinationsOf = (attributes: Attributes): string[] =>
+  [...allTexts(attributes, DESTINATION_KEYS), ...textsOf(attributes, isQueueKey)].filter(isNamed);
+
+const isNamed = (destination: string): boolean => !UNNAMED_DESTINATION.test(destination);
+
+/** The short names in a compound one: `exchange:key:queue`, or a queue's URL or ARN. */
 function partsOf(attributes: Attributes): string[] {
   const destination = firstText(attributes, ['messaging.destination.name']) ?? '';
-  const tasks = allTexts(attributes, ['celery.task_name']).map(unqualified);
-  if (attributes['messaging.system'] === 'rabbitmq') return [...tasks, ...destination.split(':')];
-  return /^(?:arn:|\w+:\/\/|projects\/)/u.test(destination)
-    ? [...tasks, ...destination.split(/[:/]/u).slice(-1)]
-    : tasks;
+  if (attributes['messaging.system'] === 'rabbitmq') return destination.split(':').filter(isNamed);
+  return /^(?:arn:|\w+:\/\/|projects\/)/u.test(destination) ? destination.split(/[:/]/u).slice(-1) : [];
 }

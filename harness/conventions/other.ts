@@ -7,5 +7,5 @@ export const other: Convention = {
   protocol: 'other',
   peer: 'service',
   recognizes: () => true,
-  labels: (_, spanName) => [spanName, /^[\w.]+(?:\.|::)(\w+)$/u.exec(spanName)?.[1] ?? spanName],
+  labels: (_, spanName) => [spanName, /^[\w.]+(?:\.|::?)(\w+)$/u.exec(spanName)?.[1] ?? spanName],
 };

@@ -1,5 +1,6 @@
 /** Merges the spans that several instrumentation layers record for one operation. */
 import { http, other } from '../../conventions/index.ts';
+import { isConnectionSetUp } from './roles.ts';
 import { isMessageEnd, isWithin, type SpanNode, type SpanTree } from './span-tree.ts';
 
 /** Finds each span's owner, merges the layers below it, and pairs client spans with server spans. */
@@ -11,7 +12,7 @@ export function mergeNestedLayers({ nodes }: SpanTree): void {
     node.owner = owner;
     node.isOrphan = parent === undefined ? span.parentSpanId !== undefined : !isDirect && parent.isOrphan;
     if (owner !== undefined && isPartOf(node, owner)) {
-      if (owner.role === 'server') owner.merged.push(span);
+      if (owner.role === 'server' && node.role !== 'client') owner.merged.push(span);
       if (owner.role === 'client' && node.role === 'client') owner.layers.push(...node.layers, node);
       node.role = 'ignored';
     } else if (node.role === 'client') unwrap(node);
@@ -28,6 +29,7 @@ export function mergeNestedLayers({ nodes }: SpanTree): void {
 function isPartOf(node: SpanNode, owner: SpanNode): boolean {
   const { role, span, convention } = node;
   if (role === 'framework') return true;
+  if (node.parent !== undefined && isInitialization(node, node.parent)) return true;
   if (!isWithin(span, owner.span)) return false;
   if (owner.role === 'server') return role === 'server';
   if (owner.role === 'publish')
@@ -35,6 +37,12 @@ function isPartOf(node: SpanNode, owner: SpanNode): boolean {
   if (owner.role !== 'client' || role !== 'client') return false;
   return (convention === http && owner.convention.absorbsHttp === true) || isSameOperation(node, owner);
 }
+
+/** A driver's queries while it opens a connection, which may include a transaction. */
+const isInitialization = ({ span, convention }: SpanNode, parent: SpanNode): boolean =>
+  isConnectionSetUp(parent.span) &&
+  isWithin(span, parent.span) &&
+  convention.isHousekeeping?.(span.attributes, span.name) === true;
 
 /** A store's own library may run one statement twice, as a batch does, so its spans must come from another one. */
 const isSameOperation = ({ span }: SpanNode, outer: SpanNode): boolean =>
@@ -86,6 +94,8 @@ export function mergeSiblingLayers({ nodes }: SpanTree): void {
       continue;
     }
     node.role = 'ignored';
+    // An ORM's span also covers the `BEGIN` that precedes the query.
+    outer.span = { ...outer.span, startMs: span.startMs };
     outer.layers.push(...node.layers, node);
     outer.receivers.push(...node.receivers);
     for (const receiver of node.receivers) receiver.senders = [outer];

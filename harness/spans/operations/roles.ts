@@ -18,6 +18,9 @@ const FRAMEWORK_KEYS = [
   'asgi.event.type',
 ];
 
+/** Whether the span opens or borrows a connection. */
+export const isConnectionSetUp = ({ name }: Pick<Span, 'name'>): boolean => CONNECTION_SET_UP.test(name);
+
 /** The messaging operation takes priority over the span kind, because `send` and `receive` spans may be of kind client. */
 export function roleOf({ kind, name, status, attributes }: Span, convention: Convention): Role {
   if (kind === 'internal' && firstText(attributes, FRAMEWORK_KEYS) !== undefined) return 'framework';
@@ -26,7 +29,7 @@ export function roleOf({ kind, name, status, attributes }: Span, convention: Con
   if (kind === 'producer') return 'publish';
   if (kind === 'consumer') return 'process';
   if (kind === 'server') return 'server';
-  if (CONNECTION_SET_UP.test(name)) return 'ignored';
+  if (isConnectionSetUp({ name })) return 'ignored';
   // A failed preparation stays, because it may be the only record of the failed query.
   if (status !== 'error' && convention.isPreparation?.(attributes, name) === true) return 'ignored';
   // Some libraries give an agent or a tool the kind client, although it runs in their own process.
