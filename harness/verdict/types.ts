@@ -119,6 +119,8 @@ export interface InstanceVerdict {
   readonly timeline?: readonly Excerpt[];
   /** How often each arrow occurred, by arrow index. Zero counts are left out. */
   readonly taken: Readonly<Record<number, number>>;
+  /** With a nested key: choices that the instances of one outer key covered together. Only the first of them has it. */
+  readonly sharedChoices?: readonly { readonly fragment: number; readonly kind: 'none' | 'many' }[];
 }
 
 /** The result for one arrow, over all instances. */

@@ -87,7 +87,10 @@ export class ResultBuilder {
     } else this.addUnlisted(instance, 1);
   }
 
-  addUnlisted({ outcome, reason, events, taken, violations: all }: InstanceVerdict, count: number): void {
+  addUnlisted(
+    { outcome, reason, events, taken, sharedChoices, violations: all }: InstanceVerdict,
+    count: number,
+  ): void {
     const violations = all.map(({ kind, arrow, mustFollow }) => ({
       kind,
       arrow,
@@ -100,6 +103,7 @@ export class ResultBuilder {
       outcome,
       events,
       taken,
+      ...(sharedChoices && { sharedChoices }),
       violations,
       ...(outcome === 'conforms' && reason !== undefined && { reason }),
     };

@@ -40,7 +40,7 @@ function groupByCounts(
 ): Iterable<{ readonly instance: InstanceVerdict; count: number }> {
   const kinds = new Map<string, { readonly instance: InstanceVerdict; count: number }>();
   for (const instance of instances) {
-    const name = `${instance.outcome}${JSON.stringify(instance.taken)}`;
+    const name = `${instance.outcome}${JSON.stringify([instance.taken, instance.sharedChoices])}`;
     const known = kinds.get(name);
     if (known === undefined) kinds.set(name, { instance, count: 1 });
     else known.count++;
@@ -204,11 +204,11 @@ const nameOf = (fragment: number, kind: ChoiceCoverage['kind'], operand = 0): st
   `${fragment} ${kind} ${operand}`;
 
 /** The names of the choices that one instance covered. */
-function seenBy(plan: Plan, { taken, outcome }: InstanceVerdict): string[] {
+function seenBy(plan: Plan, { taken, outcome, sharedChoices = [] }: InstanceVerdict): string[] {
   const passes = passesOf(plan, taken);
   const visits = visitsOf(plan, passes);
   const isOver = outcome === 'conforms';
-  return plan.places.flatMap(({ node, isShared }, index): string[] => {
+  const names = plan.places.flatMap(({ node, isShared }, index): string[] => {
     if (!('fragment' in node) || node.fragment === null || node.fragment < 0) return [];
     const { fragment } = node;
     const inside = plan.children[index] ?? [];
@@ -227,6 +227,7 @@ function seenBy(plan: Plan, { taken, outcome }: InstanceVerdict): string[] {
     const isPassedBy = isSkippable(node) && (passes.all[index] ?? 0) < reached;
     return isPassedBy ? [...operands, nameOf(fragment, 'none')] : operands;
   });
+  return [...names, ...sharedChoices.map(({ fragment, kind }) => nameOf(fragment, kind))];
 }
 
 /** This instance's execution count of the nearest enclosing node that has its own count. */
