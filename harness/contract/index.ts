@@ -13,7 +13,7 @@ export type { CompileOptions } from './compile/compile.ts';
 export { explainContract } from './explain/explain.ts';
 export { compileExpression } from './expressions/expression.ts';
 export type { ReadName } from './expressions/expression-names.ts';
-export { namesRead } from './expressions/expression-names.ts';
+export { namesDemanded, namesRead } from './expressions/expression-names.ts';
 export { lateMessages, overtakenPairs } from './ordering/overtaking.ts';
 export { holdsConcurrent, messagesIn, nodesOf, placeName } from './walk-term.ts';
 export { printWords, wordsMatcher } from './patterns/label-words.ts';

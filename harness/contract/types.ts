@@ -273,6 +273,7 @@ export interface ContractException {
   readonly stop: boolean;
   readonly omit: readonly number[];
   readonly repeat: readonly number[];
+  readonly ignore?: readonly number[];
   /** Reply statuses. */
   readonly fail: readonly number[];
 }

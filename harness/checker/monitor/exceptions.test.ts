@@ -65,6 +65,11 @@ describe.each<[string, string[], string[]]>([
     ],
   ],
   [
+    'ignore: [charge]\n    omit: [charge]',
+    ['order trigger ship charge 500 charge 200', 'charge order ship trigger'],
+    ['order ship charge 200', 'ship order trigger'],
+  ],
+  [
     'repeat: [charge]',
     ['order charge 200 trigger charge 200 ship', 'order charge 200 trigger trigger charge 200 ship charge 200'],
     [

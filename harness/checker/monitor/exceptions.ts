@@ -4,8 +4,8 @@ import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
-import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
-import { hasFullKey, type Slice } from '../slicing/slices.ts';
+import { candidatesOfEvent, statusOf, type MatchedEvent } from '../matching/matcher.ts';
+import { hasAnyKeyValue, hasFullKey, type Slice } from '../slicing/slices.ts';
 import { checkInstance, uncheckedVerdict } from './instance.ts';
 import { trialFacts, type TraceFacts } from './trace-facts.ts';
 
@@ -15,9 +15,10 @@ export function checkWithExceptions(machine: Machine, slice: Slice, facts: Trace
   if (contract.exceptions === undefined) return checkInstance(machine, slice, facts);
   const triggered = new Set(slice.events.flatMap((event) => triggeredBy(contract, event)));
   const plain = { ...slice, events: slice.events.filter((event) => !isOnlyTrigger(event)) };
-  if (triggered.size === 0 || conforms(machine, plain, facts)) return checkInstance(machine, plain, facts);
-
+  if (triggered.size === 0) return checkInstance(machine, plain, facts);
   const { excused, used } = findExcusedEvents(machine, slice.events);
+  if (conforms(machine, plain, facts, excused)) return checkInstance(machine, plain, facts);
+
   const reduced = { ...plain, events: plain.events.filter(({ index }) => !excused.has(index)) };
   for (const index of excused) facts.accounted?.add(index);
   // No exception excuses a call that was made and not answered.
@@ -63,10 +64,17 @@ function isOnlyTrigger({ messages, wrongStatus, rules }: MatchedEvent): boolean 
   return messages.length + wrongStatus.length + rules.forbidden.length + rules.failed.length === 0;
 }
 
-function conforms(machine: Machine, slice: Slice, facts: TraceFacts): boolean {
-  return checkInstance(machine, slice, { ...trialFacts(facts), outcomeOnly: true }).every(
-    ({ outcome }) => outcome === 'conforms',
-  );
+/**
+ * A repeated event with a partial key, such as the second creation of a deployment, can be left to another instance. There
+ * may be none, so that does not count as conforming if an exception excuses the repetition.
+ */
+function conforms(machine: Machine, slice: Slice, facts: TraceFacts, excused: ReadonlySet<number>): boolean {
+  const accounted = new Set<number>();
+  const verdicts = checkInstance(machine, slice, { ...trialFacts(facts), outcomeOnly: true, accounted });
+  const shared = slice.events.filter((event) => !hasFullKey(slice, event) && hasAnyKeyValue(slice, event));
+  const leavesSome =
+    shared.some(({ index }) => excused.has(index)) && shared.some(({ index }) => !accounted.has(index));
+  return !leavesSome && verdicts.every(({ outcome }) => outcome === 'conforms');
 }
 
 /** The messages of the calls that lack a reply which the diagram requires. */
@@ -93,13 +101,22 @@ const isReply = ({ sourced }: MatchedEvent): boolean => sourced.event.kind === '
 /** The index of the call that an event replies to or is nested in; -1 if there is none. */
 const callOf = ({ call, answers }: MatchedEvent): number => call ?? answers?.at(-1) ?? -1;
 
-/** The failed calls and repetitions that exceptions allow, with their replies and nested events. */
+/** The failed calls, repetitions and ignored arrows that exceptions allow, with their replies and nested events. */
 function findExcusedEvents(
   { contract, originals }: Machine,
   events: readonly MatchedEvent[],
 ): { excused: ReadonlySet<number>; used: ReadonlySet<ContractException> } {
   const failed = findFailedCalls(contract, events);
   const [excused, used] = [new Set<number>(), new Set(failed.values())];
+  const ignoring = [...new Set(events.flatMap((event) => triggeredBy(contract, event)))].filter(({ ignore }) => ignore);
+  const isIgnored = (event: MatchedEvent): boolean => {
+    const messages = candidatesOfEvent(event).map((message) => originals?.get(message) ?? message);
+    const exception = ignoring.find(({ ignore = [] }) =>
+      messages.some((message) => ignore.includes(contract.messages[message]?.replyOf ?? message)),
+    );
+    if (exception !== undefined) used.add(exception);
+    return exception !== undefined;
+  };
   const seen = new Set<number>();
   const allowances: { message: number; exception: ContractException }[] = [];
   const consumeAllowance = ({ messages }: MatchedEvent): boolean => {
@@ -112,7 +129,10 @@ function findExcusedEvents(
   };
   for (const event of events) {
     const isForbidden = (event.rules?.forbidden.length ?? 0) > 0;
-    if (!isForbidden && (failed.has(event.index) || excused.has(callOf(event)) || consumeAllowance(event)))
+    if (
+      !isForbidden &&
+      (failed.has(event.index) || excused.has(callOf(event)) || isIgnored(event) || consumeAllowance(event))
+    )
       excused.add(event.index);
     else for (const message of event.messages) seen.add(message);
     for (const exception of triggeredBy(contract, event))
@@ -125,11 +145,16 @@ function findExcusedEvents(
 function findFailedCalls(contract: Contract, events: readonly MatchedEvent[]): ReadonlyMap<number, ContractException> {
   const byStatus = new Map<number | undefined, ContractException>();
   const failed = new Map<number, ContractException>();
+  const byId = new Map<string | undefined, number>();
   for (const event of events) {
+    const { id, replyTo } = event.sourced.event;
+    if (id !== undefined) byId.set(id, event.index);
     for (const exception of triggeredBy(contract, event))
       for (const status of exception.fail) byStatus.set(status, exception);
     const exception = isReply(event) ? byStatus.get(statusOf(event.sourced.event)) : undefined;
-    if (exception !== undefined && callOf(event) >= 0) failed.set(callOf(event), exception);
+    // A trigger may be a reply that matches no arrow, and so was not paired with its call.
+    const call = callOf(event) >= 0 ? callOf(event) : byId.get(replyTo);
+    if (exception !== undefined && call !== undefined) failed.set(call, exception);
   }
   return failed;
 }

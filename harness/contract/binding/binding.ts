@@ -36,6 +36,7 @@ export interface ExceptionBinding {
   readonly stop?: boolean;
   readonly omit?: readonly string[];
   readonly repeat?: readonly string[];
+  readonly ignore?: readonly string[];
   readonly fail?: readonly number[];
 }
 

@@ -23,6 +23,7 @@ export const EXCEPTIONS_SCHEMA = {
       stop: { type: 'boolean', description: 'the instance may end before the diagram does' },
       omit: arrows('arrows that may be missing'),
       repeat: arrows('arrows that may occur once more after each trigger; list an arrow twice to allow two'),
+      ignore: arrows('arrows whose events are left out, with their replies and nested calls'),
       fail: {
         type: 'array',
         minItems: 1,

@@ -9,23 +9,26 @@ export function compileExceptions(
   { exceptions = {} }: BindingContent,
   sources: MessageSources,
 ): readonly ContractException[] {
-  return Object.entries(exceptions).map(([reason, { after, stop = false, omit = [], repeat = [], fail = [] }]) => {
-    const path = ['exceptions', reason];
-    if (!stop && omit.length + repeat.length + fail.length === 0)
-      sources.findings.atKey(path, {
-        code: 'BND700',
-        message: `the exception ${quoted(reason)} allows nothing`,
-        hint: 'add `stop: true`, `omit`, `repeat` or `fail`',
-      });
-    return {
-      reason,
-      after: after.map((event, index) => eventPattern(event, [...path, 'after', index], sources.lifelines, sources)),
-      stop,
-      omit: messagesAt(omit, [...path, 'omit'], sources),
-      repeat: messagesAt(repeat, [...path, 'repeat'], sources),
-      fail,
-    };
-  });
+  return Object.entries(exceptions).map(
+    ([reason, { after, stop = false, omit = [], repeat = [], ignore = [], fail = [] }]) => {
+      const path = ['exceptions', reason];
+      if (!stop && omit.length + repeat.length + ignore.length + fail.length === 0)
+        sources.findings.atKey(path, {
+          code: 'BND700',
+          message: `the exception ${quoted(reason)} allows nothing`,
+          hint: 'add `stop: true`, `omit`, `repeat`, `ignore` or `fail`',
+        });
+      return {
+        reason,
+        after: after.map((event, index) => eventPattern(event, [...path, 'after', index], sources.lifelines, sources)),
+        stop,
+        omit: messagesAt(omit, [...path, 'omit'], sources),
+        repeat: messagesAt(repeat, [...path, 'repeat'], sources),
+        ...(ignore.length > 0 && { ignore: messagesAt(ignore, [...path, 'ignore'], sources) }),
+        fail,
+      };
+    },
+  );
 }
 
 function messagesAt(
@@ -35,6 +38,8 @@ function messagesAt(
 ): readonly number[] {
   return names.flatMap((address, index) => {
     const found = addresses.find(address);
+    const parts = found === null ? foldedCalls(address, plans) : [];
+    if (parts.length > 0) return parts;
     if (found === null)
       findings.atValue([...path, index], {
         code: 'BND121',
@@ -46,3 +51,9 @@ function messagesAt(
       .flatMap(({ first, count }) => Array.from({ length: count }, (_, part) => first + part));
   });
 }
+
+/** One call of an arrow with `fold` is selected by its pattern. */
+const foldedCalls = (pattern: string, plans: MessageSources['plans']): readonly number[] =>
+  plans.flatMap(({ bound, first, count }) =>
+    (bound?.details.fold ?? []).flatMap((part, index) => (part === pattern && index < count ? [first + index] : [])),
+  );

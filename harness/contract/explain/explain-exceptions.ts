@@ -8,11 +8,12 @@ export function exceptionLines(contract: Contract, describe: (pattern: EventPatt
   const required = nodesOf(contract.term)
     .filter((node) => node.kind === 'loop' && node.required === true)
     .map((loop) => `the loop at ${linesOf(messagesIn(loop).slice(0, 1))} must handle every instance that reaches it`);
-  const exceptions = (contract.exceptions ?? []).map(({ reason, after, stop, omit, repeat, fail }) => {
+  const exceptions = (contract.exceptions ?? []).map(({ reason, after, stop, omit, repeat, ignore, fail }) => {
     const allowed = [
       ...(stop ? ['the instance may stop early'] : []),
       ...(omit.length > 0 ? [`${linesOf(omit)} may be missing`] : []),
       ...(repeat.length > 0 ? [`${linesOf(repeat)} may repeat`] : []),
+      ...(ignore === undefined ? [] : [`the events of ${linesOf(ignore)} are ignored`]),
       ...(fail.length > 0 ? [`calls may fail with ${fail.join(', ')}`] : []),
     ];
     return `exception "${clean(reason)}": ${allowed.join('; ')} (after ${after.map(describe).join(' or ')})`;
