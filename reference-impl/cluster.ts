@@ -91,7 +91,7 @@ class RunningCluster implements Cluster {
       apiUrl: this.apiUrl,
       recorder: this.#recorder,
       clock: systemClock,
-      mutants: new Set(mutantsOf('client', this.#options.mutants)),
+      mutants: new Set(this.#options.mutants),
       report: (component, problem) => {
         if (this.#stopped === undefined) this.#options.report?.(component, problem);
       },

@@ -40,7 +40,8 @@ async function checkPlane(...flags: string[]) {
   test.concurrent(
     'fails when it never stops containers',
     async () => {
-      const { validation } = await checkPlane('--never-stop-containers');
+      const { conformance, validation } = await checkPlane('--never-stop-containers');
+      expect(conformance).toEqual({ code: 1, out: expect.stringMatching(/^✗ failed invariant containers-stopped/) });
       expect(validation).toEqual({ code: 3, out: expect.stringContaining('Kubelet → Docker, call: StopContainer') });
     },
     60_000,

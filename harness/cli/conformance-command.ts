@@ -1,7 +1,15 @@
 import { check } from '../checker/index.ts';
 import { printable } from '../diagnostics/index.ts';
 import { adaptScenario } from '../kubernetes/index.ts';
-import { loadSystem, play, readScenario, type Played, type Scenario, type SystemUnderTest } from '../system/index.ts';
+import {
+  loadSystem,
+  play,
+  readScenario,
+  uncheckedParts,
+  type Played,
+  type Scenario,
+  type SystemUnderTest,
+} from '../system/index.ts';
 import {
   judgeRun,
   neverSeen,
@@ -110,13 +118,23 @@ async function checkAndReport(
 ): Promise<number> {
   const { trace, stuck, diagnostics } = played;
   const complete = stuck === null && trace.ended && !hasLostEvents(diagnostics);
+  const parts = uncheckedParts(
+    loaded.specs.map(({ contract }) => contract),
+    trace,
+  );
   const checked = loaded.specs.map(({ contract }) =>
-    check(contract, trace, { complete, timelines: options.html !== undefined }),
+    check(contract, parts.skipped.has(contract) ? { ...trace, events: [] } : trace, {
+      complete,
+      timelines: options.html !== undefined,
+    }),
   );
   const { verdicts, diagrams } = settleVerdicts(io, loaded, checked, diagnostics);
   for (const line of omissions) io.err(`${printable(line)}\n`);
   const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
-  const run = withInvariants(judgeRun(applySure(noted, loaded, options), replay, options.minCoverage), played);
+  const run = withInvariants(judgeRun(applySure(noted, loaded, options), replay, options.minCoverage), {
+    ...played,
+    notChecked: [...played.notChecked, ...parts.notChecked],
+  });
   const view = scenarioView(scenario, scenario.name, omissions);
   const code = await report(io, { run, diagrams, sources: loaded.sources, scenario: view }, options);
   const isAuditLog = trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;

@@ -36,11 +36,12 @@ const summary = (contract: Contract | undefined) => ({
 describe('the seed specs compile with their bindings', () => {
   test.each([
     // docker run is two calls; the two notifications have no reply.
-    ['create-pod', createPod, { key: ['pod'], drawn: 16, calls: 8, replies: 7, sends: 2 }],
+    ['create-pod', createPod, { key: ['pod', 'uid'], drawn: 16, calls: 8, replies: 7, sends: 2 }],
     ['simple', simple, { key: ['deployment', 'pod'], drawn: 16, calls: 8, replies: 7, sends: 2 }],
     // 16 solid arrows, of which Delegate and the kubelet's GET have no drawn reply; 14 dashed; 3 crossed.
-    ['complicate', complicate, { key: ['replicaset', 'pod'], drawn: 33, calls: 14, replies: 14, sends: 5 }],
-    ['steps', steps, { key: ['deployment', 'pod'], drawn: 12, calls: 0, replies: 0, sends: 13 }],
+    // Each of the four calls in a guarded branch, and its reply, has a copy that enters the branch.
+    ['complicate', complicate, { key: ['replicaset', 'pod'], drawn: 33, calls: 18, replies: 18, sends: 5 }],
+    ['steps', steps, { key: ['deployment', 'pod'], drawn: 12, calls: 2, replies: 2, sends: 11 }],
   ])('%s', (_, contract, expected) => {
     expect(summary(contract)).toEqual(expected);
   });
@@ -86,7 +87,7 @@ describe('a contract is explained in words', () => {
     contract === undefined ? [] : explainContract(contract).split('\n');
   test.each([
     ['create-pod', createPod, '  Dev: traced as User'],
-    ['create-pod', createPod, '  one instance per pod'],
+    ['create-pod', createPod, '  one instance per pod, uid'],
     ['create-pod', createPod, '  events are ignored unless !has(k8s.replicaset.name)'],
     [
       'create-pod',

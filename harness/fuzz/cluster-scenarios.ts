@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import {
-  CHANNELS,
-  COMPONENT_FAULTS,
-  COMPONENTS,
   PLAIN_START,
+  type CreateStep,
   type Fault,
   type Kind,
   type Scenario,
+  type Settings,
   type StartOptions,
   type Step,
 } from '../system/index.ts';
+import { anyChannel, anyMs, between, weighted, type Theme, type Verb } from './themes.ts';
 
 /** What the generated scenarios may contain. */
 export interface ScenarioSpace {
@@ -19,50 +19,60 @@ export interface ScenarioSpace {
   readonly hasDelays: boolean;
   /** Faults, channel latencies and delivery choices. */
   readonly hasFaults: boolean;
+  /** Settings, forced deletions and rollouts with `restart`, which other systems need not support. */
+  readonly isSimulated: boolean;
 }
 
 const OPERATIONS_MAX = 7;
 
 /** An operation whose target is an index, so that any list of them makes a valid scenario. */
 interface Operation {
-  readonly verb: 'create' | 'scale' | 'rollout' | 'update' | 'evict' | 'delete';
+  readonly verb: Verb;
   readonly kind: Kind;
   readonly target: number;
   readonly replicas: number;
+  readonly settings: Settings;
+  readonly isForced: boolean;
   readonly faults: readonly Fault[];
   readonly pause: readonly Step[];
 }
 
 /** Scenarios for a control plane. Each ends with a `settle` step, which checks the final state. */
-export function clusterScenarios(space: ScenarioSpace): fc.Arbitrary<Scenario> {
-  const operations = fc.array(anyOperation(space), { minLength: 1, maxLength: OPERATIONS_MAX });
+export function clusterScenarios(space: ScenarioSpace, theme: Theme): fc.Arbitrary<Scenario> {
+  const { operationsMax = OPERATIONS_MAX, nodesMax = Infinity } = theme;
+  const operations = fc.array(anyOperation(space, theme), { minLength: 2, maxLength: operationsMax });
   return fc
-    .tuple(anyStart(space), operations)
-    .map(([start, list]) => ({ name: 'fuzzed', start, steps: toSteps(list) }));
+    .tuple(anyStart({ ...space, nodesMax: Math.min(space.nodesMax, nodesMax) }), operations)
+    .map(([start, list]) => ({ name: 'fuzzed', start, steps: toSteps(list, space) }));
 }
 
-const weighted = <T>(...options: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> =>
-  fc.oneof(...options.map(([weight, arbitrary]) => ({ weight, arbitrary })));
-
-const between = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min: Math.min(min, max), max });
-
-const anyMs = weighted([3, between(1, 30)], [1, between(30, 200)]);
-const anyChannel = fc.constantFrom(...CHANNELS);
-const anySkip = weighted([3, fc.nat(1)], [2, fc.nat(5)], [1, fc.nat(20)]);
-
-const anyFault = weighted<Fault>(
-  [
-    8,
-    fc.record({
-      fault: fc.constantFrom(...COMPONENT_FAULTS),
-      component: fc.constantFrom(...COMPONENTS),
-      skip: anySkip,
-    }),
-  ],
-  [1, fc.record({ fault: fc.constant('write-conflict'), skip: anySkip })],
-  [1, fc.record({ fault: fc.constant('container-exit'), ms: anyMs, skip: anySkip })],
-  [2, fc.record({ fault: fc.constant('delay'), channel: anyChannel, ms: between(1, 200), skip: anySkip })],
-);
+/**
+ * Scenarios that create an object of each kind, scale up, and delete the pod once it runs. They reach every diagram and
+ * follow it to its end, so they need no exception.
+ */
+export function plainScenarios(space: ScenarioSpace): fc.Arbitrary<Scenario> {
+  const count = between(1, Math.min(3, space.replicasMax));
+  const workload = (kind: 'replicaset' | 'deployment', name: string): fc.Arbitrary<readonly [Step, Step]> =>
+    fc.tuple(count, fc.nat(2)).map(([replicas, more]) => [
+      { do: 'create', kind, name, replicas },
+      { do: 'scale', kind, name, replicas: Math.min(space.replicasMax, replicas + more) },
+    ]);
+  const pod = { kind: 'pod', name: 'bare-1' } as const;
+  return fc
+    .tuple(anyStart(space), workload('replicaset', 'shop-2'), workload('deployment', 'front-3'))
+    .map(([start, ...workloads]) => ({
+      name: 'fuzzed',
+      start,
+      steps: [
+        { do: 'create', ...pod },
+        ...workloads.map(([create]) => create),
+        { do: 'settle' },
+        ...workloads.map(([, scale]) => scale),
+        { do: 'delete', ...pod },
+        { do: 'settle' },
+      ],
+    }));
+}
 
 function anyStart({ nodesMax, hasDelays, hasFaults }: ScenarioSpace): fc.Arbitrary<StartOptions> {
   const delays = fc.oneof(fc.constant([]), fc.array(fc.nat(20), { maxLength: hasDelays ? 5 : 0 }));
@@ -81,63 +91,92 @@ function anyStart({ nodesMax, hasDelays, hasFaults }: ScenarioSpace): fc.Arbitra
     }));
 }
 
-function anyOperation({ replicasMax, hasFaults }: ScenarioSpace): fc.Arbitrary<Operation> {
-  const upTo = (max: number): fc.Arbitrary<number> => fc.nat(Math.min(max, replicasMax));
+const ANY_REPLICAS = weighted([9, fc.nat(4)], [1, fc.nat(12)]);
+
+function anyOperation({ replicasMax, hasFaults, isSimulated }: ScenarioSpace, theme: Theme): fc.Arbitrary<Operation> {
   return fc.record({
-    verb: fc.constantFrom(
-      'create',
-      'scale',
-      'scale',
-      'scale',
-      'rollout',
-      'rollout',
-      'update',
-      'evict',
-      'delete',
-      'delete',
-    ),
-    kind: fc.constantFrom('pod', 'replicaset', 'replicaset', 'deployment', 'deployment'),
+    verb: fc.constantFrom(...theme.verbs),
+    kind: fc.constantFrom(...theme.kinds),
     target: fc.nat(OPERATIONS_MAX),
-    replicas: weighted([450, upTo(4)], [45, upTo(12)], [4, upTo(replicasMax)], [1, fc.constant(replicasMax)]),
-    faults: fc.array(anyFault, { maxLength: hasFaults ? 2 : 0 }),
+    replicas: (theme.replicas ?? ANY_REPLICAS).map((count) => Math.min(count, replicasMax)),
+    settings: (isSimulated ? theme.settings : undefined) ?? fc.constant({}),
+    isForced: fc.constantFrom(false, false, isSimulated),
+    faults: fc.array(theme.faults, { maxLength: hasFaults ? 2 : 0 }),
     // Without a pause, or with a short one, the next operation meets pods that are still being scheduled.
     pause: weighted<readonly Step[]>(
-      [1, fc.constant([])],
-      [2, anyMs.map((ms) => [{ do: 'wait', ms }])],
-      [1, fc.constant([{ do: 'settle' }])],
+      [2, fc.constant([])],
+      [3, anyMs.map((ms) => [{ do: 'wait', ms }])],
+      [1, between(200, 1_000).map((ms) => [{ do: 'wait', ms: isSimulated ? ms : 200 }])],
+      [3, fc.constant([{ do: 'settle' }])],
     ),
   });
-}
-
-interface Target {
-  readonly kind: Kind;
-  readonly name: string;
 }
 
 const NAME_PREFIXES: Readonly<Record<Kind, string>> = { pod: 'bare', replicaset: 'shop', deployment: 'front' };
 
-function toSteps(operations: readonly Operation[]): readonly Step[] {
-  let live: readonly Target[] = [];
+function toSteps(operations: readonly Operation[], space: ScenarioSpace): readonly Step[] {
+  let live: readonly CreateStep[] = [];
   return operations.flatMap((operation, index): Step[] => {
-    const { kind, replicas, faults, pause } = operation;
+    const { kind, faults, pause } = operation;
     const target = live[operation.target % Math.max(1, live.length)];
-    const created = { kind, name: `${NAME_PREFIXES[kind]}-${index + 1}` };
-    const step: Step = (target && changeStep(operation, target)) ?? {
-      do: 'create',
-      ...created,
-      ...(kind !== 'pod' && { replicas }),
-    };
-    if (step.do === 'create') live = [...live, created];
-    if (step.do === 'delete') live = live.filter((one) => one !== target);
+    const created = createStep(operation, kind, `${NAME_PREFIXES[kind]}-${index + 1}`);
+    const changes = target && changeSteps(operation, target, { index, space });
+    if (changes === undefined) live = [...live, created];
+    else if (operation.verb === 'delete') live = live.filter((one) => one !== target);
     const after: readonly Step[] = index === operations.length - 1 ? [{ do: 'settle' }] : pause;
-    return [...faults.map((fault): Step => ({ do: 'fault', ...fault })), step, ...after];
+    return [...faults.map((fault): Step => ({ do: 'fault', ...fault })), ...(changes ?? [created]), ...after];
   });
 }
 
+function createStep({ replicas, settings }: Operation, kind: Kind, name: string): CreateStep {
+  const { cpu, graceSeconds, nodeSelector, restartPolicy, ...ofDeployment } = settings;
+  return {
+    do: 'create',
+    kind,
+    name,
+    ...(kind === 'pod' ? restartPolicy && { restartPolicy } : { replicas }),
+    ...(cpu !== undefined && { cpu }),
+    ...(graceSeconds !== undefined && { graceSeconds }),
+    ...(nodeSelector !== undefined && { nodeSelector }),
+    ...(kind === 'deployment' && ofDeployment),
+  };
+}
+
 /** Undefined if the operation should create a new object instead. */
-function changeStep({ verb, replicas }: Operation, { kind, name }: Target): Step | undefined {
-  if (verb === 'delete' || verb === 'update') return { do: verb, kind, name };
-  if (verb === 'create' || kind === 'pod') return undefined;
-  if (verb === 'evict') return { do: verb, kind, name };
-  return verb === 'rollout' && kind === 'deployment' ? { do: verb, kind, name } : { do: 'scale', kind, name, replicas };
+function changeSteps(
+  operation: Operation,
+  { kind, name }: CreateStep,
+  { index, space }: { readonly index: number; readonly space: ScenarioSpace },
+): readonly Step[] | undefined {
+  const { verb, replicas, isForced, target } = operation;
+  const force = { force: true } as const;
+  switch (verb) {
+    case 'create':
+      return undefined;
+    case 'update':
+      return [{ do: verb, kind, name }];
+    case 'delete':
+      return [{ do: verb, kind, name, ...(isForced && kind === 'pod' && force) }];
+    case 'replace':
+      // A pod that is deleted gracefully keeps its name until it has stopped.
+      return kind === 'pod' && target % 4 === 0
+        ? [{ do: 'delete', kind, name }, { do: 'settle' }, createStep(operation, kind, name)]
+        : [{ do: 'delete', kind, name, ...(kind === 'pod' && force) }, createStep(operation, kind, name)];
+    case 'stray':
+      return [{ ...createStep(operation, 'pod', `stray-${index + 1}`), app: name }];
+    case 'cordon':
+    case 'uncordon':
+      return [{ do: verb, node: target % 2, ...(verb === 'cordon' && isForced && { taint: true }) }];
+    case 'pause-rollout':
+    case 'resume-rollout':
+      return kind === 'deployment' ? [{ do: verb, kind, name }] : undefined;
+    case 'evict':
+      return kind === 'pod' ? undefined : [{ do: verb, kind, name, ...(isForced && force) }];
+    case 'rollout':
+    case 'restart':
+    case 'scale':
+      if (kind === 'pod') return undefined;
+      if (verb === 'scale' || kind === 'replicaset') return [{ do: 'scale', kind, name, replicas }];
+      return [{ do: 'rollout', kind, name, ...(verb === 'restart' && space.isSimulated && { restart: true }) }];
+  }
 }

@@ -4,28 +4,50 @@ import {
   INVARIANTS,
   play,
   readScenario,
+  uncheckedParts,
   type Fault,
   type Scenario,
   type SystemUnderTest,
 } from '../system/index.ts';
-import { clusterScenarios } from './cluster-scenarios.ts';
+import { clusterScenarios, plainScenarios } from './cluster-scenarios.ts';
 import { simplerScenarios, sizeOf } from './simplify.ts';
 import { FuzzError, type Target } from './target.ts';
+import { LARGE, THEMES, type Theme } from './themes.ts';
 import type { FuzzOptions, Sample } from './types.ts';
 
 /** A kubelet's default limit of 110, halved to leave room for surge and terminating pods. */
 const PODS_PER_NODE = 55;
 
+/** The index of the first run with more than 50 replicas, which is within the default 20 runs, and the distance to the next. */
+const FIRST_LARGE_RUN = 17;
+const LARGE_PERIOD = 100;
+
+const NOT_PLAIN = {
+  name: 'scenarios that scale down, roll out or delete early',
+  needs: ['exceptions in the bindings'],
+};
+
 /** Fuzzes a control plane with the built-in scenarios and invariants. */
 export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Target {
   const [isSimulated, isExternal] = [system.simulated === true, system.external === true];
   const { replicasMax = isExternal ? 10 : 100, nodesMax = 10, faults = true, signal, waitTimeoutMs } = options;
-  const scenarios = clusterScenarios({
+  const space = {
     replicasMax,
     nodesMax: isExternal ? 1 : nodesMax,
     hasDelays: !isExternal,
     hasFaults: isSimulated && faults,
-  });
+    isSimulated,
+  };
+  // Bindings from before exceptions existed allow no pod to be deleted on its way, and no workload to stay empty.
+  const isPlainOnly =
+    !isSimulated && !isExternal && options.contracts.every(({ exceptions = [] }) => exceptions.length === 0);
+  const themes = new Map(
+    Object.entries<Theme>(THEMES)
+      .filter(([, { needsSimulation }]) => !isPlainOnly && (isSimulated || needsSimulation !== true))
+      .map(([name, theme]) => [name, clusterScenarios(space, theme)]),
+  );
+  const scenariosOf = (theme = ''): fc.Arbitrary<Scenario> =>
+    themes.get(theme) ?? (theme === 'large' ? clusterScenarios(space, LARGE) : plainScenarios(space));
   const prepare = (value: unknown): Scenario => {
     const scenario = readScenario(JSON.stringify(value));
     if (typeof scenario === 'string') throw new FuzzError(`invalid scenario: ${scenario}`, 'see docs/scenarios.md');
@@ -39,7 +61,12 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
   return {
     invariants: INVARIANTS.filter((name) => !unchecked.includes(name)),
     isDeterministic: isSimulated,
-    generate: (seed) => fc.sample(fc.noBias(scenarios), { seed, numRuns: 1 })[0],
+    themes: [...themes.keys()],
+    fixedTheme: (index) => {
+      if (index === 0 || isPlainOnly) return 'plain';
+      return index % LARGE_PERIOD === FIRST_LARGE_RUN ? 'large' : undefined;
+    },
+    generate: (seed, theme) => fc.sample(fc.noBias(scenariosOf(theme)), { seed, numRuns: 1 })[0],
     play: async (value) => {
       const scenario = prepare(value);
       // Elsewhere a rejection is more likely a missing permission or feature than a bug.
@@ -54,7 +81,15 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
       const samples = describeScenario(scenario, played.firedFaults).filter(
         ([name]) => !isExternal || name !== 'nodes',
       );
-      return { ...played, scenario, isComplete, samples };
+      const { notChecked, skipped } = uncheckedParts(options.contracts, played.trace);
+      return {
+        ...played,
+        scenario,
+        isComplete,
+        samples,
+        skipped,
+        notChecked: [...played.notChecked, ...notChecked, ...(isPlainOnly ? [NOT_PLAIN] : [])],
+      };
     },
     shrink: ({ scenario }, fails) => shrinkGreedily(prepare(scenario), fails),
     stop: () => Promise.resolve(),
@@ -99,7 +134,7 @@ function describeScenario(scenario: Scenario, fired: readonly Fault[]): readonly
     ...named('delivery choice', start.choices ?? []),
     ...named(
       'operations',
-      steps.flatMap((step) => ('kind' in step ? [step.do] : [])),
+      steps.flatMap((step) => ('kind' in step || 'node' in step ? [step.do] : [])),
     ),
     ...named(
       'faults that occurred',

@@ -1,6 +1,6 @@
 import type { Contract } from '../contract/index.ts';
+import { specName } from '../system/index.ts';
 import type { ChoiceCoverage, SpecVerdict } from '../verdict/index.ts';
-import { specName } from './run.ts';
 import type { Exploration, FuzzRun, Sample, SpecExploration } from './types.ts';
 
 /** Random strings and keys would grow the summary without limit. Further names and values are counted as OTHER. */
@@ -23,9 +23,11 @@ export class ExplorationCounter {
     this.#specs = contracts.map(({ spec }) => ({ name: specName(spec), instances: 0, inconclusive: 0, paths: [] }));
   }
 
-  add({ scenario, verdicts, findings, samples }: FuzzRun): void {
+  /** Returns the names of the paths that this run reached. */
+  add({ scenario, verdicts, findings, samples }: FuzzRun): readonly string[] {
+    const reached: string[] = [];
     this.#totals.runs++;
-    this.#totals.events += verdicts[0]?.counts.events ?? 0;
+    this.#totals.events += Math.max(0, ...verdicts.map(({ counts }) => counts.events));
     if (findings.length === 0 && verdicts.every(({ outcome }) => outcome === 'vacuous')) {
       this.#totals.vacuousRuns++;
       this.#firstVacuous ??= { scenario };
@@ -39,13 +41,16 @@ export class ExplorationCounter {
         this.#firstInconclusive ??= { reason: `${total.name}: ${undecided[0]}`, scenario };
       const instances =
         verdict.outcome === 'vacuous' ? 0 : Math.max(1, verdict.instances.length + (verdict.unlisted ?? 0));
+      const paths = pathsOf(contract, verdict);
+      for (const path of paths) if (path.instances > 0 && path.kind !== 'arrow') reached.push(`${index} ${path.name}`);
       return {
         name: total.name,
         instances: total.instances + instances,
         inconclusive: total.inconclusive + undecided.length,
-        paths: mergePaths(total.paths, pathsOf(contract, verdict)),
+        paths: mergePaths(total.paths, paths),
       };
     });
+    return reached;
   }
 
   summarize(): Exploration {

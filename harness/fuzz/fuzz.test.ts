@@ -2,14 +2,17 @@ import assert from 'node:assert';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
-import { readScenario } from '../system/index.ts';
+import { readScenario, type Scenario } from '../system/index.ts';
 import { readShorthand } from '../testing/index.ts';
 import { toNdjson } from '../trace/index.ts';
-import { clusterScenarios } from './cluster-scenarios.ts';
+import { DEFAULT_RUNS } from './fuzz.ts';
+import { createTarget } from './run.ts';
+import { Steering } from './steering.ts';
+import type { Target } from './target.ts';
 import { fuzz, type CustomSystem, type FuzzOptions } from './index.ts';
 
 const contracts = [
@@ -210,16 +213,45 @@ test('an invalid option is rejected by name', async () => {
   await expect(search({}, { inconclusivePercentMax: NaN })).rejects.toThrow('`inconclusivePercentMax` must be');
 });
 
-test('control plane scenarios are valid, mostly small, and span the documented ranges', () => {
-  const arbitrary = clusterScenarios({ replicasMax: 100, nodesMax: 10, hasDelays: true, hasFaults: true });
-  const scenarios = fc.sample(fc.noBias(arbitrary), { seed: 1, numRuns: 600 });
-  expect(scenarios.map((one) => readScenario(JSON.stringify(one))).filter((read) => typeof read === 'string')).toEqual(
-    [],
-  );
-  const steps = scenarios.flatMap((one) => one.steps);
-  const replicas = steps.flatMap((step) => ('replicas' in step ? [step.replicas] : [])).sort((a, b) => a - b);
-  expect([replicas[0], replicas[replicas.length >> 1], replicas.at(-1)]).toEqual([0, 2, 100]);
-  expect(new Set(scenarios.map(({ start }) => start.nodes)).size).toBe(10);
-  expect(new Set(steps.flatMap((step) => ('kind' in step ? [step.do] : []))).size).toBe(6);
-  expect(new Set(steps.flatMap((step) => ('fault' in step ? [step.fault] : []))).size).toBe(7);
+describe('control plane scenarios', () => {
+  const start = () => Promise.reject(new Error('not started'));
+  const targetOf = (system: object) => createTarget({ contracts: [], system: { name: 'plane', start, ...system } });
+  const sample = (target: Target, count: number) =>
+    Array.from({ length: count }, (_, index) => {
+      const theme = target.fixedTheme?.(index) ?? target.themes?.[index % target.themes.length];
+      return target.generate(index, theme) as Scenario;
+    });
+  const replicasOf = (scenarios: Scenario[]) =>
+    scenarios.flatMap(({ steps }) => steps.flatMap((step) => ('replicas' in step ? [step.replicas] : [])));
+
+  test('are valid and mostly small, and have every operation and fault', () => {
+    const scenarios = sample(targetOf({ simulated: true }), 400);
+    expect(scenarios.map((one) => readScenario(JSON.stringify(one)))).toEqual(JSON.parse(JSON.stringify(scenarios)));
+    const steps = scenarios.flatMap((one) => one.steps);
+    const replicas = replicasOf(scenarios).sort((a, b) => a - b);
+    expect([replicas[0], replicas[replicas.length >> 1]]).toEqual([0, 2]);
+    expect(new Set(scenarios.map(({ start }) => start.nodes)).size).toBe(10);
+    expect(new Set(steps.flatMap((step) => ('kind' in step || 'node' in step ? [step.do] : []))).size).toBe(10);
+    expect(new Set(steps.flatMap((step) => ('fault' in step ? [step.fault] : []))).size).toBe(11);
+  });
+
+  test('reach more than 50 replicas within the default number of runs', () => {
+    expect(Math.max(...replicasOf(sample(targetOf({ simulated: true }), DEFAULT_RUNS)))).toBeGreaterThan(50);
+  });
+
+  test('for an external cluster, change no node and use no setting', () => {
+    const fields = sample(targetOf({ external: true }), 100).flatMap(({ steps }) => steps.flatMap(Object.keys));
+    expect(new Set(fields)).toEqual(new Set(['do', 'kind', 'name', 'replicas', 'ms']));
+  });
+});
+
+test('steering prefers the theme that reaches a rare path, and keeps trying the others', () => {
+  const steering = new Steering(['common', 'rare']);
+  for (let run = 0; run < 10; run++) {
+    steering.add('common', ['a']);
+    steering.add('rare', ['a', `only in run ${run}`]);
+  }
+  steering.update();
+  const picks = Array.from({ length: 100 }, (_, index) => steering.pick(index, index / 100));
+  expect(picks.filter((theme) => theme === 'common')).toHaveLength(28);
 });

@@ -3,6 +3,7 @@ import { worstOf, type Outcome } from '../verdict/index.ts';
 import { ExplorationCounter } from './exploration.ts';
 import { createTarget, runScenario } from './run.ts';
 import { shrink, type CandidateRun } from './shrink.ts';
+import { Steering, STEERING_PERIOD } from './steering.ts';
 import type { Candidate, Target } from './target.ts';
 import type { Exploration, FuzzFailure, FuzzOptions, FuzzResult, FuzzRun } from './types.ts';
 import { validateOptions } from './validate.ts';
@@ -37,6 +38,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   const target = createTarget(options);
   const executor = pool ?? { lookahead: 1, run: (scenario) => runScenario(target, contracts, scenario) };
   const counter = new ExplorationCounter(contracts);
+  const steering = new Steering(target.themes ?? []);
   const deadline = performance.now() + (options.timeMs ?? Infinity);
   const isTimeUp = (): boolean => performance.now() >= deadline;
   const stop = (): Promise<void> => target.stop().then(() => executor.stop?.());
@@ -44,8 +46,13 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   let stopError: string | undefined;
   let failure: FuzzFailure | undefined;
   try {
-    for await (const { candidate, run } of runInOrder(candidates(target, options, isTimeUp), executor, isTimeUp)) {
-      counter.add(run);
+    for await (const { candidate, run } of runInOrder(
+      candidates(target, steering, options, isTimeUp),
+      executor,
+      isTimeUp,
+    )) {
+      const reached = counter.add(run);
+      if (candidate.theme !== undefined) steering.add(candidate.theme, reached);
       for (const check of run.notChecked ?? []) notChecked.set(check.name, check);
       await options.onRun?.(run, 'search');
       if (run.findings.length === 0) continue;
@@ -67,7 +74,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   const explored = counter.summarize();
   const outcome = failure
     ? worstOf(failure.findings.map((finding) => finding.outcome))
-    : outcomeWithoutFailure(explored, options);
+    : outcomeWithoutFailure(explored, notChecked, options);
   return {
     v: 1,
     outcome,
@@ -83,23 +90,34 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
 
 function outcomeWithoutFailure(
   { instances, inconclusive, specs }: Exploration,
+  notChecked: ReadonlyMap<string, NotChecked>,
   { inconclusivePercentMax = 0, signal }: FuzzOptions,
 ): Outcome {
   if (signal?.aborted === true) return 'incomplete';
   if (inconclusive * 100 > instances * inconclusivePercentMax) return 'inconclusive';
-  return specs.length === 0 || specs.some((spec) => spec.instances === 0) ? 'vacuous' : 'conforms';
+  const isUnused = specs.some((spec) => spec.instances === 0 && !notChecked.has(spec.name));
+  return instances === 0 || isUnused ? 'vacuous' : 'conforms';
 }
+
+/** Asks for the results of all earlier candidates before the next one is generated. */
+const DRAIN = Symbol('drain');
 
 function* candidates(
   target: Target,
+  steering: Steering,
   { examples = [], seed = 1, timeMs, runs, signal }: FuzzOptions,
   isTimeUp: () => boolean,
-): Generator<Candidate> {
+): Generator<Candidate | typeof DRAIN> {
   const count = runs ?? (timeMs === undefined ? DEFAULT_RUNS : Infinity);
   for (const scenario of examples) yield { scenario };
   for (let index = 0; index < count && !isTimeUp() && signal?.aborted !== true; index++) {
     const own = scramble(scramble(seed) + index);
-    yield { scenario: target.generate(own), seed: own };
+    if (target.themes !== undefined && index > 0 && index % STEERING_PERIOD === 0) {
+      yield DRAIN;
+      steering.update();
+    }
+    const theme = target.fixedTheme?.(index) ?? steering.pick(index, (scramble(own) >>> 0) / 2 ** 32);
+    yield { scenario: target.generate(own, theme), seed: own, theme };
   }
 }
 
@@ -111,13 +129,24 @@ function scramble(value: number): number {
 }
 
 async function* runInOrder(
-  all: Iterable<Candidate>,
+  all: Iterable<Candidate | typeof DRAIN>,
   executor: Executor,
   isTimeUp: () => boolean,
 ): AsyncGenerator<CandidateRun> {
   const pending: Promise<CandidateRun>[] = [];
   let generated = 0;
+  async function* drain(): AsyncGenerator<CandidateRun> {
+    for (let oldest = pending.shift(); oldest !== undefined; oldest = pending.shift()) {
+      yield await oldest;
+      // Queued scenarios would overrun the time limit. Examples come first and always run.
+      if (isTimeUp() && pending.length <= generated) pending.length -= executor.clear?.() ?? 0;
+    }
+  }
   for (const candidate of all) {
+    if (candidate === DRAIN) {
+      yield* drain();
+      continue;
+    }
     if (candidate.seed !== undefined) generated++;
     const tried = executor.run(candidate.scenario).then((run) => ({ candidate, run }));
     // A rejection is reported when its turn comes, or not at all if the search ends first.
@@ -126,9 +155,5 @@ async function* runInOrder(
     const oldest = pending.length >= executor.lookahead ? pending.shift() : undefined;
     if (oldest !== undefined) yield await oldest;
   }
-  for (let oldest = pending.shift(); oldest !== undefined; oldest = pending.shift()) {
-    yield await oldest;
-    // Queued scenarios would overrun the time limit. Examples come first and always run.
-    if (isTimeUp() && pending.length <= generated) pending.length -= executor.clear?.() ?? 0;
-  }
+  yield* drain();
 }

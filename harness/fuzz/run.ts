@@ -1,5 +1,6 @@
 import { check, checkWithoutHints } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
+import { specName } from '../system/index.ts';
 import type { Trace } from '../trace/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
 import { clusterTarget } from './cluster-target.ts';
@@ -17,13 +18,25 @@ export function createTarget(options: FuzzOptions): Target {
 
 /** Plays one scenario and checks every contract. */
 export async function runScenario(target: Target, contracts: readonly Contract[], input: unknown): Promise<FuzzRun> {
-  const { scenario, trace, diagnostics, isComplete, broken, notChecked = [], samples } = await target.play(input);
+  const {
+    scenario,
+    trace,
+    diagnostics,
+    isComplete,
+    broken,
+    notChecked = [],
+    skipped,
+    samples,
+  } = await target.play(input);
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined)
     throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint, scenario);
   // Hints and alignments only explain a failure, and most failing runs are discarded while shrinking.
   const verdicts = contracts.map((contract) =>
-    checkWithoutHints(contract, trace, { complete: isComplete, alignment: NO_ALIGNMENT }),
+    checkWithoutHints(contract, skipped?.has(contract) === true ? { ...trace, events: [] } : trace, {
+      complete: isComplete,
+      alignment: NO_ALIGNMENT,
+    }),
   );
   const invariants = broken.map(({ invariant, message, events }): FuzzFinding => ({
     kind: 'invariant',
@@ -37,7 +50,10 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
 
 /** The same run with full explanations in its verdicts. */
 export function explainRun(run: FuzzRun, contracts: readonly Contract[]): FuzzRun {
-  const verdicts = contracts.map((contract) => checkAfresh(contract, run.trace, run.isComplete));
+  const verdicts = contracts.map((contract, index) => {
+    const known = run.verdicts[index];
+    return known?.counts.events === 0 ? known : checkAfresh(contract, run.trace, run.isComplete);
+  });
   const findings = allFindings(
     verdicts,
     run.findings.filter(({ kind }) => kind === 'invariant'),
@@ -49,17 +65,24 @@ export function explainRun(run: FuzzRun, contracts: readonly Contract[]): FuzzRu
 export const checkAfresh = (contract: Contract, trace: Trace, complete: boolean): SpecVerdict =>
   check({ ...contract }, trace, { complete });
 
-/** Unfinished instances are only a symptom when an invariant is broken. */
+/**
+ * What went wrong first is the likely cause. A missing message and a wrong final state have no time, and come last.
+ * Unfinished instances are only a symptom when an invariant is broken.
+ */
 function allFindings(verdicts: readonly SpecVerdict[], invariants: readonly FuzzFinding[]): readonly FuzzFinding[] {
-  return [
-    ...verdicts.flatMap(findingsOf).filter(({ outcome }) => outcome === 'violates' || invariants.length === 0),
-    ...invariants,
-  ];
+  const ofSpecs = verdicts.flatMap((verdict) =>
+    findingsOf(verdict).map((finding) => ({ finding, at: firstViolationSeq(verdict) })),
+  );
+  return [...ofSpecs, ...invariants.map((finding) => ({ finding, at: finding.events?.at(-1)?.seq ?? NO_TIME }))]
+    .filter(({ finding }) => finding.outcome === 'violates' || invariants.length === 0)
+    .sort((a, b) => a.at - b.at)
+    .map(({ finding }) => finding);
 }
 
-/** The name of a spec in the fuzzer's output. */
-export const specName = ({ file, name }: Contract['spec']): string =>
-  file.endsWith(name) ? file : `${file} "${name}"`;
+const NO_TIME = Number.MAX_SAFE_INTEGER;
+
+const firstViolationSeq = ({ instances }: SpecVerdict): number =>
+  instances.reduce((first, { violations }) => Math.min(first, violations[0]?.event?.seq ?? NO_TIME), NO_TIME);
 
 function findingsOf({ spec, outcome, instances, reason }: SpecVerdict): FuzzFinding[] {
   if (outcome !== 'violates' && outcome !== 'incomplete') return [];

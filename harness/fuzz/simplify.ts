@@ -1,4 +1,4 @@
-import { desiredState, type Scenario, type StartOptions, type Step } from '../system/index.ts';
+import type { Scenario, StartOptions, Step } from '../system/index.ts';
 
 /**
  * Every scenario that is one change simpler, most promising first. This includes the removal of each single operation, fault,
@@ -22,15 +22,25 @@ export function sizeOf({ start, steps }: Scenario): { readonly operations: numbe
   const { replyDelaysMs, watchDelaysMs, latencyMs = {}, choices = [] } = start;
   const timings = [...replyDelaysMs, ...watchDelaysMs, ...Object.values(latencyMs), ...choices];
   return {
-    operations: steps.filter((step) => 'kind' in step && step.do !== 'await').length,
+    operations: steps.filter((step) => ('kind' in step && step.do !== 'await') || 'node' in step).length,
     disturbances: timings.length + steps.filter((step) => step.do === 'fault').length,
   };
 }
 
-/** Removing a `create` step also removes the steps on that object. */
+/** Removing a `create` step also removes the steps on that object. Removing a `delete` step removes the next `create`. */
 function withoutDangling(steps: readonly Step[]): readonly Step[] {
-  const created = new Set(desiredState(steps).map(({ name }) => name));
-  return steps.filter((step) => !('name' in step) || created.has(step.name));
+  const live = new Set<string>();
+  /** Pods that were deleted gracefully and may still exist. */
+  const leaving = new Set<string>();
+  return steps.filter((step) => {
+    if (step.do === 'settle') leaving.clear();
+    if (!('name' in step)) return true;
+    const { name } = step;
+    if (step.do === 'create') return !live.has(name) && !leaving.has(name) && live.add(name).has(name);
+    if (step.do !== 'delete') return live.has(name) || step.do === 'await';
+    if (step.kind === 'pod' && step.force !== true && live.has(name)) leaving.add(name);
+    return live.delete(name);
+  });
 }
 
 /** Removes ever smaller chunks, as delta debugging does, down to single items. */
@@ -44,10 +54,31 @@ function smallerNumbers(value: number, min = 0): readonly number[] {
   return [...new Set(candidates)].filter((candidate) => candidate >= min && candidate < value);
 }
 
+/** Fields that have a default. `maxSurge` and `maxUnavailable` must not both be 0, which no default is. */
+const OPTIONAL_FIELDS = [
+  'cpu',
+  'graceSeconds',
+  'nodeSelector',
+  'restartPolicy',
+  'strategy',
+  'maxSurge',
+  'maxUnavailable',
+  'minReadySeconds',
+  'revisionHistoryLimit',
+  'times',
+  'code',
+];
+
+/** The field is optional, so the rest is a step too. */
+const without = (step: Step, field: string): Step =>
+  Object.fromEntries(Object.entries(step).filter(([key]) => key !== field)) as Step;
+
 function* simplerSteps(step: Step): Generator<Step> {
   if (step.do === 'create' || step.do === 'scale')
     for (const replicas of smallerNumbers(step.replicas ?? 0)) yield { ...step, replicas };
   if ('skip' in step) for (const skip of smallerNumbers(step.skip)) yield { ...step, skip };
+  for (const key of OPTIONAL_FIELDS) if (key in step) yield without(step, key);
+  if ('times' in step) for (const times of smallerNumbers(step.times, 2)) yield { ...step, times };
   // A scenario that does not depend on exact timing is easier to read and to shrink further.
   if (step.do === 'wait') yield { do: 'settle' };
 }

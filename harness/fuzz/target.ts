@@ -1,3 +1,4 @@
+import type { Contract } from '../contract/index.ts';
 import type { Diagnostic } from '../diagnostics/index.ts';
 import type { NotChecked } from '../system/index.ts';
 import type { Trace, TraceEvent } from '../trace/index.ts';
@@ -29,6 +30,8 @@ export interface Observation {
     readonly events?: readonly TraceEvent[];
   }[];
   readonly notChecked?: readonly NotChecked[];
+  /** The specs that this system gives no means to check. */
+  readonly skipped?: ReadonlySet<Contract>;
   readonly samples: readonly Sample[];
 }
 
@@ -36,13 +39,18 @@ export interface Observation {
 export interface Candidate {
   readonly scenario: unknown;
   readonly seed?: number;
+  readonly theme?: string | undefined;
 }
 
 /** One kind of system, as the search sees it. */
 export interface Target {
   readonly invariants: readonly string[];
   readonly isDeterministic: boolean;
-  generate(seed: number): unknown;
+  /** The kinds of scenario among which the search may choose. */
+  readonly themes?: readonly string[];
+  /** A target may have a kind of its own for the run with this index. It is then not steered. */
+  fixedTheme?(index: number): string | undefined;
+  generate(seed: number, theme?: string): unknown;
   /** Throws `FuzzError` if the scenario cannot be played. */
   play(scenario: unknown): Promise<Observation>;
   /** Tries simpler scenarios. The last one for which `fails` is true is the result. */

@@ -1,7 +1,9 @@
-import type { Kind, Step } from './scenario.ts';
+import type { CreateStep, Kind, Step } from './scenario.ts';
 
 /** The annotation that `update` steps increment. */
 export const COUNTER = 'asdrawn-counter';
+/** The template annotation that a `rollout` step with `restart` increments. */
+export const RESTARTS = 'asdrawn-restarts';
 /** The number of clients that race in an `update` step. */
 export const UPDATERS = 2;
 
@@ -13,10 +15,18 @@ export interface Workload {
   /** Index into the system's two images. */
   readonly image: 0 | 1;
   readonly counter: number;
+  readonly created: CreateStep;
+  /** The rollouts with `restart`, each of which makes a new template. */
+  readonly restarts: number;
+  /** The least `metadata.generation`: 1, and one more for each change of the spec. */
+  readonly generation: number;
   /** The most pods that creation, scaling up and eviction can call for. */
   readonly creationsMax: number;
+  readonly isPaused: boolean;
   readonly isDeleted: boolean;
 }
+
+const NEW = { image: 0, counter: 0, restarts: 0, generation: 1, isPaused: false, isDeleted: false } as const;
 
 /** The model of the cluster: every workload that the steps create, in its last requested state. */
 export function desiredState(steps: readonly Step[]): readonly Workload[] {
@@ -28,21 +38,32 @@ export function desiredState(steps: readonly Step[]): readonly Workload[] {
     const before = workloads.get(key);
     if (step.do === 'create') {
       const replicas = kind === 'pod' ? 1 : (step.replicas ?? 1);
-      workloads.set(key, { kind, name, replicas, image: 0, counter: 0, creationsMax: replicas, isDeleted: false });
+      workloads.set(key, { kind, name, replicas, created: step, creationsMax: replicas, ...NEW });
     } else if (before !== undefined) workloads.set(key, { ...before, ...changeOf(before, step) });
   }
   return [...workloads.values()];
 }
 
 function changeOf(
-  { replicas, image, counter, creationsMax }: Workload,
+  { replicas, image, counter, creationsMax, restarts, generation, isPaused }: Workload,
   step: Extract<Step, { kind: Kind }>,
 ): Partial<Workload> {
   switch (step.do) {
     case 'scale':
-      return { replicas: step.replicas, creationsMax: creationsMax + Math.max(0, step.replicas - replicas) };
+      return {
+        replicas: step.replicas,
+        generation: generation + Number(step.replicas !== replicas),
+        creationsMax: creationsMax + Math.max(0, step.replicas - replicas),
+      };
     case 'rollout':
-      return { image: image === 0 ? 1 : 0 };
+      return {
+        generation: generation + 1,
+        ...(step.restart ? { restarts: restarts + 1 } : { image: image === 0 ? 1 : 0 }),
+      };
+    case 'pause-rollout':
+      return { isPaused: true, generation: generation + Number(!isPaused) };
+    case 'resume-rollout':
+      return { isPaused: false, generation: generation + Number(isPaused) };
     case 'evict':
       return { creationsMax: creationsMax + 1 };
     case 'update':

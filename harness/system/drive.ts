@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { COUNTER, desiredState, UPDATERS } from './desired-state.ts';
-import type { BrokenInvariant } from './invariant-table.ts';
-import { checkState } from './invariants.ts';
+import type { BrokenInvariant, NotChecked } from './invariant-table.ts';
+import { checkState, uncheckedInState, type Snapshot } from './invariants/index.ts';
+import { manifestOf, templatePatchOf } from './manifest.ts';
 import { TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { Kind, Scenario, Step } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
@@ -16,7 +17,7 @@ export interface DriveOptions {
 
 /** The result of the steps. `stuck`: the system did not reach an awaited state. `refused`: its API rejected a request. */
 export type Driven =
-  | { readonly kind: 'done' }
+  | { readonly kind: 'done'; readonly notChecked: readonly NotChecked[] }
   | {
       readonly kind: 'stuck' | 'refused';
       readonly step: number;
@@ -36,6 +37,7 @@ interface Driver extends DriveOptions {
 }
 
 type Target = { readonly kind: Kind; readonly name: string };
+type Forced = { readonly force?: true };
 type WaitingStep = Extract<Step, { do: 'await' | 'settle' }>;
 
 /** Runs the steps of a scenario as the participant User. */
@@ -44,6 +46,7 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
   const timeoutMs =
     options.awaitTimeoutMs ?? (system.simulation === undefined ? AWAIT_TIMEOUT_MS : VIRTUAL_AWAIT_TIMEOUT_MS);
   const driver = { ...options, system, client, timeoutMs };
+  let settled: Snapshot | undefined;
   for (const [index, step] of steps.entries()) {
     const history = steps.slice(0, index + 1);
     try {
@@ -51,8 +54,10 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
         await perform(driver, step, history);
         continue;
       }
-      const broken = await waitUntilValid(driver, () =>
-        step.do === 'await' ? checkPodCount(client, step) : checkCluster(driver, history),
+      const broken = await waitUntilValid(driver, async () =>
+        step.do === 'await'
+          ? checkPodCount(client, step)
+          : checkState(history, (settled = await readCluster(driver, history))),
       );
       if (broken.length > 0)
         return { kind: 'stuck', step: index, message: broken.map(({ message }) => message).join('; '), broken };
@@ -66,7 +71,7 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
       };
     }
   }
-  return { kind: 'done' };
+  return { kind: 'done', notChecked: settled === undefined ? [] : uncheckedInState(settled) };
 }
 
 async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history: readonly Step[]): Promise<unknown> {
@@ -76,22 +81,38 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
     case 'resume':
       return within(timeouts.stepMs, `${step.do}("${step.component}")`, () => system[step.do](step.component), signal);
     case 'create':
-      return client.send('POST', client.path(step.kind), manifestOf(step, step.replicas ?? 1, client.images[0]));
+      return client.send('POST', client.path(step.kind), manifestOf(step, client.images[0]));
     case 'scale':
       return client.send('PATCH', `${client.path(step.kind, step.name)}/scale`, { spec: { replicas: step.replicas } });
     case 'rollout': {
-      const image =
-        desiredState(history).find(({ kind, name }) => kind === step.kind && name === step.name)?.image ?? 1;
-      return client.send('PATCH', client.path(step.kind, step.name), {
-        spec: { template: { spec: podSpecOf(client.images[image]) } },
-      });
+      const workload = desiredState(history).find(({ kind, name }) => kind === step.kind && name === step.name);
+      const template = workload ?? { created: { ...step, do: 'create' }, restarts: 0, image: 1 };
+      return client.send(
+        'PATCH',
+        client.path(step.kind, step.name),
+        templatePatchOf(template, client.images[template.image]),
+      );
     }
+    case 'cordon':
+    case 'uncordon': {
+      const nodes = await client.list('node');
+      const name = String(fieldAt(nodes, step.node % nodes.length, 'metadata', 'name'));
+      const closed = step.taint ? { taints: [{ key: 'asdrawn', effect: 'NoSchedule' }] } : { unschedulable: true };
+      const spec = step.do === 'cordon' ? closed : { unschedulable: false, taints: null };
+      return client.send('PATCH', client.path('node', name), { spec });
+    }
+    case 'pause-rollout':
+    case 'resume-rollout':
+      // null removes the field, so that resuming a deployment that is not paused changes nothing.
+      return client.send('PATCH', client.path(step.kind, step.name), {
+        spec: { paused: step.do === 'pause-rollout' || null },
+      });
     case 'update':
       return raceUpdates(driver, client.path(step.kind, step.name));
     case 'evict':
       return evict(client, step);
     case 'delete':
-      return client.send('DELETE', client.path(step.kind, step.name));
+      return client.send('DELETE', client.path(step.kind, step.name), deleteOptions(step));
     case 'wait':
       return wait(driver, step.ms);
     case 'fault':
@@ -123,15 +144,17 @@ async function increment(driver: Driver, path: string, object: unknown, backoffM
   }
 }
 
-async function evict(client: UserClient, target: Target): Promise<void> {
+async function evict(client: UserClient, target: Target & Forced): Promise<void> {
   const name = fieldAt(await podsOf(client, target), 0, 'metadata', 'name');
   try {
-    if (typeof name === 'string') await client.send('DELETE', client.path('pod', name));
+    if (typeof name === 'string') await client.send('DELETE', client.path('pod', name), deleteOptions(target));
   } catch (error) {
     // Its controller may have deleted it first.
     if (!hasStatus(error, 404)) throw error;
   }
 }
+
+const deleteOptions = ({ force }: Forced): object | undefined => force && { gracePeriodSeconds: 0 };
 
 const hasStatus = (error: unknown, status: number): boolean =>
   error instanceof RejectedRequest && error.status === status;
@@ -174,29 +197,19 @@ async function checkPodCount(
   return [{ invariant: 'replicas-running', message }];
 }
 
-async function checkCluster({ system, client }: Driver, history: readonly Step[]): Promise<readonly BrokenInvariant[]> {
+async function readCluster({ system, client }: Driver, history: readonly Step[]): Promise<Snapshot> {
   const objects = {
     deployment: await client.list('deployment'),
     replicaset: await client.list('replicaset'),
     pod: await client.list('pod'),
   };
-  return checkState(history, { objects, images: client.images, containers: await system.containers?.() });
+  // Other scenarios must run on an API that serves no nodes.
+  const nodes = history.some((step) => 'cpu' in step || 'nodeSelector' in step || 'node' in step)
+    ? await client.list('node')
+    : [];
+  return { objects, nodes, images: client.images, containers: await system.containers?.() };
 }
 
 function podsOf(client: UserClient, { kind, name }: Target): Promise<readonly unknown[]> {
   return client.list('pod', kind === 'pod' ? `?fieldSelector=metadata.name%3D${name}` : `?labelSelector=app%3D${name}`);
-}
-
-const podSpecOf = (image: string): object => ({ containers: [{ name: 'main', image }] });
-
-function manifestOf({ kind, name }: Target, replicas: number, image: string): unknown {
-  const labels = { app: name };
-  const podSpec = podSpecOf(image);
-  if (kind === 'pod') return { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec: podSpec };
-  return {
-    apiVersion: 'apps/v1',
-    kind: kind === 'replicaset' ? 'ReplicaSet' : 'Deployment',
-    metadata: { name, labels },
-    spec: { replicas, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: podSpec } },
-  };
 }

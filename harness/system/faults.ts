@@ -15,10 +15,21 @@ export const CHANNELS: readonly Channel[] = [
 /** Faults that affect one component. */
 export const COMPONENT_FAULTS = ['break-watch', 'expire-watch', 'lose-reply', 'restart'] as const;
 
-/** A fault that occurs once, after `skip` opportunities have passed. See docs/scenarios.md. */
+/** How a request can fail before it takes effect. */
+export const REQUEST_FAILURES = [500, 429, 'refused'] as const;
+
+/** A fault that occurs after `skip` opportunities have passed. See docs/scenarios.md. */
 export type Fault = { readonly skip: number } & (
-  | { readonly fault: (typeof COMPONENT_FAULTS)[number]; readonly component: ComponentName }
-  | { readonly fault: 'write-conflict' }
-  | { readonly fault: 'container-exit'; readonly ms: number }
+  | { readonly fault: Exclude<(typeof COMPONENT_FAULTS)[number], 'restart'>; readonly component: ComponentName }
+  | { readonly fault: 'restart'; readonly component: ComponentName; readonly ms?: number }
+  | {
+      readonly fault: 'fail-request';
+      readonly component: ComponentName;
+      readonly status: (typeof REQUEST_FAILURES)[number];
+      readonly times?: number;
+    }
+  | { readonly fault: 'write-conflict' | 'runtime-error' }
+  | { readonly fault: 'api-restart' | 'node-failure'; readonly ms: number }
+  | { readonly fault: 'container-exit'; readonly ms: number; readonly code?: number; readonly times?: number }
   | { readonly fault: 'delay'; readonly channel: Channel; readonly ms: number }
 );

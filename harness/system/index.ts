@@ -1,10 +1,27 @@
 export type * from './types.ts';
-export { PLAIN_START, readScenario, STEPS_MAX, type Kind, type Scenario, type Step } from './scenario.ts';
+export {
+  PLAIN_START,
+  readScenario,
+  STEPS_MAX,
+  type CreateStep,
+  type Kind,
+  type Settings,
+  type Scenario,
+  type Step,
+} from './scenario.ts';
 export { drive, type Driven, type DriveOptions } from './drive.ts';
 export { importSystem, loadSystem } from './load.ts';
 export { asError, TimeoutError, TIMEOUTS, type Timeouts } from './timeouts.ts';
 export { play, type Played, type PlayOptions } from './play.ts';
-export { CHANNELS, COMPONENT_FAULTS, COMPONENTS, type Channel, type ComponentName, type Fault } from './faults.ts';
+export {
+  CHANNELS,
+  COMPONENT_FAULTS,
+  COMPONENTS,
+  REQUEST_FAILURES,
+  type Channel,
+  type ComponentName,
+  type Fault,
+} from './faults.ts';
 export {
   INVARIANT_TABLE,
   INVARIANTS,
@@ -15,3 +32,5 @@ export {
 export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
 export { fieldAt } from './user-client.ts';
+export { checkHistory } from './invariants/index.ts';
+export { specName, uncheckedParts } from './recorded-attributes.ts';

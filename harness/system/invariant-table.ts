@@ -21,9 +21,86 @@ export const INVARIANT_TABLE = {
     requirement: 'Each running pod has one container, on its node, and no other container runs.',
     needs: ['containers()'],
   },
+  'status-accurate': {
+    requirement:
+      'The settled status of each workload agrees with its pods. Running pods are ready and have distinct addresses.',
+    needs: ['status.observedGeneration'],
+  },
+  'revisions-tracked': {
+    requirement:
+      'A Deployment has one ReplicaSet per template. The current one has the highest revision, and the old ones are empty and within the history limit.',
+    needs: ['revision annotations'],
+  },
   'bound-once': { requirement: 'No pod has two successful bindings.', needs: [] },
+  'node-fits': {
+    requirement:
+      'No pod is bound to a node that is cordoned, tainted, not selected by it, or short of the processors that it requests.',
+    needs: ['k8s.node.cpu'],
+  },
   'no-extra-pods': { requirement: 'A ReplicaSet creates no more pods than the operations call for.', needs: [] },
-  'owned-objects-kept': { requirement: 'The garbage collector deletes nothing of a workload that exists.', needs: [] },
+  'replicas-bounded': {
+    requirement: 'A ReplicaSet creates no pod above its desired count, and deletes none below it.',
+    needs: ['k8s.replicas.desired'],
+  },
+  'scale-down-order': {
+    requirement: 'A ReplicaSet deletes unscheduled pods first, then pending ones, then those that are not ready.',
+    needs: ['k8s.replicas.desired', 'k8s.pod.ready'],
+  },
+  'rollout-available': {
+    requirement: 'A rolling update keeps replicas - maxUnavailable pods available.',
+    needs: ['k8s.replicas.desired'],
+  },
+  'rollout-surge': {
+    requirement: 'The ReplicaSets of a Deployment ask for at most replicas + maxSurge pods.',
+    needs: ['k8s.replicas.desired'],
+  },
+  'recreate-exclusive': {
+    requirement: 'A Recreate rollout creates no pod until those of other revisions are gone.',
+    needs: [],
+  },
+  'pause-holds': {
+    requirement: 'A paused Deployment starts no rollout and continues none.',
+    needs: ['k8s.object.generation', 'k8s.deployment.paused'],
+  },
+  'retries-back-off': { requirement: 'No component repeats a failing request 10 times within 250 ms.', needs: [] },
+  'generations-count': {
+    requirement:
+      'The generation rises with the spec and not with the status. The observed generation follows it and never goes back.',
+    needs: ['k8s.object.generation'],
+  },
+  'owned-objects-kept': {
+    requirement:
+      'No component deletes an object without a reason: its owner is gone, it is an excess replica, or it is an empty revision beyond the history limit.',
+    needs: [],
+  },
+  'same-object': {
+    requirement: 'A request for one object never changes a later object of the same name.',
+    needs: ['k8s.pod.uid'],
+  },
+  'pod-moves-forward': {
+    requirement: "A pod's phase and restart count never go back. Its node, owner, address and start time never change.",
+    needs: [],
+  },
+  'pod-status-true': {
+    requirement: "A pod's phase, readiness and restart count follow from what its container did.",
+    needs: ['runtime calls'],
+  },
+  'one-container': {
+    requirement: 'A pod runs one container at a time, on the node that it is bound to.',
+    needs: ['runtime calls'],
+  },
+  'containers-kept': {
+    requirement: 'A running container is stopped or removed only after its pod was deleted.',
+    needs: ['runtime calls'],
+  },
+  'containers-stopped': {
+    requirement: 'A running container is stopped, with its grace period, before it or its pod is removed.',
+    needs: ['runtime calls'],
+  },
+  'restart-policy': {
+    requirement: 'A container is restarted only if its policy says so, and with a back-off from the second time on.',
+    needs: ['runtime calls'],
+  },
 } as const satisfies Record<string, InvariantRow>;
 
 export type InvariantName = keyof typeof INVARIANT_TABLE;

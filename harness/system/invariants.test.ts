@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { readShorthand } from '../testing/index.ts';
-import { checkHistory, checkState, type Snapshot } from './invariants.ts';
+import { checkHistory, checkState, type Snapshot } from './invariants/index.ts';
 import { readScenario, type Step } from './scenario.ts';
 
 const SHOP = { kind: 'replicaset', name: 'shop' } as const;
@@ -43,9 +43,9 @@ test.each([
 ])('a second binding with status %i breaks %j', (status, expected) => {
   const bind = (id: number, reply: number) =>
     `S -> A POST /api/v1/pods/p/binding call=${id}\nA -> S ${reply} reply=${id}\n`;
-  expect(checkHistory([], readShorthand(bind(1, 201) + bind(2, status))).map(({ invariant }) => invariant)).toEqual(
-    expected,
-  );
+  expect(
+    checkHistory([], readShorthand(bind(1, 201) + bind(2, status))).broken.map(({ invariant }) => invariant),
+  ).toEqual(expected);
 });
 
 test.each([

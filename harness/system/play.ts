@@ -3,7 +3,7 @@ import { fetchTrace, type Trace } from '../trace/index.ts';
 import { drive } from './drive.ts';
 import type { Fault } from './faults.ts';
 import type { BrokenInvariant, NotChecked } from './invariant-table.ts';
-import { checkHistory } from './invariants.ts';
+import { checkHistory } from './invariants/index.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
 import { watchUncaughtErrors, type ErrorSource } from './uncaught-errors.ts';
@@ -48,8 +48,8 @@ export async function play(system: SystemUnderTest, scenario: Scenario, options:
   if (needsSimulation(scenario) && system.simulated !== true)
     return {
       kind: 'failed',
-      message: `"${scenario.name}" has faults, latencies or delivery choices, which ${system.name} does not support`,
-      hint: 'run it on a simulated system, or remove the `fault` steps, `latencyMs` and `choices`',
+      message: `"${scenario.name}" has faults, cordons, latencies or delivery choices, which ${system.name} does not support`,
+      hint: 'run it on a simulated system, or remove the `fault`, `cordon` and `uncordon` steps, `latencyMs` and `choices`',
     };
   const timeouts: Timeouts = { ...TIMEOUTS, ...options.timeouts };
   const uncaught = watchUncaughtErrors(options.errorSource ?? process);
@@ -146,8 +146,13 @@ async function driveAndReadTrace(
     const { value: trace, diagnostics } = await (running.readTrace?.(signal) ??
       fetchTrace(running.traceUrl, { signal }));
     const stuck = driven.kind === 'done' ? null : driven;
-    const broken = [...checkHistory(scenario.steps, trace), ...(stuck?.broken ?? [])];
-    const notChecked = running.containers === undefined ? [{ name: 'containers-match', needs: ['containers()'] }] : [];
+    const history = checkHistory(scenario.steps, trace);
+    const broken = [...history.broken, ...(stuck?.broken ?? [])];
+    const notChecked = [
+      ...(running.containers === undefined ? [{ name: 'containers-match', needs: ['containers()'] }] : []),
+      ...(driven.kind === 'done' ? driven.notChecked : []),
+      ...history.notChecked,
+    ];
     const firedFaults = running.simulation?.firedFaults() ?? [];
     return { kind: 'played', trace, diagnostics, stuck: stuck?.message ?? null, broken, notChecked, firedFaults };
   } catch (error) {

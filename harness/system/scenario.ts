@@ -1,22 +1,52 @@
-import { CHANNELS, COMPONENT_FAULTS, COMPONENTS, type Fault } from './faults.ts';
+import { CHANNELS, COMPONENTS, REQUEST_FAILURES, type Fault } from './faults.ts';
 import type { StartOptions } from './types.ts';
 
 export type Kind = 'pod' | 'replicaset' | 'deployment';
 
+/** What a `create` step may set besides the replica count. Kubernetes' defaults apply otherwise. */
+export interface Settings {
+  /** Whole processors that each pod requests. */
+  readonly cpu?: number;
+  readonly graceSeconds?: number;
+  /** The pods select the node with this name. */
+  readonly nodeSelector?: string;
+  /** Pods only. */
+  readonly restartPolicy?: 'Always' | 'OnFailure' | 'Never';
+  /** Pods only: the pod gets the labels of the ReplicaSet with this name, which may adopt it. */
+  readonly app?: string;
+  /** Deployments only, like the remaining settings. */
+  readonly strategy?: 'RollingUpdate' | 'Recreate';
+  readonly maxSurge?: number | string;
+  readonly maxUnavailable?: number | string;
+  readonly minReadySeconds?: number;
+  readonly revisionHistoryLimit?: number;
+}
+
+export interface CreateStep extends Settings {
+  readonly do: 'create';
+  readonly kind: Kind;
+  readonly name: string;
+  readonly replicas?: number;
+}
+
 /** One step of a scenario. Plain data, so that a scenario can be saved and replayed. */
 export type Step =
-  | { readonly do: 'create'; readonly kind: Kind; readonly name: string; readonly replicas?: number }
+  | CreateStep
   | {
       readonly do: 'scale';
       readonly kind: 'replicaset' | 'deployment';
       readonly name: string;
       readonly replicas: number;
     }
-  | { readonly do: 'delete'; readonly kind: Kind; readonly name: string }
-  /** Switches the pod template to the other image. */
-  | { readonly do: 'rollout'; readonly kind: 'deployment'; readonly name: string }
+  /** `force` deletes a pod without a grace period. */
+  | { readonly do: 'delete'; readonly kind: Kind; readonly name: string; readonly force?: true }
+  /** Switches the pod template to the other image or, with `restart`, to a template that it never had. */
+  | { readonly do: 'rollout'; readonly kind: 'deployment'; readonly name: string; readonly restart?: true }
   /** Deletes one pod of the workload, if it has any. */
-  | { readonly do: 'evict'; readonly kind: 'replicaset' | 'deployment'; readonly name: string }
+  | { readonly do: 'evict'; readonly kind: 'replicaset' | 'deployment'; readonly name: string; readonly force?: true }
+  /** `node` counts from 0, and wraps around. With `taint`, a NoSchedule taint closes the node. */
+  | { readonly do: 'cordon' | 'uncordon'; readonly node: number; readonly taint?: true }
+  | { readonly do: 'pause-rollout' | 'resume-rollout'; readonly kind: 'deployment'; readonly name: string }
   /** Two clients read the same version of the object, and each increments a counter in it. */
   | { readonly do: 'update'; readonly kind: Kind; readonly name: string }
   | { readonly do: 'wait'; readonly ms: number }
@@ -107,33 +137,47 @@ function readStart(value: unknown): StartOptions | string {
 
 function readStep(value: unknown): Step | string {
   if (!isRecord(value)) return 'a step is an object {do, …}';
-  const { kind, name, replicas, component, pods, running } = value;
+  const { kind, name, replicas, component, pods, running, node } = value;
+  const flag = ['force', 'restart', 'taint'].find((key) => typeof (value[key] ?? false) !== 'boolean');
+  if (flag !== undefined) return `${flag}: expected true or false`;
+  const force = value['force'] === true && ({ force: true } as const);
   switch (value['do']) {
     case 'pause':
     case 'resume':
       return isText(component) ? { do: value['do'], component } : 'component: a name is missing';
+    case 'cordon':
+    case 'uncordon':
+      return isCount(node, 0, 100)
+        ? { do: value['do'], node, ...(value['taint'] === true && { taint: true }) }
+        : 'node: expected an integer from 0 to 100';
     case 'create':
       if (!isKind(kind) || !isText(name)) return 'create needs kind (pod, replicaset, deployment) and name';
       if (replicas !== undefined && !isCount(replicas, 0, 1_000)) return 'replicas: expected an integer from 0 to 1000';
-      return { do: 'create', kind, name, ...(replicas === undefined ? {} : { replicas }) };
+      return withSettings({ do: 'create', kind, name, ...(replicas === undefined ? {} : { replicas }) }, value);
     case 'scale':
       if (!isKind(kind) || kind === 'pod' || !isText(name)) return 'scale needs kind (replicaset, deployment) and name';
       return isCount(replicas, 0, 1_000)
         ? { do: 'scale', kind, name, replicas }
         : 'replicas: expected an integer from 0 to 1000';
     case 'delete':
-      return isKind(kind) && isText(name) ? { do: 'delete', kind, name } : 'delete needs kind and name';
+      if (force && kind !== 'pod') return 'force: only a pod can be deleted by force';
+      return isKind(kind) && isText(name) ? { do: 'delete', kind, name, ...force } : 'delete needs kind and name';
     case 'await':
       if (!isKind(kind) || !isText(name)) return 'await needs kind and name';
       if (!isCount(pods, 0, 1_000) || !isCount(running, 0, 1_000)) return 'await needs pods and running, both integers';
       return { do: 'await', kind, name, pods, running };
     case 'rollout':
       return kind === 'deployment' && isText(name)
-        ? { do: 'rollout', kind, name }
+        ? { do: 'rollout', kind, name, ...(value['restart'] === true && { restart: true }) }
         : 'rollout needs kind (deployment) and name';
+    case 'pause-rollout':
+    case 'resume-rollout':
+      return kind === 'deployment' && isText(name)
+        ? { do: value['do'], kind, name }
+        : `${value['do']} needs kind (deployment) and name`;
     case 'evict':
       return isKind(kind) && kind !== 'pod' && isText(name)
-        ? { do: 'evict', kind, name }
+        ? { do: 'evict', kind, name, ...force }
         : 'evict needs kind (replicaset, deployment) and name';
     case 'update':
       return isKind(kind) && isText(name) ? { do: 'update', kind, name } : 'update needs kind and name';
@@ -144,28 +188,84 @@ function readStep(value: unknown): Step | string {
     case 'fault':
       return readFault(value);
     default:
-      return 'do: expected one of create, scale, rollout, update, evict, delete, pause, resume, wait, await, settle, fault';
+      return 'do: expected one of create, scale, rollout, pause-rollout, resume-rollout, update, evict, delete, cordon, uncordon, pause, resume, wait, await, settle, fault';
   }
 }
 
-function readFault({ fault, component, channel, ms, skip = 0 }: Record<string, unknown>): Step | string {
-  if (!isIndex(skip)) return 'skip: expected an integer from 0 to 100000';
-  if (fault === 'container-exit')
-    return isDelay(ms) ? { do: 'fault', fault, ms, skip } : 'ms: expected a number from 0 to 60000';
-  if (fault === 'write-conflict') return { do: 'fault', fault, skip };
-  if (isOneOf(fault, COMPONENT_FAULTS))
-    return isOneOf(component, COMPONENTS)
-      ? { do: 'fault', fault, component, skip }
-      : `component: expected one of ${COMPONENTS.join(', ')}`;
-  if (fault !== 'delay')
-    return `fault: expected one of ${[...COMPONENT_FAULTS, 'write-conflict', 'container-exit', 'delay'].join(', ')}`;
-  if (!isOneOf(channel, CHANNELS)) return `channel: expected one of ${CHANNELS.join(', ')}`;
-  return isDelay(ms) ? { do: 'fault', fault, channel, ms, skip } : 'ms: expected a number from 0 to 60000';
+/** What a field must be, and the test for it. */
+type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
+
+const count = (min: number, max: number): Rule => [
+  `an integer from ${min} to ${max}`,
+  (value) => isCount(value, min, max),
+];
+const oneOf = (allowed: readonly unknown[]): Rule => [
+  `one of ${allowed.join(', ')}`,
+  (value) => allowed.includes(value),
+];
+const optional = ([expected, isValid]: Rule): Rule => [expected, (value) => value === undefined || isValid(value)];
+const MS: Rule = ['a number from 0 to 60000', (value) => isDelay(value)];
+const SHARE: Rule = [
+  'an integer from 0 to 1000, or a percentage such as "25%"',
+  (value) => isCount(value, 0, 1_000) || (typeof value === 'string' && /^(\d\d?|100)%$/.test(value)),
+];
+
+/** The rule for each setting, and the only kind that has it. */
+const SETTINGS: Readonly<Record<keyof Settings, readonly [Rule, Kind?]>> = {
+  cpu: [count(1, 1_000)],
+  nodeSelector: [['the name of a node', (value) => isText(value)]],
+  graceSeconds: [count(1, 3_600)],
+  restartPolicy: [oneOf(['Always', 'OnFailure', 'Never']), 'pod'],
+  app: [['the name of a ReplicaSet', (value) => isText(value)], 'pod'],
+  strategy: [oneOf(['RollingUpdate', 'Recreate']), 'deployment'],
+  maxSurge: [SHARE, 'deployment'],
+  maxUnavailable: [SHARE, 'deployment'],
+  minReadySeconds: [count(0, 60), 'deployment'],
+  revisionHistoryLimit: [count(0, 100), 'deployment'],
+};
+
+function withSettings(step: CreateStep, value: Record<string, unknown>): Step | string {
+  const given = Object.entries(SETTINGS).filter(([key]) => value[key] !== undefined);
+  for (const [key, [[expected, isValid], kind = step.kind]] of given) {
+    if (kind !== step.kind) return `${key}: only a ${kind} has this setting`;
+    if (!isValid(value[key])) return `${key}: expected ${expected}`;
+  }
+  return { ...step, ...Object.fromEntries(given.map(([key]) => [key, value[key]])) };
 }
 
-/** Whether the scenario has faults, latencies or delivery choices, which only a simulation supports. */
+const COMPONENT = { component: oneOf(COMPONENTS) };
+
+const FAULT_FIELDS: Readonly<Record<Fault['fault'], Readonly<Record<string, Rule>>>> = {
+  'break-watch': COMPONENT,
+  'expire-watch': COMPONENT,
+  'lose-reply': COMPONENT,
+  restart: { ...COMPONENT, ms: optional(MS) },
+  'fail-request': { ...COMPONENT, status: oneOf(REQUEST_FAILURES), times: optional(count(1, 20)) },
+  'api-restart': { ms: MS },
+  'node-failure': { ms: MS },
+  'write-conflict': {},
+  'runtime-error': {},
+  'container-exit': { ms: MS, code: optional(count(0, 255)), times: optional(count(1, 5)) },
+  delay: { channel: oneOf(CHANNELS), ms: MS },
+};
+
+function readFault(value: Record<string, unknown>): Step | string {
+  const { fault, skip = 0 } = value;
+  if (!isIndex(skip)) return 'skip: expected an integer from 0 to 100000';
+  const rules = Object.entries(FAULT_FIELDS).find(([name]) => name === fault)?.[1];
+  if (rules === undefined) return `fault: expected one of ${Object.keys(FAULT_FIELDS).join(', ')}`;
+  for (const [key, [expected, isValid]] of Object.entries(rules))
+    if (!isValid(value[key])) return `${key}: expected ${expected}`;
+  const fields = Object.keys(rules).flatMap((key) => (value[key] === undefined ? [] : [[key, value[key]] as const]));
+  // The rules of this kind of fault have validated every field.
+  return { do: 'fault', fault, ...Object.fromEntries(fields), skip } as Step;
+}
+
+/** Whether the scenario has faults, latencies or delivery choices, or changes nodes. Only a simulation supports those. */
 export function needsSimulation({ start: { latencyMs = {}, choices = [] }, steps }: Scenario): boolean {
-  return Object.keys(latencyMs).length + choices.length > 0 || steps.some((step) => step.do === 'fault');
+  return (
+    Object.keys(latencyMs).length + choices.length > 0 || steps.some((step) => step.do === 'fault' || 'node' in step)
+  );
 }
 
 /** Kubernetes names: lowercase letters, digits and `-`, which are all safe in a URL path. */

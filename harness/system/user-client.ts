@@ -30,8 +30,11 @@ export class UserClient {
   }
 
   /** The path of an object, or of its collection. */
-  path(kind: Kind, name?: string): string {
-    const collection = `/${kind === 'pod' ? 'api' : 'apis/apps'}/v1/namespaces/${this.#system.namespace ?? 'default'}/${kind}s`;
+  path(kind: Kind | 'node', name?: string): string {
+    const collection =
+      kind === 'node'
+        ? '/api/v1/nodes'
+        : `/${kind === 'pod' ? 'api' : 'apis/apps'}/v1/namespaces/${this.#system.namespace ?? 'default'}/${kind}s`;
     return name === undefined ? collection : `${collection}/${encodeURIComponent(name)}`;
   }
 
@@ -44,7 +47,7 @@ export class UserClient {
     }
   }
 
-  async list(kind: Kind, query = ''): Promise<readonly unknown[]> {
+  async list(kind: Kind | 'node', query = ''): Promise<readonly unknown[]> {
     const items = fieldAt(await this.get(this.path(kind) + query), 'items');
     return Array.isArray(items) ? (items as readonly unknown[]) : [];
   }

@@ -1,9 +1,9 @@
-import { at, isJsonArray, own, textAt } from './json.ts';
+import { at, isJsonArray, listAt, numberAt, own, textAt } from './json.ts';
 import { type ObjectPath, parseObjectPath, resourceOfKind } from './resources.ts';
 import type { Json } from './types.ts';
 
 /** Attributes of a trace event. */
-export type ObjectAttributes = Readonly<Record<string, string>>;
+export type ObjectAttributes = Readonly<Record<string, string | number>>;
 
 /**
  * The trace attributes of an object: kind, names, owners, node and phase. Owner names follow the OpenTelemetry
@@ -12,6 +12,46 @@ export type ObjectAttributes = Readonly<Record<string, string>>;
  */
 export function attributesOf(object: unknown): Draft {
   return addObject({}, object);
+}
+
+/** The attributes of a write to the store. They add the parts of the object's state that invariants are about. */
+export function attributesOfWrite(object: unknown): Record<string, string | number | boolean> {
+  const attributes: Record<string, string | number | boolean> = attributesOf(object);
+  const owner = listAt(object, 'metadata', 'ownerReferences').find((one) => own(one, 'controller') === true);
+  const state = {
+    'k8s.owner.uid': textAt(owner, 'uid'),
+    'k8s.replicas.desired': numberAt(object, 'spec', 'replicas'),
+    'k8s.replicas.available': numberAt(object, 'status', 'availableReplicas'),
+    'k8s.object.generation': numberAt(object, 'metadata', 'generation'),
+    'k8s.object.observed_generation': numberAt(object, 'status', 'observedGeneration'),
+    'k8s.deletion.grace_seconds': numberAt(object, 'metadata', 'deletionGracePeriodSeconds'),
+    ...(textAt(object, 'kind') === 'Pod' && podState(object)),
+    ...(textAt(object, 'kind') === 'Node' && nodeState(object)),
+    ...(textAt(object, 'kind') === 'Deployment' && { 'k8s.deployment.paused': at(object, 'spec', 'paused') === true }),
+  };
+  for (const [key, value] of Object.entries(state)) if (value !== undefined) attributes[key] = value;
+  return attributes;
+}
+
+type State = Readonly<Record<string, string | number | boolean | undefined>>;
+
+function podState(pod: unknown): State {
+  const containers = listAt(pod, 'status', 'containerStatuses');
+  return {
+    'k8s.pod.ready': listAt(pod, 'status', 'conditions').some(
+      (condition) => own(condition, 'type') === 'Ready' && own(condition, 'status') === 'True',
+    ),
+    'k8s.pod.restarts': containers.reduce((sum: number, one) => sum + (numberAt(one, 'restartCount') ?? 0), 0),
+    'k8s.pod.ip': textAt(pod, 'status', 'podIP'),
+    'k8s.pod.start_time': textAt(pod, 'status', 'startTime'),
+  };
+}
+
+function nodeState(node: unknown): State {
+  return {
+    'k8s.node.unschedulable': at(node, 'spec', 'unschedulable') === true || listAt(node, 'spec', 'taints').length > 0,
+    'k8s.node.cpu': textAt(node, 'status', 'allocatable', 'cpu'),
+  };
 }
 
 /** Attributes are added in place, because this code runs for every event. */
@@ -34,7 +74,7 @@ type Pairs = readonly (readonly [string, string | undefined])[];
 const KIND_ATTRIBUTES: ReadonlyMap<string, (object: unknown) => Pairs> = new Map([
   ['Pod', podAttributes],
   ['ReplicaSet', replicaSetAttributes],
-  ['Deployment', (object) => [['k8s.deployment.name', nameOf(object)]]],
+  ['Deployment', deploymentAttributes],
   ['Node', (object) => [['k8s.node.name', nameOf(object)]]],
   ['Namespace', (object) => [['k8s.namespace.name', nameOf(object)]]],
   ['Binding', bindingAttributes],
@@ -59,7 +99,15 @@ function podAttributes(pod: unknown): Pairs {
 function replicaSetAttributes(replicaSet: unknown): Pairs {
   return [
     ['k8s.replicaset.name', nameOf(replicaSet)],
+    ['k8s.replicaset.uid', textAt(replicaSet, 'metadata', 'uid')],
     ['k8s.deployment.name', controllerOf(replicaSet, 'Deployment')],
+  ];
+}
+
+function deploymentAttributes(deployment: unknown): Pairs {
+  return [
+    ['k8s.deployment.name', nameOf(deployment)],
+    ['k8s.deployment.uid', textAt(deployment, 'metadata', 'uid')],
   ];
 }
 
@@ -142,7 +190,12 @@ export function describeRequest(request: RequestDescription): {
   // A patch is not a complete object, so it contributes only the phase.
   if (textAt(body, 'kind') !== undefined) addObject(attributes, body);
   if (parsed?.resource === 'pods') add(attributes, 'k8s.pod.phase', phaseIn(body));
-  return { label: `${method} ${path}`, attributes: addPath(attributes, parsed) };
+  addPath(attributes, parsed);
+  const graceSeconds = method === 'DELETE' ? numberAt(body, 'gracePeriodSeconds') : undefined;
+  return {
+    label: `${method} ${path}`,
+    attributes: graceSeconds === undefined ? attributes : { ...attributes, 'k8s.deletion.grace_seconds': graceSeconds },
+  };
 }
 
 /** The phase that a status update sets: at `status.phase`, or as an operation of a JSON patch. */

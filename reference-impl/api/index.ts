@@ -1,4 +1,4 @@
-export { attributesOf, attributesOfPath, describeRequest } from './attributes.ts';
+export { attributesOf, attributesOfWrite, attributesOfPath, describeRequest } from './attributes.ts';
 export type { ObjectAttributes, RequestDescription } from './attributes.ts';
 export { columnsOf } from './columns.ts';
 export { decodeProtobuf, isProtobuf } from './protobuf/decode.ts';

@@ -207,6 +207,7 @@ export interface ReplicaSetSpec {
 export interface ReplicaSetStatus {
   readonly replicas: number;
   readonly fullyLabeledReplicas?: number;
+  readonly terminatingReplicas?: number;
   readonly readyReplicas?: number;
   readonly availableReplicas?: number;
   readonly observedGeneration?: number;

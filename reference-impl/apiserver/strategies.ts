@@ -112,7 +112,8 @@ export function updatedObject(target: Target, current: JsonObject, desired: Json
 }
 
 /** The object after an update of its status: nothing else changes. */
-export function withStatusOf(current: JsonObject, desired: JsonObject): JsonObject {
+export function withStatusOf(target: Target, current: JsonObject, desired: JsonObject): JsonObject {
+  checkUid(target, current, desired);
   return withProperty(current, 'status', own(desired, 'status'));
 }
 
@@ -149,18 +150,22 @@ function withKeptMetadata(target: Target, current: JsonObject, desired: JsonObje
   if (textAt(after, 'name') !== undefined && textAt(after, 'name') !== target.name) {
     throw badRequest('the name of the object does not match the name on the URL');
   }
-  const uid = textAt(after, 'uid');
-  if (uid !== undefined && uid !== textAt(before, 'uid')) {
-    throw conflict(
-      subjectOf(target),
-      `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${textAt(before, 'uid') ?? ''}`,
-    );
-  }
+  checkUid(target, current, desired);
   let metadata: JsonObject = isJsonObject(after) ? after : {};
   for (const key of ['name', 'namespace', 'generateName', ...SERVER_FIELDS]) {
     metadata = withProperty(metadata, key, own(before, key));
   }
   return { ...desired, apiVersion: target.resource.apiVersion, kind: target.resource.kind, metadata };
+}
+
+/** Rejects a change that was meant for an earlier object of the same name. */
+function checkUid(target: Target, current: JsonObject, desired: JsonObject): void {
+  const [actual = '', wanted = actual] = [current, desired].map((object) => textAt(object, 'metadata', 'uid'));
+  if (wanted !== actual)
+    throw conflict(
+      subjectOf(target),
+      `Precondition failed: UID in precondition: ${wanted}, UID in object meta: ${actual}`,
+    );
 }
 
 function withDefaults(resource: Resource, object: JsonObject): JsonObject {

@@ -1,4 +1,4 @@
-import { attributesOf, numberAt } from '../api/index.ts';
+import { attributesOf, attributesOfWrite } from '../api/index.ts';
 import type { JsonObject } from '../api/index.ts';
 import { prefixRange, StoreError } from '../store/index.ts';
 import type { KeyValue, Operation, RangeResponse, Store, StoreEvent, TxnResponse, Watcher } from '../store/index.ts';
@@ -73,10 +73,8 @@ export class TracedStore {
 
   /** Writes if the key is still at `modRevision`, where 0 means absent. `object` is the decoded value. */
   put(key: string, value: string, object: JsonObject, modRevision: number): Promise<WriteResult> {
-    const replicas = numberAt(object, 'spec', 'replicas');
     const method = this.#recorder.find(currentCause() ?? '')?.attributes?.['http.request.method'];
-    const attributes: Record<string, Attributes[string]> = attributesOf(object);
-    if (replicas !== undefined) attributes['k8s.replicas.desired'] = replicas;
+    const attributes = attributesOfWrite(object);
     // A DELETE request that writes the object, instead of removing it, starts a graceful deletion.
     if (method === 'DELETE') attributes['k8s.deletion.started'] = true;
     return this.#write('PUT', { kind: 'put', key, value }, attributes, modRevision);

@@ -78,7 +78,7 @@ export class ApiClient {
   readonly participant: string;
   readonly #baseUrl: string;
   readonly #userAgent: string;
-  readonly #attributes: Attributes;
+  #attributes: Attributes;
   readonly #recorder: Environment['recorder'];
   readonly #transport: Transport;
   readonly #agent = new Agent({ keepAlive: true, keepAliveMsecs: 1000 });
@@ -118,18 +118,19 @@ export class ApiClient {
     return objectIn(of, await this.#exchange({ method: 'POST', path, body: object }));
   }
 
+  /** The patch names the object's UID, so that it cannot change a later object of the same name. */
   async patch<T extends KubernetesObject>(
     of: ResourceOf<T>,
     object: T,
-    patch: object,
+    patch: { readonly metadata?: object; readonly [field: string]: unknown },
     options: { readonly type: PatchType; readonly subresource?: 'status' },
   ): Promise<T> {
-    const { namespace, name } = object.metadata;
+    const { namespace, name, uid } = object.metadata;
     const { type, subresource } = options;
     const reply = await this.#exchange({
       method: 'PATCH',
       path: locate(of, { namespace, name, ...(subresource === undefined ? {} : { subresource }) }),
-      body: patch,
+      body: { ...patch, metadata: { uid, ...patch.metadata } },
       contentType: `application/${type}-patch+json`,
       about: object,
     });
@@ -171,6 +172,17 @@ export class ApiClient {
         options.onEvent(event, id);
       });
     });
+  }
+
+  /** Adds attributes to the calls that are sent while `run` is active. Only for a client with one worker. */
+  async withAttributes(attributes: Attributes, run: () => Promise<void>): Promise<void> {
+    const before = this.#attributes;
+    this.#attributes = mergeAttributes(before, attributes);
+    try {
+      await run();
+    } finally {
+      this.#attributes = before;
+    }
   }
 
   /** Records something that happened inside the component, so that the trace explains its recovery. */

@@ -16,6 +16,8 @@ const LIFETIME_MS = 5 * 60_000;
 export class Expectations {
   readonly #clock: Clock;
   readonly #expected = new Map<string, Expectation>();
+  /** The UID of the object that each key last stood for. */
+  readonly #owners = new Map<string, string>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -46,6 +48,12 @@ export class Expectations {
     if (expected === undefined) return true;
     const settled = expected.creations === 0 && expected.deletions.size === 0;
     return settled || this.#clock.now() - expected.since > LIFETIME_MS;
+  }
+
+  /** Drops what was expected for an earlier object of the same name. Its last sync may have outlasted its deletion. */
+  claim(key: string, uid: string): void {
+    if (this.#owners.get(key) !== uid) this.#expected.delete(key);
+    this.#owners.set(key, uid);
   }
 
   forget(key: string): void {

@@ -7,4 +7,6 @@ export const CONTROLLER_MUTANTS = [
   { name: 'leak-expectations', does: 'keeps waiting for pods that it never created after a failed request' },
   { name: 'trust-owner-cache', does: 'deletes an object whose owner is not in the cache yet' },
   { name: 'miss-late-dependents', does: 'does not collect an object that appears after its owner was deleted' },
+  { name: 'slow-start-overshoot', does: 'rounds up to a full batch when more than 15 pods are missing' },
+  { name: 'rollout-ignores-max-unavailable', does: 'scales old ReplicaSets down before the new pods are available' },
 ] as const;

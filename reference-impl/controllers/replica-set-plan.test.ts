@@ -108,7 +108,13 @@ describe('statusOf', () => {
   const pods = [pod('a', { readyAt: '2026-01-01T00:00:00Z' }), pod('b')];
 
   test('counts existing, ready and available pods', () => {
-    const counted = { replicas: 2, fullyLabeledReplicas: 2, readyReplicas: 1, observedGeneration: 4 };
+    const counted = {
+      terminatingReplicas: 0,
+      replicas: 2,
+      fullyLabeledReplicas: 2,
+      readyReplicas: 1,
+      observedGeneration: 4,
+    };
     expect(statusOf(replicaSet(2, 10), pods, at('2026-01-01T00:00:09Z'))).toEqual({ ...counted, availableReplicas: 0 });
     expect(statusOf(replicaSet(2, 10), pods, at('2026-01-01T00:00:10Z'))).toEqual({ ...counted, availableReplicas: 1 });
   });

@@ -7,4 +7,6 @@ export const KUBELET_MUTANTS = [
   { name: 'forget-containers', does: 'does not adopt running containers after a restart' },
   { name: 'ignore-container-exit', does: 'does not restart a container that exits' },
   { name: 'keep-unstarted-pod', does: 'never completes the deletion of a pod that it had not started' },
+  { name: 'pull-not-awaited', does: 'creates a container while its image is still being pulled' },
+  { name: 'restart-kills-containers', does: 'removes all containers after a restart, before it has listed their pods' },
 ] as const;

@@ -44,7 +44,8 @@ export class TracedRuntime {
   }
 
   stopContainer(id: string, graceMs: number, subject: Attributes): Promise<void> {
-    return this.#call('StopContainer', withId(subject, id), () => this.#runtime.stopContainer(id, graceMs));
+    const about = { ...withId(subject, id), 'k8s.deletion.grace_seconds': graceMs / 1000 };
+    return this.#call('StopContainer', about, () => this.#runtime.stopContainer(id, graceMs));
   }
 
   removeContainer(id: string, subject: Attributes): Promise<void> {

@@ -1,15 +1,14 @@
 import type { RunningSystem, StartOptions } from '../../harness/system/index.ts';
 import type { Trace } from '../../harness/trace/index.ts';
-import { createApiServer } from '../apiserver/index.ts';
 import { ControllerManager, DeploymentController } from '../controllers/index.ts';
 import { Kubelet } from '../kubelet/index.ts';
 import { mutantsOf, refuseUnknownMutants } from '../mutants.ts';
 import { podAddresses, runningContainers } from '../nodes.ts';
 import { Scheduler } from '../scheduler/index.ts';
 import { createRecorder, type Recorder } from '../tracing/index.ts';
+import { SimulatedApiServer } from './api-server.ts';
 import { createLane, EventLoop } from './event-loop.ts';
 import { FaultSchedule } from './fault-schedule.ts';
-import { dispatch } from './in-memory-http.ts';
 import { SimulatedProcess } from './process.ts';
 import { SimulatedRuntime } from './runtime.ts';
 import { createSimulatedStore } from './store.ts';
@@ -17,6 +16,7 @@ import { API_URL, type World } from './world.ts';
 
 /** Virtual time allowed for starting, for one request of the user, and for finishing. */
 const TIMEOUT_MS = 600_000;
+const USER_RETRY_MS = 10;
 /** Fixed, so that a run does not depend on the machine. */
 const NODE = { capacity: { cpu: '64', memory: '256Gi' }, podsMax: 1000 };
 
@@ -71,7 +71,7 @@ function createWorld(options: StartOptions): World {
   const recorder = createRecorder({ now, eventsMax: Infinity });
   const { store, compact } = createSimulatedStore(loop, faults);
   const mutants = mutantsOf('apiserver', options.mutants);
-  const { app } = createApiServer({
+  const apiServer = new SimulatedApiServer({
     ...options,
     store,
     recorder,
@@ -79,7 +79,7 @@ function createWorld(options: StartOptions): World {
     clock: loop,
     sources: { now, random: fixedRandom() },
   });
-  return { loop, faults, recorder, compact, apiServer: app };
+  return { loop, faults, recorder, compact, apiServer };
 }
 
 /** Park and Miller's minimal standard generator, for names and UIDs. */
@@ -100,6 +100,9 @@ function startNodes(
     const runtime = new SimulatedRuntime(world, node);
     const kubelet = new SimulatedProcess(world, {
       name: 'kubelet',
+      onNodeFailure: () => {
+        runtime.killAll();
+      },
       mutants,
       create: (environment, link) =>
         new Kubelet({ ...NODE, environment, node, nextPodIp, mutants, runtime: runtime.connect(link) }),
@@ -149,15 +152,15 @@ async function fetchAsUser(
     body: typeof body === 'string' ? body : undefined,
   };
   let reply: Response | undefined;
-  loop.send(createLane(undefined), () =>
-    dispatch(apiServer, request, {
-      open: () => undefined,
-      write: () => undefined,
-      end: ({ statusCode }, text) => {
+  const send = (): void => {
+    // The user waits for a restarting server, so that every step takes effect exactly once.
+    if (!apiServer.isUp()) loop.after(USER_RETRY_MS, send);
+    else
+      apiServer.call(request, ({ statusCode }, text) => {
         reply = new Response(text, { status: statusCode });
-      },
-    }),
-  );
+      });
+  };
+  loop.send(createLane(undefined), send);
   await loop.runUntil(() => reply !== undefined, TIMEOUT_MS);
   if (reply === undefined) throw new Error(`no reply within ${TIMEOUT_MS / 1000} s of virtual time`);
   return reply;

@@ -1,10 +1,9 @@
-import type { ServerResponse } from 'node:http';
+import { type ServerResponse, STATUS_CODES } from 'node:http';
 import type { ComponentName } from '../../harness/system/index.ts';
 import { textAt } from '../api/index.ts';
 import type { WireRequest, WireResponse } from '../client/index.ts';
-import { WATCH_HEADER } from '../tracing/index.ts';
+import { REPLY_ID_HEADER, REQUEST_ID_HEADER, WATCH_HEADER } from '../tracing/index.ts';
 import { createLane } from './event-loop.ts';
-import { dispatch } from './in-memory-http.ts';
 import { never, type World } from './world.ts';
 
 interface LineReader {
@@ -13,18 +12,26 @@ interface LineReader {
   readonly reject: (error: unknown) => void;
 }
 
-/** The network between one process and the API server. Watch, reply and restart faults occur here. */
+/** How long a crashed process stays down, unless the fault says otherwise. */
+export const DOWNTIME_MS = 50;
+
+interface Crash {
+  readonly downtimeMs: number;
+  readonly isNodeFailure: boolean;
+}
+
+/** The network between one process and the API server. Request, watch, reply and restart faults occur here. */
 export class Link {
   readonly #world: World;
   readonly #component: ComponentName;
-  readonly #onCrash: () => void;
+  readonly #onCrash: (crash: Crash) => void;
   readonly #disconnects = new Set<() => void>();
   /** Paths whose next watch finds its history compacted. */
   readonly #expiring = new Set<string>();
   #openCalls = 0;
   #hasCrashed = false;
 
-  constructor(world: World, component: ComponentName, onCrash: () => void) {
+  constructor(world: World, component: ComponentName, onCrash: (crash: Crash) => void) {
     this.#world = world;
     this.#component = component;
     this.#onCrash = onCrash;
@@ -56,14 +63,22 @@ export class Link {
     }
   }
 
+  crash(crash: Crash): void {
+    if (this.#hasCrashed) return;
+    this.#hasCrashed = true;
+    for (const disconnect of this.#disconnects) disconnect();
+    this.#onCrash(crash);
+  }
+
   /** Every message that reaches the process is an opportunity for a crash. */
   #survivesDelivery(): boolean {
-    if (!this.#hasCrashed && this.#world.faults.fire('restart', this.#component) !== undefined) {
-      this.#hasCrashed = true;
-      for (const disconnect of this.#disconnects) disconnect();
-      this.#onCrash();
-    }
-    return !this.#hasCrashed;
+    if (this.#hasCrashed) return false;
+    const { faults } = this.#world;
+    const nodeFailure = this.#component === 'kubelet' ? faults.fire('node-failure') : undefined;
+    const fault = nodeFailure ?? faults.fire('restart', this.#component);
+    if (fault === undefined) return true;
+    this.crash({ downtimeMs: fault.ms ?? DOWNTIME_MS, isNodeFailure: nodeFailure !== undefined });
+    return false;
   }
 
   #call(wire: WireRequest): Promise<WireResponse> {
@@ -73,15 +88,25 @@ export class Link {
     return new Promise((resolve, reject) => {
       const end = (response: ServerResponse, body: string): void => {
         this.#openCalls--;
+        const wasServerUp = apiServer.isUp();
         loop.send(createLane(`${this.#component}.reply`), () => {
           if (!this.#survivesDelivery()) return;
-          if (isWorkloadWrite && faults.fire('lose-reply', this.#component) !== undefined) reject(connectionReset());
+          const isLost = !wasServerUp || (isWorkloadWrite && faults.fire('lose-reply', this.#component) !== undefined);
+          if (isLost) reject(connectionReset());
           else resolve(responseOf(response, body, never));
         });
       };
-      loop.send(createLane(`${this.#component}.request`), () =>
-        dispatch(apiServer, wire, { open: ignore, write: ignore, end }),
-      );
+      loop.send(createLane(`${this.#component}.request`), () => {
+        const failure = this.#fail(wire);
+        if (failure !== undefined) {
+          this.#openCalls--;
+          resolve(failure);
+          return;
+        }
+        apiServer.call(wire, end);
+        const restart = faults.fire('api-restart');
+        if (restart !== undefined) apiServer.restart(restart.ms);
+      });
     });
   }
 
@@ -89,10 +114,52 @@ export class Link {
     const { loop, compact } = this.#world;
     await loop.travel(createLane(`${this.#component}.request`));
     if (this.#hasCrashed) return never();
+    const failure = this.#fail(wire);
+    if (failure !== undefined) return failure;
     if (this.#expiring.delete(pathOf(wire))) compact();
     return new Promise((resolve) => {
       this.#stream(wire, resolve);
     });
+  }
+
+  /** The result of a request that fails before it takes effect. Undefined if it reaches the server's handlers. */
+  #fail(wire: WireRequest): Promise<WireResponse> | undefined {
+    const { loop, faults, apiServer, recorder } = this.#world;
+    const status = apiServer.isUp() ? faults.fire('fail-request', this.#component)?.status : 'refused';
+    if (status === undefined) return undefined;
+    const id = wire.headers[REQUEST_ID_HEADER] ?? '';
+    if (status === 'refused') recorder.lose(id);
+    const response = status === 'refused' ? undefined : this.#errorResponse(id, status);
+    return loop.travel(createLane(`${this.#component}.reply`)).then(() => {
+      if (!this.#survivesDelivery()) return never();
+      if (response === undefined) throw new Error('connection refused (injected fault)');
+      return response;
+    });
+  }
+
+  /** Replies as a filter in front of the handlers does, such as the one that limits the request rate. */
+  #errorResponse(callId: string, status: number): WireResponse {
+    const { recorder } = this.#world;
+    recorder.receive(callId);
+    const { from = '', to = '', attributes } = recorder.find(callId) ?? {};
+    const replyId = recorder.send({
+      from: to,
+      to: from,
+      kind: 'reply',
+      label: `${status} ${STATUS_CODES[status] ?? ''}`,
+      replyTo: callId,
+      parent: callId,
+      status,
+      attributes: { ...attributes, 'http.response.status_code': status },
+    });
+    const reason = status === 429 ? 'TooManyRequests' : 'InternalError';
+    const body = JSON.stringify({ kind: 'Status', code: status, reason, message: 'injected fault' });
+    return {
+      status,
+      header: (name) => (name === REPLY_ID_HEADER ? replyId : undefined),
+      text: () => Promise.resolve(body),
+      lines: never,
+    };
   }
 
   #stream(wire: WireRequest, onOpen: (response: WireResponse) => void): void {
@@ -115,7 +182,7 @@ export class Link {
         fail(error);
       }
     };
-    const disconnect = dispatch(apiServer, wire, {
+    const disconnect = apiServer.watch(wire, {
       open: (response) => {
         loop.send(lane, () => {
           if (!this.#hasCrashed) onOpen(responseOf(response, '', lines));
@@ -147,7 +214,6 @@ export class Link {
 }
 
 const pathOf = ({ target }: WireRequest): string => target.replace(/\?.*/, '');
-const ignore = (): void => undefined;
 const connectionReset = (): Error => new Error('connection reset (injected fault)');
 
 function responseOf(response: ServerResponse, body: string, lines: WireResponse['lines']): WireResponse {

@@ -1,14 +1,14 @@
 import type { ComponentName } from '../../harness/system/index.ts';
 import type { Component, Environment } from '../client/index.ts';
 import { type Message, type Recorder, withCause } from '../tracing/index.ts';
-import { Link } from './link.ts';
+import { DOWNTIME_MS, Link } from './link.ts';
 import { API_URL, type World } from './world.ts';
-
-const DOWNTIME_MS = 50;
 
 export interface ProcessOptions {
   readonly name: ComponentName;
   readonly mutants: ReadonlySet<string>;
+  /** For a kubelet: its machine has lost power. */
+  readonly onNodeFailure?: () => void;
   readonly create: (environment: Environment, link: Link) => Component;
 }
 
@@ -19,6 +19,7 @@ export class SimulatedProcess {
   readonly #options: ProcessOptions;
   #component: Component;
   #isPaused = false;
+  #hasNodeFailed = false;
 
   constructor(world: World, options: ProcessOptions) {
     this.name = options.name;
@@ -35,12 +36,13 @@ export class SimulatedProcess {
 
   #start(): Component {
     const { loop, recorder } = this.#world;
-    const link = new Link(this.#world, this.name, () => {
+    const link = new Link(this.#world, this.name, ({ downtimeMs, isNodeFailure }) => {
       // This only cancels timers. It is not awaited, because the requests of a crashed process never settle.
       void component.stop();
       withCause(undefined, () => {
-        this.#restartLater(link);
+        this.#restartLater(link, downtimeMs);
       });
+      this.#hasNodeFailed = isNodeFailure;
     });
     const environment: Environment = {
       apiUrl: API_URL,
@@ -51,16 +53,27 @@ export class SimulatedProcess {
       report: () => undefined,
     };
     const component = this.#options.create(environment, link);
-    void component.start().then(() => {
-      if (this.#isPaused) component.pause();
-    });
+    component.start().then(
+      () => {
+        if (this.#isPaused) component.pause();
+      },
+      // A process that cannot start exits, and its supervisor starts it again.
+      () => {
+        link.crash({ downtimeMs: DOWNTIME_MS, isNodeFailure: false });
+      },
+    );
     return component;
   }
 
-  #restartLater(crashed: Link): void {
-    this.#world.loop.after(DOWNTIME_MS, () => {
-      if (crashed.hasOpenCalls()) this.#restartLater(crashed);
-      else this.#component = this.#start();
+  #restartLater(crashed: Link, delayMs: number): void {
+    this.#world.loop.after(delayMs, () => {
+      if (crashed.hasOpenCalls()) {
+        this.#restartLater(crashed, DOWNTIME_MS);
+        return;
+      }
+      // Nothing can observe the containers of a failed node until it is back, so they end here, after any start in flight.
+      if (this.#hasNodeFailed) this.#options.onNodeFailure?.();
+      this.#component = this.#start();
     });
   }
 }

@@ -1,9 +1,13 @@
+import type { Fault } from '../../harness/system/index.ts';
 import { type ContainerEvent, type ContainerRuntime, type ContainerStatus, RuntimeError } from '../runtime/index.ts';
 import { createLane } from './event-loop.ts';
 import type { Link } from './link.ts';
 import type { World } from './world.ts';
 
 const EXIT_ON_SIGTERM = 143;
+const EXIT_ON_SIGKILL = 137;
+
+type ContainerExit = Extract<Fault, { readonly fault: 'container-exit' }>;
 
 /** The containers of one node, as records. They survive a restart of the kubelet. */
 export class SimulatedRuntime {
@@ -11,6 +15,8 @@ export class SimulatedRuntime {
   readonly #node: string;
   readonly #containers = new Map<string, ContainerStatus>();
   readonly #listeners = new Set<(event: ContainerEvent) => void>();
+  /** The remaining exits of pods in a crash loop, by UID. */
+  readonly #crashLoops = new Map<string, ContainerExit>();
   #created = 0;
 
   constructor(world: World, node: string) {
@@ -22,10 +28,20 @@ export class SimulatedRuntime {
     return Promise.resolve([...this.#containers.values()]);
   }
 
+  /** Ends all running containers, as a power failure does. */
+  killAll(): void {
+    for (const id of this.#containers.keys()) this.#exit(id, EXIT_ON_SIGKILL);
+  }
+
   /** The runtime as one kubelet process sees it. Each call is a message on the `runtime` channel. */
   connect(link: Link): ContainerRuntime {
     const call = <T>(run: () => T | Promise<T>): Promise<T> =>
-      link.callRuntime(() => this.#world.loop.travel(createLane('runtime')).then(run));
+      link.callRuntime(async () => {
+        await this.#world.loop.travel(createLane('runtime'));
+        if (this.#world.faults.fire('runtime-error') !== undefined)
+          throw new RuntimeError('start-failed', 'injected fault');
+        return run();
+      });
     return {
       pullImage: (image) => call(() => image),
       createContainer: (config) =>
@@ -59,11 +75,15 @@ export class SimulatedRuntime {
     if (container.state.kind !== 'created')
       throw new RuntimeError('wrong-state', `container ${id} is ${container.state.kind}`);
     this.#containers.set(id, { ...container, state: { kind: 'running', pid: 0, startedAt: loop.now() } });
-    const fault = faults.fire('container-exit');
-    if (fault?.fault === 'container-exit')
-      loop.after(fault.ms, () => {
-        this.#exit(id, 1);
-      });
+    const { podUid } = container.config;
+    const fault = this.#crashLoops.get(podUid) ?? faults.fire('container-exit');
+    if (fault === undefined) return;
+    const { ms, code = 1, times = 1 } = fault;
+    if (times > 1) this.#crashLoops.set(podUid, { ...fault, times: times - 1 });
+    else this.#crashLoops.delete(podUid);
+    loop.after(ms, () => {
+      this.#exit(id, code);
+    });
   }
 
   #exit(id: string, exitCode: number): void {

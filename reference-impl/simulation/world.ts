@@ -1,5 +1,5 @@
-import type { RequestListener } from 'node:http';
 import type { Recorder } from '../tracing/index.ts';
+import type { SimulatedApiServer } from './api-server.ts';
 import type { EventLoop } from './event-loop.ts';
 import type { FaultSchedule } from './fault-schedule.ts';
 
@@ -8,7 +8,7 @@ export interface World {
   readonly loop: EventLoop;
   readonly faults: FaultSchedule;
   readonly recorder: Recorder;
-  readonly apiServer: RequestListener;
+  readonly apiServer: SimulatedApiServer;
   /** Discards the store's history, so that watches cannot resume from an old revision. */
   readonly compact: () => void;
 }

@@ -10,6 +10,11 @@ concurrent: [Watch ReplicaSets, Watch Pods without Node assignment, Watch Pods w
 loops: # a created pod must be bound, and a bound pod must be started
   Watch Pods without Node assignment: { required: true }
   Watch Pods with Node assignment: { required: true }
+  Create missing Pods: 1+ # the branch is taken only if a pod is missing
+  Delete excess Pods: 1+
+guards: # the controller records the two counts on its requests; without them, the conditions are not checked
+  Desired replicas > current replicas: "!has(k8s.replicas.current) || k8s.replicas.desired > k8s.replicas.current"
+  Desired replicas < current replicas: "!has(k8s.replicas.current) || k8s.replicas.desired < k8s.replicas.current"
 unordered: # the store may report the next change while the controller still handles the previous one
   - [Persist Pod object, Notify ReplicaSet change]
   - ["Etcd --> ApiServer: Acknowledge write (OK)", Notify ReplicaSet change]
@@ -27,7 +32,7 @@ messages:
     inside: Delegate handling ReplicaSet change
   Persist Pod object: { when: "!has(k8s.deletion.started)" }
   Delete Pod object:
-    match: has(k8s.pod.name) && (db.operation.name == "DELETE" || has(k8s.deletion.started))
+    match: has(k8s.pod.name) && db.operation.name in ["DELETE", "PUT"]
     erratum: a bound pod is only marked for deletion here; its kubelet removes it (specs/pod-deletion)
     retry: 9 # the API server repeats a write after a conflict
   update pod object: { when: "!has(k8s.deletion.started)", retry: 9 }
@@ -50,14 +55,22 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
     after:
       - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"
       - "ApiServer -> Etcd: has(k8s.deletion.started)"
+      - http.request.method == "DELETE" && status == 200 && has(k8s.pod.name)
     stop: true
     fail: [404, 409]
+  a request failed before it took effect:
+    after: [status == 429 || status == 500]
+    fail: [429, 500]
+  no node had room for the pod:
+    after: ["Scheduler -> Scheduler: FailedScheduling"]
+    stop: true
+    repeat: ["Scheduler -> ApiServer: Get"]
   the scheduler found the pod by listing, after a restart or an expired watch:
     after: ["Scheduler -> Scheduler: FoundByList"]
     omit: [Etcd -> Scheduler]
     repeat: ["Scheduler -> ApiServer: Get"]
-  the scheduler lost a reply:
-    after: ["Scheduler -> Scheduler: ConnectionFailed"]
+  the scheduler lost a reply, or its request failed:
+    after: ["Scheduler -> Scheduler: ConnectionFailed", "ApiServer --> Scheduler: status == 429 || status == 500"]
     repeat: ["Scheduler -> ApiServer: Get"]
   the kubelet found the pod by listing, after a restart or an expired watch:
     after: ["Kubelet -> Kubelet: FoundByList"]
@@ -65,7 +78,13 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
     repeat: ["Kubelet -> ApiServer: Get", create container, update pod status]
   the kubelet lost a reply:
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
-    repeat: [update pod status]
+    repeat: ["Kubelet -> ApiServer: Get", update pod status]
+  the kubelet could not read the pod:
+    after: ['ApiServer --> Kubelet: http.request.method == "GET" && (status == 429 || status == 500)']
+    repeat: ["Kubelet -> ApiServer: Get"]
+  the runtime failed:
+    after: ["Docker --> Kubelet: status == 500"]
+    repeat: [create container, update pod status]
   the container exited and was restarted:
     after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [create container, start container, update pod status, update pod status]
@@ -75,6 +94,24 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
         when: k8s.resource == "replicasets"
       - "ReplicaSetController -> ReplicaSetController: SyncFailed"
     omit: [Notify ReplicaSet change]
+  the controller could not list the pods:
+    after:
+      - 'ReplicaSetController -> ReplicaSetController: label == "ConnectionFailed" && http.request.method == "GET"'
+      - 'ApiServer --> ReplicaSetController: http.request.method == "GET" && (status == 429 || status == 500)'
+    omit: [List Pods matching ReplicaSet selector]
+  the ReplicaSet adopted the pod, whose earlier events are not in this diagram:
+    after: ['ApiServer --> ReplicaSetController: http.request.method == "PATCH" && has(k8s.pod.name)']
+    ignore:
+      - Notify Pod change
+      - Get Pod details
+      - Assign Node to Pod
+      - update pod object
+      - create container
+      - start container
+      - update pod status
+  the name of the ReplicaSet was used again:
+    after: ["ApiServer -> Etcd: DELETE /registry/replicasets/*/{replicaset}"]
+    repeat: [Create ReplicaSet]
   the ReplicaSet was deleted before it had a pod:
     after: ["ApiServer -> Etcd: DELETE /registry/replicasets/*/{replicaset}"]
     stop: true
@@ -110,21 +147,39 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
     after:
       - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"
       - "ApiServer -> Etcd: has(k8s.deletion.started)"
+      - http.request.method == "DELETE" && status == 200 && has(k8s.pod.name)
     stop: true
     fail: [404, 409]
+  a request failed before it took effect:
+    after: [status == 429 || status == 500]
+    fail: [429, 500]
+  no node had room for the pod:
+    after: ["Scheduler -> Scheduler: FailedScheduling"]
+    stop: true
   the deployment never needed a pod:
     after:
       - "ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"
       - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
-        when: k8s.replicas.desired == 0
+        when: k8s.replicas.desired == 0 || has(k8s.deployment.paused) && k8s.deployment.paused
     stop: true
+  the deployment may never have needed a pod:
+    after:
+      - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
+        when: "!has(k8s.replicas.desired)"
+    stop: true
+  the name of the deployment was used again:
+    after: ["ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"]
+    repeat: [create deployment]
   the scheduler found the pod by listing, after a restart or an expired watch:
     after: ["Scheduler -> Scheduler: FoundByList"]
     omit: [watcher - API Server(new pod)]
   the kubelet found the pod by listing, after a restart or an expired watch:
     after: ["Kubelet -> Kubelet: FoundByList"]
     omit: [watcher - API Server(bound pod)]
-    repeat: [docker run, update pod status]
+    repeat: [CreateContainer, update pod status] # it may replace a container that was never started, but no other
+  the runtime failed:
+    after: ["Docker --> Kubelet: status == 500"]
+    repeat: [CreateContainer, update pod status]
   the kubelet lost a reply:
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
     repeat: [update pod status]

@@ -1,8 +1,9 @@
 # Graceful deletion. A pod that is not bound is removed at once, and is not an instance of this diagram.
 only: has(k8s.pod.name)
-instance: pod
+instance: [pod, uid] # a name can be used again
 parameters:
   pod: k8s.pod.name
+  uid: k8s.pod.uid
 messages:
   set deletionTimestamp:
     match: PUT /registry/pods/*/{pod}
@@ -24,3 +25,12 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
   the kubelet lost a reply:
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
     fail: [404]
+  a request failed before it took effect:
+    after: [status == 429 || status == 500]
+    fail: [429, 500]
+  the pod was removed at once, by force or because it had ended:
+    after:
+      - "User -> ApiServer: k8s.deletion.grace_seconds == 0"
+      - 'Kubelet -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]'
+    omit: [set deletionTimestamp, pod is terminating, delete pod, remove pod]
+    fail: [404, 409]

@@ -34,7 +34,9 @@ steps: # `inside` selects the write that the server makes while handling that re
     - ApiServer -x Kubelet: k8s.resource == "pods" && k8s.watch.type == "ADDED" && kind != "lost"
   10:
     - Kubelet -> Docker: PullImage
+    - Docker --> Kubelet: status < 300 # the container cannot be created before its image is there
     - Kubelet -> Docker: CreateContainer
+    - Docker --> Kubelet: status < 300 # "once the pod has been created"
   11:
     - Kubelet -> ApiServer:
         match: PATCH /api/v1/namespaces/*/pods/{pod}/status
@@ -49,13 +51,28 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
     after:
       - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"
       - "ApiServer -> Etcd: has(k8s.deletion.started)"
+      - http.request.method == "DELETE" && status == 200 && has(k8s.pod.name)
+    stop: true
+  a request failed before it took effect:
+    after: [status == 429 || status == 500]
+    fail: [429, 500]
+  no node had room for the pod:
+    after: ["Scheduler -> Scheduler: FailedScheduling"]
     stop: true
   the deployment never needed a pod:
     after:
       - "ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"
       - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
-        when: k8s.replicas.desired == 0
+        when: k8s.replicas.desired == 0 || has(k8s.deployment.paused) && k8s.deployment.paused
     stop: true
+  the deployment may never have needed a pod:
+    after:
+      - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
+        when: "!has(k8s.replicas.desired)"
+    stop: true
+  the name of the deployment was used again:
+    after: ["ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"]
+    repeat: [User -> ApiServer, ApiServer -> DeploymentController]
   the scheduler found the pod by listing, after a restart or an expired watch:
     after: ["Scheduler -> Scheduler: FoundByList"]
     omit: [ApiServer -> Scheduler]
@@ -66,6 +83,9 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
   the kubelet lost a reply:
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
     repeat: ["Kubelet -> ApiServer: PATCH"]
+  the runtime failed:
+    after: ["Docker --> Kubelet: status == 500"]
+    repeat: [Kubelet -> Docker, "Kubelet -> ApiServer: PATCH"]
   the container exited and was restarted:
     after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [CreateContainer, "Kubelet -> ApiServer: PATCH", "Kubelet -> ApiServer: PATCH"]

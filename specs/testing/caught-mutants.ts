@@ -22,6 +22,6 @@ export function withDefaultSchedule({ name, start: { nodes }, steps }: Scenario)
   return {
     name,
     start: { ...PLAIN_START, nodes },
-    steps: steps.flatMap((step): Step[] => ('kind' in step ? [step, { do: 'settle' }] : [])),
+    steps: steps.flatMap((step): Step[] => ('kind' in step || 'node' in step ? [step, { do: 'settle' }] : [])),
   };
 }

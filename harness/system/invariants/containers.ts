@@ -1,0 +1,157 @@
+/** Invariants of what a kubelet does to containers, and of what it reports about them. */
+import type { Breach, ClusterObject, ContainerAction, History } from './history.ts';
+import {
+  eventOf,
+  hasEnded,
+  isActive,
+  isReady,
+  nameOf,
+  numberOf,
+  objectsOf,
+  phaseOf,
+  versionAt,
+  versionsOf,
+  writerOf,
+} from './versions.ts';
+
+const DEFAULT_GRACE_SECONDS = 30;
+/** The first restart is immediate. The second waits this long. */
+const BACKOFF_MS = 10_000;
+
+function* actionsOf(history: History): Generator<readonly [ClusterObject, ContainerAction]> {
+  for (const pod of objectsOf(history, 'pod')) for (const action of pod.actions) yield [pod, action];
+}
+
+const before = ({ actions }: ClusterObject, action: ContainerAction['action'], at: number): ContainerAction[] =>
+  actions.filter((one) => one.action === action && one.at < at);
+
+/** Finds a running container that is stopped or removed although nobody deleted its pod. */
+export function* killedContainers(history: History): Generator<Breach> {
+  for (const [pod, { action, endsIt, running, at, event }] of actionsOf(history))
+    if (endsIt && action !== 'exit' && isActive(versionAt(pod, at)))
+      yield {
+        message: `the kubelet sent ${event.label} for the running container of ${nameOf(pod)}, which nobody had deleted`,
+        events: [running?.event, event],
+      };
+}
+
+/** Finds a deletion that does not give a running container its grace period. */
+export function* ungracefulDeletions(history: History): Generator<Breach> {
+  const mayForce = history.steps.some((step) => 'force' in step);
+  for (const pod of objectsOf(history, 'pod')) {
+    const marked = pod.versions.find(({ isTerminating }) => isTerminating);
+    const removal = pod.versions.find(({ isGone }) => isGone);
+    const actions = pod.actions.filter(({ at }) => at < (removal?.at ?? Infinity));
+    const wanted = pod.step?.graceSeconds ?? DEFAULT_GRACE_SECONDS;
+    for (const action of actions.filter(({ at, endsIt }) => endsIt && at > (marked?.at ?? Infinity))) {
+      const given = action.action === 'remove' ? 0 : numberOf(action, 'k8s.deletion.grace_seconds');
+      if (action.action !== 'exit' && given !== undefined && given !== wanted)
+        yield {
+          message: `${action.event.label} gave the running container of ${nameOf(pod)} ${given} s to stop, but its grace period is ${wanted} s`,
+          events: [eventOf(marked), action.event],
+        };
+    }
+    const last = actions.at(-1);
+    const running = last?.action === 'start' ? last : last?.endsIt === true ? undefined : last?.running;
+    if (removal !== undefined && running !== undefined && !(mayForce && writerOf(removal) === 'User'))
+      yield {
+        message: `${writerOf(removal)} removed ${nameOf(pod)} while its container was running; no StopContainer came first`,
+        events: [running.event, eventOf(removal)],
+      };
+  }
+}
+
+/** Finds a second running container of a pod, and one on a node that the pod is not bound to. */
+export function* misplacedContainers(history: History): Generator<Breach> {
+  for (const [pod, { action, running, at, event, attributes }] of actionsOf(history)) {
+    if (action !== 'start') continue;
+    const [node, bound] = [attributes, versionAt(pod, at)?.attributes].map((one) => one?.['k8s.node.name']);
+    if (running !== undefined)
+      yield {
+        message: `a second container of ${nameOf(pod)} was started while the first ran`,
+        events: [running.event, event],
+      };
+    else if (node !== undefined && bound !== undefined && node !== bound)
+      yield { message: `${nameOf(pod)} is bound to ${bound}, but was started on ${node}`, events: [event] };
+  }
+}
+
+/** Finds a restart that the pod's policy forbids, or that skips the back-off. */
+export function* wrongRestarts(history: History): Generator<Breach> {
+  for (const [pod, { action, at, event }] of actionsOf(history)) {
+    const exit = action === 'start' ? before(pod, 'exit', at).at(-1) : undefined;
+    if (exit === undefined) continue;
+    const code = numberOf(exit, 'process.exit.code');
+    const first = before(pod, 'start', at).at(-2);
+    const elapsedMs = (event.time ?? Infinity) - (first?.event.time ?? -Infinity);
+    if (code !== undefined && !mustRestart(pod, code))
+      yield {
+        message: `${nameOf(pod)} has restartPolicy ${pod.step?.restartPolicy ?? ''}, but was restarted after exit code ${code}`,
+        events: [exit.event, event],
+      };
+    else if (first !== undefined && elapsedMs < BACKOFF_MS && kubeletStarts(history, first.at, at) === 0)
+      yield {
+        message: `the container of ${nameOf(pod)} was started 3 times in ${Math.round(elapsedMs)} ms, without a back-off`,
+        events: [first.event, exit.event, event],
+      };
+  }
+}
+
+function mustRestart({ step }: ClusterObject, exitCode: number): boolean {
+  const policy = step?.restartPolicy ?? 'Always';
+  return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
+}
+
+/** A kubelet lists the containers when it starts. It has then forgotten their back-offs and unreported restarts. */
+const kubeletStarts = ({ calls }: History, from: number, to: number): number =>
+  calls.filter(({ at, event }) => at > from && at < to && event.label === 'ListContainers').length;
+
+/** Finds a status that the pod's container does not justify. */
+export function* untrueStatuses(history: History): Generator<Breach> {
+  for (const write of versionsOf(history, 'pod').filter((one) => writerOf(one) === 'Kubelet' && !one.isGone)) {
+    const { object: pod, request } = write;
+    const starts = before(pod, 'start', request.at);
+    const exit = before(pod, 'exit', request.at).at(-1);
+    const [phase, code] = [phaseOf(write), numberOf(exit, 'process.exit.code')];
+    const restarts = numberOf(write, 'k8s.pod.restarts') ?? starts.length - 1;
+    const unreported = starts.length - 1 - restarts;
+    const report = (claim: string, event = starts.at(-1)?.event): Breach => ({
+      message: `${nameOf(pod)} was reported ${claim}`,
+      events: [event, request.event],
+    });
+    if ((phase === 'Running' || isReady(write)) && starts.length === 0)
+      yield report('running before its container was started');
+    else if (
+      hasEnded(write) &&
+      code !== undefined &&
+      (mustRestart(pod, code) || (code === 0) !== (phase === 'Succeeded'))
+    )
+      yield report(
+        `${phase} after exit code ${code}, with restartPolicy ${pod.step?.restartPolicy ?? 'Always'}`,
+        exit?.event,
+      );
+    else if (
+      isReady(write) &&
+      unreported !== 0 &&
+      (unreported < 0 || unreported > kubeletStarts(history, starts[0]?.at ?? 0, request.at))
+    )
+      yield report(`with ${restarts} restarts, but its container had been started ${starts.length} times`);
+  }
+  yield* unreportedExits(history);
+}
+
+/** Finds a pod that stays ready for most of a back-off, although its kubelet ran and could reach the API server. */
+function* unreportedExits(history: History): Generator<Breach> {
+  for (const [pod, { action, at, event }] of actionsOf(history)) {
+    const exit = action === 'start' ? before(pod, 'exit', at).at(-1) : undefined;
+    const status = versionAt(pod, at);
+    if (exit === undefined || (event.time ?? 0) - (exit.event.time ?? 0) < BACKOFF_MS / 2) continue;
+    if (status?.attributes['k8s.pod.ready'] !== true || !isActive(status) || kubeletStarts(history, exit.at, at) > 0)
+      continue;
+    const isHindered = history.events
+      .slice(exit.at, at)
+      .some(({ to, label, status: code = 0 }) => to === 'Kubelet' && (code >= 400 || label === 'ConnectionFailed'));
+    if (!isHindered)
+      yield { message: `${nameOf(pod)} stayed ready while its container was not running`, events: [exit.event, event] };
+  }
+}

@@ -1,0 +1,104 @@
+/** Invariants of the ReplicaSet controller. */
+import type { Breach, ClusterObject, History, Version } from './history.ts';
+import {
+  childrenAt,
+  desiredOf,
+  eventOf,
+  isActive,
+  isReady,
+  isScaleDown,
+  nameOf,
+  numberOf,
+  phaseOf,
+  versionAt,
+  versionsOf,
+  writerOf,
+} from './versions.ts';
+
+/** Finds a creation above the desired count, and a deletion below it. */
+export function* replicasOutOfBounds(history: History): Generator<Breach> {
+  for (const pod of versionsOf(history, 'pod')) {
+    const { owner, at } = pod;
+    const isCreation = pod.before === undefined;
+    if (owner === undefined || !(isCreation || isScaleDown(pod))) continue;
+    const specs = specsInEffect(owner, at);
+    const counts = specs.flatMap((spec) => desiredOf(spec) ?? []);
+    const active = childrenAt(owner, at).filter(isActive).length;
+    const events = [eventOf(specs[0]), eventOf(pod)];
+    if (counts.length === 0) continue;
+    if (isCreation && active > Math.max(...counts))
+      yield {
+        events,
+        message: `${nameOf(owner)} wants ${Math.max(...counts)} pods, but creating ${pod.object.name} made ${active}`,
+      };
+    if (!isCreation && active + lostPods(owner, at) < Math.min(...counts))
+      yield {
+        events,
+        message: `${nameOf(owner)} wants ${Math.min(...counts)} pods, but deleting ${pod.object.name} left ${active}`,
+      };
+  }
+}
+
+/**
+ * The specs that the controller may be acting on, oldest first. Its cache can lag, but not behind the generation that it
+ * has reported as observed. Without generations, every earlier spec counts.
+ */
+function specsInEffect(replicaSet: ClusterObject, at: number): readonly Version[] {
+  const observed = numberOf(versionAt(replicaSet, at), 'k8s.object.observed_generation') ?? 0;
+  return replicaSet.versions.filter(
+    (version) =>
+      version.at <= at &&
+      (version.before === undefined ||
+        generationOf(version) !== generationOf(version.before) ||
+        desiredOf(version) !== desiredOf(version.before)) &&
+      (generationOf(version) ?? Infinity) >= observed,
+  );
+}
+
+const generationOf = (version: Version): number | undefined => numberOf(version, 'k8s.object.generation');
+
+/** The pods that ended or that others deleted. The controller may have counted them when it chose how many to delete. */
+function lostPods(replicaSet: ClusterObject, at: number): number {
+  const isLoss = (pod: Version): boolean =>
+    pod.at <= at && isActive(pod.before) && !isActive(pod) && writerOf(pod) !== 'ReplicaSetController';
+  return [...replicaSet.children].filter(({ versions }) => versions.some(isLoss)).length;
+}
+
+const STAGES = ['unscheduled', 'pending', 'not ready', 'ready'] as const;
+
+function stageOf(pod: Version): number {
+  if (pod.attributes['k8s.node.name'] === undefined) return 0;
+  if (phaseOf(pod) === 'Pending') return 1;
+  return isReady(pod) ? 3 : 2;
+}
+
+/** Finds a deleted pod that was further along than one that stayed, during all the time in which the controller chose. */
+export function* wrongVictims(history: History): Generator<Breach> {
+  const targeted = new Set(
+    history.events
+      .filter(({ from, label }) => from === 'ReplicaSetController' && label.startsWith('DELETE '))
+      .map(({ label }) => label.slice(label.lastIndexOf('/') + 1)),
+  );
+  for (const victim of versionsOf(history, 'pod').filter(isScaleDown)) {
+    const { owner, at } = victim;
+    if (owner === undefined) continue;
+    const others = childrenAt(owner, at).filter(isActive);
+    const spec = specsInEffect(owner, at).find((one) => (desiredOf(one) ?? 0) <= others.length + lostPods(owner, at));
+    const stages = ({ object }: Version): readonly number[] => stagesDuring(object, spec?.at ?? 0, at - 1);
+    const least = Math.min(...stages(victim));
+    const kept = others.find(
+      (pod) => !targeted.has(pod.object.name) && stages(pod).every((stage) => stage >= 0 && stage < least),
+    );
+    if (kept !== undefined)
+      yield {
+        message: `${nameOf(owner)} deleted the ${STAGES[least] ?? ''} pod ${victim.object.name} and kept the ${STAGES[stageOf(kept)] ?? ''} pod ${kept.object.name}`,
+        events: [eventOf(spec), eventOf(victim)],
+      };
+  }
+}
+
+/** -1 stands for a time at which the pod did not exist or had no owner. */
+function stagesDuring(pod: ClusterObject, from: number, to: number): readonly number[] {
+  const versions = [versionAt(pod, from), ...pod.versions.filter(({ at }) => at > from && at <= to)];
+  return versions.map((version) => (version?.owner === undefined ? -1 : stageOf(version)));
+}

@@ -1,0 +1,32 @@
+/** The invariant that clients spare a failing server. */
+import type { TraceEvent } from '../../trace/index.ts';
+import type { Breach, History } from './history.ts';
+
+const ATTEMPTS = 10;
+/** Kubernetes' work queues wait 5 ms and double that each time, which takes over 2 s for as many attempts. */
+const SPAN_MIN_MS = 250;
+
+/** Finds a request that fails again and again, and is repeated at once although nothing new has caused it. */
+export function* hotLoops({ events }: History): Generator<Breach> {
+  const byId = new Map(events.map((event) => [event.id, event]));
+  const statuses = new Map(events.map(({ replyTo, status }) => [replyTo, status]));
+  const streaks = new Map<string, TraceEvent[]>();
+  for (const event of events) {
+    const { from, to, kind, label, id = '', parent = '', attributes } = event;
+    if (to !== 'ApiServer' || (kind !== 'call' && kind !== 'lost')) continue;
+    // Each attempt of a controller has its own hand-over from the controller manager, which names the object.
+    const handOver = byId.get(parent)?.from === 'ControllerManager' ? byId.get(parent) : undefined;
+    const cause = handOver === undefined ? parent : [handOver.label, handOver.parent];
+    const key = JSON.stringify([from, label, attributes?.['k8s.node.name'], cause]);
+    const status = statuses.get(id) ?? 0;
+    const streak =
+      kind === 'lost' || status === 429 || status >= 500 ? [...(streaks.get(key) ?? []), event].slice(-ATTEMPTS) : [];
+    streaks.set(key, streak);
+    const spanMs = (event.time ?? Infinity) - (streak[0]?.time ?? 0);
+    if (streak.length === ATTEMPTS && spanMs < SPAN_MIN_MS)
+      yield {
+        message: `${from} sent the failing ${label} ${ATTEMPTS} times in ${Math.round(spanMs)} ms`,
+        events: [streak[0], event],
+      };
+  }
+}

@@ -1,0 +1,179 @@
+import { COUNTER, desiredState, type Workload } from '../desired-state.ts';
+import type { BrokenInvariant, NotChecked } from '../invariant-table.ts';
+import { HOSTNAME_LABEL } from '../manifest.ts';
+import type { Step } from '../scenario.ts';
+import { fieldAt } from '../user-client.ts';
+import { hasStatus, revisionOf, wrongRevisions, wrongStatus } from './controller-status.ts';
+import { limitsOf } from './rollouts.ts';
+import {
+  appOf,
+  hasCondition,
+  hasEnded,
+  imageOf,
+  isLive,
+  isRunning,
+  nameOf,
+  nodeOf,
+  numberAt,
+  ownerOf,
+  type Snapshot,
+} from './snapshot.ts';
+
+/** Compares a settled cluster with what the steps asked for. */
+export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly BrokenInvariant[] {
+  const workloads = desiredState(steps);
+  // A ReplicaSet may have adopted and deleted a pod that has its labels.
+  const live = workloads.filter(({ isDeleted, created }) => !isDeleted && created.app === undefined);
+  const each = (check: (workload: Workload, snapshot: Snapshot) => string[], among = live): string[] =>
+    among.flatMap((workload) => check(workload, snapshot));
+  const complete = live.filter(
+    (workload) => !workload.isPaused && podsOf(workload, snapshot).every((pod) => !hasNoRoom(pod, snapshot)),
+  );
+  const causes = [
+    ...broken('no-lost-update', each(lostUpdates)),
+    ...broken('replicas-running', each(wrongReplicas)),
+    ...broken('no-orphans', orphans(workloads, snapshot)),
+    ...broken('containers-match', wrongContainers(snapshot)),
+  ];
+  // A cluster that has not reached the desired state may be right not to report it.
+  if (causes.length > 0) return causes;
+  return [
+    ...broken('status-accurate', [...wrongPodStatuses(snapshot), ...each(wrongStatus)]),
+    ...broken('revisions-tracked', each(wrongRevisions, complete)),
+  ];
+}
+
+/** The invariants that need fields which this cluster does not write. */
+export function uncheckedInState({ objects: { replicaset, deployment } }: Snapshot): readonly NotChecked[] {
+  const lacksStatus = replicaset.length > 0 && ![...replicaset, ...deployment].some(hasStatus);
+  const lacksRevisions = deployment.length > 0 && replicaset.every((one) => revisionOf(one) === undefined);
+  return [
+    ...(lacksStatus ? [{ name: 'status-accurate', needs: ['status.observedGeneration'] }] : []),
+    ...(lacksRevisions ? [{ name: 'revisions-tracked', needs: ['revision annotations'] }] : []),
+  ];
+}
+
+function broken(invariant: BrokenInvariant['invariant'], [first, ...others]: readonly string[]): BrokenInvariant[] {
+  if (first === undefined) return [];
+  return [{ invariant, message: others.length === 0 ? first : `${first} (and ${others.length} more)` }];
+}
+
+function lostUpdates(
+  { kind, name, replicas, image, counter, generation }: Workload,
+  { objects, images }: Snapshot,
+): string[] {
+  const object = objects[kind].find((one) => nameOf(one) === name);
+  if (object === undefined) return [`${kind} ${name} was created but does not exist`];
+  const compare = (field: string, actual: unknown, expected: string | number): string[] =>
+    actual === expected
+      ? []
+      : [`${kind} ${name} has ${field} ${String(actual)}, but the acknowledged writes give ${expected}`];
+  const counted = compare('counter', Number(fieldAt(object, 'metadata', 'annotations', COUNTER) ?? 0), counter);
+  if (kind === 'pod') return counted;
+  // Changes of annotations may count too. A system that reports no observed generation need not count at all.
+  const generations = hasStatus(object) ? numberAt(object, 'metadata', 'generation') : generation;
+  return [
+    ...counted,
+    ...compare('replicas', fieldAt(object, 'spec', 'replicas'), replicas),
+    ...compare('image', imageOf(fieldAt(object, 'spec', 'template')), images[image]),
+    ...compare('generation', Math.min(generations, generation), generation),
+  ];
+}
+
+const podsOf = ({ name }: Workload, { objects }: Snapshot): unknown[] =>
+  objects.pod.filter((pod) => appOf(pod) === name);
+
+/** Whether the pod is unbound because every node is cordoned, tainted, full or not the one that it selects. */
+function hasNoRoom(pod: unknown, { objects, nodes = [] }: Snapshot): boolean {
+  const cpuOf = (one: unknown): number => numberAt(one, 'spec', 'containers', 0, 'resources', 'requests', 'cpu');
+  const isFull = (node: unknown): boolean =>
+    objects.pod
+      .filter((one) => nodeOf(one) === nameOf(node) && !hasEnded(one))
+      .reduce((sum: number, one) => sum + cpuOf(one), cpuOf(pod)) > numberAt(node, 'status', 'allocatable', 'cpu');
+  const isClosed = (node: unknown): boolean =>
+    fieldAt(node, 'spec', 'unschedulable') === true ||
+    fieldAt(node, 'spec', 'taints', 0) !== undefined ||
+    (fieldAt(pod, 'spec', 'nodeSelector', HOSTNAME_LABEL) ?? nameOf(node)) !== nameOf(node) ||
+    isFull(node);
+  return isLive(pod) && nodeOf(pod) === undefined && nodes.length > 0 && nodes.every(isClosed);
+}
+
+function wrongReplicas(workload: Workload, snapshot: Snapshot): string[] {
+  const { kind, name, replicas, image } = workload;
+  // A pod that may end stays in the API, but is no longer a replica.
+  const isDone = (pod: unknown): boolean =>
+    hasEnded(pod) && (fieldAt(pod, 'spec', 'restartPolicy') ?? 'Always') !== 'Always';
+  const all = podsOf(workload, snapshot);
+  const pods = all.filter((pod) => !isDone(pod));
+  const waiting = pods.filter((pod) => hasNoRoom(pod, snapshot)).length;
+  // A rollout cannot finish while its new pods have no room.
+  if ((kind === 'pod' && all.some(isDone)) || (kind === 'deployment' && waiting > 0)) return [];
+  if (workload.isPaused) return wrongPausedReplicas(workload, pods, snapshot);
+  const running = pods.filter((pod) => isRunning(pod) && imageOf(pod) === snapshot.images[image]).length;
+  if (pods.length === replicas && running + waiting === replicas) return [];
+  return [`${kind} ${name}: ${replicas} desired, ${pods.length} existing, ${running} running the current image`];
+}
+
+/** A paused deployment still follows its replica count, with the revisions that it has. It may have none yet. */
+function wrongPausedReplicas(
+  { name, replicas, created }: Workload,
+  pods: readonly unknown[],
+  { objects }: Snapshot,
+): string[] {
+  const running = pods.filter(isRunning).length;
+  const isInRange = running >= replicas && running <= replicas + limitsOf(created, replicas).surge;
+  if ((isInRange && running === pods.length) || !objects.replicaset.some((one) => appOf(one) === name)) return [];
+  return [`deployment ${name} is paused: ${replicas} desired, ${pods.length} existing, ${running} running`];
+}
+
+function orphans(workloads: readonly Workload[], { objects }: Snapshot): string[] {
+  const deleted = new Set<unknown>(workloads.map(({ name }) => name));
+  for (const { name, isDeleted } of workloads) if (!isDeleted) deleted.delete(name);
+  const owners = new Set([...objects.deployment, ...objects.replicaset].map((one) => fieldAt(one, 'metadata', 'uid')));
+  const isOrphan = (object: unknown): boolean => {
+    const owner = ownerOf(object);
+    const isStray = workloads.some(({ name, created }) => created.app !== undefined && name === nameOf(object));
+    return (deleted.has(appOf(object)) && !isStray) || (owner !== undefined && !owners.has(owner));
+  };
+  return Object.entries(objects).flatMap(([kind, list]) =>
+    list
+      .filter(isOrphan)
+      .map((object) => `${kind} ${nameOf(object)} still exists, although it or its owner was deleted`),
+  );
+}
+
+function wrongContainers({ objects, containers }: Snapshot): string[] {
+  if (containers === undefined) return [];
+  const locate = (pod: unknown): string => `${nameOf(pod)} on ${String(nodeOf(pod))}`;
+  const expected = new Set(objects.pod.filter(isRunning).map(locate));
+  const actual = countEach(containers.map(({ pod, node }) => `${pod} on ${node}`));
+  return [...new Set([...expected, ...actual.keys()])].flatMap((pod) => {
+    const [found, wanted] = [actual.get(pod) ?? 0, expected.has(pod) ? 1 : 0];
+    return found === wanted ? [] : [`running containers of pod ${pod}: expected ${wanted}, found ${found}`];
+  });
+}
+
+/** Only fields that the system writes are checked. */
+function wrongPodStatuses({ objects }: Snapshot): string[] {
+  const running = objects.pod.filter(isRunning);
+  const unready = running.filter(
+    (pod) => fieldAt(pod, 'status', 'containerStatuses') !== undefined && !hasCondition(pod, 'Ready'),
+  );
+  const readyAfterEnd = objects.pod.filter((pod) => hasEnded(pod) && hasCondition(pod, 'Ready'));
+  const addresses = running
+    .map((pod) => fieldAt(pod, 'status', 'podIP'))
+    .filter((address) => typeof address === 'string');
+  return [
+    ...unready.map((pod) => `pod ${nameOf(pod)} is Running, but not ready`),
+    ...readyAfterEnd.map((pod) => `pod ${nameOf(pod)} has ended, but is still ready`),
+    ...[...countEach(addresses)].flatMap(([address, count]) =>
+      count > 1 ? [`${count} running pods have the address ${address}`] : [],
+    ),
+  ];
+}
+
+function countEach(values: readonly string[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return counts;
+}

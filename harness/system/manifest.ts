@@ -1,0 +1,51 @@
+import { RESTARTS, type Workload } from './desired-state.ts';
+import type { CreateStep } from './scenario.ts';
+
+/** The label of a node that has its name. */
+export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
+
+/** The body of the request that creates the step's object. Undefined fields are left out when it is sent. */
+export function manifestOf(step: CreateStep, image: string): unknown {
+  const { kind, name, app = name, replicas = 1, minReadySeconds, revisionHistoryLimit } = step;
+  const labels = { app };
+  const podSpec = podSpecOf(step, image);
+  if (kind === 'pod') return { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec: podSpec };
+  return {
+    apiVersion: 'apps/v1',
+    kind: kind === 'replicaset' ? 'ReplicaSet' : 'Deployment',
+    metadata: { name, labels },
+    spec: {
+      replicas,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: podSpec },
+      strategy: strategyOf(step),
+      minReadySeconds,
+      revisionHistoryLimit,
+    },
+  };
+}
+
+/** The merge patch that gives a deployment its current template. */
+export function templatePatchOf({ created, restarts }: Pick<Workload, 'created' | 'restarts'>, image: string): unknown {
+  const metadata = restarts === 0 ? undefined : { annotations: { [RESTARTS]: String(restarts) } };
+  return { spec: { template: { metadata, spec: podSpecOf(created, image) } } };
+}
+
+function podSpecOf({ cpu, restartPolicy, graceSeconds, nodeSelector }: CreateStep, image: string): object {
+  const resources = cpu === undefined ? undefined : { requests: { cpu: String(cpu) } };
+  return {
+    containers: [{ name: 'main', image, resources }],
+    restartPolicy,
+    nodeSelector: nodeSelector === undefined ? undefined : { [HOSTNAME_LABEL]: nodeSelector },
+    terminationGracePeriodSeconds: graceSeconds,
+  };
+}
+
+function strategyOf({ strategy, maxSurge, maxUnavailable }: CreateStep): object | undefined {
+  if (strategy === 'Recreate') return { type: strategy };
+  if (maxSurge === undefined && maxUnavailable === undefined) return undefined;
+  return {
+    type: 'RollingUpdate',
+    rollingUpdate: { maxSurge: maxSurge ?? '25%', maxUnavailable: maxUnavailable ?? '25%' },
+  };
+}
