@@ -104,7 +104,7 @@ module.exports = {
     mayOnlyUse('kubernetes', 'spans', 'trace', 'system', 'diagnostics'),
     mayOnlyUse('live', 'spans', 'checker', 'contract', 'diagram', 'trace', 'verdict', 'report'),
     mayOnlyUse('matcher'),
-    mayOnlyUse('system', 'receiver', 'spans', 'trace', 'diagnostics'),
+    mayOnlyUse('system', 'contract', 'receiver', 'spans', 'trace', 'diagnostics'),
     mayOnlyUse('fuzz', 'diagram', 'contract', 'trace', 'verdict', 'checker', 'system', 'diagnostics'),
     mayOnlyUse('report', 'verdict', 'diagram', 'contract', 'trace', 'diagnostics'),
     rule(

@@ -125,7 +125,7 @@ test.each<[string, string, keyof typeof RUNS, Edit | Settings]>([
   ],
   ['containers-stopped', 'no StopContainer came first', 'scaling', drop(/^(Stop|Remove)Container|^ContainerDied/)],
   ['containers-stopped', 'its grace period is 5 s', 'crashes', { graceSeconds: 5 }],
-  ['containers-kept', 'which nobody had deleted', 'crashes', drop(/^ContainerDied/)],
+  ['containers-kept', 'which was not deleted', 'crashes', drop(/^ContainerDied/)],
   ['one-container', 'a second container', 'crashes', drop(/^ContainerDied|^RemoveContainer/)],
   [
     'one-container',

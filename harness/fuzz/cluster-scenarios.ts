@@ -24,6 +24,8 @@ export interface ScenarioSpace {
 }
 
 const OPERATIONS_MAX = 7;
+/** After more failed requests in a row, a client's back-off would outlast the time that a run has to settle. */
+const FAILURES_MAX = 20;
 
 /** An operation whose target is an index, so that any list of them makes a valid scenario. */
 interface Operation {
@@ -116,6 +118,13 @@ const NAME_PREFIXES: Readonly<Record<Kind, string>> = { pod: 'bare', replicaset:
 
 function toSteps(operations: readonly Operation[], space: ScenarioSpace): readonly Step[] {
   let live: readonly CreateStep[] = [];
+  let failuresLeft = FAILURES_MAX;
+  const faultStep = (fault: Fault): Step => {
+    if (fault.fault !== 'fail-request') return { do: 'fault', ...fault };
+    const times = Math.max(1, Math.min(fault.times ?? 1, failuresLeft));
+    failuresLeft -= times;
+    return { do: 'fault', ...fault, times };
+  };
   return operations.flatMap((operation, index): Step[] => {
     const { kind, faults, pause } = operation;
     const target = live[operation.target % Math.max(1, live.length)];
@@ -124,7 +133,7 @@ function toSteps(operations: readonly Operation[], space: ScenarioSpace): readon
     if (changes === undefined) live = [...live, created];
     else if (operation.verb === 'delete') live = live.filter((one) => one !== target);
     const after: readonly Step[] = index === operations.length - 1 ? [{ do: 'settle' }] : pause;
-    return [...faults.map((fault): Step => ({ do: 'fault', ...fault })), ...(changes ?? [created]), ...after];
+    return [...faults.map(faultStep), ...(changes ?? [created]), ...after];
   });
 }
 

@@ -6,6 +6,8 @@ import type { World } from './world.ts';
 
 const EXIT_ON_SIGTERM = 143;
 const EXIT_ON_SIGKILL = 137;
+/** After more exits of one pod, its back-off would outlast the time that a run has to settle. */
+const EXITS_MAX = 5;
 
 type ContainerExit = Extract<Fault, { readonly fault: 'container-exit' }>;
 
@@ -75,7 +77,8 @@ export class SimulatedRuntime {
     if (container.state.kind !== 'created')
       throw new RuntimeError('wrong-state', `container ${id} is ${container.state.kind}`);
     this.#containers.set(id, { ...container, state: { kind: 'running', pid: 0, startedAt: loop.now() } });
-    const { podUid } = container.config;
+    const { podUid, attempt } = container.config;
+    if (attempt >= EXITS_MAX) return;
     const fault = this.#crashLoops.get(podUid) ?? faults.fire('container-exit');
     if (fault === undefined) return;
     const { ms, code = 1, times = 1 } = fault;

@@ -96,6 +96,7 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
     omit: [Notify ReplicaSet change]
   the controller could not list the pods:
     after:
+      - 'ReplicaSetController -> ApiServer: http.request.method == "GET" && kind == "lost"'
       - 'ReplicaSetController -> ReplicaSetController: label == "ConnectionFailed" && http.request.method == "GET"'
       - 'ApiServer --> ReplicaSetController: http.request.method == "GET" && (status == 429 || status == 500)'
     omit: [List Pods matching ReplicaSet selector]
@@ -109,6 +110,9 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
       - create container
       - start container
       - update pod status
+  the controller synced for a pod that it was about to adopt: # it confirms first that the ReplicaSet still exists
+    after: ["ReplicaSetController -> ApiServer: GET /apis/apps/v1/namespaces/*/replicasets/{replicaset}"]
+    omit: [Notify ReplicaSet change, Delegate handling ReplicaSet change, List Pods matching ReplicaSet selector]
   the name of the ReplicaSet was used again:
     after: ["ApiServer -> Etcd: DELETE /registry/replicasets/*/{replicaset}"]
     repeat: [Create ReplicaSet]

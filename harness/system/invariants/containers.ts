@@ -30,7 +30,7 @@ export function* killedContainers(history: History): Generator<Breach> {
   for (const [pod, { action, endsIt, running, at, event }] of actionsOf(history))
     if (endsIt && action !== 'exit' && isActive(versionAt(pod, at)))
       yield {
-        message: `the kubelet sent ${event.label} for the running container of ${nameOf(pod)}, which nobody had deleted`,
+        message: `the kubelet sent ${event.label} for the running container of ${nameOf(pod)}, which was not deleted`,
         events: [running?.event, event],
       };
 }

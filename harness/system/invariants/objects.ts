@@ -128,7 +128,7 @@ function objectionTo(deletion: Version): string | undefined {
         : undefined;
     case 'Kubelet':
     case 'Scheduler':
-      return object.kind === 'pod' ? 'nobody had asked for that' : undefined;
+      return object.kind === 'pod' ? 'no client had asked for that' : undefined;
     default:
       return undefined;
   }
