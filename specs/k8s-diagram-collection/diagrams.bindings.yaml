@@ -110,9 +110,9 @@ exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
       - create container
       - start container
       - update pod status
-  the controller synced for a pod that it was about to adopt: # it confirms first that the ReplicaSet still exists
+  an adoption left one pod too many, in a sync that is not drawn: # before it adopts, the controller reads the ReplicaSet
     after: ["ReplicaSetController -> ApiServer: GET /apis/apps/v1/namespaces/*/replicasets/{replicaset}"]
-    omit: [Notify ReplicaSet change, Delegate handling ReplicaSet change, List Pods matching ReplicaSet selector]
+    ignore: [Delete Pod]
   the name of the ReplicaSet was used again:
     after: ["ApiServer -> Etcd: DELETE /registry/replicasets/*/{replicaset}"]
     repeat: [Create ReplicaSet]
