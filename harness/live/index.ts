@@ -6,5 +6,5 @@ export { countsOfShards, sumOfShards, verdictsOfShards } from './shards.ts';
 export type { Shard } from './shards.ts';
 export { countsText } from './span-counts.ts';
 export type { SpanCounts } from './span-counts.ts';
-export { planOfResult, specResultOf } from './spec-result.ts';
+export { planOfResult, specResultOf, withFewerDetails } from './spec-result.ts';
 export type { SpecResult } from './spec-result.ts';

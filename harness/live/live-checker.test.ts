@@ -5,7 +5,7 @@ import { readDocument } from '../dialects/index.ts';
 import { createResource, type Span } from '../spans/index.ts';
 import { caseCount } from '../testing/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
-import { GroupChecker, LiveChecker, verdictsOfShards, type LiveOptions } from './index.ts';
+import { GroupChecker, LiveChecker, verdictsOfShards, withFewerDetails, type LiveOptions } from './index.ts';
 
 const compile = (...lines: string[]): Contract =>
   compileContract(readDocument(['sequenceDiagram', ...lines].join('\n'), 'flow.mmd').value[0]!, []).value;
@@ -206,6 +206,18 @@ test('a violation stays in the result while a late span has reopened its trace',
   wait(QUIET_MS);
   live.accept([child('a', 60)]);
   expect(verdict().instances).toMatchObject([{ outcome: 'violates' }]);
+});
+
+test('a shortened result gives the same counts and violations', () => {
+  const { live, stop } = listener();
+  live.accept([...['a', 'b'].flatMap((id) => [...request(id), child(id, 40)]), root('c')]);
+  const full = stop();
+  const [short] = verdictsOfShards([ORDER], [{ results: live.results().map((one) => withFewerDetails(one, 1)) }]);
+  expect(short).toMatchObject({
+    arrows: full.arrows,
+    instances: full.instances.map(({ violations }) => ({ violations })),
+  });
+  expect(short!.instances.map(({ excerpt }) => excerpt.length)).toEqual([full.instances[0]!.excerpt.length, 1, 1]);
 });
 
 test('a large resource counts towards the limit once, until its spans are freed', () => {

@@ -28,6 +28,8 @@ export interface Announcement {
 }
 
 const BATCH_SPANS = 8000;
+/** A trace that is checked on its own counts as this many spans, so that no step delays requests and checkpoints for long. */
+const SPANS_PER_SINGLE_CHECK = 200;
 const REMEMBERED_MIN = 50_000;
 /** Shares of the buffer. Traces that are already checked must not crowd out new ones. */
 const WAITING_SHARE = 0.5;
@@ -46,6 +48,8 @@ export class LiveChecker {
   readonly #ledger: ResultLedger;
   /** Traces with a span that was rejected for good. */
   readonly #damaged: RecentSet<string>;
+  /** Groups of a batch that did not conform. They are checked one by one in the next steps. */
+  readonly #suspects = new WeakSet<Group>();
   /** The last check of each waiting group. */
   readonly #pending = new WeakMap<Group, readonly Checked[]>();
 
@@ -116,9 +120,9 @@ export class LiveChecker {
     const { now, quietMs, lateMs, ageMaxMs, spansMax } = this.#options;
     const { groups, weights } = this.#buffer;
     const nowMs = now();
-    const quiet = batchOf(groups.open, nowMs - quietMs);
+    const quiet = batchOf(groups.open, nowMs - quietMs, this.#needsSingleCheck);
     this.#checkQuiet(quiet);
-    const overdue = batchOf(groups.waiting, nowMs - quietMs - lateMs);
+    const overdue = batchOf(groups.waiting, nowMs - quietMs - lateMs, () => true);
     for (const group of overdue) this.#report(group);
     const isOverShare = (stage: Stage): boolean => weights[stage] > spansMax * REPORTED_SHARE;
     this.#release('reported', () => isOverShare('reported'));
@@ -139,7 +143,7 @@ export class LiveChecker {
   /** Checks everything that is left. `isCutOff`: spans were still arriving, so recent traces may be incomplete. */
   drain({ isCutOff }: { readonly isCutOff: boolean }): void {
     const { open, waiting } = this.#buffer.groups;
-    while (open.size > 0) this.#checkQuiet(batchOf(open, Infinity));
+    while (open.size > 0) this.#checkQuiet(batchOf(open, Infinity, this.#needsSingleCheck));
     for (const group of waiting)
       this.#report(group, isCutOff ? 'spans were still arriving when the listener stopped' : undefined);
   }
@@ -150,13 +154,16 @@ export class LiveChecker {
     for (const group of groups) {
       this.#doubts.noteLinks(group, this.#options.now());
       group.missingParents = countMissingParents(group.spans);
-      if (group.missingParents > 0 || group.wasReported || this.#lossOf(group) !== undefined) this.#checkAlone(group);
+      if (group.missingParents > 0 || this.#needsSingleCheck(group)) this.#checkAlone(group);
       else usual.push(group);
     }
     const together = usual.length > 1 ? this.#checker.checkIfConforming(usual.map(({ spans }) => spans)) : null;
-    if (together === null) for (const group of usual) this.#checkAlone(group);
+    if (together === null) for (const group of usual) this.#suspects.add(group);
     else this.#settle(usual, together, 'complete');
   }
+
+  readonly #needsSingleCheck = (group: Group): boolean =>
+    group.wasReported || this.#suspects.has(group) || this.#lossOf(group) !== undefined;
 
   #checkAlone(group: Group): void {
     const checked = this.#checker.check(group.spans);
@@ -249,13 +256,13 @@ function asPending(result: SpecResult): SpecResult {
 }
 
 /** The first groups whose last span arrived by `untilMs`. */
-function batchOf(groups: Iterable<Group>, untilMs: number): readonly Group[] {
+function batchOf(groups: Iterable<Group>, untilMs: number, isSingle: (group: Group) => boolean): readonly Group[] {
   const batch: Group[] = [];
   let spans = 0;
   for (const group of groups) {
     if (group.lastMs > untilMs || spans >= BATCH_SPANS) break;
     batch.push(group);
-    spans += group.spans.length;
+    spans += Math.max(group.spans.length, isSingle(group) ? SPANS_PER_SINGLE_CHECK : 0);
   }
   return batch;
 }

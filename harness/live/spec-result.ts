@@ -73,6 +73,19 @@ export class ResultSum {
   }
 }
 
+/** Shortens all but the first `count` instances of each outcome to their violations and one event. */
+export function withFewerDetails(result: SpecResult, count: number): SpecResult {
+  const seen = new Map<string, number>();
+  const instances = result.partition.instances.map((instance) => {
+    const { alignment, excerpt, ...rest } = instance;
+    seen.set(rest.outcome, (seen.get(rest.outcome) ?? 0) + 1);
+    if ((seen.get(rest.outcome) ?? 0) <= count) return instance;
+    const shown = excerpt.find(({ violating }) => violating) ?? excerpt.at(-1);
+    return { ...rest, excerpt: shown === undefined ? [] : [shown] };
+  });
+  return { ...result, partition: { ...result.partition, instances } };
+}
+
 /** Makes failing instances inconclusive if the rest of the instance may have been checked separately. */
 export function withSplitInstances(
   partition: PartitionResult,

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { copyFile, stat } from 'node:fs/promises';
 import { printable, type Diagnostic } from '../../diagnostics/index.ts';
-import { sumOfShards, type Shard } from '../../live/index.ts';
+import { sumOfShards, withFewerDetails, type Shard } from '../../live/index.ts';
 import { problem, reasonOf, writeText, type Problem } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import type { Io } from '../io.ts';
@@ -11,6 +11,8 @@ import { readResult, resultText, runIdsOf, savedResultText, type RunResult } fro
 import { isResultFile, saveResult, withoutStartMark } from './save-result.ts';
 
 const CHECKPOINT_PERIOD_MS = 2000;
+/** Instances of each outcome that keep their excerpt in a checkpoint. With all 10,000, writing one would take seconds. */
+const DETAILED_MAX = 100;
 
 /** A listener's result file. It includes the listener's earlier runs, and is unfinished until the listener stops cleanly. */
 export class ListenerResult {
@@ -56,7 +58,9 @@ export class ListenerResult {
 
   /** The result so far, which is unfinished. */
   currentText(): string {
-    return resultText(this.#loaded, this.#result({ isFinished: false }));
+    const result = this.#result({ isFinished: false });
+    const results = result.results.map((one) => withFewerDetails(one, DETAILED_MAX));
+    return resultText(this.#loaded, { ...result, results });
   }
 
   async finish(): Promise<readonly Diagnostic[]> {
