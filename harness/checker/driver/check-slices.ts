@@ -1,4 +1,5 @@
 import { holdsConcurrent, type Contract } from '../../contract/index.ts';
+import type { InstanceVerdict } from '../../verdict/index.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
@@ -7,7 +8,7 @@ import { getOrCompute } from '../base/get-or-compute.ts';
 import { checkNestedInstances } from '../correlation/nested-keys.ts';
 import { assignEvents } from '../correlation/assign.ts';
 import { CorrelationResolver, type CheckedSlices } from '../correlation/resolve.ts';
-import type { SliceMonitor } from '../correlation/trial.ts';
+import { commitTrial, conforms, runTrial, type SliceMonitor, type Trial } from '../correlation/trial.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { checkWithExceptions } from '../monitor/exceptions.ts';
 import { RUNS_MAX } from '../monitor/instance-monitor.ts';
@@ -16,7 +17,7 @@ import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { BroadcastEvents } from '../slicing/broadcast-events.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
 import { withOwnCalls } from '../slicing/own-calls.ts';
-import { anonymousKey, type Slice } from '../slicing/slices.ts';
+import { anonymousKey, TRACE_KEY, type Slice } from '../slicing/slices.ts';
 
 export type { CheckedSlices } from '../correlation/resolve.ts';
 
@@ -82,6 +83,8 @@ export function checkSlices(
   const trial = (): SliceMonitor => monitorWith(shared === null ? null : compile('trial'), 'trial');
   const instances = slices.filter(({ events }) => events.some(createsInstance));
   const isCorrelated = broadcast.length + orphaned.length === 0 && instances.length <= runsMax;
+  const accepted = isCorrelated ? acceptRequests(instances, monitorWith(shared), facts) : null;
+  if (accepted !== null) return { instances: accepted, reason: null };
   const nested = isCorrelated ? checkNestedInstances(contract, instances, monitorWith(shared), facts) : null;
   if (nested !== null) return { instances: nested, reason: null };
   // The assignment treats `each` iterations as sequential. Monitoring then verifies it.
@@ -103,6 +106,22 @@ export function checkSlices(
     // An assignment is usable only if all instances are checked together.
     assignment: facts.accounted === undefined || hasExceededLimit ? null : assignment,
   }).resolve(runsMax);
+}
+
+/** Requests with their own trace IDs share no events, so they need no assignment. Returns null unless all of them conform. */
+function acceptRequests(slices: readonly Slice[], monitor: SliceMonitor, facts: TraceFacts): InstanceVerdict[] | null {
+  const isOwnTrace = ({ key, events }: Slice): boolean =>
+    key.has(TRACE_KEY) && events.every(({ sourced }) => sourced.event.traceId === key.get(TRACE_KEY));
+  if (facts.order !== null || facts.criticalIntervals !== undefined || !slices.every(isOwnTrace)) return null;
+  const trials: Trial[] = [];
+  for (const slice of slices) {
+    const trial = runTrial(slice, { monitor, facts, recordsSkips: false });
+    const isConsumed = slice.events.every(({ index }) => trial.accounted.has(index));
+    if (trial.verdicts.length !== 1 || !trial.verdicts.every(conforms) || !isConsumed) return null;
+    trials.push(trial);
+  }
+  for (const trial of trials) commitTrial(trial, facts);
+  return trials.flatMap(({ verdicts }) => verdicts);
 }
 
 /** Whether these events conform as the runs of an anonymous instance. */
