@@ -12,7 +12,7 @@ const ROLES = [
   ['broker', /\b(?:broker|queue|bus|topic|exchange|\w*mq|kafka|rabbit|nats|sqs|sns|pub ?sub|pulsar)\b/u],
   [
     'model',
-    /\b(?:llm|(?<!view |domain |data )model|gpt\w*|open ?ai|anthropic|claude|gemini|\w*llama\w*|mistral|bedrock)\b/u,
+    /\b(?:llm|(?<=^|language |chat |ai |ml |foundation |embedding |the )model|gpt\w*|open ?ai|anthropic|claude|gemini|\w*llama\w*|mistral|bedrock)\b/u,
   ],
   ['tool', /\btool(?:s|box|kit|set)?\b|^functions$/u],
   ['proxy', /\b(?:proxy|load balancer|lb|ingress|nginx|envoy|traefik|haproxy|caddy|kong)\b/u],
@@ -37,10 +37,11 @@ export const roleOf = (name: string): Role | undefined =>
 const ADAPTER =
   /\b(?:repo|repository|dao|orm|adapter|sdk|template|publisher|producer|driver)$|(?<!\b(?:web|mobile|desktop|browser|test|api|http|rest|grpc|external|mcp)) client$/u;
 const COMPONENT =
-  /\b(?:controller|handler|view|resolver|routes?|middleware|filter|interceptor|guard|validator|mapper|serializer|parser|factory|builder|helper|utils?|manager|facade|use ?case|interactor|domain|entity|aggregate|listener|consumer|executor|runner|planner|calculator|formatter|encoder|hasher|generator|renderer|memory|layer|module|impl)$|^(?:service|in memory .*|local cache)$/u;
+  /\b(?:controller|handler|view|resolver|routes?|middleware|filter|interceptor|guard|validator|mapper|serializer|parser|factory|builder|helper|utils?|manager|facade|use ?case|interactor|domain|entity|aggregate|listener|consumer|executor|runner|planner|calculator|formatter|encoder|hasher|generator|renderer|model|memory|checkpointer|guardrails?|checker|layer|module|impl)$|^(?:service|in memory .*|local cache)$/u;
 
 /** Whether the name suggests a class or module, not a process of its own. */
-export const isComponent = (name: string): boolean => COMPONENT.test(spaced(name)) || isAdapter(name);
+export const isComponent = (name: string): boolean =>
+  (COMPONENT.test(spaced(name)) && roleOf(name) !== 'model') || isAdapter(name);
 
 export const isAdapter = (name: string): boolean => ADAPTER.test(spaced(name));
 

@@ -53,8 +53,8 @@ export class Statistics {
       }
       let entry = node;
       while (entry.parent !== null) entry = entry.parent;
-      // Uncorrelated requests to one endpoint may be separate runs, so each of them counts as a first occurrence.
-      if (counts.has(undefined)) lists[0] = node.events;
+      // Requests to one endpoint may be separate runs even if they share an ID, so each counts as a first occurrence.
+      if (node.parent === null) lists[0] = node.events;
       return lists.map((events) => this.summarize(events, entry));
     });
   }
@@ -75,7 +75,9 @@ export class Statistics {
     return cached(known, second, () => {
       const inRequest = compareRuns(first.firstInRequest, second.firstInRequest);
       const inFlow = compareRuns(first.firstInFlow, second.firstInFlow);
-      if (first.entry === second.entry) return inRequest.firstAlone < 1 || inFlow.firstAlone === 1 ? inRequest : inFlow;
+      const areRequests = [first, second].every(({ events: [event = -1] }) => this.#tree.roots[event] === event);
+      const isOneRequest = inRequest.firstAlone < 1 && !areRequests;
+      if (first.entry === second.entry) return isOneRequest || inFlow.firstAlone === 1 ? inRequest : inFlow;
       if (first.firstInFlow.size > 0 && second.firstInFlow.size > 0) return inFlow;
       const byRank = compareRuns(new Map(first.events.entries()), new Map(second.events.entries()));
       return { ...byRank, areCorrelated: false };

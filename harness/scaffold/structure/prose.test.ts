@@ -168,6 +168,23 @@ describe('agents', () => {
   });
 });
 
+test('requests that repeat an ID in their path are all entries', () => {
+  const request = (n: number) =>
+    http(
+      `traefik POST /books/${n % 2}`,
+      http(
+        `notes POST /books/${n % 2}`,
+        ...['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((table) => sql(`UPDATE ${table}`)),
+      ),
+    );
+  const steps = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H'].map((step) => `Backend->>DB: Step ${step}`).join('\n');
+  const { matched, outcome } = bind(
+    `Frontend->>Reverse Proxy: Submit\nReverse Proxy->>Backend: Route\n${steps}`,
+    traceOf(Array.from({ length: 10 }, (_, n) => request(n))),
+  );
+  expect([matched, outcome]).toEqual([10, 'conforms']);
+});
+
 test('a person is never mapped to a query outside any request', () => {
   const startUp: Action = (context, startMs) => sql('TRUNCATE notes')({ ...context, service: 'notes' }, startMs);
   const { yaml, outcome } = bind(
