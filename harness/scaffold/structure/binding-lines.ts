@@ -102,6 +102,7 @@ function messageLines(problem: MappingProblem, entries: readonly ArrowEntry[]): 
 }
 
 function valueOf(details: EntryDetails): string {
+  if (details.fold !== undefined) return `{ fold: [${details.fold.map(scalar).join(', ')}] }`;
   const pairs = Object.entries(details).map(
     ([key, value]) => `${key}: ${typeof value === 'string' ? scalar(value) : String(value)}`,
   );

@@ -12,6 +12,7 @@ import { unobservableReasons } from './unobservable.ts';
 /** The keys of an entry under `messages` that structure can infer. */
 export interface EntryDetails {
   readonly match?: string;
+  readonly fold?: readonly string[];
   readonly when?: string;
   readonly times?: '0..1' | '0+' | '1+';
   readonly reply?: boolean;

@@ -4,7 +4,7 @@ import { isDrawnAsCall } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import { accessOfLabel } from './label-similarity.ts';
 import { layerEvidence, shareProcess } from './layers.ts';
-import { isAdapter, isComponent, roleOf } from './name-similarity.ts';
+import { isAdapter, isComponent, isFrontTier, roleOf } from './name-similarity.ts';
 import { WEIGHTS, type Step } from './scoring.ts';
 
 /** Returns null if the names conflict with earlier choices. */
@@ -35,6 +35,8 @@ function newNameScore(step: Step, node: CallNode, lifeline: number, name: string
   // A service's start-up queries are roots too, but no person sends them.
   if (isStore && lifeline === arrow.from && problem.people.has(lifeline)) return -Infinity;
   let score = WEIGHTS.name * problem.nameScore(lifeline, name);
+  if (lifeline === arrow.to && similarity < 0.5 && !isFrontTier(label) && isProxy(step, node, isComponent(label)))
+    score += WEIGHTS.undrawnProxy;
   const isPeer = problem.hasSpans && lifeline === arrow.to && node.kind === 'call' && !problem.processes.has(name);
   if (isPeer && similarity === 0 && !isAdapter(label) && !problem.labelSimilarity(arrow, node).sharesWord) {
     const mayBeStore =
@@ -48,6 +50,11 @@ function newNameScore(step: Step, node: CallNode, lifeline: number, name: string
   // Two databases can both be traced as `postgresql`, and all callers without spans have one name.
   return similarity < 0.5 && name !== EXTERNAL_CALLER ? -Infinity : score + WEIGHTS.sharedName;
 }
+
+/** Whether the receiver is a proxy by its name or, if `byShape`, because it passes the request on unchanged. */
+const isProxy = ({ problem }: Step, node: CallNode, byShape: boolean): boolean =>
+  roleOf(node.to) === 'proxy' ||
+  (byShape && problem.nodes.some(({ parent, kind, text }) => parent === node && kind === 'call' && text === node.text));
 
 /**
  * Whether an internal span may record this call to a layer. A layer that makes calls is checked through those, unless it is

@@ -194,6 +194,13 @@ test('a person is never mapped to a query outside any request', () => {
   expect([yaml.messages.Click, outcome]).toEqual([{ unobservable: 'human action' }, 'conforms']);
 });
 
+test('a label that lists two writes needs both', () => {
+  const tags = sql('INSERT INTO tags');
+  const { yaml, result } = bind('User->>API: Write\nAPI->>DB: Save the note and its tag', post(insert, tags));
+  expect(yaml.messages['Save the note and its tag']).toEqual({ fold: ['INSERT notes', 'INSERT tags'] });
+  expect([post(insert), post(tags)].map(result)).toEqual(Array(2).fill('Save the note and its tag'));
+});
+
 test('labels that already match get no entry', () => {
   const { yaml, outcome } = bind(
     `User->>API: Write

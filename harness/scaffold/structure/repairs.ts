@@ -3,6 +3,7 @@ import { conformingShare, type Inferred } from '../verify.ts';
 import { comment, scalar } from '../yaml-text.ts';
 import type { Draft } from './binding-lines.ts';
 import type { ArrowEntry } from './entries.ts';
+import { withFolds } from './folds.ts';
 import type { MappingProblem } from './problem.ts';
 import { withRepeats } from './repeats.ts';
 
@@ -11,6 +12,9 @@ type Repair = (problem: MappingProblem, draft: Draft) => Draft;
 
 /** Tried in this order while the sample does not conform. The first follows from counts, and the others must help. */
 const REPAIRS: readonly Repair[] = [allowRepeats, allowLateRepeats, dropInternalSteps];
+
+/** These check more. Each is kept if as many runs of the sample still conform. */
+const TIGHTENINGS: readonly Repair[] = [foldListedCalls, awaitCalls];
 
 /** Checks the sample with the draft, and returns the result of the best repaired draft. */
 export function repaired(
@@ -27,9 +31,20 @@ export function repaired(
     const gain = found === null ? -1 : conformingShare(found) - conformingShare(best);
     if (found !== null && (gain > 0 || (gain === 0 && repair === allowRepeats))) [draft, best] = [changed, found];
   }
-  if (best.sample.conforming === 0 || !hasUnansweredCall(problem, draft)) return best;
-  const strict = verify({ ...draft, rules: [AWAIT_CALLS, ...draft.rules] });
-  return strict?.sample.conforming === best.sample.conforming ? strict : best;
+  for (const tighten of best.sample.conforming === 0 ? [] : TIGHTENINGS) {
+    const changed = tighten(problem, draft);
+    const found = changed === draft ? null : verify(changed);
+    if (found?.sample.conforming === best.sample.conforming) [draft, best] = [changed, found];
+  }
+  return best;
+}
+
+function foldListedCalls(problem: MappingProblem, draft: Draft): Draft {
+  return withEntries(draft, withFolds(problem, draft));
+}
+
+function awaitCalls(problem: MappingProblem, draft: Draft): Draft {
+  return hasUnansweredCall(problem, draft) ? { ...draft, rules: [AWAIT_CALLS, ...draft.rules] } : draft;
 }
 
 const AWAIT_CALLS = `unawaited: violate ${comment('a reply must wait for the calls above it, as in the sample')}`;

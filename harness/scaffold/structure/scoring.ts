@@ -18,6 +18,8 @@ export const WEIGHTS = {
   unnamedLayer: -1.1,
   /** A name such as `Validator` is mapped to another process that it does not resemble. */
   remoteComponent: -3,
+  /** A proxy takes a lifeline that is not named like one. This outweighs its extra call and replies. */
+  undrawnProxy: -8,
   /** A person's first arrow is the entry request, unless it goes to a user interface or a proxy. */
   actorEntry: 1,
   exactLabel: 3,
