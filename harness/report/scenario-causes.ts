@@ -28,14 +28,14 @@ export function scenarioCauses({ run }: Pick<ReportInput, 'run'>): readonly Scen
   const { failedInvariants = [], stuck, specs } = run;
   const invariants = failedInvariants.map((one) => ({
     cause: invariantCause(one),
-    line: one.events?.at(-1)?.line ?? FINAL_STATE,
+    position: one.events?.at(-1)?.seq ?? FINAL_STATE,
   }));
   const failures = specs.flatMap((spec) =>
-    causesOf(spec).map((cause) => ({ cause: specCause(spec, cause), line: firstLine(cause) })),
+    causesOf(spec).map((cause) => ({ cause: specCause(spec, cause), position: firstPosition(cause) })),
   );
   const violations = [...invariants, ...failures.filter(({ cause }) => cause.outcome === 'violates')];
   return [
-    ...violations.sort((a, b) => a.line - b.line).map(({ cause }) => cause),
+    ...violations.sort((a, b) => a.position - b.position).map(({ cause }) => cause),
     ...(stuck === undefined ? [] : [{ kind: 'stuck', outcome: 'incomplete', subject: '', message: stuck } as const]),
     ...failures.map(({ cause }) => cause).filter(({ outcome }) => outcome === 'incomplete'),
   ];
@@ -66,5 +66,5 @@ const specCause = (spec: SpecVerdict, cause: Cause): ScenarioCause => ({
   detail: `Example: ${instanceName(cause.instances[0])}`,
 });
 
-const firstLine = ({ instances }: Cause): number =>
-  instances.reduce((first, { violations }) => Math.min(first, violations[0]?.event?.line ?? first), END_OF_TRACE);
+const firstPosition = ({ instances }: Cause): number =>
+  instances.reduce((first, { violations }) => Math.min(first, violations[0]?.event?.seq ?? first), END_OF_TRACE);
