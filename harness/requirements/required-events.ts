@@ -79,6 +79,6 @@ export function describeEvent({ message: { kind, match }, from, to }: RequiredEv
 
 /** `Kubelet → Kubelet: FoundByList`. */
 export function describePattern({ from, to, match }: EventPattern): string {
-  const content = [labelOf(match), match.when && `when ${match.when}`].filter((part) => part !== undefined);
-  return `${participantName(from)} → ${participantName(to)}: ${content.join(' ')}`;
+  const content = [labelOf(match), match.when].filter((part) => part !== undefined).join(' when ');
+  return from === null && to === null ? content : `${participantName(from)} → ${participantName(to)}: ${content}`;
 }
