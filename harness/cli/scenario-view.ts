@@ -104,12 +104,12 @@ function startSettings(start: StartOptions): ScenarioView['settings'] {
 
 function describeFault(fault: Fault): string {
   const nth = (noun: string): string => (fault.skip === 0 ? `the next ${noun}` : `${noun} ${fault.skip + 1} from here`);
-  const effects: Readonly<Record<string, string>> = {
+  const effects: Readonly<Record<Fault['fault'], string>> = {
     restart: `crashes on ${nth('message')}, and restarts with empty caches`,
     'break-watch': `loses its watch connection at ${nth('watch event')}`,
     'expire-watch': `loses its watch at ${nth('watch event')}, and must list again`,
     'lose-reply': `gets no reply to ${nth('write')}, which still takes effect`,
-    'fail-request': `has ${nth('request')} fail before it takes effect`,
+    'fail-request': `sees ${nth('request')} fail before it takes effect`,
     'api-restart': `the API server restarts while it handles ${nth('request')}`,
     'node-failure': `a node fails, with its containers, on ${nth('message')} to a kubelet`,
     'runtime-error': `${nth('call')} to the container runtime fails`,
@@ -117,6 +117,6 @@ function describeFault(fault: Fault): string {
     'container-exit': `${nth('container')} exits after it starts`,
     delay: `${nth('message')} on this channel arrives late`,
   };
-  const effect = effects[fault.fault] ?? `occurs at ${nth('opportunity')}`;
+  const effect = effects[fault.fault];
   return 'component' in fault ? `the ${fault.component} ${effect}` : effect;
 }
