@@ -95,7 +95,7 @@ function noteHiddenTarget({ plan, warnings }: Batch, { event, messages: [message
   if (message.match.words === undefined && message.match.label?.includes(' ') !== true) return;
   warnings.add({
     key: `only the command of ${messageText(plan.contract, message.index)} was checked, because the span has no key or table`,
-    fix: 'let the instrumentation record `db.query.text`',
+    fix: 'let the instrumentation keep it in `db.query.text`',
     isUnchecked: true,
   });
 }

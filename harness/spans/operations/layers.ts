@@ -30,6 +30,14 @@ function isPartOf(node: SpanNode, owner: SpanNode): boolean {
   const { role, span, convention } = node;
   if (role === 'framework') return true;
   if (node.parent !== undefined && isInitialization(node, node.parent)) return true;
+  // Some libraries give their internal spans the kind server.
+  if (
+    role === 'server' &&
+    convention === other &&
+    owner.convention !== other &&
+    node.parent?.span.resource.process === span.resource.process
+  )
+    return true;
   if (!isWithin(span, owner.span)) return false;
   if (owner.role === 'server') return role === 'server';
   if (owner.role === 'publish')
