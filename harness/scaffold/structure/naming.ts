@@ -35,8 +35,8 @@ function newNameScore(step: Step, node: CallNode, lifeline: number, name: string
   // A service's start-up queries are roots too, but no person sends them.
   if (isStore && lifeline === arrow.from && problem.people.has(lifeline)) return -Infinity;
   let score = WEIGHTS.name * problem.nameScore(lifeline, name);
-  if (lifeline === arrow.to && similarity < 0.5 && !isFrontTier(label) && isProxy(step, node, isComponent(label)))
-    score += WEIGHTS.undrawnProxy;
+  const mayBeProxy = similarity >= 0.5 || (isFrontTier(label) && roleOf(label) !== 'client');
+  if (lifeline === arrow.to && !mayBeProxy && isProxy(step, node, isComponent(label))) score += WEIGHTS.undrawnProxy;
   const isPeer = problem.hasSpans && lifeline === arrow.to && node.kind === 'call' && !problem.processes.has(name);
   if (isPeer && similarity === 0 && !isAdapter(label) && !problem.labelSimilarity(arrow, node).sharesWord) {
     const mayBeStore =
