@@ -143,7 +143,7 @@ describe('-- COMMAND', () => {
 test.each([
   ['CLI401', '--trace', dirname(write('none/notes.txt', 'text'))],
   ['CLI403', '--trace', good, write('native.ndjson', ASK)],
-  [canReadZstd ? 'truncated' : 'CLI404', '--trace', write('spans.zst', Buffer.from('28b52ffd00', 'hex'))],
+  [canReadZstd() ? 'truncated' : 'CLI404', '--trace', write('spans.zst', Buffer.from('28b52ffd00', 'hex'))],
   ['OTLP, Jaeger, Zipkin', '--trace', write('spans.csv', 'trace,span,name\n1,2,GET\n')],
   ['CLI406', '--trace', good, write('other.json', '{\n  "context": {"trace_id": "0x1"}\n}\n')],
   ['CLI101', '--trace', write('cut.gz', gzipSync(ASK).subarray(0, 30))],

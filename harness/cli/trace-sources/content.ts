@@ -49,7 +49,7 @@ async function kindOf(input: ByteInput): Promise<InputKind | Problem> {
   try {
     const head = (await headOf(input.read(), 8)).subarray(0, 8);
     if (head.length === 0) return 'empty';
-    if (isZstd(head) && !canReadZstd)
+    if (isZstd(head) && !canReadZstd())
       return problem(
         'CLI404',
         input.name,

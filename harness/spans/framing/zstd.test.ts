@@ -30,7 +30,7 @@ function mockDecoder(): Transform {
 
 describe.each([
   ['a mock decoder', mockDecoder, test],
-  ["Node's decoder (needs Node.js 22.15)", undefined, canReadZstd ? test : test.skip],
+  ["Node's decoder (needs Node.js 22.15)", undefined, canReadZstd() ? test : test.skip],
 ])('with %s', (_name, decoder, testIfPossible) => {
   async function read(parts: Buffer[]): Promise<string> {
     const bytes = Buffer.concat(parts);

@@ -3,7 +3,6 @@
  * are found here (RFC 8878, section 3.1), and each gets its own decoder.
  */
 import { pipeline, Readable, type Transform } from 'node:stream';
-import zlib from 'node:zlib';
 
 type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
@@ -12,9 +11,13 @@ const PREFIX_BYTES = 4;
 const RLE_BLOCK = 1;
 const SKIP_BYTES_MAX = 1024 * 1024;
 
-/** Node.js 22.15 and later have a zstd decoder. */
-const { createZstdDecompress } = zlib as { readonly createZstdDecompress?: () => Transform };
-export const canReadZstd: boolean = createZstdDecompress !== undefined;
+/** Node.js 22.15 and later have a decoder. An import would see only the exports of the version that built the bundle. */
+function builtInDecoder(): (() => Transform) | undefined {
+  const zlib = 'getBuiltinModule' in process ? process.getBuiltinModule('node:zlib') : {};
+  return (zlib as { readonly createZstdDecompress?: () => Transform }).createZstdDecompress;
+}
+
+export const canReadZstd = (): boolean => builtInDecoder() !== undefined;
 
 const isSkippable = (magic: number): boolean => magic >>> 4 === 0x184d2a5;
 
@@ -28,7 +31,7 @@ const hasLengthPrefix = (head: Buffer): boolean => head.length >= 8 && head.read
 export async function* zstdContent(
   chunks: Chunks,
   head: Buffer,
-  createDecoder = createZstdDecompress,
+  createDecoder = builtInDecoder(),
 ): AsyncGenerator<Buffer> {
   if (createDecoder === undefined) throw new Error('zstd needs Node.js 22.15 or later');
   const isPrefixed = hasLengthPrefix(head);
