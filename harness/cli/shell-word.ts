@@ -10,5 +10,5 @@ export function windowsWord(text: string): string {
   // Programs read backslashes as escapes only before a quote. A doubled quote does not end cmd.exe's own quoting.
   const quote = (part: string): string => `"${part.replace(/\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`;
   // cmd.exe expands %NAME% even inside quotes.
-  return /%.*%/.test(text) ? text.split('%').map(quote).join('^%') : quote(text);
+  return /%[a-z_]\w*%/i.test(text) ? text.split('%').map(quote).join('^%') : quote(text);
 }

@@ -1,7 +1,7 @@
 import { customRanges, isCustomSecretName } from './custom.ts';
 import { createMasker, MASK } from './mask-text.ts';
 import { isSecretName, looksGenerated } from './patterns.ts';
-import { maskPayload, maskQuotedSql } from './payloads.ts';
+import { maskPayload, maskQuotedSql, maskSpanLabels } from './payloads.ts';
 
 /** Fields whose keys are names chosen by the traced system. */
 const NAMED_VALUES = new Set(['attributes', 'key', 'headers']);
@@ -28,6 +28,8 @@ export function maskData<T>(data: T): T {
     if (Array.isArray(value)) return value.map((item) => maskValue(item, false, mask));
     if (!isRecord(value)) return value;
     const copy = { ...value };
+    const { span, attributes } = value;
+    if (isRecord(span) && isRecord(attributes)) copy['span'] = maskSpanLabels(span, attributes);
     for (const name of Object.keys(copy))
       if (hasNames)
         copy[name] = isSecret(name) ? MASK : maskValue(maskPayload(name, value), NAMED_VALUES.has(name), mask);

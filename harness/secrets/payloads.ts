@@ -19,15 +19,31 @@ const PAYLOAD_NAME = new RegExp(
 const PROMPT_METADATA = /^(?:gen_ai|llm)\..*\.(?:name|role|finish_reason|version)$/;
 const STATEMENT_NAME = /^(?:db\.query\.text|db\.statement|sql\.query|jdbc\.query(?:\[\d+\])?)$/;
 
+/** Longer statements are cut, because they could exhaust the stack of the regular expression engine. */
+const STATEMENT_LENGTH_MAX = 100_000;
+
+type Fields = Readonly<Record<string, unknown>>;
+
 /** Masks the application data in one of these attributes. */
-export function maskPayload(name: string, attributes: Readonly<Record<string, unknown>>): unknown {
+export function maskPayload(name: string, attributes: Fields): unknown {
   const value = attributes[name];
   if (PAYLOAD_NAME.test(name)) return PROMPT_METADATA.test(name) ? value : MASK;
-  if (typeof value !== 'string' || !STATEMENT_NAME.test(name)) return value;
+  return typeof value === 'string' && STATEMENT_NAME.test(name) ? maskStatement(value, attributes) : value;
+}
+
+/** Masks the labels of an event's database span, which may include the whole statement. */
+export function maskSpanLabels(span: Fields, attributes: Fields): Fields {
+  const { protocol, labels } = span;
+  if (protocol !== 'database' || !Array.isArray(labels)) return span;
+  return { ...span, labels: labels.map((label) => maskStatement(String(label), attributes)) };
+}
+
+function maskStatement(statement: string, attributes: Fields): string {
+  const text = statement.slice(0, STATEMENT_LENGTH_MAX);
   const system = String(attributes['db.system.name'] ?? attributes['db.system'] ?? attributes['db.type']);
-  if (/^(?:redis|valkey|memcached)$/i.test(system)) return maskCacheCommands(value);
-  if (/^[^'"]{0,200}\{\s*["']/.test(value)) return maskDocument(value);
-  return maskSql(value, /mysql|mariadb|sqlite/i.test(system));
+  if (/^(?:redis|valkey|memcached)$/i.test(system)) return maskCacheCommands(text);
+  if (/^[^'"]{0,200}\{\s*["']/.test(text)) return maskDocument(text);
+  return maskSql(text, /mysql|mariadb/i.test(system));
 }
 
 /** Keeps the command and the key. A value may contain line breaks, so a line is a command only if it looks like one. */
@@ -71,5 +87,7 @@ const STRING_LITERAL = /(?<=\W[EN]?)'[^']*(?:''[^']*)*(?:'|$)/g;
 /** Masks the string literals of an SQL statement that a label or an error message quotes. */
 export function maskQuotedSql(text: string): string {
   const start = text.includes("'") ? text.search(SQL_START) : -1;
-  return start < 0 ? text : text.slice(0, start) + text.slice(start).replace(STRING_LITERAL, `'${MASK}'`);
+  return start < 0
+    ? text
+    : text.slice(0, start) + text.slice(start, start + STATEMENT_LENGTH_MAX).replace(STRING_LITERAL, `'${MASK}'`);
 }

@@ -113,7 +113,7 @@ test.each([
   ['postgresql', "INSERT INTO t VALUES ('a\\', 'b')", "INSERT INTO t VALUES ('•••'"],
   ['postgresql', `INSERT INTO t VALUES ('{"a": "b"}', ?)`, "INSERT INTO t VALUES ('•••', ?)"],
   ['mysql', 'UPDATE `t` SET a = "b", c = 0xFF', 'UPDATE `t` SET a = "•••", c = •••'],
-  ['sqlite', 'SELECT "t"."a" FROM "t" WHERE "t"."b" = "c"', 'SELECT "t"."a" FROM "t" WHERE "t"."b" = "•••"'],
+  ['mariadb', 'SELECT "t"."a" FROM "t" WHERE "t"."b" = "c"', 'SELECT "t"."a" FROM "t" WHERE "t"."b" = "•••"'],
   ['mongodb', '{"find":"?","filter":{"email":"a\\"b","age":41}}', '{"find":"?","filter":{"email":"•••","age":•••}}'],
   ['redis', 'SET cart:1 two\nlines EX 60\nGET cart:2', 'SET cart:1 •••\nGET cart:2'],
   ['redis', 'SET cart:1 [1 other arguments]', 'SET cart:1 [1 other arguments]'],
@@ -150,4 +150,17 @@ test('masks the literals of SQL in labels and messages, but not in the diagram',
     arrows: [{ text: "UPDATE t SET a = 'paid'" }],
   });
   expect(maskData(data('paid'))).toEqual(data('•••'));
+});
+
+test("masks a statement among the labels of an event's span", () => {
+  const event = (value: string) => ({
+    attributes: { 'db.system': 'redis' },
+    span: { protocol: 'database', labels: ['SET k', `SET k ${value}`] },
+  });
+  expect(maskData(event('value'))).toEqual(event('•••'));
+});
+
+test('masks a statement of any length', () => {
+  const event = (value: string) => ({ attributes: { 'db.statement': `{"a":"${value}"` } });
+  expect(maskData(event('x'.repeat(20_000_000)))).toEqual(event('•••'));
 });

@@ -22,7 +22,7 @@ const unnamedService = ({ resource, source, line }: Span): Diagnostic => ({
   ...warning(
     'CLI407',
     source,
-    `a service has no name, so it appears as "${resource.service}" and cannot be told apart from other such services`,
+    `a service has no name, so it appears as "${resource.service}" and is indistinguishable from other such services`,
     "set OTEL_SERVICE_NAME for each service to its participant's name in the diagram",
   ),
   line,

@@ -31,7 +31,10 @@ export async function headOf(
 /** The bytes of an input, decompressed if they are gzip or zstd. */
 export async function* decompressed(input: ByteInput): AsyncGenerator<Buffer> {
   const head = await headOf(input.read(), 8);
-  if (isZstd(head)) return yield* zstdContent(input.read(), head);
+  if (isZstd(head)) {
+    yield* zstdContent(input.read(), head);
+    return;
+  }
   const [first, second] = head;
   const chunks: ReturnType<ByteInput['read']> =
     first === 0x1f && second === 0x8b
