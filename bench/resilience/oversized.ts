@@ -1,5 +1,4 @@
 // npm run test:oversized: sends oversized input to `listen` and `check -- COMMAND`, each with a 256 MB heap.
-import grpc from '@grpc/grpc-js';
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
@@ -13,28 +12,22 @@ import { post, startListener, startServer } from './processes.ts';
 const HEAP = '--max-old-space-size=256';
 const REFUSAL_MS_MAX = 1000;
 const EXPORT = '/opentelemetry.proto.collector.trace.v1.TraceService/Export';
+const GRPC_HEADERS = { ':method': 'POST', ':path': EXPORT, 'content-type': 'application/grpc' };
+const [GRPC_OK, GRPC_RESOURCE_EXHAUSTED] = [0, 8];
 const spans = recordedSpans('shop/good');
 const good = toOtlpJson(spans.slice(0, 20));
-const goodProtobuf = await toOtlpProtobuf(good);
+const goodProtobuf = gzipSync(await toOtlpProtobuf(good));
 let slowestMs = 0;
 
-function exportGrpc(url: string, body: Buffer): Promise<number> {
-  const client = new grpc.Client(`ipv4:${new URL(url).host}`, grpc.credentials.createInsecure(), {
-    'grpc.default_compression_algorithm': grpc.compressionAlgorithms.gzip,
-    'grpc.enable_http_proxy': 0,
-  });
-  return new Promise((resolve) =>
-    client.makeUnaryRequest(
-      EXPORT,
-      () => body,
-      String,
-      null,
-      (error) => {
-        client.close();
-        resolve(error?.code ?? grpc.status.OK);
-      },
-    ),
-  );
+/** Takes a gzipped message, so that compressing it is not timed. Returns the status of an error, or OK. */
+async function exportGrpc(url: string, compressed: Buffer): Promise<number> {
+  const session = connectHttp2(url);
+  const prefix = Buffer.from([1, 0, 0, 0, 0]);
+  prefix.writeUInt32BE(compressed.length, 1);
+  const call = session.request({ ...GRPC_HEADERS, 'grpc-encoding': 'gzip' }).end(Buffer.concat([prefix, compressed]));
+  const [headers] = (await once(call, 'response')) as [Record<string, string | undefined>];
+  session.destroy();
+  return Number(headers['grpc-status'] ?? GRPC_OK);
 }
 
 async function expectQuick(name: string, status: number, send: () => Promise<number>): Promise<void> {
@@ -57,7 +50,7 @@ async function sendManyValues(url: string): Promise<void> {
       if (count < 1_000_000) await send();
       else await expectQuick(label, 413, send);
       if (count > 1_000_000 && encoding === 'protobuf')
-        await expectQuick(`${label} over gRPC`, grpc.status.RESOURCE_EXHAUSTED, () => exportGrpc(url, body));
+        await expectQuick(`${label} over gRPC`, GRPC_RESOURCE_EXHAUSTED, () => exportGrpc(url, compressed));
       assert.equal(await post(url, good), 200, `after ${label}`);
     }
   const plain = Buffer.alloc(100_000_000, ' ');
@@ -72,10 +65,9 @@ async function stallUploads(url: string): Promise<void> {
   for (const socket of sockets) socket.write(`${head}Expect: 100-continue\r\n\r\n{`);
   await Promise.all(sockets.map((socket) => once(socket, 'data')));
   const session = connectHttp2(url);
-  for (let count = 0; count < 100; count++)
-    session.request({ ':method': 'POST', ':path': EXPORT, 'content-type': 'application/grpc' }).write(Buffer.alloc(2));
+  for (let count = 0; count < 100; count++) session.request(GRPC_HEADERS).write(Buffer.alloc(2));
   await expectQuick('HTTP during stalled uploads', 200, () => post(url, good));
-  await expectQuick('gRPC during stalled uploads', grpc.status.OK, () => exportGrpc(url, goodProtobuf));
+  await expectQuick('gRPC during stalled uploads', GRPC_OK, () => exportGrpc(url, goodProtobuf));
   for (const client of [...sockets, session]) client.destroy();
 }
 
