@@ -109,8 +109,7 @@ export function incomingCall(node: SpanNode, context: Context): [SpanEvent, Span
   const { clocks } = context;
   const [sender] = node.senders;
   const client = sender?.span;
-  const own = merged.length === 0 ? span.attributes : { ...applicationAttributes(merged), ...span.attributes };
-  const attributes = sender === undefined ? own : { ...own, ...clientAttributes(sender) };
+  const attributes = Object.assign(applicationAttributes(merged), span.attributes, sender && clientAttributes(sender));
   const convention = recognize(attributes, span.name);
   const caller = client ?? (parent?.span.resource.service === span.resource.service ? undefined : parent?.span);
   const [start, end] = [clocks.start(span), clocks.end(span)];
@@ -164,7 +163,7 @@ const FRAMEWORK_ATTRIBUTE = /^(?:express|router|koa|fastify|hapi|connect|restify
 const isFrameworkAttribute = memoize((name) => FRAMEWORK_ATTRIBUTE.test(name));
 
 /** Application code often sets its attributes on the active span, which is the framework's handler span. */
-function applicationAttributes(spans: readonly Span[]): SpanAttributes {
+function applicationAttributes(spans: readonly Span[]): Record<string, SpanAttributes[string]> {
   const own: Record<string, SpanAttributes[string]> = {};
   for (const { kind, attributes } of spans)
     for (const name in attributes)

@@ -18,12 +18,15 @@ const FRAMEWORK_KEYS = [
   'asgi.event.type',
 ];
 
+/** Whether the span is a web framework's middleware or handler. */
+export const isFramework = ({ kind, attributes }: Span): boolean =>
+  kind === 'internal' && firstText(attributes, FRAMEWORK_KEYS) !== undefined;
+
 /** Whether the span opens or borrows a connection. */
 export const isConnectionSetUp = ({ name }: Pick<Span, 'name'>): boolean => CONNECTION_SET_UP.test(name);
 
 /** The messaging operation takes priority over the span kind, because `send` and `receive` spans may be of kind client. */
 export function roleOf({ kind, name, status, attributes }: Span, convention: Convention): Role {
-  if (kind === 'internal' && firstText(attributes, FRAMEWORK_KEYS) !== undefined) return 'framework';
   const messaging = messagingOperationOf(attributes);
   if (messaging !== undefined) return messaging === 'settle' ? 'ignored' : messaging;
   if (kind === 'producer') return 'publish';

@@ -1,7 +1,7 @@
 /** Builds the tree of a trace's spans. */
-import { normalizeAttributes, recognize, type Convention } from '../../conventions/index.ts';
+import { normalizeAttributes, other, recognize, type Convention } from '../../conventions/index.ts';
 import type { Span, SpanLink } from '../span.ts';
-import { roleOf, type Role } from './roles.ts';
+import { isFramework, roleOf, type Role } from './roles.ts';
 
 /** A span with its resolved references. The passes in `passes.ts` fill in and change the fields. */
 export interface SpanNode {
@@ -63,9 +63,12 @@ export function buildTree(spans: readonly Span[]): SpanTree {
 
 /** A node without references. */
 export function nodeOf(recorded: Span): SpanNode {
-  const span = { ...recorded, attributes: normalizeAttributes(recorded.attributes) };
-  const convention = recognize(span.attributes, span.name);
-  const role = roleOf(span, convention);
+  // Most spans of a web framework are middleware, whose attributes no convention reads.
+  const isSkipped = isFramework(recorded);
+  const span = isSkipped ? recorded : { ...recorded, attributes: normalizeAttributes(recorded.attributes) };
+  const convention = isSkipped ? other : recognize(span.attributes, span.name);
+
+  const role = isSkipped ? 'framework' : roleOf(span, convention);
   return {
     span,
     convention,
