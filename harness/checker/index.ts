@@ -6,7 +6,7 @@ export { emptyResult, type PartitionResult } from './results/partition-result.ts
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { verdictOfResult } from './results/result-verdict.ts';
 export { planCheck, planFitted, type CheckPlan } from './adaptation/plan.ts';
-export { fitEvents } from './adaptation/fitting/passes.ts';
+export { drawingOf, fitEvents } from './adaptation/fitting/passes.ts';
 export type { Drawing } from './adaptation/fitting/drawing.ts';
 export { nearMisses, type NearMiss } from './adaptation/near-misses.ts';
 export { describeViolation, nameArrow } from './violations/messages.ts';

@@ -113,7 +113,7 @@ async function select(paths: readonly string[], options: SpecOptions): Promise<S
 }
 
 /** PlantUML that needs a URL or the full preprocessor, and a reply that belongs to different calls on different paths. */
-const UNSUPPORTED: ReadonlySet<string> = new Set(['PUM103', 'PUM104', 'CON105']);
+const UNSUPPORTED: ReadonlySet<string> = new Set(['PUM103', 'PUM104']);
 
 /** A valid diagram that we cannot check does not fail the run if it is optional. It is named as not checked. */
 function excuseUnsupported(

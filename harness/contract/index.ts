@@ -26,3 +26,4 @@ export { capturesOf } from './patterns/placeholders.ts';
 export { plainLabel } from './patterns/spellings.ts';
 export { GRPC_ERRORS, statusOfPhrase } from './patterns/status-names.ts';
 export { ExpressionErrors, isTypeMismatch } from './expressions/expression-errors.ts';
+export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';

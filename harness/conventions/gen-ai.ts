@@ -24,6 +24,13 @@ const GENERATION_LABELS = ['chat', 'chat completion', 'completion', 'generate', 
 
 const operationOf = (attributes: Attributes): string => String(attributes[OPERATION] ?? '');
 
+/** Some libraries record the dated version that the provider chose, such as `m-1-2024-07-18`. */
+const modelNames = (attributes: Attributes): string[] =>
+  allTexts(attributes, ['gen_ai.request.model']).flatMap((model) => [
+    model.replace(/-20\d\d-?\d\d-?\d\d$/u, ''),
+    model,
+  ]);
+
 function inferOperation(attributes: Record<string, Attribute>): void {
   if (attributes[OPERATION] !== undefined) return;
   const kind = firstText(attributes, KIND_KEYS);
@@ -45,12 +52,12 @@ export const genAiModel: Convention = {
   recognizes: (attributes) => MODEL_OPERATION.test(operationOf(attributes)),
   labels(attributes) {
     const operation = operationOf(attributes);
-    const targets = allTexts(attributes, ['gen_ai.data_source.id', 'gen_ai.request.model']);
+    const targets = [...allTexts(attributes, ['gen_ai.data_source.id']), ...modelNames(attributes)];
     const verbs = [operation, ...(GENERATION.test(operation) ? GENERATION_LABELS : [])];
     return [...verbs.flatMap((verb) => targets.map((target) => `${verb} ${target}`)), ...verbs, ...targets];
   },
   peerNames(attributes) {
-    const models = allTexts(attributes, ['gen_ai.request.model']);
+    const models = modelNames(attributes);
     if (operationOf(attributes) === 'retrieval')
       return { own: [firstText(attributes, ['gen_ai.data_source.id'])], generic: ['retriever', 'vector store'] };
     const provider = firstText(attributes, ['gen_ai.provider.name'])?.toLowerCase() ?? 'llm';
@@ -79,7 +86,8 @@ export const genAiModel: Convention = {
 };
 
 /** Words that may precede the name of a tool or an agent on an arrow. */
-export const TOOL_PREFIX = /^(?:(?:call|execute|run|invoke|use|tool)[ _]?(?:tool|function|agent|call)?:?\s+)(?=\S)/iu;
+export const TOOL_PREFIX =
+  /^(?:mcp:?\s+)?(?:call|execute|run|invoke|use|tools?)[ _/]?(?:tool|function|agent|call)?:?\s+(?=\S)/iu;
 
 /** A tool or an agent. It usually runs in its caller's process, and may be drawn as a participant or as a self-message. */
 export const genAiComponent: Convention = {

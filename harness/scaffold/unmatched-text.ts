@@ -1,14 +1,15 @@
-import { arrowsSeen, nearMisses, type NearMiss } from '../checker/index.ts';
+import { arrowsSeen, drawingOf, fitEvents, nearMisses, type NearMiss } from '../checker/index.ts';
 import type { Contract, DrawnArrow } from '../contract/index.ts';
 import { printable } from '../diagnostics/index.ts';
 import type { Diagram } from '../diagram/index.ts';
-import type { Trace } from '../trace/index.ts';
+import { EXTERNAL_CALLER, type Trace } from '../trace/index.ts';
 import { bodyLines } from './binding-text.ts';
 import { infer } from './first-binding.ts';
 import type { Inferred } from './verify.ts';
 import { textOf } from './patterns.ts';
 import type { Pools } from './pools.ts';
 import { sampleOf } from './sample.ts';
+import { withoutHousekeeping } from './structure/fittings.ts';
 import type { Candidate } from './sight.ts';
 import { entriesOf, proposeFor, scaffold, type Scaffold } from './scaffold.ts';
 import { plural } from './yaml-text.ts';
@@ -38,7 +39,7 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
   if (!isBound && trace.events[0]?.event.span !== undefined) return spanSuggestion(diagram, contract, trace, options);
   const sample = sampleOf(trace);
   const begun = sample.masked;
-  const made = isBound ? proposeFor(contract, begun) : scaffold(diagram, begun);
+  const made = isBound ? proposeFor(contract, asChecked(contract, begun)) : scaffold(diagram, begun);
   const nearly = nearMisses(contract, begun, unseen);
   const nearTo = ({ index }: DrawnArrow): readonly NearMiss[] => nearly.filter(({ arrow }) => arrow === index);
   // A call that other arrows are nested in comes first, even without a similar event.
@@ -82,13 +83,30 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
     ...(!isBound && sample.hasStructure
       ? newBindingLines(quickInference(diagram, trace).lines, options)
       : pasteLines(
-          { ...made, proposals: proposals.filter(({ arrow }) => !alreadyBound.has(arrow.index)) },
+          {
+            ...made,
+            proposals: proposals.filter(
+              ({ arrow }) => !alreadyBound.has(arrow.index) && !(sample.hasSpans && namesStatement(arrow)),
+            ),
+          },
           isBound,
           options,
         )),
   ];
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
+
+/** Leaves out the proxies and the housekeeping that `check` ignores, so that neither is suggested. */
+const asChecked = (contract: Contract, trace: Trace): Trace => ({
+  ...trace,
+  events: fitEvents(
+    drawingOf(contract),
+    withoutHousekeeping(trace.events, () => false),
+  ),
+});
+
+/** Binding a query to another table would hide the violation. */
+const namesStatement = ({ text }: DrawnArrow): boolean => /^\W*(?:SELECT|INSERT|UPDATE|DELETE) \S/u.test(text);
 
 /** A suggestion must not slow the check down, so it uses a smaller sample and search than `bind`. */
 const quickInference = (diagram: Diagram, trace: Trace): Inferred => infer(diagram, sampleOf(trace, 2_000), 20);
@@ -142,7 +160,7 @@ function servesLine({ drawn }: Contract, miss: NearMiss, unseen: ReadonlySet<num
 function pasteLines(made: Scaffold, isBound: boolean, options: UnmatchedOptions): readonly string[] {
   const entries = entriesOf(made.contract, made.proposals);
   // What the binding says already is not said again; a participant is named only where its name is wrong.
-  const wrong = made.namesakes.filter(({ name, why }) => name !== null && why !== 'same');
+  const wrong = made.namesakes.filter(({ name, why }) => name !== null && name !== EXTERNAL_CALLER && why !== 'same');
   const body = bodyLines(isBound ? { ...made, parameters: NONE, namesakes: wrong } : made, entries, []);
   const rest = wrong.length > 0 ? ', replacing its entries for these participants' : '';
   if (!isBound) return newBindingLines(body, options);

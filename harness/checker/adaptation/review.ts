@@ -1,5 +1,5 @@
 /** Corrects the findings of a partition for what the recording could not show, and adds the related warnings. */
-import { printStatusRule, type Contract } from '../../contract/index.ts';
+import { AMBIGUOUS_REPLY, printStatusRule, type Contract } from '../../contract/index.ts';
 import {
   hasSelfEvidentViolation,
   instanceWithMissingEvidence,
@@ -149,6 +149,13 @@ function warnOfPlan({ plan, warnings }: Prepared): void {
     warnings.add({
       key: `these solid arrows match no call, so they were read as replies: ${arrowsText(contract, replies)}`,
       fix: 'to confirm this, draw them dashed or set `reply: true` in the binding',
+      isUnchecked: true,
+    });
+  const unpaired = contract.notes.flatMap((note) => (note.reason === AMBIGUOUS_REPLY.reason ? note.drawn : []));
+  if (unpaired.length > 0)
+    warnings.add({
+      key: `these replies were not checked: ${arrowsText(contract, unpaired)}`,
+      fix: 'draw them in each branch, after their call',
       isUnchecked: true,
     });
   for (const key of losses) warnings.add({ key, isUnchecked: true });

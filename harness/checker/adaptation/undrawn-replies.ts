@@ -1,59 +1,79 @@
 /**
- * Every span has a reply, but a diagram may draw one call twice and the reply only once. The reply to the other call would then
- * look like a repetition of the drawn one.
+ * Every span has a reply, but a diagram may draw one call twice and its reply only once, or only on one path. The other reply
+ * would then look like a repetition of the drawn one.
  */
-import { childrenOf, nodesOf, type Node } from '../../contract/index.ts';
+import { childrenOf, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import { groupBy } from '../base/group-by.ts';
-import { callsWithReplyArrow } from '../matching/reply-limits.ts';
 import type { Batch, Draft } from './batch.ts';
 
-/** The replies to calls that, by their position among equal calls, can only stand for an arrow without a reply. */
+/** The replies that no arrow can stand for, given the sequence of calls between their two participants. */
 export function undrawnReplies({ plan: { contract } }: Batch, drafts: readonly Draft[]): Draft[] {
   const calls = drafts.filter(({ event, messages }) => event.kind === 'call' && messages.length > 0);
   if (calls.every(({ messages }) => messages.length === 1)) return [];
-  const answered = callsWithReplyArrow(contract);
+  if (nodesOf(contract.term).some(({ kind }) => kind === 'break')) return [];
   const unanswered = new Set<Draft | undefined>();
-  const keyOf = ({ event, messages }: Draft): string => [event.traceId, ...messages.map(({ index }) => index)].join();
-  for (const group of groupBy(calls, keyOf).values()) {
-    const arrows = new Set(group[0]?.messages.map(({ index }) => index));
-    if (new Set([...arrows].map((arrow) => answered.has(arrow))).size < 2) continue;
-    const rivals = calls.filter(
-      ({ entry, messages }) => entry === group[0]?.entry && messages.some(({ index }) => arrows.has(index)),
-    );
-    if (rivals.length > group.length || nodesOf(contract.term).some(({ kind }) => kind === 'break')) continue;
-    const [fromStart, fromEnd] = [false, true].map((isReversed) =>
-      candidates(contract.term, arrows, group.length, isReversed),
-    );
-    for (const [at, call] of group.entries()) {
-      const possible = [...(fromStart?.[at] ?? [])].filter((arrow) => fromEnd?.[group.length - 1 - at]?.has(arrow));
-      if (possible.length > 0 && !possible.some((arrow) => answered.has(arrow))) unanswered.add(call);
-    }
+  for (const sent of groupBy(calls, ({ event: { traceId, from } }) => [traceId, from].join('\0')).values()) {
+    const isComplete = fitsPath(contract.term, arrowsOf(sent));
+    for (const group of groupBy(sent, ({ event }) => event.to).values())
+      for (const call of unansweredIn(contract, group, isComplete)) unanswered.add(call);
   }
   return drafts.filter(({ event, cause }) => event.kind === 'reply' && unanswered.has(cause));
 }
 
-type Positions = ReadonlySet<number>;
+/** For each call, the messages that it matches. */
+type Calls = readonly (readonly number[])[];
 
-/** For each of `count` calls, the arrows that it may stand for, given only how many calls precede it. */
-function candidates(term: Node, arrows: ReadonlySet<number>, count: number, isReversed: boolean): Set<number>[] {
-  const found = Array.from({ length: count }, () => new Set<number>());
-  const after = (node: Node, before: Positions): Positions => {
+const arrowsOf = (calls: readonly Draft[]): Calls => calls.map(({ messages }) => messages.map(({ index }) => index));
+
+const fitsPath = (term: Node, calls: Calls): boolean =>
+  reachable(term, calls, false).get(END)?.has(calls.length) === true;
+
+/** If the sender's calls fit no path, only their beginning is used, so that the violation is reported at a call. */
+function unansweredIn({ term, messages }: Contract, calls: readonly Draft[], isComplete: boolean): Draft[] {
+  const arrows = arrowsOf(calls);
+  const [forward, backward] = [reachable(term, arrows, false), reachable(term, arrows.toReversed(), true)];
+  /** Whether some path has the message after this many calls, and consumes `width` calls with it. */
+  const isPossible = (message: number, before: number, width: number): boolean =>
+    forward.get(message)?.has(before) === true &&
+    (!isComplete || backward.get(message)?.has(calls.length - before - width) === true);
+  return calls.filter((_, at) => {
+    const possible = arrows[at]?.filter((arrow) => isPossible(arrow, at, 1)) ?? [];
+    const replies = messages.filter(({ replyOf = -1, match }) =>
+      possible.some((arrow) => arrow === replyOf || match.orReply?.calls?.includes(arrow) === true),
+    );
+    const follows = (reply: number): boolean =>
+      [...(forward.get(reply) ?? [])].some((before) => before > at && isPossible(reply, before, 0));
+    return (arrows[at]?.length ?? 0) > 1 && !replies.some(({ index }) => follows(index));
+  });
+}
+
+type Counts = ReadonlySet<number>;
+
+const END = -1;
+
+/** For each message and for the `END` of the diagram, how many of the calls may precede it. */
+function reachable(term: Node, calls: Calls, isReversed: boolean): Map<number, Set<number>> {
+  const found = new Map<number, Set<number>>();
+  const arrows = new Set(calls.flat());
+  const after = (node: Node, before: Counts): Counts => {
     if (node.kind === 'message') {
+      const known = found.get(node.message) ?? new Set();
+      for (const count of before) found.set(node.message, known.add(count));
       if (!arrows.has(node.message)) return before;
-      for (const at of before) found[at]?.add(node.message);
-      return new Set([...before].flatMap((at) => (at < count ? [at + 1] : [])));
+      return new Set(
+        [...before].flatMap((count) => (calls[count]?.includes(node.message) === true ? [count + 1] : [])),
+      );
     }
     const parts = isReversed ? childrenOf(node).toReversed() : childrenOf(node);
-    if (node.kind === 'seq') return parts.reduce((positions, part) => after(part, positions), before);
-    const anyOf = (positions: Positions): number[] => parts.flatMap((part) => [...after(part, positions)]);
+    if (node.kind === 'seq') return parts.reduce((counts, part) => after(part, counts), before);
+    const anyOf = (counts: Counts): number[] => parts.flatMap((part) => [...after(part, counts)]);
     if (node.kind === 'alt' && !node.optional) return new Set(anyOf(before));
     if (node.kind === 'alt' || node.kind === 'opt' || node.kind === 'guarded')
       return new Set([...before, ...anyOf(before)]);
     // The parts of any other fragment are allowed any number of times, in any order.
     const reached = new Set(before);
-    for (const at of reached) for (const next of anyOf(new Set([at]))) reached.add(next);
+    for (const count of reached) for (const next of anyOf(new Set([count]))) reached.add(next);
     return reached;
   };
-  after(term, new Set([0]));
-  return found;
+  return found.set(END, new Set(after(term, new Set([0]))));
 }

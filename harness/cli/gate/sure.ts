@@ -10,7 +10,6 @@ const SKIPPED: ReadonlySet<string> = new Set([
   'CLI108',
   'CLI110',
   'CLI111',
-  'CON105',
   'DOC107',
   'DOC110',
   'DOC301',

@@ -69,9 +69,9 @@ test.each<[string, Record<string, string>, RegExp]>([
   ['an unused PlantUML fence is listed', { 'p.md': '```puml\nX -> Y: z\n```' }, /^exit 0.*p\.md/s],
   ['other PlantUML types are no error', { 'c.pu': '@startuml\nclass A\n@enduml' }, /^exit 0(?!.*c\.pu)/s],
   [
-    'an optional diagram that cannot be compiled is named',
+    'a reply that cannot be checked is named',
     { 'p.puml': 'X -> Y: a\nopt\nX -> Y: b\nend\nY --> X' },
-    /^exit 0.*CON105 warning: this diagram was not checked/s,
+    /^exit 0.*CON105 warning: this reply/s,
   ],
   ['broken PlantUML is an error', { 'p.wsd': 'A -> B ping' }, /^exit 2.*p\.wsd:1:8 PUM101/s],
   [

@@ -7,7 +7,7 @@ export interface Pairing {
   readonly callOf: ReadonlyMap<number, number>;
   /** The answered call that is drawn open to the sender of an arrow; missing: none, or not the same one on every path. */
   readonly servedCallOf: ReadonlyMap<number, number>;
-  /** Replies that answer one call on one path and another on another. */
+  /** Replies that belong to different calls on different paths. They are missing from `callOf`, and are not checked. */
   readonly ambiguous: readonly number[];
   /** Some pair of participants has more paths than are followed. */
   readonly isTooBranched: boolean;
@@ -159,8 +159,8 @@ class Follower {
     const calls = new Set(stacks.flatMap((stack) => (stack === null ? [] : [stack.call])));
     const [call] = calls;
     if (call === undefined) return;
-    this.#callOf.set(reply.index, call);
     if (calls.size > 1) this.#ambiguous.push(reply.index);
+    else this.#callOf.set(reply.index, call);
     this.#state.set(
       key,
       this.#distinct(

@@ -25,6 +25,12 @@ export interface ArrowPlan {
 /** After these statuses a client is told, or used, to try again. */
 const RETRY_ON: readonly number[] = [409, 429, 502, 503, 504];
 
+/** The note on a reply that cannot be paired with one call. */
+export const AMBIGUOUS_REPLY = {
+  kind: 'unobservable',
+  reason: 'it replies to different calls on different paths',
+} as const;
+
 const TIMES = {
   '0..1': { min: 0, max: 1 },
   '1+': { min: 1, max: null },
@@ -46,7 +52,9 @@ export function planArrows(
     const entry = bound.get(arrow.index) ?? null;
     const replyOf = pairing.callOf.get(arrow.index) ?? null;
     const kind = replyOf !== null ? 'reply' : answered.has(arrow.index) ? 'call' : 'send';
-    const omitted = omissionOf(entry, replyOf === null ? null : (plans[replyOf] ?? null), findings);
+    const omitted =
+      omissionOf(entry, replyOf === null ? null : (plans[replyOf] ?? null), findings) ??
+      (pairing.ambiguous.includes(arrow.index) ? AMBIGUOUS_REPLY : null);
     const count = omitted === null ? (entry?.details.fold?.length ?? 1) : 0;
     const times = timesOf(entry, kind, findings);
     const retry = retryOf(arrow, entry, kind, content, findings);

@@ -137,7 +137,7 @@ describe('a dashed arrow answers the latest call in the opposite direction that 
     expect(kinds(contractOf(lines))).toEqual(expected);
   });
 
-  test('a reply that answers different calls on different paths is refused', () => {
+  test('a reply that answers different calls on different paths is left unchecked, with a warning', () => {
     expect(compile('alt a\nA->>B: x\nelse b\nA->>B: y\nend\nB-->>A: z').told).toEqual([
       expect.stringMatching(/^d 7:1 CON105 this reply belongs to different calls on different paths/),
     ]);

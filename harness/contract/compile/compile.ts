@@ -315,8 +315,9 @@ function pair(diagram: Diagram, drawing: Drawing, choices: FragmentChoices, find
   for (const reply of pairing.ambiguous)
     findings.inDrawing(drawing.arrows[reply]?.at ?? { line: 1, column: 1 }, {
       code: 'CON105',
-      message: 'this reply belongs to different calls on different paths, which is not supported',
-      hint: 'draw the reply in each branch, after its call',
+      severity: 'warning',
+      message: 'this reply belongs to different calls on different paths, so it is not checked',
+      hint: 'to check it, draw the reply in each branch, after its call',
     });
   if (pairing.isTooBranched)
     findings.inDrawing(diagram.fragments[0]?.at ?? { line: 1, column: 1 }, {

@@ -21,7 +21,6 @@ export function mergeNestedLayers({ nodes }: SpanTree): void {
       node.senders.push(owner);
     } else if (node.role === 'internal' && node.convention.internalSpan === 'request' && owner?.role === 'server')
       owner.merged.push(span);
-    if (node.convention.componentNames !== undefined) dropRepeatedComponent(node);
   }
 }
 
@@ -72,16 +71,6 @@ function unwrap(node: SpanNode): void {
     calls[0]?.layers.push(...node.layers, node);
 }
 
-/** A tool that calls itself on an MCP server, or that two libraries record, is one operation: the inner one. */
-function dropRepeatedComponent(node: SpanNode): void {
-  const [name] = node.convention.componentNames?.(node.span.attributes, node.span.name) ?? [];
-  let outer = node.parent;
-  while (outer !== undefined && outer !== node.owner && outer.componentNames === undefined) outer = outer.parent;
-  if (name === undefined || outer?.componentNames?.[0] !== name || !isWithin(node.span, outer.span)) return;
-  outer.componentNames = undefined;
-  outer.role = 'ignored';
-}
-
 /** Merges a client span into an enclosing sibling from another library, as with SQLAlchemy and its driver. */
 export function mergeSiblingLayers({ nodes }: SpanTree): void {
   const calls = nodes.filter(({ role }) => role === 'client');
@@ -114,4 +103,33 @@ function byProcessAndStart({ span: one }: SpanNode, { span: another }: SpanNode)
   if (one.resource.process !== another.resource.process)
     return one.resource.process < another.resource.process ? -1 : 1;
   return one.startMs - another.startMs || another.endMs - one.endMs;
+}
+
+/** A tool that is called on an MCP server, or that two libraries record, is one operation: the inner span. */
+export function mergeComponents({ nodes }: SpanTree): void {
+  const components = nodes.filter(({ componentNames }) => componentNames !== undefined);
+  if (components.length === 0) return;
+  const byName = new Map<string | undefined, SpanNode[]>();
+  for (const node of components) {
+    const name = node.componentNames?.[0];
+    byName.set(name, [...(byName.get(name) ?? []), node]);
+  }
+  for (const inner of nodes) {
+    const { span, convention, role, parent, owner } = inner;
+    if (convention.componentNames === undefined || (role !== 'client' && role !== 'internal')) continue;
+    // Some libraries do not make their spans the parent of the calls inside them.
+    const outer = convention
+      .labels(span.attributes, span.name)
+      .flatMap((label) => byName.get(label) ?? [])
+      .find(
+        (one) =>
+          one.role === 'internal' &&
+          (one === parent || (role === 'client' && one.owner === owner)) &&
+          one.span.startMs <= span.startMs &&
+          isWithin(span, one.span),
+      );
+    if (outer === undefined) continue;
+    outer.componentNames = undefined;
+    outer.role = 'ignored';
+  }
 }

@@ -3,7 +3,7 @@ import type { Span } from '../span.ts';
 import { splitBatches } from './batches.ts';
 import { markHousekeeping } from './housekeeping.ts';
 import { correctLateEnds } from './late-ends.ts';
-import { mergeNestedLayers, mergeSiblingLayers } from './layers.ts';
+import { mergeComponents, mergeNestedLayers, mergeSiblingLayers } from './layers.ts';
 import { connectConsumers } from './messaging.ts';
 import { separateAttempts } from './receivers.ts';
 import { inferCalls } from './service-links.ts';
@@ -13,6 +13,7 @@ const PASSES: readonly ((tree: SpanTree) => void)[] = [
   inferCalls,
   mergeNestedLayers,
   mergeSiblingLayers,
+  mergeComponents,
   separateAttempts,
   splitBatches,
   connectConsumers,
