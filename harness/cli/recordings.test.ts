@@ -13,7 +13,7 @@ afterAll(() => {
   rmSync(scratch, { recursive: true });
 });
 
-describe.each(['tickets', 'rentals', 'claims'])('%s', (system) => {
+describe.each(['tickets', 'rentals', 'claims', 'lending'])('%s', (system) => {
   const path = (file: string): string => join(import.meta.dirname, '../spans/testdata', system, file);
   const binding = join(scratch, `${system}.bindings.yaml`);
   const rows = readFileSync(path('expected.tsv'), 'utf8')

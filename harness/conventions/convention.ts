@@ -76,6 +76,8 @@ export interface Convention {
 
   /** Other ways to read the text of an arrow. The second argument lacks trailing details in parentheses. */
   phrasing?(text: string, withoutDetails: string): Phrasing;
+  /** For an arrow with an HTTP request: the operation that its text names too, which the span must then have as a label. */
+  operationIn?(text: string): string | undefined;
   /** Whether the span's name could be mistaken for another operation's label. */
   isNameMisleading?(attributes: Attributes, spanName: string): boolean;
   /** Whether the label names the operation better than the URL of its transport does. */

@@ -2,6 +2,7 @@
 import { allTexts, firstText, unqualified } from './attributes.ts';
 import type { Attributes, Convention } from './convention.ts';
 import { memoize } from './memoize.ts';
+import { commandOfMethod, otherNamesOf } from './mongodb.ts';
 import { serviceNames } from './rpc.ts';
 import { housekeepingLabel, splitStatements, summarizeSql } from './sql-summary.ts';
 
@@ -57,8 +58,7 @@ export const database: Convention = {
   },
   internalSpan: 'call',
   absorbsHttp: true,
-  isSameOperation: (attributes, inner) =>
-    inner['db.query.text'] !== undefined && database.labels(attributes, '')[0] === database.labels(inner, '')[0],
+  isSameOperation,
   isPreparation: (_, spanName) => PREPARATION.test(spanName),
   isHousekeeping: (attributes, spanName) =>
     isCache(attributes)
@@ -68,7 +68,8 @@ export const database: Convention = {
   /** Only the verb and table of a statement count, or the command and key of a cache operation. */
   phrasing(statement, withoutDetails) {
     const sql = summarizeSql(statement);
-    const words = sql?.table === undefined ? withoutDetails.split(/\s+/u, 2) : [sql.verb, sql.table];
+    const words =
+      sql?.table === undefined ? withoutDetails.replace(/^db\.(?=\w+\.)/u, '').split(/\s+/u, 2) : [sql.verb, sql.table];
     // Some SDKs hide keys and statements. Such a span has the label `GET ?`.
     return [[words.join(' ')], [`${words[0] ?? ''} ?`], [housekeepingLabel(statement) ?? withoutDetails]];
   },
@@ -98,6 +99,21 @@ const operationOf = (attributes: Attributes): string | undefined =>
 const commandOf = (attributes: Attributes, spanName: string): string =>
   firstText(attributes, ['db.query.text']) ?? operationOf(attributes) ?? spanName;
 
+const isMongo = (attributes: Attributes): boolean => String(attributes['db.system.name']).startsWith('mongo');
+
+/** MongoDB's driver sends some commands to the pseudo-collection `$cmd`. */
+const collectionsOf = (attributes: Attributes): string[] =>
+  allTexts(attributes, ['db.collection.name']).filter((name) => name !== '$cmd');
+
+function isSameOperation(outer: Attributes, inner: Attributes): boolean {
+  if (!isMongo(outer) || !isMongo(inner))
+    return inner['db.query.text'] !== undefined && database.labels(outer, '')[0] === database.labels(inner, '')[0];
+  const [command, sent] = [outer, inner].map((attributes) => commandOfMethod(operationOf(attributes) ?? ''));
+  const [collection] = collectionsOf(inner);
+  if (collection === undefined) return command !== undefined && command === sent;
+  return collection === collectionsOf(outer)[0] && (command ?? sent) === sent;
+}
+
 function housekeepingOf(attributes: Attributes, spanName: string): string | undefined {
   const operation = operationOf(attributes);
   if (CONNECTION_OPERATION.test(operation ?? '')) return operation;
@@ -114,7 +130,7 @@ function queryLabels(attributes: Attributes): string[] {
   const verb = sql?.verb ?? operationOf(attributes) ?? summaryVerb;
   if (verb === undefined) return [];
   const procedures = allTexts(attributes, ['db.stored_procedure.name']);
-  const named = [...allTexts(attributes, ['db.collection.name']), ...procedures];
+  const named = [...collectionsOf(attributes), ...procedures];
   // The statement comes first, because some libraries put an SQL keyword into the attribute.
   const tables = [...new Set([sql?.table ?? named[0] ?? summaryTable ?? [], named].flat())];
   if (tables.length === 0) return query === undefined ? [...summary, verb, `${verb} ?`] : [...summary, verb];
@@ -125,7 +141,9 @@ function queryLabels(attributes: Attributes): string[] {
     `${table}.${verb}`,
     ...(isCall ? ['CALL ', 'EXEC ', 'EXECUTE ', ''].map((prefix) => prefix + unqualified(table)) : []),
   ];
-  return [...tables.flatMap(labelsFor), verb, ...summary];
+  const methods = isMongo(attributes) ? otherNamesOf(verb) : [];
+  const byMethod = methods.flatMap((method) => tables.flatMap((table) => [`${method} ${table}`, `${table}.${method}`]));
+  return [...tables.flatMap(labelsFor), verb, ...summary, ...byMethod, ...methods];
 }
 
 function cacheLabels(statement: string): string[] {

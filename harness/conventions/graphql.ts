@@ -29,6 +29,7 @@ export const graphql: Convention = {
     const words = withoutDetails.replace(/^graphql:?\s+|:(?=\s)/giu, '');
     return [[words.replace(/^(\w+) (query|mutation|subscription)$/iu, '$2 $1')]];
   },
+  operationIn: (text) => /\b(?:query|mutation|subscription) \w+/u.exec(text)?.[0],
   hidesUrl: true,
   hasFixedLabel: (attributes) => attributes['graphql.operation.name'] !== undefined,
 };

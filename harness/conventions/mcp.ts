@@ -29,6 +29,7 @@ export const mcp: Convention = {
     const [, method, target] = /^(\w+\/\w+)\s*\(\s*([\w.-]+)\s*\)$/u.exec(text) ?? [];
     return [[method === undefined ? plain.replace(TOOL_PREFIX, '') : `${method} ${target ?? ''}`]];
   },
+  operationIn: (text) => /(?<![\w/])(?:tools|prompts|resources)\/\w+/u.exec(text)?.[0],
   hidesUrl: true,
   hasFixedLabel: (attributes) => attributes['mcp.method.name'] !== undefined && !('mcp.resource.uri' in attributes),
 };

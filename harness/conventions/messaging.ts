@@ -60,18 +60,19 @@ export const messaging: Convention = {
   },
   recognizes: () => false,
   labels(attributes) {
-    const [tasks, destinations] = [textsOf(attributes, isTaskKey), destinationsOf(attributes)];
-    const [celery = []] = allTexts(attributes, ['celery.task_name']);
-    // Celery sends all tasks to one queue by default, so its task name comes first.
-    return [celery, destinations, tasks, tasks.map(unqualified), partsOf(attributes)].flat();
+    // One queue carries many kinds of task, so the task comes first.
+    const tasks = textsOf(attributes, isTaskKey);
+    return [tasks, destinationsOf(attributes), tasks.map(unqualified), partsOf(attributes)].flat();
   },
   peerNames(attributes) {
     const system = firstText(attributes, ['db.system.name', 'messaging.system']);
-    const celery = attributes['celery.task_name'] === undefined ? [] : ['celery'];
+    const libraries = Object.keys(attributes).flatMap((key) =>
+      isTaskKey(key) ? key.replace(/^messaging\./u, '').split('.', 1) : [],
+    );
     const destinations = destinationsOf(attributes).flatMap((name) => [`${name} queue`, `${name} topic`]);
     return {
       own: [system, ...(COMMON_NAMES.get(system) ?? [])],
-      generic: [...BROKER_NAMES, 'task queue', 'job queue', ...celery, ...destinations],
+      generic: [...BROKER_NAMES, 'task queue', 'job queue', ...libraries, ...destinations],
     };
   },
   /** Apart from words such as `publish` and `to`, every word must be the topic, queue, exchange or routing key. */
@@ -90,7 +91,7 @@ export const messaging: Convention = {
 };
 
 /** No convention covers task queues, so each has attributes of its own, such as `rq.job.function` or `bullmq.queue.name`. */
-const isTaskKey = memoize((key) => /[._](?:job|task|actor)(?:[._](?:name|function|class|type))?$/u.test(key));
+const isTaskKey = memoize((key) => /[._](?:job|task|actor)[._](?:name|function|class|type)$/u.test(key));
 const isQueueKey = memoize((key) => /\.(?:queue|topic|subject|stream)(?:[._]name)?$/u.test(key));
 
 const textsOf = (attributes: Attributes, isKey: (key: string) => boolean): string[] =>

@@ -10,6 +10,7 @@ import {
   type RequestLine,
   type UrlTemplate,
 } from '../../contract/index.ts';
+import { conventionOf } from '../../conventions/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import { testOf } from './selectors.ts';
 import { spanPhrasing } from './span-phrasing.ts';
@@ -81,6 +82,7 @@ function requestTest(template: UrlTemplate, text: string): ContentTest {
     label.startsWith(`${template.method} /`) &&
     match({ method: template.method, path: label.slice(template.method.length + 1), query: null }) !== null;
   return (event) => {
+    if (event.span?.convention !== undefined && namesOtherOperation(text, event)) return null;
     const captures = match(requestOf(event));
     if (captures !== null) return captures;
     if (event.label === text) return NOTHING_CAPTURED;
@@ -88,6 +90,12 @@ function requestTest(template: UrlTemplate, text: string): ContentTest {
     if (event.span === undefined || template.except !== undefined) return null;
     return event.span.labels.some(isRequest) ? NOTHING_CAPTURED : null;
   };
+}
+
+/** Whether the text of an arrow, such as `POST /graphql mutation Pay`, names another operation on the same URL. */
+function namesOtherOperation(text: string, { label, span }: TraceEvent): boolean {
+  const operation = conventionOf(span).operationIn?.(text)?.toLowerCase();
+  return operation !== undefined && ![label, ...(span?.labels ?? [])].some((one) => one.toLowerCase() === operation);
 }
 
 /** The method, path and query of an event, from its HTTP attributes or else its label. */
