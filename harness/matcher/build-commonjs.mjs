@@ -12,7 +12,7 @@ const options = {
   outdir: 'dist/cjs',
   logLevel: 'warning',
   // These have CommonJS builds of their own.
-  external: ['@grpc/grpc-js', 'fast-check', 'protobufjs', 'tsx'],
+  external: ['fast-check', 'protobufjs', 'tsx'],
   minifyWhitespace: true,
   lineLimit: 200,
   // Jest supports import() only with a flag.
