@@ -1,4 +1,5 @@
 // npm run test:oversized: sends oversized input to `listen` and `check -- COMMAND`, each with a 256 MB heap.
+// It takes about two minutes.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
@@ -35,6 +36,7 @@ async function expectQuick(name: string, status: number, send: () => Promise<num
   assert.equal(await send(), status, name);
   const tookMs = Math.round(performance.now() - startMs);
   slowestMs = Math.max(slowestMs, tookMs);
+  console.log(`${name}: ${status} after ${tookMs} ms`);
   assert(tookMs < REFUSAL_MS_MAX, `${name} took ${tookMs} ms`);
 }
 
