@@ -53,12 +53,12 @@ export async function runProgram(world: Io, args: readonly string[], version: st
   };
   try {
     const code = await parseAndRun({ io: observed, unmaskedOut: world.out }, args, version);
-    if (
-      code === 'usage-error' ||
-      (code === EXIT_AUTHOR_ERROR && !run.isReported && VERDICT_COMMANDS.has(args[0] ?? ''))
-    )
-      await (await import('./gate/failed-run.ts')).reportFailedRun(io, args, run);
-    return code === 'usage-error' ? EXIT_AUTHOR_ERROR : code;
+    const isUsageError = code === 'usage-error';
+    // An interrupted command is an error too, but has the exit code of its signal.
+    const hasFailed = code === EXIT_AUTHOR_ERROR || (code !== 0 && run.errors.length > 0);
+    if (isUsageError || (hasFailed && !run.isReported && VERDICT_COMMANDS.has(args[0] ?? '')))
+      await (await import('./gate/failed-run.ts')).reportFailedRun(io, args, { ...run, isUsageError });
+    return isUsageError ? EXIT_AUTHOR_ERROR : code;
   } finally {
     setCustomSecrets();
   }

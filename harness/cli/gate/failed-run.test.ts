@@ -54,3 +54,26 @@ test('a failed run replaces no file that is not a report', async () => {
   expect(await runProgram(captureIo(), ['check', spec, '--junit', notes], '0')).toBe(2);
   expect(readFileSync(notes, 'utf8')).toBe('mine');
 });
+
+test.each([
+  ['CLI418: unknown option', '--trase', trace],
+  ['missing:1 CLI101', '--trace', join(folder, 'missing')],
+  ['CLI415: the command failed with exit code 1', '--quiet-period', '0', '--', 'false'],
+])('a shard that ends with %s replaces its earlier pass, and merge gives the reason', async (text, ...args) => {
+  const result = join(folder, 'shard.json');
+  expect(await runProgram(captureIo(), ['check', spec, '--save-result', result, '--trace', trace], '0')).toBe(0);
+  expect(await runProgram(captureIo(), ['check', spec, '--save-result', result, ...args], '0')).toBe(2);
+  const io = captureIo();
+  expect(await runProgram(io, ['merge', result], '0')).toBe(2);
+  expect(io.complained()).toContain(text);
+});
+
+test('a listener with a mistyped flag keeps the earlier result, and the error is masked in it', async () => {
+  const result = join(folder, 'listener.json');
+  await runProgram(captureIo(), ['check', spec, '--save-result', result, '--trace', trace], '0');
+  await runProgram(captureIo(), ['listen', spec, '--save-result', result, '--url=https://me:hunter2@host'], '0');
+  expect(readFileSync(result, 'utf8')).not.toContain('hunter2');
+  const io = captureIo();
+  expect(await runProgram(io, ['merge', result], '0')).toBe(2);
+  expect(io.printed()).toContain('1 instance');
+});

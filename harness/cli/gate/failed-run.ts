@@ -1,4 +1,4 @@
-/** The reports of a run that ends with exit code 2 before it has a verdict. */
+/** The reports of a run that fails or is interrupted before it has a verdict. */
 import { stat } from 'node:fs/promises';
 import type { Diagnostic } from '../../diagnostics/index.ts';
 import { judgeRun } from '../../verdict/index.ts';
@@ -13,11 +13,13 @@ export interface Failure {
   readonly errors: readonly Diagnostic[];
   /** The last text, which is the error if there are no diagnostics. */
   readonly lastText: string;
+  /** The arguments could not be parsed, so the command never started. */
+  readonly isUsageError: boolean;
 }
 
 /**
- * Removes stale reports, and writes the errors as JSON and JUnit if those were requested. It reads the raw arguments,
- * because the failure may be that they cannot be parsed.
+ * Removes stale reports, and writes the errors to JSON, JUnit and the result file if those were requested. It reads the raw
+ * arguments, because the failure may be that they cannot be parsed.
  */
 export async function reportFailedRun(io: Io, args: readonly string[], failure: Failure): Promise<void> {
   const [name = ''] = args;
@@ -36,6 +38,12 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   await removeStaleReports(configured?.reportFiles ?? []);
 
   const errors = failure.errors.length > 0 ? [...failure.errors] : [usageError(failure.lastText)];
+  const [result] = name === 'check' || name === 'listen' ? valuesOf('save-result') : [];
+  if (result !== undefined && !result.startsWith('-')) {
+    const { markUnfinished, explainUnfinished } = await import('../live/save-result.ts');
+    if (failure.isUsageError) await markUnfinished(result, { keepsEarlier: name === 'listen' });
+    await explainUnfinished(result, errors);
+  }
   const input = {
     run: { ...judgeRun([]), outcome: 'inconclusive' as const },
     diagrams: [],

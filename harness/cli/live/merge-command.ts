@@ -81,8 +81,8 @@ const unfinishedError = ({ file }: NamedResult): Diagnostic =>
   problem(
     'CLI427',
     file,
-    'this result is unfinished: its listener was killed or is still running, so traces may be missing',
-    'stop listeners with SIGTERM before merging',
+    'this result is unfinished: its listener is still running, or was killed in this or an earlier run, so traces may be missing',
+    'stop listeners with SIGTERM before merging; to forget an earlier kill, delete the file before the next start',
   ).problem;
 
 async function readShards(paths: readonly string[]): Promise<Read<readonly NamedResult[]>> {

@@ -3,6 +3,7 @@ import { stat } from 'node:fs/promises';
 import { emptyResult, type StreamedCheck } from '../../checker/index.ts';
 import type { Diagnostic } from '../../diagnostics/index.ts';
 import { planOfResult, specResultOf } from '../../live/index.ts';
+import { maskData } from '../../secrets/index.ts';
 import { exists, problem, writeText } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import { readStart } from '../input/file-start.ts';
@@ -20,6 +21,7 @@ import {
 
 /** The error in the result of a run that has not checked anything yet. */
 export const NOT_STARTED = 'CLI425';
+const CARRIED_ERRORS_MAX = 5;
 
 /**
  * Marks the result file as unfinished before anything else can fail, so that `merge` notices a run that writes no result.
@@ -42,6 +44,19 @@ export async function markUnfinished(
   );
   const diagnostics = [...withoutStartMark(result).diagnostics, error];
   // An unwritable file is reported when the run checks its outputs.
+  await writeText(file, savedResultText({ ...result, diagnostics }));
+}
+
+/** Puts the errors that ended a run into its unfinished result, so that `merge` can report them. */
+export async function explainUnfinished(file: string, errors: readonly Diagnostic[]): Promise<void> {
+  const result = (await isResultFile(file)) ? await readResult(file) : null;
+  if (result === null || 'problem' in result || !result.diagnostics.some(({ code }) => code === NOT_STARTED)) return;
+  const marks = errors.slice(0, CARRIED_ERRORS_MAX).map((error) => {
+    const location = error.file.startsWith('<') ? '' : `${error.file}:${error.line} `;
+    const message = `the run that writes this result failed with ${location}${error.code}: ${error.message}`;
+    return { ...error, code: NOT_STARTED, file, line: 1, column: 1, message };
+  });
+  const diagnostics = [...withoutStartMark(result).diagnostics, ...maskData(marks)];
   await writeText(file, savedResultText({ ...result, diagnostics }));
 }
 

@@ -69,7 +69,7 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   if ('problem' in recorded) return rawTraceOf(recorded);
   const { failure, diagnostics } = recorded;
   if (recording.spanCount === 0)
-    return { ...rawTraceOf(await noSpans(receiver, recording, options.command), diagnostics), failure };
+    return { ...rawTraceOf(await noSpans(receiver, recording, { ...options, failure }), diagnostics), failure };
   const input = await recording.spool.finish(saveTrace ?? RECEIVER_SOURCE);
   if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input, diagnostics), failure };
   return { ...rawTraceOf((await save(input, saveTrace)) ?? input, diagnostics), files: [saveTrace], failure };
@@ -99,7 +99,7 @@ async function record(
   const diagnostics = ended.survivors.length === 0 ? [] : [survivorWarning(ended.survivors)];
   if (ended.failure === null) return { diagnostics };
   await recording.write(lossDocument(`${ended.failure}, so spans may be missing`));
-  const hint = 'see its output above; the run fails even if the spans conform';
+  const hint = "see the command's output; the run fails even if the spans conform";
   const error = problem('CLI415', COMMAND_SOURCE, ended.failure, hint).problem;
   return { diagnostics, failure: { error, exitCode: interruption.code() ?? EXIT_AUTHOR_ERROR } };
 }
@@ -121,7 +121,7 @@ async function awaitLateSpans(
 async function noSpans(
   { counts }: Receiver,
   { firstRejection }: Recording,
-  command?: readonly string[],
+  { command, failure }: Pick<TraceOptions, 'command'> & { readonly failure: RawTrace['failure'] },
 ): Promise<Problem> {
   const clues = [
     firstRejection,
@@ -129,11 +129,12 @@ async function noSpans(
     counts.unauthorized > 0 && 'requests had no valid token',
     counts.otherSignals > 0 && 'metrics or logs did arrive',
   ].filter((clue) => typeof clue === 'string');
+  const steps = noSpansHint(command ?? [], command === undefined ? [] : await readdir('.').catch(() => []));
   return problem(
     'CLI414',
     RECEIVER_SOURCE,
     ['no spans were received', ...clues].join('; '),
-    noSpansHint(command ?? [], command === undefined ? [] : await readdir('.').catch(() => [])),
+    failure === undefined ? steps : `the command may have ended before it sent any; otherwise, ${steps}`,
   );
 }
 

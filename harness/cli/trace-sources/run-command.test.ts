@@ -96,8 +96,8 @@ describe('in this process', () => {
 
 describe('as a process', () => {
   /** Every process of the command holds the error stream open, so its end shows that all of them have ended. */
-  async function startCli(traps: string) {
-    const child = spawn(process.execPath, [BUILT_CLI, 'check', SPEC, '--', ...nested(traps)], {
+  async function startCli(traps: string, ...flags: string[]) {
+    const child = spawn(process.execPath, [BUILT_CLI, 'check', SPEC, ...flags, '--', ...nested(traps)], {
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     const [exited, output] = [once(child, 'exit'), text(child.stderr)];
@@ -113,6 +113,14 @@ describe('as a process', () => {
     expect(await exited).toEqual([130, null]);
     clearInterval(again);
     expect(await output).toContain('press Ctrl-C again');
+  });
+
+  test('SIGTERM before any span still writes JUnit, and blames the command before the SDK', async () => {
+    const junit = join(folder, 'junit.xml');
+    const { child, exited } = await startCli('', '--quiet-period', '0', '--junit', junit);
+    child.kill('SIGTERM');
+    expect(await exited).toEqual([143, null]);
+    expect(readFileSync(junit, 'utf8')).toMatch(/hint: the command may have ended[^]*the command was interrupted/);
   });
 
   test('the command does not survive SIGKILL of asdrawn', async () => {
