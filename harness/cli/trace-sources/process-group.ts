@@ -31,7 +31,7 @@ export function startGroup(
 ): ProcessGroup {
   const [program = '', ...args] = command;
   const options: SpawnOptions = { env, stdio: ['inherit', STDERR, STDERR] };
-  if (platform !== 'win32') return posixGroup(start(program, args, { ...options, detached: true }));
+  if (platform !== 'win32') return posixGroup(() => start(program, args, { ...options, detached: true }));
   // cmd.exe does not understand Node's \" for a quote. With /s, it removes the outer quotes and runs the rest as it is.
   const isShellLine = command.slice(0, -1).join(' ') === WINDOWS_SHELL.join(' ');
   const leader = isShellLine
@@ -59,7 +59,25 @@ function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGrou
   };
 }
 
-function posixGroup(leader: ChildProcess): ProcessGroup {
+/** No handler runs on SIGKILL, so this process reads the group's ID, and kills the group if the pipe closes without a second line. */
+function startGuard(): ChildProcess {
+  const guard = spawn('/bin/sh', ['-c', 'read group && { read line || kill -s KILL -- -$group; }'], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  }).on('error', () => undefined);
+  guard.stdin?.on('error', () => undefined);
+  return guard;
+}
+
+function posixGroup(startLeader: () => ChildProcess): ProcessGroup {
+  const guard = startGuard();
+  let leader: ChildProcess | undefined;
+  try {
+    leader = startLeader();
+  } finally {
+    if (leader?.pid === undefined) guard.stdin?.end();
+    else guard.stdin?.write(`${leader.pid}\n`);
+  }
   const { pid } = leader;
   if (pid === undefined) return { leader, signal: () => undefined, members: () => [], release: () => undefined };
   const signal = (name: NodeJS.Signals | 0): boolean => {
@@ -69,12 +87,6 @@ function posixGroup(leader: ChildProcess): ProcessGroup {
       return false;
     }
   };
-  // No handler runs on SIGKILL, so another process waits for our end of a pipe to close.
-  const guard = spawn('/bin/sh', ['-c', `read line || kill -s KILL -- -${pid}`], {
-    detached: true,
-    stdio: ['pipe', 'ignore', 'ignore'],
-  }).on('error', () => undefined);
-  guard.stdin?.on('error', () => undefined);
   // The group has left the terminal's session, so Ctrl-Z and resizing reach it only through us.
   const handlers = Object.entries({
     exit: () => signal('SIGKILL'),

@@ -124,7 +124,9 @@ describe('as a process', () => {
   });
 
   test('the command does not survive SIGKILL of asdrawn', async () => {
-    const { child, output } = await startCli('');
+    const { child, output } = await startCli("trap 'touch managed' WINCH");
+    // A forwarded signal shows that asdrawn has finished starting the command.
+    while (!existsSync(join(folder, 'managed'))) await delay(10, child.kill('SIGWINCH'));
     child.kill('SIGKILL');
     expect(await output).toBe('');
   });

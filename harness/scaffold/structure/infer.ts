@@ -83,7 +83,7 @@ function verified(diagram: Diagram, problem: MappingProblem, draft: Draft, trace
   };
 }
 
-/** Two signs must show that the sample is this flow: the first label, the other labels, few undrawn calls, a large exact fit, the participants. */
+/** Two signs must show that the sample is this flow: the first label, the other labels, few undrawn calls, a large exact fit. */
 function isShapeOnly(problem: MappingProblem, { mapping, entries }: Draft): boolean {
   const labels = problem.arrows.flatMap((arrow, at) => {
     const choice = mapping.choices[at];
@@ -94,8 +94,6 @@ function isShapeOnly(problem: MappingProblem, { mapping, entries }: Draft): bool
     similar[0],
     similar.filter(Boolean).length * 3 >= labels.length,
     undrawnCalls(problem, mapping) * 3 <= labels.length,
-    [...mapping.names].filter(([lifeline, name]) => problem.nameSimilarity(lifeline, name) >= 0.5).length >= 4 &&
-      !entries.some(isOpen),
     labels.length >= 5 && undrawnCalls(problem, mapping) === 0 && !entries.some(isOpen),
   ];
   return labels[0]?.isExact !== true && signs.filter(Boolean).length < 2;
