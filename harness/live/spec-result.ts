@@ -77,7 +77,8 @@ export class ResultSum {
 export function withFewerDetails(result: SpecResult, count: number): SpecResult {
   const seen = new Map<string, number>();
   const instances = result.partition.instances.map((instance) => {
-    const { alignment, excerpt, ...rest } = instance;
+    const { excerpt, ...rest } = instance;
+    delete rest.alignment;
     seen.set(rest.outcome, (seen.get(rest.outcome) ?? 0) + 1);
     if ((seen.get(rest.outcome) ?? 0) <= count) return instance;
     const shown = excerpt.find(({ violating }) => violating) ?? excerpt.at(-1);

@@ -1,7 +1,6 @@
 import { SEARCH_MS } from './limits.ts';
 
 /** A trace ID in OTLP/JSON or Zipkin JSON, or in protobuf, where the span ID follows it. */
-// eslint-disable-next-line no-control-regex -- these are protobuf tags and lengths
 const TRACE_ID = /"trace(?:Id|_id)"\s{0,4}:\s{0,4}"([\da-fA-F]{32})"|\n\x10([^]{16})\x12\x08/g;
 const MATCH_CHARS_MAX = 64;
 const SLICE_BYTES = 256 * 1024;

@@ -36,7 +36,7 @@ export function matchEvents(contract: Contract, trace: Trace): (MatchResult | un
   for (const one of prepared) {
     // The span of a tool becomes a call and a reply.
     const [call, match] = [matches.get(one.original ?? one), traceMatcher.label(one.event)];
-    const messages = [...(call?.messages ?? []), ...(match?.messages ?? [])];
+    const messages = [...(call?.messages ?? []), ...match.messages];
     matches.set(one.original ?? one, call === undefined ? match : { ...call, messages });
   }
   return trace.events.map((sourced) => matches.get(sourced));

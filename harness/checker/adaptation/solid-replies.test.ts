@@ -4,14 +4,15 @@ import { readDocument } from '../../dialects/index.ts';
 import { simulatedSpans } from '../../testing/index.ts';
 import { check } from '../index.ts';
 
-const { http, seq, sql, traceOf } = simulatedSpans;
+const { http, sql, traceOf } = simulatedSpans;
 
-function checked(source: string, ...actions: ReturnType<typeof seq>[]) {
+function checked(source: string, ...actions: ReturnType<typeof simulatedSpans.seq>[]) {
   const diagram = readDocument(`sequenceDiagram\nUser->>shop: POST /buy\n${source}\n`, 'flow.mmd').value[0]!;
   return check(compileContract(diagram, []).value, traceOf([http('shop POST /buy', ...actions)]));
 }
 
-const charge = (status = 200, ...body: ReturnType<typeof seq>[]) => http(`bank POST /charges ${status}`, ...body);
+const charge = (status = 200, ...body: ReturnType<typeof simulatedSpans.seq>[]) =>
+  http(`bank POST /charges ${status}`, ...body);
 const CALL = 'shop->>bank: POST /charges';
 
 test('a solid prose arrow back to the caller is the reply, and the verdict says so', () => {

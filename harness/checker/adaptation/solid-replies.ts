@@ -54,6 +54,8 @@ export function withSolidReplies(contract: Contract, callOf: ReadonlyMap<number,
   return { ...contract, messages };
 }
 
-function withoutOrReply({ match: { orReply, ...match } }: ContractMessage): ContractMessage['match'] {
-  return match;
+function withoutOrReply({ match }: ContractMessage): ContractMessage['match'] {
+  const copy = { ...match };
+  delete copy.orReply;
+  return copy;
 }

@@ -6,8 +6,8 @@ import { readDocument } from '../../dialects/index.ts';
 import { simulatedSpans } from '../../testing/index.ts';
 import { firstBinding } from '../index.ts';
 
-const { chat, http, internal, publish, redis, seq, sql, tool, traceOf } = simulatedSpans;
-type Action = ReturnType<typeof seq>;
+const { chat, http, internal, publish, redis, sql, tool, traceOf } = simulatedSpans;
+type Action = ReturnType<typeof simulatedSpans.seq>;
 
 const runs = (request: (n: number) => Action) => traceOf([0, 1, 2].map(request));
 const post = (...steps: Action[]) => runs(() => http('notes POST /notes 201', ...steps));
