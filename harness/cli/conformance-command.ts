@@ -1,6 +1,7 @@
 import { check } from '../checker/index.ts';
 import { printable } from '../diagnostics/index.ts';
 import { adaptScenario } from '../kubernetes/index.ts';
+import { maskData } from '../secrets/index.ts';
 import {
   loadSystem,
   play,
@@ -12,7 +13,6 @@ import {
 } from '../system/index.ts';
 import {
   judgeRun,
-  neverSeen,
   specWithMissingEvidence,
   withUncheckedNotes,
   type RunVerdict,
@@ -26,6 +26,7 @@ import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { failedInvariant, scenarioView } from './scenario-view.ts';
 import { shellWord } from './shell-word.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
+import { endpointHints, requestHint } from './target/hints.ts';
 import { targetFiles, targetFlags, type TargetOptions } from './target/options.ts';
 import { defaultScenario, withShippedSpecs } from './target/shipped-specs.ts';
 import { targetSystem } from './target/target-system.ts';
@@ -76,7 +77,8 @@ export async function conformanceCommand(io: Io, specs: readonly string[], flags
     );
     return interrupted;
   }
-  if (played.kind === 'failed') return fail(io, system.external === true ? { ...played, hint: TARGET_HINT } : played);
+  if (played.kind === 'failed')
+    return fail(io, system.external === true ? { ...played, hint: requestHint(played.message) } : played);
   if (tell(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   return checkAndReport(
     io,
@@ -84,9 +86,6 @@ export async function conformanceCommand(io: Io, specs: readonly string[], flags
     options,
   );
 }
-
-const TARGET_HINT =
-  'the target must let this user create, change and delete namespaces, pods, replica sets and deployments; --scenario can leave out steps';
 
 async function loadScenario(file: string): Promise<Scenario | Failure | Problem> {
   const text = await readText(file);
@@ -118,10 +117,8 @@ async function checkAndReport(
 ): Promise<number> {
   const { trace, stuck, diagnostics } = played;
   const complete = stuck === null && trace.ended && !hasLostEvents(diagnostics);
-  const parts = uncheckedParts(
-    loaded.specs.map(({ contract }) => contract),
-    trace,
-  );
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  const parts = uncheckedParts(contracts, trace);
   const checked = loaded.specs.map(({ contract }) =>
     check(contract, parts.skipped.has(contract) ? { ...trace, events: [] } : trace, {
       complete,
@@ -141,13 +138,9 @@ async function checkAndReport(
   if (code !== 0 && isAuditLog && (options.bindings ?? options.binding) === undefined) {
     io.err('hint: the trace is an audit log; for the Kubernetes diagrams, add --bindings audit\n');
   }
-  if (
-    code !== 0 &&
-    options.endpoint !== undefined &&
-    run.failedInvariants === undefined &&
-    run.specs.some((spec) => neverSeen(spec).length > 0)
-  )
-    io.err(`hint: ${io.command} validate --endpoint URL names the events and attributes that the trace lacks\n`);
+  if (code !== 0 && options.endpoint !== undefined) {
+    for (const hint of maskData(endpointHints(io.command, contracts, played))) io.err(`hint: ${printable(hint)}\n`);
+  }
   return code;
 }
 

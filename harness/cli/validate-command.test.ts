@@ -48,6 +48,10 @@ test('a trace with an event for every arrow is valid', async () => {
   expect(await validate({})).toEqual({ code: 0, text: expect.stringContaining('5 of 5 events found') });
 });
 
+test('a trace without any parent is valid, because the checker infers them', async () => {
+  expect((await validate({ save: { parent: undefined } })).code).toBe(0);
+});
+
 test.each<[Record<string, object>, number, string]>([
   [{ notify: { to: 'Runner' } }, 6, 'the trace has no participant named Worker'],
   [{ notify: { from: 'User' } }, 6, 'no event goes from Api to Worker'],
@@ -63,6 +67,7 @@ test.each<[Record<string, object>, number, string]>([
   ],
   [{ posted: { status: 200 } }, 5, 'and the status 201'],
   [{ saved: { replyTo: 'post' } }, 4, 'the id of a call of line 3 as its replyTo'],
+  [{ save: { parent: undefined }, notify: { parent: 'hop' } }, 3, 'the id of an event of line 2 as its parent'],
   [{ notify: without('job.id') }, 6, 'job.id, or a parent with it, so its instance is unknown'],
 ])('%j is the only problem, at line %i: %s', async (changes, line, problem) => {
   const { code, text } = await validate(changes, '--json');

@@ -47,7 +47,16 @@ export function findMissing(contract: Contract, trace: Trace): SpecGaps {
     all.filter((one) => eventsOf(one).length === 0),
   ];
   const keys = keyTest(contract, trace, matches);
-  const uncorrelated = seen.flatMap((required) => keys(required, eventsOf(required)));
+  const recordsParents = trace.events.some(hasParent);
+  const uncorrelated = seen.flatMap((required) => {
+    const matched = eventsOf(required);
+    // The checker infers parents only if the trace has none. Otherwise an event without one fits inside any call.
+    const lacksParent =
+      recordsParents && required.cause !== null && required.message.kind !== 'reply' && !matched.some(hasParent);
+    return lacksParent
+      ? [{ required, problem: parentProblem(contract, required), attributes: [], closest: matched[0] }]
+      : keys(required, matched);
+  });
   const explained = unseen
     .filter(({ cause }) => !unseen.some(({ message }) => message.index === cause))
     .map((required) => explainMissing(contract, required, trace));
@@ -57,6 +66,14 @@ export function findMissing(contract: Contract, trace: Trace): SpecGaps {
     missing: [...explained, ...uncorrelated].sort((a, b) => a.required.message.index - b.required.message.index),
   };
 }
+
+const hasParent = ({ event }: SourcedEvent): boolean => event.parent !== undefined;
+
+const causeName = (contract: Contract, { cause }: RequiredEvent): string =>
+  placeName(contract, contract.drawn[contract.messages[cause ?? -1]?.drawn ?? -1]);
+
+const parentProblem = (contract: Contract, required: RequiredEvent): string =>
+  `no such event has the id of an event of ${causeName(contract, required)} as its parent`;
 
 /** Narrows the events down one requirement at a time. The first requirement that none of them meets is the reason. */
 function explainMissing(contract: Contract, required: RequiredEvent, { events }: Trace): MissingEvent {
@@ -148,11 +165,10 @@ function contextProblem(contract: Contract, required: RequiredEvent): string {
     const origin = participantName(contract.lifelines[message.from ?? -1]?.traced ?? null);
     return `no earlier event from ${origin} to ${participantName(via.relays[0] ?? null)} has the same ${via.link}`;
   }
-  const other = placeName(contract, contract.drawn[contract.messages[cause ?? -1]?.drawn ?? -1]);
   const { status } = describeEvent(required);
   if (message.kind === 'reply')
-    return `no such event has the id of a call of ${other} as its replyTo${status === undefined ? '' : `, and the status ${status}`}`;
-  if (cause !== null) return `no such event has the id of an event of ${other} as its parent`;
+    return `no such event has the id of a call of ${causeName(contract, required)} as its replyTo${status === undefined ? '' : `, and the status ${status}`}`;
+  if (cause !== null) return parentProblem(contract, required);
   return 'the values in its label differ from those of its attributes';
 }
 
