@@ -81,7 +81,16 @@ describe('asdrawn fuzz', () => {
       const out = join(folder, 'jobs');
       const run = (jobs: string) => {
         rmSync(out, { recursive: true, force: true });
-        const flags = ['--mutant', 'accept-stale-update', '--json', '--keep-traces', '--out', out, '--jobs', jobs];
+        const flags = [
+          '--mutant',
+          'failed-bind-stays-assumed',
+          '--json',
+          '--keep-traces',
+          '--out',
+          out,
+          '--jobs',
+          jobs,
+        ];
         // Workers start much faster from the bundle than from the sources.
         const result = spawnSync(process.execPath, [BUILT_CLI, ...CREATE_POD, ...flags], { encoding: 'utf8' });
         const files = readdirSync(out, { recursive: true, encoding: 'utf8' })

@@ -84,12 +84,16 @@ function anyStart({ nodesMax, hasDelays, hasFaults }: ScenarioSpace): fc.Arbitra
       replyDelaysMs: delays,
       watchDelaysMs: delays,
       latencies: fc.array(fc.tuple(anyChannel, anyMs), { maxLength: 3 }),
+      stopMs: fc.oneof(fc.constant(0), between(100, 3_000)),
       choices: fc.array(fc.nat(7), { maxLength: 40, size: 'max' }),
     })
-    .map(({ latencies, choices, ...start }) => ({
+    .map(({ latencies, stopMs, choices, ...start }) => ({
       ...PLAIN_START,
       ...start,
-      ...(hasFaults && { latencyMs: Object.fromEntries(latencies), choices }),
+      ...(hasFaults && {
+        latencyMs: { ...Object.fromEntries(latencies), ...(stopMs > 0 && { 'runtime.stop': stopMs }) },
+        choices,
+      }),
     }));
 }
 
@@ -131,7 +135,7 @@ function toSteps(operations: readonly Operation[], space: ScenarioSpace): readon
     const created = createStep(operation, kind, `${NAME_PREFIXES[kind]}-${index + 1}`);
     const changes = target && changeSteps(operation, target, { index, space });
     if (changes === undefined) live = [...live, created];
-    else if (operation.verb === 'delete') live = live.filter((one) => one !== target);
+    else if (operation.verb === 'delete' || operation.verb === 'abandon') live = live.filter((one) => one !== target);
     const after: readonly Step[] = index === operations.length - 1 ? [{ do: 'settle' }] : pause;
     return [...faults.map(faultStep), ...(changes ?? [created]), ...after];
   });
@@ -167,10 +171,26 @@ function changeSteps(
     case 'delete':
       return [{ do: verb, kind, name, ...(isForced && kind === 'pod' && force) }];
     case 'replace':
-      // A pod that is deleted gracefully keeps its name until it has stopped.
-      return kind === 'pod' && target % 4 === 0
-        ? [{ do: 'delete', kind, name }, { do: 'settle' }, createStep(operation, kind, name)]
-        : [{ do: 'delete', kind, name, ...(kind === 'pod' && force) }, createStep(operation, kind, name)];
+      return [...removalSteps(operation, { kind, name }, space), createStep(operation, kind, name)];
+    case 'abandon':
+      return [
+        { do: 'delete', kind, name },
+        { ...createStep(operation, 'pod', `stray-${index + 1}`), app: name },
+      ];
+    case 'bad-rollout':
+      if (kind !== 'deployment') return undefined;
+      return [{ do: 'rollout', kind, name, ...(space.isSimulated && { unschedulable: true }) }];
+    case 'spike':
+      if (kind === 'pod') return undefined;
+      return [
+        { do: 'settle' },
+        ...(space.hasFaults
+          ? [{ do: 'fault', fault: 'restart', component: 'scheduler', ms: 2_000, skip: 0 } as const]
+          : []),
+        { do: 'scale', kind, name, replicas: Math.min(space.replicasMax, replicas + 4) },
+        { do: 'wait', ms: 30 + 20 * target },
+        { do: 'scale', kind, name, replicas },
+      ];
     case 'stray':
       return [{ ...createStep(operation, 'pod', `stray-${index + 1}`), app: name }];
     case 'cordon':
@@ -188,4 +208,28 @@ function changeSteps(
       if (verb === 'scale' || kind === 'replicaset') return [{ do: 'scale', kind, name, replicas }];
       return [{ do: 'rollout', kind, name, ...(verb === 'restart' && space.isSimulated && { restart: true }) }];
   }
+}
+
+/** Frees a name. A pod that is deleted gracefully keeps it until it has stopped, or until the user runs out of patience. */
+function removalSteps(
+  { target }: Operation,
+  object: Pick<CreateStep, 'kind' | 'name'>,
+  { hasFaults }: ScenarioSpace,
+): readonly Step[] {
+  const [graceful, forced] = [
+    { do: 'delete', ...object },
+    { do: 'delete', ...object, force: true },
+  ] as const;
+  // A watcher that lists again finds only the new object.
+  const component = object.kind === 'pod' ? 'kubelet' : 'controller-manager';
+  const unseen: readonly Step[] = hasFaults
+    ? [{ do: 'settle' }, { do: 'fault', fault: 'expire-watch', component, skip: 0 }]
+    : [];
+  if (target % 4 === 1) return [...unseen, object.kind === 'pod' ? forced : graceful];
+  if (object.kind !== 'pod') return [graceful];
+  if (target === 0) return [graceful, { do: 'settle' }];
+  if (target === 4) return [forced];
+  // The kubelet's next request about the old pod then arrives when the name belongs to the new one.
+  const slow: Step = { do: 'fault', fault: 'delay', channel: 'kubelet.request', ms: 1_000, skip: 0 };
+  return [...(hasFaults ? [slow] : []), graceful, { do: 'wait', ms: 50 * target }, forced];
 }

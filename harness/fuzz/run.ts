@@ -73,7 +73,9 @@ function allFindings(verdicts: readonly SpecVerdict[], invariants: readonly Fuzz
   const ofSpecs = verdicts.flatMap((verdict) =>
     findingsOf(verdict).map((finding) => ({ finding, at: firstViolationSeq(verdict) })),
   );
-  return [...ofSpecs, ...invariants.map((finding) => ({ finding, at: finding.events?.at(-1)?.seq ?? NO_TIME }))]
+  const timed = invariants.map((finding) => ({ finding, at: finding.events?.at(-1)?.seq ?? NO_TIME }));
+  // If one event breaks both, an invariant says more about the cause than a diagram does.
+  return [...timed.filter(({ at }) => at !== NO_TIME), ...ofSpecs, ...timed.filter(({ at }) => at === NO_TIME)]
     .filter(({ finding }) => finding.outcome === 'violates' || invariants.length === 0)
     .sort((a, b) => a.at - b.at)
     .map(({ finding }) => finding);

@@ -39,7 +39,7 @@ function withoutDangling(steps: readonly Step[]): readonly Step[] {
     if (step.do === 'create') return !live.has(name) && !leaving.has(name) && live.add(name).has(name);
     if (step.do !== 'delete') return live.has(name) || step.do === 'await';
     if (step.kind === 'pod' && step.force !== true && live.has(name)) leaving.add(name);
-    return live.delete(name);
+    return live.delete(name) || (step.force === true && leaving.delete(name));
   });
 }
 
@@ -59,6 +59,7 @@ const OPTIONAL_FIELDS = [
   'cpu',
   'graceSeconds',
   'nodeSelector',
+  'unschedulable',
   'restartPolicy',
   'strategy',
   'maxSurge',

@@ -14,7 +14,9 @@ import {
   type Settings,
 } from '../system/index.ts';
 
-/** `replace` deletes an object and creates another of the same name. `stray` creates a pod for a ReplicaSet to adopt. */
+/** `replace` deletes an object and creates another of the same name. `stray` creates a pod for a ReplicaSet to adopt,
+ * and `abandon` deletes the ReplicaSet just before that. `bad-rollout` switches to a template that cannot run.
+ * `spike` scales up and down again before the new pods run. */
 export type Verb =
   | 'create'
   | 'scale'
@@ -25,6 +27,9 @@ export type Verb =
   | 'restart'
   | 'replace'
   | 'stray'
+  | 'abandon'
+  | 'spike'
+  | 'bad-rollout'
   | 'cordon'
   | 'uncordon'
   | 'pause-rollout'
@@ -124,17 +129,18 @@ export const THEMES = {
   },
   scaling: {
     kinds: ['replicaset'],
-    verbs: ['scale', 'scale', 'scale', 'scale', 'evict', 'update', 'delete'],
+    verbs: ['scale', 'scale', 'scale', 'spike', 'spike', 'evict', 'update', 'delete'],
     faults: mostly(faultsOf('controller-manager')),
     replicas: weighted([12, fc.nat(5)], [1, between(6, 20)]),
   },
   rollouts: {
     kinds: ['deployment'],
-    verbs: ['rollout', 'rollout', 'rollout', 'restart', 'restart', 'scale', 'evict'],
+    verbs: ['rollout', 'rollout', 'rollout', 'restart', 'restart', 'bad-rollout', 'scale', 'evict'],
     faults: mostly(faultsOf('deployment-controller', 'deployment-controller', 'controller-manager')),
     settings: all(
       anyStrategy,
       weighted<Settings>([3, fc.constant({})], [1, fc.constant({ minReadySeconds: 10 })]),
+      weighted<Settings>([5, fc.constant({})], [1, fc.constant({ unschedulable: true })]),
       sometimes(fc.record({ revisionHistoryLimit: fc.nat(1) })),
     ),
     replicas: between(1, 5),
@@ -147,6 +153,31 @@ export const THEMES = {
     settings: all(anyPolicy, sometimes(fc.record({ graceSeconds: fc.constantFrom(5, 60) }))),
     replicas: between(1, 3),
     nodesMax: 2,
+  },
+  'failed starts': {
+    kinds: ['pod'],
+    verbs: ['create', 'create', 'create', 'delete'],
+    // A pod's start is about six messages to its kubelet, three of them from the runtime.
+    faults: weighted<Fault>(
+      [2, fc.record({ fault: fc.constant('runtime-error'), skip: fc.nat(3) })],
+      [2, fc.record({ fault: fc.constant('restart'), component: fc.constant('kubelet'), skip: fc.nat(6) })],
+      [1, fc.record({ fault: fc.constant('node-failure'), ms: downtimeMs, skip: fc.nat(6) })],
+      [
+        2,
+        fc.record({
+          fault: fc.constant('fail-request'),
+          component: fc.constantFrom('scheduler', 'scheduler', 'kubelet'),
+          status: fc.constantFrom(...REQUEST_FAILURES),
+          skip: fc.nat(2),
+        }),
+      ],
+      [2, fc.record({ fault: fc.constant('api-restart'), ms: anyMs, skip: fc.nat(4) })],
+      [1, containerExit],
+    ),
+    settings: fc.record({ restartPolicy: fc.constantFrom('Always', 'OnFailure', 'Never') }),
+    nodesMax: 1,
+    operationsMax: 4,
+    needsSimulation: true,
   },
   'reused names': {
     kinds: ['pod', 'pod', 'replicaset', 'replicaset', 'deployment'],
@@ -179,7 +210,7 @@ export const THEMES = {
   },
   adoption: {
     kinds: ['replicaset'],
-    verbs: ['stray', 'stray', 'stray', 'scale', 'scale', 'evict', 'replace', 'delete'],
+    verbs: ['stray', 'stray', 'stray', 'abandon', 'abandon', 'scale', 'scale', 'evict', 'replace', 'delete'],
     faults: weighted([3, faultsOf('controller-manager')], [1, containerExit], [1, anyFault]),
     settings: anyPolicy,
     replicas: fc.nat(3),

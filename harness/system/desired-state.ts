@@ -22,6 +22,8 @@ export interface Workload {
   readonly generation: number;
   /** The most pods that creation, scaling up and eviction can call for. */
   readonly creationsMax: number;
+  /** Whether the template selects no node. Undefined if it never did. */
+  readonly isUnschedulable: boolean | undefined;
   readonly isPaused: boolean;
   readonly isDeleted: boolean;
 }
@@ -38,14 +40,22 @@ export function desiredState(steps: readonly Step[]): readonly Workload[] {
     const before = workloads.get(key);
     if (step.do === 'create') {
       const replicas = kind === 'pod' ? 1 : (step.replicas ?? 1);
-      workloads.set(key, { kind, name, replicas, created: step, creationsMax: replicas, ...NEW });
+      workloads.set(key, {
+        kind,
+        name,
+        replicas,
+        created: step,
+        isUnschedulable: step.unschedulable,
+        creationsMax: replicas,
+        ...NEW,
+      });
     } else if (before !== undefined) workloads.set(key, { ...before, ...changeOf(before, step) });
   }
   return [...workloads.values()];
 }
 
 function changeOf(
-  { replicas, image, counter, creationsMax, restarts, generation, isPaused }: Workload,
+  { replicas, image, counter, creationsMax, restarts, generation, isPaused, isUnschedulable }: Workload,
   step: Extract<Step, { kind: Kind }>,
 ): Partial<Workload> {
   switch (step.do) {
@@ -58,6 +68,7 @@ function changeOf(
     case 'rollout':
       return {
         generation: generation + 1,
+        isUnschedulable: step.unschedulable ?? (isUnschedulable === undefined ? undefined : false),
         ...(step.restart ? { restarts: restarts + 1 } : { image: image === 0 ? 1 : 0 }),
       };
     case 'pause-rollout':

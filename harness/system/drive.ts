@@ -86,7 +86,12 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
       return client.send('PATCH', `${client.path(step.kind, step.name)}/scale`, { spec: { replicas: step.replicas } });
     case 'rollout': {
       const workload = desiredState(history).find(({ kind, name }) => kind === step.kind && name === step.name);
-      const template = workload ?? { created: { ...step, do: 'create' }, restarts: 0, image: 1 };
+      const template = workload ?? {
+        created: { ...step, do: 'create' },
+        restarts: 0,
+        image: 1,
+        isUnschedulable: undefined,
+      };
       return client.send(
         'PATCH',
         client.path(step.kind, step.name),
@@ -112,7 +117,10 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
     case 'evict':
       return evict(client, step);
     case 'delete':
-      return client.send('DELETE', client.path(step.kind, step.name), deleteOptions(step));
+      return client.send('DELETE', client.path(step.kind, step.name), deleteOptions(step)).catch((error: unknown) => {
+        // Forcing a deletion that has begun may come too late.
+        if (step.force !== true || !hasStatus(error, 404)) throw error;
+      });
     case 'wait':
       return wait(driver, step.ms);
     case 'fault':
@@ -204,7 +212,7 @@ async function readCluster({ system, client }: Driver, history: readonly Step[])
     pod: await client.list('pod'),
   };
   // Other scenarios must run on an API that serves no nodes.
-  const nodes = history.some((step) => 'cpu' in step || 'nodeSelector' in step || 'node' in step)
+  const nodes = history.some((step) => ['cpu', 'nodeSelector', 'unschedulable', 'node'].some((key) => key in step))
     ? await client.list('node')
     : [];
   return { objects, nodes, images: client.images, containers: await system.containers?.() };

@@ -3,13 +3,15 @@ export const COMPONENTS = ['scheduler', 'kubelet', 'controller-manager', 'deploy
 export type ComponentName = (typeof COMPONENTS)[number];
 
 /** A class of messages that share a latency. */
-export type Channel = `${ComponentName}.${'request' | 'reply' | 'watch'}` | 'store' | 'store.watch' | 'runtime';
+export type Channel =
+  `${ComponentName}.${'request' | 'reply' | 'watch'}` | 'store' | 'store.watch' | 'runtime' | 'runtime.stop';
 
 export const CHANNELS: readonly Channel[] = [
   ...COMPONENTS.flatMap((name) => [`${name}.request`, `${name}.reply`, `${name}.watch`] as const),
   'store',
   'store.watch',
   'runtime',
+  'runtime.stop',
 ];
 
 /** Faults that affect one component. */

@@ -73,6 +73,11 @@ export const INVARIANT_TABLE = {
       'No component deletes an object without a reason: its owner is gone, it is an excess replica, or it is an empty revision beyond the history limit.',
     needs: [],
   },
+  'live-owners-adopt': { requirement: 'A ReplicaSet that was deleted adopts no pod.', needs: [] },
+  'watch-versions': {
+    requirement: 'The object in a watch event has the version of the change, also for a deletion.',
+    needs: ['k8s.object.resource_version'],
+  },
   'same-object': {
     requirement: 'A request for one object never changes a later object of the same name.',
     needs: ['k8s.pod.uid'],

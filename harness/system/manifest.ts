@@ -8,7 +8,7 @@ export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 export function manifestOf(step: CreateStep, image: string): unknown {
   const { kind, name, app = name, replicas = 1, minReadySeconds, revisionHistoryLimit } = step;
   const labels = { app };
-  const podSpec = podSpecOf(step, image);
+  const podSpec = podSpecOf(step, image, step.unschedulable);
   if (kind === 'pod') return { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec: podSpec };
   return {
     apiVersion: 'apps/v1',
@@ -26,17 +26,27 @@ export function manifestOf(step: CreateStep, image: string): unknown {
 }
 
 /** The merge patch that gives a deployment its current template. */
-export function templatePatchOf({ created, restarts }: Pick<Workload, 'created' | 'restarts'>, image: string): unknown {
+export function templatePatchOf(
+  { created, restarts, isUnschedulable }: Pick<Workload, 'created' | 'restarts' | 'isUnschedulable'>,
+  image: string,
+): unknown {
   const metadata = restarts === 0 ? undefined : { annotations: { [RESTARTS]: String(restarts) } };
-  return { spec: { template: { metadata, spec: podSpecOf(created, image) } } };
+  return { spec: { template: { metadata, spec: podSpecOf(created, image, isUnschedulable) } } };
 }
 
-function podSpecOf({ cpu, restartPolicy, graceSeconds, nodeSelector }: CreateStep, image: string): object {
+function podSpecOf(
+  { cpu, restartPolicy, graceSeconds, nodeSelector }: CreateStep,
+  image: string,
+  isUnschedulable: boolean | undefined,
+): object {
+  const node = isUnschedulable === true ? 'nowhere' : nodeSelector;
+  // In a merge patch, null removes the earlier selector.
+  const none = isUnschedulable === false ? null : undefined;
   const resources = cpu === undefined ? undefined : { requests: { cpu: String(cpu) } };
   return {
     containers: [{ name: 'main', image, resources }],
     restartPolicy,
-    nodeSelector: nodeSelector === undefined ? undefined : { [HOSTNAME_LABEL]: nodeSelector },
+    nodeSelector: node === undefined ? none : { [HOSTNAME_LABEL]: node },
     terminationGracePeriodSeconds: graceSeconds,
   };
 }

@@ -16,6 +16,8 @@ export interface Settings {
   readonly app?: string;
   /** Deployments only, like the remaining settings. */
   readonly strategy?: 'RollingUpdate' | 'Recreate';
+  /** The first template selects no node, so its pods never become available. */
+  readonly unschedulable?: true;
   readonly maxSurge?: number | string;
   readonly maxUnavailable?: number | string;
   readonly minReadySeconds?: number;
@@ -41,7 +43,13 @@ export type Step =
   /** `force` deletes a pod without a grace period. */
   | { readonly do: 'delete'; readonly kind: Kind; readonly name: string; readonly force?: true }
   /** Switches the pod template to the other image or, with `restart`, to a template that it never had. */
-  | { readonly do: 'rollout'; readonly kind: 'deployment'; readonly name: string; readonly restart?: true }
+  | {
+      readonly do: 'rollout';
+      readonly kind: 'deployment';
+      readonly name: string;
+      readonly restart?: true;
+      readonly unschedulable?: true;
+    }
   /** Deletes one pod of the workload, if it has any. */
   | { readonly do: 'evict'; readonly kind: 'replicaset' | 'deployment'; readonly name: string; readonly force?: true }
   /** `node` counts from 0, and wraps around. With `taint`, a NoSchedule taint closes the node. */
@@ -138,7 +146,7 @@ function readStart(value: unknown): StartOptions | string {
 function readStep(value: unknown): Step | string {
   if (!isRecord(value)) return 'a step is an object {do, …}';
   const { kind, name, replicas, component, pods, running, node } = value;
-  const flag = ['force', 'restart', 'taint'].find((key) => typeof (value[key] ?? false) !== 'boolean');
+  const flag = ['force', 'restart', 'taint', 'unschedulable'].find((key) => typeof (value[key] ?? false) !== 'boolean');
   if (flag !== undefined) return `${flag}: expected true or false`;
   const force = value['force'] === true && ({ force: true } as const);
   switch (value['do']) {
@@ -168,7 +176,13 @@ function readStep(value: unknown): Step | string {
       return { do: 'await', kind, name, pods, running };
     case 'rollout':
       return kind === 'deployment' && isText(name)
-        ? { do: 'rollout', kind, name, ...(value['restart'] === true && { restart: true }) }
+        ? {
+            do: 'rollout',
+            kind,
+            name,
+            ...(value['restart'] === true && { restart: true }),
+            ...(value['unschedulable'] === true && { unschedulable: true }),
+          }
         : 'rollout needs kind (deployment) and name';
     case 'pause-rollout':
     case 'resume-rollout':
@@ -218,6 +232,7 @@ const SETTINGS: Readonly<Record<keyof Settings, readonly [Rule, Kind?]>> = {
   restartPolicy: [oneOf(['Always', 'OnFailure', 'Never']), 'pod'],
   app: [['the name of a ReplicaSet', (value) => isText(value)], 'pod'],
   strategy: [oneOf(['RollingUpdate', 'Recreate']), 'deployment'],
+  unschedulable: [oneOf([true]), 'deployment'],
   maxSurge: [SHARE, 'deployment'],
   maxUnavailable: [SHARE, 'deployment'],
   minReadySeconds: [count(0, 60), 'deployment'],

@@ -13,6 +13,8 @@ export const API_SERVER_MUTANTS = [
   { name: 'accept-stale-update', does: 'accepts an update that is based on an old resourceVersion' },
   { name: 'watch-from-now', does: 'resumes a watch at the current revision, skipping the changes in between' },
   { name: 'ignore-write-conflict', does: 'reports success when the store rejects a write as conflicting' },
+  { name: 'delete-event-old-version', does: "gives a DELETED event the version of the object's last update" },
+  { name: 'watch-window-off-by-one', does: 'accepts a watch that is one revision older than its history' },
 ] as const satisfies readonly Mutant[];
 
 export type MutantName = (typeof API_SERVER_MUTANTS)[number]['name'];

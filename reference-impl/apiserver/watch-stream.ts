@@ -108,7 +108,12 @@ export class WatchStream {
       attributes: {
         'k8s.watch.type': event.type,
         'k8s.resource': this.#resource.name,
-        ...(revision === undefined ? {} : { 'etcd.revision': revision }),
+        ...(revision === undefined
+          ? {}
+          : {
+              'etcd.revision': revision,
+              'k8s.object.resource_version': textAt(event.object, 'metadata', 'resourceVersion') ?? '',
+            }),
         ...(event.type === 'ERROR' || event.type === 'BOOKMARK' ? {} : attributesOf(event.object)),
         ...statusOf(event.object),
         ...(startsDeletion === true ? { 'k8s.deletion.started': true } : {}),

@@ -67,9 +67,11 @@ export async function serveWatch(tools: WatchTools, request: WatchRequest): Prom
     for (const end of endings) end();
   });
   const after = from === 0 ? await sendPresent(tools, request, stream, selects) : from;
+  const isJustTooOld = tools.mutants.has('watch-window-off-by-one') && after === tools.cache.windowStart - 1;
+  const start = after + Number(isJustTooOld);
   const unsubscribe = (await isForgotten(tools, request, after))
     ? undefined
-    : tools.cache.subscribe(tools.mutants.has('watch-from-now') ? tools.cache.releasedRevision : after, (change) => {
+    : tools.cache.subscribe(tools.mutants.has('watch-from-now') ? tools.cache.releasedRevision : start, (change) => {
         for (const event of eventsOf(tools, change, request, selects)) {
           stream.send({
             event,
@@ -139,7 +141,10 @@ function eventsOf(
   const event = is
     ? watchEvent(was ? 'MODIFIED' : 'ADDED', after)
     : was
-      ? watchEvent('DELETED', atRevision(after ?? before, revision))
+      ? watchEvent(
+          'DELETED',
+          tools.mutants.has('delete-event-old-version') ? before : atRevision(after ?? before, revision),
+        )
       : undefined;
   if (event === undefined) return [];
   return tools.mutants.has('notify-twice') ? [event, event] : [event];

@@ -9,4 +9,11 @@ export const CONTROLLER_MUTANTS = [
   { name: 'miss-late-dependents', does: 'does not collect an object that appears after its owner was deleted' },
   { name: 'slow-start-overshoot', does: 'rounds up to a full batch when more than 15 pods are missing' },
   { name: 'rollout-ignores-max-unavailable', does: 'scales old ReplicaSets down before the new pods are available' },
+  { name: 'recreate-ignores-terminating', does: 'starts the new pods of a Recreate rollout while old ones terminate' },
+  { name: 'unhealthy-old-blocks-rollout', does: 'does not scale down an old ReplicaSet that has no available pod' },
+  { name: 'paused-does-not-scale', does: 'ignores the replica count of a paused deployment' },
+  { name: 'min-ready-never-rechecked', does: 'does not sync again when minReadySeconds has passed' },
+  { name: 'scale-down-kills-running', does: 'picks the pods to delete regardless of their state' },
+  { name: 'expectations-outlive-owner', does: "lets a recreated ReplicaSet inherit its predecessor's expectations" },
+  { name: 'deleted-owner-adopts', does: 'adopts a pod without confirming that the ReplicaSet still exists' },
 ] as const;

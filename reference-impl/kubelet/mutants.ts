@@ -9,4 +9,7 @@ export const KUBELET_MUTANTS = [
   { name: 'keep-unstarted-pod', does: 'never completes the deletion of a pod that it had not started' },
   { name: 'pull-not-awaited', does: 'creates a container while its image is still being pulled' },
   { name: 'restart-kills-containers', does: 'removes all containers after a restart, before it has listed their pods' },
+  { name: 'final-delete-without-uid', does: 'deletes a terminated pod by name alone' },
+  { name: 'created-container-never-started', does: 'does not retry a failed start if the restart policy is Never' },
+  { name: 'orphan-containers-kept', does: 'keeps the containers of pods that were deleted while it was down' },
 ] as const;

@@ -3,4 +3,6 @@ export const SCHEDULER_MUTANTS = [
   { name: 'bind-before-get', does: 'binds a pod before reading it' },
   { name: 'bind-twice', does: 'binds each pod twice' },
   { name: 'skip-pending-at-start', does: 'ignores pods that were already pending when it started' },
+  { name: 'failed-bind-stays-assumed', does: 'never schedules a pod again whose binding failed' },
+  { name: 'ended-pods-hold-capacity', does: 'counts finished pods against their node' },
 ] as const;

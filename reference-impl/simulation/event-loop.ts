@@ -87,6 +87,12 @@ export class EventLoop implements Clock {
     });
   }
 
+  /** Waits for the latency of a channel. Without any, it takes no delivery. */
+  wait(channel: Channel): Promise<void> {
+    const ms = this.#latencyOf(createLane(channel));
+    return ms === 0 ? Promise.resolve() : new Promise((resolve) => this.after(ms, resolve));
+  }
+
   isIdle(): boolean {
     return this.#lanes.size === 0 && this.#timers.every(({ isBackground }) => isBackground);
   }

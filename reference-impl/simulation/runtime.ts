@@ -57,7 +57,8 @@ export class SimulatedRuntime {
           this.#start(id);
         }),
       stopContainer: (id) =>
-        call(() => {
+        call(async () => {
+          await this.#world.loop.wait('runtime.stop');
           this.#exit(this.#find(id).id, EXIT_ON_SIGTERM);
         }),
       removeContainer: (id) => call(() => void this.#containers.delete(this.#find(id).id)),

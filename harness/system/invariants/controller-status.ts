@@ -54,10 +54,14 @@ export function wrongStatus({ kind, name, replicas, created }: Workload, { objec
   ];
 }
 
-/** The parts of a pod template that scenarios change. */
-function templateOf(workload: unknown): string {
-  const template = fieldAt(workload, 'spec', 'template');
-  return JSON.stringify([imageOf(template), fieldAt(template, 'metadata', 'annotations', RESTARTS)]);
+/** The parts of a pod, or of a workload's template, that scenarios change. */
+export function templateOf(object: unknown): string {
+  const template = fieldAt(object, 'spec', 'template') ?? object;
+  return JSON.stringify([
+    imageOf(template),
+    fieldAt(template, 'metadata', 'annotations', RESTARTS),
+    fieldAt(template, 'spec', 'nodeSelector'),
+  ]);
 }
 
 /** Checks the ReplicaSets of a deployment whose rollout is complete. */

@@ -102,3 +102,19 @@ function stagesDuring(pod: ClusterObject, from: number, to: number): readonly nu
   const versions = [versionAt(pod, from), ...pod.versions.filter(({ at }) => at > from && at <= to)];
   return versions.map((version) => (version?.owner === undefined ? -1 : stageOf(version)));
 }
+
+/** Finds an adoption by a ReplicaSet that was gone before the pod existed, or before the sync began. */
+export function* adoptionsByDeleted(history: History): Generator<Breach> {
+  for (const pod of versionsOf(history, 'pod')) {
+    const { owner, before, object, request } = pod;
+    if (owner === undefined || before === undefined || before.owner !== undefined) continue;
+    const removal = owner.versions.find(({ isGone }) => isGone);
+    const syncAt = history.events.findIndex(({ id }) => id !== undefined && id === request.event.parent);
+    // The controller must confirm its ReplicaSet after both. A deletion after that is a race that it cannot avoid.
+    if (removal !== undefined && removal.at < Math.max(object.versions[0]?.at ?? 0, syncAt))
+      yield {
+        message: `${nameOf(owner)} adopted ${nameOf(object)} after it was deleted`,
+        events: [eventOf(removal), request.event],
+      };
+  }
+}

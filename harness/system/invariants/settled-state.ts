@@ -3,7 +3,7 @@ import type { BrokenInvariant, NotChecked } from '../invariant-table.ts';
 import { HOSTNAME_LABEL } from '../manifest.ts';
 import type { Step } from '../scenario.ts';
 import { fieldAt } from '../user-client.ts';
-import { hasStatus, revisionOf, wrongRevisions, wrongStatus } from './controller-status.ts';
+import { hasStatus, revisionOf, templateOf, wrongRevisions, wrongStatus } from './controller-status.ts';
 import { limitsOf } from './rollouts.ts';
 import {
   appOf,
@@ -46,7 +46,8 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
 /** The invariants that need fields which this cluster does not write. */
 export function uncheckedInState({ objects: { replicaset, deployment } }: Snapshot): readonly NotChecked[] {
   const lacksStatus = replicaset.length > 0 && ![...replicaset, ...deployment].some(hasStatus);
-  const lacksRevisions = deployment.length > 0 && replicaset.every((one) => revisionOf(one) === undefined);
+  const lacksRevisions =
+    replicaset.some((one) => ownerOf(one) !== undefined) && replicaset.every((one) => revisionOf(one) === undefined);
   return [
     ...(lacksStatus ? [{ name: 'status-accurate', needs: ['status.observedGeneration'] }] : []),
     ...(lacksRevisions ? [{ name: 'revisions-tracked', needs: ['revision annotations'] }] : []),
@@ -106,11 +107,13 @@ function wrongReplicas(workload: Workload, snapshot: Snapshot): string[] {
   const all = podsOf(workload, snapshot);
   const pods = all.filter((pod) => !isDone(pod));
   const waiting = pods.filter((pod) => hasNoRoom(pod, snapshot)).length;
-  // A rollout cannot finish while its new pods have no room.
-  if ((kind === 'pod' && all.some(isDone)) || (kind === 'deployment' && waiting > 0)) return [];
+  // A rollout cannot finish while its new pods have no room. Old pods that have none must not hold it up.
+  const template = templateOf(snapshot.objects.deployment.find((one) => nameOf(one) === name));
+  const isBlocked = pods.some((pod) => hasNoRoom(pod, snapshot) && (workload.isPaused || templateOf(pod) === template));
+  if ((kind === 'pod' && all.some(isDone)) || (kind === 'deployment' && isBlocked)) return [];
   if (workload.isPaused) return wrongPausedReplicas(workload, pods, snapshot);
   const running = pods.filter((pod) => isRunning(pod) && imageOf(pod) === snapshot.images[image]).length;
-  if (pods.length === replicas && running + waiting === replicas) return [];
+  if (pods.length === replicas && running + (kind === 'deployment' ? 0 : waiting) === replicas) return [];
   return [`${kind} ${name}: ${replicas} desired, ${pods.length} existing, ${running} running the current image`];
 }
 

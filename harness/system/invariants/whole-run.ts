@@ -17,13 +17,16 @@ import {
   wrongDeletions,
   wrongGenerations,
 } from './objects.ts';
-import { replicasOutOfBounds, wrongVictims } from './replica-sets.ts';
+import { adoptionsByDeleted, replicasOutOfBounds, wrongVictims } from './replica-sets.ts';
 import { hotLoops } from './retries.ts';
 import { excessSurges, overlappingRevisions, rolloutsWhilePaused, unavailableRollouts } from './rollouts.ts';
 import { unfitBindings } from './scheduling.ts';
+import { wrongWatchVersions } from './watches.ts';
 
 /** Of two invariants that the same event breaks, the one listed first is reported first. */
 const CHECKS: readonly (readonly [InvariantName, (history: History) => Iterable<Breach>])[] = [
+  ['watch-versions', wrongWatchVersions],
+  ['live-owners-adopt', adoptionsByDeleted],
   ['same-object', mistakenIdentities],
   ['owned-objects-kept', wrongDeletions],
   ['bound-once', repeatedBindings],
@@ -97,6 +100,8 @@ function lackingEvidence({ versions, objects, steps }: History, { events }: Trac
   const hasPods = objects.some(({ kind }) => kind === 'pod');
   if (hasPods && !versions.some(({ attributes }) => attributes['k8s.node.cpu'] !== undefined))
     lacking.add('k8s.node.cpu');
+  if (hasPods && !events.some(({ event }) => event.attributes?.['k8s.object.resource_version'] !== undefined))
+    lacking.add('k8s.object.resource_version');
   const hasRun = versions.some(({ attributes }) => attributes['k8s.pod.phase'] === 'Running');
   const hasRuntime = events.some(({ event }) => event.label === 'CreateContainer' || event.label === 'StartContainer');
   if (hasRun && !hasRuntime) lacking.add('runtime calls');
