@@ -23,6 +23,7 @@ export const http: Convention = {
     const method = String(attributes['http.request.method']).toUpperCase();
     // Django's routes have no leading slash.
     const paths = allTexts(attributes, ['url.path', 'http.route', 'url.template']);
+    if (paths.length === 0) return allTexts(attributes, ['url.full']).map((address) => `${method} ${address}`);
     return [...paths.map((path) => `${method} ${path.startsWith('/') ? '' : '/'}${path}`), ...paths];
   },
   status(attributes) {

@@ -30,7 +30,13 @@ export class Doubts {
   noteLinks({ spans }: Group, nowMs: number): void {
     if (spans.every(({ links }) => links.length === 0)) return;
     const present = new Set(spans.map(({ traceId }) => traceId));
-    if (spans.flatMap(linkedTraceIds).some((traceId) => !present.has(traceId))) this.#lastSplitMs = nowMs;
+    if (
+      spans
+        .filter(({ kind }) => kind !== 'server')
+        .flatMap(linkedTraceIds)
+        .some((traceId) => !present.has(traceId))
+    )
+      this.#lastSplitMs = nowMs;
   }
 
   about({ spans, firstMs }: Group): string | undefined {

@@ -48,7 +48,8 @@ function textTest(match: Matcher): ContentTest {
   if (template !== undefined) return requestTest(template, also[0]?.label ?? printTemplate(template));
   const text = words === undefined ? label : printWords(words);
   if (text === undefined)
-    return ({ span }) => (span?.isHousekeeping === true && match.when === undefined ? null : NOTHING_CAPTURED);
+    return ({ kind, span }) =>
+      span?.isHousekeeping === true && kind !== 'reply' && match.when === undefined ? null : NOTHING_CAPTURED;
   const byLabel = labelTest([match, ...also]);
   let byPhrasing: ContentTest | undefined;
   return (event) => {

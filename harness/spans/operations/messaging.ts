@@ -2,16 +2,16 @@
 import { other } from '../../conventions/index.ts';
 import type { Span } from '../span.ts';
 import { roleOf, type Role } from './roles.ts';
-import { isSameService, type SpanNode, type SpanTree } from './span-tree.ts';
+import { isSameService, mayRestartTrace, type SpanNode, type SpanTree } from './span-tree.ts';
 
 /** Whether spans of this role take a message from a broker. */
 export const isConsumer = (role: Role | undefined): boolean => role === 'receive' || role === 'process';
 
-/** The other traces that must be converted together with this span's trace, because it handles their messages. */
+/** The other traces that must be converted together with this span's trace, because it handles their messages or requests. */
 export function linkedTraceIds(span: Span): string[] {
   if (span.links.length === 0) return [];
   const role = roleOf(span, other);
-  if (!isConsumer(role) && role !== 'publish') return [];
+  if (!isConsumer(role) && role !== 'publish' && !mayRestartTrace(span)) return [];
   return span.links.map(({ traceId }) => traceId).filter((traceId) => traceId !== span.traceId);
 }
 

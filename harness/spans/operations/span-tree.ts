@@ -51,14 +51,25 @@ export function buildTree(spans: readonly Span[]): SpanTree {
     const known = byId.get(span.spanId);
     if (known === undefined || compareSpans(span, known.span) > 0) byId.set(span.spanId, nodeOf(span));
   }
+  const find: SpanIndex = ({ traceId, spanId }) => traces.get(traceId)?.get(spanId);
   const all: SpanNode[] = [];
   for (const byId of traces.values())
     for (const node of byId.values()) {
-      node.parent = byId.get(node.span.parentSpanId ?? '');
+      node.parent = byId.get(node.span.parentSpanId ?? '') ?? restartedFrom(node, find);
       node.parent?.children.push(node);
       all.push(node);
     }
-  return { nodes: parentsFirst(all), find: ({ traceId, spanId }) => traces.get(traceId)?.get(spanId) };
+  return { nodes: parentsFirst(all), find };
+}
+
+/** Whether a server span starts a new trace, but links to the one that it came from. */
+export const mayRestartTrace = ({ kind, parentSpanId, links }: Span): boolean =>
+  kind === 'server' && parentSpanId === undefined && links.length === 1;
+
+/** Middleware may move the rest of a request into a new trace. Its span is then a layer of the linked server span. */
+function restartedFrom({ span }: SpanNode, find: SpanIndex): SpanNode | undefined {
+  const linked = mayRestartTrace(span) && span.links[0] !== undefined ? find(span.links[0]) : undefined;
+  return linked?.span.kind === 'server' && linked.span !== span && isWithin(span, linked.span) ? linked : undefined;
 }
 
 /** A node without references. */
