@@ -83,7 +83,7 @@ describe('asdrawn fuzz', () => {
         rmSync(out, { recursive: true, force: true });
         const flags = [
           '--mutant',
-          'failed-bind-stays-assumed',
+          'min-ready-never-rechecked',
           '--json',
           '--keep-traces',
           '--out',
