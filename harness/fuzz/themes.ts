@@ -228,7 +228,7 @@ export const THEMES = {
 /** More than 50 replicas. Such a run costs as much as dozens of others, so it has a fixed turn and is not steered. */
 export const LARGE: Theme = {
   kinds: ['replicaset', 'replicaset', 'deployment'],
-  verbs: ['scale'],
+  verbs: ['create', 'scale'],
   faults: anyFault,
   replicas: weighted([3, between(51, 64)], [1, between(51, 100)]),
   operationsMax: 2,
