@@ -75,6 +75,8 @@ module.exports = {
           '^harness/testing/',
           ORACLE,
           '^harness/dialects/lazy[.]ts$',
+          // The span model: spans reads HAR files through exchanges, which therefore cannot use its entry point.
+          '^harness/spans/span[.]ts$',
         ],
       },
     ),
@@ -98,7 +100,8 @@ module.exports = {
     mayOnlyUse('scaffold', 'contract', 'conventions', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics'),
     mayOnlyUse('requirements', 'contract', 'trace', 'checker'),
     mayOnlyUse('record', 'scaffold', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
-    mayOnlyUse('spans', 'conventions', 'trace', 'diagnostics'),
+    mayOnlyUse('exchanges', 'conventions', 'spans', 'trace'),
+    mayOnlyUse('spans', 'conventions', 'exchanges', 'trace', 'diagnostics'),
     mayOnlyUse('receiver', 'spans'),
     mayOnlyUse('config', 'contract', 'verdict', 'diagnostics'),
     mayOnlyUse('kubernetes', 'spans', 'trace', 'system', 'diagnostics'),
@@ -119,7 +122,7 @@ module.exports = {
       {
         path: '^harness/',
         pathNot: [
-          '^harness/(cli|testing|system|receiver|spans|kubernetes|matcher|trace/endpoint)/',
+          '^harness/(cli|testing|system|receiver|spans|exchanges|kubernetes|matcher|trace/endpoint)/',
           ORACLE,
           '/oracle-[a-z]+[.]ts$',
           TEST,
