@@ -14,5 +14,6 @@ export { compareContracts, type CompareOptions, type ComparedStep, type Comparis
 export { pairLifelines, type LifelinePairs } from './equivalence/pair-lifelines.ts';
 export { checkLogs, POSSIBLE, problemOfLogs, type CheckLogsOptions } from './multi-trace/check-logs.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './adaptation/event-arrows.ts';
+export { isUnsuccessful, outcomeOf, type OperationOutcome } from './matching/outcome.ts';
 export { EventMatcher } from './matching/pattern.ts';
 export { labelTestOf } from './adaptation/label-test.ts';

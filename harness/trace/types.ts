@@ -76,8 +76,10 @@ export interface SpanFacts {
   readonly receiver: SpanEnd;
   /** The message's first span has no parent, so it began a new trace. */
   readonly startsTrace?: boolean;
-  /** On a reply: the operation failed. */
-  readonly failed?: boolean;
+  /** On a reply or one-way message: the operation failed. Use the checker's `outcomeOf`, which also reads the status. */
+  readonly failed?: boolean | undefined;
+  /** On a reply: none reached the caller. `presumed`: the only sign of that is a client span without a status. */
+  readonly noResponse?: 'certain' | 'presumed' | undefined;
   /** `missing-parent`: a parent or linked span was not recorded. `batch`: one span processed messages of several traces. */
   readonly gap?: 'missing-parent' | 'batch' | undefined;
   /** A library sent it on its own, as with `PING` or `BEGIN`, so it counts only if an arrow names it. */

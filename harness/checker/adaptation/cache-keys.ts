@@ -25,6 +25,7 @@ export const matchingKeyOf = ({ span, isOutOfScope }: ScopedEvent): string =>
     : JSON.stringify([
         span.convention ?? span.protocol,
         span.failed,
+        span.noResponse,
         span.isHousekeeping,
         isOutOfScope,
         span.labels,

@@ -35,7 +35,14 @@ const GRPC_LABELS = new Map(
 );
 
 /** Reads the `status` field, then the attributes, then the label. Undefined if none of them has a status. */
-export function readStatus({ status, attributes, label, span }: TraceEvent): Status | undefined {
+export function readStatus(event: TraceEvent): Status | undefined {
+  const status = recordedStatus(event);
+  // GraphQL and JSON-RPC send their errors under HTTP 200. Some clients mark a redirect as an error, which it is not.
+  const isHidden = event.span?.failed === true && status?.failed === false && (status.http ?? 200) < 300;
+  return isHidden ? { ...status, failed: true } : status;
+}
+
+function recordedStatus({ status, attributes, label, span }: TraceEvent): Status | undefined {
   const recorded = attributes?.['http.response.status_code'] ?? attributes?.['http.status_code'];
   const parsed = typeof recorded === 'string' ? Number.parseInt(recorded, 10) : recorded;
   const http = typeof parsed === 'number' && !Number.isNaN(parsed) ? parsed : undefined;
@@ -148,7 +155,9 @@ export function compareStatus(rule: StatusRule, status: Status | undefined): Com
 }
 
 function compareHttp(lowest: number, highest: number, { http, grpc, failed }: Status): Comparison {
-  if (failed !== lowest >= 400) return 'differs';
+  // A failed span under HTTP 200 still has the drawn `200`. It is reported as an error that the diagram does not mention.
+  const isError = http === undefined || grpc !== undefined ? failed : http >= 400 || http === 0;
+  if (isError !== lowest >= 400) return 'differs';
   if (http === undefined) return grpc === undefined ? 'unknown' : 'differs';
   return fitsIf(http >= lowest && http <= highest);
 }
