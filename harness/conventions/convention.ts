@@ -21,6 +21,9 @@ export interface ReplyStatus {
   readonly label: string;
 }
 
+/** Whether an operation changes anything at its receiver. */
+export type Effect = 'read' | 'write' | 'unknown';
+
 /** Knows one kind of span. Its functions receive attributes that include the current name of each renamed one. */
 export interface Convention {
   /** Unique, and stored in `SpanFacts.convention`. */
@@ -55,6 +58,8 @@ export interface Convention {
 
   // Spans and operations
 
+  /** Whether the operation with these attributes and this best label writes. Without this member, it is unknown. */
+  effect?(attributes: Attributes, label: string): Effect;
   /** What a span of kind internal is: a `call` to the peer, or a description of the `request` that encloses it. */
   readonly internalSpan?: 'call' | 'request';
   /** The names of the in-process participant that runs this span, such as a tool, the most specific first. */

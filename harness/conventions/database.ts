@@ -1,10 +1,11 @@
 /** Database and cache clients. */
 import { allTexts, firstText, unqualified } from './attributes.ts';
-import type { Attributes, Convention } from './convention.ts';
+import type { Attributes, Convention, Effect } from './convention.ts';
 import { memoize } from './memoize.ts';
 import { commandOfMethod, otherNamesOf } from './mongodb.ts';
 import { serviceNames } from './rpc.ts';
 import { housekeepingLabel, splitStatements, summarizeSql } from './sql-summary.ts';
+import { effectOfCacheCommand, effectOfName, effectOfSql } from './verbs.ts';
 
 const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
   ['postgresql', ['postgres', 'pg']],
@@ -56,6 +57,7 @@ export const database: Convention = {
       ],
     };
   },
+  effect,
   internalSpan: 'call',
   absorbsHttp: true,
   isSameOperation,
@@ -104,6 +106,15 @@ const isMongo = (attributes: Attributes): boolean => String(attributes['db.syste
 /** MongoDB's driver sends some commands to the pseudo-collection `$cmd`. */
 const collectionsOf = (attributes: Attributes): string[] =>
   allTexts(attributes, ['db.collection.name']).filter((name) => name !== '$cmd');
+
+function effect(attributes: Attributes, label: string): Effect {
+  const [verb = ''] = label.split(' ', 1);
+  if (isCache(attributes)) return effectOfCacheCommand(verb);
+  const query = firstText(attributes, ['db.query.text']) ?? '';
+  if (summaryOf(query) !== null) return effectOfSql(verb, query);
+  // An aggregation may store its result, and Elasticsearch calls a write `index`.
+  return /"\$(?:out|merge)"/u.test(query) || verb === 'index' ? 'write' : effectOfName(verb);
+}
 
 function isSameOperation(outer: Attributes, inner: Attributes): boolean {
   if (!isMongo(outer) || !isMongo(inner))

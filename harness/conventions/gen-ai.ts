@@ -66,6 +66,7 @@ export const genAiModel: Convention = {
     return { own: [provider, `${provider} api`, ...models, ...embedders], generic };
   },
   peerNaming: 'logical',
+  effect: () => 'read',
   internalSpan: 'call',
   // Some frameworks keep this span open while they run tools, so its other children are operations of their own.
   isSameOperation(attributes, inner) {

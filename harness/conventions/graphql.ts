@@ -21,6 +21,13 @@ export const graphql: Convention = {
     const names = [firstText(attributes, ['graphql.operation.name']) ?? operation, field];
     return names.flatMap((name) => (name === undefined ? [] : [`${type} ${name}`, name]));
   },
+  effect(attributes) {
+    const document = firstText(attributes, ['graphql.document'])?.slice(0, DOCUMENT_MAX) ?? '';
+    const [operation, written = 'query'] = OPERATION.exec(document) ?? [];
+    const type = firstText(attributes, ['graphql.operation.type']) ?? (operation === undefined ? undefined : written);
+    if (type === undefined) return 'unknown';
+    return type.toLowerCase() === 'mutation' ? 'write' : 'read';
+  },
   internalSpan: 'request',
   absorbsHttp: true,
   phrasing(text, withoutDetails) {

@@ -2,6 +2,7 @@
 import type { Attribute } from '../trace/index.ts';
 import { allTexts, firstText, urlParts } from './attributes.ts';
 import type { Convention } from './convention.ts';
+import { effectOfRequest } from './verbs.ts';
 
 /** Labels a request by its method and its path or route. */
 export const http: Convention = {
@@ -26,6 +27,11 @@ export const http: Convention = {
     if (paths.length === 0) return allTexts(attributes, ['url.full']).map((address) => `${method} ${address}`);
     return [...paths.map((path) => `${method} ${path.startsWith('/') ? '' : '/'}${path}`), ...paths];
   },
+  effect: (attributes) =>
+    effectOfRequest(
+      String(attributes['http.request.method']).toUpperCase(),
+      firstText(attributes, ['url.path', 'http.route', 'url.template']) ?? '',
+    ),
   status(attributes) {
     const code = attributes['http.response.status_code'];
     return typeof code === 'number' && code > 0 ? { code, label: String(code) } : undefined;

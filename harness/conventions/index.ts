@@ -1,6 +1,7 @@
 export type * from './convention.ts';
 export { firstText } from './attributes.ts';
 export { isCache } from './database.ts';
+export { effectOf } from './effect.ts';
 export { GRPC_STATUS_KEYS, GRPC_STATUS_NAMES, grpcStatusOf } from './grpc-status.ts';
 export { http } from './http.ts';
 export { memoize } from './memoize.ts';

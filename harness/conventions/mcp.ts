@@ -2,6 +2,7 @@
 import { firstText } from './attributes.ts';
 import type { Convention } from './convention.ts';
 import { genAiComponent, TOOL_PREFIX } from './gen-ai.ts';
+import { effectOfName } from './verbs.ts';
 
 const SESSION_UPKEEP = /^(?:initialize|ping|notifications\/.*|logging\/setLevel)$/u;
 
@@ -19,6 +20,7 @@ export const mcp: Convention = {
   },
   peerNames: () => ({ generic: ['mcp', 'mcp server', 'tool server', 'tools', 'tool'] }),
   peerNaming: 'logical',
+  effect: (attributes) => effectOfName(firstText(attributes, ['gen_ai.tool.name', 'mcp.method.name']) ?? ''),
   internalSpan: 'request',
   componentNames: (attributes, spanName) => genAiComponent.componentNames?.(attributes, spanName),
   absorbsHttp: true,

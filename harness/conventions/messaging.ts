@@ -75,6 +75,7 @@ export const messaging: Convention = {
       generic: [...BROKER_NAMES, 'task queue', 'job queue', ...libraries, ...destinations],
     };
   },
+  effect: () => 'write',
   /** Apart from words such as `publish` and `to`, every word must be the topic, queue, exchange or routing key. */
   phrasing(text, withoutDetails) {
     const name = withoutDetails.replace(/\.(?:delay|apply_async)$/u, '');

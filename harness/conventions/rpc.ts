@@ -2,6 +2,7 @@
 import { firstText, unqualified } from './attributes.ts';
 import type { Attributes, Convention } from './convention.ts';
 import { GRPC_STATUS_NAMES, grpcStatusOf } from './grpc-status.ts';
+import { effectOfName } from './verbs.ts';
 
 const RPC_KEYS = ['rpc.system.name', 'rpc.method', 'grpc.method'];
 /** Tracers that predate the conventions record only a name such as `/shop.Stock/Reserve`. */
@@ -37,6 +38,7 @@ export const rpc: Convention = {
     const name = GRPC_STATUS_NAMES[grpcStatusOf(attributes) ?? -1];
     return name === undefined ? undefined : name === 'CANCELLED' || name === 'DEADLINE_EXCEEDED';
   },
+  effect: (_, label) => effectOfName(label),
   absorbsHttp: true,
   phrasing: (_, withoutDetails) => [[withoutDetails.replace(RPC_PREFIX, '')]],
   hidesUrl: true,

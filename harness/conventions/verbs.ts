@@ -1,0 +1,76 @@
+/** Tells reads from writes by the name of an operation. */
+import type { Effect } from './convention.ts';
+
+const wordsOf = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/u));
+
+const READ_VERBS = wordsOf(`get list find read fetch search query lookup describe count check exists has is head scan
+  select show watch view peek preview validate calculate estimate convert ping aggregate distinct mget msearch retrieve`);
+const WRITE_VERBS = wordsOf(`create insert add put post set save store write update upsert patch modify edit replace
+  delete remove drop destroy purge clear empty truncate merge append increment decrement upload publish send emit enqueue
+  submit place charge refund pay capture transfer deposit withdraw debit credit reserve release book cancel register
+  unregister subscribe unsubscribe assign revoke ship notify`);
+/** Words that precede the verb, as in `BatchGetItem`. */
+const MODIFIERS = wordsOf('batch bulk transact try async');
+
+/**
+ * The effect of a method such as `GetUser`, `shop.Stock/Reserve` or `place_order`, from its first word. A name that joins
+ * a read and a write, such as `findOneAndUpdate` or `GetOrCreate`, writes.
+ */
+export function effectOfName(name: string): Effect {
+  const method = name.split(/[./:]/u).at(-1) ?? '';
+  const words = (method.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/gu) ?? []).map((word) => word.toLowerCase());
+  const verb = words.find((word) => !MODIFIERS.has(word)) ?? '';
+  const joined = words.filter((_, at) => words[at - 1] === 'and' || words[at - 1] === 'or');
+  if ([verb, ...joined].some((word) => WRITE_VERBS.has(word))) return 'write';
+  // `CheckOut` and `CheckIn` are no checks.
+  return READ_VERBS.has(verb) && joined.length === 0 && !/^check_?(?:in|out)(?![a-z])/iu.test(words.join('_'))
+    ? 'read'
+    : 'unknown';
+}
+
+const CACHE_READS =
+  wordsOf(`GET GETS MGET GETRANGE GETBIT STRLEN EXISTS TTL PTTL TYPE KEYS SCAN DBSIZE BITCOUNT PFCOUNT HGET
+  HMGET HGETALL HKEYS HVALS HLEN HEXISTS HSCAN LRANGE LLEN LINDEX LPOS SMEMBERS SISMEMBER SMISMEMBER SCARD SSCAN SINTER SUNION
+  SDIFF SRANDMEMBER ZRANGE ZREVRANGE ZRANGEBYSCORE ZREVRANGEBYSCORE ZRANGEBYLEX ZSCORE ZMSCORE ZRANK ZREVRANK ZCARD ZCOUNT ZSCAN
+  XRANGE XREVRANGE XLEN XREAD XINFO XPENDING GEOPOS GEODIST GEOSEARCH EVAL_RO EVALSHA_RO FCALL_RO JSON.GET JSON.MGET FT.SEARCH
+  WATCH UNWATCH SUBSCRIBE PSUBSCRIBE`);
+const CACHE_WRITES =
+  wordsOf(`SET SETEX PSETEX SETNX MSET MSETNX GETSET GETDEL SETRANGE SETBIT APPEND PREPEND ADD REPLACE CAS
+  DEL DELETE UNLINK RENAME COPY INCR INCRBY INCRBYFLOAT DECR DECRBY EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST FLUSHDB FLUSHALL
+  HSET HSETNX HMSET HDEL HINCRBY HINCRBYFLOAT LPUSH RPUSH LPUSHX RPUSHX LPOP RPOP BLPOP BRPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH
+  LSET LREM LTRIM LINSERT SADD SREM SPOP SMOVE SINTERSTORE SUNIONSTORE ZADD ZREM ZINCRBY ZPOPMIN ZPOPMAX ZREMRANGEBYSCORE
+  ZREMRANGEBYRANK ZUNIONSTORE XADD XDEL XTRIM PFADD PFMERGE GEOADD PUBLISH SPUBLISH JSON.SET JSON.DEL`);
+
+/** The effect of a Redis or Memcached command. That of a script is unknown. */
+export function effectOfCacheCommand(command: string): Effect {
+  const name = command.toUpperCase();
+  if (CACHE_WRITES.has(name)) return 'write';
+  return CACHE_READS.has(name) ? 'read' : 'unknown';
+}
+
+/** Endpoints that carry reads and writes alike. */
+const TUNNEL = /\/(?:graphql|gql|(?:json-?|xml)?rpc|mcp|soap|batch)\/?$/iu;
+/** A path that ends in the name of a method, as in `/shop.Stock/Reserve` or `/v1/items:batchGet`. */
+const METHOD_PATH = /(?:\/\w+(?:\.\w+)+\/[A-Z]|\w:[a-z])[A-Za-z]+$/u;
+const QUERY_PATH =
+  /\/_?(?:m?search|query|lookup|mget|count|validate|verify|check|preview|calculate|estimate|introspect)\/?$/iu;
+
+/** The effect of an HTTP request. A `POST` writes, unless its path suggests that it only carries a query. */
+export function effectOfRequest(method: string, path: string): Effect {
+  if (/^(?:GET|HEAD|OPTIONS|TRACE|QUERY|PROPFIND)$/u.test(method)) return 'read';
+  if (method !== 'POST') return /^(?:PUT|PATCH|DELETE)$/u.test(method) ? 'write' : 'unknown';
+  if (METHOD_PATH.test(path)) return effectOfName(path);
+  return TUNNEL.test(path) || QUERY_PATH.test(path) ? 'unknown' : 'write';
+}
+
+const NOT_CODE = /\/\*.*?\*\/|--[^\n]*|'[^']*'/gsu;
+const NESTED_WRITE = /\(\s*(?:INSERT\s+INTO|UPDATE\s+\S+\s+SET|DELETE\s+FROM)\b/iu;
+const ONLY_A_FUNCTION = /^\s*SELECT\s+(?:\*\s+FROM\s+)?[\w."]+\s*\((?!.*\bFROM\b)/isu;
+
+/** The effect of an SQL statement with this verb. That of a procedure or a function is unknown. */
+export function effectOfSql(verb: string, statement: string): Effect {
+  if (verb !== 'SELECT') return verb === 'ALTER' ? 'write' : effectOfName(verb);
+  const code = statement.replace(NOT_CODE, ' ');
+  if (NESTED_WRITE.test(code)) return 'write';
+  return ONLY_A_FUNCTION.test(code) ? 'unknown' : 'read';
+}
