@@ -1,0 +1,83 @@
+/** Decides which call gets which fault. The decisions depend only on the order of the ledger's records. */
+import type { CallRecord, EntryRecord } from './ledger.ts';
+import type { CallTarget, Fault, RequestPlan, RequestTarget } from './types.ts';
+
+/** A call, with its place in the run. */
+export interface AssignedCall {
+  readonly record: CallRecord;
+  readonly request: RequestTarget;
+  readonly call: CallTarget;
+  /** The fault that the plan has for this call, even if the call cannot have it. */
+  readonly fault: Fault | undefined;
+}
+
+interface Request {
+  readonly target: RequestTarget;
+  readonly occurrences: Map<string, number>;
+  plan: RequestPlan | undefined;
+}
+
+export class Assignment {
+  readonly #waiting: Set<RequestPlan>;
+  readonly #requests = new Map<string, Request>();
+  readonly #requestOfPort = new Map<number, Request>();
+  readonly #ordinals = new Map<string, number>();
+  readonly #spanIds = new Set<string>();
+
+  constructor(plans: readonly RequestPlan[]) {
+    this.#waiting = new Set(plans);
+  }
+
+  /** Whether no request has taken this plan. */
+  isWaiting(plan: RequestPlan): boolean {
+    return this.#waiting.has(plan);
+  }
+
+  enter({ requestId, entry, clientPort = 0 }: EntryRecord): void {
+    const caller = this.#requestOfPort.get(clientPort);
+    this.#requestOfPort.delete(clientPort);
+    if (caller === undefined) this.#requestOf(requestId, entry);
+    else this.#requests.set(requestId, caller);
+  }
+
+  /** Undefined if the call was seen before: by the preload and then by a proxy, or because its client sent it again. */
+  call(record: CallRecord): AssignedCall | undefined {
+    const { service, protocol, label, requestId, spanId, clientPort } = record;
+    if (spanId !== undefined) {
+      if (this.#spanIds.has(requestId + spanId)) return undefined;
+      this.#spanIds.add(requestId + spanId);
+    }
+    const request = this.#requestOf(requestId, `${service} calls ${label}`);
+    if (clientPort !== undefined) this.#requestOfPort.set(clientPort, request);
+    const occurrence = increment(request.occurrences, JSON.stringify([service, protocol, label]));
+    const call = { service, protocol, label, occurrence };
+    const faultIn = (plan: RequestPlan | undefined): Fault | undefined =>
+      plan?.faults.find((fault) => isSameCall(fault.call, call));
+    request.plan ??= this.#take((plan) => plan.request === undefined && faultIn(plan) !== undefined);
+    return { record, request: request.target, call, fault: faultIn(request.plan) };
+  }
+
+  #requestOf(requestId: string, entry: string): Request {
+    const known = this.#requests.get(requestId);
+    if (known !== undefined) return known;
+    const ordinal = increment(this.#ordinals, entry);
+    const plan = this.#take(({ request }) => request?.entry === entry && request.ordinal === ordinal);
+    const request = { target: { entry, ordinal }, occurrences: new Map<string, number>(), plan };
+    this.#requests.set(requestId, request);
+    return request;
+  }
+
+  #take(fits: (plan: RequestPlan) => boolean): RequestPlan | undefined {
+    for (const plan of this.#waiting) if (fits(plan) && this.#waiting.delete(plan)) return plan;
+    return undefined;
+  }
+}
+
+export const isSameCall = (a: CallTarget, b: CallTarget): boolean =>
+  a.service === b.service && a.protocol === b.protocol && a.label === b.label && a.occurrence === b.occurrence;
+
+function increment(counts: Map<string, number>, key: string): number {
+  const count = (counts.get(key) ?? 0) + 1;
+  counts.set(key, count);
+  return count;
+}

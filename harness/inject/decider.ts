@@ -1,0 +1,52 @@
+/** One process's view of the ledger: it records calls, and says which fault each one gets. */
+import { randomUUID } from 'node:crypto';
+import { Assignment } from './assignment.ts';
+import { Ledger, type CallRecord, type LedgerRecord, type Settings } from './ledger.ts';
+import type { FaultAction } from './types.ts';
+
+/** A fault to inject now. */
+export type Decision = FaultAction & { readonly callId: string };
+
+export type NewCall = Omit<CallRecord, 'type' | 'id' | 'atMs'>;
+
+export class Decider {
+  readonly settings: Settings;
+  readonly #ledger: Ledger;
+  readonly #assignment: Assignment;
+
+  constructor(file: string) {
+    this.#ledger = new Ledger(file);
+    const [settings, ...records] = this.#ledger.read();
+    if (settings?.type !== 'settings') throw new Error(`${file} is not a ledger of faults`);
+    this.settings = settings;
+    this.#assignment = new Assignment(settings.plans);
+    this.#replay(records);
+  }
+
+  note(record: Exclude<LedgerRecord, Settings | CallRecord>): void {
+    this.#ledger.append(record);
+  }
+
+  decide(call: NewCall): Decision | undefined {
+    const id = randomUUID();
+    this.#ledger.append({ type: 'call', id, atMs: Date.now(), ...call });
+    if (this.settings.plans.length === 0) return undefined;
+    const fault = this.#replay(this.#ledger.read(), id);
+    return fault !== undefined && call.kinds.includes(fault.kind) ? { ...fault, callId: id } : undefined;
+  }
+
+  close(): void {
+    this.#ledger.close();
+  }
+
+  #replay(records: readonly LedgerRecord[], callId?: string): FaultAction | undefined {
+    let fault: FaultAction | undefined;
+    for (const record of records) {
+      if (record.type === 'entry') this.#assignment.enter(record);
+      if (record.type !== 'call') continue;
+      const assigned = this.#assignment.call(record);
+      if (record.id === callId) fault = assigned?.fault;
+    }
+    return fault;
+  }
+}

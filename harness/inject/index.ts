@@ -1,0 +1,4 @@
+export type * from './types.ts';
+export { isSameCall } from './assignment.ts';
+export { startInjector } from './injector.ts';
+export type { Injector, InjectorOptions } from './injector.ts';

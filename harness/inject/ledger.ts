@@ -1,0 +1,97 @@
+/**
+ * An append-only file that all processes of a run share. Appending gives their records one order, so every process that
+ * replays the file reaches the same decisions. Unlike a request to a server, this is synchronous and needs no port.
+ */
+import { closeSync, constants, openSync, readSync, writeSync } from 'node:fs';
+import type { CallShape, Crash, FaultKind, RequestPlan } from './types.ts';
+
+/** Names the ledger's file in the command's environment. */
+export const LEDGER_VARIABLE = 'ASDRAWN_FAULTS';
+
+/** The first record. */
+export interface Settings {
+  readonly type: 'settings';
+  readonly plans: readonly RequestPlan[];
+  /** Hosts besides loopback whose calls may be faulted. */
+  readonly hosts: readonly string[];
+}
+
+/** A service received a request or a message. */
+export interface EntryRecord {
+  readonly type: 'entry';
+  readonly requestId: string;
+  readonly entry: string;
+  /** Without a trace ID, the caller's port links the request to the call that caused it. */
+  readonly clientPort?: number | undefined;
+}
+
+/** A call is about to leave. */
+export interface CallRecord extends CallShape {
+  readonly type: 'call';
+  readonly id: string;
+  /** The trace ID, or else an ID that the calls of one incoming request share. */
+  readonly requestId: string;
+  readonly spanId?: string | undefined;
+  readonly clientPort?: number | undefined;
+  /** The ports that the caller's span may name. */
+  readonly serverPorts?: readonly number[] | undefined;
+  readonly atMs: number;
+  readonly idempotencyKey?: string | undefined;
+  readonly kinds: readonly FaultKind[];
+  readonly limit?: string | undefined;
+}
+
+/** The fault of a call may have affected another request. */
+export interface TouchRecord {
+  readonly type: 'touch';
+  readonly callId: string;
+  readonly requestId: string;
+}
+
+export type LedgerRecord = Settings | EntryRecord | CallRecord | TouchRecord | ({ readonly type: 'crash' } & Crash);
+
+const NEWLINE = 10;
+
+export class Ledger {
+  readonly #descriptor: number;
+  readonly #buffer = Buffer.allocUnsafe(65_536);
+  #position = 0;
+  #partial = Buffer.alloc(0);
+
+  /** The file must exist. */
+  constructor(file: string) {
+    this.#descriptor = openSync(file, constants.O_RDWR | constants.O_APPEND);
+  }
+
+  append(record: LedgerRecord): void {
+    writeSync(this.#descriptor, `${JSON.stringify(record)}\n`);
+  }
+
+  /** The records that were appended since the last read, by any process. */
+  read(): LedgerRecord[] {
+    const chunks = [this.#partial];
+    for (;;) {
+      const size = readSync(this.#descriptor, this.#buffer, 0, this.#buffer.length, this.#position);
+      if (size === 0) break;
+      this.#position += size;
+      chunks.push(Buffer.from(this.#buffer.subarray(0, size)));
+    }
+    const bytes = Buffer.concat(chunks);
+    const end = bytes.lastIndexOf(NEWLINE) + 1;
+    this.#partial = bytes.subarray(end);
+    return bytes.toString('utf8', 0, end).split('\n').flatMap(parseRecord);
+  }
+
+  close(): void {
+    closeSync(this.#descriptor);
+  }
+}
+
+/** Only `append` writes the file, but a full disk can cut a line. */
+function parseRecord(line: string): LedgerRecord[] {
+  try {
+    return line === '' ? [] : [JSON.parse(line) as LedgerRecord];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,88 @@
+/** Finds the spans that recorded a call. */
+import { normalizeAttributes } from '../conventions/index.ts';
+import type { Span } from '../spans/index.ts';
+import type { CallRecord } from './ledger.ts';
+import { peerPortOf, shapeOfSpan } from './shapes.ts';
+import type { FaultAction } from './types.ts';
+
+/** Some SDKs round a span's start to a millisecond, as the ledger does. */
+const TOLERANCE_MS = 2;
+
+const keyOf = (traceId: string, spanId: string | undefined): string => `${traceId}-${spanId ?? ''}`;
+const isOutgoing = ({ kind }: Span): boolean => kind === 'client' || kind === 'producer';
+
+export class SpanIndex {
+  readonly #byId = new Map<string, Span>();
+  readonly #children = new Map<string, Span[]>();
+  /** Client spans by their start. */
+  readonly #outgoing: readonly Span[];
+  readonly #longestMs: number;
+  readonly #taken = new Set<Span>();
+
+  constructor(spans: readonly Span[]) {
+    for (const span of spans) {
+      this.#byId.set(keyOf(span.traceId, span.spanId), span);
+      const parent = keyOf(span.traceId, span.parentSpanId);
+      const siblings = this.#children.get(parent);
+      if (siblings === undefined) this.#children.set(parent, [span]);
+      else siblings.push(span);
+    }
+    this.#outgoing = spans.filter(isOutgoing).sort((a, b) => a.startMs - b.startMs);
+    this.#longestMs = this.#outgoing.reduce((longest, span) => Math.max(longest, span.endMs - span.startMs), 0);
+  }
+
+  /** The call's client span. Without a span ID, concurrent calls can leave several candidates, the likeliest first. */
+  candidates(call: CallRecord, fault: FaultAction | undefined): readonly Span[] {
+    if (call.spanId !== undefined) return [this.#byId.get(keyOf(call.requestId, call.spanId)) ?? []].flat();
+    const fitting = this.#openAt(call.atMs).filter((span) => fits(span, call));
+    const affected = fault === undefined ? [] : fitting.filter((span) => showsFault(span, call, fault));
+    const found = (affected.length > 0 ? affected : fitting).sort(
+      (a, b) => Number(this.#taken.has(a)) - Number(this.#taken.has(b)),
+    );
+    if (found[0] !== undefined) this.#taken.add(found[0]);
+    return found;
+  }
+
+  /** The IDs of a client span, of the client spans around it, and of its server spans. */
+  spanIdsAround(traceId: string, spanId: string): readonly string[] {
+    const ids = new Set([spanId]);
+    let span = this.#byId.get(keyOf(traceId, spanId));
+    while (span !== undefined) {
+      span = this.#byId.get(keyOf(traceId, span.parentSpanId));
+      if (span === undefined || !isOutgoing(span) || ids.has(span.spanId)) break;
+      ids.add(span.spanId);
+    }
+    const servers = this.#children.get(keyOf(traceId, spanId))?.filter(({ kind }) => kind === 'server') ?? [];
+    return [...ids, ...servers.map((server) => server.spanId)];
+  }
+
+  #openAt(atMs: number): Span[] {
+    let [low, high] = [0, this.#outgoing.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.#outgoing[middle]?.startMs ?? 0) <= atMs + TOLERANCE_MS) low = middle + 1;
+      else high = middle;
+    }
+    const open: Span[] = [];
+    for (let index = low - 1; index >= 0; index--) {
+      const span = this.#outgoing[index];
+      if (span === undefined || span.startMs + this.#longestMs + TOLERANCE_MS < atMs) break;
+      if (span.endMs + TOLERANCE_MS >= atMs) open.push(span);
+    }
+    return open.reverse();
+  }
+}
+
+function fits(span: Span, call: CallRecord): boolean {
+  const attributes = normalizeAttributes(span.attributes);
+  const port = peerPortOf(attributes);
+  if (port !== undefined && call.serverPorts?.includes(port) === false) return false;
+  const { protocol, label } = shapeOfSpan(attributes, span.name);
+  if (call.protocol === 'tcp') return port !== undefined;
+  if (protocol !== call.protocol) return false;
+  // A span may hide the key of a cache command, and a proxy sees paths with the prefix of its URL.
+  return label === call.label || (protocol === 'database' && label === call.label.split(' ')[0]);
+}
+
+const showsFault = (span: Span, call: CallRecord, fault: FaultAction): boolean =>
+  fault.kind === 'delay' ? span.endMs + TOLERANCE_MS >= call.atMs + fault.delayMs : span.status === 'error';
