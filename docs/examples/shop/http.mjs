@@ -4,7 +4,7 @@ import { createServer, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 
 /** @typedef {{ items?: number, card?: string, delayMs?: number }} Order */
-/** @typedef {(order: Order) => number | Promise<number>} Handler Returns the HTTP status. */
+/** @typedef {(order: Order, headers: import('node:http').IncomingHttpHeaders) => number | Promise<number>} Handler Returns the HTTP status. */
 
 /**
  * Serves on loopback until the parent process disconnects.
@@ -14,7 +14,7 @@ export function serve(routes) {
   const server = createServer((incoming, response) => {
     const handle = routes[`${incoming.method ?? ''} /${incoming.url?.split(/[/?]/)[1] ?? ''}`] ?? (() => 404);
     void text(incoming)
-      .then((body) => handle(parseOrder(body)))
+      .then((body) => handle(parseOrder(body), incoming.headers))
       .catch(() => 500)
       .then((status) => response.writeHead(status).end());
   });
@@ -28,12 +28,13 @@ export function serve(routes) {
  * @param {string} method
  * @param {string} url
  * @param {Order} order
+ * @param {import('node:http').OutgoingHttpHeaders} headers
  * @returns {Promise<number>} The HTTP status.
  */
-export function call(method, url, order) {
+export function call(method, url, order, headers = {}) {
   const body = JSON.stringify(order);
   return new Promise((resolve, reject) => {
-    request(url, { method, headers: { 'content-length': Buffer.byteLength(body) } }, (response) => {
+    request(url, { method, headers: { ...headers, 'content-length': Buffer.byteLength(body) } }, (response) => {
       response.resume().on('close', () => {
         resolve(response.statusCode ?? 0);
       });

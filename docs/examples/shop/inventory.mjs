@@ -5,4 +5,5 @@ serve({
   // `delayMs` simulates a slow warehouse.
   'PUT /reservations': ({ delayMs = 0 }) => sleep(delayMs, 200),
   'DELETE /reservations': () => 204,
+  'POST /deliveries': () => 201,
 });

@@ -2,16 +2,24 @@ import { fork } from 'node:child_process';
 
 /** @typedef {{ url: string, stop: () => Promise<unknown> }} Running */
 
+const BUGS = ['double-charge', 'race', 'unawaited-call', 'unawaited-write', 'unsafe-retry', 'ignored-error'];
+
 /**
  * Starts the three services, each in its own process.
  * @param {string} port The port of the orders service; '0' picks a free one.
+ * @param {{ DATABASE_URL?: string }} settings Subscriptions need a database.
  * @returns {Promise<Running>}
  */
-export async function startShop(port) {
+export async function startShop(port, settings = {}) {
   const { BUG = '' } = process.env;
-  if (!['', 'double-charge', 'race'].includes(BUG)) throw new Error('BUG must be double-charge or race');
+  if (!['', ...BUGS].includes(BUG)) throw new Error(`BUG must be one of: ${BUGS.join(', ')}`);
   const [inventory, payments] = await Promise.all([startService('inventory'), startService('payments')]);
-  const orders = await startService('orders', { PORT: port, INVENTORY_URL: inventory.url, PAYMENTS_URL: payments.url });
+  const orders = await startService('orders', {
+    ...settings,
+    PORT: port,
+    INVENTORY_URL: inventory.url,
+    PAYMENTS_URL: payments.url,
+  });
   return { url: orders.url, stop: () => Promise.all([orders.stop(), inventory.stop(), payments.stop()]) };
 }
 

@@ -6,8 +6,14 @@ import { createRequire, syncBuiltinESMExports } from 'node:module';
 process.env['OTEL_METRICS_EXPORTER'] = 'none';
 process.env['OTEL_LOGS_EXPORTER'] = 'none';
 
+// Only the service that has a database pays for loading this.
+const database =
+  process.env['DATABASE_URL'] === undefined
+    ? []
+    : [new (await import('@opentelemetry/instrumentation-pg')).PgInstrumentation()];
+
 export const sdk = new NodeSDK({
-  instrumentations: [new HttpInstrumentation()],
+  instrumentations: [new HttpInstrumentation(), ...database],
   // No cloud detectors: they would query metadata servers.
   resourceDetectors: [resources.envDetector, resources.serviceInstanceIdDetector],
 });
