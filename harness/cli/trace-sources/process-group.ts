@@ -23,14 +23,18 @@ export const shellCommand = (line: string, platform = process.platform): readonl
   line,
 ];
 
-/** The command's output goes to standard error, which keeps standard output free for the verdict. */
+/** The command's output goes to the file descriptor `output`, or else to standard error, which keeps standard output free for the verdict. */
 export function startGroup(
   command: readonly string[],
   env: Environment,
   { platform, start } = { platform: process.platform, start: spawn },
+  output?: number,
 ): ProcessGroup {
   const [program = '', ...args] = command;
-  const options: SpawnOptions = { env, stdio: ['inherit', STDERR, STDERR] };
+  const options: SpawnOptions = {
+    env,
+    stdio: output === undefined ? ['inherit', STDERR, STDERR] : ['ignore', output, output],
+  };
   if (platform !== 'win32') return posixGroup(() => start(program, args, { ...options, detached: true }));
   // cmd.exe does not understand Node's \" for a quote. With /s, it removes the outer quotes and runs the rest as it is.
   const isShellLine = command.slice(0, -1).join(' ') === WINDOWS_SHELL.join(' ');

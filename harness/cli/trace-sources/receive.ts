@@ -49,6 +49,7 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   const receiver = await openReceiver(options, {
     onSpans: (spans, document) => {
       recording.spanCount += spans.length;
+      options.trial?.onSpans(spans);
       return recording.write(document);
     },
     onRefusedOrigin: (origin) => {
@@ -82,7 +83,7 @@ async function record(
   interruption: Interruption,
   { io, options }: OpenContext,
 ): Promise<Pick<RawTrace, 'failure' | 'diagnostics'> | Problem> {
-  const { command, listen, timeout: timeoutMs } = options;
+  const { command, listen, timeout: timeoutMs, trial } = options;
   const afterExit = (): Promise<void> => awaitLateSpans(receiver, recording, options);
   if (listen !== undefined) io.err(`listening for OTLP on ${receiver.urls.join(', ')}\n`);
   if (command === undefined) {
@@ -94,10 +95,18 @@ async function record(
   }
   const { env, warnings } = await commandEnvironment(command, receiver.env);
   tell(io, warnings, new Map());
-  const ended = await runCommand(command, { env, interruption, timeoutMs, err: io.err, afterExit });
+  const ended = await runCommand(command, {
+    env,
+    interruption,
+    timeoutMs,
+    err: io.err,
+    afterExit,
+    ...(trial && { env: trial.environment(env), output: trial.output, stopsSurvivors: true }),
+  });
   if ('problem' in ended) return ended;
   const diagnostics = ended.survivors.length === 0 ? [] : [survivorWarning(ended.survivors)];
-  if (ended.failure === null) return { diagnostics };
+  trial?.onEnd(ended.failure);
+  if (ended.failure === null || trial !== undefined) return { diagnostics };
   await recording.write(lossDocument(`${ended.failure}, so spans may be missing`));
   const hint = "see the command's output; the run fails even if the spans conform";
   const error = problem('CLI415', COMMAND_SOURCE, ended.failure, hint).problem;

@@ -17,6 +17,10 @@ export interface CommandOptions {
   readonly err: (text: string) => void;
   /** Runs when the command has ended, while its remaining processes are still managed. */
   readonly afterExit: () => Promise<void>;
+  /** The file descriptor for the command's output. Default: standard error. */
+  readonly output?: number | undefined;
+  /** Stop the processes that the command leaves running. `afterExit` then runs again. */
+  readonly stopsSurvivors?: boolean;
 }
 
 export interface CommandResult {
@@ -33,7 +37,7 @@ export async function runCommand(
 ): Promise<CommandResult | Problem> {
   let group: ProcessGroup;
   try {
-    group = startGroup(command, options.env);
+    group = startGroup(command, options.env, undefined, options.output);
   } catch (error) {
     return cannotRun(command, error);
   }
@@ -44,7 +48,9 @@ export async function runCommand(
     await stopper.commandEnded();
     await options.afterExit();
     await stopper.commandEnded();
-    return { failure: stopper.reason ?? failure, survivors: group.members() };
+    const reason = stopper.reason ?? failure;
+    if (options.stopsSurvivors === true && (await stopper.stopSurvivors())) await options.afterExit();
+    return { failure: reason, survivors: group.members() };
   } finally {
     stopper.dispose();
     group.release();
@@ -82,6 +88,14 @@ class Stopper {
   async commandEnded(): Promise<void> {
     clearTimeout(this.#timeout);
     while (this.reason !== undefined && !this.#isKilled && this.#group.members().length > 0) await delay(POLL_MS);
+  }
+
+  /** Returns whether there were any. */
+  async stopSurvivors(): Promise<boolean> {
+    if (this.#group.members().length === 0) return false;
+    this.#stop('SIGTERM', 'the command left processes running');
+    await this.commandEnded();
+    return true;
   }
 
   dispose(): void {

@@ -1,6 +1,6 @@
 import type { Diagnostic, Read } from '../../diagnostics/index.ts';
-import type { Address } from '../../receiver/index.ts';
-import type { ByteInput, SpanFormat } from '../../spans/index.ts';
+import type { Address, Environment } from '../../receiver/index.ts';
+import type { ByteInput, Span, SpanFormat } from '../../spans/index.ts';
 import type { EventSource, Trace, TraceReadOptions } from '../../trace/index.ts';
 import type { Problem } from '../files.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
@@ -33,6 +33,18 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   readonly formats?: readonly SpanFormat[];
   /** How to read a native trace. Default: `traceReadOptions(options, [])`. */
   readonly readOptions?: TraceReadOptions;
+  readonly trial?: Trial;
+}
+
+/** One of many runs of a command. It may fail without failing the trace, and it leaves no process behind. */
+export interface Trial {
+  /** Adds to the command's whole environment. */
+  readonly environment: (env: Environment) => Environment;
+  /** The file descriptor for the command's output. */
+  readonly output: number;
+  readonly onSpans: (spans: readonly Span[]) => void;
+  /** `failure` is null if the command succeeded, or else a sentence on how it ended. */
+  readonly onEnd: (failure: string | null) => void;
 }
 
 /** The content of a trace, in the forms that commands need. */
