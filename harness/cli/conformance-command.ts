@@ -177,8 +177,10 @@ function replayCommand(io: Io, paths: readonly string[], options: ConformanceOpt
 }
 
 /** The flags that change how specs are checked, for a replay command. */
-export const judgementFlags = ({ order, diagram, binding, bindings, errata }: SpecOptions): string =>
-  formatFlags({ order, diagram, binding, bindings }) + (errata === false ? ' --no-errata' : '');
+export const judgementFlags = ({ order, diagram, binding, bindings, errata, config }: SpecOptions): string =>
+  formatFlags({ order, diagram, binding, bindings }) +
+  (errata === false ? ' --no-errata' : '') +
+  (config === false ? ' --no-config' : formatFlags({ config }));
 
 function formatFlags(flags: Readonly<Record<string, string | undefined>>): string {
   return Object.entries(flags)

@@ -17,6 +17,8 @@ import { withoutPrivateText } from './input/project.ts';
 export interface SpecOptions extends BindingOptions, SearchOptions, CompileOptions {
   /** Use only the diagram with this name. */
   readonly diagram?: string;
+  /** The config file, or false to ignore the default one. */
+  readonly config?: string | false;
 }
 
 /** A diagram that compiled without errors. */

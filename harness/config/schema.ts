@@ -1,8 +1,10 @@
+import { BINDING_SCHEMA, type CompileOptions } from '../contract/index.ts';
+
 /** The file that `asdrawn check` looks for in the current folder. */
 export const CONFIG_FILE = 'asdrawn.config.yaml';
 
 /** The contents of a config file. `CONFIG_SCHEMA` describes each key. */
-export interface Config {
+export interface Config extends NonNullable<CompileOptions['rules']> {
   readonly version: 1;
   readonly specs?: string | readonly string[];
   readonly exclude?: string | readonly string[];
@@ -44,6 +46,12 @@ const mapping = (description: string, properties: object, required: readonly str
   required,
   properties,
 });
+
+/** A key of bindings that the config sets for all diagrams. */
+function rule(key: keyof NonNullable<CompileOptions['rules']>, values: string): object {
+  const schema = BINDING_SCHEMA.properties[key];
+  return { ...schema, description: `${schema.description} ${values} A binding overrides it.` };
+}
 
 const DIAGRAM = text('A file, folder or glob, optionally followed by "#" and the name of one diagram.');
 
@@ -91,6 +99,11 @@ export const CONFIG_SCHEMA = {
         type: 'object',
         additionalProperties: oneOrMore('The name in the trace, or a list of names.'),
       },
+      errors: rule('errors', 'Write note or violate.'),
+      unawaited: rule('unawaited', 'Write warn, violate or allow.'),
+      retry: rule('retry', 'Write a number from 0 to 100.'),
+      retryOn: rule('retryOn', 'Write a list.'),
+      closed: rule('closed', 'Write it as in a binding.'),
       allowUnexercised: list('A list of diagrams that may match no event.', DIAGRAM),
       expectedFailures: list(
         'A list of diagrams that are known to be violated. If one conforms, the run fails.',

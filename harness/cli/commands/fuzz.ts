@@ -1,10 +1,11 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { FuzzCommandOptions } from '../fuzz/setup.ts';
+import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { addTargetOptions } from '../target/options.ts';
 import { duration } from '../trace-sources/receiver-options.ts';
 import { examples, type CommandContext } from './definition.ts';
 import { count, once, percent } from './option-values.ts';
-import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
+import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 
 /** Adds `asdrawn fuzz`, and the hidden command that its worker processes run. */
 export function addFuzzCommand(program: Command, { io, exitWith }: CommandContext): void {
@@ -13,7 +14,7 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
     .description('search for a scenario that violates a diagram, and shrink it')
     .argument('[spec...]', `${SPECS_HELP} (default: the shipped Kubernetes specs)`)
     .option('--system <module>', 'JavaScript or TypeScript module that exports the system under test', once);
-  addSpecOptions(command)
+  addConfigOptions(addSpecOptions(command))
     .option('--runs <n>', 'number of scenarios (default: 20, or no limit with --time)', count)
     .option('--time <duration>', 'stop generating scenarios after this long, for example 60s', duration)
     .option('--seed <n>', 'random seed', count, 1)
@@ -48,7 +49,11 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
         'fuzz docs/checkout.md --system system.ts --replay reports/fuzz/scenario.json',
       ),
     )
-    .action(async (paths: string[], options: FuzzCommandOptions) => {
+    .action(async (paths: string[], flags: FuzzCommandOptions) => {
+      const { withProjectSettings } = await import('../gate/project-settings.ts');
+      // A project's config does not apply to the shipped specs.
+      const options = paths.length === 0 ? flags : await withProjectSettings(io, flags);
+      if (options === null) return exitWith(Promise.resolve(EXIT_AUTHOR_ERROR));
       const { fuzzCommand } = await import('../fuzz/command.ts');
       const { withShippedSpecs } = await import('../target/shipped-specs.ts');
       await exitWith(fuzzCommand(io, withShippedSpecs(paths, options)));

@@ -8,6 +8,12 @@ export const SPECS_HELP = 'files that contain diagrams, or folders to search for
 export const orderOption = (description: string): Option =>
   chosenOnce(new Option('--order <order>', description).choices(['strict', 'lifeline', 'causal']));
 
+/** Adds the options that select the config file. */
+export const addConfigOptions = (command: Command): Command =>
+  command
+    .option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
+    .option('--no-config', 'ignore asdrawn.config.yaml');
+
 /** Adds the options that select diagrams and their bindings. */
 export function addSpecOptions(command: Command): Command {
   return command

@@ -3,7 +3,7 @@ import type { CheckOptions } from '../check-command.ts';
 /** All options of `asdrawn check`. */
 export interface CheckFlags extends CheckOptions {
   readonly config?: string | false;
-  /** Take only the participant names from the config. The test matcher uses this. */
+  /** Take only the participant names and rules from the config. The test matcher uses this. */
   readonly configParticipantsOnly?: boolean;
   readonly logs: readonly string[];
   readonly cut?: boolean;

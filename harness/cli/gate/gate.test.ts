@@ -185,6 +185,22 @@ describe('the config', () => {
     expect((await run('check', 'docs', '--trace', 'trace.ndjson', '--no-config')).code).toBe(1);
   });
 
+  test('sets rules for all diagrams, and a binding overrides them', async () => {
+    write('docs/paid.mmd', PAID.replace('201', 'Done'));
+    trace([['save', 500]]);
+    expect((await run('check')).code).toBe(0);
+    const lenient = (await run('explain', 'docs')).out;
+    config({ errors: 'violate' });
+    expect((await run('check')).code).toBe(1);
+    expect((await run('check', 'docs', '--trace', 'trace.ndjson', '--config-participants-only')).code).toBe(1);
+    expect((await run('explain', 'docs')).out).not.toBe(lenient);
+    expect((await run('explain', 'docs', '--no-config')).out).toBe(lenient);
+    write('docs/paid.bindings.yaml', 'errors: note');
+    expect((await run('check')).code).toBe(0);
+    config({ errors: 'always' });
+    expect(await run('fuzz', 'docs')).toMatchObject({ code: 2, all: expect.stringContaining('Write note or violate') });
+  });
+
   test('lets a diagram be unexercised, but not violated, and not all of them', async () => {
     write('docs/unused.mmd', UNUSED);
     expect((await gate()).code).toBe(4);

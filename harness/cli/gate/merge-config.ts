@@ -5,6 +5,7 @@ import type { Diagnostic } from '../../diagnostics/index.ts';
 import { shellCommand } from '../trace-sources/process-group.ts';
 import type { Gate, ReportFiles } from '../write-reports.ts';
 import type { LoadedConfig } from './load-config.ts';
+import { compileOptionsOf } from './project-settings.ts';
 import { FILE_REPORTS } from './report-files.ts';
 import { relativePath } from './repository-path.ts';
 import type { CheckFlags } from './check-flags.ts';
@@ -15,7 +16,7 @@ export function mergeConfig(
   named: readonly string[],
   flags: CheckFlags,
 ): { readonly paths: readonly string[]; readonly options: CheckFlags } {
-  const { minCoverage, sure, partial, participants, alternatives = [] } = loaded.config;
+  const { minCoverage, sure, partial, alternatives = [] } = loaded.config;
   const { paths, includesFile, unmatchedGlobs } = selectSpecs(loaded, named);
   const policy: Gate['policy'] = (verdicts, hasErrors) => {
     const { value, diagnostics } = applyPolicy(verdicts, loaded, {
@@ -34,7 +35,7 @@ export function mergeConfig(
     ...(minCoverage === undefined ? {} : { minCoverage }),
     ...(sure === undefined ? {} : { sure }),
     ...(partial === undefined || hasLogs ? {} : { partial }),
-    ...(participants === undefined ? {} : { participants }),
+    ...compileOptionsOf(loaded.config),
     ...(alternatives.length === 0 ? {} : { listAll: true }),
     includesFile,
     policy,

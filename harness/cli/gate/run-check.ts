@@ -1,6 +1,7 @@
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import type { CheckFlags } from './check-flags.ts';
 import { findConfig, loadConfig } from './load-config.ts';
+import { compileOptionsOf } from './project-settings.ts';
 import { removeStaleReports, reportFiles } from './report-files.ts';
 
 /** Runs `asdrawn check` with the settings of the config file, if there is one. */
@@ -8,10 +9,8 @@ export async function runCheck(io: Io, named: readonly string[], flags: CheckFla
   const file = findConfig(flags.config);
   if (file === undefined) return dispatch(io, named, flags);
   const { loaded, reportFiles: configured } = await loadConfig(io, file);
-  if (flags.configParticipantsOnly === true) {
-    const options = { ...flags, participants: loaded?.config.participants ?? {} };
-    return loaded === null ? EXIT_AUTHOR_ERROR : dispatch(io, named, options);
-  }
+  if (flags.configParticipantsOnly === true)
+    return loaded === null ? EXIT_AUTHOR_ERROR : dispatch(io, named, { ...flags, ...compileOptionsOf(loaded.config) });
   if (loaded === null) {
     await removeStaleReports(configured);
     return EXIT_AUTHOR_ERROR;

@@ -92,6 +92,13 @@ const reply = {
     'true: a solid arrow is the reply to the latest open call. false: a dashed arrow is a message, not a reply.',
 } as const;
 
+const statuses = { type: ['integer', 'string', 'array'], minItems: 1, items: { type: ['integer', 'string'] } } as const;
+
+const status = {
+  ...statuses,
+  description: 'The status that a reply must have: 201, 2xx, OK, error, or a list of them. It replaces a drawn status.',
+} as const;
+
 const call = {
   enum: [true],
   description: 'A dashed or async arrow is a call, so a later arrow may be its reply.',
@@ -185,7 +192,7 @@ export const BINDING_SCHEMA = {
       minLength: 1,
       minProperties: 1,
       additionalProperties: false,
-      properties: { ...ways, ...omitted, reply, call },
+      properties: { ...ways, ...omitted, reply, call, status },
       dependencies: MESSAGE_CONFLICTS,
     },
     messageOrOccurrences: {
@@ -193,7 +200,7 @@ export const BINDING_SCHEMA = {
       minLength: 1,
       minProperties: 1,
       additionalProperties: false,
-      properties: { ...ways, ...omitted, reply, call },
+      properties: { ...ways, ...omitted, reply, call, status },
       dependencies: MESSAGE_CONFLICTS,
       minItems: 1,
       items: { $ref: '#/definitions/message' },
@@ -379,9 +386,7 @@ export const BINDING_SCHEMA = {
       description: 'Whether a finished instance may run through the diagram again.',
     },
     entryStatus: {
-      type: ['integer', 'string', 'array'],
-      minItems: 1,
-      items: { type: ['integer', 'string'] },
+      ...statuses,
       description: 'Checks only requests whose entry call returned this status: 201, 2xx, OK, or a list of them.',
     },
     unawaited: {

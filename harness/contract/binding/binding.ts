@@ -22,7 +22,7 @@ export interface BindingContent {
   readonly within?: Readonly<Record<string, string>>;
   readonly forbid?: Readonly<Record<string, EventBinding>>;
   readonly runs?: 'sequential' | 'once';
-  readonly entryStatus?: number | string | readonly (number | string)[];
+  readonly entryStatus?: StatusBinding;
   readonly unawaited?: 'warn' | 'violate' | 'allow';
   readonly errors?: 'note' | 'violate';
   readonly retry?: number;
@@ -58,6 +58,9 @@ export type SelectorBinding = string | { readonly is: string; readonly when: str
 
 export type PartBinding = string | { readonly match?: string; readonly when?: string };
 
+/** A code, a class, a gRPC name, `OK` or `error`, or a list of them. */
+export type StatusBinding = number | string | readonly (number | string)[];
+
 export type MessageBinding = string | MessageDetails;
 
 export interface MessageDetails {
@@ -73,6 +76,7 @@ export interface MessageDetails {
   readonly unobservable?: string;
   readonly call?: true;
   readonly reply?: boolean;
+  readonly status?: StatusBinding;
   readonly lost?: boolean;
   readonly retry?: number;
   readonly retryOn?: readonly number[];

@@ -55,6 +55,8 @@ export interface CompileOptions {
   readonly errata?: boolean;
   /** Traced names for participants that the binding does not name. Entries for other participants are ignored. */
   readonly participants?: BindingContent['participants'];
+  /** Defaults for the rules that the binding does not set. */
+  readonly rules?: Pick<BindingContent, 'errors' | 'unawaited' | 'retry' | 'retryOn' | 'closed'>;
 }
 
 /**
@@ -110,7 +112,7 @@ function show(diagram: Diagram, content: BindingContent, findings: Findings): Sh
 }
 
 function compile(diagram: Diagram, binding: Binding | null, options: CompileOptions, findings: Findings): Contract {
-  const said: BindingContent = binding?.content ?? {};
+  const said: BindingContent = { ...options.rules, ...binding?.content };
   const content = options.errata === false ? withoutErrata(said) : said;
   const { drawing: asDrawn, bound, addresses, choices, steps } = show(diagram, content, findings);
   const order = options.order ?? content.order ?? 'lifeline';

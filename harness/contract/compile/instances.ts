@@ -3,8 +3,8 @@ import type { Binding, BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 import type { Parameters } from '../patterns/placeholders.ts';
-import { readStatusRule } from '../patterns/status-rule.ts';
-import type { Contract, SingleStatusRule } from '../types.ts';
+import type { Contract } from '../types.ts';
+import { boundStatuses } from './bound-statuses.ts';
 
 /** A guessed parameter is the key only if there is no binding. A parameter named `traceId` takes priority over the keyword. */
 export function instanceKey(
@@ -38,16 +38,5 @@ export function instanceKey(
 /** Reads `entryStatus` like the label of a reply. */
 export function entryStatusOf({ entryStatus }: BindingContent, findings: Findings): Pick<Contract, 'entryStatus'> {
   if (entryStatus === undefined) return {};
-  const rules = [entryStatus].flat().flatMap((status): readonly SingleStatusRule[] => {
-    if (typeof status === 'number' && status >= 0 && status < 600) return [{ kind: 'exact', status }];
-    const rule = readStatusRule(String(status));
-    if (rule !== undefined) return rule.kind === 'anyOf' ? rule.rules : [rule];
-    findings.atValue(['entryStatus'], {
-      code: 'BND200',
-      message: `${quoted(String(status))} is not a status`,
-      hint: 'write a code (201), a class (2xx), a gRPC name (NOT_FOUND), OK or error',
-    });
-    return [];
-  });
-  return { entryStatus: { kind: 'anyOf', rules } };
+  return { entryStatus: { kind: 'anyOf', rules: boundStatuses(entryStatus, ['entryStatus'], findings) } };
 }

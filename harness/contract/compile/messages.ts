@@ -9,6 +9,7 @@ import { capturesOf, matchDrawnText, Parameters, showsExample } from '../pattern
 import { readHttpOnlyStatus, readStatusRule } from '../patterns/status-rule.ts';
 import type { ContractMessage, DrawnArrow, Lifeline, Matcher, Replaced } from '../types.ts';
 import type { ArrowPlan } from './arrow-plans.ts';
+import { withBoundStatus } from './bound-statuses.ts';
 import { preferSpecific } from './overlaps.ts';
 
 /** Where the messages of a contract are made from. */
@@ -52,7 +53,11 @@ function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
     ...(arrow.isOneWay && kind === 'send' ? { oneWay: true as const } : {}),
     ...receiptOf(plan),
     ...(plan.retry === null ? {} : { retry: plan.retry }),
-    match: { ...withReply(matchOf(plan, part, position, sources), plan, sources), inside },
+    match: withBoundStatus(
+      { ...withReply(matchOf(plan, part, position, sources), plan, sources), inside },
+      plan,
+      sources.findings,
+    ),
   }));
 }
 

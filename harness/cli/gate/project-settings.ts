@@ -1,0 +1,25 @@
+/** The settings of the config file that change what a diagram requires. */
+import type { Config } from '../../config/index.ts';
+import type { CompileOptions } from '../../contract/index.ts';
+import type { Io } from '../io.ts';
+import { findConfig, loadConfig } from './load-config.ts';
+
+/** The participant names and rules that a config sets for all diagrams. */
+export function compileOptionsOf({ participants, errors, unawaited, retry, retryOn, closed }: Config): CompileOptions {
+  const rules = Object.entries({ errors, unawaited, retry, retryOn, closed }).filter(([, rule]) => rule !== undefined);
+  return {
+    ...(participants === undefined ? {} : { participants }),
+    ...(rules.length === 0 ? {} : { rules: Object.fromEntries(rules) }),
+  };
+}
+
+/** Adds these settings to the options of a command that uses no other part of the config. Returns null after printing errors. */
+export async function withProjectSettings<Options extends CompileOptions & { readonly config?: string | false }>(
+  io: Io,
+  options: Options,
+): Promise<Options | null> {
+  const file = findConfig(options.config);
+  if (file === undefined) return options;
+  const { loaded } = await loadConfig(io, file);
+  return loaded && { ...compileOptionsOf(loaded.config), ...options };
+}
