@@ -20,6 +20,8 @@ export { printWords, wordsMatcher } from './patterns/label-words.ts';
 export { foldLabel, foldName, mistypedFrom } from './patterns/names.ts';
 export { hasRedactedValue, matchTemplate, printTemplate } from './patterns/template.ts';
 export { printStatusRule, readStatusRule } from './patterns/status-rule.ts';
+export { readLoopLabel } from './patterns/loop-label.ts';
+export type { LoopReading } from './patterns/loop-label.ts';
 export { readPattern } from './patterns/pattern.ts';
 export { readRequestLine } from './patterns/request-line.ts';
 export { capturesOf } from './patterns/placeholders.ts';

@@ -201,6 +201,8 @@ export type Node =
       readonly keyed: boolean;
       /** Iterations for different values of this parameter run concurrently. */
       readonly each?: string;
+      /** The iterations may overlap. `min` and `max` count all of them. */
+      readonly parallel?: true;
       /** For a concurrent loop: it must handle every instance that the previous loop handled. */
       readonly required?: true;
     }

@@ -1,6 +1,7 @@
 import type { Diagram, Fragment } from '../../diagram/index.ts';
 import type { BindingContent, Path } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
+import { readLoopLabel } from '../patterns/loop-label.ts';
 import { beginsAtWord, foldLabel, quoted, suggest } from '../patterns/names.ts';
 import type { Guard } from '../types.ts';
 import type { Bounds, FragmentChoices } from './term.ts';
@@ -81,7 +82,30 @@ export function chooseFragments(diagram: Diagram, content: BindingContent, findi
       hint: 'remove this setting, or remove the loop from `concurrent`',
     });
   }
-  return choices;
+  return { ...choices, bounds: withLoopLabels(diagram, content, choices) };
+}
+
+/** Adds what the labels of loops say. The binding overrides the bounds and the concurrency separately. */
+function withLoopLabels(
+  diagram: Diagram,
+  { loops = {} }: BindingContent,
+  { bounds, each, concurrent }: FragmentChoices,
+): FragmentChoices['bounds'] {
+  const settings = new Map(
+    Object.entries(loops).flatMap(([address, binding]) => {
+      const setting = typeof binding === 'object' ? binding : { times: binding };
+      return fragmentsNamed(diagram, 'loop', address).map((fragment) => [fragment, setting] as const);
+    }),
+  );
+  const all = new Map(bounds);
+  for (const [fragment, { kind, operands }] of diagram.fragments.entries()) {
+    if (kind !== 'loop' || concurrent.has(fragment) || each.has(fragment)) continue;
+    const { min, max, isParallel } = readLoopLabel(operands[0]?.guard ?? '');
+    const { times } = settings.get(fragment) ?? {};
+    const counted = (times === undefined ? undefined : bounds.get(fragment)) ?? { min, max };
+    all.set(fragment, isParallel ? { ...counted, parallel: true } : counted);
+  }
+  return all;
 }
 
 /** Bound guards, each for every operand that has its text. */

@@ -5,6 +5,7 @@ import type { ContractMessage, Guard, Node } from '../types.ts';
 /** How often a message or loop may come. */
 export interface Bounds {
   readonly required?: true;
+  readonly parallel?: true;
   readonly min: number;
   readonly max: number | null;
 }

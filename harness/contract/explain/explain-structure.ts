@@ -147,8 +147,8 @@ function firstWords(
       return 'may be left out';
     case 'loop': {
       if (isConcurrent) return 'repeatedly, concurrent with the other loops';
-      const { min, max, each } = node?.kind === 'loop' ? node : { min: 0, max: null, each: undefined };
-      const times = timesText(min, max);
+      const { min = 0, max = null, each, parallel } = node?.kind === 'loop' ? node : {};
+      const times = `${timesText(min, max)}${parallel === true ? ', any number of them at once' : ''}`;
       return each === undefined ? times : `for each ${clean(each)} separately, ${times}`;
     }
     case 'par':
