@@ -2,6 +2,7 @@
 import { Ajv } from 'ajv';
 import standaloneCode from 'ajv/dist/standalone/index.js';
 import { build } from 'esbuild';
+import { existsSync, readdirSync } from 'node:fs';
 import { chmod, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
@@ -76,3 +77,17 @@ await build({
   },
 });
 await chmod('dist/asdrawn.js', 0o755);
+
+// Preloads run in the user's processes. They are CommonJS, because `--require` also reaches workers and Node 20.
+await build({
+  entryPoints: readdirSync('harness')
+    .map((module) => ({ in: `harness/${module}/preload/main.ts`, out: module }))
+    .filter((entry) => existsSync(entry.in)),
+  bundle: true,
+  platform: 'node',
+  format: 'cjs',
+  target: 'node20',
+  outdir: 'dist/preload',
+  outExtension: { '.js': '.cjs' },
+  logLevel: 'warning',
+});

@@ -1,0 +1,97 @@
+/** A reverse proxy on loopback for one URL. */
+import { once } from 'node:events';
+import { Agent, createServer, IncomingMessage, type ServerResponse } from 'node:http';
+import { Agent as TlsAgent } from 'node:https';
+import type { AddressInfo, Socket } from 'node:net';
+import { forwardRequest, forwardUpgrade } from './forward.ts';
+import { urlThroughProxy, type ProxyTarget } from './target.ts';
+
+/** Node's default of 16 KiB would reject headers that the target accepts. */
+const HEADER_BYTES_MAX = 1024 * 1024;
+
+/** A request that has reached the proxy. Its body has not been read. */
+export interface ProxiedCall {
+  readonly target: ProxyTarget;
+  readonly request: IncomingMessage;
+  /** Undefined for a WebSocket handshake, which is answered on `request.socket`. */
+  readonly response: ServerResponse | undefined;
+  /**
+   * Passes the request on, and resolves when the target's reply has ended or failed. With `discardsReply`, the client gets
+   * none of the reply, and the hook must answer or close the connection. That does not apply to a WebSocket.
+   */
+  readonly forward: (options?: { readonly discardsReply?: boolean }) => Promise<void>;
+}
+
+export interface ProxyOptions {
+  /** Handles each request, by forwarding it, answering it or closing its connection. Default: forwards it. */
+  readonly onCall?: ((call: ProxiedCall) => Promise<void>) | undefined;
+}
+
+/** A running proxy. */
+export interface RunningProxy {
+  /** The value for the command's variable. */
+  readonly url: string;
+  /** Also closes the connections that are still open. */
+  readonly close: () => Promise<void>;
+}
+
+/** Starts a proxy for an HTTP or WebSocket URL on a free port. */
+export async function startProxy(
+  target: ProxyTarget,
+  { onCall = (call) => call.forward() }: ProxyOptions = {},
+): Promise<RunningProxy> {
+  const origin = new URL(new URL(target.url.replace(/^ws/i, 'http')).origin);
+  // Each client connection has its own connection to the target, as it would without a proxy.
+  const agents = new Map<Socket, Agent>();
+  const handle = (request: IncomingMessage, response?: ServerResponse): void => {
+    const { socket } = request;
+    const upstream = { origin, agent: agents.get(socket) ?? false, onRequest: () => undefined } as const;
+    const forward: ProxiedCall['forward'] = ({ discardsReply = false } = {}) =>
+      response === undefined
+        ? forwardUpgrade(request, socket, upstream)
+        : forwardRequest(request, response, { ...upstream, discardsReply });
+    onCall({ target, request, response, forward }).catch(() => socket.destroy());
+  };
+  const server = createServer({
+    IncomingMessage: ProxiedRequest,
+    maxHeaderSize: HEADER_BYTES_MAX,
+    requestTimeout: 0,
+    keepAliveTimeout: 0,
+  });
+  server.on('connection', (socket) => {
+    const agent = new (origin.protocol === 'https:' ? TlsAgent : Agent)({ keepAlive: true });
+    agents.set(socket, agent);
+    socket.on('close', () => {
+      agents.delete(socket);
+      agent.destroy();
+    });
+  });
+  for (const event of ['request', 'checkContinue', 'checkExpectation']) server.on(event, handle);
+  server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
+    socket.on('error', () => undefined);
+    if (head.length > 0) socket.unshift(head);
+    handle(request);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return {
+    url: urlThroughProxy(target, (server.address() as AddressInfo).port),
+    close: async () => {
+      const closed = once(server.close(), 'close');
+      for (const socket of agents.keys()) socket.destroy();
+      await closed;
+    },
+  };
+}
+
+/** Node treats every `Upgrade` header as a change of protocol. Only WebSocket is one here. */
+class ProxiedRequest extends IncomingMessage {
+  get upgrade(): boolean {
+    return this.rawHeaders.some(
+      (name, at) => at % 2 === 0 && /^upgrade$/i.test(name) && /^websocket$/i.test(this.rawHeaders[at + 1] ?? ''),
+    );
+  }
+
+  set upgrade(_: boolean) {
+    // Node's own decision is ignored.
+  }
+}
