@@ -60,6 +60,8 @@ export interface Lifeline {
   readonly traced: readonly Selector[];
   /** Declared as an `actor`. */
   readonly isActor?: true;
+  /** `participants` gives its traced names, so no guess may replace them. */
+  readonly isMapped?: true;
 }
 
 /** `POST /api/v1/pods/{pod}/binding`: `*` is one segment, `{name}` one segment captured as a parameter. */
@@ -144,6 +146,8 @@ export interface ContractMessage {
   readonly receipt?: 'free' | 'never';
   /** The call may be retried `max` times, after no reply or one of the statuses in `on`. */
   readonly retry?: { readonly max: number; readonly on: readonly number[] };
+  /** A retry of an enclosing call may repeat this write. */
+  readonly idempotent?: true;
   /**
    * Marks a copy of message `of`, used when it is the first event in its fragments. The event must then satisfy
    * `guards`, and it opens `criticals` (outermost first).
@@ -344,6 +348,8 @@ export interface Contract {
   readonly standing: readonly { readonly message: number; readonly before: number | null }[];
   /** Events between drawn participants that match nothing are violations. */
   readonly closed: boolean;
+  /** `closed: writes`: of those events, only the writes are violations. */
+  readonly closedToWrites?: true;
   /**
    * The pairs of lifelines, smaller index first, that the document's topology connects, if it has one. A lifeline
    * outside the topology is connected to all others.

@@ -38,7 +38,7 @@ describe('a mistake is told at its place', () => {
     ['steps:\n  1: 5', '2:6 BND105 "1" is 5, not a list or a map'],
     ['messages:\n  a: {absent: ""}', '2:15 BND105 "absent" is too short'],
     ['messages: {a: {times: 3}}', '1:23 BND105 "times" is "3"'],
-    ['closed: yes', '1:9 BND105 "closed" is "yes", not true or false'],
+    ['exclusive: yes', '1:12 BND105 "exclusive" is "yes", not true or false'],
     ['loops:\n  a: often', '2:6 BND105 "a" is "often"'],
     ['parameters:\n  9a: x', '2:3 BND105 "9a" is not a valid parameter name'],
     ['participants:\n  A: {is: B}', '2:6 BND105 "A" has no "when"'],

@@ -83,6 +83,7 @@ const ways = {
   times: { enum: [1, '0..1', '1+', '0+'], default: 1, description: 'How many times the message occurs here.' },
   lost: { type: 'boolean', default: false, description: 'The message must be sent but not received.' },
   ...retries,
+  idempotent: { type: 'boolean', default: false, description: 'A retry may repeat this write without harm.' },
   erratum: { ...why, description: 'Why the arrow is wrong. Its label is replaced by match and when.' },
 } as const;
 
@@ -407,9 +408,10 @@ export const BINDING_SCHEMA = {
       description: 'Only one instance at a time may be in a critical fragment.',
     },
     closed: {
-      type: 'boolean',
+      enum: [true, false, 'writes'],
       default: false,
-      description: 'An unmatched event between participants of the diagram is a violation.',
+      description:
+        'true: an unmatched event between participants of the diagram is a violation. writes: only an unmatched write is.',
     },
   },
 } as const;

@@ -28,7 +28,7 @@ export interface BindingContent {
   readonly retry?: number;
   readonly retryOn?: readonly number[];
   readonly exclusive?: boolean;
-  readonly closed?: boolean;
+  readonly closed?: boolean | 'writes';
 }
 
 export interface ExceptionBinding {
@@ -78,6 +78,7 @@ export interface MessageDetails {
   readonly reply?: boolean;
   readonly status?: StatusBinding;
   readonly lost?: boolean;
+  readonly idempotent?: boolean;
   readonly retry?: number;
   readonly retryOn?: readonly number[];
 }

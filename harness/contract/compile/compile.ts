@@ -168,7 +168,8 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     ),
     bridged: bridge(diagram, plans, { order, choices, overtaken, unordered, findings }),
     standing: standingMessages(steps, plans),
-    closed: content.closed ?? false,
+    closed: content.closed === true,
+    ...(content.closed === 'writes' ? { closedToWrites: true } : {}),
     ...connectionsOf(diagram, lifelines),
     ...listed('guards', choices.guards),
     ...listed(
@@ -294,7 +295,10 @@ function traceParticipants(
       });
     } else traced.set(index, [selectors].flat().map(selectorOf));
   }
-  return lifelines.map((lifeline, index) => ({ ...lifeline, traced: traced.get(index) ?? lifeline.traced }));
+  return lifelines.map((lifeline, index) => {
+    const selectors = traced.get(index);
+    return selectors === undefined ? lifeline : { ...lifeline, traced: selectors, isMapped: true };
+  });
 }
 
 const selectorOf = (selector: SelectorBinding): Selector =>

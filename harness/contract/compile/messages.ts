@@ -53,6 +53,7 @@ function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
     ...(arrow.isOneWay && kind === 'send' ? { oneWay: true as const } : {}),
     ...receiptOf(plan),
     ...(plan.retry === null ? {} : { retry: plan.retry }),
+    ...(bound?.details.idempotent === true ? { idempotent: true as const } : {}),
     match: withBoundStatus(
       { ...withReply(matchOf(plan, part, position, sources), plan, sources), inside },
       plan,

@@ -58,7 +58,8 @@ const participantLine = ({ id, label, traced }: Lifeline): string => {
 const selectorText = ({ name, when }: Selector): string =>
   when === undefined ? clean(name) : `${clean(name)} when ${clean(when)}`;
 
-function instanceLines({ key, parameters, only, closed, binding, entryStatus }: Contract): string[] {
+function instanceLines(contract: Contract): string[] {
+  const { key, parameters, only, closed, closedToWrites, binding, entryStatus } = contract;
   const lines = parameters.map(({ name, example, from, guessed }) => {
     const drawn = example === undefined ? '' : `, drawn as ${clean(example)}`;
     const found = from === undefined ? ', captured by a pattern' : `, read from ${clean(from)}`;
@@ -77,6 +78,7 @@ function instanceLines({ key, parameters, only, closed, binding, entryStatus }: 
     ...(entryStatus === undefined ? [] : [`requests are ignored unless they return ${statusText(entryStatus)}`]),
     ...(only === undefined ? [] : [`events are ignored unless ${clean(only)}`]),
     ...(closed ? ['closed: an unmatched event between participants of the diagram is a violation'] : []),
+    ...(closedToWrites ? ['closed: an unmatched write between participants of the diagram is a violation'] : []),
   ];
 }
 
@@ -124,6 +126,9 @@ function ruleLines(contract: Contract): string[] {
           `replying while a call without a reply arrow is open is ${contract.unawaited === 'allow' ? 'allowed' : 'a violation'}`,
         ]),
     ...(contract.exclusive === true ? ['no two instances are in one critical fragment at the same time'] : []),
+    ...contract.messages
+      .filter(({ idempotent, entry }) => idempotent === true && entry === undefined)
+      .map(({ index }) => `a retry may repeat the write of ${linesOf([index])}`),
     ...retried.map(({ index, retry }) => {
       const statuses = retry?.on.join(', ') ?? '';
       return `${linesOf([index])} may be retried ${retry?.max ?? 0} times, after no reply or status ${statuses}`;
