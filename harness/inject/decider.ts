@@ -4,6 +4,9 @@ import { Assignment } from './assignment.ts';
 import { Ledger, type CallRecord, type LedgerRecord, type Settings } from './ledger.ts';
 import type { FaultAction } from './types.ts';
 
+/** Taken now, because tests may replace the clock. */
+const { now } = Date;
+
 /** A fault to inject now. */
 export type Decision = FaultAction & { readonly callId: string };
 
@@ -29,7 +32,7 @@ export class Decider {
 
   decide(call: NewCall): Decision | undefined {
     const id = randomUUID();
-    this.#ledger.append({ type: 'call', id, atMs: Date.now(), ...call });
+    this.#ledger.append({ type: 'call', id, atMs: now(), ...call });
     if (this.settings.plans.length === 0) return undefined;
     const fault = this.#replay(this.#ledger.read(), id);
     return fault !== undefined && call.kinds.includes(fault.kind) ? { ...fault, callId: id } : undefined;

@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { preloadPath, withPreload } from '../capture/index.ts';
 import type { Span } from '../spans/index.ts';
 import { Ledger, LEDGER_VARIABLE, type Settings } from './ledger.ts';
 import { resultOf } from './result.ts';
@@ -28,6 +29,7 @@ export interface Injector {
 
 /** Each run needs its own injector. */
 export function startInjector({ plans, hosts = [], temporaryFolder = tmpdir() }: InjectorOptions): Injector {
+  const preload = preloadPath('inject');
   const folder = mkdtempSync(join(temporaryFolder, 'asdrawn-faults-'));
   const file = join(folder, 'ledger.jsonl');
   writeFileSync(file, `${JSON.stringify({ type: 'settings', plans, hosts } satisfies Settings)}\n`);
@@ -37,7 +39,11 @@ export function startInjector({ plans, hosts = [], temporaryFolder = tmpdir() }:
   };
   process.on('exit', close);
   return {
-    environment: (env) => ({ ...env, [LEDGER_VARIABLE]: file }),
+    environment: (env) => ({
+      ...env,
+      [LEDGER_VARIABLE]: file,
+      NODE_OPTIONS: withPreload(env['NODE_OPTIONS'], preload),
+    }),
     result(spans) {
       const ledger = new Ledger(file);
       const records = ledger.read();

@@ -20,13 +20,14 @@ export function cacheLabel(command: string, key = ''): string {
 }
 
 /** The shape of a span with these normalized attributes. */
-export function shapeOfSpan(attributes: Attributes, name: string): Omit<CallShape, 'service'> {
+export function shapeOfSpan(attributes: Attributes, name: string, isProducer: boolean): Omit<CallShape, 'service'> {
+  if (isProducer) return { protocol: 'messaging', label: withoutIds(name) };
   const convention = recognize(attributes, name);
   const [label = name] = labelsOf(convention, attributes, name);
   const [verb = '', object = ''] = label.split(' ');
   if (convention.protocol === 'http') return { protocol: 'http', label: httpLabel(verb, object) };
   if (convention.protocol === 'rpc') return { protocol: 'rpc', label };
-  if (convention.protocol !== 'database') return { protocol: 'messaging', label: withoutIds(name) };
+  if (convention.protocol !== 'database') return { protocol: 'tcp', label: withoutIds(name) };
   return { protocol: 'database', label: isCache(attributes) ? cacheLabel(verb, object) : withoutIds(label) };
 }
 

@@ -77,7 +77,7 @@ function fits(span: Span, call: CallRecord): boolean {
   const attributes = normalizeAttributes(span.attributes);
   const port = peerPortOf(attributes);
   if (port !== undefined && call.serverPorts?.includes(port) === false) return false;
-  const { protocol, label } = shapeOfSpan(attributes, span.name);
+  const { protocol, label } = shapeOfSpan(attributes, span.name, span.kind === 'producer');
   if (call.protocol === 'tcp') return port !== undefined;
   if (protocol !== call.protocol) return false;
   // A span may hide the key of a cache command, and a proxy sees paths with the prefix of its URL.

@@ -8,6 +8,8 @@
  */
 export type FaultKind = 'delay' | 'refuse' | 'unavailable' | 'lose-reply';
 
+export const FAULT_KINDS: readonly FaultKind[] = ['delay', 'refuse', 'unavailable', 'lose-reply'];
+
 /** What happens to a call. */
 export type FaultAction =
   { readonly kind: 'delay'; readonly delayMs: number } | { readonly kind: Exclude<FaultKind, 'delay'> };

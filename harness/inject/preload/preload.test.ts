@@ -1,0 +1,73 @@
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from '@jest/globals';
+import { runWithFaults, tryEveryFault } from '../../testing/fault-trial.ts';
+
+const testdata = (name: string): string => join(process.cwd(), 'harness/inject/testdata', name);
+
+describe('with real clients', () => {
+  let trial: Awaited<ReturnType<typeof tryEveryFault>>;
+  beforeAll(async () => {
+    trial = await tryEveryFault([testdata('requests.cjs'), testdata('built-in-clients.cjs')]);
+  });
+
+  test.each([
+    ['http', 'ECONNREFUSED', '503', 'ECONNRESET'],
+    ['fetch', 'ECONNREFUSED', '503', 'ECONNRESET'],
+    ['multiplexed', 'ECONNRESET', '503', 'ECONNRESET'],
+    ['grpc', '14', '14', '14'],
+  ])('each fault of a %s call has its effect, and spares concurrent requests', (name, refused, unavailable, lost) => {
+    for (const lines of [trial.alone, trial.together])
+      expect(lines.filter((line) => line.startsWith(`${name} `))).toEqual([
+        `${name} delay: ok, 1 effects`,
+        `${name} lose-reply: ${lost}, 1 effects`,
+        `${name} refuse: ${refused}, 0 effects`,
+        `${name} unavailable: ${unavailable}, 0 effects`,
+      ]);
+  });
+
+  test('a plain TCP call can have every fault except an error reply', () => {
+    expect(trial.alone.filter((line) => line.startsWith('tcp '))).toEqual([
+      'tcp delay: ok, 1 effects',
+      'tcp lose-reply: ECONNRESET, 1 effects',
+      'tcp refuse: ECONNRESET, 0 effects',
+      'tcp unavailable: impossible',
+    ]);
+  });
+
+  test('on a pipelined connection, only an error reply spares the other requests', () => {
+    expect(trial.together.filter((line) => line.startsWith('cache '))).toEqual([
+      'cache delay: ok, 1 effects, touched others',
+      'cache lose-reply: ECONNRESET, 1 effects, touched others',
+      'cache refuse: ECONNRESET, 0 effects, touched others',
+      'cache unavailable: unknown command, 0 effects',
+    ]);
+  });
+
+  test('every request that is neither faulted nor listed as touched succeeds once', () => {
+    expect(trial.unreported).toEqual([]);
+  });
+
+  test('calls are described without IDs, and idempotency keys are hashed', () => {
+    const labels = new Set(trial.calls.map(({ call }) => call.label));
+    expect([...labels].sort()).toEqual(['POST /items', 'PUT /items/*', 'SET item:*', 'shop.Items/Store', 'store']);
+    expect(trial.calls.find(({ request }) => request.entry === 'app fetch alone')?.idempotencyKey).toMatch(/^\w{16}$/);
+  });
+});
+
+test('only traced calls to loopback or to a named host are faulted, and never an export', async () => {
+  const paths = ['/local', '/remote', '/allowed', '/proxied', '/v1/traces', '/untraced'];
+  const plans = paths.map((path) => {
+    const call = { service: 'app', protocol: 'http', label: `GET ${path}`, occurrence: 1 } as const;
+    return { faults: [{ kind: 'unavailable', call } as const] };
+  });
+  const run = await runWithFaults([testdata('peers.mjs')], { plans, hosts: ['192.0.2.2'] });
+  expect(run.stdout.match(/\d+$/gm)).toEqual(['503', '200', '503', '200', '200', '200']);
+  expect(run.plans.flat().map((result) => (result.status === 'impossible' ? result.reason : result.status))).toEqual([
+    'injected',
+    '192.0.2.1 is not a loopback address, and was not allowed',
+    'injected',
+    'example.invalid is not a loopback address, and was not allowed',
+    'call-not-made',
+    'call-not-made',
+  ]);
+});

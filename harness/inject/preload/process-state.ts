@@ -1,0 +1,81 @@
+/** What the parts of the preload share. */
+import type { Socket } from 'node:net';
+import { basename } from 'node:path';
+import { normalizeAttributes } from '../../conventions/index.ts';
+import type { Decider, Decision, NewCall } from '../decider.ts';
+import { whyOffLimits } from '../guard.ts';
+import { describeHttp, isExport, traceparentOf, type HttpHead } from '../http-call.ts';
+import { shapeOfSpan } from '../shapes.ts';
+import { Bystanders } from './bystanders.ts';
+import { OpenCalls, serviceOf } from './open-calls.ts';
+import { destinationOf } from './socket-hook.ts';
+import { onSpanStart, SPAN_KIND, type SdkSpan } from './tracer-hook.ts';
+
+/** The far end of a connection. */
+export interface Peer {
+  readonly address: string;
+  readonly name?: string | undefined;
+}
+
+export class ProcessState {
+  readonly calls = new OpenCalls();
+  readonly bystanders: Bystanders;
+  /** By local port, the hosts that connections reach through a forward proxy. */
+  readonly tunnels = new Map<number | undefined, string>();
+  readonly #decider: Decider;
+  #service = process.env['OTEL_SERVICE_NAME'] ?? basename(process.argv[1] ?? 'node');
+
+  constructor(decider: Decider) {
+    this.#decider = decider;
+    this.bystanders = new Bystanders(this.calls, decider);
+    onSpanStart((span) => {
+      this.#started(span);
+    });
+    process.on('uncaughtExceptionMonitor', (error) => {
+      if (process.listenerCount('uncaughtException') > 0 || process.hasUncaughtExceptionCaptureCallback()) return;
+      decider.note({ type: 'crash', service: this.#service, message: String(error), atMs: Date.now() });
+    });
+  }
+
+  peerOf(socket: Socket): Peer {
+    const tunnel = this.tunnels.get(socket.localPort);
+    if (tunnel !== undefined) return { address: tunnel };
+    const { host, path } = destinationOf(socket);
+    if (path !== undefined) return { address: 'localhost' };
+    const name = host ?? (Reflect.get(socket, 'servername') as unknown);
+    return { address: socket.remoteAddress ?? 'an unknown host', name: typeof name === 'string' ? name : undefined };
+  }
+
+  /** Records a call, and returns its fault. */
+  decide(call: NewCall, peer: Peer): Decision | undefined {
+    const limit = whyOffLimits(peer, this.#decider.settings.hosts);
+    return this.#decider.decide(limit === undefined ? call : { ...call, kinds: [], limit });
+  }
+
+  /** A request that nothing records cannot be checked, so it is left alone. */
+  decideHttp(head: HttpHead, peer: Peer): Decision | undefined {
+    if (isExport(head)) return undefined;
+    const ids = traceparentOf(head) ?? this.#propagatedIn(head);
+    if (ids === undefined) return undefined;
+    const open = this.calls.get(ids.spanId);
+    return this.decide({ ...describeHttp(head), ...ids, service: open ? serviceOf(open.span) : this.#service }, peer);
+  }
+
+  /** B3, Jaeger and X-Ray headers also hold the span's ID. */
+  #propagatedIn({ headers }: HttpHead): { requestId: string; spanId: string } | undefined {
+    const text = Object.values(headers).join();
+    const call = this.calls.all().find(({ spanId }) => text.includes(spanId));
+    return call && { requestId: call.traceId, spanId: call.spanId };
+  }
+
+  #started(span: SdkSpan): void {
+    this.#service = serviceOf(span);
+    if (span.kind === SPAN_KIND.client || span.kind === SPAN_KIND.producer)
+      this.calls.add(span, (call) => {
+        this.bystanders.ended(call);
+      });
+    if (span.kind !== SPAN_KIND.server && span.kind !== SPAN_KIND.consumer) return;
+    const { label } = shapeOfSpan(normalizeAttributes(span.attributes), span.name, false);
+    this.#decider.note({ type: 'entry', requestId: span.spanContext().traceId, entry: `${this.#service} ${label}` });
+  }
+}
