@@ -4,7 +4,7 @@ import type { Attributes, Convention, Effect } from './convention.ts';
 import { memoize } from './memoize.ts';
 import { commandOfMethod, otherNamesOf } from './mongodb.ts';
 import { serviceNames } from './rpc.ts';
-import { housekeepingLabel, splitStatements, summarizeSql } from './sql-summary.ts';
+import { drawnJoins, housekeepingLabel, joinedTables, splitStatements, summarizeSql } from './sql-summary.ts';
 import { effectOfCacheCommand, effectOfName, effectOfSql } from './verbs.ts';
 
 const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
@@ -67,13 +67,16 @@ export const database: Convention = {
       ? CONNECTION_COMMAND.test(cacheLabels(commandOf(attributes, spanName))[0]?.split(' ')[0] ?? '')
       : housekeepingOf(attributes, spanName) !== undefined,
   split: splitBatch,
-  /** Only the verb and table of a statement count, or the command and key of a cache operation. */
+  /** Only the verb, table and joins of a statement count, or the command and key of a cache operation. */
   phrasing(statement, withoutDetails) {
     const sql = summarizeSql(statement);
     const words =
       sql?.table === undefined ? withoutDetails.replace(/^db\.(?=\w+\.)/u, '').split(/\s+/u, 2) : [sql.verb, sql.table];
     // Some SDKs hide keys and statements. Such a span has the label `GET ?`.
-    return [[words.join(' ')], [`${words[0] ?? ''} ?`], [housekeepingLabel(statement) ?? withoutDetails]];
+    const hidden = [`${words[0] ?? ''} ?`];
+    const joins = sql === null ? [] : drawnJoins(statement).map((table) => `JOIN ${unqualified(table)}`);
+    if (joins.length > 0) return [[words.join(' '), ...joins], [words.join(' '), UNKNOWN_JOINS], hidden];
+    return [[words.join(' ')], hidden, [housekeepingLabel(statement) ?? withoutDetails]];
   },
   /** Many drivers name a span after the verb and the database, which may share its name with another table. */
   isNameMisleading(attributes, spanName) {
@@ -91,6 +94,7 @@ export const isCache = (attributes: Attributes): boolean =>
   /^(?:redis|valkey|memcached)$/u.test(String(attributes['db.system.name']));
 
 const summaryOf = memoize(summarizeSql);
+const joinsOf = memoize((query) => ({ tables: joinedTables(query) }));
 const statementsOf = memoize(splitStatements);
 const housekeepingOfQuery = memoize((query) => ({ label: housekeepingLabel(query) }));
 
@@ -154,7 +158,25 @@ function queryLabels(attributes: Attributes): string[] {
   ];
   const methods = isMongo(attributes) ? otherNamesOf(verb) : [];
   const byMethod = methods.flatMap((method) => tables.flatMap((table) => [`${method} ${table}`, `${table}.${method}`]));
-  return [...tables.flatMap(labelsFor), verb, ...summary, ...byMethod, ...methods];
+  return [
+    ...tables.flatMap(labelsFor),
+    verb,
+    ...summary,
+    ...byMethod,
+    ...methods,
+    ...joinLabels(verb, query, summary[0]),
+  ];
+}
+
+/** The label of a query whose span does not show which tables it joins. */
+export const UNKNOWN_JOINS = 'JOIN ?';
+
+/** Without the statement, its summary may list the tables: `SELECT posts comments`. */
+function joinLabels(verb: string, query: string | undefined, summary = ''): string[] {
+  if (!/^(?:SELECT|INSERT|UPDATE|DELETE)$/u.test(verb)) return [];
+  const listed = summary.split(' ').slice(2);
+  const tables = query === undefined ? (listed.length > 0 ? listed : null) : joinsOf(query).tables;
+  return tables?.map((table) => `JOIN ${unqualified(table)}`) ?? [UNKNOWN_JOINS];
 }
 
 function cacheLabels(statement: string): string[] {

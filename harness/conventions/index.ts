@@ -1,6 +1,6 @@
 export type * from './convention.ts';
 export { firstText } from './attributes.ts';
-export { isCache } from './database.ts';
+export { isCache, UNKNOWN_JOINS } from './database.ts';
 export { effectOf } from './effect.ts';
 export { GRPC_STATUS_KEYS, GRPC_STATUS_NAMES, grpcStatusOf } from './grpc-status.ts';
 export { http } from './http.ts';
@@ -9,4 +9,5 @@ export { messaging, messagingOperationOf } from './messaging.ts';
 export { other } from './other.ts';
 export { peerOf } from './peers.ts';
 export { rpc } from './rpc.ts';
+export { drawnJoins } from './sql-summary.ts';
 export { CONVENTIONS, conventionOf, labelsOf, normalizeAttributes, recognize } from './table.ts';

@@ -30,6 +30,43 @@ export function summarizeSql(statement: string): SqlSummary | null {
   return { verb: verb === 'START' ? 'BEGIN' : verb, table: table?.[1] };
 }
 
+const NAME = '[\\p{L}_][\\p{L}\\p{N}_.$]*';
+const TABLE = new RegExp(
+  `(?:\\b(?:FROM|JOIN|STRAIGHT_JOIN|USING|UPDATE)[\\s(]+(?:ONLY\\s+)?|,\\s*)(?!SELECT\\b|LATERAL\\b)(${NAME})`,
+  'giu',
+);
+/** From `FROM` or `UPDATE` to the next clause or subquery. A comma there separates tables. */
+const TABLE_LIST =
+  /\b(?:FROM|UPDATE|JOIN|STRAIGHT_JOIN)\b.*?(?=\b(?:SELECT|WHERE|SET|GROUP|ORDER|LIMIT|RETURNING|UNION)\b|$)/gisu;
+
+/**
+ * The tables that a statement reads besides its main table: by a join, a list of tables or a subquery. Null if the statement
+ * is cut off, so that there may be others.
+ */
+export function joinedTables(statement: string): readonly string[] | null {
+  if (statement.length > STATEMENT_MAX || /(?:\.{3}|…)$/u.test(statement)) return null;
+  const text = statement.replace(COMMENT_OR_STRING, ' ').replace(/["`[\]]/gu, '');
+  const tables = [...text.matchAll(TABLE_LIST)].flatMap(([list]) =>
+    [...list.matchAll(TABLE)].map(([, name = '']) => name),
+  );
+  const main = tables.indexOf(summarizeSql(statement)?.table ?? '');
+  return [...new Set(tables.filter((_, at) => at !== main))];
+}
+
+const DRAWN_JOIN = new RegExp(
+  `\\b(JOIN)\\s+(?:(?:with|to|on|the)\\s+)*(?!LATERAL\\b)(${NAME})(?![\\p{L}\\p{N}_.$(])`,
+  'giu',
+);
+
+/** The tables that follow `JOIN` in the label of an arrow. After an upper-case verb, a lower-case `join` is prose. */
+export function drawnJoins(label: string): readonly string[] {
+  const text = label.slice(0, STATEMENT_MAX).replace(/["`[\]]/gu, '');
+  const isUpperCase = /^\s*[A-Z]{2}/u.test(text) && !/\bfrom\b/iu.test(text);
+  return [...text.matchAll(DRAWN_JOIN)].flatMap(([, word, table = '']) =>
+    isUpperCase && word !== 'JOIN' ? [] : [table],
+  );
+}
+
 /** Empties parentheses, so that a subquery or `EXTRACT(day FROM created)` does not supply the table. */
 function withoutParentheses(text: string): string {
   let depth = 0;
