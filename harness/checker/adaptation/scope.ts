@@ -1,7 +1,9 @@
 /** Marks the requests that a diagram does not describe, even if they share an inner call with it. */
+import { messagesIn } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { callsOfReplies } from '../matching/call-pairs.ts';
+import { perContract } from '../matching/per-contract.ts';
 import { maxOccurrences } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';
 import { messageText } from '../summary/arrow-names.ts';
@@ -13,11 +15,15 @@ import { undrawnReplies } from './undrawn-replies.ts';
 export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
   const { shape, entries, contract } = batch.plan;
   const isEntry = ({ messages }: Draft): boolean => messages.some(({ index }) => entries.has(index));
+  const isOpening = ({ messages }: Draft): boolean => messages.some(({ index }) => openingSteps(contract).has(index));
   const isOrphan = ({ event }: Draft): boolean => event.span.gap === 'missing-parent';
   const roots = drafts.filter(({ cause }) => cause === undefined);
   // If the top of a trace is lost, its entry is unknown. It is kept, and reported as having missing parents.
   const mayStart = shape !== 'tree' || roots.every(isOrphan);
-  const first = drafts.find(isEntry) ?? (mayStart ? roots.find(({ messages }) => messages.length > 0) : undefined);
+  const first =
+    drafts.find(isEntry) ??
+    drafts.find(isOpening) ??
+    (mayStart ? roots.find(({ messages }) => messages.length > 0) : undefined);
   const isSplit = shape === 'tree' && first?.messages.every(({ retry }) => retry === undefined) === true;
   let count = 0;
   for (const draft of drafts) {
@@ -49,6 +55,13 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
     draft.entry = undefined;
   }
 }
+
+/** The self-messages above the first request. A request that runs one has entered the diagram, even if it skips the rest. */
+const openingSteps = perContract((contract): ReadonlySet<number> => {
+  const drawn = messagesIn(contract.term).flatMap((message) => contract.messages[message] ?? []);
+  const firstRequest = drawn.findIndex(({ from, to }) => from !== to);
+  return new Set(drawn.slice(0, firstRequest < 0 ? undefined : firstRequest).map(({ index }) => index));
+});
 
 /** One arrow may stand for a whole batch of equal commands, so a batch counts only as often as the diagram draws it. */
 function excludeRepeatsInBatches({ plan: { contract } }: Batch, drafts: readonly Draft[]): void {
@@ -98,6 +111,7 @@ function isOutOfScope(batch: Batch, trace: readonly SourcedEvent[]): boolean {
     const reply = trace[[...callsOfReplies(trace)].find(([, call]) => call === entry)?.[0] ?? -1];
     return reply !== undefined && isExcludedByStatus(batch, reply);
   }
+  if (trace.some((sourced) => messagesOf(sourced).some((message) => openingSteps(contract).has(message)))) return false;
   const [root] = trace;
   // With `closed`, traffic that no arrow allows must stay a violation.
   if (
