@@ -18,7 +18,7 @@ export { lateMessages, overtakenPairs } from './ordering/overtaking.ts';
 export { holdsConcurrent, messagesIn, nodesOf, placeName } from './walk-term.ts';
 export { printWords, wordsMatcher } from './patterns/label-words.ts';
 export { foldLabel, foldName, mistypedFrom } from './patterns/names.ts';
-export { hasRedactedValue, matchTemplate, printTemplate } from './patterns/template.ts';
+export { hasRedactedValue, matchQuery, matchTemplate, printTemplate } from './patterns/template.ts';
 export { printStatusRule, readStatusRule } from './patterns/status-rule.ts';
 export { readLoopLabel } from './patterns/loop-label.ts';
 export type { LoopReading } from './patterns/loop-label.ts';

@@ -241,6 +241,26 @@ export interface Parameter {
   readonly guessed: boolean;
 }
 
+/** A placeholder that has one value on all of these messages. */
+export interface SharedPlaceholder {
+  readonly name: string;
+  /** The fragment of the loop in whose iterations the value may change. Null if it holds for the entire run. */
+  readonly loop: number | null;
+  readonly uses: readonly PlaceholderUse[];
+}
+
+/** A placeholder in the path or label of a message, or else in its `query`. */
+export interface PlaceholderUse {
+  readonly message: number;
+  readonly query?: QueryPlaceholder;
+}
+
+/** A query parameter whose value has a placeholder. */
+export interface QueryPlaceholder {
+  readonly key: string;
+  readonly value: TemplateSegment;
+}
+
 /** A guard from the binding, with the fragment and operand that it applies to. */
 export interface Guard {
   readonly text: string;
@@ -325,6 +345,7 @@ export interface Contract {
   readonly messages: readonly ContractMessage[];
   readonly term: Node;
   readonly parameters: readonly Parameter[];
+  readonly placeholders?: readonly SharedPlaceholder[];
   /**
    * The parameters that identify an instance, outermost first. If empty, each trace ID is an instance, or else the
    * entire trace.

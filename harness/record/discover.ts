@@ -17,6 +17,8 @@ export interface DiscoverOptions {
   readonly namesIds: boolean;
   /** Draw all asynchronous work in parallel with the entire request, instead of below the message that starts it. */
   readonly detachesConsumers: boolean;
+  /** Draw calls that overlap each other without their replies and nested calls. */
+  readonly omitsParallelEffects: boolean;
 }
 
 interface Step extends Execution {
@@ -129,14 +131,19 @@ class Discovery {
     const { kind, from, to } = first.event;
     const requests = new Set(tree.executions.map(({ index }) => this.#requestOf.get(index) ?? -1));
     const arrow: ArrowBlock = { kind, from, to, requests, text: this.#textOf(first.index, this.#options.namesIds) };
-    // The iterations of a loop cannot overlap, so only the calls themselves can be drawn.
-    if (tree.kind === 'overlapping')
+    if (tree.kind !== 'overlapping') return this.#withEffects(arrow, tree.executions);
+    if (this.#options.omitsParallelEffects)
       return [{ kind: 'loop', guard: 'concurrently (replies and nested calls omitted)', operands: [[arrow]] }];
-    const log = tree.executions.map(({ index }) =>
+    return [{ kind: 'loop', guard: 'in parallel', operands: [this.#withEffects(arrow, tree.executions)] }];
+  }
+
+  /** The arrow, followed by its nested calls and its reply, or by the work that it starts. */
+  #withEffects(arrow: ArrowBlock, executions: readonly Step[]): Sequence {
+    const log = executions.map(({ index }) =>
       [this.#children.get(index) ?? [], this.#tree.replies.get(index) ?? []].flat(),
     );
-    if (!this.#startsWork(first.index))
-      return [arrow, ...(kind === 'async' ? parallel(this.#byReceiver(log)) : this.#mine(log))];
+    if (!this.#startsWork(executions[0]?.index ?? -1))
+      return [arrow, ...(arrow.kind === 'async' ? parallel(this.#byReceiver(log)) : this.#mine(log))];
     return this.#options.detachesConsumers
       ? [arrow]
       : [arrow, { kind: 'background', operands: [parallel(this.#byReceiver(log))] }];

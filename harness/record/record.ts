@@ -87,25 +87,36 @@ function whySkipped(
   return `${isQuery ? 'a query outside any request' : 'a health check'}; select it with --entry to record it`;
 }
 
-/** Tries the more readable layout first. */
-function draw(
-  tree: CallTree,
-  { label, requests }: EntryPoint,
-  trace: Trace,
-  hasInternal: boolean,
-): Pick<RecordedDiagram, 'text' | 'sample'> {
+/** Tries the stricter and more readable layouts first. */
+function draw(tree: CallTree, { label, receiver, requests }: EntryPoint, trace: Trace, hasInternal: boolean): Drawn {
   const namesIds = requests.every(
     ({ roots }) => roots.length === 1 && tree.events[roots[0] ?? -1]?.traceId !== undefined,
   );
-  const attempt = (detachesConsumers: boolean): Pick<RecordedDiagram, 'text' | 'sample'> => {
-    const text = printMermaid(toDiagram(discover(tree, requests, { hasInternal, namesIds, detachesConsumers }), label));
-    return { text, sample: checkSample(text, trace) };
-  };
-  const inline = attempt(false);
-  if (inline.sample.outcome === 'conforms') return inline;
-  const detached = attempt(true);
-  return detached.sample.conforming > inline.sample.conforming ? detached : inline;
+  let best: Drawn | undefined;
+  const tried = new Set<string>();
+  for (const layout of LAYOUTS) {
+    const blocks = discover(tree, requests, { hasInternal, namesIds, ...layout });
+    // If the title is the first arrow's label, `check` does not compare the values of placeholders.
+    const plain = toDiagram(blocks, label);
+    const strict = toDiagram(blocks, `${label} (${receiver})`);
+    const hasSharedNames = compileContract(strict, []).value.placeholders !== undefined;
+    for (const text of (hasSharedNames ? [strict, plain] : [plain]).map((diagram) => printMermaid(diagram))) {
+      if (tried.has(text)) continue;
+      tried.add(text);
+      const sample = checkSample(text, trace);
+      if (sample.outcome === 'conforms') return { text, sample };
+      if (sample.conforming > (best?.sample.conforming ?? -1)) best = { text, sample };
+    }
+  }
+  if (best === undefined) throw new Error('The first layout is always tried.');
+  return best;
 }
+
+type Drawn = Pick<RecordedDiagram, 'text' | 'sample'>;
+
+const LAYOUTS = [false, true].flatMap((omitsParallelEffects) =>
+  [false, true].map((detachesConsumers) => ({ omitsParallelEffects, detachesConsumers })),
+);
 
 function checkSample(text: string, trace: Trace): SampleCheck {
   const read = readDocument(text, 'recorded.mmd');

@@ -121,6 +121,8 @@ function violationTitle(spec: SpecVerdict, violation: Violation): string {
       return `${subject} sent where the diagram does not allow it`;
     case 'wrong-status':
       return `${event?.status === undefined ? 'a different status' : `status ${event.status}`} ${drawn?.style === 'dashed' ? 'instead of' : 'for'} ${subject}`;
+    case 'wrong-value':
+      return `${subject} sent with another value${other === undefined ? '' : ` than ${quoteArrow(other)}`}`;
     case 'not-drawn':
       return `${subject} is not in the diagram`;
     case 'no-such-connection':

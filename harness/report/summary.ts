@@ -59,6 +59,7 @@ export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
   repeated: 'repeated',
   unexpected: 'not possible here',
   'wrong-status': 'wrong status',
+  'wrong-value': 'wrong value',
   'not-drawn': 'not drawn',
   'no-such-connection': 'no such connection',
   'wrong-branch': 'wrong branch',

@@ -20,6 +20,8 @@ export type ViolationKind =
   | 'unexpected'
   /** The reply has the wrong status. */
   | 'wrong-status'
+  /** A placeholder has another value than it had in `mustFollow`. */
+  | 'wrong-value'
   /** With `closed: true`, a message between participants of the diagram matches no arrow. */
   | 'not-drawn'
   /** The document's topology does not connect the sender and the receiver. */

@@ -1,6 +1,7 @@
 /** Reports what is missing from the spans of a trace, so that it is not mistaken for a fault of the system. */
-import { hasRedactedValue } from '../../contract/index.ts';
-import { conventionOf } from '../../conventions/index.ts';
+import { hasRedactedValue, printWords } from '../../contract/index.ts';
+import { conventionOf, drawnJoins, UNKNOWN_JOINS } from '../../conventions/index.ts';
+import { placeholderValues } from '../matching/placeholder-values.ts';
 import { readStatus } from '../matching/status.ts';
 import { messageText } from '../summary/arrow-names.ts';
 import type { Batch, Draft } from './batch.ts';
@@ -15,6 +16,8 @@ export function findGaps(batch: Batch, drafts: readonly Draft[]): void {
     notePeer(batch, draft);
     noteHiddenTarget(batch, draft);
     noteHiddenQuery(batch, draft);
+    noteHiddenJoins(batch, draft);
+    noteHiddenValues(batch, draft);
     noteRoute(batch, draft);
     const gap = gapOf(batch, draft);
     if (gap === undefined) continue;
@@ -111,6 +114,28 @@ function noteHiddenQuery({ plan, warnings }: Batch, { event, messages: [message]
 }
 
 /** Names the proxies that a checked call passed through, and callers whose order rests on other clocks. */
+function noteHiddenJoins({ plan: { contract }, warnings }: Batch, { event, messages: [message] }: Draft): void {
+  if (message === undefined || !event.span.labels.includes(UNKNOWN_JOINS)) return;
+  const { label, words = [] } = message.match;
+  const isShown = (table: string): boolean => event.span.labels.includes(`JOIN ${table}`);
+  if (drawnJoins(label ?? printWords(words)).every(isShown)) return;
+  warnings.add({
+    key: `the join of ${messageText(contract, message.index)} was not checked, because the span lacks the full statement`,
+    fix: 'let the instrumentation keep it in `db.query.text`',
+    isUnchecked: true,
+  });
+}
+
+function noteHiddenValues({ plan: { contract }, warnings }: Batch, { event, messages: [message] }: Draft): void {
+  for (const { placeholder, forms } of message === undefined ? [] : placeholderValues(contract, message.index, event))
+    if (forms.length === 0)
+      warnings.add({
+        key: `{${contract.placeholders?.[placeholder]?.name ?? ''}} in ${messageText(contract, message?.index)} was not compared, because the span has no value for it`,
+        fix: 'let the instrumentation record the URL or key in full',
+        isUnchecked: true,
+      });
+}
+
 function noteRoute({ warnings }: Batch, { event, messages }: Draft): void {
   if (messages.length === 0) return;
   for (const proxy of event.span.proxies ?? [])

@@ -1,7 +1,8 @@
 /** Orders events with equal timestamps in a way that the diagram allows, if there is one. */
-import { messagesIn, nodesOf, type Contract } from '../../contract/index.ts';
+import { messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import { sequenceEvents, type EventEnd, type SourcedEvent } from '../../trace/index.ts';
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
+import { withUnorderedBodies } from '../algebra/overlapping-loops.ts';
 import { FAIL, TERMS_MAX, type Term } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { stepTerm, type End, type Machine } from '../automaton/step.ts';
@@ -15,8 +16,11 @@ const TIE_STATES_MAX = 50_000;
 /** Each end costs as much as this many states, because the search compares all pairs of ends. */
 const STATES_PER_END = 25;
 
+const isParallel = (node: Node): boolean => node.kind === 'loop' && node.parallel === true;
+/** The order of the arrows suits all iterations of a parallel loop at once, so only other loops need a search. */
 const repeatable = perContract(
-  ({ term }) => new Set(nodesOf(term).flatMap((node) => (node.kind === 'loop' ? messagesIn(node) : []))),
+  ({ term }) =>
+    new Set(nodesOf(term).flatMap((node) => (node.kind === 'loop' && !isParallel(node) ? messagesIn(node) : []))),
 );
 const machines = new WeakMap<Contract, Machine>();
 
@@ -45,7 +49,9 @@ function orderOf(
   if (!ends.some(isAmbiguous)) return [];
   const order = withinLimits(() => {
     if (ends.length * STATES_PER_END > statesMax) return null;
-    const machine = machines.get(contract) ?? machineOf(contract, TERMS_MAX);
+    const machine =
+      machines.get(contract) ??
+      machineOf({ ...contract, term: withUnorderedBodies(contract.term, isParallel) }, TERMS_MAX);
     machines.set(contract, machine);
     return search(
       machine,
@@ -81,7 +87,17 @@ interface Item {
   tied: bigint;
 }
 
-function itemsOf({ messages }: Contract, ends: readonly MatchedEnd[]): Item[] {
+function itemsOf({ messages, term }: Contract, ends: readonly MatchedEnd[]): Item[] {
+  // The search does not order the messages of a parallel loop, so their ties go by the position of the arrow.
+  const parallel = new Set(nodesOf(term).filter(isParallel).flatMap(messagesIn));
+  const arrowOf = ({ draft }: MatchedEnd): number => draft.messages[0]?.index ?? -1;
+  const isEarlierInBody = (one: MatchedEnd, other: MatchedEnd): boolean =>
+    parallel.has(arrowOf(one)) &&
+    parallel.has(arrowOf(other)) &&
+    arrowOf(one) < arrowOf(other) &&
+    one.at.clock === other.at.clock &&
+    one.at.tickMs === other.at.tickMs &&
+    !mustPrecede(other, one);
   const copies = messages.filter(({ entry }) => entry !== undefined);
   const items = ends.map((end, position): Item => {
     const own = end.draft.messages.map(({ index }) => index);
@@ -91,7 +107,7 @@ function itemsOf({ messages }: Contract, ends: readonly MatchedEnd[]): Item[] {
   for (const item of items)
     for (const other of items) {
       if (other === item) continue;
-      if (mustPrecede(other.end, item.end)) item.after |= other.bit;
+      if (mustPrecede(other.end, item.end) || isEarlierInBody(other.end, item.end)) item.after |= other.bit;
       else if (other.end.at.clock === item.end.at.clock && other.end.at.tickMs === item.end.at.tickMs)
         item.tied |= other.bit;
     }

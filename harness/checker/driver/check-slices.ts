@@ -15,9 +15,10 @@ import { RUNS_MAX } from '../monitor/instance-monitor.ts';
 import { uncheckedVerdict } from '../monitor/instance.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { BroadcastEvents } from '../slicing/broadcast-events.ts';
-import { expandEach, hasEach } from '../slicing/expand-each.ts';
+import { hasEach } from '../slicing/expand-each.ts';
 import { withOwnCalls } from '../slicing/own-calls.ts';
 import { anonymousKey, TRACE_KEY, type Slice } from '../slicing/slices.ts';
+import { conformsInParallel, expanded, type CompiledSlice } from './expand-loops.ts';
 
 export type { CheckedSlices } from '../correlation/resolve.ts';
 
@@ -44,11 +45,6 @@ export interface Slices {
   readonly orphaned?: readonly Slice[];
 }
 
-interface CompiledSlice {
-  readonly machine: Machine;
-  readonly part: Slice;
-}
-
 /** Monitors each instance, after assigning any events that several instances may consume. */
 export function checkSlices(
   contract: Contract,
@@ -66,7 +62,7 @@ export function checkSlices(
     const machines = new Map<Contract, Machine>();
     const prepare = (part: Slice): CompiledSlice => {
       const variant = withOwnCalls(contract, part);
-      if (machine === null) return expanded(variant, part, options);
+      if (machine === null) return expanded(variant, part, facts.order, options);
       return {
         machine: variant === contract ? machine : getOrCompute(machines, variant, () => compile(purpose, variant)),
         part,
@@ -76,7 +72,12 @@ export function checkSlices(
       // An instance that exceeds a limit does not affect the others.
       const own = withinLimits(() => prepare(part));
       if (typeof own === 'string') return [uncheckedVerdict(part, own)];
-      return checkWithExceptions(own.machine, own.part, { ...given, runs: { left, max: runsMax } });
+      return checkWithExceptions(own.machine, own.part, {
+        ...given,
+        runs: { left, max: runsMax },
+        unexpanded: contract,
+        conformsInParallel: conformsInParallel(contract, part, given, options),
+      });
     };
   };
   // Trial runs must not use up the state limit of the real check.
@@ -142,19 +143,6 @@ function conformAnonymously(
     verdicts.every(({ outcome }) => outcome === 'conforms' || (isReported && outcome === 'incomplete')) &&
     events.every(({ index }) => accounted.has(index))
   );
-}
-
-/** Compiles the contract for one instance, with its `each` loops expanded. */
-function expanded(
-  contract: Contract,
-  { key, events }: Slice,
-  { termsMax = TERMS_MAX, messagesMax }: SliceBounds,
-): CompiledSlice {
-  const expansion = expandEach(contract, events, messagesMax);
-  return {
-    machine: machineOf(expansion.contract, termsMax, expansion.originals),
-    part: { key, events: expansion.events },
-  };
 }
 
 /** An event that only ends instances does not create one. */

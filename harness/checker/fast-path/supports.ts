@@ -1,5 +1,6 @@
 import { lateMessages, nodesOf, type Contract } from '../../contract/index.ts';
 import type { Machine } from '../automaton/step.ts';
+import { needsComparison } from '../matching/placeholder-values.ts';
 import { hasEach } from '../slicing/expand-each.ts';
 
 /** The contract fields that the DFA monitor handles or can ignore. A contract with any other field is declined. */
@@ -27,6 +28,7 @@ const SUPPORTED: readonly string[] = [
   'gaps',
   'inlined',
   'guards',
+  'placeholders',
 ] satisfies (keyof Contract)[];
 const SUPPORTED_NODES = ['message', 'seq', 'alt', 'opt', 'loop', 'par', 'concurrent', 'guarded'];
 
@@ -40,6 +42,7 @@ export function isSupportedByDfa({ contract, constraints }: Machine): boolean {
     nodesOf(contract.term).every(({ kind }) => SUPPORTED_NODES.includes(kind)) &&
     constraints === null &&
     !hasEach(contract) &&
+    contract.placeholders?.some((one) => needsComparison(contract, one)) !== true &&
     lateMessages(contract).size === 0 &&
     contract.key.length <= 2
   );

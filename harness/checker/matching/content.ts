@@ -100,7 +100,7 @@ function namesOtherOperation(text: string, { label, span }: TraceEvent): boolean
 }
 
 /** The method, path and query of an event, from its HTTP attributes or else its label. */
-function requestOf(event: TraceEvent): RequestLine | null {
+export function requestOf(event: TraceEvent): RequestLine | null {
   const method = attributeOf(event, 'http.request.method');
   const path = attributeOf(event, 'url.path');
   if (typeof method !== 'string' || typeof path !== 'string') return readRequestLine(event.label);

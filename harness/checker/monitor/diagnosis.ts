@@ -5,7 +5,7 @@ import type { Machine } from '../automaton/step.ts';
 import type { Slice } from '../slicing/slices.ts';
 import { countWhile } from '../base/binary-search.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
-import { loopOverlapText } from '../violations/loop-hints.ts';
+import { loopOverlapText, tooManyIterationsText } from '../violations/loop-hints.ts';
 import { describeViolation, tooFewIterationsText, missingReplyText } from '../violations/messages.ts';
 import { arrowOf, arrowsOf } from './message-lookup.ts';
 import type { Run } from './run.ts';
@@ -65,7 +65,7 @@ function addTexts(context: InstanceContext, run: Run, violations: readonly Viola
 }
 
 function describeRepeat(
-  { machine, slice }: InstanceContext,
+  { machine, slice, facts }: InstanceContext,
   run: Run,
   violation: Violation,
 ): ReturnType<typeof loopOverlapText> {
@@ -77,15 +77,19 @@ function describeRepeat(
   for (const [index, message] of run.assigned) if (index < earliest && hasArrow(message)) earliest = index;
   const first = slice.events[countWhile(slice.events, ({ index }) => index < earliest)];
   if (first === undefined || isQuoted(first.sourced, event)) return null;
+  const count = countEvents(machine, run, arrow);
+  const tooMany =
+    kind === 'repeated' ? tooManyIterationsText(facts.unexpanded ?? machine.contract, arrow, count) : null;
+  if (tooMany !== null) return { text: tooMany, hint: '' };
   return loopOverlapText(machine.contract, violation, {
-    count: countEvents(machine, run, arrow),
+    count,
     hasOwnIterations: [...(machine.originals?.keys() ?? [])].some(hasArrow),
   });
 }
 
 /** One violation for each arrow that had to come next, or one in all for a choice between branches. */
 function missingAtEnd(
-  { machine, slice }: InstanceContext,
+  { machine, slice, facts }: InstanceContext,
   run: Run,
   reported: ReadonlySet<number | null>,
 ): Violation[] {
@@ -97,7 +101,9 @@ function missingAtEnd(
     const expected = isChoice ? next : [arrow];
     const violation: Violation = { kind: 'missing', arrow, event: null, mustFollow: null, expected, text: '' };
     const loopText =
-      expected.length === 1 ? tooFewIterationsText(contract, arrow, countEvents(machine, run, arrow)) : null;
+      expected.length === 1
+        ? tooFewIterationsText(facts.unexpanded ?? contract, arrow, countEvents(machine, run, arrow))
+        : null;
     const text = loopText ?? describeViolation(violation, contract.drawn, index === 0 ? further : 0);
     const call = expected.length === 1 ? findOpenCall(machine, slice, run, arrow) : undefined;
     if (call === undefined) return { ...violation, text };

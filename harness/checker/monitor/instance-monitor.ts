@@ -4,8 +4,10 @@ import { LimitExceeded } from '../algebra/terms.ts';
 import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
 import { breaksRule } from '../automaton/run-state.ts';
 import { candidatesOf, unique, type Letter, type Machine } from '../automaton/step.ts';
+import { wrongValues } from './iterations/wrong-values.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey } from '../slicing/slices.ts';
+import { withParallelHint } from '../violations/loop-hints.ts';
 import { diagnoseRun, nextArrows } from './diagnosis.ts';
 import { baseOf } from './message-lookup.ts';
 import { explainByNearMatch } from './near-match.ts';
@@ -213,10 +215,23 @@ export class InstanceMonitor {
     const timing = run.residual.constraints?.checkTimeLimits(this.#facts.latest ?? new Map());
     if (timing !== undefined) run.log.addConstraints(timing.violations);
     const violations = this.#diagnose(isComplete);
+    if (violations.length === 0) violations.push(...this.#wrongValues());
     if (violations.length > 0) return this.#violates(violations);
     if (run.accepts) return timing?.unproven == null ? this.#verdict('conforms') : this.#inconclusive(timing.unproven);
     const expected = nextArrows(this.#machine, run).arrows;
     return this.#verdict('incomplete', { expected, excerpt: runExcerpt(this.#context, run) });
+  }
+
+  #wrongValues(): Violation[] {
+    const contract = this.#facts.unexpanded;
+    if (contract?.placeholders === undefined) return [];
+    return wrongValues(contract, {
+      letters: this.#letters.slice(this.#runStart, this.#runEnd),
+      assigned: this.#run.assigned,
+      originals: this.#machine.originals,
+      isOwn: (event) => this.#hasFullKey(event),
+      isFinished: this.#run.accepts,
+    });
   }
 
   /** A later run without the full key may belong to another instance, so its report waits until all are checked. */
@@ -263,7 +278,10 @@ export class InstanceMonitor {
 
   #diagnose(isComplete: boolean): Violation[] {
     const violations = diagnoseRun(this.#context, this.#run, isComplete);
-    return violations.map((violation) => explainByNearMatch(this.#context, violation, this.#usedNearMatches));
+    const explained = violations.map((one) => explainByNearMatch(this.#context, one, this.#usedNearMatches));
+    const { unexpanded, conformsInParallel, outcomeOnly } = this.#facts;
+    if (unexpanded === undefined || conformsInParallel === undefined || outcomeOnly === true) return explained;
+    return withParallelHint(unexpanded, explained, conformsInParallel);
   }
 
   #violates(violations: Violation[], details?: Partial<InstanceVerdict>): InstanceVerdict {

@@ -1,3 +1,4 @@
+import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { RunCollector } from '../alignment/failed-runs.ts';
 import type { Machine } from '../automaton/step.ts';
@@ -60,6 +61,10 @@ export interface TraceFacts extends RunFacts {
   readonly onConsumed?: (event: ConsumedEvent) => void;
   /** The instance is anonymous: none of its events carries a key. */
   readonly isAnonymous?: boolean;
+  /** The contract before its loops were expanded. Placeholders are compared only if this is set. */
+  readonly unexpanded?: Contract;
+  /** Whether the instance would conform if the iterations of this loop, by fragment index, could overlap. */
+  readonly conformsInParallel?: (loop: number) => boolean;
   /** Fill `InstanceVerdict.timeline`. */
   readonly timelines?: boolean;
 }

@@ -3,6 +3,7 @@ import type { TraceEvent } from '../../trace/index.ts';
 import { arrowIndexOf } from '../adaptation/arrow-index.ts';
 import { attributeOf } from '../matching/content.ts';
 import { TraceMatcher, testOf, valueOf, type Candidate, type MatchResult, type Test } from '../matching/matcher.ts';
+import { placeholderValues } from '../matching/placeholder-values.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { readStatus, statusOf } from '../matching/status.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
@@ -11,7 +12,7 @@ import { isAttributeName, relayLinksOf } from './projection.ts';
 /** A value that the checker only compares with other values. */
 export interface Slot {
   /** `own` and `captured` are parameter values. `request` identifies the attempts of a retried call. */
-  readonly role: 'own' | 'captured' | 'relay' | 'request' | 'participant';
+  readonly role: 'own' | 'captured' | 'relay' | 'request' | 'participant' | 'placeholder';
   readonly name: string;
   /** The identifier attribute that holds the value, or null if all events of the shape have `value`. */
   readonly attribute: string | null;
@@ -98,6 +99,11 @@ export class TraitReader {
     let key = `${Number(isBetweenParticipants)}${Number(isStray)}${Number(this.#only?.(event) ?? true)}`;
     for (const { message, isAsDrawn, sign, captures } of candidates)
       key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}`;
+    for (const { message } of candidates)
+      for (const { placeholder, forms } of placeholderValues(contract, message.index, event)) {
+        key += ` ${message.index}{${placeholder}}${forms.length}`;
+        for (const value of forms) slots.push({ role: 'placeholder', name: '', attribute: null, value });
+      }
     for (const { index } of scoping) key += `~${index}`;
     for (const { role, name } of slots) key += ` ${role}:${name}`;
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);

@@ -21,9 +21,14 @@ interface Copy {
   readonly values: Values;
 }
 
-/** Whether the contract has an `each` loop, which has separate iterations for each value of a parameter. */
+/** Whether the contract has a loop that is expanded for each instance: an `each` loop or a parallel one. */
 export const hasEach = ({ term }: Contract): boolean =>
-  nodesOf(term).some((node) => node.kind === 'loop' && node.each !== undefined);
+  nodesOf(term).some((node) => node.kind === 'loop' && (node.each !== undefined || node.parallel === true));
+
+type Loop = Extract<Node, { kind: 'loop' }>;
+
+/** The parameter whose value is the number of an event's iteration in a parallel loop. No binding can declare this name. */
+export const iterationParameter = ({ fragment }: Loop): string => `iteration ${fragment ?? ''}`;
 
 /**
  * Expands the `each` loops for one instance: one concurrent copy of the loop, with its own messages, for each
@@ -60,6 +65,8 @@ class Expansion {
   readonly originals = new Map<number, number>();
   /** True while expanding the copy for unseen values, to which no event is assigned. */
   #isUnseen = false;
+  /** By iteration parameter: the last copy. Iterations beyond the loop's maximum repeat it. */
+  readonly #lastIterations = new Map<string, number>();
   #fragments = 1_000_000;
   readonly #messagesMax: number;
 
@@ -96,8 +103,32 @@ class Expansion {
       case 'concurrent':
         return { ...node, loops: node.loops.map((loop) => this.expand(loop, names, values)) };
       case 'loop':
-        return this.#expandLoop(node, names, values);
+        return node.parallel === true
+          ? this.#expandParallel(node, names, values)
+          : this.#expandLoop(node, names, values);
     }
+  }
+
+  /** One concurrent copy of the body for each iteration, of which the first `min` are required. */
+  #expandParallel(loop: Loop, names: ReadonlyMap<number, number>, values: Values): Node {
+    const { body, min, max, fragment, keyed } = loop;
+    const parameter = iterationParameter(loop);
+    const { messages, fragments } = within(body);
+    const seen = this.#isUnseen ? 0 : this.#valuesOf(parameter, messages).length;
+    if (seen === 0) return { kind: 'loop', body: this.expand(body, names, values), min, max, fragment, keyed };
+    // An event that also matches an arrow outside the loop has an iteration, but may not use it.
+    const outside = new Set(
+      this.#events.flatMap((event) => (event.values.has(parameter) ? candidatesOfEvent(event) : [])),
+    );
+    const spare = [...outside].filter((message) => !messages.has(this.#baseOf(message))).length;
+    const count = Math.max(min, Math.min(seen, (max ?? Infinity) + spare));
+    this.#lastIterations.set(parameter, count - 1);
+    const operands = Array.from({ length: count }, (_, number): Node => {
+      const own: Values = [...values, [parameter, String(number)]];
+      const copy = this.expand(body, this.#copy(messages, fragments, names, own), own);
+      return number < min && spare === 0 ? copy : optional(copy);
+    });
+    return { kind: 'par', operands, fragment: -1, ...(min > 0 && spare > 0 && { some: true }) };
   }
 
   #expandLoop(
@@ -182,12 +213,17 @@ class Expansion {
         const copies = this.#copies.get(message);
         if (copies === undefined) return [message];
         const fits = ({ values }: { readonly values: Values }): boolean =>
-          values.every(([name, value]) => (event.values.get(name) ?? value) === value);
+          values.every(([name, value]) => (this.#valueOf(event, name) ?? value) === value);
         return copies.filter(fits).map(({ index }) => index);
       });
     const { rules } = event;
     const relabelled = { ...event, messages: all(event.messages), wrongStatus: all(event.wrongStatus) };
     return rules === undefined ? relabelled : { ...relabelled, rules: { ...rules, denied: all(rules.denied) } };
+  }
+
+  #valueOf({ values }: MatchedEvent, name: string): string | undefined {
+    const [value, last] = [values.get(name), this.#lastIterations.get(name)];
+    return last !== undefined && Number(value) > last ? String(last) : value;
   }
 
   contractWith(term: Node): Contract {

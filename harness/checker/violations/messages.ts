@@ -37,6 +37,8 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
       return `${arrow} is not possible here: ${alternativesText(violation, arrows)}`;
     case 'wrong-status':
       return `${arrow} came with status ${statusText(violation.event?.status, violation.event?.label)}, which the diagram does not allow`;
+    case 'wrong-value':
+      return `${arrow} has another value for a placeholder than ${other}`;
     case 'not-drawn':
       return `${nameEvent(violation)} is not in the diagram, and the binding sets closed: true`;
     case 'no-such-connection':

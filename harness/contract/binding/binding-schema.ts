@@ -234,6 +234,7 @@ export const BINDING_SCHEMA = {
           description: 'The text that stands for this parameter in the diagram.',
         },
         from: { ...cel, description: 'A CEL expression that reads the value from an event.' },
+        same: { type: 'boolean', description: 'Whether all arrows with this placeholder must have the same value.' },
       },
       description: 'A CEL expression that reads the value from an event, or a map with example and from.',
     },
@@ -349,6 +350,7 @@ export const BINDING_SCHEMA = {
             type: 'boolean',
             description: 'For a concurrent loop: it must handle every instance that the previous loop handled.',
           },
+          parallel: { type: 'boolean', description: 'Whether iterations may overlap. Overrides the label.' },
           each: {
             type: 'string',
             minLength: 1,

@@ -44,6 +44,7 @@ export interface LoopBinding {
   readonly required?: boolean;
   readonly times?: number | string;
   readonly each?: string;
+  readonly parallel?: boolean;
 }
 
 /** `From -> To: pattern`, or a pattern alone. */
@@ -52,6 +53,7 @@ export type EventBinding = string | { readonly match?: string; readonly when?: s
 export interface ParameterBinding {
   readonly example?: string;
   readonly from?: string;
+  readonly same?: boolean;
 }
 
 export type SelectorBinding = string | { readonly is: string; readonly when: string };

@@ -45,6 +45,7 @@ import { lifetimesOf } from './lifetimes.ts';
 import { draftMessages, replacedArrows, withKeys } from './messages.ts';
 import { refuseBreaks, refuseDepth, refuseForeignKeys, refuseLength } from './refusals.ts';
 import { endingEvent, forbiddenEvents, switches, timedArrows, type ArrowTiming } from './rules.ts';
+import { sharedPlaceholders } from './shared-placeholders.ts';
 import { arrowTerm, diagramTerm, EMPTY, type Built, type FragmentChoices } from './term.ts';
 
 /** Options for `compileContract`. */
@@ -155,6 +156,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     messages: withEntries(messages, term),
     term,
     parameters: parameters.list,
+    ...sharedPlaceholders({ diagram, content, drawn: drawing.drawn, messages, term, parameters, findings }),
     ...instance,
     ...entryStatusOf(content, findings),
     ...(content.unawaited === undefined || content.unawaited === 'warn' ? {} : { unawaited: content.unawaited }),
@@ -304,12 +306,13 @@ function traceParticipants(
 const selectorOf = (selector: SelectorBinding): Selector =>
   typeof selector === 'string' ? { name: selector } : { name: selector.is, when: selector.when };
 
+/** An entry with only `same` refers to a placeholder of the diagram. It declares nothing, and so does not become the key. */
 const declaredParameters = (content: BindingContent) =>
-  Object.entries(content.parameters ?? {}).map(([name, parameter]) => ({
-    name,
-    ...(typeof parameter === 'string' ? { from: parameter } : parameter),
-    guessed: false,
-  }));
+  Object.entries(content.parameters ?? {}).flatMap(([name, parameter]) => {
+    if (typeof parameter === 'string') return [{ name, from: parameter, guessed: false }];
+    const { same, ...declared } = parameter;
+    return same !== undefined && Object.keys(declared).length === 0 ? [] : [{ name, ...declared, guessed: false }];
+  });
 
 function pair(diagram: Diagram, drawing: Drawing, choices: FragmentChoices, findings: Findings): Pairing {
   const formOf = (fragment: number): FragmentForm => {

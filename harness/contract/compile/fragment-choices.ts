@@ -101,9 +101,9 @@ function withLoopLabels(
   for (const [fragment, { kind, operands }] of diagram.fragments.entries()) {
     if (kind !== 'loop' || concurrent.has(fragment) || each.has(fragment)) continue;
     const { min, max, isParallel } = readLoopLabel(operands[0]?.guard ?? '');
-    const { times } = settings.get(fragment) ?? {};
+    const { times, parallel = isParallel } = settings.get(fragment) ?? {};
     const counted = (times === undefined ? undefined : bounds.get(fragment)) ?? { min, max };
-    all.set(fragment, isParallel ? { ...counted, parallel: true } : counted);
+    all.set(fragment, parallel ? { ...counted, parallel: true } : counted);
   }
   return all;
 }

@@ -148,7 +148,7 @@ function firstWords(
     case 'loop': {
       if (isConcurrent) return 'repeatedly, concurrent with the other loops';
       const { min = 0, max = null, each, parallel } = node?.kind === 'loop' ? node : {};
-      const times = `${timesText(min, max)}${parallel === true ? ', any number of them at once' : ''}`;
+      const times = `${timesText(min, max)}${parallel === true ? ', and any number of iterations may overlap' : ''}`;
       return each === undefined ? times : `for each ${clean(each)} separately, ${times}`;
     }
     case 'par':

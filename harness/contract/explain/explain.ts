@@ -31,6 +31,7 @@ export function explainContract(contract: Contract): string {
     ['participants', contract.lifelines.map(participantLine)],
     ['instance', instanceLines(contract)],
     ['messages', drawnLines(contract)],
+    ['placeholders', placeholderLines(contract)],
     ['order', orderLines(contract)],
     ['declared differences', contract.notes.map((note) => noteLine(contract, note))],
     ['concurrent loops', concurrentLines(contract)],
@@ -80,6 +81,14 @@ function instanceLines(contract: Contract): string[] {
     ...(closed ? ['closed: an unmatched event between participants of the diagram is a violation'] : []),
     ...(closedToWrites ? ['closed: an unmatched write between participants of the diagram is a violation'] : []),
   ];
+}
+
+function placeholderLines(contract: Contract): string[] {
+  return (contract.placeholders ?? []).map(({ name, loop, uses }) => {
+    const lines = [...new Set(uses.map(({ message }) => lineName(contract, message)))].join(', ');
+    const scope = loop === null ? 'run' : `iteration of the loop in ${placeName(contract, contract.fragments?.[loop])}`;
+    return `{${clean(name)}} has one value per ${scope}: ${lines}; to allow different values, set parameters: { ${clean(name)}: { same: false } }`;
+  });
 }
 
 function drawnLines(contract: Contract): string[] {
@@ -185,6 +194,8 @@ function matcherTexts(contract: Contract, match: Matcher): string[] {
   if (match.template !== undefined) texts.push(clean(printTemplate(match.template)));
   if (match.words !== undefined) texts.push(`labelled "${clean(printWords(match.words))}"`);
   if (match.label !== undefined) texts.push(`labelled "${clean(match.label)}"`);
+  if (/^\W*(?:SELECT|INSERT|UPDATE|DELETE|WITH)\b.*\bJOIN \w/u.test(match.label ?? printWords(match.words ?? [])))
+    texts.push('a query must also read the joined tables');
   if (match.when !== undefined) texts.push(`when ${clean(match.when)}`);
   if (match.status !== undefined) texts.push(statusText(match.status));
   if (match.httpStatus !== undefined) texts.push(`status ${match.httpStatus} if it is an HTTP reply`);

@@ -112,7 +112,7 @@ describe('loops in which somebody may run ahead', () => {
 describe('what is guessed', () => {
   test('a placeholder is named with its lines, and the line that declares it', () => {
     expect(section('guessed', { lines: ['A->>B: GET /pods/my-pod-xxx', 'A->>B: DELETE /pods/my-pod-xxx'] })).toEqual([
-      'line 2 and line 3: "my-pod-xxx" looks like a placeholder and matches any value; to read it from an attribute, declare it: parameters: { my-pod: { example: "my-pod-xxx", from: attribute } }',
+      'line 2 and line 3: "my-pod-xxx" looks like a placeholder; to read it from an attribute, declare it: parameters: { my-pod: { example: "my-pod-xxx", from: attribute } }',
     ]);
   });
 

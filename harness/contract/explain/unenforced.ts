@@ -166,13 +166,14 @@ function reachedFrom(start: number, edges: ReadonlyMap<number, ReadonlySet<numbe
 
 /** Placeholders that no binding declares. */
 export function guessedPlaceholders(contract: Contract): readonly string[] {
-  const { parameters, drawn } = contract;
+  const { parameters, drawn, placeholders = [] } = contract;
   return told(
     parameters.flatMap(({ name, example, guessed }) => {
       if (!guessed || example === undefined) return [];
+      const meaning = placeholders.some((one) => one.name === name) ? '' : ' and matches any value';
       const lines = drawn.filter(({ text }) => text.includes(example)).map((arrow) => placeName(contract, arrow));
       return [
-        `${listed(lines)}: "${clean(example)}" looks like a placeholder and matches any value; to read it from an attribute, declare it: parameters: { ${clean(name)}: { example: ${JSON.stringify(clean(example))}, from: attribute } }`,
+        `${listed(lines)}: "${clean(example)}" looks like a placeholder${meaning}; to read it from an attribute, declare it: parameters: { ${clean(name)}: { example: ${JSON.stringify(clean(example))}, from: attribute } }`,
       ];
     }),
   );
@@ -186,7 +187,7 @@ export function loopsForEach(contract: Contract): readonly string[] {
   const inner = contract.parameters.filter(({ name }) => !contract.key.includes(name));
   const sentences = new Map<number, string>();
   for (const node of nodesOf(contract.term)) {
-    if (node.kind !== 'loop' || node.fragment === null || node.each !== undefined) continue;
+    if (node.kind !== 'loop' || node.fragment === null || (node.each ?? node.parallel) !== undefined) continue;
     const messages = messagesIn(node.body).flatMap((index) => contract.messages[index] ?? []);
     for (const parameter of inner) {
       const created = messages.find(

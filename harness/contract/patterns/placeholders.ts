@@ -1,4 +1,4 @@
-import type { Matcher, Parameter, TemplateSegment, UrlTemplate } from '../types.ts';
+import type { Matcher, Parameter, QueryPlaceholder, TemplateSegment, UrlTemplate } from '../types.ts';
 import { findRequest, type RequestLine } from './request-line.ts';
 import { parametersIn, splitSegment } from './segments.ts';
 import { otherSpellings } from './spellings.ts';
@@ -150,3 +150,12 @@ export const showsExample = (text: string, parameter: Parameter): boolean =>
 /** The parameters that a request, or the words of a label, capture. */
 export const capturesOf = ({ template, words = [] }: Pick<Matcher, 'template' | 'words'>): string[] =>
   [...(template?.segments ?? []), ...words].flatMap(parametersIn);
+
+/** The query parameters of a drawn request whose values have placeholders. */
+export function queryPlaceholders(text: string, known: Parameters): QueryPlaceholder[] {
+  const parameters = new Parameters(known.list);
+  return queryOf(findRequest(text)?.query ?? null).flatMap(({ key, value: drawn }) => {
+    const value = wordOf(drawn ?? '', parameters);
+    return parametersIn(value).length === 0 ? [] : [{ key, value }];
+  });
+}

@@ -1,4 +1,4 @@
-import type { TemplateSegment, UrlTemplate } from '../types.ts';
+import type { QueryPlaceholder, TemplateSegment, UrlTemplate } from '../types.ts';
 import { readRequestLine } from './request-line.ts';
 import { matchSegment, printSegment, readSegment } from './segments.ts';
 
@@ -93,6 +93,13 @@ function hasQuery(wanted: UrlTemplate['query'], query: string | null): boolean {
   return wanted.every(({ key, value }) =>
     given.some((one) => one.key === key && (value === null || one.value === value || isRedacted(one.value))),
   );
+}
+
+/** The captures in the value of a query parameter, or null if the raw query lacks it, repeats it or has another form. */
+export function matchQuery({ key, value }: QueryPlaceholder, query: string | null): ReadonlyMap<string, string> | null {
+  const [given, ...others] = queryOf(query).filter((one) => one.key === key);
+  const captures = new Map<string, string>();
+  return others.length === 0 && matchSegment(value, given?.value ?? '', captures) ? captures : null;
 }
 
 /** .NET replaces the whole query. Other SDKs keep its keys. */

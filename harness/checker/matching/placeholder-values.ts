@@ -1,0 +1,104 @@
+/** Reads the values that an event gives to shared placeholders, in a form that can be compared. */
+import {
+  matchQuery,
+  matchTemplate,
+  readRequestLine,
+  type Contract,
+  type Matcher,
+  type PlaceholderUse,
+  type SharedPlaceholder,
+} from '../../contract/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
+import { groupBy } from '../base/group-by.ts';
+import { contentOf, requestOf } from './content.ts';
+import { perContract } from './per-contract.ts';
+
+/** The value of a placeholder in one event. */
+export interface PlaceholderValue {
+  /** Index into `Contract.placeholders`. */
+  readonly placeholder: number;
+  /** As recorded. */
+  readonly text: string;
+  /** The normalized value, followed by the parts of it that may be the value: `7` in `7.json` and in `7:cart`. Empty if hidden. */
+  readonly forms: readonly string[];
+}
+
+/** The values of the placeholders of `message`, for an event that matches it. */
+export function placeholderValues(contract: Contract, message: number, event: TraceEvent): readonly PlaceholderValue[] {
+  if (contract.placeholders === undefined) return [];
+  return (readersOf(contract).get(message) ?? []).flatMap(({ placeholder, read }) => {
+    const text = read(event);
+    return text === undefined ? [] : [{ placeholder, text, forms: isHidden(text) ? [] : formsOf(text) }];
+  });
+}
+
+/** Whether the values need a comparison. Those of the key have one instance each, unless they are in a query. */
+export const needsComparison = ({ key }: Contract, { name, uses }: SharedPlaceholder): boolean =>
+  !key.includes(name) || uses.some(({ query }) => query !== undefined);
+
+/** Whether two values that are not hidden stand for the same thing. */
+export const areSameValue = ({ forms: one }: PlaceholderValue, { forms: other }: PlaceholderValue): boolean =>
+  one.includes(other[0] ?? '') || other.includes(one[0] ?? '');
+
+type Reader = (event: TraceEvent) => string | undefined;
+
+const readersOf = perContract(({ placeholders = [], messages }) => {
+  const readers = placeholders.flatMap(({ name, uses }, placeholder) =>
+    uses.flatMap((use) => {
+      const match = messages[use.message]?.match;
+      return match === undefined ? [] : [{ message: use.message, placeholder, read: readerOf(name, use, match) }];
+    }),
+  );
+  return groupBy(readers, ({ message }) => message);
+});
+
+function readerOf(name: string, { query }: PlaceholderUse, match: Matcher): Reader {
+  const { template } = match;
+  if (query !== undefined) return (event) => matchQuery(query, requestOf(event)?.query ?? null)?.get(name) ?? HIDDEN;
+  if (template === undefined) {
+    const content = contentOf(match);
+    return (event) => (hasSeveralKeys(event) ? undefined : content(event)?.get(name));
+  }
+  const byPath = { method: template.method, segments: template.segments, query: [] };
+  return (event) => {
+    // Behind a proxy, the arrow may have the path that the server saw, which is among the span's labels.
+    const requests = [requestOf(event), ...(event.span?.labels ?? []).map(readRequestLine)];
+    const values = requests.map((one) => one && matchTemplate(byPath, one.method, one.path, null)?.get(name));
+    return values.find((value) => value != null && !isHidden(value)) ?? HIDDEN;
+  };
+}
+
+/** One arrow stands for all keys of such a command, but its label has only the first. */
+const hasSeveralKeys = ({ label }: TraceEvent): boolean => /^M(?:GET|SET)/iu.test(label);
+
+const HIDDEN = '?';
+/** A route template such as `{id}` or `:id`, or what SDKs and collectors write in place of a value. */
+const NOT_A_VALUE =
+  /^(?:\$?\{.*\}|<.*>|\[.*\]|[:$][a-z_][\w-]*\??|[?*]+|x{3,}|\.{3}|…|_*(?:redacted|masked|filtered)_*)$|[*•]{3}|redacted/iu;
+
+const isHidden = (text: string): boolean => NOT_A_VALUE.test(text);
+
+function formsOf(text: string): readonly string[] {
+  const whole = normalize(text);
+  const parts = [...whole.split(':'), whole.replace(/\.(?:json|xml|html?|txt|csv|pdf|png|jpe?g)$/u, '')];
+  return [...new Set([whole, ...parts.map(normalize)])];
+}
+
+/** Ignores percent-encoding, `+` for a space, case, quotes, the dashes of a UUID and leading zeros. */
+function normalize(text: string): string {
+  return decode(decode(text))
+    .normalize()
+    .toLowerCase()
+    .replaceAll('+', ' ')
+    .replace(/^(["'])(.*)\1$/u, '$2')
+    .replace(/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/u, (uuid) => uuid.replaceAll('-', ''))
+    .replace(/^0+(?=\d+$)/u, '');
+}
+
+function decode(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
