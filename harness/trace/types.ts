@@ -94,6 +94,24 @@ export interface SpanFacts {
   readonly within?: string | undefined;
   /** The proxies that forwarded this call, and that the diagram leaves out. */
   readonly proxies?: readonly string[];
+  /** The code that sent this event, or else the code that received it. */
+  readonly code?: CodeSite | undefined;
+  /** The errors of its spans, and of the spans below them that have no event. */
+  readonly failures?: readonly CodeSite[];
+}
+
+/** What a span says about the code that recorded it. Each text is one short line. */
+export interface CodeSite {
+  readonly service: string;
+  /** The name of the span. */
+  readonly span: string;
+  /** From the `code.*` attributes: `name (file:line)`, or one of the two parts. */
+  readonly location?: string;
+  readonly isFailed?: true;
+  /** The type and message of the exception, and its top frame outside libraries. */
+  readonly type?: string;
+  readonly message?: string;
+  readonly frame?: string;
 }
 
 /** A part of a process that a diagram may show as a participant. */

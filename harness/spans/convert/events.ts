@@ -15,6 +15,8 @@ import { LATE_END_MS } from '../operations/late-ends.ts';
 import type { SpanNode } from '../operations/span-tree.ts';
 import type { Span, SpanAttributes } from '../span.ts';
 import { hostOf, type Clocks } from './clocks.ts';
+import { codeSiteOf } from './code-sites.ts';
+import { noResponseOf } from './responses.ts';
 
 /** Where a message stands in its trace. */
 export interface Context {
@@ -60,6 +62,8 @@ function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, mess
       isHousekeeping,
       batch,
       within,
+      code: codeSiteOf([kind === 'call' ? node.senders[0]?.span : undefined, span]) ?? codeSiteOf(node.merged),
+      failed: (kind !== 'call' && span.status === 'error') || undefined,
     },
   };
   if (parent?.event.id !== undefined) event.parent = parent.event.id;
@@ -100,7 +104,8 @@ export function outgoingCall(node: SpanNode, context: Context): [SpanEvent, Span
     sender: start,
     receiver: observed(start, peer.aliases),
   });
-  return [call, replyTo(call, span, observed(end, peer.aliases), end)];
+  const reply = replyTo(call, span, observed(end, peer.aliases), end);
+  return [call, withoutResponse(reply, noResponseOf(node))];
 }
 
 /** The call and reply of a server span, paired with its client span if there is one. */
@@ -129,13 +134,15 @@ export function incomingCall(node: SpanNode, context: Context): [SpanEvent, Span
     receiver: start,
   });
   if (borrowed?.mayBeSkewed === true) call.event.span = { ...call.event.span, hasBorrowedTimes: true };
-  if (client === undefined) return [call, replyTo(call, span, end, borrowed?.received ?? observed(end))];
+  if (sender === undefined || client === undefined)
+    return [call, replyTo(call, span, end, borrowed?.received ?? observed(end))];
   call.event.time = client.startMs;
   if (client.parentSpanId === undefined) call.event.span = { ...call.event.span, startsTrace: true };
   const received = clocks.end(client);
-  if (hasGivenUp(client)) {
+  const noResponse = noResponseOf(sender, span);
+  if (noResponse !== undefined) {
     const unanswered = { ...call, event: { ...call.event, attributes: client.attributes } };
-    return [call, replyTo(unanswered, client, observed(received), received)];
+    return [call, withoutResponse(replyTo(unanswered, client, observed(received), received), noResponse)];
   }
   const reply = replyTo(call, client.status === 'error' ? client : span, end, received);
   reply.event.time = span.endMs;
@@ -171,15 +178,21 @@ function applicationAttributes(spans: readonly Span[]): Record<string, SpanAttri
   return own;
 }
 
-/** Whether the client timed out or lost the connection, so that the server's reply never reached it. */
-const hasGivenUp = ({ status, attributes, name }: Span): boolean =>
-  status === 'error' && (rpc.hasNoReply?.(attributes) ?? recognize(attributes, name).hasNoReply?.(attributes)) === true;
+/** Marks a reply that only stands for the end of the caller's wait. */
+function withoutResponse(reply: SpanEvent, noResponse: SpanFacts['noResponse']): SpanEvent {
+  if (noResponse === undefined) return reply;
+  const { event } = reply;
+  if (noResponse === 'certain' && event.status === undefined) event.label = 'error';
+  event.span = { ...event.span, noResponse, failed: noResponse === 'certain' };
+  return reply;
+}
 
 function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiver: SpanEnd): SpanEvent {
   const { id = '', traceId = '', attributes = {} } = call;
   const { protocol, convention, isHousekeeping } = call.span;
   const status = rpc.status?.(attributes) ?? http.status?.(attributes);
   const failed = span.status === 'error' || attributes['http.response.status_code'] === 0;
+  const code = codeSiteOf([span]) ?? call.span.code;
   const label = status?.label ?? (failed ? 'error' : 'OK');
   const event: SpanEvent['event'] = {
     seq: 0,
@@ -191,7 +204,7 @@ function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiv
     traceId,
     time: span.endMs,
     attributes,
-    span: { protocol, convention, labels: NONE, sender, receiver, failed, isHousekeeping },
+    span: { protocol, convention, labels: NONE, sender, receiver, failed, isHousekeeping, code },
   };
   if (status !== undefined) event.status = status.code;
   return { event, source: span.source, line: span.line };

@@ -3,6 +3,7 @@ import type { SpanEvent } from '../../trace/index.ts';
 import { isConsumer } from '../operations/messaging.ts';
 import type { SpanNode } from '../operations/span-tree.ts';
 import type { Clocks } from './clocks.ts';
+import { failureOf } from './code-sites.ts';
 import { delivery, incomingCall, outgoingCall, publish, selfMessage, type Context } from './events.ts';
 
 interface Visit {
@@ -47,6 +48,7 @@ function expand({ node, context: outer, producer }: Visit, trace: TraceEvents, p
   const context = gap === outer.gap ? outer : { ...outer, gap };
   const events = eventsOf(node, producer, context);
   trace.events.push(...events);
+  addFailure(node, events[0] ?? context.parent ?? trace.events.at(-1));
   const caused =
     events.length === 0
       ? context
@@ -62,6 +64,16 @@ function expand({ node, context: outer, producer }: Visit, trace: TraceEvents, p
   if (node.role === 'publish')
     for (const consumer of node.receivers.toReversed())
       pending.push({ node: consumer, context: caused, producer: node });
+}
+
+/** An event keeps this many errors of its spans. */
+const FAILURES_MAX = 10;
+
+function addFailure({ span }: SpanNode, sourced: SpanEvent | undefined): void {
+  const failure = failureOf(span);
+  if (failure === undefined || sourced === undefined) return;
+  const { failures = [] } = sourced.event.span;
+  if (failures.length < FAILURES_MAX) sourced.event.span = { ...sourced.event.span, failures: [...failures, failure] };
 }
 
 function gapOf({ isOrphan, senders, children }: SpanNode): Context['gap'] {

@@ -30,6 +30,9 @@ export function objectsOf(value: unknown, field: string): readonly JsonObject[] 
   throw new MalformedSpans(`"${field}" must be an array of objects`);
 }
 
+/** The objects in a list, without checking the rest. */
+export const listOf = (value: unknown): readonly JsonObject[] => (Array.isArray(value) ? value.filter(isObject) : NONE);
+
 export const objectOf = (value: unknown): JsonObject => (isObject(value) ? value : {});
 
 export const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');

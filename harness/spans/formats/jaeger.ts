@@ -1,6 +1,7 @@
 /** Jaeger JSON, from the query API (`/api/traces`) or the UI's download button. */
 import type { Attribute } from '../../trace/index.ts';
 import { createResource, type Span, type SpanLink, type SpanOrigin, type SpanResource } from '../span.ts';
+import { statusMessageOfTags, withException } from './exceptions.ts';
 import {
   addSpan,
   attributeOf,
@@ -8,6 +9,7 @@ import {
   isObject,
   kindOfName,
   lenientIdOf,
+  listOf,
   objectOf,
   objectsOf,
   scopeOfTags,
@@ -62,6 +64,7 @@ function spanOf(span: JsonObject, resource: SpanResource, origin: SpanOrigin): S
   // As in Jaeger itself, FOLLOWS_FROM names the parent only when there is no CHILD_OF.
   const parent = local.find(({ refType }) => refType === 'CHILD_OF') ?? local[0];
   const attributes = tagsOf(span['tags']);
+  const status = statusOfTags(attributes);
   return {
     ...ids,
     parentSpanId: lenientIdOf(parent?.['spanID'] ?? span['parentSpanID'], SPAN_ID_DIGITS),
@@ -69,14 +72,23 @@ function spanOf(span: JsonObject, resource: SpanResource, origin: SpanOrigin): S
     kind: kindOfName(attributes['span.kind']),
     startMs: start / 1000,
     endMs: end / 1000,
-    status: statusOfTags(attributes),
-    attributes,
+    status,
+    attributes:
+      status === 'error'
+        ? withException(attributes, exceptionOf(span['logs']), statusMessageOfTags(attributes))
+        : attributes,
     links: references.flatMap((reference) => (reference === parent ? [] : (linkOf(reference) ?? []))),
     resource,
     scope: scopeOfTags(attributes),
     ...origin,
   };
 }
+
+/** The fields of the last log of an error. OpenTelemetry calls the event `exception`, and OpenTracing `error`. */
+const exceptionOf = (logs: unknown): JsonObject | undefined =>
+  listOf(logs)
+    .map(({ fields }) => tagsOf(listOf(fields)))
+    .findLast((log) => log['event'] === 'exception' || log['event'] === 'error' || 'exception.type' in log);
 
 function linkOf({ traceID, spanID }: JsonObject): SpanLink | undefined {
   const traceId = lenientIdOf(traceID, TRACE_ID_DIGITS);

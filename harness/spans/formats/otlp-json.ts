@@ -3,6 +3,7 @@
  * fields, `instrumentationLibrarySpans`, and the wrappers of the Tempo and Jaeger query APIs.
  */
 import type { Attribute } from '../../trace/index.ts';
+import { withException } from './exceptions.ts';
 import { sharedResource } from './shared-resource.ts';
 import type { Span, SpanAttributes, SpanKind, SpanLink, SpanOrigin, SpanStatus } from '../span.ts';
 import {
@@ -11,6 +12,7 @@ import {
   idOf,
   invalidField,
   isObject,
+  listOf,
   MalformedSpans,
   NONE,
   objectOf,
@@ -99,6 +101,9 @@ function spanOf(span: JsonObject, context: SpanContext): Span | string {
   if (!Number.isFinite(startMs)) return invalidField(name, 'startTimeUnixNano');
   const endMs = millisecondsOf(span['endTimeUnixNano'] ?? span['end_time_unix_nano']);
   if (!Number.isFinite(endMs)) return invalidField(name, 'endTimeUnixNano');
+  const { code, message } = objectOf(span['status']);
+  const status = enumOf(code, OTLP_STATUSES) ?? 'unset';
+  const attributes = attributesOf(span['attributes']);
   return {
     traceId,
     spanId,
@@ -107,14 +112,26 @@ function spanOf(span: JsonObject, context: SpanContext): Span | string {
     kind: enumOf(span['kind'], OTLP_KINDS) ?? 'internal',
     startMs,
     endMs: Math.max(startMs, endMs),
-    status: enumOf(objectOf(span['status'])['code'], OTLP_STATUSES) ?? 'unset',
-    attributes: attributesOf(span['attributes']),
+    status,
+    attributes:
+      status === 'error' ? withException(attributes, exceptionOf(span['events']), textOf(message)) : attributes,
     links: linksOf(span['links']),
     resource: context.resource,
     scope: context.scope,
     source: context.source,
     line: context.line,
   };
+}
+
+/** The text fields of the last exception event. Events decide no verdict, so malformed ones are skipped. */
+function exceptionOf(events: unknown): JsonObject {
+  const event = listOf(events).findLast(({ name }) => name === 'exception');
+  return Object.fromEntries(
+    listOf(event?.['attributes']).map(({ key, value }) => [
+      textOf(key),
+      objectOf(value)['stringValue'] ?? objectOf(value)['string_value'],
+    ]),
+  );
 }
 
 /** Truncates to microseconds, which a double holds exactly, so that no time is rounded into the next millisecond. */

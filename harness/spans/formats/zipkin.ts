@@ -1,6 +1,7 @@
 /** Zipkin v2 JSON: a list of spans, a list of such lists (`/api/v2/traces`), or one span per line. */
 import type { Attribute } from '../../trace/index.ts';
 import { createResource, type Span, type SpanOrigin, type SpanResource } from '../span.ts';
+import { statusMessageOfTags, withException } from './exceptions.ts';
 import {
   addSpan,
   attributeOf,
@@ -8,6 +9,7 @@ import {
   isObject,
   kindOfName,
   lenientIdOf,
+  listOf,
   MalformedSpans,
   NONE,
   objectOf,
@@ -48,6 +50,7 @@ function spanOf(span: JsonObject, origin: SpanOrigin): Span | string {
   const end = start + Math.max(0, Number(span['duration'] ?? 0));
   if (!Number.isFinite(end)) return invalidField(name, 'timestamp" or "duration');
   const attributes = attributesOf(span);
+  const status = statusOfTags(attributes);
   return {
     traceId,
     spanId,
@@ -56,13 +59,29 @@ function spanOf(span: JsonObject, origin: SpanOrigin): Span | string {
     kind: kindOfName(span['kind']),
     startMs: start / 1000,
     endMs: end / 1000,
-    status: statusOfTags(attributes),
-    attributes,
+    status,
+    attributes:
+      status === 'error'
+        ? withException(attributes, exceptionOf(span['annotations']), statusMessageOfTags(attributes))
+        : attributes,
     links: NONE,
     resource: resourceOf(objectOf(span['localEndpoint']), attributes),
     scope: scopeOfTags(attributes),
     ...origin,
   };
+}
+
+/** OpenTelemetry's exporters write an event as its name and a JSON object, each with its own punctuation. */
+function exceptionOf(annotations: unknown): JsonObject {
+  const text = textOf(
+    listOf(annotations).findLast(({ value }) => /^\W{0,3}exception\b/.test(textOf(value)))?.['value'],
+  );
+  try {
+    const fields = objectOf(JSON.parse(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)));
+    return objectOf(fields['exception'] ?? fields);
+  } catch {
+    return {};
+  }
 }
 
 function attributesOf(span: JsonObject): Record<string, Attribute> {

@@ -27,12 +27,13 @@ export function connectConsumers({ nodes, find }: SpanTree): void {
       ),
     ].filter(({ role }) => role === 'publish');
   // A batch `send` span links to one `create` span per message. Those are the publishes.
+  const isSent = new Map<SpanNode, boolean>();
   for (const node of nodes) {
     const messages = node.role === 'publish' ? linkedPublishes(node) : [];
     if (messages.length > 0) node.role = 'ignored';
-    if (node.span.status === 'error')
-      for (const message of messages) message.span = { ...message.span, status: 'error' };
+    for (const message of messages) isSent.set(message, isSent.get(message) === true || node.span.status !== 'error');
   }
+  for (const [message, wasSent] of isSent) if (!wasSent) message.span = { ...message.span, status: 'error' };
   const consumers = nodes.filter(({ role }) => isConsumer(role));
   for (const node of consumers) {
     node.senders = linkedPublishes(node);
@@ -48,6 +49,8 @@ function connectProcess(node: SpanNode): void {
   const isNested = owner !== undefined && isConsumer(owner.role) && isSameService(node, owner);
   if (isNested && senders.length === 0 && (owner.role === 'process' || owner.senders.length > 0)) {
     node.role = 'ignored';
+    // A listener's span records its exception, and the client library's span around it often does not.
+    if (node.span.status === 'error') owner.span = { ...owner.span, status: 'error' };
     return;
   }
   // A span around per-message spans only fetched the batch.

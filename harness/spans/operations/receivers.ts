@@ -39,6 +39,6 @@ function attemptOf(span: Span, index: number, count: number): Span {
   const kept = Object.entries(span.attributes).filter(
     ([key]) => !TARGET_KEY.test(key) && (isLast || !key.endsWith('status_code')),
   );
-  const status = isLast ? span.status : 'unset';
+  const status = isLast ? span.status : 'ok';
   return { ...span, ...timeSlice(span, index, count), attributes: Object.fromEntries(kept), status };
 }

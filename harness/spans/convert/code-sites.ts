@@ -1,0 +1,41 @@
+/** Reads where in the source code a span was recorded, and why it failed. */
+import { firstText } from '../../conventions/index.ts';
+import type { CodeSite } from '../../trace/index.ts';
+import { firstLine } from '../formats/exceptions.ts';
+import type { Span, SpanAttributes } from '../span.ts';
+
+/** The first of these spans that has `code.*` attributes. */
+export function codeSiteOf(spans: readonly (Span | undefined)[]): CodeSite | undefined {
+  for (const span of spans) {
+    const location = span && locationOf(span.attributes);
+    if (span !== undefined && location !== undefined)
+      return { service: span.resource.service, span: firstLine(span.name), location };
+  }
+  return undefined;
+}
+
+/** The error of a failed span. Undefined if it did not fail, or records nothing but a status code. */
+export function failureOf({ status, attributes, resource, name }: Span): CodeSite | undefined {
+  if (status !== 'error') return undefined;
+  const type = firstText(attributes, ['exception.type', 'error.type', 'exception']);
+  const details = Object.entries({
+    type: type === undefined || /^(?:\d+|_OTHER|none)$/iu.test(type) ? undefined : type,
+    message: firstText(attributes, ['exception.message']),
+    frame: firstText(attributes, ['exception.frame']),
+    location: locationOf(attributes),
+  }).flatMap(([key, text]) => (text === undefined ? [] : [[key, firstLine(text)] as const]));
+  if (details.length === 0) return undefined;
+  return { service: resource.service, span: firstLine(name), isFailed: true, ...Object.fromEntries(details) };
+}
+
+/** `name (file:line)`, from the current attributes or the older ones. */
+function locationOf(attributes: SpanAttributes): string | undefined {
+  const file = attributes['code.file.path'] ?? attributes['code.filepath'];
+  const short = attributes['code.function'];
+  const full = attributes['code.function.name'];
+  if ((file ?? short ?? full) === undefined) return undefined;
+  const line = attributes['code.line.number'] ?? attributes['code.lineno'];
+  const name = full ?? (short === undefined ? '' : [attributes['code.namespace'] ?? [], short].flat().join('.'));
+  const place = file === undefined ? '' : [file, line ?? []].flat().join(':');
+  return firstLine(name === '' || place === '' ? `${name}${place}` : `${name} (${place})`);
+}
