@@ -3,7 +3,7 @@ import type { startProxy as start } from './proxy/proxy.ts';
 export { withPreload } from './node-options.ts';
 export { preloadPath } from './preload-path.ts';
 export type { ProxiedCall, ProxyOptions, RunningProxy } from './proxy/proxy.ts';
-export { isHttpTarget, parseProxyTarget, urlThroughProxy } from './proxy/target.ts';
+export { isHttpTarget, parseProxyTarget, tcpAddressOf, urlThroughProxy } from './proxy/target.ts';
 export type { ProxyTarget } from './proxy/target.ts';
 
 /** Starts a proxy for an HTTP or WebSocket URL on a free port. Its library is loaded only then. */

@@ -1,6 +1,7 @@
 /** One process's view of the ledger: it records calls, and says which fault each one gets. */
 import { randomUUID } from 'node:crypto';
 import { Assignment } from './assignment.ts';
+import { whyOffLimits, type Peer } from './guard.ts';
 import { Ledger, type CallRecord, type LedgerRecord, type Settings } from './ledger.ts';
 import type { FaultAction } from './types.ts';
 
@@ -13,7 +14,7 @@ export type Decision = FaultAction & { readonly callId: string };
 export type NewCall = Omit<CallRecord, 'type' | 'id' | 'atMs'>;
 
 export class Decider {
-  readonly settings: Settings;
+  readonly #settings: Settings;
   readonly #ledger: Ledger;
   readonly #assignment: Assignment;
 
@@ -21,7 +22,7 @@ export class Decider {
     this.#ledger = new Ledger(file);
     const [settings, ...records] = this.#ledger.read();
     if (settings?.type !== 'settings') throw new Error(`${file} is not a ledger of faults`);
-    this.settings = settings;
+    this.#settings = settings;
     this.#assignment = new Assignment(settings.plans);
     this.#replay(records);
   }
@@ -30,10 +31,13 @@ export class Decider {
     this.#ledger.append(record);
   }
 
-  decide(call: NewCall): Decision | undefined {
+  /** Records a call, and returns its fault. */
+  decide(wanted: NewCall, peer: Peer): Decision | undefined {
+    const limit = whyOffLimits(peer, this.#settings.hosts);
+    const call = limit === undefined ? wanted : { ...wanted, kinds: [], limit };
     const id = randomUUID();
     this.#ledger.append({ type: 'call', id, atMs: now(), ...call });
-    if (this.settings.plans.length === 0) return undefined;
+    if (this.#settings.plans.length === 0) return undefined;
     const fault = this.#replay(this.#ledger.read(), id);
     return fault !== undefined && call.kinds.includes(fault.kind) ? { ...fault, callId: id } : undefined;
   }

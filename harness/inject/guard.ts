@@ -1,6 +1,13 @@
 /** Decides which peers may have their calls faulted. */
 import { BlockList, isIP } from 'node:net';
 
+/** The far end of a connection. */
+export interface Peer {
+  readonly address: string;
+  /** The host name that the application used. */
+  readonly name?: string | undefined;
+}
+
 const LOOPBACK = new BlockList();
 LOOPBACK.addSubnet('127.0.0.0', 8);
 LOOPBACK.addAddress('::1', 'ipv6');
@@ -16,10 +23,7 @@ function isLoopback(host: string): boolean {
 }
 
 /** Why a peer must be left alone, or undefined if it is on loopback or one of `hosts`. */
-export function whyOffLimits(
-  { address, name = address }: { readonly address: string; readonly name?: string | undefined },
-  hosts: readonly string[],
-): string | undefined {
+export function whyOffLimits({ address, name = address }: Peer, hosts: readonly string[]): string | undefined {
   const isNamed = hosts.some((host) => [bare(address), bare(name)].includes(bare(host)));
   return isNamed || isLoopback(bare(address)) ? undefined : `${address} is not a loopback address, and was not allowed`;
 }

@@ -33,8 +33,8 @@ export interface CallRecord extends CallShape {
   readonly requestId: string;
   readonly spanId?: string | undefined;
   readonly clientPort?: number | undefined;
-  /** The ports that the caller's span may name. */
-  readonly serverPorts?: readonly number[] | undefined;
+  /** The port of the TCP proxy that saw the call. */
+  readonly serverPort?: number | undefined;
   readonly atMs: number;
   readonly idempotencyKey?: string | undefined;
   readonly kinds: readonly FaultKind[];

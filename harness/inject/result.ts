@@ -7,6 +7,7 @@ import type { Fault, FaultResult, InjectionResult, ObservedCall, RequestPlan } f
 
 interface LocatedCall extends AssignedCall {
   readonly observed: ObservedCall;
+  /** Its likeliest client span first, then other spans that its fault may have reached. */
   readonly candidates: readonly Span[];
 }
 
@@ -49,7 +50,13 @@ function locate(assigned: AssignedCall, index: SpanIndex): LocatedCall {
     record.spanId === undefined ? (candidates[0] ?? {}) : { traceId: record.requestId, spanId: record.spanId };
   const spanIds = traceId === undefined || spanId === undefined ? [] : index.spanIdsAround(traceId, spanId);
   const { atMs, idempotencyKey, kinds, limit } = record;
-  return { ...assigned, candidates, observed: { request, call, traceId, spanIds, atMs, idempotencyKey, kinds, limit } };
+  const isReset = fault?.kind === 'refuse' || fault?.kind === 'lose-reply';
+  const others = isReset && candidates.length > 0 ? index.failedWith(record, candidates[0]) : [];
+  return {
+    ...assigned,
+    candidates: [...candidates, ...others],
+    observed: { request, call, traceId, spanIds, atMs, idempotencyKey, kinds, limit },
+  };
 }
 
 function notReached(fault: Fault, plan: RequestPlan, assignment: Assignment): FaultResult {

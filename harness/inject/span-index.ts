@@ -43,6 +43,14 @@ export class SpanIndex {
     return found;
   }
 
+  /** The calls through a TCP proxy that failed while this one had its connection reset. They may have shared it. */
+  failedWith({ serverPort, atMs }: CallRecord, span: Span | undefined): readonly Span[] {
+    if (serverPort === undefined) return [];
+    return [...this.#openAt(atMs), ...this.#openAt(span?.endMs ?? atMs)].filter(
+      ({ status, attributes }) => status === 'error' && peerPortOf(normalizeAttributes(attributes)) === serverPort,
+    );
+  }
+
   /** The IDs of a client span, of the client spans around it, and of its server spans. */
   spanIdsAround(traceId: string, spanId: string): readonly string[] {
     const ids = new Set([spanId]);
@@ -76,11 +84,11 @@ export class SpanIndex {
 function fits(span: Span, call: CallRecord): boolean {
   const attributes = normalizeAttributes(span.attributes);
   const port = peerPortOf(attributes);
-  if (port !== undefined && call.serverPorts?.includes(port) === false) return false;
+  if (port !== undefined && call.serverPort !== undefined && port !== call.serverPort) return false;
   const { protocol, label } = shapeOfSpan(attributes, span.name, span.kind === 'producer');
   if (call.protocol === 'tcp') return port !== undefined;
   if (protocol !== call.protocol) return false;
-  // A span may hide the key of a cache command, and a proxy sees paths with the prefix of its URL.
+  // A span may hide the key of a cache command.
   return label === call.label || (protocol === 'database' && label === call.label.split(' ')[0]);
 }
 

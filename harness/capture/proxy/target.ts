@@ -5,13 +5,32 @@ export interface ProxyTarget {
   readonly url: string;
 }
 
-const OPTION = /^([A-Za-z_][\w.]*)=([a-z][a-z\d+.:-]*:\/\/\S+)$/i;
+const OPTION = /^([A-Za-z_][\w.]*)=(\S+)$/;
+/** The scheme and credentials, the host, and the port. A JDBC URL has two schemes, and `host:port` has none. */
+const AUTHORITY = /^((?:([a-z][a-z\d+.:-]*):\/\/(?:[^/?#]*@)?)?)(\[[\da-f:.]+\]|[\w.-]+)(?::(\d{1,5}))?(?=[/?#;]|$)/i;
+const DEFAULT_PORTS = [
+  [/^(?:http|ws)$/i, 80],
+  [/^(?:http|ws)s$/i, 443],
+  [/postgres/i, 5432],
+  [/mysql|mariadb/i, 3306],
+  [/^(?:redis|valkey)/i, 6379],
+  [/^mongodb$/i, 27017],
+  [/^amqp$/i, 5672],
+  [/^amqps$/i, 5671],
+] as const;
 
-/** Reads `VARIABLE=URL`. Undefined if the text has another form or the URL has no host. */
+/** Reads `VARIABLE=URL` or `VARIABLE=HOST:PORT`. Undefined if the text has another form, or names no single address. */
 export function parseProxyTarget(text: string): ProxyTarget | undefined {
   const [, variable, url] = OPTION.exec(text) ?? [];
-  if (variable === undefined || url === undefined || !URL.canParse(url)) return undefined;
-  return new URL(url).hostname === '' ? undefined : { variable, url };
+  if (variable === undefined || url === undefined || tcpAddressOf(url) === undefined) return undefined;
+  return isHttpTarget({ variable, url }) && !(url.includes('://') && URL.canParse(url)) ? undefined : { variable, url };
+}
+
+/** The address that a URL or `host:port` leads to. */
+export function tcpAddressOf(url: string): { readonly host: string; readonly port: number } | undefined {
+  const [, , scheme = '', host, given] = AUTHORITY.exec(url) ?? [];
+  const port = Number(given ?? DEFAULT_PORTS.find(([pattern]) => pattern.test(scheme))?.[1]);
+  return host !== undefined && port > 0 && port < 65536 ? { host: host.replace(/^\[|\]$/g, ''), port } : undefined;
 }
 
 /** True if the target speaks HTTP, which includes WebSocket. */
@@ -19,6 +38,4 @@ export const isHttpTarget = ({ url }: ProxyTarget): boolean => /^(?:http|ws)s?:/
 
 /** The target's URL with a proxy's port on loopback as its address. The proxy does not serve TLS. */
 export const urlThroughProxy = ({ url }: ProxyTarget, port: number): string =>
-  url
-    .replace(/^(http|ws)s:/i, '$1:')
-    .replace(/^([^/]+\/\/(?:[^/?#]*@)?)[^/?#]*/, (_, start: string) => `${start}127.0.0.1:${port}`);
+  url.replace(/^(http|ws)s:/i, '$1:').replace(AUTHORITY, (_, start: string) => `${start}127.0.0.1:${port}`);

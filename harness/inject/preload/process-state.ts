@@ -2,8 +2,8 @@
 import type { Socket } from 'node:net';
 import { basename } from 'node:path';
 import { normalizeAttributes } from '../../conventions/index.ts';
-import type { Decider, Decision, NewCall } from '../decider.ts';
-import { whyOffLimits } from '../guard.ts';
+import type { Decider, Decision } from '../decider.ts';
+import type { Peer } from '../guard.ts';
 import { describeHttp, isExport, traceparentOf, type HttpHead } from '../http-call.ts';
 import { shapeOfSpan } from '../shapes.ts';
 import { Bystanders } from './bystanders.ts';
@@ -11,22 +11,16 @@ import { OpenCalls, serviceOf } from './open-calls.ts';
 import { destinationOf } from './socket-hook.ts';
 import { onSpanStart, SPAN_KIND, type SdkSpan } from './tracer-hook.ts';
 
-/** The far end of a connection. */
-export interface Peer {
-  readonly address: string;
-  readonly name?: string | undefined;
-}
-
 export class ProcessState {
   readonly calls = new OpenCalls();
   readonly bystanders: Bystanders;
   /** By local port, the hosts that connections reach through a forward proxy. */
   readonly tunnels = new Map<number | undefined, string>();
-  readonly #decider: Decider;
+  readonly decider: Decider;
   #service = process.env['OTEL_SERVICE_NAME'] ?? basename(process.argv[1] ?? 'node');
 
   constructor(decider: Decider) {
-    this.#decider = decider;
+    this.decider = decider;
     this.bystanders = new Bystanders(this.calls, decider);
     onSpanStart((span) => {
       this.#started(span);
@@ -46,19 +40,16 @@ export class ProcessState {
     return { address: socket.remoteAddress ?? 'an unknown host', name: typeof name === 'string' ? name : undefined };
   }
 
-  /** Records a call, and returns its fault. */
-  decide(call: NewCall, peer: Peer): Decision | undefined {
-    const limit = whyOffLimits(peer, this.#decider.settings.hosts);
-    return this.#decider.decide(limit === undefined ? call : { ...call, kinds: [], limit });
-  }
-
   /** A request that nothing records cannot be checked, so it is left alone. */
   decideHttp(head: HttpHead, peer: Peer): Decision | undefined {
     if (isExport(head)) return undefined;
     const ids = traceparentOf(head) ?? this.#propagatedIn(head);
     if (ids === undefined) return undefined;
     const open = this.calls.get(ids.spanId);
-    return this.decide({ ...describeHttp(head), ...ids, service: open ? serviceOf(open.span) : this.#service }, peer);
+    return this.decider.decide(
+      { ...describeHttp(head), ...ids, service: open ? serviceOf(open.span) : this.#service },
+      peer,
+    );
   }
 
   /** B3, Jaeger and X-Ray headers also hold the span's ID. */
@@ -76,6 +67,6 @@ export class ProcessState {
       });
     if (span.kind !== SPAN_KIND.server && span.kind !== SPAN_KIND.consumer) return;
     const { label } = shapeOfSpan(normalizeAttributes(span.attributes), span.name, false);
-    this.#decider.note({ type: 'entry', requestId: span.spanContext().traceId, entry: `${this.#service} ${label}` });
+    this.decider.note({ type: 'entry', requestId: span.spanContext().traceId, entry: `${this.#service} ${label}` });
   }
 }

@@ -29,7 +29,7 @@ export function sendCalls(write: Write, state: ProcessState): void {
   const sent = calls.take(waiting, socket, bytes);
   bystanders.wrote(socket);
   const faults = sent.flatMap((one) => {
-    const fault = state.decide(callOf(one), state.peerOf(socket));
+    const fault = state.decider.decide(callOf(one), state.peerOf(socket));
     return fault === undefined ? [] : { ...fault, ...one };
   });
   for (const { kind, verbAt } of faults) if (kind === 'unavailable' && verbAt !== undefined) spoilVerb(bytes, verbAt);

@@ -1,0 +1,41 @@
+/** Recognizes a call in the bytes that a client sends, as far as they are readable. */
+import type { NewCall } from '../decider.ts';
+import { cacheLabel, shapeOfSpan } from '../shapes.ts';
+
+const HEAD_BYTES_MAX = 65_536;
+/** The first command that is not `MULTI`. */
+const REDIS = /^(\*1\r\n\$5\r\nMULTI\r\n)?(\*\d+\r\n\$\d+\r\n)(\w+)\r\n(?:\$\d+\r\n([^\r]*))?/iu;
+/** An OP_MSG, whose first field names the command and the collection. */
+const MONGODB = /^.{12}\xdd\x07\0\0.{4}\0.{5}(\w+)\0(?:.{4}([\w.-]+)\0)?/su;
+const SQL = /(?:SELECT|INSERT|UPDATE|DELETE|MERGE|REPLACE|WITH|CALL)\s[^\0]*|(?:BEGIN|COMMIT|ROLLBACK)\b/iu;
+const TRACEPARENT = /00-([\da-f]{32})-([\da-f]{16})-0/u;
+
+export interface TcpCall extends Pick<NewCall, 'protocol' | 'label'> {
+  /** The position of a database statement's verb. */
+  readonly verbAt?: number;
+  /** A published message names its span. */
+  readonly ids?: Pick<NewCall, 'requestId' | 'spanId'> | undefined;
+}
+
+/** Undefined for bytes that have no known form. */
+export function recognizeCall(bytes: Buffer): TcpCall | undefined {
+  const text = bytes.toString('latin1', 0, HEAD_BYTES_MAX);
+  const [, requestId, spanId] = TRACEPARENT.exec(text) ?? [];
+  const ids = requestId === undefined ? undefined : { requestId, spanId };
+  const [, multi = '', lengths = '', command, key] = REDIS.exec(text) ?? [];
+  if (command !== undefined)
+    return { protocol: 'database', label: cacheLabel(command, key), verbAt: multi.length + lengths.length, ids };
+  const [, operation, collection = ''] = MONGODB.exec(text) ?? [];
+  if (operation !== undefined) {
+    const attributes = {
+      'db.system.name': 'mongodb',
+      'db.operation.name': operation,
+      'db.collection.name': collection,
+    };
+    return { ...shapeOfSpan(attributes, '', false), verbAt: text.indexOf(`${operation}\0`) };
+  }
+  // PostgreSQL's Query and Parse messages, and MySQL's query and prepare commands.
+  const sql = /^[QP]\0|^.{3}\0[\x03\x16]/su.test(text) ? SQL.exec(text) : null;
+  if (sql !== null) return { ...shapeOfSpan({ 'db.query.text': sql[0] }, '', false), verbAt: sql.index };
+  return ids && { protocol: 'messaging', label: 'publish', ids };
+}
