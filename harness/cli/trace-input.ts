@@ -59,16 +59,20 @@ export async function withTrace(
 export const hasTraceSource = (options: TraceOptions): boolean => sourceFlags(options).length > 0;
 
 /** The arguments that select the same trace again, for the end of a suggested command. */
-export function traceArguments({ trace, saveTrace, endpoint, command }: TraceOptions): string {
+export function traceArguments({ trace, saveTrace, endpoint, command, capture, proxy = [] }: TraceOptions): string {
   const files = [saveTrace ?? trace ?? []].flat();
   if (files.length > 0) return files.map((file) => `--trace ${shellWord(file)}`).join(' ');
   if (endpoint !== undefined) return `--endpoint ${shellWord(endpoint)}`;
-  return command === undefined ? '--trace FILE' : `-- ${command.map(shellWord).join(' ')}`;
+  if (command === undefined) return '--trace FILE';
+  const proxies = proxy.flatMap(({ variable, url }) => ['--proxy', `${variable}=${url}`]);
+  return [...(capture === true ? ['--capture'] : []), ...proxies, '--', ...command].map(shellWord).join(' ');
 }
 
 /** The error message if the options do not name exactly one source. */
 export function problemOfSource(options: TraceOptions): string | null {
   const [first, second] = sourceFlags(options);
+  if ((options.capture === true || options.proxy !== undefined) && options.command === undefined)
+    return `asdrawn: ${options.capture === true ? '--capture' : '--proxy'} records a command, but none was given\nhint: end the line with -- COMMAND, such as -- npm test`;
   if (first === undefined)
     return 'asdrawn: no trace was given\nhint: add --trace FILE, --trace - for standard input, --endpoint URL, or -- COMMAND';
   if (second !== undefined) return `asdrawn: ${first} and ${second} are two sources\nhint: use only one of them`;

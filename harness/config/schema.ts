@@ -11,6 +11,8 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
   readonly trace?: string | readonly string[];
   readonly endpoint?: string;
   readonly command?: string | readonly string[];
+  readonly capture?: boolean;
+  readonly proxy?: Readonly<Record<string, string>>;
   readonly reports?: {
     readonly html?: string;
     readonly junit?: string;
@@ -70,6 +72,16 @@ export const CONFIG_SCHEMA = {
       command: {
         ...oneOrMore('A command whose OpenTelemetry spans are checked: a shell line, or a list of arguments.'),
         items: { type: 'string' },
+      },
+      capture: flag("Record the HTTP requests of the command's Node.js processes."),
+      proxy: {
+        description: 'Maps a variable to a URL. The command gets the address of a recording proxy in that variable.',
+        type: 'object',
+        propertyNames: { description: 'The name of an environment variable.', pattern: '^[A-Za-z_][\\w.]*$' },
+        additionalProperties: {
+          ...text('A URL, such as http://localhost:8080.'),
+          pattern: '^[A-Za-z][A-Za-z\\d+.-]*://[^\\s/?#]\\S*$',
+        },
       },
       reports: mapping('The reports to write, for example "html: reports/asdrawn.html".', {
         html: text('The path of the HTML report.'),

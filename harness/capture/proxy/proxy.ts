@@ -1,10 +1,12 @@
 /** A reverse proxy on loopback for one URL. */
 import { once } from 'node:events';
-import { Agent, createServer, IncomingMessage, type ServerResponse } from 'node:http';
+import { Agent, createServer, IncomingMessage, type ClientRequest, type ServerResponse } from 'node:http';
 import { Agent as TlsAgent } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
+import type { Output } from '../record/recording.ts';
+import { recordServedRequest } from '../record/served-request.ts';
 import { forwardRequest, forwardUpgrade } from './forward.ts';
-import { urlThroughProxy, type ProxyTarget } from './target.ts';
+import { serviceOf, urlThroughProxy, type ProxyTarget } from './target.ts';
 
 /** Node's default of 16 KiB would reject headers that the target accepts. */
 const HEADER_BYTES_MAX = 1024 * 1024;
@@ -13,6 +15,8 @@ const HEADER_BYTES_MAX = 1024 * 1024;
 export interface ProxiedCall {
   readonly target: ProxyTarget;
   readonly request: IncomingMessage;
+  /** The ID of the exchange's server span, unless the target records that span itself. */
+  readonly spanId: string | undefined;
   /** Undefined for a WebSocket handshake, which is answered on `request.socket`. */
   readonly response: ServerResponse | undefined;
   /**
@@ -23,6 +27,8 @@ export interface ProxiedCall {
 }
 
 export interface ProxyOptions {
+  /** Records what each client sent and received. */
+  readonly output?: Output | undefined;
   /** Handles each request, by forwarding it, answering it or closing its connection. Default: forwards it. */
   readonly onCall?: ((call: ProxiedCall) => Promise<void>) | undefined;
 }
@@ -38,19 +44,25 @@ export interface RunningProxy {
 /** Starts a proxy for an HTTP or WebSocket URL on a free port. */
 export async function startProxy(
   target: ProxyTarget,
-  { onCall = (call) => call.forward() }: ProxyOptions = {},
+  { output, onCall = (call) => call.forward() }: ProxyOptions = {},
 ): Promise<RunningProxy> {
   const origin = new URL(new URL(target.url.replace(/^ws/i, 'http')).origin);
   // Each client connection has its own connection to the target, as it would without a proxy.
   const agents = new Map<Socket, Agent>();
-  const handle = (request: IncomingMessage, response?: ServerResponse): void => {
+  const handle = (request: IncomingMessage, response?: ServerResponse, head?: Buffer): void => {
     const { socket } = request;
-    const upstream = { origin, agent: agents.get(socket) ?? false, onRequest: () => undefined } as const;
+    const labels = { role: 'proxy', service: serviceOf(target), origin: origin.origin } as const;
+    const recording = output && recordServedRequest(output, { request, response, head }, labels);
+    const onRequest = (outgoing: ClientRequest): void => {
+      if (outgoing.socket === null) outgoing.once('socket', (connection) => recording?.sent(connection));
+      else recording?.sent(outgoing.socket);
+    };
+    const upstream = { origin, agent: agents.get(socket) ?? false, onRequest } as const;
     const forward: ProxiedCall['forward'] = ({ discardsReply = false } = {}) =>
       response === undefined
         ? forwardUpgrade(request, socket, upstream)
         : forwardRequest(request, response, { ...upstream, discardsReply });
-    onCall({ target, request, response, forward }).catch(() => socket.destroy());
+    onCall({ target, request, response, spanId: recording?.id, forward }).catch(() => socket.destroy());
   };
   const server = createServer({
     IncomingMessage: ProxiedRequest,
@@ -70,7 +82,7 @@ export async function startProxy(
   server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
     socket.on('error', () => undefined);
     if (head.length > 0) socket.unshift(head);
-    handle(request);
+    handle(request, undefined, head);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return {

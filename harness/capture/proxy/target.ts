@@ -36,6 +36,13 @@ export function tcpAddressOf(url: string): { readonly host: string; readonly por
 /** True if the target speaks HTTP, which includes WebSocket. */
 export const isHttpTarget = ({ url }: ProxyTarget): boolean => /^(?:http|ws)s?:/i.test(url);
 
+/** The service that a variable such as `PAYMENTS_BASE_URL` names. Undefined for `BASE_URL`. */
+export function serviceOf({ variable }: ProxyTarget): string | undefined {
+  const words = variable.toLowerCase().split(/[_.]/);
+  while (/^(?:url|uri|base|host|endpoint|origin|address|addr|)$/.test(words.at(-1) ?? '-')) words.pop();
+  return words.length === 0 ? undefined : words.join('-');
+}
+
 /** The target's URL with a proxy's port on loopback as its address. The proxy does not serve TLS. */
 export const urlThroughProxy = ({ url }: ProxyTarget, port: number): string =>
   url.replace(/^(http|ws)s:/i, '$1:').replace(AUTHORITY, (_, start: string) => `${start}127.0.0.1:${port}`);

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { existsSync } from 'node:fs';
 import { withNativeTraceFlags } from '../input/trace-flags.ts';
+import { addCaptureOptions } from '../trace-sources/capture-options.ts';
 import { hasTraceExtension } from '../trace-sources/file-names.ts';
 import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
 import { append, once } from './option-values.ts';
@@ -19,6 +20,8 @@ export function addTraceOptions(command: Command): Command {
     .option('--endpoint <url>', 'trace endpoint of a running system', once);
   withNativeTraceFlags(command)
     .option('--max-spans <n>', 'most spans in one trace and the traces linked to it (default: 1000000)', positiveCount)
+    .optionsGroup('Recording HTTP requests, with -- command:');
+  addCaptureOptions(command)
     .optionsGroup('Receiving OpenTelemetry spans, with -- command or --listen:')
     .option('--save-trace <file>', 'save the spans as OTLP JSON lines, gzipped if the name ends in .gz', once)
     .option(

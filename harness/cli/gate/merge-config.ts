@@ -29,8 +29,10 @@ export function mergeConfig(
   // --listen receives the spans of the configured command, but replaces a configured trace or endpoint.
   const isListening = flags.listen !== undefined && loaded.config.command === undefined;
   const hasSource = hasLogs || isListening || (flags.trace ?? flags.endpoint ?? flags.command) !== undefined;
+  const source = hasSource ? {} : traceSource(loaded);
   const options = {
-    ...(hasSource ? {} : traceSource(loaded)),
+    ...source,
+    ...((flags.command ?? source.command) === undefined ? {} : captureOptions(loaded)),
     ...reportOptions(loaded),
     ...(minCoverage === undefined ? {} : { minCoverage }),
     ...(sure === undefined ? {} : { sure }),
@@ -91,6 +93,11 @@ function traceSource({ config: { trace, endpoint, command }, locate }: LoadedCon
   if (endpoint !== undefined) return { endpoint };
   if (command === undefined) return {};
   return { command: typeof command === 'string' ? shellCommand(command) : command };
+}
+
+function captureOptions({ config: { capture, proxy } }: LoadedConfig): Partial<CheckFlags> {
+  const targets = Object.entries(proxy ?? {}).map(([variable, url]) => ({ variable, url }));
+  return { ...(capture === undefined ? {} : { capture }), ...(targets.length === 0 ? {} : { proxy: targets }) };
 }
 
 function reportOptions({ config: { reports = {} }, locate }: LoadedConfig): ReportFiles {

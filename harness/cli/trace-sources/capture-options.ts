@@ -1,9 +1,18 @@
-import { InvalidArgumentError, Option } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import { parseProxyTarget, type ProxyTarget } from '../../capture/index.ts';
+import { positiveCount } from './receiver-options.ts';
 
-/** The repeatable `--proxy` option, whose value is a list of `ProxyTarget`. */
-export const proxyOption = (description: string): Option =>
-  new Option('--proxy <variable=url>', description).argParser(addTarget);
+/** Adds the options that record the HTTP exchanges of `-- COMMAND`. */
+export function addCaptureOptions(command: Command): Command {
+  return command
+    .option('--capture', "record the HTTP requests of the command's Node.js processes; needs no instrumentation")
+    .option(
+      '--proxy <variable=url>',
+      'record the requests to this URL through a proxy, whose address the command gets in this variable; repeatable',
+      addTarget,
+    )
+    .option('--max-capture-mb <n>', 'most memory for recorded requests, in MiB (default: 512)', positiveCount);
+}
 
 function addTarget(text: string, before: readonly ProxyTarget[] = []): readonly ProxyTarget[] {
   const target = parseProxyTarget(text);

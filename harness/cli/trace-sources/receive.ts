@@ -6,12 +6,15 @@ import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createGzip } from 'node:zlib';
+import type { Capture } from '../../capture/index.ts';
+import { hasErrors, type Diagnostic } from '../../diagnostics/index.ts';
 import { RECEIVER_SOURCE, type Receiver } from '../../receiver/index.ts';
-import { isOtlpJson, lossDocument, type ByteInput } from '../../spans/index.ts';
+import { decodeOtlpJson, isOtlpJson, lossDocument, type ByteInput } from '../../spans/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from '../files.ts';
 import { interruptible, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { tell } from '../tell.ts';
+import { idleCaptures, joinedDocuments, openCapture } from './command-capture.ts';
 import { commandEnvironment } from './command-environment.ts';
 import { openReceiver } from './open-receiver.ts';
 import { runCommand } from './run-command.ts';
@@ -29,7 +32,8 @@ class Recording {
   spanCount = 0;
   firstRejection: string | undefined;
   refusedOrigin: string | undefined;
-  readonly spool: Spool;
+  capture: Capture | undefined;
+  spool: Spool;
 
   constructor(spool: Spool) {
     this.spool = spool;
@@ -49,7 +53,8 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   const receiver = await openReceiver(options, {
     onSpans: (spans, document) => {
       recording.spanCount += spans.length;
-      options.trial?.onSpans(spans);
+      if (recording.capture === undefined) options.trial?.onSpans(spans);
+      else recording.capture.addSpans(spans);
       return recording.write(document);
     },
     onRefusedOrigin: (origin) => {
@@ -68,7 +73,9 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
     receiver.close,
   );
   if ('problem' in recorded) return rawTraceOf(recorded);
-  const { failure, diagnostics } = recorded;
+  const { failure } = recorded;
+  const diagnostics = [...recorded.diagnostics, ...(await addExchanges(recording, context))];
+  if (hasErrors(diagnostics)) return { inputs: [], files: [], isOver: true, diagnostics, failure };
   if (recording.spanCount === 0)
     return { ...rawTraceOf(await noSpans(receiver, recording, { ...options, failure }), diagnostics), failure };
   const input = await recording.spool.finish(saveTrace ?? RECEIVER_SOURCE);
@@ -81,8 +88,9 @@ async function record(
   receiver: Receiver,
   recording: Recording,
   interruption: Interruption,
-  { io, options }: OpenContext,
+  context: OpenContext,
 ): Promise<Pick<RawTrace, 'failure' | 'diagnostics'> | Problem> {
+  const { io, options } = context;
   const { command, listen, timeout: timeoutMs, trial } = options;
   const afterExit = (): Promise<void> => awaitLateSpans(receiver, recording, options);
   if (listen !== undefined) io.err(`listening for OTLP on ${receiver.urls.join(', ')}\n`);
@@ -93,7 +101,11 @@ async function record(
     await afterExit();
     return { diagnostics: [] };
   }
-  const { env, warnings } = await commandEnvironment(command, receiver.env);
+  const capture = await openCapture(context, receiver.urls);
+  if (capture !== undefined && 'problem' in capture) return capture;
+  recording.capture = capture;
+  const { env: exporting, warnings } = await commandEnvironment(command, receiver.env);
+  const env = capture?.environment(exporting) ?? exporting;
   tell(io, warnings, new Map());
   const ended = await runCommand(command, {
     env,
@@ -111,6 +123,21 @@ async function record(
   const hint = "see the command's output; the run fails even if the spans conform";
   const error = problem('CLI415', COMMAND_SOURCE, ended.failure, hint).problem;
   return { diagnostics, failure: { error, exitCode: interruption.code() ?? EXIT_AUTHOR_ERROR } };
+}
+
+/** Replaces the received spans by those spans joined with the captured exchanges. */
+async function addExchanges(recording: Recording, { io, options, own }: OpenContext): Promise<readonly Diagnostic[]> {
+  if (recording.capture === undefined) return [];
+  const result = await recording.capture.finish();
+  const received = await recording.spool.finish(RECEIVER_SOURCE);
+  if ('problem' in received) return [received.problem];
+  recording.spool = own(new Spool(io.temporaryFolder));
+  recording.spanCount += result.spans.length;
+  for await (const document of joinedDocuments(received, result)) {
+    options.trial?.onSpans(decodeOtlpJson(document, { source: RECEIVER_SOURCE, line: 1 }).spans);
+    await recording.write(document);
+  }
+  return idleCaptures(result, options, recording.spanCount > 0);
 }
 
 async function awaitLateSpans(

@@ -1,3 +1,4 @@
+import type { ProxyTarget, startProxy } from '../../capture/index.ts';
 import type { Diagnostic, Read } from '../../diagnostics/index.ts';
 import type { Address, Environment } from '../../receiver/index.ts';
 import type { ByteInput, Span, SpanFormat } from '../../spans/index.ts';
@@ -23,6 +24,10 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   readonly endpoint?: string;
   /** The words after `--`. */
   readonly command?: readonly string[];
+  readonly capture?: boolean;
+  readonly proxy?: readonly ProxyTarget[];
+  readonly maxBodyKb?: number;
+  readonly maxCaptureMb?: number;
   readonly saveTrace?: string;
   /** Milliseconds. */
   readonly quietPeriod?: number;
@@ -42,6 +47,8 @@ export interface Trial {
   readonly environment: (env: Environment) => Environment;
   /** The file descriptor for the command's output. */
   readonly output: number;
+  /** Starts each proxy of `--proxy`, whatever its protocol. */
+  readonly startProxy?: typeof startProxy;
   readonly onSpans: (spans: readonly Span[]) => void;
   /** `failure` is null if the command succeeded, or else a sentence on how it ended. */
   readonly onEnd: (failure: string | null) => void;

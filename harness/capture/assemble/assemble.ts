@@ -1,0 +1,47 @@
+/** Turns the parts of a run into exchanges that are named and linked to their causes. */
+import type { Exchange } from '../../exchanges/index.ts';
+import { newId } from '../record/recording.ts';
+import type { Collector } from './collector.ts';
+import { mergeViews, type Merged, type MergeOptions } from './exchange.ts';
+import { nameServices } from './names.ts';
+import { pairViews } from './pairing.ts';
+import { isToolTraffic } from './tooling.ts';
+
+/** An exchange, and the evidence for finding it among a command's own spans. */
+export interface Captured extends Merged {
+  /** Its `parentSpanId` is the `spanId` of an earlier exchange. It has no `traceId` yet. */
+  readonly exchange: Exchange & { readonly spanId: string };
+  readonly clientSpanId: string;
+  /** The process that sent the request, if it was recorded there. */
+  readonly callerPid: number | undefined;
+  /** The port from which the request reached its server. */
+  readonly clientPort: number | undefined;
+}
+
+/** Returns the exchanges in the order in which they started. `ownUrls` are the addresses of our OTLP receiver. */
+export async function assemble(
+  collector: Collector,
+  { ownUrls, ...options }: MergeOptions & { readonly ownUrls: readonly string[] },
+): Promise<readonly Captured[]> {
+  const chains = pairViews(collector.views.values()).filter(([first]) => !isToolTraffic(first, ownUrls));
+  const names = nameServices(chains, collector);
+  const spanIds = new Set<string | undefined>();
+  const captured: Captured[] = [];
+  for (const chain of chains) {
+    const [{ request: first }] = chain;
+    const { request: last, sent } = chain.at(-1) ?? chain[0];
+    const { exchange, ...merged } = await mergeViews(chain, options);
+    const spanId = last.role === 'client' ? newId() : last.id;
+    const parentSpanId = spanIds.has(first.cause) ? first.cause : undefined;
+    spanIds.add(spanId);
+    const clientPort = (sent ?? last).ports?.split(':')[0];
+    captured.push({
+      ...merged,
+      exchange: { ...exchange, caller: names.callerOf(chain), callee: names.calleeOf(chain), spanId, parentSpanId },
+      clientSpanId: first.role === 'client' ? first.id : newId(),
+      callerPid: first.role === 'client' ? first.pid : undefined,
+      clientPort: clientPort === undefined ? undefined : Number(clientPort),
+    });
+  }
+  return captured;
+}

@@ -1,0 +1,111 @@
+/** Merges the views of one exchange. */
+import type { Exchange, Headers } from '../../exchanges/index.ts';
+import { headerOf, isStream, type RawHeaders, type ResponsePart, type Sender } from '../record/part.ts';
+import { bodyOf } from './bodies.ts';
+import type { Flow, View } from './collector.ts';
+import type { Chain } from './pairing.ts';
+import { eventsOf, framesOf, type Messages } from './streams.ts';
+
+/** An exchange without its names and IDs. */
+export interface Merged {
+  readonly exchange: Exchange;
+  /** When its server started and finished, which lies inside the caller's times unless the caller gave up. */
+  readonly served: Pick<Exchange, 'startMs' | 'endMs'>;
+  readonly hasLostMessages: boolean;
+}
+
+export interface MergeOptions {
+  readonly bodyBytesMax: number;
+  /** Turns a monotonic time into milliseconds since the epoch. */
+  readonly epochMs: number;
+}
+
+/** The error of an exchange that was still waiting for its response when its processes ended. */
+const UNFINISHED = 'UNFINISHED';
+
+/** The outcome is the caller's: after a timeout it has no response, even if the server sent one later. */
+export async function mergeViews(chain: Chain, { bodyBytesMax: bytesMax, epochMs }: MergeOptions): Promise<Merged> {
+  const [first] = chain;
+  const last = chain.at(-1) ?? first;
+  const witness = chain.find(({ response, end }) => (response ?? end) !== undefined) ?? first;
+  const { response } = witness;
+  const { method, url } = last.request;
+  const headers = last.sent?.headers ?? last.request.headers;
+  const isStreaming = response !== undefined && isStream(response);
+  const isComplete = chain.some(({ end, response: own }) => end && !end.error && own?.status === response?.status);
+  const sent = response?.status === 101 ? { chunks: [], isCut: false } : longestFlow(chain, 'client');
+  const isSent = sent.isCut || sizeOf(sent) >= Number(headerOf(headers, 'content-length') ?? 0);
+  const hasBody = !isStreaming && method !== 'HEAD' && response?.status !== 204 && response?.status !== 304;
+  const streams = isStreaming ? await streamsOf(chain, response, bytesMax) : undefined;
+  const exchange: Exchange = {
+    request: {
+      method,
+      url,
+      headers: pairsOf(headers),
+      body: await bodyOf(sent, headers, { bytesMax, isComplete: isSent }),
+    },
+    response: response && {
+      status: response.status,
+      headers: pairsOf(response.headers),
+      body: hasBody ? await bodyOf(replyFlow(chain, response), response.headers, { bytesMax, isComplete }) : undefined,
+      startMs: epochMs + Math.min(response.timeMs, endOf(witness)),
+    },
+    error: response !== undefined && (isStreaming || isComplete) ? undefined : errorOf(witness),
+    startMs: epochMs + first.request.timeMs,
+    endMs: epochMs + (isStreaming ? Math.max(...chain.map(endOf)) : callerEnd(witness, last)),
+    messages: streams
+      ?.flatMap(({ messages }) => messages.map((message) => ({ ...message, timeMs: epochMs + message.timeMs })))
+      .sort((a, b) => a.timeMs - b.timeMs),
+  };
+  const served = { startMs: epochMs + last.request.timeMs, endMs: epochMs + endOf(last) };
+  return {
+    exchange,
+    served:
+      last === first || isStreaming || last.end === undefined
+        ? { ...served, endMs: Math.max(served.endMs, exchange.endMs) }
+        : served,
+    hasLostMessages: streams?.some(({ isCut }) => isCut) ?? false,
+  };
+}
+
+const endOf = ({ end, lastMs }: View): number => end?.timeMs ?? lastMs;
+
+/** A caller may go on as soon as it has the headers, before it reads a body that the server has already sent. */
+function callerEnd(witness: View, last: View): number {
+  if (witness.request.role !== 'client' || witness.response === undefined) return endOf(witness);
+  return Math.max(witness.response.timeMs, witness === last ? 0 : Math.min(endOf(witness), endOf(last)));
+}
+
+/** A caller that cancels the body of a response has still had its answer. */
+function errorOf({ response, end }: View): string | undefined {
+  if (response === undefined) return end?.error ?? UNFINISHED;
+  return end?.error === 'AbortError' ? undefined : end?.error;
+}
+
+/** Each message has the time at which it was sent, if its sender was recorded. That is before all of its effects. */
+async function streamsOf(chain: Chain, { status, headers }: ResponsePart, bytesMax: number): Promise<Messages[]> {
+  const [first] = chain;
+  const { flows } = chain.findLast(({ response }) => response !== undefined) ?? first;
+  if (status !== 101) return [await eventsOf(flows.server, headers, bytesMax)];
+  if (headerOf(headers, 'upgrade')?.toLowerCase() !== 'websocket') return [];
+  return [
+    await framesOf(first.flows.client, 'client', headers, bytesMax),
+    await framesOf(flows.server, 'server', headers, bytesMax),
+  ];
+}
+
+/** A proxy may have replaced the server's reply. */
+const replyFlow = (chain: Chain, { status }: ResponsePart): Flow =>
+  longestFlow(
+    chain.filter(({ response }) => response?.status === status),
+    'server',
+  );
+
+/** Either end may stop reading early. */
+const longestFlow = (views: readonly View[], from: Sender): Flow =>
+  views.map(({ flows }) => flows[from]).reduce((longest, flow) => (sizeOf(flow) > sizeOf(longest) ? flow : longest));
+
+const sizeOf = ({ chunks }: Flow): number => chunks.reduce((sum, { bytes }) => sum + bytes.length, 0);
+
+const pairsOf = (raw: RawHeaders): Headers =>
+  raw.flatMap((name, at) => (at % 2 === 0 ? [[name, raw[at + 1] ?? ''] as const] : []));

@@ -1,0 +1,111 @@
+/** Observes `fetch`, the global `WebSocket` and the undici package, through undici's diagnostics channels. */
+import { subscribe } from 'node:diagnostics_channel';
+import type { Socket } from 'node:net';
+import type { RawHeaders } from '../record/part.ts';
+import { errorTypeOf, nowMs, parseHead, Recording } from '../record/recording.ts';
+import { urlOf } from '../record/served-request.ts';
+import { recordUpgradedSocket } from '../record/upgraded-socket.ts';
+import { before, safely } from '../record/wrap.ts';
+import { currentCause } from './context.ts';
+import { announce, identity, type Host } from './host.ts';
+
+interface UndiciRequest {
+  readonly origin: string | URL;
+  readonly method: string;
+  readonly path: string;
+  /** A string before undici 6. */
+  readonly headers: string | readonly unknown[];
+}
+
+/** Each channel's message has some of these fields. */
+interface Message {
+  readonly request: UndiciRequest;
+  readonly response: { readonly statusCode: number; readonly headers: unknown };
+  readonly socket: Socket;
+  readonly headers: string;
+  readonly chunk: unknown;
+  readonly error: unknown;
+}
+
+export function observeUndici(host: Host): void {
+  const on = (name: string, observe: (recording: Recording, message: Message) => void): void => {
+    subscribe(`undici:${name}`, (message) => {
+      const recording = host.recordings.get((message as Message).request);
+      if (recording !== undefined)
+        safely(() => {
+          observe(recording, message as Message);
+        });
+    });
+  };
+  subscribe('undici:request:create', (message) => {
+    safely(() => {
+      record(host, (message as Message).request);
+    });
+  });
+  on('client:sendHeaders', (recording, { socket, headers }) => {
+    announce(socket, recording);
+    recording.sent(socket, parseHead(headers).headers);
+  });
+  on('request:headers', (recording, { response: { statusCode, headers } }) => {
+    if (statusCode >= 200) recording.response(statusCode, rawHeadersOf(headers));
+  });
+  on('request:bodyChunkSent', (recording, { request, chunk }) => {
+    if (!hasOldMethods(request)) recording.data('client', chunk);
+  });
+  on('request:bodyChunkReceived', (recording, { request, chunk }) => {
+    if (!hasOldMethods(request)) recording.data('server', chunk);
+  });
+  on('request:trailers', (recording) => {
+    recording.end();
+  });
+  on('request:error', (recording, { error }) => {
+    recording.end(errorTypeOf(error));
+  });
+}
+
+/** Before 7.11, undici has no channels for bodies, so the methods that its parser calls are observed instead. */
+const hasOldMethods = (request: UndiciRequest): boolean => 'onData' in request && 'onBodySent' in request;
+
+function record({ output, recordings }: Host, request: UndiciRequest): void {
+  const { method, origin, path } = request;
+  if (method === 'CONNECT') return;
+  const recording = new Recording(output, {
+    role: 'client',
+    timeMs: nowMs(),
+    method,
+    url: urlOf(typeof origin === 'string' ? origin : origin.origin, path),
+    headers: rawHeadersOf(request.headers),
+    cause: currentCause(),
+    ...identity(),
+  });
+  recordings.set(request, recording);
+  if (hasOldMethods(request))
+    for (const [name, from] of [
+      ['onBodySent', 'client'],
+      ['onData', 'server'],
+    ] as const)
+      before(request, name, (_, [chunk]) => {
+        recording.data(from, chunk);
+      });
+  for (const name of ['onUpgrade', 'onRequestUpgrade'].filter((name) => name in request))
+    before(request, name, (_, [status, headers, socket]) => {
+      recording.response(Number(status), rawHeadersOf(headers));
+      recordUpgradedSocket(recording, socket as Socket, 'client', unreadBytes(socket as Socket));
+    });
+}
+
+/** undici puts the frames that came with the handshake back into the socket. */
+function unreadBytes(socket: Socket): Buffer {
+  const chunks = [...(Reflect.get(socket, 'readableBuffer') as Iterable<unknown>)];
+  return Buffer.concat(chunks.filter((chunk) => Buffer.isBuffer(chunk)));
+}
+
+function rawHeadersOf(headers: unknown): RawHeaders {
+  if (typeof headers === 'string') return parseHead(`\r\n${headers}`).headers;
+  const list: readonly unknown[] = Array.isArray(headers) ? headers : Object.entries(Object(headers) as object).flat();
+  const textOf = (item: unknown): string => (Buffer.isBuffer(item) ? item.toString('latin1') : String(item));
+  const raw: string[] = [];
+  for (let at = 0; at < list.length; at += 2)
+    for (const value of [list[at + 1]].flat()) raw.push(textOf(list[at]), textOf(value));
+  return raw;
+}

@@ -1,0 +1,112 @@
+/** Records the HTTP exchanges of one run of a command. */
+import { tmpdir } from 'node:os';
+import { BODY_BYTES_MAX } from '../exchanges/index.ts';
+import type { Span } from '../spans/index.ts';
+import { assemble } from './assemble/assemble.ts';
+import { Collector } from './assemble/collector.ts';
+import { joinSpans, OwnSpans, type Joined } from './join/join.ts';
+import { withPreload } from './node-options.ts';
+import { openPipe } from './pipe.ts';
+import { preloadPath } from './preload-path.ts';
+import { startProxy, type RunningProxy } from './proxy/proxy.ts';
+import type { ProxyTarget } from './proxy/target.ts';
+import { SETTINGS_VARIABLE, type PipeSettings } from './record/packets.ts';
+import { nowMs } from './record/recording.ts';
+
+const CAPTURE_BYTES_MAX = 512 * 1024 * 1024;
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+export interface CaptureOptions {
+  /** Whether to record the command's Node processes. */
+  readonly usesPreload: boolean;
+  readonly targets: readonly ProxyTarget[];
+  /** Replaces `startProxy`. It should pass its options on, or nothing is recorded. */
+  readonly startProxy?: typeof startProxy | undefined;
+  /** The addresses of our OTLP receiver, whose requests are not recorded. */
+  readonly ownUrls: readonly string[];
+  readonly bodyBytesMax?: number | undefined;
+  /** The memory for all exchanges. */
+  readonly captureBytesMax?: number | undefined;
+  readonly temporaryFolder?: string | undefined;
+}
+
+export interface CaptureResult extends Joined {
+  readonly exchangeCount: number;
+  /** The Node processes that loaded the preload. */
+  readonly processCount: number;
+  /** The proxies that no request reached. */
+  readonly idleTargets: readonly ProxyTarget[];
+  /** Why exchanges or messages are missing, as clauses. */
+  readonly losses: readonly string[];
+}
+
+export interface Capture {
+  /** Adds what the command needs to its whole environment. */
+  readonly environment: (env: Environment) => Environment;
+  /** Takes the command's own spans as they arrive. */
+  readonly addSpans: (spans: readonly Span[]) => void;
+  /** Stops recording, and converts the exchanges. Their credentials are hashed in the result. */
+  readonly finish: () => Promise<CaptureResult>;
+  /** Stops recording. It may be called again. */
+  readonly dispose: () => Promise<void>;
+}
+
+/** Throws if the pipe or a proxy cannot be opened. */
+export async function startCapture(options: CaptureOptions): Promise<Capture> {
+  const { ownUrls, bodyBytesMax = BODY_BYTES_MAX, temporaryFolder = tmpdir() } = options;
+  const collector = new Collector(options.captureBytesMax ?? CAPTURE_BYTES_MAX);
+  const own = new OwnSpans();
+  const losses = new Set<string>();
+  const epochMs = performance.timeOrigin + performance.now() - nowMs();
+  const preload = options.usesPreload ? preloadPath('capture') : undefined;
+  const onDamage = (): unknown => losses.add('a program wrote other data to the pipe of --capture');
+  const pipe = preload === undefined ? undefined : await openPipe(temporaryFolder, collector.add, onDamage);
+  const proxies = new Map<ProxyTarget, RunningProxy>();
+  const reached = new Set<ProxyTarget>();
+  const close = async (): Promise<unknown> =>
+    Promise.all([pipe, ...proxies.values()].map(async (open) => open?.close()));
+  let closing: Promise<unknown> | undefined;
+  const dispose = async (): Promise<void> => void (await (closing ??= close()));
+  try {
+    for (const target of options.targets) {
+      const sink: typeof collector.add = (part, bytes) => {
+        reached.add(target);
+        collector.add(part, bytes);
+      };
+      proxies.set(target, await (options.startProxy ?? startProxy)(target, { output: { sink, bodyBytesMax } }));
+    }
+  } catch (error) {
+    await dispose();
+    throw error;
+  }
+  return {
+    environment: (env) => ({
+      ...env,
+      ...Object.fromEntries([...proxies].map(([{ variable }, { url }]) => [variable, url])),
+      ...(pipe && {
+        NODE_OPTIONS: withPreload(env['NODE_OPTIONS'], preload ?? ''),
+        [SETTINGS_VARIABLE]: JSON.stringify({ pipe: pipe.path, bodyBytesMax } satisfies PipeSettings),
+      }),
+    }),
+    addSpans: (spans) => {
+      own.add(spans);
+    },
+    async finish() {
+      await dispose();
+      const captured = await assemble(collector, { ownUrls, bodyBytesMax, epochMs });
+      if (collector.isFull)
+        losses.add('the capture ran out of memory (raise --max-capture-mb, or lower --max-body-kb)');
+      if (captured.some(({ hasLostMessages }) => hasLostMessages))
+        losses.add('messages of a stream were not recorded, because it is damaged or too long (raise --max-body-kb)');
+      return {
+        ...joinSpans(captured, own),
+        exchangeCount: captured.length,
+        processCount: collector.processes.size,
+        idleTargets: options.targets.filter((target) => !reached.has(target)),
+        losses: [...losses],
+      };
+    },
+    dispose,
+  };
+}

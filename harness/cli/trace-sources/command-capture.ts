@@ -1,0 +1,88 @@
+/** Adds the exchanges of `--capture` and `--proxy` to the spans of a command. */
+import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
+import { isHttpTarget, startCapture, type Capture, type CaptureResult } from '../../capture/index.ts';
+import type { Diagnostic } from '../../diagnostics/index.ts';
+import { encodeOtlpJson, lossDocument, otlpJsonEditor, type ByteInput } from '../../spans/index.ts';
+import { problem, reasonOf, warning, type Problem } from '../files.ts';
+import { wordsOf } from './sdk-hints.ts';
+import { COMMAND_SOURCE, MEBIBYTE, type OpenContext, type TraceOptions } from './types.ts';
+
+/** A span may hold two bodies, so a document stays far below the size that readers accept. */
+const DOCUMENT_CHARS_MAX = 4 * MEBIBYTE;
+
+/** Starts the capture that the options ask for, if any. `ownUrls` are the addresses of the OTLP receiver. */
+export async function openCapture(
+  { io: { temporaryFolder }, options, own }: OpenContext,
+  ownUrls: readonly string[],
+): Promise<Capture | Problem | undefined> {
+  const { capture: usesPreload = false, proxy: targets = [], maxBodyKb, maxCaptureMb, trial } = options;
+  if (!usesPreload && targets.length === 0) return undefined;
+  const other = trial?.startProxy === undefined ? targets.find((target) => !isHttpTarget(target)) : undefined;
+  if (other !== undefined)
+    return problem(
+      'CLI441',
+      COMMAND_SOURCE,
+      `--proxy ${other.variable} is not an HTTP URL, so its requests cannot be recorded`,
+      'use a URL that starts with http, https, ws or wss; calls to databases and brokers need OpenTelemetry spans',
+    );
+  try {
+    return own(
+      await startCapture({
+        ...{ usesPreload, targets, ownUrls, temporaryFolder },
+        startProxy: trial?.startProxy,
+        bodyBytesMax: maxBodyKb === undefined ? undefined : maxBodyKb * 1024,
+        captureBytesMax: maxCaptureMb === undefined ? undefined : maxCaptureMb * MEBIBYTE,
+      }),
+    );
+  } catch (error) {
+    const hint = 'set TMPDIR to a writable local folder; on Linux and macOS, --capture also needs the mkfifo program';
+    return problem('CLI441', COMMAND_SOURCE, `cannot start to record requests: ${reasonOf(error)}`, hint);
+  }
+}
+
+/** The OTLP documents of the whole run: the command's own, with the changes that join them, and then the exchanges. */
+export async function* joinedDocuments(received: ByteInput, { editOf, spans, losses }: CaptureResult): AsyncGenerator {
+  const editor = otlpJsonEditor(editOf);
+  for await (const line of createInterface(Readable.from(received.read()))) yield JSON.parse(line, editor);
+  let start = 0;
+  let chars = 0;
+  for (const [at, { attributes }] of spans.entries()) {
+    for (const [name, value] of Object.entries(attributes)) chars += name.length + String(value).length;
+    if (chars < DOCUMENT_CHARS_MAX && at < spans.length - 1) continue;
+    yield encodeOtlpJson(spans.slice(start, at + 1));
+    [start, chars] = [at + 1, 0];
+  }
+  yield* losses.map((loss) => lossDocument(loss));
+}
+
+/** One warning for each option that recorded nothing. They are errors if the command sent no spans either. */
+export function idleCaptures(result: CaptureResult, options: TraceOptions, hasTrace: boolean): readonly Diagnostic[] {
+  const reasons = result.idleTargets.map(({ variable }): Reason => [
+    `no request reached the proxy in ${variable}`,
+    `make the client read its base URL from ${variable}; a .env file or a test's configuration must not override it, and a container cannot reach the proxy`,
+  ]);
+  if (options.capture === true && result.exchangeCount === 0) reasons.unshift(preloadReason(result, options));
+  return reasons.map(([message, hint]) =>
+    hasTrace
+      ? warning('CLI440', COMMAND_SOURCE, message, hint)
+      : problem('CLI440', COMMAND_SOURCE, message, hint).problem,
+  );
+}
+
+type Reason = readonly [message: string, hint: string];
+
+function preloadReason({ processCount }: CaptureResult, { command = [] }: TraceOptions): Reason {
+  if (processCount > 0)
+    return [
+      `--capture recorded no HTTP request in ${processCount} Node.js ${processCount === 1 ? 'process' : 'processes'}`,
+      'check that the tests ran and use real connections: mocks, app.inject(), HTTP/2 and gRPC are not recorded; a service that the command does not start, or one in another language, needs --proxy VARIABLE=URL',
+    ];
+  const isContainer = wordsOf(command).some((word) => /(?:^|[\\/])(?:docker|podman|kubectl)/.test(word));
+  return [
+    '--capture recorded nothing, because no Node.js process of the application loaded it',
+    isContainer
+      ? 'containers are not captured: run the tests outside them, with --proxy VARIABLE=URL for the published port'
+      : 'for other languages, Bun and Deno, use --proxy VARIABLE=URL; a script that sets NODE_OPTIONS must keep its value, as in NODE_OPTIONS="$NODE_OPTIONS --flag", and a task runner must pass on NODE_OPTIONS and ASDRAWN_CAPTURE',
+  ];
+}
