@@ -35,6 +35,7 @@ describe('asdrawn bind', () => {
     rmSync('login.bindings.yaml', { force: true });
     writeFileSync('login.mmd', DRAWING);
     writeFileSync('t.ndjson', TRACE);
+    writeFileSync('deep.mmd', `${DRAWING}${'opt\n'.repeat(250)}Api->>Db: more\n${'end\n'.repeat(250)}`);
     writeFileSync('two.md', `# One\n\n\`\`\`mermaid\n${DRAWING}\`\`\`\n\n# Two\n\n\`\`\`mermaid\n${DRAWING}\`\`\`\n`);
   });
   afterAll(() => {
@@ -157,6 +158,7 @@ describe('asdrawn bind', () => {
     ['with a trace that does not exist', ['bind', 'login.mmd', '--trace', 'u.ndjson'], /u.ndjson:1:1 [^]*no such file/],
     ['with a trace that is none', ['bind', 'login.mmd', '--trace', 'login.mmd'], /login.mmd:1:/],
     ['for a spec that does not exist', ['bind', 'u.mmd', '--trace', 't.ndjson'], /u.mmd:1:1 [^]*no such file/],
+    ['for a diagram that does not compile', ['bind', 'deep.mmd', '--trace', 't.ndjson', '--out', '-'], /CON103/],
     ['for a folder', ['bind', '.', '--trace', 't.ndjson'], /CLI122 [^]*hint: name the file/],
     [
       'for a diagram that is not there',

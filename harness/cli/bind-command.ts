@@ -1,5 +1,5 @@
-import { inlineReferences } from '../contract/index.ts';
-import { printable } from '../diagnostics/index.ts';
+import { compileContract, inlineReferences } from '../contract/index.ts';
+import { printable, type Diagnostic, type Read } from '../diagnostics/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import { bindingFor, mergeBindings, sampleOf, type BindingText } from '../scaffold/index.ts';
 import { bindingFileOf, findBindingFile } from './binding-file.ts';
@@ -38,6 +38,7 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   const [file = spec, ...others] = new Set(all.map((diagram) => diagram.file));
   if (others.length > 0)
     return fail(io, problem('CLI122', spec, 'a binding belongs to one file, and this is a folder', 'name the file'));
+  if (tell(io, inlined.flatMap(compileErrors), sources)) return EXIT_AUTHOR_ERROR;
   const usual = (await findBindingFile(file)) ?? bindingFileOf(file);
   const out = options.out ?? usual;
   const refused = await refusalOf(out, options, [...sources.keys(), ...[options.trace ?? []].flat()]);
@@ -68,6 +69,10 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
     return 0;
   });
 }
+
+/** A step without an entry is the only error that a generated binding resolves. */
+const compileErrors = ({ value }: Read<Diagram>): readonly Diagnostic[] =>
+  compileContract(value, []).diagnostics.filter(({ severity, code }) => severity === 'error' && code !== 'CON106');
 
 /** A binding turns a numbered list into a contract. Next to real diagrams, that takes `--diagram`. */
 function withoutProse(diagrams: readonly Diagram[]): readonly Diagram[] {

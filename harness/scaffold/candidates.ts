@@ -1,5 +1,6 @@
 import { foldName, type ContractMessage } from '../contract/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
+import { namesOtherOperation } from './contradictions.ts';
 import type { EventClass } from './event-classes.ts';
 import { likenessOfContent } from './likeness.ts';
 import { relayedClasses } from './relays.ts';
@@ -27,8 +28,10 @@ export function candidatesFor(message: ContractMessage, sight: Sight): readonly 
 }
 
 /** Kind and ends fit; an end whose name is not sure fits any name that could be meant. */
-function couldBe(message: ContractMessage, one: EventClass, { namesakes }: Sight): boolean {
+function couldBe(message: ContractMessage, one: EventClass, { namesakes, contract, trace }: Sight): boolean {
   if (message.kind === 'call' && one.kind !== 'call') return false;
+  const [label = '', example] = [contract.drawn[message.drawn]?.text, trace.events[one.events[0] ?? -1]?.event];
+  if (example !== undefined && namesOtherOperation(label, message.match.template, example)) return false;
   return endFits(message.from, one.from, namesakes) && endFits(message.to, one.to, namesakes);
 }
 

@@ -2,6 +2,7 @@ import { compileContract } from '../contract/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { inferFromWords, stepLines } from './binding-text.ts';
+import { hasEvidence } from './evidence.ts';
 import { sampleOf, type Sample } from './sample.ts';
 import { inferFromStructure } from './structure/infer.ts';
 import {
@@ -44,6 +45,8 @@ export interface BindingText {
   readonly unobservable?: readonly number[];
   /** Few labels share a word with their events, so the sample may show another flow of the same shape. */
   readonly isShapeOnly?: boolean;
+  /** The sample does not seem to show this flow, so all entries are comments. */
+  readonly isRefused?: boolean;
   /** Only failed requests violate the diagram. The text suggests an `entryStatus` line in a comment. */
   readonly isHappyPath?: boolean;
   /** The result of checking the sample with this binding. Absent for a numbered list. */
@@ -77,13 +80,14 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
     return { text: fileOf([], stepLines(diagram, sample.masked)), arrows: open.length, matched: 0, open, unseen: [] };
   }
   const best = infer(diagram, sample, options.searchWidth);
-  const inferred = isUnrelated(best) ? commentedOut(diagram, best, sample) : best;
+  const isRefused = showsOtherFlow(diagram, best, sample);
+  const inferred = isRefused ? commentedOut(diagram, best, sample) : best;
   const summary = summarize(inferred);
   const isHappyPath = describesHappyPath(diagram, inferred, sample);
   const scope = isHappyPath
     ? [comment('Only failed requests violate the diagram. To exclude them, uncomment:'), comment(SUCCESS_ONLY)]
     : [];
-  return { text: fileOf(notesOn(summary), [...scope, ...inferred.lines]), ...summary, isHappyPath };
+  return { text: fileOf(notesOn(summary), [...scope, ...inferred.lines]), ...summary, isHappyPath, isRefused };
 }
 
 const SUCCESS_ONLY = 'entryStatus: OK';
@@ -116,13 +120,17 @@ export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): I
   return (needsRelay || !hasTraceIds) && isBetter ? byWords : byStructure;
 }
 
-/** A binding to another flow would cause false violations. */
+/** Whether the inferred binding maps arrows without enough evidence that the sample shows this flow. */
+export const showsOtherFlow = (diagram: Diagram, inferred: Inferred, { trace }: Sample): boolean =>
+  isUnrelated(inferred) || (inferred.matched.size > 0 && !hasEvidence(diagram, inferred.contract, trace));
+
+/** A binding to another flow would cause false passes and false violations. */
 function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): Inferred {
   const verified = verify(compileContract(diagram, []).value, sample.trace);
   return {
     ...verified,
     lines: [
-      comment('No flow in the sample fits this diagram. The closest one would need:'),
+      comment('No flow in the sample resembles this diagram. If this closest one is right, uncomment it:'),
       ...lines.map((line) => `# ${line}`),
     ],
     open: verified.contract.drawn.filter(({ index }) => !verified.matched.has(index)).map(({ line }) => line),
@@ -130,7 +138,7 @@ function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): In
   };
 }
 
-type Summary = Required<Omit<BindingText, 'text' | 'isHappyPath'>>;
+type Summary = Required<Omit<BindingText, 'text' | 'isHappyPath' | 'isRefused'>>;
 
 function summarize({
   contract,

@@ -4,14 +4,13 @@ import { printable } from '../diagnostics/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import { EXTERNAL_CALLER, type Trace } from '../trace/index.ts';
 import { bodyLines } from './binding-text.ts';
-import { infer } from './first-binding.ts';
-import type { Inferred } from './verify.ts';
 import { textOf } from './patterns.ts';
 import type { Pools } from './pools.ts';
 import { sampleOf } from './sample.ts';
 import { withoutHousekeeping } from './structure/fittings.ts';
 import type { Candidate } from './sight.ts';
 import { entriesOf, proposeFor, scaffold, type Scaffold } from './scaffold.ts';
+import { hidesFinding, suggestBinding } from './suggestion.ts';
 import { plural } from './yaml-text.ts';
 
 export interface UnmatchedOptions {
@@ -39,7 +38,8 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
   if (!isBound && trace.events[0]?.event.span !== undefined) return spanSuggestion(diagram, contract, trace, options);
   const sample = sampleOf(trace);
   const begun = sample.masked;
-  const made = isBound ? proposeFor(contract, asChecked(contract, begun)) : scaffold(diagram, begun);
+  const searched = isBound ? asChecked(contract, begun) : begun;
+  const made = isBound ? proposeFor(contract, searched) : scaffold(diagram, searched);
   const nearly = nearMisses(contract, begun, unseen);
   const nearTo = ({ index }: DrawnArrow): readonly NearMiss[] => nearly.filter(({ arrow }) => arrow === index);
   // A call that other arrows are nested in comes first, even without a similar event.
@@ -81,12 +81,14 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
         ...near(arrow),
       ]),
     ...(!isBound && sample.hasStructure
-      ? newBindingLines(quickInference(diagram, trace).lines, options)
+      ? newBindingLines(suggestBinding(diagram, { contract, unseen }, trace).lines, options)
       : pasteLines(
           {
             ...made,
             proposals: proposals.filter(
-              ({ arrow }) => !alreadyBound.has(arrow.index) && !(sample.hasSpans && namesStatement(arrow)),
+              ({ arrow: { index }, candidates: [first] }) =>
+                !alreadyBound.has(index) &&
+                !hidesFinding({ contract, unseen }, index, searched.events[first?.one.events[0] ?? -1]?.event),
             ),
           },
           isBound,
@@ -105,27 +107,18 @@ const asChecked = (contract: Contract, trace: Trace): Trace => ({
   ),
 });
 
-/** Binding a query to another table would hide the violation. */
-const namesStatement = ({ text }: DrawnArrow): boolean => /^\W*(?:SELECT|INSERT|UPDATE|DELETE) \S/u.test(text);
-
-/** A suggestion must not slow the check down, so it uses a smaller sample and search than `bind`. */
-const quickInference = (diagram: Diagram, trace: Trace): Inferred => infer(diagram, sampleOf(trace, 2_000), 20);
-
 /** Spans have enough structure to suggest a complete binding. It is shown only if it matches further arrows. */
 function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): string {
-  const { lines, matched, isShapeOnly, sample } = quickInference(diagram, trace);
-  const solved = contract.drawn.filter(
-    ({ index, style }) => style === 'solid' && options.unseen.has(index) && matched.has(index),
-  );
-  const name = options.name ?? contract.spec.name;
-  if (solved.length === 0 || (isShapeOnly === true && sample.conforming === 0)) return '';
-  const head = `${name}: ${plural(solved.length, 'arrow')} that no event matched can be matched with a binding`;
+  const { lines, solved } = suggestBinding(diagram, { contract, unseen: options.unseen }, trace);
+  const count = solved.filter((arrow) => contract.drawn[arrow]?.style === 'solid').length;
+  if (count === 0) return '';
+  const head = `${options.name ?? contract.spec.name}: ${plural(count, 'arrow')} that no event matched can be matched with a binding`;
   return [head, ...newBindingLines(lines, options)].map((line) => `${printable(line)}\n`).join('');
 }
 
 const newBindingLines = (body: readonly string[], { bindingFile, command }: UnmatchedOptions): readonly string[] =>
   body.length === 0
-    ? [`to create a binding: ${command}`]
+    ? [`to create a binding from a correct run: ${command}`]
     : [`add to ${bindingFile}, or run: ${command}`, ...body.map((line) => `  ${line}`)];
 
 /** Arrows that need no line of their own: with participants and parameters named, they match as they are drawn. */

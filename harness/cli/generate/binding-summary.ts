@@ -24,6 +24,11 @@ export function bindingSummary(name: string, binding: BindingText): string {
   ];
   return paragraph(`${name}: ${counts.join('; ')}`, [
     ...(sample === undefined ? [] : sampleLines(sample)),
+    ...(binding.isRefused === true
+      ? [
+          'too few names and labels resemble the trace, so the entries are only comments: uncomment them if they are right',
+        ]
+      : []),
     ...(binding.isHappyPath === true
       ? ['only failed requests violate it: to exclude them, uncomment "entryStatus" in the binding']
       : []),

@@ -98,7 +98,7 @@ async function planFor(spec: Found, input: Sample): Promise<Plan> {
   const binding = bindingFor(diagram, input, { isOneOfSeveral });
   const { sample: bound = sample, open, isShapeOnly } = binding;
   const isBetter = binding.matched > matched.size || (bound.outcome === 'conforms' && sample.outcome !== 'conforms');
-  if (!isBetter) return { ...spec, sample };
+  if (!isBetter || binding.isRefused === true) return { ...spec, sample };
   const isConvincing = isShapeOnly !== true && (bound.conforming > 0 || open.length * 3 <= binding.matched);
   if (isConvincing) return { ...spec, sample: bound, binding };
   return {

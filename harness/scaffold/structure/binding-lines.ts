@@ -1,4 +1,5 @@
 import { EXTERNAL_CALLER } from '../../trace/index.ts';
+import { isTechnical } from '../contradictions.ts';
 import { addressOf } from '../scaffold.ts';
 import { comment, plural, scalar, section } from '../yaml-text.ts';
 import type { ArrowEntry, EntryDetails } from './entries.ts';
@@ -122,7 +123,14 @@ function noteOn(group: readonly ArrowEntry[]): string {
 
 function openLines(problem: MappingProblem, entry: ArrowEntry): readonly string[] {
   const [address] = addressFor(problem, entry);
-  const { line, from, to } = entry.arrow.drawn;
+  const { line, from, to, text } = entry.arrow.drawn;
+  if (isTechnical(text, entry.arrow.template) && entry.alternatives.length === 0)
+    return [
+      comment(
+        `line ${line}, ${from} -> ${to}: the sample has no "${text}". Fix the system or the diagram, or record a sample that reaches it.`,
+        2,
+      ),
+    ];
   return [
     comment(`line ${line}, ${from} -> ${to}: no matching event. Record a sample that reaches this arrow, or use:`, 2),
     ...entry.alternatives.map((pattern) => comment(`${address}: ${scalar(pattern)}`, 2)),

@@ -70,7 +70,11 @@ function alternativesTo(
   const mapped = new Set<CallNode | null>(choices.flatMap((other) => (other.kind === 'message' ? [other.node] : [])));
   if (choice.kind === 'none')
     return problem.nodes.filter(
-      (node) => node.from === names.get(arrow.from) && node.to === names.get(arrow.to) && !mapped.has(node),
+      (node) =>
+        node.from === names.get(arrow.from) &&
+        node.to === names.get(arrow.to) &&
+        !mapped.has(node) &&
+        !problem.labelSimilarity(arrow, node).contradicts,
     );
   const { isExact, isDistinctive } = problem.labelSimilarity(arrow, choice.node);
   if (isExact || isDistinctive) return [];

@@ -1,5 +1,6 @@
 import { foldLabel, type UrlTemplate } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
+import { namesOtherOperation } from '../contradictions.ts';
 import { likenessOfWords, wordsOf } from '../words.ts';
 import type { Arrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
@@ -8,7 +9,7 @@ import type { CallNode } from './call-tree.ts';
 export interface LabelSimilarity {
   /** The label names exactly this operation. */
   readonly isExact: boolean;
-  /** The label names a different request or SQL statement. Mapping it would hide a real difference. */
+  /** The label names a different operation. Mapping it would hide a real difference. */
   readonly contradicts: boolean;
   /** The label has a word of this node that its rivals lack. */
   readonly isDistinctive: boolean;
@@ -19,7 +20,6 @@ export interface LabelSimilarity {
   readonly words: number;
 }
 
-const SQL_VERB = /^(?:SELECT|INSERT|UPDATE|DELETE)\b/u;
 /** In prose these are ordinary verbs: "put stock back" is no PUT request. */
 const PROTOCOL_VERBS: ReadonlySet<string> = new Set(wordsOf('get put post set send'));
 
@@ -31,18 +31,16 @@ export function labelSimilarity(
   example: TraceEvent | undefined,
 ): LabelSimilarity {
   const [drawn, traced] = [wordsOf(text), wordsOf(node.text)];
-  const joined = drawn.slice(1).map((word, at) => `${drawn[at] ?? ''}${word}`);
-  const shared = traced.filter(
-    (word) => !PROTOCOL_VERBS.has(word) && (joined.includes(word) || drawn.some((own) => haveSameStem(own, word))),
-  );
+  const shared = sharedWords(text, node.text);
   const ofRivals = new Set(rivals.flatMap((rival) => wordsOf(rival.text)));
-  const [drawnVerb, tracedVerb] = [text, node.text].map((label) => SQL_VERB.exec(label.trim())?.[0]);
   const isSameRequest = template !== undefined && isRequest(template, node);
   const isMatched = example !== undefined && matchesAsDrawn(example);
   const isOtherOperation =
     template !== undefined && node.shape.method !== null
       ? !isSameRequest
-      : (drawnVerb !== undefined && tracedVerb !== undefined && drawnVerb !== tracedVerb) ||
+      : (template !== undefined && shared.length === 0) ||
+        (example !== undefined && namesOtherOperation(text, template, example)) ||
+        hasOppositeAccess(text, node) ||
         (isTransactionControl(text) &&
           node.shape.method === null &&
           shared.length === 0 &&
@@ -56,6 +54,27 @@ export function labelSimilarity(
     sharesWord: shared.length > 0,
     words: (likenessOfWords(drawn, traced) + likenessOfWords(traced, [...drawn, ...shared])) / 2,
   };
+}
+
+/** The words of an event's label that an arrow's label has too. */
+export function sharedWords(drawnLabel: string, tracedLabel: string): readonly string[] {
+  const drawn = wordsOf(drawnLabel);
+  const joined = drawn.slice(1).map((word, at) => `${drawn[at] ?? ''}${word}`);
+  return wordsOf(tracedLabel).filter(
+    (word) => !PROTOCOL_VERBS.has(word) && (joined.includes(word) || drawn.some((own) => haveSameStem(own, word))),
+  );
+}
+
+/**
+ * Whether the label says that a store is written and the node only reads it, or the reverse. A check may write, as in
+ * `Check the rate limit`, and the method of an HTTP request is too weak a sign.
+ */
+function hasOppositeAccess(label: string, node: CallNode): boolean {
+  if (node.shape.method !== null || /^\W*(?:check|verif|count)/iu.test(label)) return false;
+  const access = accessOfLabel(label);
+  // A `SELECT` without a table calls a function, which may write.
+  if (access === 'write') return READ_OPERATION.test(node.text) && node.text !== 'SELECT';
+  return access === 'read' && /^(?:INSERT|UPDATE|DELETE|DEL|SET)\b/u.test(node.text);
 }
 
 /** Whether the label only begins or ends a database transaction. */

@@ -60,15 +60,19 @@ describe('layers of one process', () => {
 
   test('are found by their calls if their names say nothing', () => {
     const { yaml, outcome } = bind(
-      'actor Ann\nAnn->>Front: Write\nFront->>Core: Handle it\nCore->>DB: Keep it\nCore->>Front: Fine\nFront->>Ann: Done',
+      'actor Ann\nAnn->>Front: Write a note\nFront->>Core: Handle it\nCore->>DB: Keep the note\nCore->>Front: Fine\nFront->>Ann: Done',
       post(insert),
     );
-    expect(yaml.messages).toMatchObject({ Write: 'POST /notes', 'Keep it': 'INSERT notes', Done: { reply: true } });
+    expect(yaml.messages).toMatchObject({
+      'Write a note': 'POST /notes',
+      'Keep the note': 'INSERT notes',
+      Done: { reply: true },
+    });
     expect(outcome).toBe('conforms');
   });
 
   test('a repository stands for the database if that is not drawn', () => {
-    const source = 'User->>Controller: Write\nController->>Service: create()\nService->>Repository: save()';
+    const source = 'User->>Controller: Write a note\nController->>Service: create()\nService->>Repository: save(note)';
     expect(bind(source, post(insert)).yaml.participants).toMatchObject({ Service: 'notes', Repository: 'postgresql' });
   });
 });
@@ -179,7 +183,7 @@ test('requests that repeat an ID in their path are all entries', () => {
     );
   const steps = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H'].map((step) => `Backend->>DB: Step ${step}`).join('\n');
   const { matched, outcome } = bind(
-    `Frontend->>Reverse Proxy: Submit\nReverse Proxy->>Backend: Route\n${steps}`,
+    `Frontend->>Reverse Proxy: POST /books/{id}\nReverse Proxy->>Backend: Route\n${steps}`,
     traceOf(Array.from({ length: 10 }, (_, n) => request(n))),
   );
   expect([matched, outcome]).toEqual([10, 'conforms']);

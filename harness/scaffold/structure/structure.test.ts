@@ -260,7 +260,7 @@ describe('instances', () => {
     for (const [n, call] of calls.entries()) recorder.reply(call, ids(n));
     recorder.end();
     const { yaml, sample } = bind(
-      'A->>B: Start\nB->>C: First\nC->>B: Fine\nB->>C: Second\nB->>A: Over',
+      'A->>Core: Start a job\nCore->>C: First\nC->>Core: Fine\nCore->>C: Second\nCore->>A: Over',
       recorder.trace(),
     );
     expect(yaml.messages).toMatchObject({ First: 'alpha', Second: 'omega', Over: { reply: true } });
