@@ -17,9 +17,14 @@ export const graphql: Convention = {
   labels(attributes) {
     const document = firstText(attributes, ['graphql.document'])?.slice(0, DOCUMENT_MAX) ?? '';
     const [, written, operation, field] = OPERATION.exec(document) ?? [];
-    const type = firstText(attributes, ['graphql.operation.type']) ?? written ?? 'query';
+    const type = firstText(attributes, ['graphql.operation.type']) ?? written;
+    // A persisted operation may be known only by its name.
+    const types =
+      type === undefined && 'graphql.document.id' in attributes
+        ? ['', 'query ', 'mutation ', 'subscription ']
+        : [`${type ?? 'query'} `, ''];
     const names = [firstText(attributes, ['graphql.operation.name']) ?? operation, field];
-    return names.flatMap((name) => (name === undefined ? [] : [`${type} ${name}`, name]));
+    return names.flatMap((name) => (name === undefined ? [] : types.map((prefix) => prefix + name)));
   },
   effect(attributes) {
     const document = firstText(attributes, ['graphql.document'])?.slice(0, DOCUMENT_MAX) ?? '';

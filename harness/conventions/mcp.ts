@@ -15,8 +15,15 @@ export const mcp: Convention = {
   labels(attributes) {
     const method = String(attributes['mcp.method.name']);
     const target = firstText(attributes, ['gen_ai.tool.name', 'gen_ai.prompt.name', 'mcp.resource.uri']);
-    if (target === undefined) return [method];
-    return [`${method} ${target}`, target, method, ...(method === 'tools/call' ? [`execute_tool ${target}`] : [])];
+    const short = method.startsWith('notifications/') ? [method.slice('notifications/'.length)] : [];
+    if (target === undefined) return [method, ...short];
+    return [
+      `${method} ${target}`,
+      target,
+      method,
+      ...short,
+      ...(method === 'tools/call' ? [`execute_tool ${target}`] : []),
+    ];
   },
   peerNames: () => ({ generic: ['mcp', 'mcp server', 'tool server', 'tools', 'tool'] }),
   peerNaming: 'logical',

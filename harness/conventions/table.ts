@@ -10,6 +10,7 @@ import { mcp } from './mcp.ts';
 import { messaging } from './messaging.ts';
 import { other } from './other.ts';
 import { rpc } from './rpc.ts';
+import { stream } from './stream.ts';
 
 /** Higher-level protocols come first, because their spans often have the attributes of their transport too. */
 export const CONVENTIONS: readonly Convention[] = [
@@ -20,6 +21,7 @@ export const CONVENTIONS: readonly Convention[] = [
   graphql,
   faas,
   rpc,
+  stream,
   http,
   messaging,
   other,

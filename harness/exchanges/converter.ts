@@ -1,42 +1,170 @@
-/** Converts HTTP exchanges to spans. */
+/** Converts the HTTP exchanges of one recording to spans. */
 import { createHash } from 'node:crypto';
-import { createResource, type Span, type SpanOrigin } from '../spans/span.ts';
-import type { Exchange } from './exchange.ts';
+import { CLOCK, createResource, type Span, type SpanOrigin, type SpanResource } from '../spans/span.ts';
+import { AttributeWriter } from './attribute-writer.ts';
+import { Conversation, type Recording } from './conversation.ts';
+import { BODY_BYTES_MAX, type Exchange } from './exchange.ts';
+import { GraphqlRequests } from './graphql.ts';
+import { OpenCalls } from './open-calls.ts';
+import { BATCH, REMOTE_PARENT, type Operation } from './operation.ts';
+import { transportOf } from './transport.ts';
+
+/** Options for the conversion of exchanges. */
+export interface ExchangeOptions {
+  /** The part of each body or stream message that is read. Default: 1 MiB. */
+  readonly bodyBytesMax?: number | undefined;
+}
 
 /** Converts all exchanges of one capture, in any order, and hashes their credentials. They share a clock. */
-export function exchangesToSpans(exchanges: readonly Exchange[], source: string): Span[] {
-  return exchanges.flatMap((exchange, index) => exchangeToSpans(exchange, { source, line: index + 1 }));
+export function exchangesToSpans(exchanges: readonly Exchange[], source: string, options?: ExchangeOptions): Span[] {
+  const converter = new ExchangeConverter(options);
+  const spans = exchanges.flatMap((exchange, index) => converter.add(exchange, { source, line: index + 1 }));
+  return [...spans, ...converter.finish()].map((span) => converter.withoutKnownSecrets(span));
 }
 
-/** Converts one exchange. Prefer `exchangesToSpans`, which also finds credentials and replies in other exchanges. */
-export function exchangeToSpans(exchange: Exchange, origin: SpanOrigin): Span[] {
-  const { request, response, startMs, endMs, caller, callee, parentSpanId } = exchange;
-  const url = new URL(request.url);
-  const digest = createHash('sha256').update(`${origin.source}:${origin.line}:${startMs}`).digest('hex');
-  const resourceOf = (name: string): Span['resource'] => ({
-    ...createResource({ 'service.name': name }),
-    process: 'exchanges',
-  });
-  const server: Span = {
-    traceId: exchange.traceId ?? digest.slice(0, 32),
-    spanId: exchange.spanId ?? digest.slice(32, 48),
-    parentSpanId,
-    name: request.method,
-    kind: 'server',
-    startMs,
-    endMs,
-    status: response === undefined || response.status >= 500 ? 'error' : 'unset',
-    attributes: {
-      'http.request.method': request.method,
-      'url.path': url.pathname,
-      ...(response && { 'http.response.status_code': response.status }),
-    },
-    links: [],
-    resource: resourceOf(callee ?? url.host),
-    scope: '',
-    ...origin,
-  };
-  if (caller === undefined) return [server];
-  const client: Span = { ...server, kind: 'client', spanId: digest.slice(48), resource: resourceOf(caller) };
-  return [client, { ...server, parentSpanId: client.spanId }];
+/** The fields that all spans of an exchange share. */
+interface Frame extends SpanOrigin {
+  readonly traceId: string;
+  readonly spanId: string;
+  readonly parentSpanId: string | undefined;
+  readonly server: SpanResource;
+  readonly client: { readonly spanId: string; readonly resource: SpanResource } | undefined;
 }
+
+const TRACEPARENT = /^[\da-f]{2}-(?!0{32})([\da-f]{32})-([\da-f]{16})-/u;
+const NO_LINKS: Span['links'] = [];
+
+/** Converts exchanges one at a time. Call `add` for each, then `finish`, and then `withoutKnownSecrets` for every span. */
+export class ExchangeConverter {
+  readonly #bodyBytesMax: number;
+  readonly #recording: Recording;
+  readonly #pending: (readonly [Conversation, Frame])[] = [];
+  readonly #resources = new Map<string, SpanResource>();
+  readonly #counts = new Map<string, number>();
+
+  constructor({ bodyBytesMax = BODY_BYTES_MAX }: ExchangeOptions = {}) {
+    this.#bodyBytesMax = bodyBytesMax;
+    const writer = new AttributeWriter(bodyBytesMax);
+    const graphql = new GraphqlRequests(writer.credentials);
+    this.#recording = { writer, graphql, sessionCalls: new OpenCalls(), recordedSessions: new Set(), deferred: [] };
+  }
+
+  /** Returns the spans of an exchange, or none if they depend on later exchanges. */
+  add(exchange: Exchange, origin: SpanOrigin): Span[] {
+    const { writer, recordedSessions } = this.#recording;
+    writer.credentials.table.salt ||= String(exchange.startMs);
+    const url = parseUrl(exchange.request.url);
+    const transport = transportOf(exchange, url, writer, this.#bodyBytesMax);
+    if (transport.stream === 'events' && transport.response.loss === undefined) recordedSessions.add(transport.session);
+    const frame = this.#frameOf(exchange, transport.http, url, origin);
+    const conversation = new Conversation(this.#recording, transport);
+    if (!conversation.isPending) return spansOf(conversation, frame);
+    this.#pending.push([conversation, frame]);
+    return [];
+  }
+
+  /** Returns the spans that `add` held back. */
+  finish(): Span[] {
+    this.#recording.sessionCalls.settle();
+    for (const work of this.#recording.deferred.splice(0)) work();
+    return this.#pending.splice(0).flatMap(([conversation, frame]) => spansOf(conversation, frame));
+  }
+
+  /** Replaces credentials where their names did not reveal them, such as a token in a path that a later header repeats. */
+  withoutKnownSecrets(span: Span): Span {
+    const { table } = this.#recording.writer.credentials;
+    let attributes: Operation['attributes'] | undefined;
+    for (const name in span.attributes) {
+      const value = span.attributes[name] ?? '';
+      const safe = typeof value === 'string' ? table.replaceKnown(value) : value;
+      const safeName = name.includes('.body.') || name.includes('.cookie.') ? table.replaceKnown(name) : name;
+      if (safe === value && safeName === name) continue;
+      attributes ??= { ...span.attributes };
+      if (safeName !== name) Reflect.deleteProperty(attributes, name);
+      attributes[safeName] = safe;
+    }
+    const name = table.replaceKnown(span.name);
+    return attributes === undefined && name === span.name
+      ? span
+      : { ...span, name, attributes: attributes ?? span.attributes };
+  }
+
+  /** IDs come from the time and the position, because a hash of the content would let a credential be guessed. */
+  #frameOf(exchange: Exchange, { attributes }: Operation, url: URL, { source, line }: SpanOrigin): Frame {
+    const { startMs, endMs, caller, callee, parentSpanId } = exchange;
+    const count = (this.#counts.get(source) ?? 0) + 1;
+    this.#counts.set(source, count);
+    const digest = createHash('sha256').update(`${count} ${startMs} ${endMs} ${url.host}`).digest('hex');
+    const [, remoteTrace, remoteParent] = TRACEPARENT.exec(String(attributes['http.request.header.traceparent'])) ?? [];
+    if (exchange.traceId === undefined && remoteParent !== undefined) attributes[REMOTE_PARENT] = remoteParent;
+    return {
+      traceId: exchange.traceId ?? remoteTrace ?? digest.slice(0, 32),
+      spanId: exchange.spanId ?? digest.slice(32, 48),
+      parentSpanId,
+      server: this.#resourceOf(callee ?? url.host, source),
+      client:
+        caller === undefined
+          ? undefined
+          : { spanId: exchange.clientSpanId ?? digest.slice(48), resource: this.#resourceOf(caller, source) },
+      source,
+      line,
+    };
+  }
+
+  #resourceOf(service: string, source: string): SpanResource {
+    const key = `${service} ${source}`;
+    const resource = this.#resources.get(key) ?? createResource({ 'service.name': service, [CLOCK]: source });
+    this.#resources.set(key, resource);
+    return resource;
+  }
+}
+
+/** A server may receive a target that is no valid URL. */
+function parseUrl(text: string): URL {
+  try {
+    return new URL(text);
+  } catch {
+    return new URL('http://invalid/');
+  }
+}
+
+/** Each request is a server span, below a client span if the caller is known. Stream messages are below the first. */
+function spansOf({ requests, messages }: Conversation, frame: Frame): Span[] {
+  const { traceId, client, server, source, line } = frame;
+  const spanOf = (
+    operation: Operation,
+    kind: Span['kind'],
+    spanId: string,
+    parentSpanId: string | undefined,
+  ): Span => ({
+    traceId,
+    spanId,
+    parentSpanId,
+    name: operation.name,
+    kind,
+    startMs: operation.startMs,
+    endMs: operation.endMs,
+    status: operation.isFailed ? 'error' : 'unset',
+    attributes: operation.attributes,
+    links: NO_LINKS,
+    resource: kind === 'client' && client !== undefined ? client.resource : server,
+    scope: '',
+    source,
+    line,
+  });
+  const spans = requests.flatMap((request, index) => {
+    if (requests.length > 1) request.attributes[BATCH] = frame.spanId;
+    const spanId = nthId(frame.spanId, index);
+    if (client === undefined) return [spanOf(request, 'server', spanId, frame.parentSpanId)];
+    const clientId = nthId(client.spanId, index);
+    return [spanOf(request, 'client', clientId, frame.parentSpanId), spanOf(request, 'server', spanId, clientId)];
+  });
+  // The IDs increase, which keeps the order of messages that have the same time.
+  const first = nthId(frame.spanId, requests.length).slice(0, 8);
+  for (const [index, message] of messages.entries())
+    spans.push(spanOf(message, 'internal', first + (index + 1).toString(16).padStart(8, '0'), frame.spanId));
+  return spans;
+}
+
+const nthId = (spanId: string, index: number): string =>
+  index === 0 ? spanId : createHash('sha256').update(`${spanId} ${index}`).digest('hex').slice(0, 16);

@@ -64,6 +64,12 @@ export interface Exchange {
   readonly traceId?: string | undefined;
   /** 16 hexadecimal digits. The exchanges that this one caused have it as their `parentSpanId`. */
   readonly spanId?: string | undefined;
+  /** The ID of the caller's own span, if there is a `caller`. */
+  readonly clientSpanId?: string | undefined;
   /** The `spanId` of the exchange that the caller was handling. */
   readonly parentSpanId?: string | undefined;
 }
+
+/** The first value of a header, by its lowercase name. */
+export const headerOf = (headers: Headers, name: string): string | undefined =>
+  headers.find(([other]) => other.length === name.length && other.toLowerCase() === name)?.[1];

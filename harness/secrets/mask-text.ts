@@ -17,6 +17,10 @@ export const maskText = (text: string, known: Iterable<string> = []): string =>
 export const maskKeepingLength = (text: string): string =>
   replaceRanges(text, [...patternRanges(text), ...customRanges(text)], (secret) => secret.replace(/[^\n]/g, '•'));
 
+/** Replaces each secret in a text by a value computed from it. */
+export const replaceSecrets = (text: string, replace: (secret: string) => string): string =>
+  replaceRanges(text, [...patternRanges(text), ...customRanges(text)], replace);
+
 /** Whether `maskText` would change the text. */
 export const hasSecret = (text: string): boolean => patternRanges(text).length + customRanges(text).length > 0;
 

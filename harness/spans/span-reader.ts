@@ -1,14 +1,16 @@
 import { hasErrors, type Diagnostic, type Read } from '../diagnostics/index.ts';
 import { MalformedSpans, type DecodedSpans } from './formats/fields.ts';
+import type { DecoderOptions, SpanDecoder } from './formats/decoder.ts';
 import { spanFormats, type SpanFormat } from './formats/table.ts';
 import { contentOf, headOf, type ByteInput } from './framing/bytes.ts';
 import { documentsOf, HEAD_BYTES, type Document } from './framing/documents.ts';
+import { isHarHead } from './framing/har-splitter.ts';
 import { isProtobuf } from './framing/protobuf-splitter.ts';
 import { DOCUMENT_BYTES_MAX } from './limits.ts';
 import type { Span, SpanOrigin } from './span.ts';
 
 /** Options for reading span files. */
-export interface SpanReadOptions {
+export interface SpanReadOptions extends DecoderOptions {
   /** The formats to recognize. Default: `spanFormats`. */
   readonly formats?: readonly SpanFormat[];
   /** The largest line, list element or protobuf message. Default: 256 MiB. */
@@ -17,12 +19,13 @@ export interface SpanReadOptions {
   readonly partial?: boolean | undefined;
 }
 
-/** Reads all spans of an OTLP, Jaeger or Zipkin input, gzipped or not, into memory. */
+/** Reads all spans of an OTLP, Jaeger, Zipkin or HAR input, gzipped or not, into memory. */
 export async function readSpans(input: ByteInput, options: SpanReadOptions = {}): Promise<Read<readonly Span[]>> {
   const reader = new SpanReader(options);
   const batches: (readonly Span[])[] = [];
   for await (const spans of reader.read(input)) batches.push(spans);
-  return { value: batches.flat(), diagnostics: reader.diagnostics };
+  const spans = [...batches.flat(), ...reader.finish()];
+  return { value: reader.revise(spans), diagnostics: reader.diagnostics };
 }
 
 /** Recognizes a span file whose first document is damaged. */
@@ -33,6 +36,7 @@ export async function holdsSpans(input: ByteInput, { formats = spanFormats }: Sp
   const head = await headOf(contentOf(input), HEAD_BYTES);
   if (isProtobuf(head)) return true;
   const text = head.toString('latin1', 0, HEAD_BYTES);
+  if (isHarHead(text) && /"(?:creator|entries)"/.test(text)) return true;
   if (!/^\s*[[{]/.test(text)) return SPAN_FIELD.test(text);
   for await (const document of documentsOf(input, DOCUMENT_BYTES_MAX)) {
     if (document.kind !== 'parsed') return SPAN_FIELD.test(text);
@@ -46,13 +50,15 @@ const isEmpty = (value: unknown): boolean =>
 
 const DIAGNOSTICS_PER_CODE_MAX = 5;
 const LOSSES_MAX = 20;
-const FORMAT_HINT = 'export the spans again as OTLP, Jaeger JSON or Zipkin v2 JSON, with no other text in the file';
+const FORMAT_HINT =
+  'export the spans again as OTLP, Jaeger JSON, Zipkin v2 JSON or HAR, with no other text in the file';
 
 /** Streams the spans of several inputs, and collects the problems found in them. */
 export class SpanReader {
   readonly diagnostics: Diagnostic[] = [];
   readonly formatsSeen = new Set<SpanFormat>();
   readonly #losses = new Set<string>();
+  readonly #decoders = new Map<SpanFormat, SpanDecoder>();
   readonly #options: SpanReadOptions;
   #invalidSpans = 0;
 
@@ -90,12 +96,28 @@ export class SpanReader {
     }
   }
 
+  /** Returns the spans that had to wait for the last input. */
+  finish(): readonly Span[] {
+    return [...this.#decoders.values()].flatMap((decoder) => decoder.finish());
+  }
+
+  /** Corrects spans with what was read after them. Call it after `finish`, and before any span is used. */
+  revise(spans: readonly Span[]): readonly Span[] {
+    if (this.#decoders.size === 0) return spans;
+    return [...this.#decoders.values()].reduce((all, decoder) => all.map((span) => decoder.revise(span)), spans);
+  }
+
+  #decode(document: unknown, origin: SpanOrigin): DecodedSpans {
+    const format = this.#formatOf(document);
+    const decoder = this.#decoders.get(format) ?? format.createDecoder?.(this.#options);
+    if (decoder !== undefined) this.#decoders.set(format, decoder);
+    return (decoder ?? format).decode(document, origin);
+  }
+
   #spansOf(document: Document, origin: SpanOrigin): readonly Span[] {
     switch (document.kind) {
       case 'parsed':
-        return isEmpty(document.value)
-          ? []
-          : this.#accept(this.#formatOf(document.value).decode(document.value, origin), origin);
+        return isEmpty(document.value) ? [] : this.#accept(this.#decode(document.value, origin), origin);
       case 'malformed':
         throw new MalformedSpans(document.reason);
       case 'truncated':

@@ -38,7 +38,7 @@ export function traceOfGroups(groups: readonly (readonly Span[])[], losses: read
 }
 
 /**
- * Opens OTLP, Jaeger or Zipkin inputs of any size as one source of events. Each input is parsed once. Problems with the
+ * Opens OTLP, Jaeger, Zipkin or HAR inputs of any size as one source of events. Each input is parsed once. Problems with the
  * inputs are in `summary().diagnostics`; the promise rejects only if the temporary file cannot be written.
  */
 export async function openSpanSource(
@@ -72,8 +72,9 @@ async function readIntoStore(
       await store.add(spans);
     }
   if (hasErrors(reader.diagnostics)) return failed();
-  if (store.spanCount === 0) return failed(NO_SPANS);
-  const sorted = await store.sort();
+  await store.add(reader.finish());
+  if (store.spanCount === 0) return failed([...reader.formatsSeen][0]?.name === 'HAR' ? NO_REQUESTS : NO_SPANS);
+  const sorted = revised(await store.sort(), reader);
   const convert = [...reader.formatsSeen].find((format) => format.convert !== undefined)?.convert;
   const together = convert === undefined ? sorted.largestGroup : store.spanCount;
   if (together > (options.groupSpansMax ?? GROUP_SPANS_MAX)) return failed(groupTooLarge(together));
@@ -87,6 +88,13 @@ async function readIntoStore(
   const trace = { ...value, ended: ended && value.ended, losses: [...losses, ...(value.losses ?? [])] };
   return sourceOfTrace(trace, name, [...diagnostics, ...more]);
 }
+
+const revised = ({ largestGroup, batches }: SortedSpans, reader: SpanReader): SortedSpans => ({
+  largestGroup,
+  async *batches() {
+    for await (const groups of batches()) yield groups.map((group) => reader.revise(group));
+  },
+});
 
 async function* eventBatches({ batches }: SortedSpans): AsyncGenerator<readonly SourcedEvent[]> {
   let firstSeq = 1;
@@ -119,6 +127,12 @@ const NO_SPANS: SizeProblem = {
   code: 'SPN406',
   message: 'the input contains no spans',
   hint: 'export traces, not logs or metrics; start the OpenTelemetry SDK before the application, and flush it before exit',
+};
+
+const NO_REQUESTS: SizeProblem = {
+  code: 'SPN406',
+  message: 'the HAR file contains no request that reached a server',
+  hint: 'start recording before the first request, disable the cache, and clear any filter before you export',
 };
 
 const TOO_MANY_TRACES: SizeProblem = {

@@ -52,6 +52,12 @@ export interface Span {
 /** Where a document of spans was read. */
 export type SpanOrigin = Pick<Span, 'source' | 'line'>;
 
+/** On the resource of recorded HTTP exchanges: the name of the clock that they share, whatever their service. */
+export const CLOCK = 'asdrawn.clock';
+
+/** Whether a span was made from a recorded HTTP exchange. */
+export const isExchange = ({ resource }: Span): boolean => resource.attributes[CLOCK] !== undefined;
+
 const PROCESS_KEYS = [
   'service.namespace',
   'service.instance.id',
@@ -71,6 +77,7 @@ const PROCESS_KEYS = [
 export function createResource(attributes: SpanAttributes): SpanResource {
   const name = String(attributes['service.name'] ?? '');
   const service = name === '' ? 'unknown_service' : name;
+  if (attributes[CLOCK] !== undefined) return { service, process: String(attributes[CLOCK]), attributes };
   const ids = PROCESS_KEYS.flatMap((key) => attributes[key] ?? []);
   return { service, process: [service, ...ids].join('/'), attributes };
 }

@@ -98,7 +98,18 @@ export interface SpanFacts {
   readonly code?: CodeSite | undefined;
   /** The errors of its spans, and of the spans below them that have no event. */
   readonly failures?: readonly CodeSite[];
+  /** It was made from a recorded HTTP exchange, so it has the headers and bodies, apart from those in `omitted`. */
+  readonly isExchange?: boolean;
+  /** For an exchange: its server's name in events, followed by the other names that a diagram may use for it. */
+  readonly serverNames?: readonly string[] | undefined;
+  /** `message`: a server-sent event or WebSocket message. `opening`: a request whose response is a stream of them. */
+  readonly stream?: 'opening' | 'message';
+  readonly omitted?: readonly Omission[] | undefined;
 }
+
+/** A part of an exchange that was not recorded in full. `label` and `outcome` may have been in the missing part of a body. */
+export type Omission =
+  `${'request-body' | 'response-body' | 'messages' | 'label' | 'outcome'}:${'cut' | 'removed'}` | 'cookies:removed';
 
 /** What a span says about the code that recorded it. Each text is one short line. */
 export interface CodeSite {

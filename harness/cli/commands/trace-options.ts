@@ -14,12 +14,17 @@ export function addTraceOptions(command: Command): Command {
     .optionsGroup('Trace input:')
     .option(
       '--trace <path>',
-      'trace file or folder (OTLP, Jaeger, Zipkin, Kubernetes audit log or native; may be gzip or zstd), or - for standard input; repeatable',
+      'trace file or folder (OTLP, Jaeger, Zipkin, HAR, Kubernetes audit log or native; may be gzip or zstd), or - for standard input; repeatable',
       append,
     )
     .option('--endpoint <url>', 'trace endpoint of a running system', once);
   withNativeTraceFlags(command)
     .option('--max-spans <n>', 'most spans in one trace and the traces linked to it (default: 1000000)', positiveCount)
+    .option(
+      '--max-body-kb <n>',
+      'how much of each HTTP body or stream message to read, in KiB (default: 1024)',
+      positiveCount,
+    )
     .optionsGroup('Recording HTTP requests, with -- command:');
   addCaptureOptions(command)
     .optionsGroup('Receiving OpenTelemetry spans, with -- command or --listen:')

@@ -78,6 +78,7 @@ async function openSpans(
         partial,
         temporaryFolder,
         documentBytesMax,
+        bodyBytesMax: options.maxBodyKb === undefined ? undefined : options.maxBodyKb * 1024,
         groupSpansMax: maxSpans,
       }),
     );

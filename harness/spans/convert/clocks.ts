@@ -1,6 +1,6 @@
 /** Rounds span times to the resolution of the clock that recorded them. */
 import type { SpanEnd } from '../../trace/index.ts';
-import type { Span, SpanResource } from '../span.ts';
+import { isExchange, type Span, type SpanResource } from '../span.ts';
 
 /** Epoch milliseconds in a double are exact to about a quarter of a microsecond. */
 const ROUNDING_MS = 0.0009;
@@ -14,7 +14,10 @@ export class Clocks {
   readonly #origins = new Map<string, number | null>();
 
   constructor(spans: readonly Span[]) {
-    for (const { resource, startMs } of spans) {
+    for (const span of spans) {
+      // The reader of a HAR file has rounded its times, and those of a capture are exact.
+      if (isExchange(span)) continue;
+      const { resource, startMs } = span;
       const origin = this.#origins.get(resource.process);
       if (origin === undefined) this.#origins.set(resource.process, startMs);
       else if (origin !== null && Math.abs(startMs - origin - Math.round(startMs - origin)) > ROUNDING_MS) {

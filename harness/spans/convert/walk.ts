@@ -5,6 +5,7 @@ import type { SpanNode } from '../operations/span-tree.ts';
 import type { Clocks } from './clocks.ts';
 import { failureOf } from './code-sites.ts';
 import { delivery, incomingCall, outgoingCall, publish, selfMessage, type Context } from './events.ts';
+import { streamMessage, withExchangeFacts } from './exchanges.ts';
 
 interface Visit {
   readonly node: SpanNode;
@@ -86,7 +87,9 @@ function eventsOf(node: SpanNode, producer: SpanNode | undefined, context: Conte
     case 'client':
       return node.receivers.length === 0 ? outgoingCall(node, context) : [];
     case 'server':
-      return incomingCall(node, context);
+      return withExchangeFacts(incomingCall(node, context), node);
+    case 'stream':
+      return streamMessage(node, context);
     case 'publish':
       return [publish(node, context)];
     case 'receive':

@@ -3,6 +3,7 @@ import { MalformedSpans } from '../formats/fields.ts';
 import { loadProtobuf } from '../formats/load-protobuf.ts';
 import { contentOf, headOf, type ByteInput } from './bytes.ts';
 import { FrameTooLarge, type Frame, type Splitter } from './frames.ts';
+import { HarSplitter, isHarHead } from './har-splitter.ts';
 import { createLineSplitter, DocumentSplitter } from './json-splitters.ts';
 import { createProtobufSplitter, isProtobuf } from './protobuf-splitter.ts';
 
@@ -52,6 +53,7 @@ async function framingOf(input: ByteInput, bytesMax: number): Promise<Framing> {
     const { otlpJsonOfProtobuf } = await loadProtobuf();
     return { splitter: createProtobufSplitter(head, bytesMax), parse: otlpJsonOfProtobuf };
   }
+  if (isHarHead(head.toString('latin1', 0, 1024))) return { splitter: new HarSplitter(bytesMax), parse: parseJson };
   const start = head.includes(0x0a)
     ? head
     : await headOf(contentOf(input), FIRST_LINE_BYTES_MAX, (chunk) => chunk.includes(0x0a));
@@ -60,10 +62,11 @@ async function framingOf(input: ByteInput, bytesMax: number): Promise<Framing> {
   return { splitter: isJsonLines ? createLineSplitter(bytesMax) : new DocumentSplitter(bytesMax), parse: parseJson };
 }
 
-function parseFrame({ bytes, line, isOpenEnded }: Frame, parse: Framing['parse']): Document | null {
+function parseFrame({ bytes, line, isOpenEnded, isElement }: Frame, parse: Framing['parse']): Document | null {
   try {
     const value = parse(bytes);
-    return value === undefined ? null : { kind: 'parsed', value, line };
+    if (value === undefined) return null;
+    return { kind: 'parsed', value: isElement === true ? { log: { entries: [value] } } : value, line };
   } catch (error) {
     if (!(error instanceof MalformedSpans)) throw error;
     return isOpenEnded === true ? { kind: 'truncated', line } : { kind: 'malformed', reason: error.message, line };

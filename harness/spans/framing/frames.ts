@@ -7,6 +7,8 @@ export interface Frame {
   readonly line: number;
   /** The file ends here without a delimiter, so the frame may be truncated. */
   readonly isOpenEnded?: boolean;
+  /** The frame is one entry of a HAR file. */
+  readonly isElement?: boolean;
 }
 
 /** Cuts a stream of bytes into frames. */

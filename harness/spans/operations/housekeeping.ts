@@ -1,13 +1,17 @@
 /** Marks the calls that libraries make on their own. Such a call counts only if an arrow names it. */
 import { isCache } from '../../conventions/index.ts';
+import { HOUSEKEEPING } from '../../exchanges/index.ts';
 import type { SpanNode, SpanTree } from './span-tree.ts';
 
 /** Marks connection upkeep, and the commands with which a task queue uses a store as its broker. */
 export function markHousekeeping({ nodes }: SpanTree): void {
   for (const node of nodes) {
-    if (node.role !== 'client' && node.role !== 'server') continue;
+    if (node.role !== 'client' && node.role !== 'server' && node.role !== 'stream') continue;
     const { span, convention } = node;
-    node.isHousekeeping = convention.isHousekeeping?.(span.attributes, span.name) === true || isBrokerTraffic(node);
+    node.isHousekeeping =
+      span.attributes[HOUSEKEEPING] === true ||
+      convention.isHousekeeping?.(span.attributes, span.name) === true ||
+      isBrokerTraffic(node);
   }
 }
 

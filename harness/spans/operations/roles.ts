@@ -1,9 +1,12 @@
 /** Classifies a span by what it contributes to a sequence diagram. */
 import { firstText, messagingOperationOf, type Convention } from '../../conventions/index.ts';
+import { MESSAGE_SENDER } from '../../exchanges/index.ts';
 import type { Span } from '../span.ts';
 
-/** `receive` fetches messages and `process` handles one. `framework` and `ignored` spans only connect their children. */
-export type Role = 'client' | 'server' | 'publish' | 'receive' | 'process' | 'internal' | 'framework' | 'ignored';
+/** `receive` fetches messages and `process` handles one. `stream` is a server-sent event or WebSocket message.
+ * `framework` and `ignored` spans only connect their children. */
+export type Role =
+  'client' | 'server' | 'publish' | 'receive' | 'process' | 'stream' | 'internal' | 'framework' | 'ignored';
 
 const CONNECTION_SET_UP =
   /^(?:dns\.\w+|(?:tcp|tls|ipc|pg|pg-pool|redis|sql\.connector)[.-]connect|connect|(?:generic-)?pool\.acquire|sql\.conn\.reset_session|sql\.rows|result-set|generated-keys|http\.(?:getconn|dns|connect|tls|headers|send|receive)|(?:DNS lookup|socket connect|TLS client handshake|HTTP (?:wait_for_connection|connection_setup))\b.*|\w*DataSource\.getConnection)$/u;
@@ -32,6 +35,7 @@ export function roleOf({ kind, name, status, attributes }: Span, convention: Con
   if (kind === 'producer') return 'publish';
   if (kind === 'consumer') return 'process';
   if (kind === 'server') return 'server';
+  if (attributes[MESSAGE_SENDER] !== undefined) return 'stream';
   if (isConnectionSetUp({ name })) return 'ignored';
   // A failed preparation stays, because it may be the only record of the failed query.
   if (status !== 'error' && convention.isPreparation?.(attributes, name) === true) return 'ignored';

@@ -1,0 +1,182 @@
+/** Reads the entries of an HTTP Archive (HAR 1.2), with the extensions of Chrome, Firefox, Playwright and mitmproxy. */
+import { fieldsOf, isFields, textOf, type Fields } from './bodies.ts';
+import { headerOf, type Body, type Exchange, type Headers, type StreamMessage } from './exchange.ts';
+
+/** An entry is an exchange, a request that never reached a server, or invalid. */
+export type HarEntry =
+  | { readonly kind: 'exchange'; readonly exchange: Exchange }
+  | { readonly kind: 'local' | 'cached' | 'blocked' }
+  | { readonly kind: 'invalid'; readonly reason: string };
+
+/** Reads a body that Playwright stored in a file next to the archive. Undefined if that is not possible. */
+export type AttachmentReader = (name: string) => Body | undefined;
+
+const BLOCKED = /BLOCKED_BY_CLIENT|^(?:blocked|csp|mixed-content)|BLOCKED_BY_CSP|UNSAFE_PORT/iu;
+
+/** Reads one element of `log.entries`. */
+export function readHarEntry(entry: Fields, readAttachment?: AttachmentReader): HarEntry {
+  const [request, response] = [fieldsOf(entry['request']), fieldsOf(entry['response'])];
+  const [method, url, started] = [textOf(request['method']), textOf(request['url']), textOf(entry['startedDateTime'])];
+  if (url === undefined) return invalid('request.url');
+  if (/^(?!https?:|wss?:)[a-z][\w+.-]*:/iu.test(url)) return { kind: 'local' };
+  if (!URL.canParse(url)) return invalid('request.url');
+  if (method === undefined || !/^[\w-]{1,40}$/u.test(method)) return invalid('request.method');
+  if (started === undefined || Number.isNaN(Date.parse(started))) return invalid('startedDateTime');
+  const status = Number(response['status'] ?? 0);
+  if (!Number.isInteger(status) || status > 999) return invalid('response.status');
+  const [sent, received] = [headersOf(request, 'cookie'), headersOf(response, 'set-cookie')];
+  if (sent === undefined || received === undefined) return invalid(`${sent ? 'response' : 'request'}.headers`);
+  const error = textOf(response['_error'] ?? response['_failureText'] ?? entry['_error']);
+  if (status <= 0 && BLOCKED.test(error ?? '')) return { kind: 'blocked' };
+  if (isCached(entry, response, received)) return { kind: 'cached' };
+  if (method === 'CONNECT' && url.startsWith('http')) return { kind: 'local' };
+  const times = timesOf(entry, started);
+  const messages = messagesOf(entry, times.round);
+  const exchange: Exchange = {
+    request: { method, url, headers: sent, body: requestBody(request, sent, readAttachment) },
+    response:
+      status <= 0
+        ? undefined
+        : {
+            status,
+            headers: received,
+            body: responseBody({ entry, method, status, headers: received }, messages, readAttachment),
+            startMs: times.headersMs,
+          },
+    error,
+    startMs: times.startMs,
+    // A client may act on the headers, and follow a redirect or load a page's resources, before the body ends.
+    endMs: times.headersMs ?? times.endMs,
+    messages,
+  };
+  return { kind: 'exchange', exchange };
+}
+
+const invalid = (field: string): HarEntry => ({ kind: 'invalid', reason: `has no valid "${field}"` });
+const listOf = (value: unknown): readonly Fields[] => (Array.isArray(value) ? value.filter(isFields) : []);
+const durationOf = (value: unknown): number => (typeof value === 'number' && value > 0 && value < Infinity ? value : 0);
+
+/** A response from the browser's cache or a service worker, or a redirect that the browser made up. A 304 reached the server. */
+function isCached(entry: Fields, response: Fields, headers: Headers): boolean {
+  if (response['status'] === 304) return false;
+  return (
+    textOf(entry['_fromCache']) !== undefined ||
+    entry['_servedFromCache'] === true ||
+    response['_fetchedViaServiceWorker'] === true ||
+    (response['status'] === 307 && headerOf(headers, 'non-authoritative-reason') !== undefined)
+  );
+}
+
+/** Adds the headers that some tools record only in fields of their own. Undefined if the list is invalid. */
+function headersOf(message: Fields, cookieHeader: string): Headers | undefined {
+  const recorded = message['headers'] ?? [];
+  if (!Array.isArray(recorded)) return undefined;
+  const headers: (readonly [string, string])[] = [];
+  for (const header of recorded) {
+    const { name, value } = fieldsOf(header);
+    if (typeof name !== 'string') return undefined;
+    headers.push([name, typeof value === 'number' ? String(value) : (textOf(value) ?? '')]);
+  }
+  const addIfAbsent = (name: string, values: readonly (string | undefined)[]): void => {
+    if (values[0] === undefined || headerOf(headers, name) !== undefined) return;
+    for (const value of values) headers.push([name, value ?? '']);
+  };
+  const cookies = listOf(message['cookies']).map(({ name, value }) => `${textOf(name) ?? ''}=${textOf(value) ?? ''}`);
+  addIfAbsent(cookieHeader, cookies);
+  addIfAbsent('location', [textOf(message['redirectURL'])]);
+  addIfAbsent('content-type', [
+    textOf(fieldsOf(message['postData'] ?? message['content'])['mimeType'])?.replace(/^x-unknown$/u, '') || undefined,
+  ]);
+  return headers;
+}
+
+interface Times {
+  readonly startMs: number;
+  readonly headersMs: number | undefined;
+  readonly endMs: number;
+  readonly round: (timeMs: number) => number;
+}
+
+/** Most tools cut the start to whole milliseconds. Other times are then cut too, or they would overtake a later start. */
+function timesOf(entry: Fields, started: string): Times {
+  const finer = /\.\d{3}(\d+)/u.exec(started)?.[1];
+  const startMs = Date.parse(started) + Number(`0.${finer ?? 0}`);
+  const round = finer === undefined ? Math.floor : (timeMs: number): number => timeMs;
+  const { wait, receive } = fieldsOf(entry['timings']);
+  const endMs = startMs + durationOf(entry['time']);
+  const headersMs = durationOf(wait) > 0 ? round(Math.max(startMs, endMs - durationOf(receive))) : undefined;
+  return { startMs, headersMs, endMs: round(endMs), round };
+}
+
+function requestBody(request: Fields, headers: Headers, readAttachment?: AttachmentReader): Body | undefined {
+  const data = fieldsOf(request['postData']);
+  const recorded = bodyOf(data, readAttachment);
+  if (recorded !== undefined) return recorded;
+  const fields = listOf(data['params']).map(({ name, value }) => [textOf(name) ?? '', textOf(value) ?? ''] as const);
+  if (fields.length > 0) return { text: JSON.stringify(Object.fromEntries(fields)) };
+  const hasBody = durationOf(request['bodySize']) > 0 || Number(headerOf(headers, 'content-length')) > 0;
+  return hasBody ? { text: '', loss: 'removed' } : undefined;
+}
+
+function responseBody(
+  { entry, method, status, headers }: { entry: Fields; method: string; status: number; headers: Headers },
+  messages: readonly StreamMessage[] | undefined,
+  readAttachment?: AttachmentReader,
+): Body | undefined {
+  if (messages !== undefined) return undefined;
+  if (status === 101) return Array.isArray(entry['_webSocketMessages']) ? undefined : { text: '', loss: 'removed' };
+  const content = fieldsOf(fieldsOf(entry['response'])['content']);
+  const recorded = bodyOf(content, readAttachment);
+  if (recorded !== undefined) return recorded;
+  const [length, type] = [headerOf(headers, 'content-length'), headerOf(headers, 'content-type')];
+  // Browsers do not keep the body of a redirect.
+  if (method === 'HEAD' || status === 204 || (status >= 300 && status < 400) || length === '0') return undefined;
+  const isEmpty = content['text'] === '' && durationOf(content['size']) === 0 && length === undefined;
+  return type === undefined || isEmpty ? undefined : { text: '', loss: 'removed' };
+}
+
+/** Only media types with fields are decoded. */
+const TEXTUAL = /json|form|graphql|event-stream|text\/(?:html|plain)|^$/iu;
+
+function bodyOf({ text, encoding, mimeType, size, _file, _sha1 }: Fields, read?: AttachmentReader): Body | undefined {
+  const [recorded, file] = [textOf(text), textOf(_file ?? _sha1)];
+  if ((recorded ?? file) !== undefined && !TEXTUAL.test(textOf(mimeType) ?? '')) return { text: '' };
+  if (recorded === undefined) return file === undefined ? undefined : read?.(file);
+  const decoded = encoding === 'base64' ? Buffer.from(recorded, 'base64').toString() : recorded;
+  // Firefox cuts bodies at 1 MiB, and keeps their real size.
+  const isCut = decoded.length >= 2 ** 19 && durationOf(size) > Buffer.byteLength(decoded) + 3;
+  return { text: decoded.replace(/^\uFEFF/u, ''), loss: isCut ? 'cut' : undefined };
+}
+
+const OPCODE_TEXT = 1;
+const OPCODE_BINARY = 2;
+
+/** Chrome and mitmproxy give times in seconds, and Playwright in milliseconds. */
+function messagesOf(entry: Fields, round: Times['round']): StreamMessage[] | undefined {
+  const timeOf = (time: unknown): number => round(durationOf(time) < 1e11 ? durationOf(time) * 1000 : durationOf(time));
+  const frames = listOf(entry['_webSocketMessages'])
+    .filter(
+      ({ type, opcode = OPCODE_TEXT }) => type !== 'error' && (opcode === OPCODE_TEXT || opcode === OPCODE_BINARY),
+    )
+    .map(({ type, time, opcode, data }): StreamMessage => {
+      const text = textOf(data) ?? '';
+      return {
+        from: type === 'send' ? 'client' : 'server',
+        timeMs: timeOf(time),
+        data: { text: opcode === OPCODE_BINARY ? textOfBinary(text) : text },
+      };
+    });
+  const events = listOf(entry['_eventSourceMessages']).map(({ time, eventName, eventId, data }): StreamMessage => ({
+    from: 'server',
+    timeMs: timeOf(time),
+    event: textOf(eventName),
+    id: textOf(eventId),
+    data: typeof data === 'string' ? { text: data } : { text: '', loss: 'removed' },
+  }));
+  return frames.length + events.length === 0 ? undefined : [...frames, ...events];
+}
+
+/** Some clients send JSON in binary frames. */
+function textOfBinary(base64: string): string {
+  return /^(?:ey|W[1y3])/u.test(base64) ? Buffer.from(base64, 'base64').toString() : '';
+}
