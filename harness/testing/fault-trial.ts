@@ -17,6 +17,7 @@ interface Outcome {
   readonly entry: string;
   readonly traceId: string;
   readonly error?: string;
+  readonly ms: number;
   readonly effects: number;
   readonly earlyEffects?: number;
 }
@@ -70,11 +71,12 @@ export async function tryEveryFault(args: readonly string[], variables = {}) {
       })
       .sort();
   const listed = results.flatMap((one) => (one.status === 'injected' ? [one.at.traceId, ...one.touchedTraceIds] : []));
-  const unreported = outcomes
-    .filter(({ traceId }) => !listed.includes(traceId))
+  const unlisted = outcomes.filter(({ traceId }) => !listed.includes(traceId));
+  const slow = unlisted.filter(({ ms }) => ms >= DELAY_MS).map(({ entry, ms }) => `${entry}: ${Math.round(ms)} ms`);
+  const unreported = unlisted
     .filter(({ error, effects }) => error !== undefined || effects !== 1)
     .map(({ entry, error, effects }) => `${entry}: ${error ?? 'ok'}, ${effects} effects`);
-  return { alone: lines('alone'), together: lines('together'), unreported, calls };
+  return { alone: lines('alone'), together: lines('together'), unreported, slow, calls };
 }
 
 function describe(result: FaultResult, outcomes: readonly Outcome[], spans: readonly Span[]): string {

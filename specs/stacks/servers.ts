@@ -6,12 +6,21 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { run, runOrThrow, start, type Job } from './processes.ts';
 import type { Stack } from './stacks.ts';
 
-const CONDA_PACKAGES = { postgres: 'postgresql=17', 'redis-server': 'redis-server=8.8', traefik: 'traefik=3.7' };
+const CONDA_PACKAGES = {
+  postgres: 'postgresql=17',
+  'redis-server': 'redis-server=8.8',
+  traefik: 'traefik=3.7',
+  mongod: 'mongodb=8',
+  'rabbitmq-server': 'rabbitmq-server=4.2',
+};
 const DEBIAN_POSTGRES = '/usr/lib/postgresql';
 const NOBODY = 65534;
 
 /** Makes a stack's programs available on this process's PATH. Missing servers are installed under `folder`. */
-export async function installPrograms(stack: Stack, folder: string): Promise<void> {
+export async function installPrograms(
+  stack: Pick<Stack, 'name' | 'toolchain' | 'servers'>,
+  folder: string,
+): Promise<void> {
   const absent = stack.toolchain.filter((program) => !locate(program));
   if (absent.length > 0) throw new Error(`not on PATH: ${absent.join(', ')}`);
   if (existsSync(DEBIAN_POSTGRES))
@@ -50,7 +59,8 @@ export async function startRedis(folder: string): Promise<NodeJS.ProcessEnv> {
   return { REDIS_URL: `redis://127.0.0.1:${port}` };
 }
 
-async function waitUntilReady(server: Job, probe: readonly string[]): Promise<void> {
+/** Waits until the probe succeeds. */
+export async function waitUntilReady(server: Job, probe: readonly string[]): Promise<void> {
   for (let attempt = 0; attempt < 150; attempt++) {
     if ((await run(probe)).code === 0) return;
     await sleep(200);
@@ -60,7 +70,7 @@ async function waitUntilReady(server: Job, probe: readonly string[]): Promise<vo
   throw new Error(`"${probe.join(' ')}" still fails after 30 s. The server's output:\n${stdout}${stderr}`);
 }
 
-async function freePort(): Promise<string> {
+export async function freePort(): Promise<string> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;

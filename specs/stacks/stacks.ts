@@ -9,7 +9,7 @@ export interface Stack {
   /** The programs that must be on PATH already. */
   readonly toolchain: readonly string[];
   /** The servers that the runner installs if they are missing. */
-  readonly servers: readonly ('postgres' | 'redis-server' | 'traefik')[];
+  readonly servers: readonly ('postgres' | 'redis-server' | 'traefik' | 'mongod' | 'rabbitmq-server')[];
   readonly setUp: readonly (readonly string[])[];
   readonly test: readonly string[];
   /** The number of drawn requests that the tests send. */

@@ -1,8 +1,12 @@
 /** Records the other requests that a fault may affect because they share its connection. It errs towards listing them. */
 import type { Socket } from 'node:net';
+import { performance } from 'node:perf_hooks';
 import type { Decider } from '../decider.ts';
-import type { OpenCall, OpenCalls } from './open-calls.ts';
+import { isPlain, type OpenCall, type OpenCalls } from './open-calls.ts';
 import { STATUS_ERROR } from './tracer-hook.ts';
+
+/** A call that has waited this long, for a connection of the pool or for its turn, was probably held up by a delay. */
+const WAIT_MS = 10;
 
 /** A faulted call, and its ID in the ledger. */
 export interface Victim {
@@ -28,9 +32,12 @@ export class Bystanders {
   /** The victim's connection was held or reset: that affects the calls on it, and those that wait to be written. */
   disturbed(victim: Victim, isReset: boolean): void {
     if (isReset) this.#resets.push(victim);
-    if (isReset && victim.call.socket !== undefined) this.#knownSockets.delete(victim.call.socket);
+    const { socket } = victim.call;
+    if (isReset && socket !== undefined) this.#knownSockets.delete(socket);
+    const waits = (call: OpenCall): boolean =>
+      isReset ? call.description.words.length > 0 || isPlain(call) : performance.now() - call.startMs > WAIT_MS;
     for (const call of this.#calls.all())
-      if (call.socket === undefined ? hasSamePeer(call, victim.call) : call.socket === victim.call.socket)
+      if (call.socket === undefined ? hasSamePeer(call, victim.call) && waits(call) : call.socket === socket)
         this.touch(victim, call);
   }
 

@@ -1,5 +1,6 @@
 /** The client spans that are open in this process, and the writes that send them. */
 import type { Socket } from 'node:net';
+import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers';
 import { firstText, normalizeAttributes } from '../../conventions/index.ts';
 import { peerPortOf, shapeOfSpan } from '../shapes.ts';
@@ -25,6 +26,7 @@ export class OpenCall {
   readonly span: SdkSpan;
   readonly traceId: string;
   readonly spanId: string;
+  readonly startMs = performance.now();
   /** The connection that it was written to. */
   socket: Socket | undefined;
   hasEnded = false;
@@ -127,4 +129,5 @@ export class OpenCalls {
   }
 }
 
-const isPlain = ({ description }: OpenCall): boolean => description.protocol === 'tcp';
+/** Whether nothing is known about the call's protocol. */
+export const isPlain = ({ description }: OpenCall): boolean => description.protocol === 'tcp';
