@@ -93,6 +93,15 @@ export type SingleStatusRule =
   | { readonly kind: 'success' }
   | { readonly kind: 'error' };
 
+/** The statuses that may lead to a branch, as the labels of its fragment and the replies of other branches imply. */
+export interface BranchCondition {
+  /** It does not apply to a reply that has no code of this protocol, such as that of a query. */
+  readonly only?: StatusRule;
+  readonly except?: StatusRule;
+  /** No error leads to it, apart from 404 and `NOT_FOUND`, which are often the expected result of a lookup. */
+  readonly isSuccess?: true;
+}
+
 /**
  * The conditions, other than participants, under which an event matches a message. All given conditions must hold.
  * `inside` restricts the event's cause: `caller` requires nesting in the open call to the sender, `message` requires
@@ -110,6 +119,8 @@ export interface Matcher {
   readonly status?: StatusRule;
   /** Required of HTTP replies only. For a cache or database, `Not Found` is a successful reply. */
   readonly httpStatus?: number;
+  /** Of a prose reply that has siblings in other branches. */
+  readonly branch?: BranchCondition;
   /**
    * A solid arrow may also match a reply, by its label or by a status code in the arrow's text. The reply must have
    * `status` and belong to one of `calls`. If `calls` is null, only `when` decides.
@@ -261,12 +272,18 @@ export interface QueryPlaceholder {
   readonly value: TemplateSegment;
 }
 
-/** A guard from the binding, with the fragment and operand that it applies to. */
+/** A guard from the binding or from a branch's label, with the fragment and operand that it applies to. */
 export interface Guard {
   readonly text: string;
   readonly when: string;
   readonly fragment: number;
+  /** With `reply`, an index beyond the last operand stands for skipping the fragment. */
   readonly operand: number;
+  /** The message above the fragment that the guard tests, instead of the first event of the operand. */
+  readonly reply?: number;
+  readonly status?: BranchCondition;
+  /** The conditions of the other operands, of which none may be true. */
+  readonly unless?: readonly string[];
 }
 
 /** A time limit from any message in `from` to any in `to`. It applies per iteration if one loop contains both. */

@@ -16,6 +16,36 @@ export function nodesOf(root: Node): Node[] {
 export const messagesIn = (root: Node): number[] =>
   nodesOf(root).flatMap((node) => (node.kind === 'message' ? [node.message] : []));
 
+/** The items of a sequence, with those of the sequences in it. It adds these inner sequences to `visited`. */
+export const flatItems = ({ items }: Extract<Node, { kind: 'seq' }>, visited?: Set<Node>): Node[] =>
+  items.flatMap((item) => {
+    if (item.kind !== 'seq' || item.late !== undefined) return item;
+    visited?.add(item);
+    return flatItems(item, visited);
+  });
+
+/** A copy of the node with each direct child replaced. */
+export function mapChildren(node: Node, replace: (child: Node) => Node): Node {
+  switch (node.kind) {
+    case 'message':
+      return node;
+    case 'seq':
+      return { ...node, items: node.items.map(replace) };
+    case 'alt':
+    case 'par':
+      return { ...node, operands: node.operands.map(replace) };
+    case 'concurrent':
+      return { ...node, loops: node.loops.map(replace) };
+    case 'critical':
+      return { ...node, body: replace(node.body), options: node.options.map(replace) };
+    case 'opt':
+    case 'loop':
+    case 'guarded':
+    case 'break':
+      return { ...node, body: replace(node.body) };
+  }
+}
+
 /** Does it hold loops that run side by side? */
 export const holdsConcurrent = (root: Node): boolean => nodesOf(root).some(({ kind }) => kind === 'concurrent');
 

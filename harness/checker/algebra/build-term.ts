@@ -2,6 +2,7 @@ import { childrenOf, type Contract, type ContractMessage, type Node } from '../.
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { ConcurrentLoops, type NodeBuilder } from './concurrent-loops.ts';
 import { parallelCriticals } from './criticals.ts';
+import { withDecidedFragments } from './decided-fragments.ts';
 import { Deriver } from './derivative.ts';
 import { withoutBreaks } from './desugar.ts';
 import { messageOf, receiptOf, sendOf } from './occurrence.ts';
@@ -22,7 +23,9 @@ export function buildTerm(
   blockingCriticals: ReadonlySet<number> = parallelCriticals(contract.term),
 ): Term {
   if (depthOf(contract.term) > NESTING_MAX) throw new LimitExceeded(`${NESTING_MAX} nested fragments`);
-  return new TermBuilder(contract, terms, constraints, blockingCriticals).build(withoutBreaks(contract.term));
+  return new TermBuilder(contract, terms, constraints, blockingCriticals).build(
+    withoutBreaks(withDecidedFragments(contract)),
+  );
 }
 
 type Entry = NonNullable<ContractMessage['entry']>;
@@ -135,7 +138,7 @@ class TermBuilder implements NodeBuilder {
     return this.#terms.seq(
       'always',
       this.#terms.occurrence(sendOf(message)),
-      this.#terms.occurrence(receiptOf(message)),
+      this.#terms.occurrence(receiptOf(baseMessage(this.#contract, message))),
     );
   }
 

@@ -3,6 +3,7 @@ import {
   GRPC_ERRORS,
   readStatusRule,
   statusOfPhrase,
+  type BranchCondition,
   type Matcher,
   type SingleStatusRule,
   type StatusRule,
@@ -92,11 +93,27 @@ export function httpStatusOf(event: TraceEvent): number | undefined {
 }
 
 /** Whether the event has the arrow's status. An unknown status is accepted, and reported through `isStatusChecked`. */
-export function statusFits({ status, httpStatus, orReply }: Matcher, event: TraceEvent): boolean {
+export function statusFits({ status, httpStatus, orReply, branch }: Matcher, event: TraceEvent): boolean {
+  if (branch !== undefined && event.kind === 'reply' && !leadsToBranch(branch, event)) return false;
   if (httpStatus !== undefined) return (httpStatusOf(event) ?? httpStatus) === httpStatus;
   const rule = event.kind === 'reply' ? (status ?? orReply?.status) : status;
   return rule === undefined || compareStatus(rule, readStatus(event)) !== 'differs';
 }
+
+/** Whether the status of the event allows a branch. An unknown status allows any. */
+export function leadsToBranch({ only, except, isSuccess }: BranchCondition, event: TraceEvent): boolean {
+  const status = readStatus(event);
+  if (status === undefined) return true;
+  if (isSuccess === true && status.failed && compareGrpc(GRPC_NOT_FOUND, status) !== 'fits') return false;
+  if (except !== undefined && compareStatus(except, status) === 'fits') return false;
+  if (only === undefined || compareStatus(only, status) !== 'differs') return true;
+  // After a query or an RPC, `alt 404` speaks of another reply.
+  const isGrpcRule = rulesIn(only).some((rule) => rule.kind === 'exact' && isGrpcCode(rule.status));
+  const isComparable = status.grpc === undefined ? status.http !== undefined : isGrpcRule;
+  return !isComparable && (!status.failed || status.grpc !== undefined || canAgree(only, { kind: 'error' }));
+}
+
+const GRPC_NOT_FOUND = 5;
 
 /** Whether the event records enough of its status to compare it with the rule. */
 export const isStatusChecked = (rule: StatusRule, event: TraceEvent): boolean =>

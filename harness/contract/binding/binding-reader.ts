@@ -56,7 +56,9 @@ function expressionDiagnostics(content: BindingContent, binding: Binding): Diagn
     if (typeof parameter === 'string') value(['parameters', name], parameter);
     else if (parameter.from !== undefined) value(['parameters', name, 'from'], parameter.from);
   }
-  for (const [name, guard] of Object.entries(content.guards ?? {})) condition(['guards', name], guard);
+  for (const [name, guard] of Object.entries(content.guards ?? {}))
+    if (typeof guard === 'string') condition(['guards', name], guard);
+    else condition(['guards', name, 'reply'], guard.reply);
   for (const [path, event] of eventsIn(content)) {
     const { match, when } = typeof event === 'string' ? { match: event } : event;
     const { pattern: text, offset } = readArrowPattern(match ?? '');

@@ -367,8 +367,18 @@ export const BINDING_SCHEMA = {
     },
     guards: {
       type: 'object',
-      additionalProperties: { $ref: '#/definitions/cel' },
-      description: 'Maps the label of a branch to a CEL condition on its first event.',
+      additionalProperties: {
+        if: { type: 'object' },
+        then: {
+          type: 'object',
+          additionalProperties: false,
+          required: ['reply'],
+          properties: { reply: { $ref: '#/definitions/cel' } },
+        },
+        else: { $ref: '#/definitions/cel' },
+      },
+      description:
+        'Maps the label of a branch to a CEL condition on its first event, or to { reply: CEL } for the reply above the fragment.',
     },
     ends: { $ref: '#/definitions/eventPattern' },
     exceptions: EXCEPTIONS_SCHEMA,

@@ -37,6 +37,8 @@ import type {
 } from '../types.ts';
 import { messagesIn, nodesOf } from '../walk-term.ts';
 import { planArrows, type ArrowPlan } from './arrow-plans.ts';
+import { withBranchConditions } from './branch-replies.ts';
+import { findDecisions, withDecidingCopies } from './decisions.ts';
 import { withEntries } from './entries.ts';
 import { compileExceptions } from './exceptions.ts';
 import { chooseFragments } from './fragment-choices.ts';
@@ -128,7 +130,10 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
   const instance = instanceKey(binding, parameters, findings);
   const { key } = instance;
   const messages = withKeys(drafts, key.at(-1), sources);
-  const term = termOf(diagram, { drawing, choices, steps, plans, messages, key, findings });
+  const drawnTerm = termOf(diagram, { drawing, choices, steps, plans, messages, key, findings });
+  const drawn = { messages, drawn: drawing.drawn, fragments: drawnFragments(diagram) };
+  const decisions = findDecisions({ ...drawn, term: drawnTerm, guards: choices.guards }, findings);
+  const { term } = decisions;
   const overtaken = overtakenArrows(diagram);
   const mayPrecede = precedence(diagram, drawing, overtaken);
   const unordered = unorderedArrows(content, { addresses, plans, mayPrecede }, findings);
@@ -152,8 +157,8 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
       'bound',
       plans.filter((plan) => plan.bound !== null).map(({ arrow }) => arrow.drawn),
     ),
-    ...listed('fragments', drawnFragments(diagram)),
-    messages: withEntries(messages, term),
+    ...listed('fragments', drawn.fragments),
+    messages: withDecidingCopies(withEntries(withBranchConditions(drawn), term), decisions),
     term,
     parameters: parameters.list,
     ...sharedPlaceholders({ diagram, content, drawn: drawing.drawn, messages, term, parameters, findings }),
@@ -173,7 +178,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     closed: content.closed === true,
     ...(content.closed === 'writes' ? { closedToWrites: true } : {}),
     ...connectionsOf(diagram, lifelines),
-    ...listed('guards', choices.guards),
+    ...listed('guards', decisions.guards),
     ...listed(
       'timings',
       timedArrows(content, drawing, diagram, { addresses, drawnOrder }, findings).map(inMessages(plans)),

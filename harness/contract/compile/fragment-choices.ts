@@ -4,6 +4,7 @@ import type { Findings } from '../findings.ts';
 import { readLoopLabel } from '../patterns/loop-label.ts';
 import { beginsAtWord, foldLabel, quoted, suggest } from '../patterns/names.ts';
 import type { Guard } from '../types.ts';
+import { UNRESOLVED } from './decisions.ts';
 import type { Bounds, FragmentChoices } from './term.ts';
 
 /** What the binding says of loops and alternatives, by fragment. */
@@ -115,7 +116,8 @@ function guardsOf(diagram: Diagram, content: BindingContent, findings: Findings)
       ? []
       : fragment.operands.map(({ guard }, operand) => ({ text: foldLabel(guard), guard, fragment: index, operand })),
   );
-  return Object.entries(content.guards ?? {}).flatMap(([address, when]) => {
+  return Object.entries(content.guards ?? {}).flatMap(([address, value]) => {
+    const test = typeof value === 'string' ? { when: value } : { when: value.reply, reply: UNRESOLVED };
     const folded = foldLabel(address);
     const exact = operands.filter(({ text }) => text === folded);
     const found = exact.length > 0 ? exact : operands.filter(({ text }) => beginsAtWord(text, folded));
@@ -130,7 +132,7 @@ function guardsOf(diagram: Diagram, content: BindingContent, findings: Findings)
         message: `the diagram has no branch ${quoted(address)}`,
         hint,
       });
-    return found.map(({ guard, fragment, operand }) => ({ text: guard, when, fragment, operand }));
+    return found.map(({ guard, fragment, operand }) => ({ text: guard, ...test, fragment, operand }));
   });
 }
 

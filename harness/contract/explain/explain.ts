@@ -14,6 +14,7 @@ import type {
   StatusRule,
 } from '../types.ts';
 import { clean, lineName, lineOf, messagesIn, nodesOf, placeName } from '../walk-term.ts';
+import { conditionText, guardLines, lastAttemptLines } from './explain-branches.ts';
 import { exceptionLines } from './explain-exceptions.ts';
 import { repetitions, structuredLines } from './explain-structure.ts';
 import {
@@ -115,7 +116,8 @@ function ruleLines(contract: Contract): string[] {
     [...new Set(messages.map((message) => lineName(contract, message)))].join(', ');
   const retried = contract.messages.filter(({ retry, entry }) => retry !== undefined && entry === undefined);
   return [
-    ...guards.map(({ text, when }) => `"${clean(text)}" requires that its first event satisfies ${clean(when)}`),
+    ...guards.flatMap((guard) => guardLines(contract, guard)),
+    ...lastAttemptLines(contract),
     ...nodesOf(contract.term).flatMap((node) =>
       node.kind === 'loop' && node.each !== undefined
         ? [`the loop of ${linesOf(messagesIn(node).slice(0, 1))} iterates separately for each ${clean(node.each)}`]
@@ -127,7 +129,7 @@ function ruleLines(contract: Contract): string[] {
     ...exceptionLines(contract, (pattern) => patternText(contract, pattern)),
     ...(contract.runs === 'once' ? ['an instance runs through the diagram only once'] : []),
     ...(contract.errors === 'violate'
-      ? ['an error reply is a violation if its reply arrow is missing or names no status']
+      ? ['a failed call, send or consumer is a violation unless the diagram draws or handles the error']
       : []),
     ...(contract.unawaited === undefined
       ? []
@@ -199,6 +201,7 @@ function matcherTexts(contract: Contract, match: Matcher): string[] {
   if (match.when !== undefined) texts.push(`when ${clean(match.when)}`);
   if (match.status !== undefined) texts.push(statusText(match.status));
   if (match.httpStatus !== undefined) texts.push(`status ${match.httpStatus} if it is an HTTP reply`);
+  if (match.branch !== undefined) texts.push(conditionText(match.branch));
   if (match.via !== undefined) {
     const relays = match.via.relays.map((relay) => relay.map(selectorText).join(' or ')).join(', ');
     texts.push(`relayed by ${relays}, hops linked by ${clean(match.via.link)}`);

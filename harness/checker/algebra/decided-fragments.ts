@@ -1,0 +1,47 @@
+import { flatItems, mapChildren, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
+import { groupBy } from '../base/group-by.ts';
+
+const NOTHING: Node = { kind: 'seq', items: [] };
+const IMPOSSIBLE: Node = { kind: 'alt', operands: [], optional: false, fragment: -1, keyed: false };
+
+/**
+ * The term, with each deciding reply moved into the choice that it decides: `R ; x ; alt(A, B)` becomes
+ * `alt(R1 ; x ; A, R2 ; x ; B)`, where R1 and R2 are the entry copies of R that carry the guards of A and B.
+ */
+export function withDecidedFragments({ term, messages, guards = [] }: Contract): Node {
+  const copies = messages.filter(({ entry }) => guards[entry?.guards[0] ?? -1]?.reply !== undefined);
+  if (copies.length === 0) return term;
+  const copiesOf = groupBy(copies, ({ entry }) => entry?.of);
+  const operandOf = ({ entry }: ContractMessage, item: Node): number | undefined =>
+    entry?.guards.map((guard) => guards[guard]).find((guard) => 'fragment' in item && guard?.fragment === item.fragment)
+      ?.operand;
+  const decide = (items: readonly Node[]): readonly Node[] => {
+    const first = items.findIndex((item) => item.kind === 'message' && copiesOf.has(item.message));
+    const reply = items[first];
+    if (reply?.kind !== 'message') return items;
+    const ways = copiesOf.get(reply.message) ?? [];
+    const last = items.findLastIndex((item) => ways.some((copy) => operandOf(copy, item) !== undefined));
+    const end = Math.max(first, last) + 1;
+    const operands = ways.map((copy): Node => {
+      const rest = items.slice(first + 1, end).map((item) => taken(item, operandOf(copy, item)));
+      return { kind: 'seq', items: [{ kind: 'message', message: copy.index }, ...decide(rest)] };
+    });
+    const choice: Node = { kind: 'alt', operands, optional: false, fragment: -1, keyed: false };
+    return [...items.slice(0, first), choice, ...decide(items.slice(end))];
+  };
+  const rewrite = (node: Node): Node => {
+    if (node.kind !== 'seq' || node.late !== undefined) return mapChildren(node, rewrite);
+    const items = flatItems(node);
+    const hasReply = items.some((item) => item.kind === 'message' && copiesOf.has(item.message));
+    return hasReply ? { ...node, items: decide(items.map(rewrite)) } : mapChildren(node, rewrite);
+  };
+  return rewrite(term);
+}
+
+/** The runs of a fragment that take this operand. An index beyond its operands skips it. */
+function taken(node: Node, operand: number | undefined): Node {
+  if (operand === undefined) return node;
+  if (node.kind === 'alt') return node.operands[operand] ?? NOTHING;
+  if (operand > 0) return NOTHING;
+  return node.kind === 'opt' ? node.body : { kind: 'seq', items: [node, IMPOSSIBLE] };
+}

@@ -1,0 +1,90 @@
+/** Decides whether the diagram handles an error that no arrow draws. */
+import { errorBranches, mentionsError, type Contract } from '../../contract/index.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
+import { groupBy } from '../base/group-by.ts';
+import { askAboutFollowUps, type Question } from './follow-ups.ts';
+import type { MatchedEvent } from './matcher.ts';
+import { isUnsuccessful } from './outcome.ts';
+import { perContract } from './per-contract.ts';
+import { canAgree } from './status.ts';
+
+/** An operation that did not succeed. */
+export interface Failure {
+  /** The reply or one-way message that records it. */
+  readonly index: number;
+  readonly sourced: SourcedEvent;
+  /** The call, or the one-way message itself. */
+  readonly call: MatchedEvent;
+  /** The messages that stand for the call. */
+  readonly messages: readonly number[];
+}
+
+/** The error branches and retry loops of a contract. */
+export const handlersOf = perContract(errorBranches);
+
+/** The reply arrows that allow an error by naming it. */
+const errorReplies = perContract(
+  ({ messages, drawn }): ReadonlySet<number> =>
+    new Set(
+      messages
+        .filter(({ kind, drawn: arrow, match: { status } }) =>
+          kind === 'reply' && status === undefined
+            ? mentionsError(drawn[arrow]?.text ?? '')
+            : status !== undefined && canAgree(status, { kind: 'error' }),
+        )
+        .map(({ index }) => index),
+    ),
+);
+
+/** Whether the contract can handle an error at all. */
+export const hasHandlers = (contract: Contract): boolean =>
+  handlersOf(contract).branches.size + handlersOf(contract).retried.size + errorReplies(contract).size > 0;
+
+/**
+ * The failures after which the caller's next message enters an error branch, tries again in a retry loop, or is a drawn error
+ * reply. A consumer's failure is handled if any of its messages enters an error branch.
+ */
+export function handledFailures(
+  contract: Contract,
+  events: readonly MatchedEvent[],
+  failures: readonly Failure[],
+): ReadonlySet<Failure> {
+  const { branches, retried } = handlersOf(contract);
+  const arrowOf = (message: number): number => contract.messages[message]?.drawn ?? -1;
+  const branchesOf = (message: number): readonly object[] => branches.get(arrowOf(message)) ?? [];
+  const entersBranch = (failure: Failure, { messages }: MatchedEvent): boolean =>
+    messages.length > 0 &&
+    messages.every((next) =>
+      branchesOf(next).some((branch) => !failure.messages.every((one) => branchesOf(one).includes(branch))),
+    );
+  const handled = new Set<Failure>();
+  const questions = new Map<number, Question>();
+  let children: ReadonlyMap<string | undefined, readonly MatchedEvent[]> | undefined;
+  for (const failure of failures) {
+    const { kind, id, point } = failure.sourced.event;
+    const isRetried = failure.messages.some((one) => retried.has(arrowOf(one)));
+    const isDelivery = kind === 'async' && point !== undefined;
+    if (isDelivery) {
+      children ??= groupBy(events, ({ sourced }) => sourced.event.parent);
+      if (children.get(id)?.some((child) => entersBranch(failure, child)) === true) handled.add(failure);
+    }
+    const isSettledBy = (next: MatchedEvent): boolean => {
+      const isAgain = next.messages.some((one) => failure.messages.includes(one));
+      // Between two attempts, the loop may draw other messages.
+      if (
+        isRetried &&
+        !isAgain &&
+        next.messages.some((one) => retried.has(arrowOf(one)) && branchesOf(one).length === 0)
+      )
+        return false;
+      const isReported =
+        isUnsuccessful(next.sourced.event) && next.messages.some((one) => errorReplies(contract).has(one));
+      if (isAgain ? isRetried || kind === 'lost' : !isDelivery && (isReported || entersBranch(failure, next)))
+        handled.add(failure);
+      return true;
+    };
+    questions.set(failure.index, { call: failure.call, isSettledBy });
+  }
+  askAboutFollowUps(contract, events, questions);
+  return handled;
+}

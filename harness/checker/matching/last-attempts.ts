@@ -1,0 +1,46 @@
+/** A reply that is drawn after the loop of its call is the reply to the last call. */
+import { repliesAfterLoops, type Contract } from '../../contract/index.ts';
+import { askAboutFollowUps, type Question } from './follow-ups.ts';
+import { handlersOf } from './handled-errors.ts';
+import type { MatchedEvent } from './matcher.ts';
+import { isUnsuccessful } from './outcome.ts';
+import { perContract } from './per-contract.ts';
+
+/** By reply message: its call, if that is in a loop above it. */
+export const loopedCallsOf = perContract(repliesAfterLoops);
+
+/** Takes such arrows away from the replies to earlier calls, and drops the replies that then match no arrow. */
+export function withoutEarlierReplies(
+  contract: Contract,
+  events: readonly MatchedEvent[],
+  callOf: ReadonlyMap<number, number>,
+): readonly MatchedEvent[] {
+  const looped = loopedCallsOf(contract);
+  if (looped.size === 0) return events;
+  const byIndex = new Map(events.map((event) => [event.index, event]));
+  const earlier = new Set<MatchedEvent>();
+  const questions = new Map<number, Question>();
+  for (const reply of events) {
+    const loop = [...reply.messages, ...reply.wrongStatus]
+      .map((one) => looped.get(one))
+      .find((one) => one !== undefined);
+    const call = byIndex.get(callOf.get(reply.index) ?? -1);
+    if (loop === undefined || call === undefined) continue;
+    const isAsDrawn = reply.messages.length > 0 && !isUnsuccessful(reply.sourced.event);
+    // In `loop each item`, no call may fail. Within an outer loop, a call after the drawn reply begins the next iteration.
+    if (isAsDrawn ? loop.isRepeated : !handlersOf(contract).retried.has(contract.messages[loop.call]?.drawn ?? -1))
+      continue;
+    const isSettledBy = ({ messages }: MatchedEvent): boolean => {
+      if (messages.includes(loop.call)) earlier.add(reply);
+      return earlier.has(reply) || !messages.some((one) => loop.body.has(one));
+    };
+    questions.set(reply.index, { call, isSettledBy });
+  }
+  askAboutFollowUps(contract, events, questions);
+  const others = (messages: readonly number[]): number[] => messages.filter((one) => !looped.has(one));
+  return events.flatMap((event) => {
+    if (!earlier.has(event)) return event;
+    const [messages, wrongStatus] = [others(event.messages), others(event.wrongStatus)];
+    return messages.length + wrongStatus.length === 0 ? [] : { ...event, messages, wrongStatus };
+  });
+}

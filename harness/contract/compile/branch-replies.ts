@@ -1,0 +1,175 @@
+/** Keeps a prose reply from matching a status that belongs to another branch. */
+import {
+  covers,
+  describesError,
+  isErrorRule,
+  mentionsError,
+  overlaps,
+  readBranchStatus,
+  rulesIn,
+} from '../patterns/branch-labels.ts';
+import type {
+  BranchCondition,
+  Contract,
+  ContractMessage,
+  DrawnFragment,
+  DrawnOperand,
+  SingleStatusRule,
+  StatusRule,
+} from '../types.ts';
+
+export type Drawn = Pick<Contract, 'messages' | 'drawn' | 'fragments'>;
+
+/** A reply, and what its label and that of its branch say. */
+interface Reply {
+  readonly message: ContractMessage;
+  /** The innermost operand that may not happen, or undefined at the top level. */
+  readonly operand: DrawnOperand | undefined;
+  readonly text: string;
+  /** The statuses that its own label names, or else that of its branch. */
+  readonly named: readonly SingleStatusRule[];
+  /** The named statuses that lead to this reply. */
+  readonly claimed: readonly SingleStatusRule[];
+  readonly only: StatusRule | undefined;
+}
+
+/** More replies to one call are not compared with each other. */
+const SIBLINGS_MAX = 50;
+const SUCCESS_WORD = /\b(?:accepted|approved|authori[sz]ed|succe\w+|ok|valid|created|granted|confirmed|paid|found)\b/iu;
+/** These words name no error, but neither the happy path. */
+const SETBACK =
+  /\b(?:no|not|non|out|or|else|otherwise|expired|locked|blocked|insufficient|limit\w*|throttl\w*|too|busy|unknown|duplicate|already|exists?|retry|wrong|miss|empty|pending|challenge|required?|down|unreachable)\b|[/|]/iu;
+const ANY_OUTCOME = /^\W*(?:(?:the|an?|http|returns?)\s+)*(?:response|reply|result|answer|status|outcome)?\W*$/iu;
+const NOT_FOUND = /\b(?:not ?found|no such|missing)\b/iu;
+
+/** The messages, with a `branch` condition on each prose reply that has a sibling in another branch. */
+export function withBranchConditions(contract: Drawn): readonly ContractMessage[] {
+  const { messages, fragments } = contract;
+  if (fragments === undefined) return messages;
+  const operands = conditionalOperands(fragments);
+  const byCall = new Map<string, Reply[]>();
+  for (const message of messages) {
+    const call = messages[message.replyOf ?? -1];
+    if (call === undefined) continue;
+    // Equal calls in different branches, or in a poll loop and after it, are one call to an observer.
+    const { inside, ...match } = call.match;
+    const key = JSON.stringify([call.from, call.to, match, inside.kind]);
+    const known = byCall.get(key) ?? [];
+    if (known.length < SIBLINGS_MAX)
+      byCall.set(key, [...known, replyOf(contract, message, operands.get(message.drawn))]);
+  }
+  const conditions = new Map(
+    [...byCall.values()].flatMap((replies) =>
+      replies.filter(({ message }) => isProse(message)).map((reply) => [reply.message, conditionOf(reply, replies)]),
+    ),
+  );
+  return messages.map((message) => {
+    const branch = conditions.get(message);
+    return branch === undefined ? message : { ...message, match: { ...message.match, branch } };
+  });
+}
+
+/** Whether neither the label nor the binding restricts the reply. */
+export const isProse = ({ match }: ContractMessage): boolean =>
+  (match.status ?? match.httpStatus ?? match.when ?? match.label ?? match.words ?? match.template) === undefined;
+
+interface Enclosing {
+  readonly operand: DrawnOperand;
+  readonly isLoop: boolean;
+}
+
+const CONDITIONAL: ReadonlySet<string> = new Set(['alt', 'opt', 'break', 'loop', 'critical']);
+
+/** By arrow, the innermost operand around it that may not happen. */
+function conditionalOperands(fragments: readonly DrawnFragment[]): ReadonlyMap<number, Enclosing> {
+  const found = new Map<number, Enclosing>();
+  const enclosing = (fragment: DrawnFragment | undefined, index: number): Enclosing | undefined => {
+    const operand = fragment?.operands[index];
+    if (fragment === undefined || operand === undefined) return undefined;
+    if (CONDITIONAL.has(fragment.kind)) return { operand, isLoop: fragment.kind === 'loop' };
+    return enclosing(fragments[fragment.outer?.fragment ?? -1], fragment.outer?.operand ?? 0);
+  };
+  for (const fragment of fragments)
+    fragment.operands.forEach(({ arrows }, index) => {
+      const around = enclosing(fragment, index);
+      if (around !== undefined) for (const arrow of arrows) found.set(arrow, around);
+    });
+  return found;
+}
+
+function replyOf({ messages, drawn }: Drawn, message: ContractMessage, around: Enclosing | undefined): Reply {
+  const { status, httpStatus } = message.match;
+  const own = rulesIn(httpStatus === undefined ? status : { kind: 'exact', status: httpStatus });
+  const operand = around?.operand;
+  // A label speaks of the reply that begins its branch.
+  const label = around?.isLoop === false && operand?.arrows[0] === message.drawn ? operand.text : '';
+  const text = `${drawn[message.drawn]?.text ?? ''}\n${label}`;
+  const read = own.length === 0 ? readBranchStatus(label) : undefined;
+  if (read === undefined) return { message, operand, text, named: own, claimed: own, only: undefined };
+  const isAlone = !messages.some(
+    (other) =>
+      other.kind === 'reply' &&
+      other !== message &&
+      // The label may also speak of a later reply in the branch, or of one that its sender got before.
+      (operand?.arrows.includes(other.drawn) === true || (other.drawn < message.drawn && other.to === message.from)) &&
+      mayHaveStatus(other, read.rule),
+  );
+  const named = rulesIn(read.rule);
+  const claimed = read.isSufficient ? named.filter((rule) => isAlone || isErrorRule(rule)) : [];
+  return { message, operand, text, named, claimed, only: isAlone && read.isNecessary ? read.rule : undefined };
+}
+
+/** Whether the reply's arrow allows a status of this rule. */
+export const mayHaveStatus = ({ match: { status } }: ContractMessage, rule: StatusRule): boolean =>
+  status === undefined || overlaps(status, rule);
+
+function conditionOf(reply: Reply, replies: readonly Reply[]): BranchCondition | undefined {
+  const siblings = replies.filter(
+    ({ operand, message }) =>
+      operand !== reply.operand && (operand !== undefined || message.replyOf === reply.message.replyOf),
+  );
+  const isError = mentionsError(reply.text);
+  const codes = siblings.flatMap(({ claimed, message }) =>
+    claimed.filter((rule) => {
+      if (rule.kind === 'success' || rule.kind === 'error') return false;
+      if (message.replyOf !== reply.message.replyOf) return isErrorRule(rule) && !isError;
+      if (isErrorRule(rule)) return rule.kind === 'exact' || !isError;
+      // `empty list` may come with the 200 of another branch, but `declined` may not.
+      return describesError(reply.text) || (rule.kind === 'exact' && rule.status !== 200);
+    }),
+  );
+  const failures = siblings.filter(({ named, text }) =>
+    named.length === 0 ? describesError(text) : named.every(({ kind }) => kind === 'error'),
+  );
+  const isSuccess = failures.length > 0 && standsForSuccess(reply, siblings);
+  const isFound = isSuccess && failures.some(({ text }) => NOT_FOUND.test(text));
+  return branchCondition(reply.named, [...codes, ...(isFound ? NOT_FOUND_RULES : [])], { only: reply.only, isSuccess });
+}
+
+const NOT_FOUND_RULES: readonly SingleStatusRule[] = [{ kind: 'exact', status: 5 }];
+
+/** Its words say so, or every other reply to its call is an error. */
+function standsForSuccess({ text, named }: Reply, siblings: readonly Reply[]): boolean {
+  if (named.length > 0) return !named.some(isErrorRule);
+  if (mentionsError(text) || SETBACK.test(text)) return false;
+  if (SUCCESS_WORD.test(text)) return true;
+  const isError = (other: Reply): boolean =>
+    other.named.length === 0 ? describesError(other.text) : other.named.every(isErrorRule);
+  return !ANY_OUTCOME.test(text.split('\n')[0] ?? '') && siblings.every(isError);
+}
+
+/** Excludes the statuses of other branches, except those that include one of its own. Undefined if nothing is left. */
+export function branchCondition(
+  own: readonly SingleStatusRule[],
+  others: readonly SingleStatusRule[],
+  { only, isSuccess }: { readonly only: StatusRule | undefined; readonly isSuccess: boolean },
+): BranchCondition | undefined {
+  const distinct = [...new Map(others.map((rule) => [JSON.stringify(rule), rule])).values()];
+  const rules = distinct.filter((rule) => !own.some((one) => covers(rule, one)));
+  if (only === undefined && rules.length === 0 && !isSuccess) return undefined;
+  return {
+    ...(only !== undefined && { only }),
+    ...(rules.length > 0 && { except: { kind: 'anyOf', rules } }),
+    ...(isSuccess && { isSuccess }),
+  };
+}

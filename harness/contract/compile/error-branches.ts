@@ -1,0 +1,82 @@
+/** Finds the parts of a diagram that handle a failed call: error branches, and loops that try again. */
+import { describesError, isErrorRule, isRetryLabel, readBranchStatus, rulesIn } from '../patterns/branch-labels.ts';
+import type { Contract, DrawnFragment, DrawnOperand, Node } from '../types.ts';
+import { messagesIn, nodesOf } from '../walk-term.ts';
+
+/** By arrow: the operands around it that stand for an error, and the loops around it that retry. */
+export interface ErrorBranches {
+  readonly branches: ReadonlyMap<number, readonly DrawnOperand[]>;
+  readonly retried: ReadonlySet<number>;
+}
+
+/** Reads the labels of the fragments. A branch whose guard tests a reply counts too, because the binding decides it. */
+export function errorBranches({ fragments = [], guards = [] }: Contract): ErrorBranches {
+  const tested = new Set(
+    guards.flatMap(({ fragment, operand, reply, when, unless }) =>
+      reply !== undefined && (when !== 'true' || unless !== undefined)
+        ? (fragments[fragment]?.operands[operand] ?? [])
+        : [],
+    ),
+  );
+  const branches = new Map<number, readonly DrawnOperand[]>();
+  const retried = new Set<number>();
+  for (const fragment of fragments)
+    fragment.operands.forEach(({ arrows }, index) => {
+      const around = enclosing(fragments, fragment, index);
+      const errors = around.filter(([one, operand]) => tested.has(operand) || isErrorBranch(one, operand));
+      const isRetried = around.some(([{ kind }, { text }]) => kind === 'loop' && isRetryLabel(text));
+      for (const arrow of arrows) {
+        if (errors.length > 0)
+          branches.set(
+            arrow,
+            errors.map(([, operand]) => operand),
+          );
+        if (isRetried) retried.add(arrow);
+      }
+    });
+  return { branches, retried };
+}
+
+function enclosing(
+  fragments: readonly DrawnFragment[],
+  fragment: DrawnFragment | undefined,
+  index: number,
+): (readonly [DrawnFragment, DrawnOperand])[] {
+  const operand = fragment?.operands[index];
+  if (fragment === undefined || operand === undefined) return [];
+  const { outer } = fragment;
+  return [[fragment, operand], ...enclosing(fragments, fragments[outer?.fragment ?? -1], outer?.operand ?? 0)];
+}
+
+/** Its label names an error, or it is the bare `else` of branches that name successful statuses. */
+function isErrorBranch({ kind, operands }: DrawnFragment, operand: DrawnOperand): boolean {
+  if (kind !== 'alt' && kind !== 'opt' && kind !== 'break' && (kind !== 'critical' || operand === operands[0]))
+    return false;
+  const rules = rulesIn(readBranchStatus(operand.text)?.rule);
+  if (rules.length > 0) return rules.some(isErrorRule);
+  if (!/^\W*(?:else|otherwise)?\W*$/iu.test(operand.text)) return describesError(operand.text);
+  return operands.some(({ text }) => rulesIn(readBranchStatus(text)?.rule).some((rule) => !isErrorRule(rule)));
+}
+
+/** A call in a loop whose reply is drawn after that loop. */
+export interface LoopedCall {
+  readonly call: number;
+  /** The messages of the outermost loop that holds the call but not the reply. */
+  readonly body: ReadonlySet<number>;
+  /** Another loop holds both, so a further call may begin its next iteration. */
+  readonly isRepeated: boolean;
+}
+
+/** By reply message, including entry copies. Such a reply stands for the reply to the last call. */
+export function repliesAfterLoops({ term, messages }: Contract): ReadonlyMap<number, LoopedCall> {
+  const bodyOf = (loop: Node): ReadonlySet<number> => new Set(messagesIn(loop));
+  const loops = nodesOf(term).flatMap((node) => (node.kind === 'loop' ? [bodyOf(node)] : []));
+  const found = new Map<number, LoopedCall>();
+  for (const { index, replyOf: call, entry } of messages) {
+    if (call === undefined) continue;
+    const around = loops.filter((body) => body.has(call));
+    const body = around.find((one) => !one.has(entry?.of ?? index));
+    if (body !== undefined) found.set(index, { call, body, isRepeated: around[0] !== body });
+  }
+  return found;
+}
