@@ -1,4 +1,4 @@
-import { foldName, messagesIn, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { foldName, messagesIn, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { contentOf, type ContentTest } from '../matching/content.ts';
 import { perContract } from '../matching/per-contract.ts';
@@ -21,9 +21,16 @@ export class ArrowIndex {
     this.#requests = this.messages.flatMap((message) => {
       const { kind, match } = message;
       if (kind !== 'reply') return [{ message, content: contentOf(match) }];
-      return match.orMessage === undefined
-        ? []
-        : [{ message, content: contentOf({ label: match.orMessage, inside: match.inside }) }];
+      if (match.orMessage !== undefined)
+        return [{ message, content: contentOf({ label: match.orMessage, inside: match.inside }) }];
+      if ((match.label ?? match.words ?? match.when) === undefined) return [];
+      const content = contentOf(asStreamMessage(match));
+      return [
+        {
+          message,
+          content: (event) => (event.span?.stream === 'message' && event.kind === 'async' ? content(event) : null),
+        },
+      ];
     });
   }
 
@@ -63,6 +70,15 @@ export class ArrowIndex {
     const fitting = replies.length > 1 ? replies.filter(({ match }) => statusFits(match, event)) : replies;
     return fitting.length > 0 ? fitting : replies;
   }
+}
+
+/** What a reply arrow asks of a stream message, which has a label and no status. */
+export function asStreamMessage(reply: Matcher): Matcher {
+  const match = { ...reply, ...(reply.orMessage !== undefined && { label: reply.orMessage }) };
+  delete match.status;
+  delete match.httpStatus;
+  delete match.orMessage;
+  return match;
 }
 
 const isAmong = (lifeline: number | null, lifelines: readonly number[] | null): boolean =>

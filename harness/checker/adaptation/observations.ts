@@ -2,7 +2,8 @@
 import { conventionOf } from '../../conventions/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
-import { presenceOf, resolveParticipants, type Presence } from './participants.ts';
+import { presenceOf, type Presence } from './participants.ts';
+import { resolveEnds } from './stream-ends.ts';
 
 /** Which lifelines and messages occur in a trace, and how. */
 export interface Observations extends Presence {
@@ -18,6 +19,8 @@ export interface Observations extends Presence {
   readonly unmatchedDirections: ReadonlySet<string>;
   /** Messages that a publish matches. */
   readonly published: ReadonlySet<number>;
+  /** Messages matched by a request that opens a stream, or by a one-way message on a stream. */
+  readonly streamed: ReadonlySet<number>;
   /** Lifelines that stand for a message broker. */
   readonly brokers: ReadonlySet<number | null>;
   /** Lifelines that received a request from outside. */
@@ -41,6 +44,7 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     called: set(),
     unmatchedDirections: new Set<string>(),
     published: set(),
+    streamed: set(),
     brokers: set(),
     entered: set(),
     hasTraceIds: true,
@@ -48,7 +52,7 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
   for (const { event } of events) {
     const { span, kind, parent, traceId } = event;
     if (kind === 'reply') continue;
-    const { from, to } = span === undefined ? event : resolveParticipants(index, presence, event, span);
+    const { from, to } = span === undefined ? event : resolveEnds(index, presence, event, span);
     const isMessaging = conventionOf(span).peer === 'broker' && event.point !== 'both';
     const isDelivery = isMessaging && event.point === 'receive';
     const origin =
@@ -63,10 +67,12 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
       found.matched.add(message.index);
       origin.add(message.index);
       if (kind === 'call') found.called.add(message.index);
+      if (span?.stream === 'opening' || (span?.stream === 'message' && kind === 'async'))
+        found.streamed.add(message.index);
       if (isMessaging && !isDelivery) found.published.add(message.index);
       if (traceId === undefined && parent === undefined) found.hasTraceIds = false;
     }
-    for (const sender of messages.length === 0 ? index.lifelinesNamed(from) : [])
+    for (const sender of messages.length === 0 && span?.stream !== 'message' ? index.lifelinesNamed(from) : [])
       for (const receiver of index.lifelinesNamed(to)) found.unmatchedDirections.add(directionKey(sender, receiver));
     if (isMessaging) for (const lifeline of index.lifelinesNamed(isDelivery ? from : to)) found.brokers.add(lifeline);
     if (kind === 'call' && parent === undefined)

@@ -11,6 +11,7 @@ import { observe, type Observations } from './observations.ts';
 import type { Presence } from './participants.ts';
 import { removeMessages } from './remove-messages.ts';
 import { findSolidReplies, withSolidReplies } from './solid-replies.ts';
+import { findStreamedReplies, withStreamedReplies } from './streams.ts';
 import { declaredUnobservable, unobservableInSpans, type Unobservable } from './unobservable.ts';
 
 /** How a contract is checked against one trace. It applies to every partition of that trace. */
@@ -30,6 +31,8 @@ export interface CheckPlan {
   readonly unobservable: ReadonlyMap<number, Unobservable>;
   /** The solid arrows that are read as replies, by message index. */
   readonly solidReplies?: readonly number[];
+  /** The calls whose reply arrows are read as stream messages, by message index. */
+  readonly streamedCalls?: readonly number[];
   readonly losses: readonly string[];
 }
 
@@ -55,7 +58,8 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
   ]);
   const observable = removeMessages(original, unobservable);
   const solidReplies = spans === null ? new Map<number, number>() : findSolidReplies(observable, spans);
-  const contract = withSolidReplies(observable, solidReplies);
+  const streamed = spans === null ? new Map<number, number>() : findStreamedReplies(observable, spans);
+  const contract = withStreamedReplies(withSolidReplies(observable, solidReplies), streamed);
   const shape = seen?.hasTraceIds === true ? shapeOf(contract, seen, hasSpans) : 'flow';
   const isKeyedByTrace = shape !== 'flow' && !hasDeclaredKey;
   return {
@@ -67,6 +71,7 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
     spans,
     unobservable,
     solidReplies: [...solidReplies.keys()],
+    streamedCalls: [...streamed.values()],
     losses,
   };
 }

@@ -79,11 +79,19 @@ function labelTest(spellings: NonNullable<Matcher['also']>): LabelTest {
 function requestTest(template: UrlTemplate, text: string): ContentTest {
   const match = (request: RequestLine | null): Values | null =>
     request === null ? null : matchTemplate(template, request.method, request.path, request.query);
+  const isGeneric =
+    template.method === 'GET' &&
+    template.segments.length > 0 &&
+    template.segments.every(
+      (segment) => segment.kind === 'capture' || (segment.kind === 'any' && segment.parts === undefined),
+    );
   const isRequest = (label: string): boolean =>
     label.startsWith(`${template.method} /`) &&
     match({ method: template.method, path: label.slice(template.method.length + 1), query: null }) !== null;
   return (event) => {
     if (event.span?.convention !== undefined && namesOtherOperation(text, event)) return null;
+    // `GET /{code}` does not draw the request for `/favicon.ico`.
+    if (isGeneric && event.span?.isExchange === true && event.span.isHousekeeping === true) return null;
     const captures = match(requestOf(event));
     if (captures !== null) return captures;
     if (event.label === text) return NOTHING_CAPTURED;

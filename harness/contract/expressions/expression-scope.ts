@@ -50,12 +50,33 @@ export const isLargeInteger = (value: unknown): boolean =>
 /** The list that an attribute holds as JSON text, or the map of the attributes under a prefix, or else the plain value. */
 export function collectionOf(scope: ExpressionScope, name: string, value: ExpressionValue | undefined): unknown {
   if (value === undefined) return attributesUnder(scope, `${name}.`);
+  if (value === OBJECT || value === LIST) return bodyPartOf(scope, name, value);
   if (typeof value !== 'string' || !value.startsWith('[')) return toCelValue(value);
   try {
     return JSON.parse(value, (_key, element: unknown) => toCelValue(element));
   } catch {
     return value;
   }
+}
+
+/** The attribute of an object or a list in an HTTP body. Its fields and elements are the attributes below it. */
+const [OBJECT, LIST] = ['{…}', '[…]'];
+
+function bodyPartOf({ attributes = {} }: ExpressionScope, root: string, marker: string): unknown {
+  const create = (value: unknown): unknown => (value === OBJECT ? new Map() : value === LIST ? [] : toCelValue(value));
+  const parts = new Map([[root, create(marker)]]);
+  // Sorting by length puts parents first.
+  const names = Object.keys(attributes).filter((name) => name.startsWith(`${root}.`));
+  for (const name of names.sort((one, other) => one.length - other.length)) {
+    // A key may itself contain dots.
+    let dot = name.lastIndexOf('.');
+    while (dot > root.length && typeof parts.get(name.slice(0, dot)) !== 'object') dot = name.lastIndexOf('.', dot - 1);
+    const [parent, key, part] = [parts.get(name.slice(0, dot)), name.slice(dot + 1), create(attributes[name])];
+    parts.set(name, part);
+    if (isBranch(parent)) parent.set(key, part);
+    else if (Array.isArray(parent) && Number(key) < names.length) parent[Number(key)] = part;
+  }
+  return parts.get(root);
 }
 
 type Branch = Map<string, unknown>;

@@ -16,6 +16,15 @@ export type NodeOf<Op extends ASTNode['op']> = Extract<ASTNode, { readonly op: O
 /** Methods whose first argument declares a variable. */
 export const MACROS: ReadonlySet<string> = new Set(['all', 'exists', 'exists_one', 'map', 'filter']);
 
+/**
+ * In `http.request.header.x-request-id`, a hyphen belongs to the name. Header names are lowercase, so a capital letter can
+ * stand for it, which keeps all offsets.
+ */
+const STRING_OR_HEADER =
+  /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|\bhttp\.(?:request|response)\.header\.[a-z\d_]+(?:-[a-z\d_]+)+/gu;
+const HYPHEN = 'Q';
+const withoutHyphens = (text: string): string => (text.startsWith('http') ? text.replaceAll('-', HYPHEN) : text);
+
 let parser: Environment | undefined;
 
 /** Parses a CEL expression without checking its types. */
@@ -23,7 +32,7 @@ export function parseExpression(cel: string): ASTNode | ExpressionError {
   if (cel.length > LENGTH_MAX) return { error: `longer than ${LENGTH_MAX} characters`, offset: 0 };
   parser ??= new Environment({ unlistedVariablesAreDyn: true, limits: LIMITS });
   try {
-    return parser.parse(cel).ast;
+    return parser.parse(cel.replace(STRING_OR_HEADER, withoutHyphens)).ast;
   } catch (error) {
     if (error instanceof ParseError) return { error: error.summary, offset: error.range?.start ?? 0 };
     throw error;
@@ -36,7 +45,9 @@ export function nameOf(node: ASTNode): string | undefined {
   if (node.op !== '.' && node.op !== '[]') return undefined;
   const key = node.op === '.' ? node.args[1] : stringLiteralOf(node.args[1]);
   const parent = nameOf(node.args[0]);
-  return parent === undefined || key === undefined ? undefined : `${parent}.${key}`;
+  if (parent === undefined || key === undefined) return undefined;
+  const isHeader = node.op === '.' && /^http\.(?:request|response)\.header$/u.test(parent);
+  return `${parent}.${isHeader ? key.replaceAll(HYPHEN, '-') : key}`;
 }
 
 /** The value of a string literal. Undefined for any other node. */

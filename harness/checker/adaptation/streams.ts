@@ -1,0 +1,72 @@
+/** Lets dashed arrows stand for server-sent events and WebSocket messages. */
+import type { Contract, ContractMessage } from '../../contract/index.ts';
+import { isUnsuccessful } from '../matching/outcome.ts';
+import { statusFits } from '../matching/status.ts';
+import { asStreamMessage } from './arrow-index.ts';
+import type { Batch, Draft } from './batch.ts';
+import type { Observations } from './observations.ts';
+
+/**
+ * A dashed arrow after a request compiles to its reply. If that request opens a stream or is sent on one, and any stream
+ * message matches the arrow, the arrow stands for such a message in every instance. Returns the call of each such arrow.
+ */
+export function findStreamedReplies({ messages }: Contract, seen: Observations): ReadonlyMap<number, number> {
+  return new Map(
+    messages.flatMap(({ index, replyOf }) =>
+      replyOf !== undefined && seen.streamed.has(index) && seen.streamed.has(replyOf) ? [[index, replyOf]] : [],
+    ),
+  );
+}
+
+/** Returns the contract with these reply arrows compiled as one-way messages. */
+export function withStreamedReplies(contract: Contract, callOf: ReadonlyMap<number, number>): Contract {
+  if (callOf.size === 0) return contract;
+  const messages = contract.messages.map((message): ContractMessage => {
+    if (!callOf.has(message.entry?.of ?? message.index)) return message;
+    const send = { ...message, kind: 'send' as const, match: asStreamMessage(message.match) };
+    delete send.replyOf;
+    return send;
+  });
+  return { ...contract, messages };
+}
+
+/** If the dashed arrows after a request are its stream's messages, its successful HTTP response has no arrow. */
+export function excludeStreamHeaders({ plan: { streamedCalls = [] } }: Batch, drafts: readonly Draft[]): void {
+  if (streamedCalls.length === 0) return;
+  for (const draft of drafts) {
+    const { event, cause } = draft;
+    if (event.kind !== 'reply' || isUnsuccessful(event)) continue;
+    if (cause?.event.span.stream !== 'opening' || !cause.messages.some(({ index }) => streamedCalls.includes(index)))
+      continue;
+    if (draft.messages.some(({ match }) => statusFits(match, event))) continue;
+    event.isOutOfScope = true;
+    draft.messages = [];
+  }
+}
+
+/**
+ * A stream is answered when its headers arrive. If none of its messages is drawn, its reply arrow may stand for all of it,
+ * so the reply moves behind the calls that are drawn inside the request. Returns whether a reply moved.
+ */
+export function delayStreamReplies(drafts: readonly Draft[]): boolean {
+  if (!drafts.some(({ event }) => event.span.stream === 'opening')) return false;
+  const [lastMs, drawn] = [new Map<Draft | undefined, number>(), new Set<Draft | undefined>()];
+  for (const { event, cause, messages, returnedMs } of drafts) {
+    if (event.kind === 'reply' || messages.length === 0) continue;
+    if (event.span.stream === 'message') drawn.add(cause);
+    else if (messages.some(({ match: { inside } }) => inside.kind === 'caller' && inside.call !== null))
+      lastMs.set(cause, Math.max(lastMs.get(cause) ?? -Infinity, returnedMs ?? event.span.sender.tickMs));
+  }
+  let isChanged = false;
+  for (const { event, cause } of drafts) {
+    const { sender, receiver } = event.span;
+    const tickMs = (lastMs.get(cause) ?? -Infinity) + INSTANT_MS;
+    if (event.kind !== 'reply' || cause?.event.span.stream !== 'opening' || drawn.has(cause) || tickMs <= sender.tickMs)
+      continue;
+    event.span = { ...event.span, sender: { ...sender, tickMs }, receiver: { ...receiver, tickMs } };
+    isChanged = true;
+  }
+  return isChanged;
+}
+
+const INSTANT_MS = 0.001;
