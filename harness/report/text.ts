@@ -36,6 +36,7 @@ import {
   VIOLATION_WORDS,
 } from './summary.ts';
 import type { ReportInput } from './types.ts';
+import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from './undrawn-writes.ts';
 
 /** The number of instances shown in full. The rest are only named. */
 const EXAMPLES_MAX = 3;
@@ -161,7 +162,7 @@ function coverage(spec: SpecVerdict): readonly string[] {
 function failures(spec: SpecVerdict, paint: Paint): readonly string[] {
   const causes = causesOf(spec);
   if (spec.waiver !== undefined) return [printable(waiverText(spec.waiver)), ...causeLines(spec, causes)];
-  if (spec.outcome === 'conforms') return [];
+  if (spec.outcome === 'conforms') return undrawnWrites(spec);
   const failing = failingInstances(spec);
   // An example of each cause says more than three examples of the first.
   const examples = new Set(
@@ -191,6 +192,16 @@ function restLine(rest: readonly InstanceVerdict[]): readonly string[] {
   const names = rest.slice(0, NAMED_MAX).map((instance) => printable(instanceName(instance)));
   const more = rest.length > NAMED_MAX ? `, and ${rest.length - NAMED_MAX} more` : '';
   return ['', `and ${counted(rest.length, 'more instance')} did not conform: ${names.join(', ')}${more}`];
+}
+
+function undrawnWrites(spec: SpecVerdict): readonly string[] {
+  const { writes, more } = undrawnWritesOf(spec, NAMED_MAX);
+  if (writes.length === 0) return [];
+  const rows = writes.map(
+    (write) =>
+      `  ${String(write.events).padStart(6)} × ${printable(`${writeText(write)}   first in ${firstPlaceText(write)}`)}`,
+  );
+  return [`undrawn writes (${UNDRAWN_WRITES_HINT}):`, ...rows, ...(more === 0 ? [] : [`  and ${more} more`])];
 }
 
 function unmatched(spec: SpecVerdict): readonly string[] {

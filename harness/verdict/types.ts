@@ -22,7 +22,7 @@ export type ViolationKind =
   | 'wrong-status'
   /** A placeholder has another value than it had in `mustFollow`. */
   | 'wrong-value'
-  /** With `closed: true`, a message between participants of the diagram matches no arrow. */
+  /** With `closed`, a message between participants of the diagram matches no arrow. */
   | 'not-drawn'
   /** The document's topology does not connect the sender and the receiver. */
   | 'no-such-connection'
@@ -152,6 +152,13 @@ export interface UnmatchedTraffic {
   readonly events: number;
 }
 
+/** A write that no arrow matches. `from` and `to` are the diagram's names, and `label` has placeholders for IDs. */
+export interface UndrawnWrite extends UnmatchedTraffic {
+  readonly kind: 'call' | 'async';
+  /** Where it first occurred. */
+  readonly first: { readonly source: string; readonly line: number; readonly traceId?: string };
+}
+
 /**
  * How much of the diagram the trace exercised: arrows, branches, and zero, one or several iterations of each loop.
  * Parts that cannot be observed are not counted.
@@ -219,6 +226,10 @@ export interface SpecVerdict {
   };
   /** Traffic between drawn participants that matched no arrow, most frequent first, at most 20 rows. */
   readonly unmatched: readonly UnmatchedTraffic[];
+  /** The writes among that traffic, if there are any: most frequent first, at most 100 rows. */
+  readonly undrawnWrites?: readonly UndrawnWrite[];
+  /** The number of further rows that were left out. */
+  readonly undrawnWritesOmitted?: number;
   /** Warnings and notes, for example about unused binding entries or events without a key. */
   readonly remarks: readonly string[];
   /** How many notes in `remarks` report that something was guessed or not checked. */

@@ -1,5 +1,6 @@
 import type { ContractMessage } from '../../contract/index.ts';
-import type { SourcedEvent, SpanEvent } from '../../trace/index.ts';
+import type { SourcedEvent, SpanEvent, TraceEvent } from '../../trace/index.ts';
+import type { ScopedEvent } from '../matching/match-result.ts';
 import type { Warnings } from '../summary/counted.ts';
 import type { CheckPlan } from './plan.ts';
 
@@ -13,9 +14,11 @@ export interface Batch {
   readonly gaps: Map<string | undefined, string>;
 }
 
+type Marks = Exclude<keyof ScopedEvent, keyof TraceEvent>;
+
 /** A copy of a span event that is being adapted to one contract. */
 export interface Draft extends SpanEvent {
-  readonly event: SpanEvent['event'] & { isOutOfScope?: boolean };
+  readonly event: SpanEvent['event'] & { -readonly [Mark in Marks]?: ScopedEvent[Mark] & {} };
   readonly original: SourcedEvent;
   /** Its parent or, for a reply, its call. */
   readonly cause: Draft | undefined;

@@ -1,7 +1,9 @@
 /** Keys under which plans and verdicts are cached. Add a field of `SpanFacts` here when planning or matching starts to read it. */
+import { effectOf } from '../../conventions/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import type { ScopedEvent } from '../matching/matcher.ts';
 import type { ArrowIndex } from './arrow-index.ts';
+import { isBareAddress, isUnreachable } from './participants.ts';
 
 /** Equal for fitted events that `planCheck` cannot tell apart. Names count only as far as the diagram uses them. */
 export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
@@ -10,25 +12,32 @@ export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
   const nameOf = (name: string): string => (arrows.lifelinesNamed(name).length > 0 ? name : '?');
   const known = (name: string): string | null => (nameOf(name) === name ? name : null);
   const messages = arrows
-    .matching(event, point === 'receive' ? null : known(from), known(to))
+    .matching(event, point === 'receive' ? null : known(from), span?.receiver.aliases === undefined ? known(to) : null)
     .map(({ index }) => index);
   const key = `${nameOf(from)}>${nameOf(to)} ${kind} ${point} ${parent === undefined} ${traceId === undefined} ${messages.join()}`;
   if (span === undefined) return key;
   const aliases = [span.sender, span.receiver].map((end) => end.aliases?.map(nameOf).join() ?? '-');
-  return `${key} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
+  const address = span.receiver.aliases !== undefined && [isBareAddress(event), isUnreachable(event)].join();
+  return `${key} ${address} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
 }
 
 /** What matching reads of a span event besides the fields of the trace format. */
-export const matchingKeyOf = ({ span, isOutOfScope }: ScopedEvent): string =>
-  span === undefined
-    ? ''
-    : JSON.stringify([
-        span.convention ?? span.protocol,
-        span.failed,
-        span.noResponse,
-        span.isHousekeeping,
-        isOutOfScope,
-        span.labels,
-        span.sender.aliases,
-        span.receiver.aliases,
-      ]);
+export function matchingKeyOf(event: ScopedEvent): string {
+  const { span, isOutOfScope, write, recorded } = event;
+  if (span === undefined) return '';
+  return JSON.stringify([
+    span.convention ?? span.protocol,
+    span.failed,
+    span.noResponse,
+    span.isHousekeeping,
+    span.gap,
+    effectOf(event),
+    isOutOfScope,
+    write,
+    recorded,
+    span.proxies,
+    span.labels,
+    span.sender.aliases,
+    span.receiver.aliases,
+  ]);
+}

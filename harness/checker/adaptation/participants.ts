@@ -1,6 +1,6 @@
 /** Decides which lifeline stands for a participant that recorded no spans. */
 import type { ContractMessage } from '../../contract/index.ts';
-import { conventionOf } from '../../conventions/index.ts';
+import { conventionOf, grpcStatusOf } from '../../conventions/index.ts';
 import type { SourcedEvent, SpanEnd, SpanFacts, TraceEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 
@@ -53,22 +53,69 @@ export function resolveParticipants(
       : aliases?.find((alias) =>
           index.lifelinesNamed(alias).some((one) => isService || !presence.instrumented.has(one)),
         );
-  const [from, to] = [nameOf(event.from, span.sender), nameOf(event.to, span.receiver)];
+  const from = nameOf(event.from, span.sender);
+  const to = preferMapped(index, event, from, nameOf(event.to, span.receiver));
   if (from !== undefined && to === undefined && span.receiver.aliases !== undefined && peerNaming !== 'exact') {
     const lifelines = endsOf(index.matching(event, from, null).filter(hasContent), 'to');
-    const unknown = lifelines.filter((one) => isUnknown(index, presence, one));
+    const unknown = lifelines.filter((one) => isUnknown(index, presence, one) && mayBe(index, one, event));
     // A call to a bare address may have reached an instrumented service whose span was lost.
     const isAnonymous = isService && (peerNaming === 'logical' || span.receiver.aliases.length === 0);
-    const assumed = unknown.length > 0 || !isAnonymous ? unknown : lifelines;
+    const others = lifelines.filter((one) => presence.instrumented.has(one) || mayBe(index, one, event));
+    const assumed = unknown.length > 0 || !isAnonymous ? unknown : others;
     return { from, to: tracedName(index, assumed[0]) ?? event.to, assumed };
   }
   if (from !== undefined || to === undefined) return { from: from ?? event.from, to: to ?? event.to };
   if (peer === 'broker' && span.sender.aliases !== undefined) {
-    const assumed = endsOf(index.matching(event, null, to), 'from').filter((one) => isUnknown(index, presence, one));
+    const assumed = endsOf(index.matching(event, null, to), 'from').filter(
+      (one) => isUnknown(index, presence, one) && !isMapped(index, one),
+    );
     return { from: tracedName(index, assumed[0]) ?? event.from, to, assumed };
   }
   const isRoot = event.parent === undefined && (span.receiver.aliases === undefined || peer === 'broker');
-  return { from: (isRoot ? tracedName(index, callerOf(index, presence, event, to)) : undefined) ?? event.from, to };
+  const caller = isRoot ? callerOf(index, presence, event, to) : undefined;
+  const isOther = span.sender.aliases === undefined && caller !== undefined && isMapped(index, caller);
+  return { from: (isOther ? undefined : tracedName(index, caller)) ?? event.from, to };
+}
+
+const isMapped = ({ contract }: ArrowIndex, lifeline: number): boolean =>
+  contract.lifelines[lifeline]?.isMapped === true;
+
+/** A peer may have the names of two participants. If only the one that the binding maps has an arrow, it is that one. */
+function preferMapped(
+  index: ArrowIndex,
+  event: TraceEvent,
+  from: string | undefined,
+  to: string | undefined,
+): string | undefined {
+  if (from === undefined || to === undefined) return to;
+  const hasArrow = (name: string): boolean => index.matching(event, from, name).length > 0;
+  const mapped = event.span?.receiver.aliases?.find(
+    (alias) => alias !== to && index.lifelinesNamed(alias).some((one) => isMapped(index, one)) && hasArrow(alias),
+  );
+  return mapped === undefined || hasArrow(to) ? to : mapped;
+}
+
+const ADDRESS = /^(?:localhost|[\d.]+|\[?[\da-f]*:[\da-f:]*\]?)(?::(\d+))?$/iu;
+/** Operating systems assign ports from this number on, anew in each run. */
+const EPHEMERAL_PORTS_FROM = 32_768;
+
+/** Whether the receiver of a span event has an address but no host name. */
+export const isBareAddress = ({ to, span }: TraceEvent): boolean => ADDRESS.test(span?.receiver.aliases?.at(-1) ?? to);
+
+/** Whether nothing answered at such an address, so that no span can name the service that should have. */
+export const isUnreachable = (event: TraceEvent): boolean => isBareAddress(event) && hasNoAnswer(event);
+
+const GRPC_UNAVAILABLE = 14;
+
+const hasNoAnswer = ({ span, attributes = {} }: TraceEvent): boolean =>
+  conventionOf(span).hasNoReply?.(attributes) === true || grpcStatusOf(attributes) === GRPC_UNAVAILABLE;
+
+/** Whether a peer with other names may be this lifeline. A guess never overrides `participants`. */
+function mayBe(index: ArrowIndex, lifeline: number, event: TraceEvent): boolean {
+  if (!isMapped(index, lifeline)) return true;
+  const names = index.contract.lifelines[lifeline]?.traced.map(({ name }) => name) ?? [];
+  if (names.some((name) => Number(ADDRESS.exec(name)?.[1]) >= EPHEMERAL_PORTS_FROM)) return isBareAddress(event);
+  return isUnreachable(event) && names.some((name) => !/[.:]/u.test(name));
 }
 
 /** The caller of a root request is the lifeline without spans that sends it in the diagram. */

@@ -60,6 +60,8 @@ function copyOf(event: TraceEvent, span: SpanFacts): Draft['event'] {
     attributes,
     span,
     isOutOfScope: undefined,
+    write: undefined,
+    recorded: undefined,
   };
   // The checker treats an undefined field like an absent one.
   return copy as Pick<typeof copy, 'seq' | 'from' | 'to' | 'kind' | 'label' | 'span'>;
@@ -68,6 +70,10 @@ function copyOf(event: TraceEvent, span: SpanFacts): Draft['event'] {
 function renameRequest(index: ArrowIndex, presence: Presence, draft: Draft): void {
   const { event } = draft;
   const { from, to, assumed } = resolveParticipants(index, presence, event, event.span);
+  const { from: sender, to: receiver } = draft.original.event;
+  // What a tool sends from its own lifeline does not count as sent by its process.
+  const isOwn = event.span.within === undefined && sender !== receiver;
+  if (isOwn && (sender !== from || receiver !== to)) event.recorded = { from: sender, to: receiver };
   event.from = from;
   event.to = to;
   draft.assumed = assumed;

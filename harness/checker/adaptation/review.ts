@@ -33,6 +33,7 @@ export function reviewFindings(prepared: Prepared, findings: Findings): Findings
     return instance.outcome === 'violates' ? reviewFailure(prepared, instance, eventsOf(instance)) : instance;
   });
   if (findings.inside.length > 0) warnOfPlan(prepared);
+  warnOfRepeatedWrites(prepared, findings.inside);
   return { ...findings, instances, counted: [...(findings.counted ?? []), ...warnings.list] };
 }
 
@@ -181,6 +182,18 @@ function warnOfPlan({ plan, warnings }: Prepared): void {
       fix: 'it needs trace IDs and a diagram with one entry request',
       isUnchecked: false,
     });
+}
+
+function warnOfRepeatedWrites({ plan: { contract }, warnings }: Prepared, events: readonly MatchedEvent[]): void {
+  for (const { rules, sourced } of events) {
+    if (rules?.repeatedWrite?.isCertain !== false) continue;
+    const [write, call] = [rules.repeatedWrite.message, rules.repeatedWrite.call].map((one) =>
+      messageText(contract, one),
+    );
+    const key = `${write} succeeded in two attempts of ${call}, and may have been repeated for the same item`;
+    const fix = 'if that is harmless, set `idempotent: true` for this arrow in the binding';
+    warnings.add({ key, fix, isUnchecked: true }, sourced);
+  }
 }
 
 const unawaitedText = (contract: Contract, { callMessage, replyMessage }: Unawaited): string =>

@@ -8,6 +8,7 @@ import { maxOccurrences } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';
 import { messageText } from '../summary/arrow-names.ts';
 import { arrowIndexOf } from './arrow-index.ts';
+import { firstListedAttempts, nextAttempts } from './attempts.ts';
 import type { Batch, Draft } from './batch.ts';
 import { undrawnReplies } from './undrawn-replies.ts';
 
@@ -24,12 +25,13 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
     drafts.find(isEntry) ??
     drafts.find(isOpening) ??
     (mayStart ? roots.find(({ messages }) => messages.length > 0) : undefined);
-  const isSplit = shape === 'tree' && first?.messages.every(({ retry }) => retry === undefined) === true;
+  const next = nextAttempts(contract, drafts);
+  const firstAttempts = firstListedAttempts(next, drafts);
   let count = 0;
   for (const draft of drafts) {
     const { cause, event, messages } = draft;
     if (cause?.entry !== undefined) draft.entry = cause.entry;
-    else if (isEntry(draft)) draft.entry = isSplit ? draft : first;
+    else if (isEntry(draft)) draft.entry = shape === 'tree' ? (firstAttempts.get(draft) ?? draft) : first;
     else if (cause === undefined && isOrphan(draft)) draft.entry = first;
     else if (messages.length > 0 && (cause === undefined || cause === first?.cause || shape !== 'tree'))
       draft.entry = first;
@@ -40,7 +42,10 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
   undrawnReplies(batch, drafts).forEach(exclude);
   const excluded = new Set(
     drafts
-      .filter((draft) => draft.cause !== undefined && draft.cause === draft.entry && isExcludedByStatus(batch, draft))
+      .filter(
+        ({ cause, entry }) => cause !== undefined && (firstAttempts.get(cause) ?? cause) === entry && !next.has(cause),
+      )
+      .filter((draft) => isExcludedByStatus(batch, draft))
       .map(({ entry }) => entry),
   );
   const shared = drafts.find(({ entry, messages }) => entry === undefined && messages.length > 0);

@@ -8,6 +8,7 @@ import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { stepTerm, type End, type Machine } from '../automaton/step.ts';
 import { groupBy } from '../base/group-by.ts';
 import { perContract } from '../matching/per-contract.ts';
+import { attemptsOf, nextAttempts } from './attempts.ts';
 import type { Batch, Draft } from './batch.ts';
 import { matchedEnds, type MatchedEnd } from './matched-ends.ts';
 
@@ -28,15 +29,38 @@ const machines = new WeakMap<Contract, Machine>();
 export function resequence(batch: Batch, drafts: readonly Draft[]): Draft[] {
   const byEvent = new Map<SourcedEvent, Draft>(drafts.map((draft) => [draft, draft]));
   const [sends, receipts] = [new Map<SourcedEvent, number>(), new Map<SourcedEvent, number>()];
-  for (const ends of groupBy(matchedEnds(drafts), ({ draft }) => draft.event.traceId).values())
+  const next = nextAttempts(batch.plan.contract, drafts);
+  for (const ends of groupBy(
+    matchedEnds(withoutFailedAttempts(drafts, next)),
+    ({ draft }) => draft.event.traceId,
+  ).values())
     for (const [rank, { draft, isSend }] of orderOf(batch, ends).entries())
       (isSend ? sends : receipts).set(draft, rank - ends.length);
   // Unmatched ends go first, because they may be the causes of matched ones.
   const rankOf = ({ sourced, isReceipt }: EventEnd): number =>
     (isReceipt ? receipts : sends).get(sourced) ?? byEvent.get(sourced)?.messages[0]?.index ?? -Infinity;
+  // A failed attempt ended before the next one began, even in the same millisecond.
+  const replies = new Map(next.size === 0 ? [] : drafts.map((one) => [one.event.kind === 'reply' && one.cause, one]));
+  for (const attempts of attemptsOf(next)) {
+    const last = attempts.pop();
+    if (last === undefined) continue;
+    const end = rankOf({ sourced: last, isReceipt: false, at: last.event.span.sender });
+    attempts.forEach((attempt, at) => {
+      sends.set(attempt, end - 1 + (at + 0.25) / attempts.length);
+      receipts.set(replies.get(attempt) ?? attempt, end - 1 + (at + 0.75) / attempts.length);
+    });
+  }
   return sequenceEvents(drafts, drafts[0]?.event.seq ?? 1, (one, other) => rankOf(one) < rankOf(other)).flatMap(
     (one) => byEvent.get(one) ?? [],
   );
+}
+
+/** The diagram shows one attempt, so the search leaves out the others and what they caused. */
+function withoutFailedAttempts(drafts: readonly Draft[], next: ReadonlyMap<Draft, Draft>): readonly Draft[] {
+  if (next.size === 0) return drafts;
+  const failed = new Set<Draft | undefined>(next.keys());
+  for (const draft of drafts) if (failed.has(draft.cause)) failed.add(draft);
+  return drafts.filter((draft) => !failed.has(draft));
 }
 
 /** The ends of one trace, starting with the longest prefix that the diagram allows. Empty if each event has only one place in the diagram. */

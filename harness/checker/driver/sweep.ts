@@ -77,8 +77,7 @@ export class Sweep {
 
   result(): PartitionResult {
     this.#addReuses();
-    const { partitions, context } = this.#checker;
-    addTraceTables(this.#builder, partitions, context, this.#isUnmatched);
+    addTraceTables(this.#builder, this.#checker.input.plan.contract, this.#checker, this.#isUnmatched);
     return this.#builder.build();
   }
 

@@ -19,9 +19,14 @@ export interface MatchResult {
   readonly isLate?: true;
 }
 
-/** An event that may be marked as part of a request that the diagram does not describe. */
+/** An event with the marks that adapting it to a contract may add. */
 export interface ScopedEvent extends TraceEvent {
+  /** It is part of a request that the diagram does not describe. */
   readonly isOutOfScope?: boolean;
+  /** The spans show that this write was taken back, or that repeating it is harmless. */
+  readonly write?: 'undone' | 'repeatable';
+  /** The participants as the span recorded them, if they were renamed or left out. */
+  readonly recorded?: { readonly from: string; readonly to: string };
 }
 
 /** An event with its index in the trace and its match result. */

@@ -1,6 +1,13 @@
 import { foldName, type EventPattern, type Selector } from '../../contract/index.ts';
-import type { SpanEnd, TraceEvent } from '../../trace/index.ts';
-import { compileSelector, contentOf, matchesAny, type CompiledSelector, type Values } from './matcher.ts';
+import type { TraceEvent } from '../../trace/index.ts';
+import {
+  compileSelector,
+  contentOf,
+  matchesAny,
+  type CompiledSelector,
+  type ScopedEvent,
+  type Values,
+} from './matcher.ts';
 
 /** Matches the event pattern of a rule such as `forbid`. */
 export class EventMatcher {
@@ -8,8 +15,11 @@ export class EventMatcher {
   readonly #to: readonly CompiledSelector[] | null;
   readonly #isReply: boolean | null;
   readonly #content: (event: TraceEvent) => Values | null;
+  readonly #seesRecorded: boolean;
 
-  constructor({ from, to, isReply, match }: EventPattern) {
+  /** With `seesRecorded`, a participant also matches under its recorded name, and so does a proxy that was left out. */
+  constructor({ from, to, isReply, match }: EventPattern, { seesRecorded = false } = {}) {
+    this.#seesRecorded = seesRecorded;
     const compiled = (selectors: readonly Selector[] | null): readonly CompiledSelector[] | null =>
       selectors === null ? null : selectors.map(compileSelector);
     this.#from = compiled(from);
@@ -21,19 +31,18 @@ export class EventMatcher {
   /** The captured values, or null if the event does not match. */
   match(event: TraceEvent): Values | null {
     if (this.#isReply !== null && this.#isReply !== (event.kind === 'reply')) return null;
-    if (!isAt(this.#from, event.from, event.span?.sender, event)) return null;
-    if (!isAt(this.#to, event.to, event.span?.receiver, event)) return null;
-    return this.#content(event);
+    return this.#isAt(this.#from, 'from', event) && this.#isAt(this.#to, 'to', event) ? this.#content(event) : null;
   }
-}
 
-/** A peer without spans also matches under its aliases, so that a rule may say either `Postgres` or `postgresql`. */
-function isAt(
-  selectors: readonly CompiledSelector[] | null,
-  name: string,
-  end: SpanEnd | undefined,
-  event: TraceEvent,
-): boolean {
-  if (selectors === null || matchesAny(selectors, foldName(name), event)) return true;
-  return end?.aliases?.some((alias) => matchesAny(selectors, foldName(alias), event)) === true;
+  /** A peer without spans also matches under its aliases, so that a rule may say either `Postgres` or `postgresql`. */
+  #isAt(selectors: readonly CompiledSelector[] | null, end: 'from' | 'to', event: ScopedEvent): boolean {
+    const isNamed = (name: string): boolean => selectors === null || matchesAny(selectors, foldName(name), event);
+    if (isNamed(event[end])) return true;
+    const { span, recorded } = event;
+    if ((end === 'from' ? span?.sender : span?.receiver)?.aliases?.some(isNamed) === true) return true;
+    return (
+      this.#seesRecorded &&
+      ((recorded !== undefined && isNamed(recorded[end])) || span?.proxies?.some(isNamed) === true)
+    );
+  }
 }

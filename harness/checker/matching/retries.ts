@@ -1,7 +1,13 @@
+/** Finds the attempts of each retried call, and reduces them to one call. */
 import type { Contract } from '../../contract/index.ts';
-import type { SourcedEvent } from '../../trace/index.ts';
-import { statusOf, type MatchedEvent } from './matcher.ts';
+import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { AttemptMerger } from './attempts.ts';
+import { attributeOf } from './content.ts';
+import type { MatchedEvent, MatchResult } from './match-result.ts';
+import { operationsOf, type Operation } from './operations.ts';
+import { outcomeOf } from './outcome.ts';
 import { NO_RULES } from './rule-match.ts';
+import { statusOf } from './status.ts';
 
 /** The event indexes of the attempts of one call, in order. */
 interface Chain {
@@ -9,54 +15,125 @@ interface Chain {
   readonly attempts: number[];
 }
 
+/** Whether any call of the contract may be retried. */
+export const allowsRetries = ({ messages }: Contract): boolean => messages.some(({ retry }) => retry !== undefined);
+
 /**
- * Keeps only the last attempt of each retried call, removing earlier attempts with their replies and descendants. An
- * attempt may be retried after no reply or a retryable status.
+ * Replaces the attempts of each retried call with one call. An event that is left out stays only if it breaks a rule.
+ * `callOf` maps the index of each reply to that of its call.
  */
 export function withoutRetried(
   contract: Contract,
-  matchedEvent: readonly MatchedEvent[],
+  matched: readonly MatchedEvent[],
   trace: readonly SourcedEvent[],
   callOf: ReadonlyMap<number, number>,
 ): readonly MatchedEvent[] {
-  if (!contract.messages.some(({ retry }) => retry !== undefined)) return matchedEvent;
-  const replyOf = new Map<number, number>();
-  callOf.forEach((call, reply) => replyOf.set(call, reply));
-  const chains = chainsOf(contract, matchedEvent, trace, replyOf);
+  if (!allowsRetries(contract)) return matched;
+  const replyOf = new Map([...callOf].map(([reply, call]) => [call, reply]));
+  const chains = chainsOf(contract, matched, trace, replyOf).filter(({ attempts }) => attempts.length > 1);
+  if (chains.length === 0) return matched;
+  const operations = operationsOf(contract, matched, trace, callOf);
+  const merger = new AttemptMerger(contract);
   const excess = new Map<number, number>();
-  const dropped = new Set<number>();
-  for (const { message, attempts } of chains) {
-    for (const attempt of attempts.slice(0, -1)) dropped.add(attempt);
-    const last = attempts.at(-1);
-    const max = contract.messages[message]?.retry?.max ?? 0;
-    if (last !== undefined && attempts.length - 1 > max) excess.set(last, message);
+  // A nested chain starts later than the attempt around it, and must be merged first.
+  for (const { message, attempts } of chains.toReversed()) {
+    if (attempts.length - 1 > (contract.messages[message]?.retry?.max ?? 0)) excess.set(attempts.at(-1) ?? -1, message);
+    mergeChain(
+      merger,
+      attempts.flatMap((index) => operations.get(index) ?? []),
+    );
   }
-  if (dropped.size === 0) return matchedEvent;
-  const gone = withDescendants(dropped, trace, callOf);
-  return matchedEvent
-    .filter(({ index }) => !gone.has(index))
-    .map((event) => {
-      const message = excess.get(event.index);
-      return message === undefined ? event : { ...event, rules: { ...(event.rules ?? NO_RULES), excess: message } };
+  const relink = relinker(merger, trace);
+  return matched.flatMap((event) => {
+    const [message = null, repeatedWrite] = [excess.get(event.index), merger.repeats.get(event.index)];
+    const broken = (message ?? repeatedWrite) !== undefined && {
+      excess: message,
+      ...(repeatedWrite && { repeatedWrite }),
+    };
+    const heir = merger.replaced.get(event.index);
+    if (heir === undefined)
+      return relink(broken ? { ...event, rules: { ...(event.rules ?? NO_RULES), ...broken } } : event);
+    const { forbidden } = event.rules ?? NO_RULES;
+    if (!broken && forbidden.length === 0) return [];
+    const rules = { ...NO_RULES, forbidden, ...broken };
+    const { index, sourced, values } = event;
+    return relink({
+      index,
+      sourced,
+      messages: [],
+      wrongStatus: [],
+      values: new Map([...heir.values, ...values]),
+      rules,
     });
+  });
 }
+
+function mergeChain(merger: AttemptMerger, attempts: readonly Operation[]): void {
+  const [first, ...later] = attempts;
+  if (first === undefined) return;
+  const siblings = first.parent?.children.filter((one) => one === first || !later.includes(one)) ?? [];
+  // A retry may name the failed reply as its parent.
+  for (const { parent } of later) if (parent) parent.children = parent.children.filter((one) => !later.includes(one));
+  const merged = later.reduce((earlier, next) => merger.merge(earlier, next), first);
+  if (first.parent) first.parent.children = siblings.map((one) => (one === first ? merged : one));
+}
+
+/** Returns a function that points an event's links at the calls that remain. */
+function relinker(
+  { replaced, resumed }: AttemptMerger,
+  trace: readonly SourcedEvent[],
+): (event: MatchedEvent) => MatchedEvent {
+  const indexOf = (index: number): number => {
+    let found = index;
+    for (let heir = replaced.get(found); heir !== undefined; heir = replaced.get(found)) found = heir.index;
+    return found;
+  };
+  const ids = new Map([...replaced.keys()].map((index) => [trace[index]?.event.id, trace[indexOf(index)]?.event.id]));
+  ids.delete(undefined);
+  return (matched) => {
+    const { isLate, ...rest } = matched;
+    const { call, answers, sourced } = rest;
+    const [parent, replyTo] = [ids.get(sourced.event.parent), ids.get(sourced.event.replyTo)];
+    const isLinked = [call ?? -1, ...(answers ?? [])].some((one) => replaced.has(one) || resumed.has(one));
+    if (!isLinked && (parent ?? replyTo) === undefined) return matched;
+    return {
+      ...rest,
+      // A resumed call's own failed reply no longer ends it.
+      ...(isLate && !resumed.has(call ?? -1) && { isLate }),
+      ...(call !== undefined && { call: indexOf(call) }),
+      ...(answers && { answers: answers.map(indexOf) }),
+      sourced: { ...sourced, event: { ...sourced.event, ...(parent && { parent }), ...(replyTo && { replyTo }) } },
+    };
+  };
+}
+
+/** The most indistinguishable calls that are tracked as candidates for a retry. */
+const RETRY_CANDIDATES_MAX = 100;
+
+/** The state of an attempt at the time of a later one. */
+type AttemptState = 'unanswered' | 'failed' | 'open' | 'over';
 
 function chainsOf(
   contract: Contract,
-  matchedEvent: readonly MatchedEvent[],
+  matched: readonly MatchedEvent[],
   trace: readonly SourcedEvent[],
   replyOf: ReadonlyMap<number, number>,
 ): readonly Chain[] {
   const alike = new Map<string, Chain[]>();
   const chains: Chain[] = [];
-  for (const event of matchedEvent) {
+  for (const event of matched) {
     const message = event.messages.find((index) => contract.messages[index]?.retry !== undefined);
     if (message === undefined || event.sourced.event.kind !== 'call') continue;
-    const key = signatureOf(event);
+    const key = attemptKeyOf(contract, event.sourced.event, event);
     const on = contract.messages[message]?.retry?.on ?? [];
     const known = alike.get(key) ?? [];
-    const stateOf = ({ attempts }: Chain): AttemptState =>
-      attemptState(attempts.at(-1) ?? -1, event.index, { trace, replyOf, on });
+    const stateOf = ({ attempts }: Chain): AttemptState => {
+      const index = replyOf.get(attempts.at(-1) ?? -1) ?? -1;
+      const reply = trace[index]?.event;
+      if (reply === undefined) return 'unanswered';
+      if (!isRetryable(reply, on)) return 'over';
+      return index < event.index ? 'failed' : 'open';
+    };
     // Prefer an attempt that is known to have failed.
     const chain =
       known.find((one) => stateOf(one) === 'failed') ?? known.findLast((one) => stateOf(one) === 'unanswered');
@@ -71,52 +148,29 @@ function chainsOf(
   return chains;
 }
 
-/** The most indistinguishable calls that are tracked as candidates for a retry. */
-const RETRY_CANDIDATES_MAX = 100;
+/** `RESOURCE_EXHAUSTED`, `ABORTED` and `UNAVAILABLE`. */
+const HTTP_EQUIVALENTS = new Map([
+  [8, 429],
+  [10, 409],
+  [14, 503],
+]);
 
-/** The state of an attempt at the time of a later one. */
-type AttemptState = 'unanswered' | 'failed' | 'open' | 'over';
-
-function attemptState(
-  earlier: number,
-  later: number,
-  facts: {
-    readonly trace: readonly SourcedEvent[];
-    readonly replyOf: ReadonlyMap<number, number>;
-    readonly on: readonly number[];
-  },
-): AttemptState {
-  const reply = facts.replyOf.get(earlier);
-  if (reply === undefined) return 'unanswered';
-  const event = facts.trace[reply]?.event;
-  const status = event === undefined ? undefined : statusOf(event);
-  const isRetryable = status === undefined ? event?.span?.failed === true : facts.on.includes(status);
-  if (!isRetryable) return 'over';
-  return reply < later ? 'failed' : 'open';
+/** Whether a call may be retried after this reply. `on` lists the retryable statuses. */
+export function isRetryable(reply: TraceEvent, on: readonly number[]): boolean {
+  const status = statusOf(reply);
+  if (status !== undefined && (on.includes(status) || on.includes(HTTP_EQUIVALENTS.get(status) ?? -1))) return true;
+  const hasErrorStatus = status !== undefined && status !== 0 && (status < 200 || status >= 300);
+  return outcomeOf(reply) === 'no-response' || (reply.span?.failed === true && !hasErrorStatus);
 }
 
-/** Two attempts of one call have the same participants, label, request, values and enclosing call. */
-function signatureOf({ messages, values, call, sourced: { event } }: MatchedEvent): string {
-  const { from, to, label, attributes } = event;
-  const request = ['http.request.method', 'url.path', 'url.query'].map((name) =>
-    attributes !== undefined && Object.hasOwn(attributes, name) ? (attributes[name] ?? null) : null,
-  );
+/** The attributes that describe a request. */
+export const REQUEST_ATTRIBUTES: readonly string[] = ['http.request.method', 'url.path', 'url.query'];
+
+/** Equal for the attempts of one call. They share a trace, unless the call carries the key of its instance. */
+export function attemptKeyOf({ key }: Contract, event: TraceEvent, { messages, values, call }: MatchResult): string {
+  const { from, to, label, traceId } = event;
+  const request = REQUEST_ATTRIBUTES.map((name) => attributeOf(event, name));
   const known = [...values].sort(([one], [other]) => (one < other ? -1 : 1));
-  return JSON.stringify([from, to, label, request, known, messages, call ?? null]);
-}
-
-/** The calls, their descendants, and the replies to any of them. */
-function withDescendants(
-  calls: ReadonlySet<number>,
-  trace: readonly SourcedEvent[],
-  callOf: ReadonlyMap<number, number>,
-): ReadonlySet<number> {
-  const gone = new Set(calls);
-  const ids = new Set<string>();
-  trace.forEach(({ event: { id, parent } }, index) => {
-    const isServed = parent !== undefined && ids.has(parent);
-    if (isServed || gone.has(callOf.get(index) ?? -1)) gone.add(index);
-    if (gone.has(index) && id !== undefined) ids.add(id);
-  });
-  return gone;
+  const hasKey = key.length > 0 && key.every((name) => values.has(name));
+  return JSON.stringify([from, to, label, request, known, messages, call, hasKey ? null : traceId]);
 }

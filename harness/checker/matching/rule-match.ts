@@ -12,8 +12,18 @@ export interface RuleMatch {
   readonly failed: readonly number[];
   /** The message whose retry limit this event exceeds. */
   readonly excess: number | null;
+  /** Present if an earlier attempt of a retried call had made this write already. */
+  readonly repeatedWrite?: RepeatedWrite;
   /** The reply message that this event duplicates. */
   readonly second: number | null;
+}
+
+/** The messages of a repeated write, and of the retried call around it. */
+export interface RepeatedWrite {
+  readonly message: number;
+  readonly call: number;
+  /** False in a loop whose items look the same, since the retry may have continued with the next one. */
+  readonly isCertain: boolean;
 }
 
 export const NO_RULES: RuleMatch = { denied: [], forbidden: [], ends: false, failed: [], excess: null, second: null };

@@ -30,7 +30,7 @@ class Rules {
   constructor(contract: Contract) {
     const matcher = (pattern: EventPattern): EventMatcher => new EventMatcher(pattern);
     this.#only = testOf(contract.only);
-    this.#forbidden = (contract.forbidden ?? []).map(matcher);
+    this.#forbidden = (contract.forbidden ?? []).map((pattern) => new EventMatcher(pattern, { seesRecorded: true }));
     this.#ends = contract.ends === undefined ? null : matcher(contract.ends);
     this.#triggers = (contract.exceptions ?? []).flatMap(({ after }, exception) =>
       after.map((pattern) => ({ exception, matcher: matcher(pattern) })),

@@ -5,6 +5,7 @@ import { candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/
 import { statusOf } from '../matching/matcher.ts';
 import { ChildEventCounts } from '../matching/nested-calls.ts';
 import {
+  repeatedWriteText,
   retryLimitText,
   errorReplyText,
   forbiddenText,
@@ -166,8 +167,11 @@ export class Run {
       this.log.addRule(letter, 'wrong-status', message, errorReplyText(contract, message, statusOf(sourced.event)));
     if (rules.second !== null && (hasFullKey || this.#isPartOf(letter, this.assigned)))
       this.log.addRule(letter, 'repeated', rules.second, duplicateReplyText(contract, rules.second));
-    if (rules.excess !== null && (hasFullKey || this.#residual.allows(letter)))
-      this.log.addRule(letter, 'repeated', rules.excess, retryLimitText(contract, rules.excess));
+    const { excess, repeatedWrite: write } = rules;
+    if ((excess === null && write?.isCertain !== true) || !(hasFullKey || this.#residual.allows(letter))) return;
+    if (excess !== null) this.log.addRule(letter, 'repeated', excess, retryLimitText(contract, excess));
+    if (write?.isCertain === true)
+      this.log.addRule(letter, 'repeated', write.message, repeatedWriteText(contract, write));
   }
 
   /** The event is in order, but it has the wrong status, or it was received although it must be lost. */

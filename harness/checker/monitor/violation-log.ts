@@ -45,7 +45,9 @@ export class ViolationLog {
     const arrow = message === null ? null : arrowOf(this.#machine, message);
     const isErrorReply = kind === 'wrong-status' && this.#machine.contract.messages[message ?? -1]?.kind === 'reply';
     // A forbidden event replaces no arrow. An error reply replaces the same reply with a successful status.
-    const expected = kind === 'forbidden' ? [] : isErrorReply ? [arrow ?? -1] : this.#expectedArrows();
+    const isSurplus =
+      kind === 'forbidden' || (kind === 'repeated' && letter.matchedEvent.rules?.repeatedWrite !== undefined);
+    const expected = isSurplus ? [] : isErrorReply ? [arrow ?? -1] : this.#expectedArrows();
     this.violations.push({ kind, arrow, event: quote(letter.matchedEvent.sourced), mustFollow: null, expected, text });
   }
 

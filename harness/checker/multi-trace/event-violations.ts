@@ -3,7 +3,14 @@ import type { Violation } from '../../verdict/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { quote } from '../violations/excerpt.ts';
-import { retryLimitText, errorReplyText, forbiddenText, nameArrow, notLostText } from '../violations/messages.ts';
+import {
+  repeatedWriteText,
+  retryLimitText,
+  errorReplyText,
+  forbiddenText,
+  nameArrow,
+  notLostText,
+} from '../violations/messages.ts';
 
 /** Violations of the binding's rules for single events. An event in two logs is reported once if it has an ID. */
 export function ruleViolations(contract: Contract, events: readonly MatchedEvent[]): Violation[] {
@@ -21,6 +28,8 @@ export function ruleViolations(contract: Contract, events: readonly MatchedEvent
     for (const message of rules.failed)
       report('wrong-status', message, errorReplyText(contract, message, statusOf(sourced.event) ?? status));
     if (rules.excess !== null) report('repeated', rules.excess, retryLimitText(contract, rules.excess));
+    const write = rules.repeatedWrite;
+    if (write?.isCertain === true) report('repeated', write.message, repeatedWriteText(contract, write));
   }
   return [...found.values()];
 }

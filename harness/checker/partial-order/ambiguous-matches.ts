@@ -1,5 +1,5 @@
 import { foldName, type Contract, type ContractMessage } from '../../contract/index.ts';
-import { firstShownEnd, type ProvenOrder, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
+import { firstShownEnd, receiptEnd, type ProvenOrder, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { isChain } from '../automaton/letters.ts';
 import {
   callsRepliedTo,
@@ -11,6 +11,7 @@ import {
   type Candidate,
   type MatchResult,
 } from '../matching/matcher.ts';
+import { allowsRetries, attemptKeyOf, isRetryable } from '../matching/retries.ts';
 import type { Slice } from '../slicing/slices.ts';
 
 /** An event whose match depends on the order of unordered events. */
@@ -94,8 +95,10 @@ class AmbiguityAnalysis {
   readonly #byId = new Map<string, number>();
   /** Calls and replies, by caller, callee and trace ID. */
   readonly #exchanges = new Map<string, Exchange>();
-  /** The same without the trace ID, which may differ between the attempts of a retried call. */
-  readonly #attempts = new Map<string, Exchange>();
+  /** The calls that may be attempts of one call, by `attemptKeyOf`. */
+  readonly #attempts = new Map<string, number[]>();
+  /** The reply to each call, by its ID. */
+  readonly #replies = new Map<string, number>();
   /** Calls by their receiver. */
   readonly #callsTo = new Map<string, number[]>();
   /** Relay hops, by link attribute, its value, sender and receiver. */
@@ -115,16 +118,16 @@ class AmbiguityAnalysis {
     this.#order = order;
     this.#hasParents = hasParents(events);
     const links = new Set(contract.messages.flatMap(({ match }) => (match.via === undefined ? [] : [match.via.link])));
+    const hasRetries = allowsRetries(contract);
     events.forEach(({ event }, index) => {
       const { id, kind, from, to } = event;
       if (id !== undefined) this.#byId.set(id, index);
       if (kind === 'call') append(this.#callsTo, foldName(to), index);
       const [caller, callee] = kind === 'reply' ? [to, from] : [from, to];
-      if (kind === 'call' || kind === 'reply')
-        for (const exchange of [this.#exchange(caller, callee, event.traceId), this.#attemptsOf(caller, callee)]) {
-          if (kind === 'call') exchange.calls.push(index);
-          exchange.all.push(index);
-        }
+      if (kind === 'call') this.#exchange(caller, callee, event.traceId).calls.push(index);
+      if (kind === 'call' || kind === 'reply') this.#exchange(caller, callee, event.traceId).all.push(index);
+      if (event.replyTo !== undefined) this.#replies.set(event.replyTo, index);
+      if (kind === 'call' && hasRetries) append(this.#attempts, this.#attemptKey(index, event), index);
       for (const link of links) {
         const value = attributeOf(event, link);
         if (value !== undefined) append(this.#hops, hopKey(link, value, foldName(from), foldName(to)), index);
@@ -136,8 +139,9 @@ class AmbiguityAnalysis {
     return exchangeIn(this.#exchanges, `${participantsKey(from, to)} ${traceId}`);
   }
 
-  #attemptsOf(from: string, to: string): Exchange {
-    return exchangeIn(this.#attempts, participantsKey(from, to));
+  #attemptKey(index: number, event: TraceEvent): string {
+    const match = this.#matches[index];
+    return match === undefined ? '' : attemptKeyOf(this.#contract, event, match);
   }
 
   /** Why the event's match is ambiguous, or null if it is the same in every linearization. */
@@ -154,7 +158,7 @@ class AmbiguityAnalysis {
   #reasonForMessage(index: number, event: TraceEvent, message: ContractMessage): string | null {
     const { inside, via } = message.match;
     if (via !== undefined && this.#isRelayAmbiguous(index, event, message)) return RELAY_REASON;
-    if (message.retry !== undefined && this.#isRetryAmbiguous(event)) return RETRY_REASON;
+    if (message.retry !== undefined && this.#isRetryAmbiguous(index, event, message.retry.on)) return RETRY_REASON;
     const calls = callsRepliedTo(message, event);
     if (calls !== null && this.#isReplyAmbiguous(event, calls)) return REPLY_REASON;
     if (isAsReply(message, event)) return null;
@@ -169,10 +173,21 @@ class AmbiguityAnalysis {
     return calls.length > 1 && !this.#isChain(all);
   }
 
-  /** Whether the order decides which attempt is the last. */
-  #isRetryAmbiguous({ from, to }: TraceEvent): boolean {
-    const attempts = this.#attempts.get(participantsKey(from, to));
-    return attempts !== undefined && attempts.calls.length > 1 && !this.#isChain(attempts.all);
+  /** Whether the order decides if an equal call is a retry of this one. */
+  #isRetryAmbiguous(index: number, event: TraceEvent, on: readonly number[]): boolean {
+    const calls = this.#attempts.get(this.#attemptKey(index, event)) ?? [];
+    if (calls.length < 2) return false;
+    const at = this.#replies.get(event.id ?? '') ?? -1;
+    const reply = this.#events[at]?.event;
+    if (reply === undefined)
+      return !this.#isChain(calls) || !this.#isChain(this.#exchange(event.from, event.to, event.traceId).all);
+    if (!isRetryable(reply, on)) return false;
+    if (calls.length > COMPARED_MAX) return !this.#isChain(this.#exchange(event.from, event.to, event.traceId).all);
+    const [sent, received] = [this.#endOf(at), receiptEnd(at, reply)];
+    return calls.some((call) => {
+      const end = this.#endOf(call);
+      return !this.#order.isBefore(sent, end) && !this.#order.isBefore(end, received);
+    });
   }
 
   /** Whether the order decides which call the reply belongs to. */

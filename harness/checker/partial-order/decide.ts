@@ -5,7 +5,7 @@ import { PartialOrder, unorderedNeighbours } from '../automaton/letters.ts';
 import type { TransitionContext } from '../automaton/run-state.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
 import { candidatesOfEvent, type MatchResult, type MatchedEvent } from '../matching/matcher.ts';
-import type { Slice } from '../slicing/slices.ts';
+import { TRACE_KEY, type Slice } from '../slicing/slices.ts';
 import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { mayBelongTo, findAmbiguousMatches, type AmbiguousMatch } from './ambiguous-matches.ts';
@@ -121,9 +121,12 @@ function excerptAround({ slice, machine }: PartiallyOrderedInstance, events: rea
     });
 }
 
-function matchAmbiguity({ slice, order }: PartiallyOrderedInstance): OrderAmbiguity | null {
+function matchAmbiguity({ machine, slice, order }: PartiallyOrderedInstance): OrderAmbiguity | null {
+  const traceId = machine.contract.key.length === 0 ? slice.key.get(TRACE_KEY) : undefined;
   const ambiguous = order.ambiguousMatches.find(
-    (one) => one.isUnmatched || mayBelongTo(one, order.labels[one.index], slice),
+    (one) =>
+      (traceId === undefined || (one.sourced.event.traceId ?? traceId) === traceId) &&
+      (one.isUnmatched || mayBelongTo(one, order.labels[one.index], slice)),
   );
   if (ambiguous === undefined) return null;
   const events = slice.events.filter(({ index }) => index === ambiguous.index);

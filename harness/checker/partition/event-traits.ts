@@ -1,18 +1,30 @@
 import { ExpressionErrors, foldName, type Contract } from '../../contract/index.ts';
+import { effectOf, isUndo } from '../../conventions/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { arrowIndexOf } from '../adaptation/arrow-index.ts';
 import { attributeOf } from '../matching/content.ts';
-import { TraceMatcher, testOf, valueOf, type Candidate, type MatchResult, type Test } from '../matching/matcher.ts';
+import {
+  TraceMatcher,
+  testOf,
+  valueOf,
+  type Candidate,
+  type MatchResult,
+  type ScopedEvent,
+  type Test,
+} from '../matching/matcher.ts';
+import { outcomeOf } from '../matching/outcome.ts';
 import { placeholderValues } from '../matching/placeholder-values.ts';
+import { allowsRetries, isRetryable, REQUEST_ATTRIBUTES } from '../matching/retries.ts';
 import { rulesOf } from '../matching/rules.ts';
-import { readStatus, statusOf } from '../matching/status.ts';
+import { readStatus } from '../matching/status.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
+import { isUndrawnWrite } from '../summary/undrawn-writes.ts';
 import { isAttributeName, relayLinksOf } from './projection.ts';
 
 /** A value that the checker only compares with other values. */
 export interface Slot {
   /** `own` and `captured` are parameter values. `request` identifies the attempts of a retried call. */
-  readonly role: 'own' | 'captured' | 'relay' | 'request' | 'participant' | 'placeholder';
+  readonly role: 'own' | 'captured' | 'relay' | 'request' | 'participant' | 'placeholder' | 'write';
   readonly name: string;
   /** The identifier attribute that holds the value, or null if all events of the shape have `value`. */
   readonly attribute: string | null;
@@ -24,7 +36,8 @@ export interface EventTraits {
   /** Equal for two events exactly if they differ only in the values of their slots. */
   readonly key: string;
   readonly kind: TraceEvent['kind'];
-  readonly status: number | undefined;
+  /** It is a reply after which some call may be retried. */
+  readonly isRetryable: boolean;
   readonly candidates: readonly Candidate[];
   /** It may belong to an instance: it may match an arrow or a rule of the binding. */
   readonly isMatchable: boolean;
@@ -34,8 +47,6 @@ export interface EventTraits {
   readonly isBetweenParticipants: boolean;
   readonly slots: readonly Slot[];
 }
-
-const REQUEST_ATTRIBUTES = ['http.request.method', 'url.path', 'url.query'];
 
 /** Computes the traits of events with the same matcher and rules that the checker uses. */
 export class TraitReader {
@@ -75,7 +86,7 @@ export class TraitReader {
   }
 
   /** `hasTraceId` adds what the scoping of requests reads. */
-  traitsOf(event: TraceEvent, hasTraceId: boolean, isBetweenNamed: boolean): EventTraits {
+  traitsOf(event: ScopedEvent, hasTraceId: boolean, isBetweenNamed: boolean): EventTraits {
     const contract = this.#contract;
     const candidates = this.#matcher.candidates(event);
     const ruled = this.#rules?.extend(
@@ -90,7 +101,8 @@ export class TraitReader {
     if (!isBetweenNamed)
       for (const value of [event.from, event.to]) slots.push({ role: 'participant', name: '', attribute: null, value });
     const isBetweenParticipants = isBetweenNamed && this.#matcher.isBetweenDrawn(event);
-    const isStray = (contract.closed && isBetweenParticipants) || this.#matcher.isUnconnected(event);
+    const isClosed = contract.closed || (contract.closedToWrites === true && isUndrawnWrite(event));
+    const isStray = (isClosed && isBetweenParticipants) || this.#matcher.isUnconnected(event);
     const scoping = hasTraceId && event.kind !== 'reply' ? arrowIndexOf(contract).matching(event) : [];
     const preconditions = candidates.filter(({ message }) => this.#preconditions.has(message.index)).length;
     const isMatchable = candidates.length > preconditions || ruled?.rules !== undefined;
@@ -104,6 +116,13 @@ export class TraitReader {
         key += ` ${message.index}{${placeholder}}${forms.length}`;
         for (const value of forms) slots.push({ role: 'placeholder', name: '', attribute: null, value });
       }
+    const mayBeRetried =
+      event.kind === 'reply' && contract.messages.some(({ retry }) => retry && isRetryable(event, retry.on));
+    if (allowsRetries(contract)) key += ` ${mayBeRetried}${outcomeOf(event) ?? ''}`;
+    if (allowsRetries(contract) && candidates.length > 0 && effectOf(event) === 'write') {
+      key += `${event.write ?? ''}${isUndo(event)}`;
+      slots.push({ role: 'write', name: '', attribute: null, value: event.label });
+    }
     for (const { index } of scoping) key += `~${index}`;
     for (const { role, name } of slots) key += ` ${role}:${name}`;
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);
@@ -112,7 +131,7 @@ export class TraitReader {
     return {
       key,
       kind: event.kind,
-      status: status && statusOf(event),
+      isRetryable: mayBeRetried,
       candidates,
       isMatchable,
       isRelevant,

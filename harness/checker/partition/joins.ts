@@ -75,20 +75,17 @@ export function joinRetries({ contract, classes, sets }: Joining): void {
   for (let event = 0; event < index.size; event++)
     if (index.replyTo.get(event) !== 0) replies[index.replyTo.get(event)] = event;
   const replyOf = (call: number): number => replies[index.id.get(call)] ?? NO_EVENT;
-  const retryable = new Set(contract.messages.flatMap(({ retry }) => retry?.on ?? []));
   const waiting = new Map<string, readonly number[]>();
   for (let event = 0; event < index.size; event++) {
     const eventClass = classes.of(event);
     if (isLoose[eventClass.number] !== true) continue;
-    const request = eventClass.slots.map((_, slot) => classes.valueAt(event, eventClass, slot)).join();
+    const values = eventClass.slots.map((_, slot) => classes.valueAt(event, eventClass, slot));
+    const request = [index.traceId.get(event), ...values].join();
     const earlier = waiting.get(request) ?? [];
     const due = earlier.filter((call) => replyOf(call) < event);
     for (const call of due) sets.join(call, event);
-    const status = replyOf(event) === NO_EVENT ? undefined : classes.of(replyOf(event)).status;
-    const left = [
-      ...earlier.filter((call) => call !== due[0]),
-      ...(status === undefined || retryable.has(status) ? [event] : []),
-    ];
+    const mayBeRetried = replyOf(event) === NO_EVENT || classes.of(replyOf(event)).isRetryable;
+    const left = [...earlier.filter((call) => call !== due[0]), ...(mayBeRetried ? [event] : [])];
     if (left.length === 0) waiting.delete(request);
     else waiting.set(request, left);
   }

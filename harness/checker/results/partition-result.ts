@@ -1,5 +1,5 @@
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import type { InstanceVerdict, UndrawnWrite } from '../../verdict/index.ts';
 import type { Counted } from '../summary/counted.ts';
 import type { LatencyCounts } from './latency-histogram.ts';
 
@@ -27,6 +27,7 @@ export interface Items {
   readonly unobservable: { readonly participant: string; readonly reason: string };
   readonly matched: MatchedExample;
   readonly unmatched: SourcedEvent;
+  readonly undrawnWrites: UndrawnWrite;
   /** Uncorrelated events that no instance consumed. */
   readonly ignored: MatchedExample;
   readonly crossInstance: { readonly event: MatchedExample; readonly cause: MatchedExample };

@@ -7,6 +7,7 @@ import type { Items, PartitionResult, Row, Total } from './partition-result.ts';
 const LISTED_MAX = { conforming: 1_000, other: 10_000 };
 /** Rows in the tables of example events, whose keys come from the trace. */
 const EXAMPLES_MAX = 10_000;
+const EXAMPLE_TABLES: readonly (keyof Items)[] = ['examples', 'unmatched', 'undrawnWrites'];
 /** Conforming instances that keep their timeline. */
 export const TIMELINES_MAX = 100;
 
@@ -61,8 +62,7 @@ export class ResultBuilder {
     if (rows === undefined) this.#tables.set(table, (rows = new Map<string, Row<unknown>>()));
     const row = rows.get(key);
     if (row !== undefined) row.count += count;
-    else if (rows.size < EXAMPLES_MAX || (table !== 'unmatched' && table !== 'examples'))
-      rows.set(key, { key, count, first });
+    else if (rows.size < EXAMPLES_MAX || !EXAMPLE_TABLES.includes(table)) rows.set(key, { key, count, first });
   }
 
   addTotal(total: Total, count: number): void {

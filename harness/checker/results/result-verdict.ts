@@ -57,6 +57,7 @@ function findingsOf(contract: Contract, { instances, tables, latencies }: Partit
       countOf: (example) => weights.get(example) ?? 1,
       standing: countsOf(tables.preconditions),
       latencies: new Map(latencies.map((counts) => [counts.arrow, percentileSample(counts)])),
+      undrawnWrites: (tables.undrawnWrites ?? []).map(({ first, count }) => ({ ...first, events: count })),
       dangling: firsts(tables.dangling),
       unlisted: unlisted.map(({ first, count }) => ({ instance: first, count })),
     },

@@ -1,10 +1,12 @@
 /** The parts of a result that describe an entire index rather than one partition. */
+import type { Contract } from '../../contract/index.ts';
 import { NO_EVENT, SHAPE, type SourcedEvent } from '../../trace/index.ts';
 import type { Partitions } from '../partition/partitions.ts';
 import type { TraceContext } from '../partition/trace-context.ts';
 import { danglingIdWarnings } from '../summary/dangling-ids.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
+import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../summary/undrawn-writes.ts';
 import type { ResultBuilder } from './result-builder.ts';
 import { plainEvent } from './tabulate.ts';
 
@@ -15,8 +17,8 @@ const DANGLING_MAX = 10_000;
 /** `isUnmatched` marks the members that matched no arrow. */
 export function addTraceTables(
   builder: ResultBuilder,
-  partitions: Partitions,
-  context: TraceContext,
+  contract: Contract,
+  { partitions, context }: { readonly partitions: Partitions; readonly context: TraceContext },
   isUnmatched: Uint8Array,
 ): void {
   builder.addTotal('events', partitions.index.size);
@@ -29,7 +31,7 @@ export function addTraceTables(
   if (reason !== null) builder.addReason(reason);
   for (const warning of counted) builder.count('warnings', warning.key, warning);
   addExamples(builder, partitions);
-  addUnmatched(builder, partitions, isUnmatched);
+  addUnmatched(builder, partitions, contract, isUnmatched);
   // Keyed by the field, so that only the first batch's IDs are named.
   for (const text of danglingIdWarnings(danglingEvents(partitions), []))
     builder.count('dangling', String(text.includes('replyTo')), text);
@@ -60,7 +62,12 @@ function addExamples(builder: ResultBuilder, { index, classes, hasSeveralClocks 
   for (const sample of index.samples) add(sample, '');
 }
 
-function addUnmatched(builder: ResultBuilder, { index, classes, isMember }: Partitions, isUnmatched: Uint8Array): void {
+function addUnmatched(
+  builder: ResultBuilder,
+  { index, classes, isMember }: Partitions,
+  contract: Contract,
+  isUnmatched: Uint8Array,
+): void {
   const counts = new Int32Array(index.shapes.size);
   const firsts: number[] = [];
   const isCounted = ({ isBetweenParticipants, isPrecondition }: (typeof classes.all)[number]): boolean =>
@@ -70,6 +77,11 @@ function addUnmatched(builder: ResultBuilder, { index, classes, isMember }: Part
     if (isMember[event] === 1 ? isUnmatched[event] === 0 : !isCounted(classes.of(event))) continue;
     const shape = index.shape.get(event);
     if ((counts[shape] = (counts[shape] ?? 0) + 1) === 1) firsts.push(event);
+  }
+  for (const event of firsts) {
+    if (!isUndrawnWrite(index.contentAt(event))) continue;
+    const write = undrawnWriteOf(contract, index.eventAt(event));
+    builder.count('undrawnWrites', undrawnWriteKey(write), write, counts[index.shape.get(event)]);
   }
   const labelOf = (event: number): number => index.shapes.at(index.shape.get(event), SHAPE.label);
   const rows = new Map<number, { readonly event: number; count: number }>();

@@ -1,10 +1,17 @@
 import type { Trace } from '../../trace/index.ts';
-import { worstOf, type ArrowVerdict, type SpecVerdict, type UnmatchedTraffic } from '../../verdict/index.ts';
+import {
+  worstOf,
+  type ArrowVerdict,
+  type SpecVerdict,
+  type UndrawnWrite,
+  type UnmatchedTraffic,
+} from '../../verdict/index.ts';
 import { countedText } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import type { Findings } from './findings.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
 import { suspectedTypos } from './suspected-typos.ts';
+import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
 import { warningsOf, uncheckedIn } from './warnings.ts';
@@ -48,6 +55,7 @@ export function assemble(findings: Findings, { hints = true }: { readonly hints?
     key: contract.key,
     counts: { events, taken, outside: events - inside },
     unmatched: hints ? traffic(findings) : [],
+    ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),
     remarks: [
       ...unseen.causes,
       ...unseen.others,
@@ -115,6 +123,9 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
     };
   });
 }
+
+const undrawnWrites = ({ contract, unmatched }: Findings): UndrawnWrite[] =>
+  unmatched.filter(({ event }) => isUndrawnWrite(event)).map((sourced) => undrawnWriteOf(contract, sourced));
 
 function traffic({ unmatched, tally }: Findings): UnmatchedTraffic[] {
   const rows = new Map<string, UnmatchedTraffic>();

@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import type { InstanceVerdict, UndrawnWrite } from '../../verdict/index.ts';
 import type { FailedCalls } from '../matching/error-replies.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Counted } from './counted.ts';
@@ -49,6 +49,7 @@ export interface Tally {
   readonly standing: ReadonlyMap<number, number>;
   /** By arrow: milliseconds from send to receipt. */
   readonly latencies: ReadonlyMap<number, readonly number[]>;
+  readonly undrawnWrites: readonly UndrawnWrite[];
   /** The warnings about IDs that refer to no event. */
   readonly dangling: readonly string[];
   /** Conforming runs that are not listed: one example of each kind, with its count. */

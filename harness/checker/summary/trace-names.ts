@@ -1,6 +1,7 @@
 /** Looks up the attribute and participant names that occur in a trace. */
 import { foldName, mistypedFrom } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import type { ScopedEvent } from '../matching/match-result.ts';
 
 /** Limits on the events and names that are scanned for suggestions. */
 const GATHERED_EVENTS_MAX = 10_000;
@@ -57,7 +58,14 @@ export function missingParticipants(events: readonly SourcedEvent[], names: Iter
   const spellings = new Set<string>();
   for (const { event } of events) {
     if (missing.size === 0) return missing;
-    for (const name of [event.from, event.to, ...(event.span?.receiver.aliases ?? [])]) {
+    const { from, to, span, recorded }: ScopedEvent = event;
+    for (const name of [
+      from,
+      to,
+      recorded?.from ?? from,
+      ...(span?.receiver.aliases ?? []),
+      ...(span?.proxies ?? []),
+    ]) {
       if (spellings.has(name)) continue;
       if (spellings.size < SPELLINGS_MAX) spellings.add(name);
       missing.delete(foldName(name));

@@ -52,6 +52,7 @@ export function unknownNameWarnings(
     ],
     others: [
       ...truncated(unknownEnds(contract, events)),
+      ...(isVacuous || !isSingleTrace ? [] : truncated(unusedForbidden(contract, events))),
       ...(only.length > 0 || !isSingleTrace ? [] : unseenEnding(contract, events, count)),
     ],
   };
@@ -134,6 +135,22 @@ function unknownEnds(contract: Contract, events: readonly SourcedEvent[]): reado
         `the binding's ${place} names ${text}, which is in neither the diagram nor the trace${didYouMean(mistypedFrom(text, known))}`,
     );
   return [...new Set(remarks)];
+}
+
+/** `forbid` entries that name a participant of the diagram which occurs in no event. */
+function unusedForbidden({ forbidden = [], lifelines }: Contract, events: readonly SourcedEvent[]): readonly string[] {
+  if (forbidden.length === 0) return [];
+  const missing = missingParticipants(
+    events,
+    lifelines.flatMap(({ traced }) => traced.map(({ name }) => name)),
+  );
+  const unseen = lifelines.filter(({ traced }) => traced.every(({ name }) => isMissing(name, missing)));
+  return forbidden.flatMap(({ name, from, to }) => {
+    const lifeline = unseen.find(({ traced }) => [from, to].some((end) => end?.[0]?.name === traced[0]?.name));
+    return lifeline === undefined
+      ? []
+      : [`\`forbid: ${name}\` was not used, because ${lifeline.label} does not occur in this trace`];
+  });
 }
 
 function attributeWarnings(contract: Contract, events: readonly SourcedEvent[], count: number): readonly string[] {

@@ -6,17 +6,20 @@ import { lacksReplyArrow } from '../matching/error-replies.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { excerptAround, quote } from '../violations/excerpt.ts';
 import { describeViolation } from '../violations/messages.ts';
+import { isUndrawnWrite } from './undrawn-writes.ts';
 
 /** The most rows of unmatched events that are reported. */
 export const UNMATCHED_ROWS = 20;
 
-/** With `closed: true`, reports unmatched events between the diagram's participants as violations. */
+/** With `closed`, reports unmatched events between the diagram's participants, or only the writes, as violations. */
 export function notDrawn(
   contract: Contract,
   unmatched: readonly SourcedEvent[],
   inside: readonly MatchedEvent[] = [],
 ): InstanceVerdict[] {
-  return contract.closed ? traceWideViolations(contract, unmatched, { kind: 'not-drawn', inside }) : [];
+  if (!contract.closed && contract.closedToWrites !== true) return [];
+  const events = contract.closed ? unmatched : unmatched.filter(({ event }) => isUndrawnWrite(event));
+  return traceWideViolations(contract, events, { kind: 'not-drawn', inside });
 }
 
 /** Removes the replies to calls that have no reply arrow. `closed` allows them, and `errors` covers their status. */
@@ -58,7 +61,8 @@ function traceWideViolations(
   const quoted = events.slice(0, UNMATCHED_ROWS).map((sourced) => quote(sourced));
   const violations = quoted.map((event) => {
     const violation = { kind, arrow: null, event, mustFollow: null, expected: [], text: '' } as const;
-    return { ...violation, text: describeViolation(violation, contract.drawn) };
+    const text = describeViolation(violation, contract.drawn);
+    return { ...violation, text: contract.closed ? text : text.replace(/closed: true$/u, 'closed: writes') };
   });
   const excerpt = excerptAround(
     inside,

@@ -9,6 +9,7 @@ import {
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { statusOf } from '../matching/matcher.ts';
+import type { RepeatedWrite } from '../matching/rule-match.ts';
 
 /** Describes a violation in one sentence, naming arrows by label and source location. */
 export function describeViolation(violation: Violation, arrows: readonly DrawnArrow[], waiting = 0): string {
@@ -86,6 +87,10 @@ export const retryLimitText = (contract: Contract, message: number): string => {
   const max = contract.messages[message]?.retry?.max ?? 0;
   return `${nameMessage(contract, message)} was retried more than the ${max === 1 ? 'one time' : `${max} times`} that the binding allows`;
 };
+
+/** Describes a write that succeeded in two attempts of a retried call. */
+export const repeatedWriteText = (contract: Contract, { message, call }: RepeatedWrite): string =>
+  `${nameMessage(contract, message)} succeeded again when ${nameMessage(contract, call)} was retried; if it cannot take effect twice, set idempotent: true for it in the binding`;
 
 /** Describes a duplicate reply. */
 export const duplicateReplyText = (contract: Contract, message: number): string =>

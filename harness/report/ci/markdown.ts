@@ -4,11 +4,13 @@ import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
 import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
+import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import { findingsOf, type Finding } from './findings.ts';
 
 /** These limits keep the summary below the 1 MiB that GitHub accepts. */
 const ITEMS_MAX = 100;
 const ROWS_MAX = 500;
+const WRITES_MAX = 10;
 const TEXT_MAX = 400;
 
 /** A Markdown summary for a CI job page or a pull request comment. */
@@ -20,11 +22,15 @@ export function renderMarkdown(input: ReportInput): string {
     ...notCheckedLines(input.run).map((line) => `- ${code(line)}`),
     ...specs.flatMap(({ remarks }, index) => remarks.map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`)),
   ];
+  const writes = specs.flatMap((spec, index) => writeItems(spec, names[index] ?? ''));
   const blocks = [
     ['<!-- asdrawn report -->'],
     [`### ${resultLine(input)}`],
     limited(findingsOf(input).map(findingItem), ITEMS_MAX),
     rows.length === 0 ? [] : [...TABLE_HEAD, ...limited(rows, ROWS_MAX)],
+    writes.length === 0
+      ? []
+      : ['#### Undrawn writes', '', `To resolve these, ${UNDRAWN_WRITES_HINT}.`, '', ...limited(writes, ITEMS_MAX)],
     notes.length === 0 ? [] : ['#### Notes', '', ...limited(notes, ITEMS_MAX)],
     replay === undefined ? [] : [`Replay: ${code(replay)}`],
   ];
@@ -43,6 +49,12 @@ function tableRow(spec: SpecVerdict, name: string): string {
   // Parsers disagree about a backslash before an escaped pipe, so a space separates them.
   const cell = code(name).replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
   return `| ${cell} | ${glyph} ${word} | ${counts} | ${spec.coverage.percent}% |`;
+}
+
+function writeItems(spec: SpecVerdict, name: string): string[] {
+  const { writes, more } = undrawnWritesOf(spec, WRITES_MAX);
+  const items = writes.map((write) => `${write.events} × ${code(writeText(write))}`);
+  return [...items, ...(more === 0 ? [] : [`and ${more} more`])].map((item) => `- ${code(name)}: ${item}`);
 }
 
 function findingItem({ level, message, detail = '', location }: Finding): string {

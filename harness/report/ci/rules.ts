@@ -8,7 +8,7 @@ const HELP: Readonly<Record<ViolationKind | Exclude<Outcome, 'conforms'> | 'cove
   unexpected: 'The run had ended or chosen another branch. Remove the message, or draw it on that path.',
   'wrong-status': 'Fix the cause of the status, or draw it as another branch of an "alt".',
   'wrong-value': 'Pass the same value on, or give the two placeholders different names.',
-  'not-drawn': 'The binding sets "closed: true". Remove the message, or add it to the diagram.',
+  'not-drawn': 'The binding sets "closed". Remove the message, or add it to the diagram.',
   'no-such-connection': 'Remove the call, or add the connection to the topology in the document.',
   'wrong-branch': 'Fix the condition in the code, or the guard in the binding.',
   'after-destruction': 'Stop using the participant once it is destroyed, or destroy it later in the diagram.',

@@ -2,6 +2,7 @@ import type { ArrowVerdict, ChoiceCoverage, SpecVerdict } from '../../verdict/in
 import { html, NOTHING, type Markup } from '../markup.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import { ARROW_GLYPH, ARROW_MEANING, arrowName, choiceName, counted, milliseconds, notedArrows } from '../summary.ts';
+import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import { section, table, type Tone } from './elements.ts';
 import type { SpecView } from './spec-view.ts';
 
@@ -26,6 +27,7 @@ const CHOICE_STATUS: Readonly<Record<ChoiceCoverage['status'], ArrowVerdict['sta
 /** The collapsible sections about a spec over all its instances. */
 export const specTables = (view: SpecView, marks: ReadonlyMap<number, Mark>): readonly Markup[] => [
   notes(view.spec),
+  undrawnWritesTable(view.spec),
   differences(view.spec),
   arrowTable(view),
   fragmentTable(view.spec),
@@ -119,6 +121,21 @@ function fragmentTable(spec: SpecVerdict): Markup {
     { title: 'Branches and loops', note: `${seen} of ${possible} seen, including arrows` },
     table(['#Line', 'Fragment', 'Path', 'Coverage', '#Instances'], rows),
   );
+}
+
+function undrawnWritesTable(spec: SpecVerdict): Markup {
+  const { writes, more } = undrawnWritesOf(spec);
+  if (writes.length === 0) return NOTHING;
+  const rows = writes.map(
+    (write) =>
+      html`<tr>
+        <td class="number">${write.events}</td>
+        <td class="long">${writeText(write)}</td>
+        <td class="long">${firstPlaceText(write)}</td>
+      </tr>`,
+  );
+  const note = `${more === 0 ? '' : `${more} more are not listed; `}${UNDRAWN_WRITES_HINT.replaceAll('`', '')}`;
+  return section({ title: 'Undrawn writes', note, isOpen: true }, table(['#Events', 'Message', 'First in'], rows));
 }
 
 function unmatchedTable({ unmatched }: SpecVerdict): Markup {

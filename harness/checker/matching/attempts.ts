@@ -1,0 +1,214 @@
+/**
+ * Merges the attempts of a retried call into one call. A later attempt replaces an earlier one, unless that made a drawn
+ * write which the later one does not make again. Then the later attempt resumes it. See testdata/retries.txt.
+ */
+import type { Contract } from '../../contract/index.ts';
+import { effectOf, isUndo } from '../../conventions/index.ts';
+import { groupBy } from '../base/group-by.ts';
+import { areExclusive, isDrawnBefore, repeatsWithin } from './arrow-places.ts';
+import type { MatchedEvent, ScopedEvent } from './match-result.ts';
+import { arrowsOfEvent, type Operation } from './operations.ts';
+import { maxOccurrences } from './reply-limits.ts';
+import type { RepeatedWrite } from './rule-match.ts';
+import { canAgree } from './status.ts';
+
+const eventOf = ({ event }: Operation): ScopedEvent => event.sourced.event;
+
+const isLastingWrite = (operation: Operation): boolean =>
+  operation.arrows.length > 0 &&
+  operation.hasSucceeded &&
+  eventOf(operation).write !== 'undone' &&
+  effectOf(eventOf(operation)) === 'write';
+
+/** Records which events the merged calls leave out, and which writes were repeated. */
+export class AttemptMerger {
+  /** By the index of each event that is left out: the call that stands for it. */
+  readonly replaced = new Map<number, MatchedEvent>();
+  /** The indexes of the calls that a later attempt resumed. */
+  readonly resumed = new Set<number>();
+  /** By the index of the later write. */
+  readonly repeats = new Map<number, RepeatedWrite>();
+  readonly #contract: Contract;
+
+  constructor(contract: Contract) {
+    this.#contract = contract;
+  }
+
+  /** Returns the operation that stands for both attempts. */
+  merge(earlier: Operation, later: Operation): Operation {
+    this.#noteRepeats(earlier, later, later.arrows[0] ?? -1, true);
+    if (!this.#isRedone(earlier, later)) return this.#resume(earlier, later);
+    this.#drop(earlier, later);
+    return later;
+  }
+
+  #noteRepeats(earlier: Operation, later: Operation, call: number, isCertain: boolean): void {
+    const writes = this.#writesOf(earlier);
+    const { messages } = this.#contract;
+    const mayRepeat = eventOf(later).write === 'repeatable' || later.arrows.some((one) => messages[one]?.idempotent);
+    // If the receiver's own writes are drawn, they show whether the call took effect twice.
+    if (writes.length === 0 && isLastingWrite(earlier) && isLastingWrite(later) && !mayRepeat)
+      this.repeats.set(later.event.index, { message: later.arrows[0] ?? -1, call, isCertain });
+    const pairs = writes.length === 0 ? undefined : this.#pairs(earlier, later);
+    for (const write of writes) {
+      const again = pairs?.get(write);
+      if (again !== undefined)
+        this.#noteRepeats(write, again, call, isCertain && this.#isIdentified(write, earlier, later));
+    }
+  }
+
+  /** In a loop, an equal label may be the next item. It is the same item if it ends in an ID, or if other items differ. */
+  #isIdentified(write: Operation, earlier: Operation, later: Operation): boolean {
+    if (!this.#isInLoop(write, earlier)) return true;
+    const { template, words } = this.#contract.messages[write.arrows[0] ?? -1]?.match ?? {};
+    if (((template?.segments ?? words)?.at(-1)?.kind ?? 'text') !== 'text') return true;
+    const identity = this.#identityOf(write, earlier);
+    return [...earlier.children, ...later.children].some(
+      (other) => other.arrows[0] === write.arrows[0] && this.#identityOf(other, earlier) !== identity,
+    );
+  }
+
+  /** Whether the later attempt has every effect of the earlier one. */
+  #isRedone(earlier: Operation, later: Operation): boolean {
+    if (this.#writesOf(earlier).length === 0) return !isLastingWrite(earlier) || isLastingWrite(later);
+    const pairs = this.#pairs(earlier, later);
+    return this.#writesThatCount(earlier, later).every((write) => {
+      const again = pairs.get(write);
+      return again !== undefined && this.#isRedone(write, again);
+    });
+  }
+
+  /** Keeps the earlier call with what it achieved, and adds what is new in the later attempt. */
+  #resume(earlier: Operation, later: Operation): Operation {
+    const writes = this.#writesThatCount(earlier, later);
+    const pairs = this.#pairs(earlier, later);
+    const isSettled = ({ arrows }: Operation): boolean =>
+      writes.some((write) => isDrawnBefore(this.#contract, arrows, write.arrows));
+    const replayedTo = writes.reduce((last, write) => Math.max(last, pairs.get(write)?.event.index ?? -1), -1);
+    const isReplayed = (one: Operation): boolean => !this.#isInLoop(one, earlier) || one.event.index <= replayedTo;
+    const restart = later.children.find((one) => !isReplayed(one));
+    const kept = this.#achieved(earlier, later, { writes, isSettled, restart });
+    const added = new Set(later.children);
+    for (const child of earlier.children) {
+      const again = pairs.get(child);
+      if (!kept.has(child)) this.#drop(child, earlier);
+      else if (again !== undefined && isReplayed(again) && added.delete(again))
+        if (writes.includes(child)) this.#resume(child, again);
+        else this.#drop(again, earlier);
+    }
+    // The later attempt may read again before it finds that the write is done.
+    for (const child of added)
+      if (isReplayed(child) && isSettled(child) && !this.#hasEffect(child) && added.delete(child))
+        this.#drop(child, earlier);
+    const [answering, other] = earlier.hasSucceeded ? [earlier, later] : [later, earlier];
+    for (const { index } of [later.event, ...other.replies]) this.replaced.set(index, earlier.event);
+    this.resumed.add(earlier.event.index);
+    earlier.children = [...kept, ...added];
+    earlier.replies = answering.replies;
+    earlier.hasSucceeded = answering.hasSucceeded;
+    return earlier;
+  }
+
+  /** The writes of an attempt, what led to them, and the calls that followed up to the failure. */
+  #achieved(earlier: Operation, later: Operation, { writes, isSettled, restart }: Progress): Set<Operation> {
+    const lastWrite = writes.at(-1)?.event.index ?? -1;
+    const unfinished = earlier.children.findLast(({ arrows }) => arrows[0] === restart?.arrows[0])?.event.index ?? -1;
+    const abandoned: Operation[] = [];
+    const isAchieved = (child: Operation): boolean => {
+      const { index } = child.event;
+      if (writes.includes(child) || (this.#isInLoop(child, earlier) ? index < lastWrite : isSettled(child)))
+        return true;
+      if (unfinished > lastWrite && index >= unfinished) return false;
+      return (
+        child.hasSucceeded &&
+        eventOf(child).write !== 'undone' &&
+        !this.#isOnOtherBranch(child, earlier, later) &&
+        !abandoned.some(({ arrows }) => isDrawnBefore(this.#contract, arrows, child.arrows))
+      );
+    };
+    return new Set(earlier.children.filter((child) => isAchieved(child) || abandoned.push(child) < 0));
+  }
+
+  #hasEffect(operation: Operation): boolean {
+    return isLastingWrite(operation) || this.#writesOf(operation).length > 0;
+  }
+
+  /** The nested operations that had an effect, except the call's own error handling and what that undid. */
+  #writesOf(call: Operation): Operation[] {
+    if (call.children.length === 0) return [];
+    const successes = this.#contract.messages.flatMap(({ index, replyOf = -1, entry, match: { status } }) =>
+      call.arrows.includes(replyOf) && !entry && (!status || canAgree(status, { kind: 'success' })) ? [index] : [],
+    );
+    const handling = call.children.filter(({ arrows }) => areExclusive(this.#contract, arrows, successes));
+    const undoing = handling.filter((one) => one.hasSucceeded && isUndo(eventOf(one)));
+    return call.children.filter(
+      (child) =>
+        !handling.includes(child) &&
+        !undoing.some((undo) => eventOf(undo).to === eventOf(child).to) &&
+        this.#hasEffect(child),
+    );
+  }
+
+  /** A later attempt may succeed on a branch without the write, such as "already paid", if it writes nothing else there. */
+  #writesThatCount(earlier: Operation, later: Operation): Operation[] {
+    const others = this.#writesOf(later);
+    return this.#writesOf(earlier).filter(
+      (write) =>
+        !later.hasSucceeded ||
+        !this.#isOnOtherBranch(write, earlier, later) ||
+        others.some(({ arrows }) => areExclusive(this.#contract, write.arrows, arrows)),
+    );
+  }
+
+  #isOnOtherBranch(child: Operation, earlier: Operation, { children, replies }: Operation): boolean {
+    const taken = [
+      ...children.filter((one) => !this.#isInLoop(one, earlier)).map(({ arrows }) => arrows),
+      ...replies.map((reply) => arrowsOfEvent(this.#contract, reply)),
+    ];
+    return taken.some((arrows) => areExclusive(this.#contract, child.arrows, arrows));
+  }
+
+  #isInLoop(child: Operation, call: Operation): boolean {
+    return repeatsWithin(this.#contract, child.arrows, call.arrows);
+  }
+
+  /** Maps each nested operation of the earlier attempt to its repetition. An arrow that is drawn twice may occur twice. */
+  #pairs(earlier: Operation, later: Operation): ReadonlyMap<Operation, Operation> {
+    const identityOf = (child: Operation): string => this.#identityOf(child, earlier);
+    const candidates = groupBy(later.children, identityOf);
+    const pairs = new Map<Operation, Operation>();
+    const done = earlier.children.filter((child) => child.hasSucceeded || this.#hasEffect(child));
+    for (const [identity, group] of groupBy(done, identityOf)) {
+      const [[first], again = []] = [group, candidates.get(identity)];
+      if (first === undefined || first.arrows.length === 0 || again.length === 0) continue;
+      const allowed = this.#isInLoop(first, earlier) ? 0 : maxOccurrences(this.#contract.term, new Set(first.arrows));
+      group.slice(0, Math.max(0, group.length + again.length - allowed)).forEach((one, at) => {
+        if (again[at] !== undefined) pairs.set(one, again[at]);
+      });
+    }
+    return pairs;
+  }
+
+  /** Outside a loop the arrow is enough, so a write with a new ID is a repetition too. */
+  #identityOf(child: Operation, call: Operation): string {
+    const { arrows, event } = child;
+    if (!this.#isInLoop(child, call))
+      return JSON.stringify([arrows, this.#contract.key.map((name) => event.values.get(name))]);
+    const label = effectOf(eventOf(child)) === 'write' ? eventOf(child).label : '';
+    return JSON.stringify([arrows, label, [...event.values].sort()]);
+  }
+
+  #drop(operation: Operation, heir: Operation): void {
+    for (const { index } of [operation.event, ...operation.replies]) this.replaced.set(index, heir.event);
+    for (const child of operation.children) this.#drop(child, heir);
+  }
+}
+
+/** How far an attempt got before it failed. */
+interface Progress {
+  readonly writes: readonly Operation[];
+  /** Whether an operation is drawn before one of the writes. */
+  readonly isSettled: (operation: Operation) => boolean;
+  /** The operation with which the later attempt continues a loop. */
+  readonly restart: Operation | undefined;
+}
