@@ -17,5 +17,5 @@ export const stream: Convention = {
     const readings = [QUOTED_TYPE.exec(text)?.[1] ?? bare, bare.replace(/\s+(?:event|message|frame)$|^"|"$/giu, '')];
     return readings.map((label) => [label]);
   },
-  hasFixedLabel: () => true,
+  hasFixedLabel: (attributes) => attributes['stream.sender'] !== undefined,
 };
