@@ -1,8 +1,11 @@
-import { compileContract } from '../contract/index.ts';
+import { check } from '../checker/index.ts';
+import { compileContract, type Contract } from '../contract/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { inferFromWords, stepLines } from './binding-text.ts';
 import { hasEvidence } from './evidence.ts';
+import { REVIEW } from './rules/rule.ts';
+import { withStrictRules } from './rules/strict-rules.ts';
 import { sampleOf, type Sample } from './sample.ts';
 import { inferFromStructure } from './structure/infer.ts';
 import {
@@ -47,6 +50,8 @@ export interface BindingText {
   readonly isShapeOnly?: boolean;
   /** The sample does not seem to show this flow, so all entries are comments. */
   readonly isRefused?: boolean;
+  /** The number of rules and statuses that only the sample supports. Their lines are marked `REVIEW`. */
+  readonly rules?: number;
   /** Only failed requests violate the diagram. The text suggests an `entryStatus` line in a comment. */
   readonly isHappyPath?: boolean;
   /** The result of checking the sample with this binding. Absent for a numbered list. */
@@ -67,28 +72,57 @@ export function firstBinding(
 
 /** Like `firstBinding`, for a sample that several diagrams share. */
 export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText {
-  const fileOf = (notes: readonly string[], lines: readonly string[]): string =>
-    [
-      comment(`A first binding for ${diagram.name}, inferred from a sample trace. Review it before you commit it.`),
-      ...notes.map((note) => comment(note)),
-      ...(options.isOneOfSeveral ? [`diagram: ${scalar(diagram.name)}`] : []),
-      ...lines,
-      '',
-    ].join('\n');
   if (diagram.dialect === 'steps') {
     const open = diagram.steps.map(({ at }) => at.line);
-    return { text: fileOf([], stepLines(diagram, sample.masked)), arrows: open.length, matched: 0, open, unseen: [] };
+    return {
+      text: fileOf(diagram, options, [], stepLines(diagram, sample.masked)),
+      arrows: open.length,
+      matched: 0,
+      open,
+      unseen: [],
+    };
   }
   const best = infer(diagram, sample, options.searchWidth);
   const isRefused = showsOtherFlow(diagram, best, sample);
-  const inferred = isRefused ? commentedOut(diagram, best, sample) : best;
+  const inferred = isRefused ? commentedOut(diagram, best, sample) : withStrictRules(diagram, best, sample);
   const summary = summarize(inferred);
   const isHappyPath = describesHappyPath(diagram, inferred, sample);
   const scope = isHappyPath
     ? [comment('Only failed requests violate the diagram. To exclude them, uncomment:'), comment(SUCCESS_ONLY)]
     : [];
-  return { text: fileOf(notesOn(summary), [...scope, ...inferred.lines]), ...summary, isHappyPath, isRefused };
+  return {
+    text: fileOf(diagram, options, notesOn(summary), [...scope, ...inferred.lines]),
+    ...summary,
+    isHappyPath,
+    isRefused,
+  };
 }
+
+/** A binding with only strict rules, for a diagram that matches as it is drawn. Null if the sample supports none. */
+export function rulesFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {
+  const unbound = verify(compileContract(diagram, []).value, sample.trace);
+  const inferred = withStrictRules(diagram, { ...unbound, lines: [], open: [], orderOnly: [] }, sample);
+  const summary = summarize(inferred);
+  // With a binding, a placeholder is no longer the instance key.
+  const keysOf = (contract: Contract): string =>
+    JSON.stringify(check(contract, sample.trace).instances.map(({ key }) => key));
+  if (summary.rules === 0 || keysOf(unbound.contract) !== keysOf(inferred.contract)) return null;
+  return { text: fileOf(diagram, options, notesOn(summary), inferred.lines), ...summary };
+}
+
+const fileOf = (
+  diagram: Diagram,
+  options: BindingTextOptions,
+  notes: readonly string[],
+  lines: readonly string[],
+): string =>
+  [
+    comment(`A first binding for ${diagram.name}, inferred from a sample trace. Review it before you commit it.`),
+    ...notes.map((note) => comment(note)),
+    ...(options.isOneOfSeveral ? [`diagram: ${scalar(diagram.name)}`] : []),
+    ...lines,
+    '',
+  ].join('\n');
 
 const SUCCESS_ONLY = 'entryStatus: OK';
 
@@ -141,6 +175,7 @@ function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): In
 type Summary = Required<Omit<BindingText, 'text' | 'isHappyPath' | 'isRefused'>>;
 
 function summarize({
+  lines,
   contract,
   matched,
   open,
@@ -157,6 +192,7 @@ function summarize({
     open,
     unseen: rest.filter(({ index }) => !excluded.has(index)).map(({ line }) => line),
     unobservable: rest.filter(({ index }) => excluded.has(index)).map(({ line }) => line),
+    rules: lines.filter((line) => line.includes(` ${REVIEW}: `)).length,
     orderOnly,
     isShapeOnly,
     areRunsMixed,
@@ -164,8 +200,9 @@ function summarize({
   };
 }
 
-const notesOn = ({ sample, orderOnly, isShapeOnly }: Summary): readonly string[] => [
+const notesOn = ({ sample, orderOnly, isShapeOnly, rules }: Summary): readonly string[] => [
   `With this binding, ${describeSample(sample)}.`,
   ...(orderOnly.length === 0 ? [] : ['Entries marked ORDER ONLY assume that the sample is correct: check them first.']),
+  ...(rules === 0 ? [] : [`Lines marked ${REVIEW} hold in the sample. Remove any that a correct run may break.`]),
   ...(isShapeOnly ? ['Few labels resemble their events. Make sure that the sample shows this flow.'] : []),
 ];

@@ -1,4 +1,4 @@
-export { bindingFor, firstBinding, type BindingText, type BindingTextOptions } from './first-binding.ts';
+export { bindingFor, firstBinding, rulesFor, type BindingText, type BindingTextOptions } from './first-binding.ts';
 export { printShape, type LabelShape } from './label-shapes.ts';
 export { mergeBindings } from './merge-bindings.ts';
 export { firstEvents, SAMPLE_EVENTS, sampleOf, type Sample } from './sample.ts';

@@ -1,5 +1,5 @@
 import { printable } from '../../diagnostics/index.ts';
-import { describeSample, type BindingText, type SampleCheck } from '../../scaffold/index.ts';
+import { describeSample, plural, type BindingText, type SampleCheck } from '../../scaffold/index.ts';
 
 const listLines = (label: string, lines: readonly number[] = []): readonly string[] =>
   lines.length === 0 ? [] : [`${label}: line${lines.length === 1 ? '' : 's'} ${lines.join(', ')}`];
@@ -33,6 +33,9 @@ export function bindingSummary(name: string, binding: BindingText): string {
       ? ['only failed requests violate it: to exclude them, uncomment "entryStatus" in the binding']
       : []),
     ...listLines('mapped by order alone, please review', orderOnly),
+    ...((binding.rules ?? 0) === 0
+      ? []
+      : [`${plural(binding.rules ?? 0, 'rule')} taken from the sample: see the lines marked REVIEW`]),
     ...listLines('marked unobservable, so not checked', unobservable),
     ...(binding.isShapeOnly === true
       ? ['few labels resemble their events: make sure that the sample shows this flow']

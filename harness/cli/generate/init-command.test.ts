@@ -69,7 +69,12 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
     });
     expect(['cancel', 'prose', 'technical'].filter((name) => existsSync(`docs/${name}.bindings.yaml`))).toEqual([
       'prose',
+      'technical',
     ]);
+    expect(parse(readFileSync('docs/technical.bindings.yaml', 'utf8'))).toEqual({
+      unawaited: 'violate',
+      errors: 'violate',
+    });
     expect((await run('check')).code).toBe(0);
     expect((await run('check', '--trace', data('shop', 'bug-double-charge.jsonl.gz'))).code).toBe(1);
   });

@@ -4,6 +4,7 @@ import { printable } from '../../diagnostics/index.ts';
 import {
   bindingFor,
   plural,
+  rulesFor,
   sampleOf,
   verify,
   type BindingText,
@@ -94,11 +95,15 @@ async function planFor(spec: Found, input: Sample): Promise<Plan> {
   const { sample, matched } = verify(contract, input.trace);
   const existing = await findBindingFile(diagram.file);
   if (existing !== null) return { ...spec, sample, advice: `kept ${existing}` };
-  if (sample.outcome === 'conforms' && matched.size === contract.drawn.length) return { ...spec, sample };
+  const asDrawn = (): Plan => {
+    const rules = sample.outcome === 'conforms' ? rulesFor(diagram, input, { isOneOfSeveral }) : null;
+    return { ...spec, sample, ...(rules === null ? {} : { binding: rules }) };
+  };
+  if (sample.outcome === 'conforms' && matched.size === contract.drawn.length) return asDrawn();
   const binding = bindingFor(diagram, input, { isOneOfSeveral });
   const { sample: bound = sample, open, isShapeOnly } = binding;
   const isBetter = binding.matched > matched.size || (bound.outcome === 'conforms' && sample.outcome !== 'conforms');
-  if (!isBetter || binding.isRefused === true) return { ...spec, sample };
+  if (!isBetter || binding.isRefused === true) return asDrawn();
   const isConvincing = isShapeOnly !== true && (bound.conforming > 0 || open.length * 3 <= binding.matched);
   if (isConvincing) return { ...spec, sample: bound, binding };
   return {

@@ -14,7 +14,7 @@ export interface Draft {
   readonly mapping: Mapping;
   readonly key: InstanceKey;
   readonly entries: readonly ArrowEntry[];
-  /** Top-level keys, such as `unawaited`, as lines of YAML. */
+  /** Top-level keys, such as `unordered`, as lines of YAML. */
   readonly rules: readonly string[];
 }
 

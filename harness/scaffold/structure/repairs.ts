@@ -13,9 +13,6 @@ type Repair = (problem: MappingProblem, draft: Draft) => Draft;
 /** Tried in this order while the sample does not conform. The first follows from counts, and the others must help. */
 const REPAIRS: readonly Repair[] = [allowRepeats, allowLateRepeats, dropInternalSteps];
 
-/** These check more. Each is kept if as many runs of the sample still conform. */
-const TIGHTENINGS: readonly Repair[] = [foldListedCalls, awaitCalls];
-
 /** Checks the sample with the draft, and returns the result of the best repaired draft. */
 export function repaired(
   problem: MappingProblem,
@@ -31,36 +28,11 @@ export function repaired(
     const gain = found === null ? -1 : conformingShare(found) - conformingShare(best);
     if (found !== null && (gain > 0 || (gain === 0 && repair === allowRepeats))) [draft, best] = [changed, found];
   }
-  for (const tighten of best.sample.conforming === 0 ? [] : TIGHTENINGS) {
-    const changed = tighten(problem, draft);
-    const found = changed === draft ? null : verify(changed);
-    if (found?.sample.conforming === best.sample.conforming) [draft, best] = [changed, found];
-  }
-  return best;
+  // A fold checks more, so it is kept if as many runs of the sample still conform.
+  const folded = best.sample.conforming === 0 ? draft : withEntries(draft, withFolds(problem, draft));
+  const found = folded === draft ? null : verify(folded);
+  return found?.sample.conforming === best.sample.conforming ? found : best;
 }
-
-function foldListedCalls(problem: MappingProblem, draft: Draft): Draft {
-  return withEntries(draft, withFolds(problem, draft));
-}
-
-function awaitCalls(problem: MappingProblem, draft: Draft): Draft {
-  return hasUnansweredCall(problem, draft) ? { ...draft, rules: [AWAIT_CALLS, ...draft.rules] } : draft;
-}
-
-const AWAIT_CALLS = `unawaited: violate ${comment('a reply must wait for the calls above it, as in the sample')}`;
-
-/** Without a reply arrow, only `unawaited` catches a reply that is sent before the call returns. */
-const hasUnansweredCall = ({ hasSpans }: MappingProblem, { entries }: Draft): boolean =>
-  hasSpans &&
-  entries.some(
-    ({ choice }, at) =>
-      choice.kind === 'message' &&
-      choice.node.kind === 'call' &&
-      choice.node.parent !== null &&
-      !entries.some(
-        (other) => other.choice.kind === 'reply' && other.choice.call === at && !other.details.unobservable,
-      ),
-  );
 
 const withEntries = (draft: Draft, entries: readonly ArrowEntry[]): Draft =>
   entries.every((entry, at) => entry === draft.entries[at]) ? draft : { ...draft, entries };

@@ -1,4 +1,6 @@
 /** Allows for calls that occur more or less often in the sample than their prose arrows are drawn. */
+import { isUnsuccessful, outcomeOf } from '../../checker/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
 import { isInLoop } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import type { ArrowEntry } from './entries.ts';
@@ -46,12 +48,24 @@ function withRepeat(
     if (!isSkipped && extra.length === 0) return entry;
     return { ...entry, details: { ...details, times: extra.length === 0 ? '0..1' : isSkipped ? '0+' : '1+' } };
   }
-  if (extra.length === 0 || problem.labelSimilarity(arrow, node).isExact || !mayRepeat(entries, entry, node))
+  // A call that is repeated only after it failed is a retry.
+  if (
+    extra.length <= failuresOf(problem, node) ||
+    problem.labelSimilarity(arrow, node).isExact ||
+    !mayRepeat(entries, entry, node)
+  )
     return entry;
   const when =
     users.length === 1 && !PLURAL.test(arrow.drawn.text) ? conditionFor(problem, seen.events, extra) : undefined;
   return { ...entry, details: { ...details, ...(when === undefined ? { times: '1+' } : { when }) } };
 }
+
+function failuresOf({ tree }: MappingProblem, { events }: CallNode): number {
+  return events.flatMap((call) => tree.events[tree.replies.get(call) ?? -1] ?? []).filter(isRetryable).length;
+}
+
+const isRetryable = (reply: TraceEvent): boolean =>
+  isUnsuccessful(reply) && (outcomeOf(reply) !== 'refusal' || reply.status === 429);
 
 /** `times` cannot repeat the arrows that are drawn during a call. */
 const mayRepeat = (entries: readonly ArrowEntry[], { arrow }: ArrowEntry, node: CallNode): boolean =>

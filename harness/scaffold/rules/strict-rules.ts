@@ -1,0 +1,119 @@
+/** Adds the rules that a sample supports to an inferred binding. Each must also hold for correct runs that the sample lacks. */
+import { check, isUnsuccessful } from '../../checker/index.ts';
+import { readLoopLabel, type Contract, type ContractMessage } from '../../contract/index.ts';
+import type { Diagram } from '../../diagram/index.ts';
+import type { FragmentCoverage, SpecVerdict } from '../../verdict/index.ts';
+import type { Sample } from '../sample.ts';
+import { compileLines, verify, type Inferred } from '../verify.ts';
+import { comment, scalar, section } from '../yaml-text.ts';
+import { withBranchGuards, withBranchStatuses } from './branch-statuses.ts';
+import { review, type Observed, type Rule } from './rule.ts';
+
+/** In this order, because `errors` depends on the statuses. */
+const RULES: readonly Rule[] = [withBranchStatuses, withBranchGuards, withLoopMinimums, withAwaitedCalls, withErrors];
+
+/** Returns the binding with `retry` if the sample needs it, and with each further rule that fails no run of the sample. */
+export function withStrictRules(diagram: Diagram, inferred: Inferred, sample: Sample): Inferred {
+  const attempt = (lines: readonly string[]): Inferred | null => {
+    const contract = compileLines(diagram, lines);
+    return contract && { ...inferred, ...verify(contract, sample.trace), lines };
+  };
+  let best = withRetries(inferred, sample, attempt);
+  if (best.sample.conforming === 0) return best;
+  const verdict = check(best.contract, sample.trace, { timelines: true });
+  const observed: Observed = { contract: best.contract, verdict, sample };
+  for (const rule of RULES) {
+    const lines = rule(best.lines, observed);
+    const found = lines === best.lines ? null : attempt(lines);
+    if (found?.sample.conforming === best.sample.conforming && found.sample.outcome === best.sample.outcome)
+      best = found;
+  }
+  return best;
+}
+
+/** Another run may need more attempts than the sample did, so the limit is never below three. */
+const RETRY_RULES = [3, 10].flatMap((count) => {
+  const retry = `retry: ${count} ${review('the sample retries a failed call')}`;
+  return [[retry], [retry, 'retryOn: [409, 429, 500, 502, 503, 504]']];
+});
+
+function withRetries(
+  inferred: Inferred,
+  { trace }: Sample,
+  attempt: (lines: readonly string[]) => Inferred | null,
+): Inferred {
+  const failures = ({ sample }: Inferred): number => sample.instances - sample.conforming;
+  let best = inferred;
+  for (const rule of trace.events.some(({ event }) => isUnsuccessful(event)) ? RETRY_RULES : []) {
+    const found = failures(best) === 0 ? null : attempt([...inferred.lines, ...rule]);
+    if (found !== null && found.sample.conforming > 0 && failures(found) < failures(best)) best = found;
+  }
+  return best;
+}
+
+/** Fewer runs say too little about whether a loop can be empty. */
+const LOOP_RUNS_MIN = 3;
+const MAY_BE_EMPTY =
+  /\b(?:while|if|when|optional\w*|any|zero|0|remaining|miss\w*|pending|failed|expired|stale|new|changed|other|further|tools?)\b/iu;
+
+function withLoopMinimums(lines: readonly string[], { verdict }: Observed): readonly string[] {
+  const loops = verdict.coverage.fragments.filter(({ kind }) => kind === 'loop');
+  const entries = loops.flatMap((loop) => {
+    const { min, max } = readLoopLabel(loop.text);
+    const isAddressable = loop.text.trim() !== '' && loops.every((other) => other === loop || other.text !== loop.text);
+    const runs = runsOf(loop, 'one') + runsOf(loop, 'many');
+    if (!isAddressable || min > 0 || MAY_BE_EMPTY.test(loop.text) || runsOf(loop, 'zero') > 0 || runs < LOOP_RUNS_MIN)
+      return [];
+    return [`  ${scalar(loop.text)}: ${max === null ? '1+' : `1..${max}`} ${review(`never empty in ${runs} runs`)}`];
+  });
+  return entries.length === 0 ? lines : [...lines, ...section('loops', entries, [])];
+}
+
+const runsOf = ({ choices }: FragmentCoverage, kind: 'zero' | 'one' | 'many'): number =>
+  choices.find((choice) => choice.kind === kind)?.instances ?? 0;
+
+/** Without a reply arrow, only `unawaited` catches a reply that is sent before the call returns. */
+function withAwaitedCalls(lines: readonly string[], { contract, verdict, sample }: Observed): readonly string[] {
+  const isNested = ({ match: { inside } }: ContractMessage): boolean =>
+    inside.kind === 'caller' && inside.call !== null;
+  const hasOpenCall = contract.messages.some(
+    (message) => hasNoReplyArrow(message) && message.oneWay !== true && isNested(message) && isSeen(verdict, message),
+  );
+  if (!sample.hasSpans || !hasOpenCall) return lines;
+  return [...lines, `unawaited: violate ${review('in the sample, every reply waits for the calls above it')}`];
+}
+
+const hasNoReplyArrow = ({ kind, from, to }: ContractMessage): boolean => kind === 'send' && from !== to;
+const isSeen = ({ arrows }: SpecVerdict, { drawn }: ContractMessage): boolean => (arrows[drawn]?.events ?? 0) > 0;
+
+function withErrors(lines: readonly string[], { contract, verdict }: Observed): readonly string[] {
+  if (verdict.outcome !== 'conforms' || !acceptsErrors(contract)) return lines;
+  const unseen = unseenErrorPath(verdict);
+  return [
+    ...lines,
+    unseen === undefined
+      ? `errors: violate ${review('the sample has no error that the diagram does not show')}`
+      : comment(
+          `errors: violate # first name the statuses that lead to line ${unseen}, which the sample does not reach`,
+        ),
+  ];
+}
+
+const acceptsErrors = ({ messages }: Contract): boolean =>
+  messages.some(
+    (message) => hasNoReplyArrow(message) || (message.kind === 'reply' && message.match.status === undefined),
+  );
+
+const AFTER_ERROR =
+  /\b(?:err|fail|re-?tr|attempt|tries|again|until|poll|time(?:d )?-?out|fall ?back|not?\b|miss|declin|den[iy]|reject|refus|invalid|expired|un[a-z]+(?:ed|able)\b|down\b|[45](?:\d\d|xx)\b)/iu;
+
+/** The line of a branch or a repetition that the sample lacks, and that a correct run may take after an error. */
+function unseenErrorPath({ coverage }: SpecVerdict): number | undefined {
+  return coverage.fragments.flatMap(({ kind, text, line, choices }) => {
+    if (kind === 'par' || ((kind === 'opt' || kind === 'loop') && !AFTER_ERROR.test(text))) return [];
+    const unseen = choices.filter(
+      (choice) => choice.instances === 0 && choice.kind === (kind === 'loop' ? 'many' : 'operand'),
+    );
+    return unseen.map((choice) => choice.line ?? line);
+  })[0];
+}
