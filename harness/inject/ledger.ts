@@ -46,6 +46,7 @@ export interface TouchRecord {
   readonly type: 'touch';
   readonly callId: string;
   readonly requestId: string;
+  readonly spanId?: string | undefined;
 }
 
 export type LedgerRecord = Settings | EntryRecord | CallRecord | TouchRecord | ({ readonly type: 'crash' } & Crash);

@@ -33,7 +33,8 @@ export function resultOf(
       plan.faults.map((fault) => {
         const call = byFault.get(fault);
         if (call === undefined) return notReached(fault, plan, assignment);
-        if (call.record.kinds.includes(fault.kind)) return injected(fault, call, touchedBy(call, records, calls));
+        if (call.record.kinds.includes(fault.kind))
+          return injected(fault, call, touchedBy(call.record.id, records, calls, index));
         return { status: 'impossible', fault, reason: call.record.limit ?? 'this call cannot have this fault' };
       }),
     ),
@@ -46,9 +47,8 @@ export function resultOf(
 function locate(assigned: AssignedCall, index: SpanIndex): LocatedCall {
   const { record, request, call, fault } = assigned;
   const candidates = index.candidates(record, fault);
-  const { traceId, spanId } =
-    record.spanId === undefined ? (candidates[0] ?? {}) : { traceId: record.requestId, spanId: record.spanId };
-  const spanIds = traceId === undefined || spanId === undefined ? [] : index.spanIdsAround(traceId, spanId);
+  const { traceId = traceIdIn(record), spanId = record.spanId } = candidates[0] ?? {};
+  const spanIds = traceId === undefined || spanId === undefined ? [] : index.spanIdsAround(spanId);
   const { atMs, idempotencyKey, kinds, limit } = record;
   const isReset = fault?.kind === 'refuse' || fault?.kind === 'lose-reply';
   const others = isReset && candidates.length > 0 ? index.failedWith(record, candidates[0]) : [];
@@ -76,11 +76,13 @@ function injected(fault: Fault, { observed, candidates }: LocatedCall, touched: 
   return { status: 'injected', fault, at: observed, isAbsorbed, touchedTraceIds: [...others] };
 }
 
-function touchedBy({ record: { id } }: LocatedCall, records: readonly LedgerRecord[], calls: readonly LocatedCall[]) {
-  const requestIds = new Set(
-    records.flatMap((one) => (one.type === 'touch' && one.callId === id ? one.requestId : [])),
-  );
-  const seen = calls.filter(({ record }) => requestIds.has(record.requestId));
-  const traceIds = [...requestIds].filter((requestId) => /^[\da-f]{32}$/u.test(requestId));
-  return [...traceIds, ...seen.flatMap(({ observed }) => observed.traceId ?? [])];
+function touchedBy(callId: string, records: readonly LedgerRecord[], calls: readonly LocatedCall[], index: SpanIndex) {
+  return records.flatMap((touch) => {
+    if (touch.type !== 'touch' || touch.callId !== callId) return [];
+    const seen = calls.find(({ record }) => record.requestId === touch.requestId);
+    return index.get(touch.spanId)?.traceId ?? seen?.observed.traceId ?? traceIdIn(touch) ?? [];
+  });
 }
+
+const traceIdIn = ({ requestId }: { readonly requestId: string }): string | undefined =>
+  /^[\da-f]{32}$/u.test(requestId) ? requestId : undefined;

@@ -8,12 +8,12 @@ import type { FaultAction } from './types.ts';
 /** Some SDKs round a span's start to a millisecond, as the ledger does. */
 const TOLERANCE_MS = 2;
 
-const keyOf = (traceId: string, spanId: string | undefined): string => `${traceId}-${spanId ?? ''}`;
 const isOutgoing = ({ kind }: Span): boolean => kind === 'client' || kind === 'producer';
 
 export class SpanIndex {
-  readonly #byId = new Map<string, Span>();
-  readonly #children = new Map<string, Span[]>();
+  /** By span ID alone, because a capture may move a span into its caller's trace. */
+  readonly #byId = new Map<string | undefined, Span>();
+  readonly #children = new Map<string | undefined, Span[]>();
   /** Client spans by their start. */
   readonly #outgoing: readonly Span[];
   readonly #longestMs: number;
@@ -21,8 +21,8 @@ export class SpanIndex {
 
   constructor(spans: readonly Span[]) {
     for (const span of spans) {
-      this.#byId.set(keyOf(span.traceId, span.spanId), span);
-      const parent = keyOf(span.traceId, span.parentSpanId);
+      this.#byId.set(span.spanId, span);
+      const parent = span.parentSpanId;
       const siblings = this.#children.get(parent);
       if (siblings === undefined) this.#children.set(parent, [span]);
       else siblings.push(span);
@@ -31,9 +31,13 @@ export class SpanIndex {
     this.#longestMs = this.#outgoing.reduce((longest, span) => Math.max(longest, span.endMs - span.startMs), 0);
   }
 
+  get(spanId: string | undefined): Span | undefined {
+    return this.#byId.get(spanId);
+  }
+
   /** The call's client span. Without a span ID, concurrent calls can leave several candidates, the likeliest first. */
   candidates(call: CallRecord, fault: FaultAction | undefined): readonly Span[] {
-    if (call.spanId !== undefined) return [this.#byId.get(keyOf(call.requestId, call.spanId)) ?? []].flat();
+    if (call.spanId !== undefined) return [this.#byId.get(call.spanId) ?? []].flat();
     const fitting = this.#openAt(call.atMs).filter((span) => fits(span, call));
     const affected = fault === undefined ? [] : fitting.filter((span) => showsFault(span, call, fault));
     const found = (affected.length > 0 ? affected : fitting).sort(
@@ -52,15 +56,15 @@ export class SpanIndex {
   }
 
   /** The IDs of a client span, of the client spans around it, and of its server spans. */
-  spanIdsAround(traceId: string, spanId: string): readonly string[] {
+  spanIdsAround(spanId: string): readonly string[] {
     const ids = new Set([spanId]);
-    let span = this.#byId.get(keyOf(traceId, spanId));
+    let span = this.#byId.get(spanId);
     while (span !== undefined) {
-      span = this.#byId.get(keyOf(traceId, span.parentSpanId));
+      span = this.#byId.get(span.parentSpanId);
       if (span === undefined || !isOutgoing(span) || ids.has(span.spanId)) break;
       ids.add(span.spanId);
     }
-    const servers = this.#children.get(keyOf(traceId, spanId))?.filter(({ kind }) => kind === 'server') ?? [];
+    const servers = this.#children.get(spanId)?.filter(({ kind }) => kind === 'server') ?? [];
     return [...ids, ...servers.map((server) => server.spanId)];
   }
 

@@ -53,8 +53,8 @@ export class Bystanders {
     if (call.socket === undefined && call.span.status.code === STATUS_ERROR) this.#blameReset(call);
   }
 
-  touch({ call: faulted, callId }: Victim, { traceId }: OpenCall): void {
-    if (traceId !== faulted.traceId) this.#decider.note({ type: 'touch', callId, requestId: traceId });
+  touch({ call: faulted, callId }: Victim, { traceId, spanId }: OpenCall): void {
+    if (traceId !== faulted.traceId) this.#decider.note({ type: 'touch', callId, requestId: traceId, spanId });
   }
 
   #blameReset(call: OpenCall): void {

@@ -22,6 +22,15 @@ export function headOf(write: Write): HttpHead | undefined {
 }
 
 export function sendRequest(write: Write, head: HttpHead, state: ProcessState): void {
+  // On a connection that is already open, the capture announces a request just after its first write.
+  if (state.captured?.has(write.socket) === false)
+    queueMicrotask(() => {
+      inject(write, head, state);
+    });
+  else inject(write, head, state);
+}
+
+function inject(write: Write, head: HttpHead, state: ProcessState): void {
   const { socket } = write;
   if (head.method === 'CONNECT') {
     const port = socket.localPort;
@@ -30,7 +39,9 @@ export function sendRequest(write: Write, head: HttpHead, state: ProcessState): 
   }
   // A request for a whole URL goes through a forward proxy, which may be on loopback while the callee is not.
   const peer = /^https?:/u.test(head.target) ? { address: URL.parse(head.target)?.hostname ?? '' } : undefined;
-  const fault = head.method === 'CONNECT' ? undefined : state.decideHttp(head, peer ?? state.peerOf(socket));
+  const connection = { clientPort: socket.localPort, captured: state.captured?.take(socket) };
+  const fault =
+    head.method === 'CONNECT' ? undefined : state.decideHttp(head, peer ?? state.peerOf(socket), connection);
   if (fault?.kind === 'delay') setTimeout(write.send, fault.delayMs);
   else if (fault?.kind === 'refuse') failConnection(write, networkError('ECONNREFUSED'));
   else if (fault?.kind === 'unavailable') {

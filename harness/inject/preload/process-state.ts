@@ -7,11 +7,20 @@ import type { Peer } from '../guard.ts';
 import { describeHttp, isExport, traceparentOf, type HttpHead } from '../http-call.ts';
 import { shapeOfSpan } from '../shapes.ts';
 import { Bystanders } from './bystanders.ts';
+import { CAPTURE_VARIABLE, CapturedRequests, type CapturedIds } from './captured-requests.ts';
 import { OpenCalls, serviceOf } from './open-calls.ts';
 import { destinationOf } from './socket-hook.ts';
 import { onSpanStart, SPAN_KIND, type SdkSpan } from './tracer-hook.ts';
 
+/** What is known of an HTTP/1 request from its connection. */
+interface Connection {
+  readonly clientPort: number | undefined;
+  readonly captured: CapturedIds | undefined;
+}
+
 export class ProcessState {
+  /** Undefined without `--capture`. */
+  readonly captured: CapturedRequests | undefined;
   readonly calls = new OpenCalls();
   readonly bystanders: Bystanders;
   /** By local port, the hosts that connections reach through a forward proxy. */
@@ -22,6 +31,7 @@ export class ProcessState {
   constructor(decider: Decider) {
     this.decider = decider;
     this.bystanders = new Bystanders(this.calls, decider);
+    if (process.env[CAPTURE_VARIABLE] !== undefined) this.captured = new CapturedRequests(decider, () => this.#service);
     onSpanStart((span) => {
       this.#started(span);
     });
@@ -41,13 +51,14 @@ export class ProcessState {
   }
 
   /** A request that nothing records cannot be checked, so it is left alone. */
-  decideHttp(head: HttpHead, peer: Peer): Decision | undefined {
+  decideHttp(head: HttpHead, peer: Peer, connection?: Connection): Decision | undefined {
     if (isExport(head)) return undefined;
-    const ids = traceparentOf(head) ?? this.#propagatedIn(head);
+    const ids = traceparentOf(head) ?? this.#propagatedIn(head) ?? connection?.captured;
     if (ids === undefined) return undefined;
     const open = this.calls.get(ids.spanId);
+    const clientPort = connection?.clientPort;
     return this.decider.decide(
-      { ...describeHttp(head), ...ids, service: open ? serviceOf(open.span) : this.#service },
+      { ...describeHttp(head), ...ids, clientPort, service: open ? serviceOf(open.span) : this.#service },
       peer,
     );
   }

@@ -6,13 +6,13 @@ import type { Decider, NewCall } from '../decider.ts';
 import { describeHttp, isExport, traceparentOf, UNAVAILABLE_BODY } from '../http-call.ts';
 
 export async function handleRequest(call: ProxiedCall, decider: Decider): Promise<void> {
-  const { target, request, response, forward } = call;
+  const { target, request, response, spanId, forward } = call;
   const { socket } = request;
   const head = { method: request.method ?? 'GET', target: request.url ?? '/', headers: request.headers };
   if (isExport(head)) return forward();
   const described: NewCall = {
     ...describeHttp(head),
-    ...(traceparentOf(head) ?? { requestId: randomUUID() }),
+    ...(traceparentOf(head) ?? { requestId: randomUUID(), spanId }),
     ...(response === undefined && { kinds: ['delay', 'refuse'], limit: 'a WebSocket can only be delayed or refused' }),
     service: target.variable,
   };
