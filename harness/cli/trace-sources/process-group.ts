@@ -110,8 +110,11 @@ function posixGroup(startLeader: () => ChildProcess): ProcessGroup {
   };
 }
 
+const linuxMembers = (group: number): readonly string[] | undefined =>
+  linuxProcesses()?.flatMap((one) => (one.group === group ? `${one.name} (pid ${one.pid})` : []));
+
 /** Leaves out zombies, which stay in their group for ever in a container without an init process. Null without /proc. */
-function linuxMembers(group: number): readonly string[] | null {
+export function linuxProcesses(): readonly { pid: number; name: string; group: number }[] | null {
   const statusOf = (pid: string): readonly string[] => {
     try {
       return /^\d+ \((.*)\) (\S) \d+ (\d+) /s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];
@@ -123,7 +126,7 @@ function linuxMembers(group: number): readonly string[] | null {
   return readdirSync('/proc')
     .filter((entry) => /^\d+$/.test(entry))
     .flatMap((pid) => {
-      const [, name = '', state, itsGroup] = statusOf(pid);
-      return Number(itsGroup) === group && state !== 'Z' ? [`${name} (pid ${pid})`] : [];
+      const [, name = '', state = 'Z', group] = statusOf(pid);
+      return state === 'Z' ? [] : [{ pid: Number(pid), name, group: Number(group) }];
     });
 }

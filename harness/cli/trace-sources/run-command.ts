@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Environment } from '../../receiver/index.ts';
 import { problem, reasonOf, type Problem } from '../files.ts';
 import type { Interruption } from '../interrupt.ts';
+import { includingDetached } from './detached-processes.ts';
 import { startGroup, type ProcessGroup } from './process-group.ts';
 
 const KILL_AFTER_MS = 10_000;
@@ -37,7 +38,9 @@ export async function runCommand(
 ): Promise<CommandResult | Problem> {
   let group: ProcessGroup;
   try {
-    group = startGroup(command, options.env, undefined, options.output);
+    const start = (variables: Environment): ProcessGroup =>
+      startGroup(command, { ...options.env, ...variables }, undefined, options.output);
+    group = options.stopsSurvivors === true ? includingDetached(start) : start({});
   } catch (error) {
     return cannotRun(command, error);
   }

@@ -1,6 +1,10 @@
+import { execFile } from 'node:child_process';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from '@jest/globals';
+import { startCapture } from '../../capture/index.ts';
 import { runWithFaults, tryEveryFault } from '../../testing/fault-trial.ts';
+import { startInjector, type RequestPlan } from '../index.ts';
 
 const testdata = (name: string): string => join(process.cwd(), 'harness/inject/testdata', name);
 
@@ -69,5 +73,27 @@ test('only traced calls to loopback or to a named host are faulted, and never an
     'example.invalid is not a loopback address, and was not allowed',
     'call-not-made',
     'call-not-made',
+  ]);
+});
+
+test('under a capture, faults reach the nested calls of the planned request without any spans', async () => {
+  const plan = (ordinal: number, label: string, kind: 'refuse' | 'unavailable'): RequestPlan => ({
+    request: { entry: 'app calls GET /checkout', ordinal },
+    faults: [{ kind, call: { service: 'app', protocol: 'http', label, occurrence: 1 } }],
+  });
+  const injector = startInjector({ plans: [plan(2, 'GET /charge', 'refuse'), plan(3, 'GET /debit', 'unavailable')] });
+  const capture = await startCapture({ usesPreload: true, targets: [], ownUrls: [] });
+  const env = injector.environment(capture.environment({ ...process.env, OTEL_SERVICE_NAME: 'app' }));
+  const { stdout } = await promisify(execFile)(process.execPath, [testdata('uninstrumented.mjs')], { env });
+  const { spans } = await capture.finish();
+  const results = injector.result(spans).plans.flat();
+  injector.close();
+  expect(stdout).toBe('200\n502\n503\n200\n');
+  const faulted = results.map(
+    (one) => one.status === 'injected' && spans.find((it) => it.spanId === one.at.spanIds[0]),
+  );
+  expect(faulted).toMatchObject([
+    { kind: 'client', status: 'error', attributes: { 'url.path': '/charge' } },
+    { kind: 'client', attributes: { 'url.path': '/debit', 'http.response.status_code': 503 } },
   ]);
 });

@@ -1,0 +1,51 @@
+/**
+ * Adds to a process group the descendants that have left it, such as a server started with `detached: true`. They are
+ * recognized by a variable in their environment, which only Linux shows.
+ */
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import spawn from 'cross-spawn';
+import type { Environment } from '../../receiver/index.ts';
+import { linuxProcesses, type ProcessGroup } from './process-group.ts';
+
+const VARIABLE = 'ASDRAWN_RUN';
+/** No handler runs on SIGKILL, so this shell kills the marked processes if its input closes without a line. */
+const GUARD = `read line || for file in $(grep -lsF "$1" /proc/[0-9]*/environ); do
+  folder=\${file%/environ}; kill -s KILL "\${folder#/proc/}"
+done`;
+
+/** `start` starts the group, with the variables that it is given added to its environment. */
+export function includingDetached(start: (variables: Environment) => ProcessGroup): ProcessGroup {
+  if (process.platform !== 'linux') return start({});
+  const id = randomUUID();
+  const mark = `${VARIABLE}=${id}`;
+  const group = start({ [VARIABLE]: id });
+  const guard = spawn('/bin/sh', ['-c', GUARD, 'sh', mark], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
+  guard.on('error', () => undefined).stdin?.on('error', () => undefined);
+  const detached = () => (linuxProcesses() ?? []).filter((one) => one.group !== group.leader.pid && has(one.pid, mark));
+  return {
+    leader: group.leader,
+    signal(name) {
+      group.signal(name);
+      for (const { pid } of detached())
+        try {
+          process.kill(pid, name);
+        } catch {
+          // It has just ended.
+        }
+    },
+    members: () => [...group.members(), ...detached().map(({ name, pid }) => `${name} (pid ${pid})`)],
+    release() {
+      group.release();
+      guard.stdin?.end('\n');
+    },
+  };
+}
+
+function has(pid: number, mark: string): boolean {
+  try {
+    return readFileSync(`/proc/${pid}/environ`, 'latin1').includes(mark);
+  } catch {
+    return false;
+  }
+}

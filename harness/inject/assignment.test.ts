@@ -1,0 +1,53 @@
+import { expect, test } from '@jest/globals';
+import type { LedgerRecord } from './ledger.ts';
+import { resultOf } from './result.ts';
+import { FAULT_KINDS, type Fault, type RequestPlan } from './types.ts';
+
+const enter = (requestId: string, clientPort?: number): LedgerRecord => ({
+  type: 'entry',
+  requestId,
+  entry: 'checkout',
+  clientPort,
+});
+let time = 0;
+const call = (requestId: string, label: string, more = {}): LedgerRecord => ({
+  ...{ type: 'call', id: String(++time), atMs: time, service: 'orders', protocol: 'http', kinds: FAULT_KINDS },
+  ...{ requestId, label, ...more },
+});
+const refuse = (label: string, occurrence = 1): Fault => ({
+  kind: 'refuse',
+  call: { service: 'orders', protocol: 'http', label, occurrence },
+});
+const nth = (ordinal: number, ...faults: Fault[]): RequestPlan => ({ request: { entry: 'checkout', ordinal }, faults });
+
+/** For each fault, the index of the record that got it, or else its status. */
+const struck = (plans: RequestPlan[], records: LedgerRecord[]): (number | string)[] =>
+  resultOf(plans, records, [])
+    .plans.flat()
+    .map((one) =>
+      one.status === 'injected' ? records.findIndex((it) => 'atMs' in it && it.atMs === one.at.atMs) : one.status,
+    );
+
+test('a request keeps its ordinal when an earlier one ends early, or its calls overtake those of another', () => {
+  const records = [enter('a'), enter('b'), enter('c'), call('a', 'hold'), call('c', 'pay'), call('b', 'pay')];
+  expect(struck([nth(1, refuse('hold')), nth(2, refuse('pay'))], records)).toEqual([3, 5]);
+});
+
+test('a retry is the next occurrence, but the same span seen twice is one call', () => {
+  const records = [enter('a'), ...['1', '1', '2'].map((spanId) => call('a', 'pay', { spanId }))];
+  expect(struck([nth(1, refuse('pay'), refuse('pay', 2))], records)).toEqual([1, 3]);
+});
+
+test('a plan without a request goes to the first request that has no plan', () => {
+  const records = [enter('a'), call('a', 'pay'), enter('b'), call('b', 'hold'), call('b', 'pay')];
+  expect(struck([{ faults: [refuse('pay')] }, nth(1, refuse('hold'))], records)).toEqual([4, 'call-not-made']);
+});
+
+test('without trace IDs, the port of the caller links a nested request to its cause', () => {
+  const records = [enter('a'), call('a', 'hold', { clientPort: 7 }), enter('nested', 7), call('nested', 'pay')];
+  expect(struck([nth(1, refuse('pay')), nth(2, refuse('pay'))], records)).toEqual([3, 'request-not-made']);
+});
+
+test('a fault that the call cannot have is not reported as injected', () => {
+  expect(struck([nth(1, refuse('pay'))], [enter('a'), call('a', 'pay', { kinds: ['delay'] })])).toEqual(['impossible']);
+});
