@@ -109,12 +109,13 @@ module.exports = {
     mayOnlyUse('matcher'),
     mayOnlyUse('system', 'contract', 'receiver', 'spans', 'trace', 'diagnostics'),
     mayOnlyUse('fuzz', 'diagram', 'contract', 'trace', 'verdict', 'checker', 'system', 'diagnostics'),
-    mayOnlyUse('report', 'verdict', 'diagram', 'contract', 'trace', 'diagnostics'),
+    mayOnlyUse('faults', 'inject', 'contract', 'conventions', 'trace', 'verdict', 'checker'),
+    mayOnlyUse('report', 'faults', 'verdict', 'diagram', 'contract', 'trace', 'diagnostics'),
     rule(
       'report-computes-nothing',
       "A report may name contracts and traces (import type); deciding is the checker's work.",
       { path: folder('report'), pathNot: TEST },
-      { path: '^harness/(contract|trace)/', dependencyTypesNot: ['type-only'] },
+      { path: '^harness/(contract|trace|faults)/', dependencyTypesNot: ['type-only'] },
     ),
     rule(
       'pure-modules',
@@ -133,7 +134,7 @@ module.exports = {
     rule(
       'fast-check-in-fuzz',
       'Property tooling belongs to fuzz and to tests.',
-      { path: '^(harness|reference-impl)/', pathNot: ['^harness/(fuzz|testing)/', ORACLE, TEST] },
+      { path: '^(harness|reference-impl)/', pathNot: ['^harness/(fuzz|faults|testing)/', ORACLE, TEST] },
       { path: 'node_modules/fast-check/' },
     ),
     rule(

@@ -159,6 +159,8 @@ export interface ContractMessage {
   readonly retry?: { readonly max: number; readonly on: readonly number[] };
   /** A retry of an enclosing call may repeat this write. */
   readonly idempotent?: true;
+  /** Why the caller may carry on after an injected failure of this call. */
+  readonly mayFail?: string;
   /**
    * Marks a copy of message `of`, used when it is the first event in its fragments. The event must then satisfy
    * `guards`, and it opens `criticals` (outermost first).

@@ -7,3 +7,6 @@ export { escapeText } from './markup.ts';
 export { renderSummaryPage } from './html/summary-page.ts';
 export { notCheckedLines, scenarioCauses } from './scenario-causes.ts';
 export { causesText, specsText } from './text.ts';
+export { faultsHtml } from './faults/html.ts';
+export { faultsJunit } from './faults/junit.ts';
+export { faultsText } from './faults/text.ts';

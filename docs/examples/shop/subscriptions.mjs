@@ -27,15 +27,15 @@ export async function subscribe(order) {
     else await reserved;
     await slowWork();
 
-    const charged = charge(id, order);
-    await (BUG === 'ignored-error' ? charged.catch(console.error) : charged);
+    await charge(id, order);
 
     const stored = database.query('INSERT INTO subscriptions (id, items) VALUES ($1, $2)', [id, order.items]);
     if (BUG === 'unawaited-write') stored.catch(console.error);
     else await stored;
     await slowWork();
 
-    await succeed(call('POST', `${INVENTORY_URL}/deliveries`, order));
+    const scheduled = succeed(call('POST', `${INVENTORY_URL}/deliveries`, order));
+    await (BUG === 'ignored-error' ? scheduled.catch(console.error) : scheduled);
     return 201;
   } catch {
     return 502;

@@ -1,26 +1,35 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import type { FaultOptions } from '../fuzz/faults/options.ts';
 import type { FuzzCommandOptions } from '../fuzz/setup.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { addTargetOptions } from '../target/options.ts';
-import { duration } from '../trace-sources/receiver-options.ts';
+import { addCaptureOptions } from '../trace-sources/capture-options.ts';
+import { addReceiverOptions, duration } from '../trace-sources/receiver-options.ts';
 import { examples, type CommandContext } from './definition.ts';
-import { count, once, percent } from './option-values.ts';
+import { append, count, once, percent } from './option-values.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
+import { rewriteArguments } from './trace-options.ts';
 
 /** Adds `asdrawn fuzz`, and the hidden command that its worker processes run. */
 export function addFuzzCommand(program: Command, { io, exitWith }: CommandContext): void {
   const command = program
     .command('fuzz')
-    .description('search for a scenario that violates a diagram, and shrink it')
-    .argument('[spec...]', `${SPECS_HELP} (default: the shipped Kubernetes specs)`)
+    .description('search for a delay, failure or scenario that violates a diagram, and shrink it')
+    .argument('[spec...]', `${SPECS_HELP} (default for a cluster: the shipped Kubernetes specs)`)
     .option('--system <module>', 'JavaScript or TypeScript module that exports the system under test', once);
   addConfigOptions(addSpecOptions(command))
-    .option('--runs <n>', 'number of scenarios (default: 20, or no limit with --time)', count)
+    .option(
+      '--runs <n>',
+      'number of scenarios, or of runs with faults (default: 20; with -- command, all single faults and 3 more runs; no limit with --time)',
+      count,
+    )
     .option('--time <duration>', 'stop generating scenarios after this long, for example 60s', duration)
     .option('--seed <n>', 'random seed', count, 1)
     .option('--jobs <n>', 'number of processes that run scenarios', integerBetween(1, 256), 1)
     .addOption(
-      new Option('--replay <file>', 'run only this saved scenario').argParser(once).conflicts(['runs', 'time']),
+      new Option('--replay <file>', 'run only this saved scenario or finding')
+        .argParser(once)
+        .conflicts(['runs', 'time']),
     )
     .option('--no-saved', 'do not run the saved failures first')
     .option(
@@ -41,19 +50,26 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
     // The last value wins, so that an argument can override the one in an npm script.
     .option('--html <file>', 'write an HTML summary')
     .option('--junit <file>', 'write a JUnit XML summary', once);
+  addFaultOptions(command);
   addTargetOptions(command)
     .addHelpText(
       'after',
       examples(
+        'fuzz docs/ -- npm run test:integration',
         'fuzz docs/checkout.md --system system.ts --time 60s --jobs 2',
         'fuzz docs/checkout.md --system system.ts --replay reports/fuzz/scenario.json',
       ),
     )
-    .action(async (paths: string[], flags: FuzzCommandOptions) => {
+    .action(async (paths: string[], flags: FuzzCommandOptions & Partial<FaultOptions>) => {
+      rejectOtherMode(command, flags.command);
       const { withProjectSettings } = await import('../gate/project-settings.ts');
       // A project's config does not apply to the shipped specs.
       const options = paths.length === 0 ? flags : await withProjectSettings(io, flags);
       if (options === null) return exitWith(Promise.resolve(EXIT_AUTHOR_ERROR));
+      if (options.command !== undefined) {
+        const { faultsCommand } = await import('../fuzz/faults/command.ts');
+        return exitWith(faultsCommand(io, paths, { ...options, command: options.command }));
+      }
       const { fuzzCommand } = await import('../fuzz/command.ts');
       const { withShippedSpecs } = await import('../target/shipped-specs.ts');
       await exitWith(fuzzCommand(io, withShippedSpecs(paths, options)));
@@ -62,6 +78,33 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
     const { workerCommand } = await import('../fuzz/worker.ts');
     await exitWith(workerCommand(io));
   });
+}
+
+/** The options that only `-- COMMAND` takes, and those that it does not take, by attribute name. */
+const FAULT_OPTIONS =
+  /^(?:capture|proxy|max(?:Capture|Batch)Mb|maxBodyKb|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
+const SCENARIO_OPTIONS =
+  /^(?:system|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|timeUnit)$/;
+
+function addFaultOptions(command: Command): void {
+  const group = command.optionsGroup();
+  command
+    .usage(`${command.usage()} [-- command...]`)
+    .optionsGroup('Injecting faults into the calls of -- command, instead of --system:')
+    .option('--fault-host <host>', 'also inject faults into calls to this host, besides loopback; repeatable', append);
+  addReceiverOptions(addCaptureOptions(command), 'a free port on loopback').optionsGroup(group);
+  rewriteArguments(command);
+}
+
+/** Ignoring a flag would make the run look like a test of something that it did not test. */
+function rejectOtherMode(command: Command, words: readonly string[] | undefined): void {
+  const foreign = words === undefined ? FAULT_OPTIONS : SCENARIO_OPTIONS;
+  const option = command.options.find(
+    (one) => foreign.test(one.attributeName()) && command.getOptionValueSource(one.attributeName()) === 'cli',
+  );
+  if (option !== undefined)
+    command.error(`${option.long ?? ''} ${words === undefined ? 'needs' : 'cannot be used with'} -- COMMAND`);
+  if (words?.length === 0) command.error('no command follows --');
 }
 
 function integerBetween(min: number, max: number): (text: string) => number {

@@ -41,7 +41,7 @@ export function addTraceOptions(command: Command): Command {
 }
 
 /** Commander drops `--` before a subcommand sees it, so the arguments are prepared in the parent. */
-function rewriteArguments(command: Command): void {
+export function rewriteArguments(command: Command): void {
   const { parent } = command;
   if (parent === null) return;
   const parseOptions = parent.parseOptions.bind(parent);
@@ -56,7 +56,9 @@ function rewriteArguments(command: Command): void {
 /** In `check --trace FILE -- SPEC`, the `--` only ends the options. */
 function commandSeparator(args: readonly string[]): number {
   const at = args.indexOf('--');
-  const hasSource = args.slice(0, at).some((arg) => /^--(?:trace|endpoint|logs|system)(?:=|$)/.test(arg));
+  const hasSource = args
+    .slice(0, at)
+    .some((arg) => /^--(?:trace|endpoint|logs|system|target|kubeconfig)(?:=|$)/.test(arg));
   return at < 0 || (hasSource && args.slice(at + 1).every((arg) => existsSync(arg))) ? args.length : at;
 }
 

@@ -84,6 +84,7 @@ const ways = {
   lost: { type: 'boolean', default: false, description: 'The message must be sent but not received.' },
   ...retries,
   idempotent: { type: 'boolean', default: false, description: 'A retry may repeat this write without harm.' },
+  mayFail: { ...why, description: 'Why the caller may carry on if fuzz makes this call fail.' },
   erratum: { ...why, description: 'Why the arrow is wrong. Its label is replaced by match and when.' },
 } as const;
 

@@ -81,6 +81,7 @@ export interface MessageDetails {
   readonly status?: StatusBinding;
   readonly lost?: boolean;
   readonly idempotent?: boolean;
+  readonly mayFail?: string;
   readonly retry?: number;
   readonly retryOn?: readonly number[];
 }

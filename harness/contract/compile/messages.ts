@@ -54,6 +54,7 @@ function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
     ...receiptOf(plan),
     ...(plan.retry === null ? {} : { retry: plan.retry }),
     ...(bound?.details.idempotent === true ? { idempotent: true as const } : {}),
+    ...(bound?.details.mayFail === undefined ? {} : { mayFail: bound.details.mayFail }),
     match: withBoundStatus(
       { ...withReply(matchOf(plan, part, position, sources), plan, sources), inside },
       plan,

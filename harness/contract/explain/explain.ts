@@ -140,6 +140,11 @@ function ruleLines(contract: Contract): string[] {
     ...contract.messages
       .filter(({ idempotent, entry }) => idempotent === true && entry === undefined)
       .map(({ index }) => `a retry may repeat the write of ${linesOf([index])}`),
+    ...contract.messages.flatMap(({ mayFail, entry, index }) =>
+      mayFail === undefined || entry !== undefined
+        ? []
+        : `under fuzz, the call of ${linesOf([index])} may fail: ${clean(mayFail)}`,
+    ),
     ...retried.map(({ index, retry }) => {
       const statuses = retry?.on.join(', ') ?? '';
       return `${linesOf([index])} may be retried ${retry?.max ?? 0} times, after no reply or status ${statuses}`;

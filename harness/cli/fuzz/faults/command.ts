@@ -1,0 +1,201 @@
+/** `asdrawn fuzz SPEC -- COMMAND`: runs the command with delays and failures of the drawn calls. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { printable, printableLines } from '../../../diagnostics/index.ts';
+import {
+  readBaseline,
+  searchFaults,
+  type Baseline,
+  type FaultReport,
+  type FaultResult,
+} from '../../../faults/index.ts';
+import { FuzzError } from '../../../fuzz/index.ts';
+import type { RequestPlan } from '../../../inject/index.ts';
+import { faultsHtml, faultsJunit, faultsText, specsText } from '../../../report/index.ts';
+import { maskData } from '../../../secrets/index.ts';
+import { toNdjson } from '../../../trace/index.ts';
+import { exitCodeOf, judgeRun } from '../../../verdict/index.ts';
+import { outputProblem } from '../../files.ts';
+import { removeStaleReports } from '../../gate/report-files.ts';
+import { interruptible, type Interruption } from '../../interrupt.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../../io.ts';
+import { shellWord } from '../../shell-word.ts';
+import { loadSpecs, type LoadedSpecs } from '../../specs.ts';
+import { tell } from '../../tell.ts';
+import { formatJson, writeOrThrow } from '../saved-failures.ts';
+import { toFuzzError } from '../setup.ts';
+import { replayCommand, type FaultOptions } from './options.ts';
+import { play, type Played } from './play.ts';
+import { createFaultProgress, type FaultProgress } from './progress.ts';
+import { readFaultFile, readSavedFaults, saveFinding } from './saved-faults.ts';
+
+interface Context {
+  readonly io: Io;
+  readonly paths: readonly string[];
+  readonly options: FaultOptions;
+  readonly loaded: LoadedSpecs;
+  readonly progress: FaultProgress;
+  readonly interruption: Interruption;
+}
+
+/** A fault can make a request hang. Such a run is stopped after this many times the first run, plus a margin. */
+const TIMEOUT_FACTOR = 3;
+const TIMEOUT_MARGIN_MS = 30_000;
+const LOG_LINES_SHOWN = 30;
+
+export async function faultsCommand(io: Io, paths: readonly string[], options: FaultOptions): Promise<number> {
+  await removeStaleReports([options.html, options.junit].filter((file) => file !== undefined));
+  const progress = createFaultProgress(io);
+  try {
+    if (paths.length === 0)
+      throw new FuzzError('no diagram was given', 'name a file or folder before --, such as docs/');
+    const loaded = await loadSpecs(paths, options);
+    if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+    // Checked first, so that a finding is never made and then lost.
+    const outputs = [options.html, options.junit, logOf(options, 'baseline'), logOf(options, 'latest')];
+    const blocked = await outputProblem(outputs, [...loaded.sources.keys(), ...[options.replay ?? []].flat()]);
+    if (blocked !== null) throw toFuzzError(blocked);
+    return await interruptible((interruption) =>
+      fuzzWithFaults({ io, paths, options, loaded, progress, interruption }),
+    );
+  } catch (error) {
+    if (!(error instanceof FuzzError)) throw error;
+    progress.end();
+    io.err(printableLines(`asdrawn: ${error.message}\nhint: ${error.hint}\n`));
+    return EXIT_AUTHOR_ERROR;
+  } finally {
+    progress.end();
+  }
+}
+
+const logOf = ({ out }: FaultOptions, name: string): string => join(out, `${name}.log`);
+
+async function fuzzWithFaults(context: Context): Promise<number> {
+  const { io, options, loaded, progress, interruption } = context;
+  const { replay, out } = options;
+  const saved = replay !== undefined ? [await readFaultFile(replay)] : options.saved ? await readSavedFaults(out) : [];
+  const startMs = performance.now();
+  progress.show('without faults');
+  await writeOrThrow(logOf(options, 'baseline'), '');
+  const first = await play(io, options, [], logOf(options, 'baseline'));
+  progress.end();
+  const interrupted = interruption.code();
+  if (interrupted !== null) return interrupted;
+  if (first.failure !== null) throw await failedWithoutFaults(context, first.failure);
+  io.err(first.messages);
+  if (!first.hasTrace) return EXIT_AUTHOR_ERROR;
+  const baselines = readBaseline(
+    loaded.specs.map(({ contract }) => contract),
+    first,
+  );
+  const violated = baselines.filter(({ verdict }) => verdict.outcome === 'violates');
+  if (violated.length > 0) return publish(context, violatedWithoutFaults(context, violated));
+  const { runs = Infinity, time = Infinity } = options;
+  const isLimited = Math.min(runs, time) < Infinity;
+  const result = await searchFaults({
+    baselines,
+    seed: options.seed,
+    // The saved findings of other test commands share the folder.
+    saved: saved.filter((plans) => replay !== undefined || isAbout(first, plans)),
+    mayRun:
+      replay !== undefined
+        ? () => false
+        : isLimited
+          ? (done) => done < runs && performance.now() - startMs < time
+          : undefined,
+    shrinkRunsMax: options.maxShrinkRuns ?? (replay === undefined ? undefined : 0),
+    onProgress: progress.update,
+    play: faultedPlayer(context, first),
+  });
+  progress.end();
+  return publish(context, withSetUpHint(context, result, baselines, first));
+}
+
+const isAbout = ({ injection: { calls } }: Played, plans: readonly RequestPlan[]): boolean =>
+  plans.every((plan) => calls.some(({ request }) => request.entry === plan.request?.entry));
+
+function faultedPlayer({ io, options, interruption }: Context, first: Played) {
+  let count = 0;
+  return async (plans: readonly RequestPlan[]): Promise<Played | undefined> => {
+    if (interruption.signal.aborted) return undefined;
+    const delays = plans.flatMap(({ faults }) => faults.map((fault) => (fault.kind === 'delay' ? fault.delayMs : 0)));
+    const usualMs = Math.ceil(first.durationMs / 1000) * 1000;
+    const timeout =
+      options.timeout ?? delays.reduce((sum, ms) => sum + ms, usualMs * TIMEOUT_FACTOR + TIMEOUT_MARGIN_MS);
+    const played = await play(io, { ...options, timeout }, plans, logOf(options, 'latest'));
+    if (options.keepTraces === true)
+      await writeOrThrow(join(options.out, 'traces', `${++count}.ndjson`), toNdjson(played.trace));
+    return interruption.code() === null ? played : undefined;
+  };
+}
+
+async function failedWithoutFaults({ io, options }: Context, failure: string): Promise<FuzzError> {
+  const log = logOf(options, 'baseline');
+  const lines = (await readFile(log, 'utf8')).trimEnd().split('\n').slice(-LOG_LINES_SHOWN);
+  if (lines.join('') !== '') io.err(printableLines(`${lines.join('\n')}\n`));
+  return new FuzzError(`without any fault, ${failure}`, `make the tests pass first; their output is in ${log}`);
+}
+
+function violatedWithoutFaults({ io, paths, options }: Context, violated: readonly Baseline[]): FaultResult {
+  const run = judgeRun(violated.map(({ verdict }) => verdict));
+  io.err(specsText({ run: maskData(run), colour: io.isColour }));
+  const names = violated.map(({ verdict }) => verdict.spec.name).join(', ');
+  const check = `${io.command} check ${[...paths, '--', ...options.command].map(shellWord).join(' ')}`;
+  return {
+    outcome: 'violates',
+    runs: { saved: 0, single: 0, combined: 0, shrinking: 0 },
+    injected: 0,
+    tables: [],
+    findings: [],
+    warnings: [`no fault was tried, because the run without faults violates ${names}; fix that first: ${check}`],
+  };
+}
+
+function withSetUpHint(
+  { io, options }: Context,
+  result: FaultResult,
+  baselines: readonly Baseline[],
+  first: Played,
+): FaultResult {
+  if (result.outcome !== 'vacuous' || options.replay !== undefined) return result;
+  const hint = baselines.every(({ verdict }) => verdict.instances.every(({ outcome }) => outcome !== 'conforms'))
+    ? `no request of the tests conforms to a diagram; "${io.command} check" shows why, and "${io.command} bind" maps prose labels`
+    : first.injection.calls.length === 0
+      ? 'no call was intercepted; let the command start your Node services and pass NODE_OPTIONS on to them, or add --proxy VARIABLE=URL for other languages'
+      : 'the table says why for each call';
+  return { ...result, warnings: [...result.warnings, `no fault could be injected: ${hint}`] };
+}
+
+async function publish({ io, paths, options, interruption }: Context, result: FaultResult): Promise<number> {
+  const { html, junit, replay, seed } = options;
+  const findings: FaultReport['findings'][number][] = [];
+  for (const finding of result.findings) {
+    const file = replay ?? (await saveFinding(options.out, finding));
+    const isConfirmed = finding.isConfirmed || replay !== undefined;
+    findings.push({ ...finding, isConfirmed, file, replay: replayCommand(io.command, paths, options, file) });
+  }
+  const exitCode = interruption.code() ?? exitCodeOf(result.outcome);
+  const command = options.command.map(shellWord).join(' ');
+  const tables =
+    replay === undefined ? result.tables : result.tables.map(onlyTried).filter(({ rows }) => rows.length > 0);
+  const report: FaultReport = maskData({ v: 1, exitCode, seed, command, ...result, tables, findings });
+  if (interruption.signal.aborted) io.err('asdrawn: interrupted; the command was stopped\n');
+  if (html !== undefined) await writeOrThrow(html, faultsHtml(report));
+  if (junit !== undefined) await writeOrThrow(junit, faultsJunit(report));
+  io.out(options.json === true ? formatJson(report) : faultsText(report, { colour: io.isColour }));
+  for (const [format, file] of Object.entries({ html, junit }))
+    if (file !== undefined && options.json !== true) io.out(`${format}: ${printable(file)}\n`);
+  return exitCode;
+}
+
+const onlyTried = (table: FaultResult['tables'][number]): typeof table => ({
+  ...table,
+  rows: table.rows
+    .filter(({ cells }) => cells.some(({ status }) => status !== 'not-reached'))
+    .map((row) => ({
+      ...row,
+      cells: row.cells.map((cell) =>
+        cell.status === 'not-reached' ? { ...cell, reason: 'not part of this replay' } : cell,
+      ),
+    })),
+});

@@ -1,0 +1,59 @@
+/** Runs the user's command once, with faults, and returns what it recorded. */
+import { closeSync, openSync } from 'node:fs';
+import { hasErrors } from '../../../diagnostics/index.ts';
+import type { FaultRun } from '../../../faults/index.ts';
+import { startInjector, type RequestPlan } from '../../../inject/index.ts';
+import type { Span } from '../../../spans/index.ts';
+import type { Io } from '../../io.ts';
+import { tell } from '../../tell.ts';
+import { withTrace } from '../../trace-input.ts';
+import type { Trial } from '../../trace-sources/types.ts';
+import type { FaultOptions } from './options.ts';
+
+export interface Played extends FaultRun {
+  /** False if the run gave no spans that could be read. Its trace is then empty. */
+  readonly hasTrace: boolean;
+  /** Null if the command succeeded, or else a sentence on how it ended. */
+  readonly failure: string | null;
+  /** The warnings and errors about the run, as they would be printed. */
+  readonly messages: string;
+  readonly durationMs: number;
+}
+
+/** `log` is the file for the command's output. */
+export async function play(io: Io, options: FaultOptions, plans: readonly RequestPlan[], log: string): Promise<Played> {
+  const startMs = performance.now();
+  const output = openSync(log, 'w');
+  const injector = startInjector({ plans, hosts: options.faultHost, temporaryFolder: io.temporaryFolder });
+  const batches: (readonly Span[])[] = [];
+  const run: { -readonly [Key in 'trace' | 'hasTrace' | 'failure' | 'messages']: Played[Key] } = {
+    trace: { events: [], begun: true, ended: true },
+    hasTrace: false,
+    failure: null,
+    messages: '',
+  };
+  const trial: Trial = {
+    environment: injector.environment,
+    startProxy: injector.startProxy,
+    output,
+    onSpans: (spans) => batches.push(spans),
+    onEnd: (failure) => (run.failure = failure),
+  };
+  // Only the notice after Ctrl-C cannot wait.
+  const err = (text: string): void => {
+    if (text.startsWith('waiting for the command')) io.err(text);
+    else run.messages += text;
+  };
+  try {
+    await withTrace({ ...io, err }, { ...options, trial }, async ({ load, sources }) => {
+      const { value, diagnostics } = await load();
+      tell({ ...io, err }, diagnostics, sources);
+      if (!hasErrors(diagnostics)) Object.assign(run, { trace: value, hasTrace: true });
+      return 0;
+    });
+    return { ...run, injection: injector.result(batches.flat()), durationMs: performance.now() - startMs };
+  } finally {
+    injector.close();
+    closeSync(output);
+  }
+}

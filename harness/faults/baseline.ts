@@ -1,0 +1,55 @@
+/** Reads the run without faults. */
+import { check } from '../checker/index.ts';
+import type { Contract, ContractMessage } from '../contract/index.ts';
+import { EXTERNAL_CALLER } from '../trace/index.ts';
+import type { SpecVerdict } from '../verdict/index.ts';
+import { CallTree, type Call } from './call-tree.ts';
+import { Drawing } from './drawing.ts';
+import { callsOf } from './judge.ts';
+import { sitesIn, type Site } from './sites.ts';
+import type { FaultRun } from './types.ts';
+
+/** One diagram in the run without faults. */
+export interface Baseline {
+  readonly drawing: Drawing;
+  readonly verdict: SpecVerdict;
+  /** Only in instances that conform. */
+  readonly sites: readonly Site[];
+  /** Why a call has no site. */
+  readonly whyNoSite: (message: ContractMessage) => string;
+}
+
+export function readBaseline(contracts: readonly Contract[], { trace, injection }: FaultRun): readonly Baseline[] {
+  const traceIds = [...new Set(injection.calls.map(({ traceId }) => traceId))];
+  const slots = new Map(traceIds.map((traceId, slot) => [traceId, slot]));
+  return contracts.map((contract) => {
+    const drawing = new Drawing(contract);
+    const tree = new CallTree(drawing, trace, injection.calls);
+    const verdict = check(contract, trace, { complete: true, timelines: true });
+    const doubts = new Map<Call, string>();
+    const slotOf = new Map<Call, number>();
+    for (const instance of verdict.instances) {
+      const calls = [...callsOf(instance, tree)];
+      // The requests of one flow depend on each other, so they share one fault.
+      const slot = Math.min(...calls.map(({ event }) => slots.get(event.traceId) ?? Infinity));
+      for (const call of calls)
+        if (instance.outcome === 'conforms') slotOf.set(call, slot);
+        else doubts.set(call, `without faults, its request is ${instance.outcome}: ${instance.reason ?? ''}`);
+    }
+    const sites = sitesIn(drawing, tree, (call, { traceId }) =>
+      doubts.has(call) ? undefined : { slot: slotOf.get(call) ?? slots.get(traceId) ?? 0, setup: [] },
+    );
+    const whyNoSite = (message: ContractMessage): string => {
+      const call = tree.calls.find(({ messages }) => messages[0] === message);
+      if (call === undefined) return verdict.arrows[message.drawn]?.reason ?? 'no test makes this call';
+      return doubts.get(call) ?? whyNotSeen(call);
+    };
+    return { drawing, verdict, sites, whyNoSite };
+  });
+}
+
+function whyNotSeen({ event }: Call): string {
+  if (event.point === 'receive') return 'a broker delivers it; faults strike the publish';
+  if (event.from === EXTERNAL_CALLER) return 'its sender has no spans';
+  return `the calls of ${event.from} to ${event.to} were not intercepted; it must be a Node process of the command that calls a loopback address, or use --proxy`;
+}

@@ -1,0 +1,92 @@
+/** The table of drawn calls against faults: what is still to try, and what each fault has shown. */
+import type { ContractMessage } from '../contract/index.ts';
+import type { FaultKind } from '../inject/index.ts';
+import type { Drawing } from './drawing.ts';
+import type { Site } from './sites.ts';
+import type { CallArrow, CellStatus, FaultCell, FaultTable } from './types.ts';
+
+export const FAULT_KINDS: readonly FaultKind[] = ['delay', 'refuse', 'unavailable', 'lose-reply'];
+const BY_SEVERITY: readonly CellStatus[] = ['not-reached', 'inconclusive', 'held', 'warning', 'violated'];
+/** A fault that gives no result this often is given up. */
+const MISSES_MAX = 2;
+
+export interface Cell {
+  readonly drawing: Drawing;
+  readonly message: ContractMessage;
+  readonly kind: FaultKind;
+  /** The sites that can have this fault. */
+  readonly sites: Site[];
+  status: CellStatus;
+  reason: string;
+  requests: number;
+  misses: number;
+}
+
+export class Board {
+  readonly cells: readonly Cell[];
+  readonly sites: Site[] = [];
+  readonly #drawings: readonly Drawing[];
+
+  constructor(drawings: readonly Drawing[], whyNoSite: (drawing: Drawing, message: ContractMessage) => string) {
+    this.#drawings = drawings;
+    this.cells = drawings.flatMap((drawing) =>
+      drawing.calls.flatMap((message) => {
+        const start = { status: 'not-reached', reason: whyNoSite(drawing, message), requests: 0, misses: 0 } as const;
+        return FAULT_KINDS.map((kind): Cell => ({ drawing, message, kind, sites: [], ...start }));
+      }),
+    );
+  }
+
+  /** The cells that can still be tried and have no result. */
+  get open(): readonly Cell[] {
+    return this.cells.filter(
+      ({ sites, requests, misses }) => sites.length > 0 && requests === 0 && misses < MISSES_MAX,
+    );
+  }
+
+  cell(message: ContractMessage, kind: FaultKind): Cell | undefined {
+    return this.cells.find((cell) => cell.message === message && cell.kind === kind);
+  }
+
+  add(site: Site): void {
+    this.sites.push(site);
+    for (const cell of this.cells.filter(({ message }) => message === site.message)) {
+      const isPossible = site.observed.kinds.includes(cell.kind);
+      if (cell.sites.length === 0 && cell.status === 'not-reached')
+        cell.reason = isPossible
+          ? 'the search ended first'
+          : (site.observed.limit ?? 'this call cannot have this fault');
+      if (isPossible) cell.sites.push(site);
+    }
+  }
+
+  /** Keeps the worst result of a cell. */
+  record(cell: Cell, { status, reason }: Pick<FaultCell, 'status' | 'reason'>): void {
+    if (status === 'inconclusive' || status === 'not-reached') cell.misses += 1;
+    else cell.requests += 1;
+    if (cell.status === 'not-reached' || severityOf(status) > severityOf(cell.status))
+      Object.assign(cell, { status, reason });
+  }
+
+  tables(instancesOf: (drawing: Drawing) => number): readonly FaultTable[] {
+    return this.#drawings.map((drawing) => ({
+      name: drawing.contract.spec.name,
+      file: drawing.contract.spec.file,
+      participants: drawing.contract.lifelines.map(({ label }) => label),
+      instances: instancesOf(drawing),
+      rows: drawing.calls.map((message) => ({
+        arrow: arrowOf(drawing, message),
+        cells: this.cells
+          .filter((cell) => cell.message === message)
+          .map(({ kind, status, reason, requests }) => ({ fault: kind, status, reason, requests })),
+      })),
+    }));
+  }
+}
+
+const severityOf = (status: CellStatus): number => BY_SEVERITY.indexOf(status);
+
+export function arrowOf(drawing: Drawing, { drawn, from, to }: ContractMessage): CallArrow {
+  const { file = '', line = 0, text = '' } = drawing.contract.drawn[drawn] ?? {};
+  return { index: drawn, file, line, from: drawing.nameOf(from), to: drawing.nameOf(to), text };
+}

@@ -1,0 +1,4 @@
+export type * from './types.ts';
+export { readBaseline, type Baseline } from './baseline.ts';
+export { readSavedPlans, savedFormOf } from './saved.ts';
+export { searchFaults, type SearchOptions, type SearchProgress } from './search.ts';

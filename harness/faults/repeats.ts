@@ -1,0 +1,134 @@
+/** Finds the retries of a failed call, and the writes that they repeat. */
+import { effectOf, firstText, isCache } from '../conventions/index.ts';
+import { hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
+import type { Drawing } from './drawing.ts';
+
+const UNDOING =
+  /^(?:DELETE|DEL|UNLINK|ROLLBACK)\b|(?:\b|_)(?:release|unlock|cancel|refund|revert|reverse|undo|void|abort|rollback|compensat|restock|restore|delete|remove)/iu;
+const REPEATABLE_REQUEST = /^(?:PUT|DELETE) /u;
+const REPEATABLE_COMMAND = /^(?:[HM]?SET\w*|P?SETEX|H?DEL|UNLINK|[SZ](?:ADD|REM)|P?EXPIRE\w*)\b/iu;
+const REPEATABLE_OPERATION = /^(?:\w+\.)?(?:delete|remove|replace|upsert|merge|PutItem)/iu;
+const UPSERT = /\bON (?:CONFLICT|DUPLICATE KEY)\b|\bINSERT (?:OR )?(?:IGNORE|REPLACE)\b|\bWHERE NOT EXISTS\b/iu;
+/** `SET stock = stock - 1`. */
+const RELATIVE_UPDATE = /(\w+)["`]?\s*=\s*(?:["`]?\w+["`]?\.)?["`]?\1["`]?\s*(?:[-+*/]|\|\|)/iu;
+
+/** A write that took effect in two attempts. */
+export interface Repeat {
+  readonly first: Call;
+  readonly second: Call;
+}
+
+/** A call that never arrived has no span of its callee, so its receiver may be just an address. */
+function isSameCall(one: Call, other: Call): boolean {
+  if (isDrawn(one) && isDrawn(other)) return one.messages.some((message) => other.messages.includes(message));
+  const isUnnamed = ({ event: { span } }: Call): boolean => span?.receiver.aliases !== undefined;
+  return (
+    one.event.label === other.event.label && (one.event.to === other.event.to || isUnnamed(one) !== isUnnamed(other))
+  );
+}
+
+/** The number of times that the caller made this call while it handled one request. */
+export const timesMade = (call: Call): number => call.siblings.filter((one) => isSameCall(call, one)).length;
+
+/**
+ * The attempts of a failed call, in order. If the request makes the call `usual` times without faults, as in a loop, a later
+ * one is a retry only if it is one too many, or if it repeats a read.
+ */
+export function attemptsOf(call: Call, usual: number): readonly Call[] {
+  const same = call.siblings.filter((one) => isSameCall(call, one));
+  if (usual <= 1) return same;
+  const later = same.slice(same.indexOf(call) + 1);
+  const identical = later.filter(({ event }) => event.label === call.event.label);
+  const extra = Math.max(same.length - usual, Number(effectOf(call.event) === 'read' && identical.length > 0));
+  return [call, ...(identical.length > 0 ? identical : later).slice(0, extra)];
+}
+
+/** The caller's other calls that it made again after a failure, because it retried more than the failed call. */
+export function redoneWith(call: Call, drawing: Drawing): readonly (readonly Call[])[] {
+  const later = laterSiblings(call);
+  return call.siblings.slice(0, call.siblings.indexOf(call)).flatMap((earlier) => {
+    const [message, other] = earlier.messages;
+    if (message === undefined || other !== undefined || drawing.isInLoop(message) || isSameCall(earlier, call))
+      return [];
+    const again = later.filter((one) => isSameCall(earlier, one));
+    return again.length === 0 ? [] : [[earlier, ...again]];
+  });
+}
+
+/** The first drawn write that took effect in two of these attempts, and is not known to be idempotent. */
+export function repeatIn(attempts: readonly Call[], drawing: Drawing): Repeat | undefined {
+  return attempts
+    .flatMap((first, index) => attempts.slice(index + 1).map((second) => repeatBetween(first, second, drawing)))
+    .find((repeat) => repeat !== undefined);
+}
+
+function repeatBetween(first: Call, second: Call, drawing: Drawing): Repeat | undefined {
+  if (first.messages.some(({ idempotent }) => idempotent === true)) return undefined;
+  // The callee's own writes are better evidence than the request: they show whether it honours an idempotency key.
+  if (subtreeOf(first).slice(1).some(isDrawnWrite))
+    return first.children
+      .flatMap((one) =>
+        second.children.filter((other) => isSameCall(one, other)).map((other) => repeatBetween(one, other, drawing)),
+      )
+      .find((repeat) => repeat !== undefined);
+  const isTwice = isDrawnWrite(first) && tookEffect(first) && tookEffect(second) && !isUndone(first, second);
+  return isTwice && !isIdempotent(first, second) && !wasRecognized(first, second, drawing)
+    ? { first, second }
+    : undefined;
+}
+
+export const isDrawnWrite = (call: Call): boolean => isDrawn(call) && effectOf(call.event) !== 'read';
+
+/** A delayed call that timed out took effect if its callee has a span. A write in a transaction needs its COMMIT. */
+export function tookEffect(call: Call): boolean {
+  const arrivedLate = call.fault === 'delay' && hasFailed(call) && call.event.span?.receiver.aliases === undefined;
+  if (isUnsuccessful(call) && call.fault !== 'lose-reply' && !arrivedLate) return false;
+  const isBoundary = ({ event }: Call): boolean =>
+    event.to === call.event.to && /^(?:BEGIN|START|COMMIT|ROLLBACK)\b/iu.test(event.label);
+  const before = call.siblings.slice(0, call.siblings.indexOf(call)).findLast(isBoundary);
+  const after = laterSiblings(call).find(isBoundary);
+  if (!/^(?:BEGIN|START)/iu.test(before?.event.label ?? '')) return true;
+  return after !== undefined && /^COMMIT/iu.test(after.event.label) && !isUnsuccessful(after);
+}
+
+/** Whether the call's name says that it takes something back. */
+export const isUndoing = ({ event, messages: [message] }: Call, drawing?: Drawing): boolean =>
+  UNDOING.test(event.label.replace(/(?<=[a-z])(?=[A-Z])/gu, ' ')) ||
+  (message !== undefined && UNDOING.test(drawing?.quote(message) ?? ''));
+
+/** Whether the caller took the first write back before it made the second. */
+const isUndone = (first: Call, second: Call): boolean =>
+  laterSiblings(first).some(
+    (one) => one.event.seq < second.event.seq && one.event.to === first.event.to && isUndoing(one) && tookEffect(one),
+  );
+
+function isIdempotent(first: Call, second: Call): boolean {
+  const key = first.observed?.idempotencyKey;
+  if (key !== undefined) return key === second.observed?.idempotencyKey;
+  const { label, span, attributes = {} } = first.event;
+  if (span?.protocol !== 'database') {
+    const path = (call: Call): unknown => call.event.attributes?.['url.path'] ?? call.event.label;
+    return REPEATABLE_REQUEST.test(label) && path(first) === path(second);
+  }
+  if (isCache(attributes)) return REPEATABLE_COMMAND.test(label);
+  const statement = firstText(attributes, ['db.query.text']) ?? '';
+  if (RELATIVE_UPDATE.test(statement)) return false;
+  return REPEATABLE_OPERATION.test(label) || UPSERT.test(statement) || /^\s*UPDATE\b/iu.test(statement);
+}
+
+/** Whether the callee treated the second call as a duplicate: it left out a write, or it gave a reply that is not drawn. */
+function wasRecognized(first: Call, second: Call, drawing: Drawing): boolean {
+  const writesOf = (call: Call): string[] =>
+    subtreeOf(call)
+      .slice(1)
+      .flatMap((one) => (effectOf(one.event) === 'write' && tookEffect(one) ? one.event.label : []));
+  const again = writesOf(second);
+  const hasDrawnStatus = second.messages.some((call) => drawing.repliesTo(call).some(({ match }) => match.status));
+  return (
+    writesOf(first).some((label) => !again.includes(label)) ||
+    (hasDrawnStatus &&
+      !isUnsuccessful(second) &&
+      second.reply?.status !== undefined &&
+      second.replyMessages.length === 0)
+  );
+}

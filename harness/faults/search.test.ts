@@ -1,0 +1,393 @@
+import { describe, expect, test } from '@jest/globals';
+import { compileContract, readBinding, type Contract } from '../contract/index.ts';
+import { readDocument } from '../dialects/index.ts';
+import { NO_REPLY, simulateRun, type Handler, type Service, type Suite } from '../testing/faulty-system.ts';
+import { readBaseline, readSavedPlans, savedFormOf, searchFaults } from './index.ts';
+import type { FaultResult, SearchOptions } from './index.ts';
+
+/** The arrows go between `User->>Shop: POST /buy` and the shop's reply, unless they have a reply to the user. */
+function contractOf(arrows: string, binding = '', entry = 'User->>Shop: POST /buy'): Contract {
+  const reply = arrows.includes('>>User') ? '' : 'Shop-->>User: 201';
+  const text = ['sequenceDiagram', 'actor User', entry, ...arrows.split('; '), reply].join('\n');
+  const [diagram] = readDocument(text, 'buy.mmd').value;
+  const bindings = readBinding(binding, 'buy.bindings.yaml');
+  const { value, diagnostics } = compileContract(diagram!, binding === '' ? [] : bindings.value);
+  expect(
+    [...(binding === '' ? [] : bindings.diagnostics), ...diagnostics].filter(({ severity }) => severity === 'error'),
+  ).toEqual([]);
+  return value!;
+}
+
+function search(
+  contracts: readonly Contract[],
+  suite: Suite,
+  options: Partial<SearchOptions> = {},
+): Promise<FaultResult> {
+  const baselines = readBaseline(contracts, simulateRun(suite, []));
+  expect(baselines.flatMap(({ verdict }) => verdict.instances.filter(({ outcome }) => outcome !== 'conforms'))).toEqual(
+    [],
+  );
+  return searchFaults({ baselines, seed: 1, play: (plans) => Promise.resolve(simulateRun(suite, plans)), ...options });
+}
+
+const times = (count: number, handler: Handler): Suite => ({
+  requests: Array.from({ length: count }, () => ['shop POST /buy', handler]),
+});
+
+/** One letter for each fault of each call: held, warning, violated, inconclusive or not reached. */
+const gridOf = ({ tables }: FaultResult): string =>
+  tables.flatMap(({ rows }) => rows.map(({ cells }) => cells.map(({ status }) => status[0]).join(''))).join(' ');
+
+const RESERVE = 'stock PUT /holds/1';
+const RELEASE = 'stock DELETE /holds/1';
+const CHARGE = 'bank POST /charges';
+const PRICE = 'stock GET /price';
+const INSERT = 'sql INSERT INTO orders VALUES (1)';
+const reserve = 'Shop->>Stock: PUT /holds/{id}; Stock-->>Shop: 200';
+const charge = 'Shop->>Bank: POST /charges; Bank-->>Shop: 200';
+const price = 'Shop->>Stock: GET /price; Stock-->>Shop: 200';
+const insert = 'Shop->>DB: INSERT orders; DB-->>Shop: ok';
+const booked = 'Shop->>Bank: POST /charges; Bank->>DB: INSERT orders; DB-->>Bank: ok; Bank-->>Shop: 200';
+const released = `${reserve}; Shop->>Bank: POST /charges; alt paid; Bank-->>Shop: 200; Shop-->>User: 201; else down; Bank-->>Shop: 503; Shop->>Stock: DELETE /holds/{id}; Shop-->>User: 502; end`;
+const queued =
+  'Shop->>Bank: POST /charges; alt paid; Bank-->>Shop: 200; Shop-->>User: 201; else timeout; Shop->>DB: INSERT orders; Shop-->>User: 202; end';
+const parallel = `par; ${reserve}; and; ${charge}; end`;
+const mailed =
+  'Shop-)Kafka: paid; Shop-->>User: 201; Kafka-)Mailer: paid; Mailer->>Stock: GET /price; Stock-->>Mailer: 200; Mailer->>DB: INSERT orders';
+
+const reply = (isOk: boolean): number => (isOk ? 201 : 502);
+const inOrder =
+  (...calls: readonly string[]): Handler =>
+  (s) =>
+    reply(calls.every((call) => s.ok(call)));
+const twice = (attempt: () => boolean): boolean => attempt() || attempt();
+const book: Handler = (s) => (s.ok(INSERT) ? 200 : 500);
+/** Runs the steps and replies with 201, whatever they return. */
+const ignoring =
+  (steps: (s: Service) => unknown): Handler =>
+  (s) => (steps(s), 201);
+
+type Case = readonly [name: string, arrows: string, handler: Handler, grid: string, binding?: string];
+
+// The letters of each call are for: delay, refuse, error reply, lost reply.
+const CORRECT: readonly Case[] = [
+  ['a clean 502 after a read', price, inOrder(PRICE), 'hhhh'],
+  ['a clean 502, which leaves a write behind', `${reserve}; ${charge}`, inOrder(RESERVE, CHARGE), 'hhhw hwww'],
+  ['a retry with an idempotency key', charge, (s) => reply(twice(() => s.ok(CHARGE, { key: 'k' }))), 'hhhh'],
+  ['a retry of a PUT', reserve, (s) => reply(twice(() => s.ok(RESERVE))), 'hhhh'],
+  ['a retry of an upsert', insert, (s) => reply(twice(() => s.ok(`${INSERT} ON CONFLICT DO NOTHING`))), 'hhhh'],
+  [
+    'a retry of a transaction',
+    insert,
+    (s) => reply(twice(() => s.ok('sql BEGIN') && s.ok(INSERT) && s.ok('sql COMMIT'))),
+    'hhhh',
+  ],
+  [
+    'a retry that the binding calls idempotent',
+    charge,
+    (s) => reply(twice(() => s.ok(CHARGE))),
+    'hhhh',
+    'messages: { POST /charges: { idempotent: true } }',
+  ],
+  [
+    'a retry of both a read and a write',
+    `${price}; ${reserve}`,
+    (s) => reply(twice(() => s.ok(PRICE) && s.ok(RESERVE))),
+    'hhhh hhhh',
+  ],
+  [
+    'a retry that the callee recognizes',
+    booked,
+    (s) => {
+      let isBooked = false;
+      const serve: Handler = (bank) => ((isBooked ||= bank.ok(`${INSERT} ON CONFLICT DO NOTHING`)) ? 200 : 500);
+      return reply(twice(() => s.ok(CHARGE, { serve })));
+    },
+    'hhhh hhhh',
+  ],
+  ['callers that pass the failure up', booked, (s) => reply(s.ok(CHARGE, { serve: book })), 'hhhw hhhw'],
+  ['a client timeout', price, (s) => (s.ok(PRICE, { timeoutMs: 100 }) ? 201 : 504), 'hhhh'],
+  ['a timeout further up', booked, (s) => reply(s.ok(CHARGE, { serve: book, timeoutMs: 150 })), 'whhw whhw'],
+  [
+    'calls in a par that were already sent',
+    parallel,
+    (s) => reply([s.start(RESERVE), s.start(CHARGE)].map((wait) => wait()).every((status) => status < 400)),
+    'hwww hwww',
+  ],
+  [
+    'a drawn compensation',
+    released,
+    (s) => (!s.ok(RESERVE) ? 502 : s.ok(CHARGE) ? 201 : (s.call(RELEASE), 502)),
+    'hhhw hhhh hwww',
+  ],
+  ['a drawn fallback', queued, (s) => (s.ok(CHARGE) ? 201 : s.ok(INSERT) ? 202 : 500), 'hhhh hhhw'],
+  [
+    'a lock that is released in any case',
+    `${price}; Shop->>Stock: DELETE /holds/{id}; Stock-->>Shop: 200`,
+    (s) => reply([s.ok(PRICE), s.ok(RELEASE)].every(Boolean)),
+    'hhhh hhhh',
+  ],
+  [
+    'a cache that fails',
+    `Shop->>Redis: GET price; Redis-->>Shop: miss; ${price}; Shop->>Redis: SET price`,
+    (s) => (s.call('redis GET price'), s.ok(PRICE) ? (s.call('redis SET price'), 201) : 502),
+    'hhhh hhhh hhhh',
+  ],
+  [
+    'a call that may fail',
+    price,
+    ignoring((s) => s.call(PRICE, { timeoutMs: 100 })),
+    'hhhh',
+    'messages: { GET /price: { mayFail: the list price is used } }',
+  ],
+  ['an async arrow', 'Shop-)Bank: POST /charges', ignoring((s) => s.start(CHARGE)), 'hhhh'],
+  [
+    'a consumer that fails after the reply',
+    mailed,
+    ignoring((s) => s.call('publish paid mailer', { serve: (m) => (m.ok(PRICE) && m.ok(INSERT) ? 200 : 500) })),
+    'hhhh nnnn hhhh hhhh',
+  ],
+  ['a loop', `loop each item; ${charge}; end`, inOrder(CHARGE, CHARGE, CHARGE), 'hhhw'],
+  [
+    'a poll that tries again',
+    `loop until ready; ${price}; end`,
+    (s) => (s.call(PRICE), s.call(PRICE), reply(s.ok(PRICE))),
+    'hhhh',
+  ],
+];
+
+const FAULTY: readonly Case[] = [
+  [
+    'a missing await',
+    `${reserve}; ${charge}`,
+    (s) => (s.start(RESERVE), s.sleep(300), reply(s.ok(CHARGE))),
+    'vvvv hwww',
+  ],
+  ['a missing await before the reply', insert, ignoring((s) => (s.start(INSERT), s.sleep(300))), 'vvvv'],
+  [
+    'a missing await without a reply arrow',
+    'Shop->>DB: INSERT orders',
+    ignoring((s) => (s.start(INSERT), s.sleep(300))),
+    'wvvv',
+  ],
+  [
+    'an await that comes too late',
+    `${reserve}; ${charge}`,
+    (s) => {
+      const wait = s.start(RESERVE);
+      s.sleep(300);
+      return reply([s.ok(CHARGE), wait() < 400].every(Boolean));
+    },
+    'vvvv hwww',
+  ],
+  ['an ignored error', charge, ignoring((s) => s.call(CHARGE)), 'hvvv'],
+  ['an ignored status', price, (s) => reply(s.call(PRICE) !== NO_REPLY), 'hhvh'],
+  ['an ignored timeout', price, ignoring((s) => s.call(PRICE, { timeoutMs: 100 })), 'vvvv'],
+  [
+    'an error that a callee hides',
+    booked,
+    (s) => reply(s.ok(CHARGE, { serve: (bank) => (bank.call(INSERT), 200) })),
+    'hhhw hvvv',
+  ],
+  ['an error that an outer caller ignores', booked, ignoring((s) => s.call(CHARGE, { serve: book })), 'hvvv hvvv'],
+  ['a retry that charges twice', charge, (s) => reply(twice(() => s.ok(CHARGE))), 'hhhv'],
+  ['a retry with a new key', charge, (s) => reply(twice(() => s.ok(CHARGE, { key: String(s.nowMs) }))), 'hhhv'],
+  [
+    'a key that the callee ignores',
+    booked,
+    (s) => reply(twice(() => s.ok(CHARGE, { key: 'k', serve: book }))),
+    'hhhv hhhv',
+  ],
+  [
+    'a retry of a relative update',
+    'Shop->>DB: UPDATE stock',
+    (s) => reply(twice(() => s.ok('sql UPDATE stock SET n = n - 1'))),
+    'hhhv',
+  ],
+  [
+    'a retry that repeats an earlier write',
+    `${charge}; ${price}`,
+    (s) => reply(twice(() => s.ok(CHARGE) && s.ok(PRICE))),
+    'hhhv hvvv',
+  ],
+  [
+    'a step that is skipped after a retry',
+    `${price}; ${charge}`,
+    (s) => reply(s.ok(PRICE) ? s.ok(CHARGE) : s.ok(PRICE)),
+    'hvvv hhhw',
+  ],
+  [
+    'an ignored error in a par',
+    parallel,
+    (s) => reply([s.start(RESERVE), s.start(CHARGE)].map((wait) => wait())[1] === 200),
+    'hvvv hwww',
+  ],
+  ['a drawn compensation that is left out', released, inOrder(RESERVE, CHARGE), 'hhhw hwvw nnnn'],
+  ['a drawn fallback that is left out', queued, (s) => (s.ok(CHARGE) ? 201 : 202), 'hvvv nnnn'],
+  [
+    'an ignored error in a branch that no test covers',
+    queued,
+    (s) => (s.ok(CHARGE) ? 201 : (s.call(INSERT), 202)),
+    'hhhh hvvv',
+  ],
+  [
+    'a failure that is taken for a 404',
+    'Shop->>Stock: GET /price; alt known; Stock-->>Shop: 200; else new; Stock-->>Shop: 404; Shop->>DB: INSERT orders; end',
+    (s) => reply(s.ok(PRICE) || s.ok(INSERT)),
+    'hvvv hhhh',
+  ],
+  ['an ignored write to Redis', 'Shop->>Redis: DECRBY stock', ignoring((s) => s.call('redis DECRBY stock')), 'hvvv'],
+  [
+    'a consumer that ignores an error',
+    mailed,
+    ignoring((s) => s.call('publish paid mailer', { serve: (m) => (m.call(PRICE), m.call(INSERT), 200) })),
+    'hhhh nnnn hvvv hhhh',
+  ],
+  [
+    'an ignored error in a loop',
+    `loop each item; ${charge}; end`,
+    ignoring((s) => [s.call(CHARGE), s.call(CHARGE)]),
+    'hvvv',
+  ],
+  ['an error that is ignored after the last retry', price, ignoring((s) => twice(() => s.ok(PRICE))), 'hvhh'],
+];
+
+describe.each([
+  ['conforms', CORRECT],
+  ['violates', FAULTY],
+])('%s:', (outcome, cases) => {
+  test.each(cases.map(([name, arrows, handler, grid, binding]) => ({ name, arrows, handler, grid, binding })))(
+    '$name',
+    async ({ arrows, handler, grid, binding }) => {
+      const result = await search([contractOf(arrows, binding)], times(4, handler));
+      expect(result.findings.map(({ message }) => message).slice(0, outcome === 'conforms' ? 9 : 0)).toEqual([]);
+      expect([gridOf(result), result.outcome]).toEqual([grid, outcome]);
+      expect(result.findings.every(({ isConfirmed }) => isConfirmed)).toBe(true);
+    },
+  );
+});
+
+const TEN_ARROWS = `${reserve}; ${charge}; ${insert}; ${price}`;
+const fourCalls = inOrder(RESERVE, CHARGE, INSERT, PRICE);
+
+test.each([
+  [4, false, 4],
+  [2, false, 8],
+  [1, false, 16],
+  [4, true, 12],
+])('all 16 single faults get a result with %i requests (tests abort: %s), in %i runs', async (count, aborts, runs) => {
+  const result = await search([contractOf(TEN_ARROWS)], { ...times(count, fourCalls), aborts });
+  expect([gridOf(result), result.runs.single]).toEqual(['hhhw hwww hwww hwww', runs]);
+});
+
+test('a finding shrinks to its own fault, is drawn with it, and recurs from its saved form', async () => {
+  const [contracts, suite] = [
+    [contractOf(`${price}; ${charge}`)],
+    times(4, (s) => reply(s.ok(PRICE) && twice(() => s.ok(CHARGE)))),
+  ];
+  const [finding, other] = (await search(contracts, suite)).findings;
+  expect([finding?.kind, finding?.faults.map(({ kind, arrow }) => [kind, arrow?.text]), other]).toEqual([
+    'repeated-write',
+    [['lose-reply', 'POST /charges']],
+    undefined,
+  ]);
+  expect(finding?.steps.flatMap(({ fault, problem }) => fault ?? problem ?? [])).toEqual([
+    'reply lost',
+    'second write',
+  ]);
+  const plans = readSavedPlans(JSON.parse(JSON.stringify(savedFormOf(finding!))));
+  const replayed = await search(contracts, suite, { saved: [plans as []], mayRun: () => false, shrinkRunsMax: 0 });
+  expect(replayed.findings.map(({ message }) => message)).toEqual([finding?.message]);
+});
+
+test('a bug that needs two faults keeps both, and no other', async () => {
+  const { findings } = await search(
+    [contractOf(price)],
+    times(
+      3,
+      ignoring((s) => twice(() => s.ok(PRICE))),
+    ),
+  );
+  expect(findings.map(({ plans }) => plans.flatMap(({ faults }) => faults.map(({ call }) => call.occurrence)))).toEqual(
+    [[1, 2]],
+  );
+});
+
+test('a crash is no finding and no pass, and the faults that it cut off get another run', async () => {
+  const result = await search(
+    [contractOf(`${price}; ${charge}`)],
+    times(4, (s) => (s.ok(PRICE) ? reply(s.ok(CHARGE)) : s.crash())),
+  );
+  expect([gridOf(result), result.outcome, result.warnings]).toEqual([
+    'hiii hhhw',
+    'inconclusive',
+    ['shop crashed: unhandled rejection'],
+  ]);
+});
+
+test('a request that fails because of an earlier fault is a warning', async () => {
+  let isOpen = false;
+  const breaker: Handler = (s) => ((isOpen ||= !s.ok(PRICE)) ? 503 : 201);
+  const first: Handler = (s) => ((isOpen = false), breaker(s));
+  const result = await search([contractOf(price)], {
+    requests: [['shop POST /buy', first], ...times(2, breaker).requests],
+  });
+  expect([gridOf(result), result.outcome]).toEqual(['hhhh', 'conforms']);
+  expect(result.warnings[0]).toContain('after a fault in another request');
+});
+
+test('one fault counts for every diagram that draws the call, and a diagram without requests is listed', async () => {
+  const contracts = [
+    contractOf(charge),
+    contractOf('Shop->>Bank: Pay; Bank-->>Shop: Result; Shop-->>User: Outcome', 'messages: { Pay: POST /charges }'),
+    contractOf(price, '', 'User->>Shop: GET /other'),
+  ];
+  const result = await search(
+    contracts,
+    times(
+      4,
+      ignoring((s) => s.call(CHARGE)),
+    ),
+  );
+  expect([gridOf(result), result.runs.single]).toEqual(['hvvv hvvv nnnn', 1]);
+});
+
+test.each([
+  ['conforms', inOrder(CHARGE)],
+  ['violates', ignoring((s) => s.call(CHARGE))],
+])('a flow of two requests %s, although a failure ends it early', async (outcome, pay) => {
+  const flow = contractOf(`${reserve}; Shop-->>User: 201; User->>Shop: POST /pay/{id}; ${charge}; Shop-->>User: 201`);
+  const result = await search([flow], {
+    requests: [
+      ['shop POST /buy', inOrder(RESERVE)],
+      ['shop POST /pay/1', pay],
+    ],
+    aborts: true,
+  });
+  expect([gridOf(result), result.outcome]).toEqual([outcome === 'conforms' ? 'hhhw hhhw' : 'hhhw hvvv', outcome]);
+});
+
+test('a search that injects nothing does not pass', async () => {
+  const run = simulateRun(times(1, inOrder(CHARGE)), []);
+  const baselines = readBaseline([contractOf(charge)], { ...run, injection: { ...run.injection, calls: [] } });
+  const result = await searchFaults({ baselines, seed: 1, play: () => Promise.reject(new Error('no run is needed')) });
+  expect([result.outcome, result.tables[0]?.rows[0]?.cells[0]?.reason]).toEqual([
+    'vacuous',
+    expect.stringContaining('--proxy'),
+  ]);
+});
+
+test('a limit on the runs leaves faults not reached, and says so', async () => {
+  const result = await search([contractOf(TEN_ARROWS)], times(2, fourCalls), { mayRun: (runs) => runs < 1 });
+  expect([gridOf(result).replace(/[^n]/g, '').length, result.warnings]).toEqual([
+    14,
+    [expect.stringContaining('14 single faults')],
+  ]);
+});
+
+test.each([[{}], [{ format: 'asdrawn-faults', v: 2 }], [{ format: 'asdrawn-faults', v: 1, plans: [{ faults: [] }] }]])(
+  '%j is not a saved finding',
+  (json) => {
+    expect(typeof readSavedPlans(json)).toBe('string');
+  },
+);

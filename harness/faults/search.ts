@@ -1,0 +1,241 @@
+/** The search: saved failures, every single fault, combinations, and then the shrinking of what they found. */
+import type { RequestPlan } from '../inject/index.ts';
+import type { Outcome } from '../verdict/index.ts';
+import type { Baseline } from './baseline.ts';
+import { Board, type Cell } from './board.ts';
+import type { CallTree } from './call-tree.ts';
+import type { Drawing } from './drawing.ts';
+import { findingOf, isViolated, type Sighting } from './finding.ts';
+import { judgeRun, type Judgement } from './judge.ts';
+import { aimAt, combination, exhaustRetries, plansOf, shotsOf, type Aim } from './plan.ts';
+import { shrink, signatureOf } from './shrink.ts';
+import { callKey, requestKey, shotsAt, sitesIn, type Shot } from './sites.ts';
+import type { FaultFinding, FaultResult, FaultRun } from './types.ts';
+
+export type Phase = keyof FaultResult['runs'];
+
+export interface SearchOptions {
+  readonly baselines: readonly Baseline[];
+  /** Runs the command once. Undefined ends the search, as after Ctrl-C. */
+  readonly play: (plans: readonly RequestPlan[]) => Promise<FaultRun | undefined>;
+  readonly seed: number;
+  /** Earlier failures, each of which gets a run first. */
+  readonly saved?: readonly (readonly RequestPlan[])[];
+  /** Whether the search may start another run, given the number so far. Default: all single faults, and 3 more runs. */
+  readonly mayRun?: ((runs: number) => boolean) | undefined;
+  readonly shrinkRunsMax?: number | undefined;
+  /** Called before each run. */
+  readonly onProgress?: (progress: SearchProgress) => void;
+}
+
+export interface SearchProgress {
+  readonly phase: Phase;
+  /** The single faults that have a result, out of those that can be injected. */
+  readonly done: number;
+  readonly total: number;
+  readonly violations: number;
+}
+
+const COMBINED_RUNS = 3;
+const SHRINK_RUNS_MAX = 60;
+
+/** Searches for faults under which the system breaks its diagrams. */
+export async function searchFaults(options: SearchOptions): Promise<FaultResult> {
+  const search = new Search(options);
+  for (const plans of options.saved ?? []) await search.trySaved(plans);
+  await search.trySingles();
+  await search.tryCombinations();
+  return search.result(await search.shrinkAll());
+}
+
+/** One run, judged against every diagram. `shots` are the faults that were injected. */
+interface Played {
+  readonly run: FaultRun;
+  readonly shots: readonly Shot[];
+  readonly judgements: readonly Judgement[];
+  readonly trees: ReadonlyMap<Drawing, CallTree>;
+}
+
+class Search {
+  readonly #options: SearchOptions;
+  readonly #board: Board;
+  readonly #runs = { saved: 0, single: 0, combined: 0, shrinking: 0 };
+  readonly #sightings = new Map<string, Sighting>();
+  readonly #warnings = new Set<string>();
+  /** The cells whose call was retried with success. */
+  readonly #retried = new Set<Cell>();
+  #injected = 0;
+  #isInterrupted = false;
+
+  constructor(options: SearchOptions) {
+    const { baselines } = options;
+    this.#options = options;
+    this.#board = new Board(
+      baselines.map(({ drawing }) => drawing),
+      (drawing, message) => baselines.find((one) => one.drawing === drawing)?.whyNoSite(message) ?? '',
+    );
+    for (const site of baselines.flatMap(({ sites }) => sites)) this.#board.add(site);
+  }
+
+  async trySaved(plans: readonly RequestPlan[]): Promise<void> {
+    const played = await this.#play('saved', shotsOf(plans));
+    if (played === undefined) return;
+    this.#record(played);
+    // A fix may remove a retry, and with it the later faults of a plan.
+    const [first] = played.run.injection.plans.flat();
+    if (first !== undefined && first.status !== 'injected')
+      this.#warnings.add(`the saved fault on "${first.fault.call.label}" was not injected: ${first.reason}`);
+  }
+
+  async trySingles(): Promise<void> {
+    while (this.#board.open.length > 0 && this.#mayRun(true)) {
+      const aims = aimAt(this.#board.open, this.#nextSeed());
+      const played = await this.#play(
+        'single',
+        aims.flatMap(({ site, cell }) => shotsAt(site, cell.kind)),
+      );
+      if (played === undefined) return;
+      const tries = (): number => aims.reduce((sum, { cell }) => sum + cell.requests + cell.misses, 0);
+      const before = tries();
+      this.#record(played);
+      // The other faults may have been cut off by a failed test or a crash, and get another run.
+      if (tries() === before) for (const aim of aims.slice(0, 1)) this.#board.record(aim.cell, missed(aim, played));
+      this.#discoverSites(played, aims);
+    }
+    const untried = this.#board.open.length;
+    if (untried > 0 && !this.#isInterrupted && this.#runs.single > 0)
+      this.#warnings.add(`${untried} single faults were not tried; raise --runs or --time`);
+  }
+
+  /** A violation would hide behind its own faults in most combinations, so they wait until it is fixed. */
+  async tryCombinations(): Promise<void> {
+    let retried: readonly Cell[] = [...this.#retried];
+    while (this.#sightings.size === 0 && this.#injected > 0 && this.#mayRun(this.#runs.combined < COMBINED_RUNS)) {
+      const { shots, rest } = exhaustRetries(retried);
+      retried = rest;
+      const played = await this.#play(
+        'combined',
+        shots.length > 0 ? shots : combination(this.#board.sites, this.#nextSeed()),
+      );
+      if (played !== undefined) this.#record(played, (status) => status === 'violated');
+    }
+  }
+
+  async shrinkAll(): Promise<readonly FaultFinding[]> {
+    const { shrinkRunsMax = SHRINK_RUNS_MAX } = this.#options;
+    const findings: FaultFinding[] = [];
+    for (const seen of this.#sightings.values()) {
+      const { sighting, isConfirmed } = await shrink(seen, async (shots) => {
+        const played = this.#runs.shrinking < shrinkRunsMax ? await this.#play('shrinking', shots) : undefined;
+        return played && sightingsIn(played);
+      });
+      findings.push(findingOf(sighting, isConfirmed));
+    }
+    if (shrinkRunsMax > 0 && this.#runs.shrinking >= shrinkRunsMax)
+      this.#warnings.add(`shrinking stopped after ${shrinkRunsMax} runs; raise --max-shrink-runs`);
+    const lineOf = ({ faults }: FaultFinding): number => faults[0]?.arrow?.line ?? 0;
+    return findings.sort(
+      (a, b) => a.spec.localeCompare(b.spec) || lineOf(a) - lineOf(b) || b.kind.localeCompare(a.kind),
+    );
+  }
+
+  result(findings: readonly FaultFinding[]): FaultResult {
+    const instancesOf = (drawing: Drawing): number => {
+      const { instances = [], unlisted = 0 } =
+        this.#options.baselines.find((one) => one.drawing === drawing)?.verdict ?? {};
+      return unlisted + instances.filter(({ outcome }) => outcome === 'conforms').length;
+    };
+    return {
+      outcome: this.#outcome(),
+      runs: this.#runs,
+      injected: this.#injected,
+      tables: this.#board.tables(instancesOf),
+      findings,
+      warnings: [...this.#warnings],
+    };
+  }
+
+  #outcome(): Outcome {
+    const { cells } = this.#board;
+    if (this.#sightings.size > 0) return 'violates';
+    if (this.#isInterrupted) return 'incomplete';
+    if (cells.some(({ status }) => status === 'inconclusive')) return 'inconclusive';
+    return cells.some(({ requests }) => requests > 0) ? 'conforms' : 'vacuous';
+  }
+
+  #mayRun(byDefault: boolean): boolean {
+    return !this.#isInterrupted && (this.#options.mayRun?.(this.#runs.single + this.#runs.combined) ?? byDefault);
+  }
+
+  #nextSeed(): number {
+    return (Math.imul(this.#options.seed, 1_000_003) + this.#runs.single + this.#runs.combined) | 0;
+  }
+
+  async #play(phase: Phase, planned: readonly Shot[]): Promise<Played | undefined> {
+    if (this.#isInterrupted) return undefined;
+    const total = this.#board.cells.filter(({ sites }) => sites.length > 0).length;
+    this.#options.onProgress?.({
+      phase,
+      done: total - this.#board.open.length,
+      total,
+      violations: this.#sightings.size,
+    });
+    const run = await this.#options.play(plansOf(planned));
+    this.#isInterrupted = run === undefined;
+    if (run === undefined) return undefined;
+    this.#runs[phase] += 1;
+    const shots = run.injection.plans
+      .flat()
+      .flatMap((one) => (one.status === 'injected' ? { request: one.at.request, fault: one.fault } : []));
+    this.#injected += shots.length;
+    const judged = this.#options.baselines.map(({ drawing }) => {
+      const sites = this.#board.sites.filter((site) => site.drawing === drawing);
+      return { drawing, ...judgeRun(drawing, run, sites) };
+    });
+    const trees = new Map(judged.map(({ drawing, tree }) => [drawing, tree]));
+    return { run, shots, trees, judgements: judged.flatMap(({ judgements }) => judgements) };
+  }
+
+  /** The table is about single faults, so `counts` lets a combination add only its violations. */
+  #record(played: Played, counts: (status: string) => boolean = () => true): void {
+    for (const { drawing, strike, decision } of played.judgements) {
+      const cell = strike && this.#board.cell(strike.message, strike.fault.kind);
+      if (strike === undefined && decision.status === 'warning')
+        this.#warnings.add(`${drawing.contract.spec.name}: ${decision.reason}`);
+      if (cell === undefined || !counts(decision.status)) continue;
+      this.#board.record(cell, decision);
+      if (cell.kind === 'refuse' && 'superseded' in decision) this.#retried.add(cell);
+    }
+    for (const { service, message } of played.run.injection.crashes)
+      this.#warnings.add(`${service} crashed: ${message}`);
+    for (const sighting of sightingsIn(played))
+      if (!this.#sightings.has(signatureOf(sighting.violated)))
+        this.#sightings.set(signatureOf(sighting.violated), sighting);
+  }
+
+  /** A fault may lead into a branch that no test covers. Its calls are then faulted too, after that fault. */
+  #discoverSites({ trees }: Played, aims: readonly Aim[]): void {
+    const known = new Set(this.#board.sites.map(({ message }) => message));
+    for (const [drawing, tree] of trees) {
+      const sites = sitesIn(drawing, tree, ({ messages }, { request }) => {
+        const aim = aims.find(({ site }) => requestKey(site.observed.request) === requestKey(request));
+        if (aim === undefined || messages.slice(0, 1).some((message) => known.has(message))) return undefined;
+        return { slot: aim.site.slot, setup: shotsAt(aim.site, aim.cell.kind) };
+      });
+      for (const site of sites) this.#board.add(site);
+    }
+  }
+}
+
+const sightingsIn = ({ judgements, shots }: Played): Sighting[] =>
+  judgements.filter(isViolated).map((violated) => ({ violated, shots, judgements }));
+
+function missed({ site, cell }: Aim, { run }: Played): { status: 'not-reached' | 'inconclusive'; reason: string } {
+  const { request } = site.observed;
+  const keys = shotsAt(site, cell.kind).slice(-1).map(callKey);
+  const results = run.injection.plans.flat().filter(({ fault }) => keys.includes(callKey({ request, fault })));
+  const [result] = results;
+  if (result === undefined || result.status === 'injected')
+    return { status: 'inconclusive', reason: 'the request could not be judged apart from the others' };
+  return { status: 'not-reached', reason: result.reason };
+}

@@ -1,0 +1,46 @@
+/** Confirms a violation, and reduces its faults to the fewest that still cause it. */
+import type { Sighting, Violated } from './finding.ts';
+import { callKey, type Shot } from './sites.ts';
+
+/** Runs the command with these faults. Returns its violations, or undefined if no more runs are allowed. */
+export type Attempt = (shots: readonly Shot[]) => Promise<readonly Sighting[] | undefined>;
+
+/** Equal for violations that one change to the system would fix. */
+export function signatureOf({ drawing, strike, decision }: Violated): string {
+  const { name, file } = drawing.contract.spec;
+  const arrow = strike?.message.drawn ?? `at ${decision.culprit?.call.messages[0]?.drawn ?? ''}`;
+  return JSON.stringify([file, name, decision.kind, arrow]);
+}
+
+/** Tries the violation's own fault, then those of its request, then all; and then removes one fault at a time. */
+export async function shrink(seen: Sighting, attempt: Attempt): Promise<{ sighting: Sighting; isConfirmed: boolean }> {
+  const signature = signatureOf(seen.violated);
+  const tried = new Set<string>();
+  const reproduce = async (shots: readonly Shot[]): Promise<Sighting | undefined> => {
+    const key = shots.map(callKey).join();
+    if (tried.has(key)) return undefined;
+    tried.add(key);
+    return (await attempt(shots))?.find(({ violated }) => signatureOf(violated) === signature);
+  };
+  const own = ownShots(seen);
+  let best: Sighting | undefined;
+  for (const shots of [own.fault, own.request, seen.shots]) best ??= await reproduce(shots);
+  if (best === undefined) return { sighting: seen, isConfirmed: false };
+  for (const shot of best.shots.toReversed()) {
+    const rest: readonly Shot[] = best.shots.filter((one) => callKey(one) !== callKey(shot));
+    if (rest.length > 0 && rest.length < best.shots.length) best = (await reproduce(rest)) ?? best;
+  }
+  return { sighting: best, isConfirmed: true };
+}
+
+/** For a request without a fault both are empty, which tests whether it needs any. */
+function ownShots({ violated: { strike }, shots, judgements }: Sighting): Record<'fault' | 'request', readonly Shot[]> {
+  if (strike === undefined) return { fault: [], request: [] };
+  const keys = judgements.flatMap((one) =>
+    one.strike?.injected.at.traceId === strike.injected.at.traceId && one.strike ? callKey(one.strike) : [],
+  );
+  return {
+    fault: shots.filter((shot) => callKey(shot) === callKey(strike)),
+    request: shots.filter((shot) => keys.includes(callKey(shot))),
+  };
+}

@@ -1,0 +1,84 @@
+/** Finds where a run can be faulted: the drawn calls that the injector saw. */
+import type { ContractMessage } from '../contract/index.ts';
+import type { Fault, FaultKind, ObservedCall, RequestTarget } from '../inject/index.ts';
+import { ancestorsOf, isUnsuccessful, laterSiblings, subtreeOf, type Call, type CallTree } from './call-tree.ts';
+import type { Drawing } from './drawing.ts';
+import { timesMade } from './repeats.ts';
+
+/** One drawn call of one request. */
+export interface Site {
+  readonly drawing: Drawing;
+  readonly message: ContractMessage;
+  readonly observed: ObservedCall;
+  /** The position of its request in the run. Calls of one trace have the same. */
+  readonly slot: number;
+  /** Long enough that a caller which does not wait for the call overtakes it. */
+  readonly delayMs: number;
+  /** How often its request made the call. */
+  readonly times: number;
+  /** The request ended in success. In any other, an ignored error cannot be told from a reported one. */
+  readonly isInSuccess: boolean;
+  /** The faults that make the request reach the call, if it is in an error branch. */
+  readonly setup: readonly Shot[];
+}
+
+/** A fault and the request that gets it. */
+export interface Shot {
+  readonly request: RequestTarget;
+  readonly fault: Fault;
+}
+
+const DELAY_FACTOR = 1.25;
+const DELAY_MARGIN_MS = 150;
+/** A longer delay would mostly test the time limit of the tests. */
+export const DELAY_MAX_MS = 10_000;
+
+/** The sites of one diagram, in trace order. `place` leaves a call out by returning undefined. */
+export function sitesIn(
+  drawing: Drawing,
+  tree: CallTree,
+  place: (call: Call, observed: ObservedCall) => Pick<Site, 'slot' | 'setup'> | undefined,
+): Site[] {
+  return tree.calls.flatMap((call): Site[] => {
+    const {
+      observed,
+      messages: [message],
+    } = call;
+    if (observed === undefined || message === undefined || !drawing.calls.includes(message)) return [];
+    const placed = place(call, observed);
+    if (placed === undefined) return [];
+    const delayMs = Math.min(DELAY_MAX_MS, Math.ceil(gapMs(call, message, drawing) * DELAY_FACTOR) + DELAY_MARGIN_MS);
+    const isInSuccess = ![call, ...ancestorsOf(call)].some(isUnsuccessful);
+    return [{ drawing, message, observed, delayMs, times: timesMade(call), isInSuccess, ...placed }];
+  });
+}
+
+/** The time from a call to the next message that must wait for it. For a one-way message, to the end of its trace. */
+function gapMs(call: Call, message: ContractMessage, drawing: Drawing): number {
+  const { time = 0 } = call.event;
+  const next = laterSiblings(call).find(({ messages }) => messages.some((one) => drawing.follows(one, message)));
+  const endMs = next?.event.time ?? call.parent?.reply?.time ?? time;
+  if (message.kind === 'call') return Math.max(0, endMs - time);
+  const own = new Set(subtreeOf(call));
+  const others = subtreeOf(ancestorsOf(call).at(-1) ?? call).filter((one) => !own.has(one));
+  return others.reduce((gap, { event, reply = event }) => Math.max(gap, (reply.time ?? 0) - time), 0);
+}
+
+/** The faults to inject for one kind of fault at a site. `attempts` fails the retries too. */
+export function shotsAt({ observed: { request, call }, delayMs, setup }: Site, kind: FaultKind, attempts = 1): Shot[] {
+  const action = kind === 'delay' ? { kind, delayMs } : { kind };
+  const own = Array.from({ length: attempts }, (_, retry) => ({
+    request,
+    fault: { ...action, call: { ...call, occurrence: call.occurrence + retry } },
+  }));
+  return [...setup, ...own];
+}
+
+export const requestKey = ({ entry, ordinal }: RequestTarget): string => `${ordinal} ${entry}`;
+
+/** Equal for the attempts and iterations of one call of one request. */
+export const shapeKey = (request: RequestTarget, { service, protocol, label }: Fault['call']): string =>
+  JSON.stringify([requestKey(request), service, protocol, label]);
+
+/** Equal for two shots that strike the same call. */
+export const callKey = ({ request, fault: { call } }: Shot): string => `${shapeKey(request, call)} ${call.occurrence}`;

@@ -1,0 +1,106 @@
+import type { Diagram } from '../../diagram/index.ts';
+import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../faults/index.ts';
+import { factList, OUTCOME_TONES, section, table, warningCard } from '../html/elements.ts';
+import { staticPage } from '../html/summary-page.ts';
+import { html, type Markup } from '../markup.ts';
+import { drawSequence, type Mark } from '../sequence/sequence-svg.ts';
+import { stepText } from './text.ts';
+import {
+  arrowName,
+  CELL_STYLES,
+  confirmationOf,
+  FAULT_HEADINGS,
+  faultsOf,
+  tableNote,
+  totalsOf,
+  type Finding,
+} from './wording.ts';
+
+const NOWHERE = { line: 0, column: 0 };
+const STYLE = `
+.faults table { table-layout: fixed; min-width: 900px; } .faults th:first-child { width: 64px; }
+.faults td { vertical-align: top; overflow-wrap: anywhere; padding-block: 8px; } .faults td p { padding: 0; font-size: 12px; }
+.faults td.bad, .faults td.warn { background: var(--soft); }
+.finding header { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); } .finding > .bad .tone { white-space: normal; }
+.finding .pane { padding: 8px 0; border-top: 1px solid var(--rule); } .finding .pairs:last-child dd { font-family: monospace; user-select: all; }`;
+
+/** A self-contained page with each finding as a sequence diagram, and the tables. The caller masks secrets. */
+export function faultsHtml(report: FaultReport): string {
+  const { outcome, command, seed, findings, warnings, tables } = report;
+  return staticPage(
+    { outcome, title: `Faults in ${command}, seed ${seed}`, totals: totalsOf(report) },
+    html`${findings.map(findingCard)} ${warningCard(warnings)} ${tables.map(tableCard)}`,
+    STYLE,
+  );
+}
+
+function findingCard(finding: Finding): Markup {
+  const { spec, message, hint, replay, steps } = finding;
+  const styles = steps.map((step) => {
+    const mark = markOf(step);
+    const name = stepText(step) + (mark === null ? '' : ` (${mark.text})`);
+    return { attributes: html``, name, status: 'matched', gutter: `${step.timeMs} ms`, mark };
+  });
+  return html`<div class="card finding">
+    <header class="bad"><h2 class="tone">✗ ${spec}: ${message}</h2></header>
+    ${factList([
+      ['Fault', faultsOf(finding).join('\n')],
+      ...confirmationOf(finding).map((text) => ['Note', text] as const),
+      ['Hint', hint],
+    ])}
+    <div class="pane" tabindex="0">${drawSequence({ diagram: diagramOf(finding), styles })}</div>
+    ${factList([['Replay', replay]])}
+  </div>`;
+}
+
+function markOf({ fault, problem }: FaultStep): Mark | null {
+  if (problem !== undefined) return { tone: 'bad', text: fault === undefined ? problem : `${fault}; ${problem}` };
+  return fault === undefined ? null : { tone: 'warn', text: `fault: ${fault}` };
+}
+
+function diagramOf({ spec, participants, steps }: Finding): Diagram {
+  const used = steps.flatMap(({ from, to }) => [from, to]);
+  const names = new Set([...participants.filter((name) => used.includes(name)), ...used]);
+  return {
+    name: `${spec}, with the fault`,
+    file: '',
+    dialect: 'mermaid',
+    participants: [...names].map((id) => ({ id, label: id, kind: 'participant', at: NOWHERE })),
+    messages: steps.map(({ from, to, kind, label, fault }) => ({
+      from,
+      to,
+      text: label,
+      line: kind === 'reply' ? 'dashed' : 'solid',
+      head: fault === 'reply lost' || fault === 'connection refused' ? 'cross' : kind === 'async' ? 'open' : 'arrow',
+      at: NOWHERE,
+    })),
+    items: steps.map((_, message) => ({ message })),
+    fragments: [],
+    notes: [],
+    activations: [],
+    steps: [],
+  };
+}
+
+function tableCard(faults: FaultTable): Markup {
+  const rows = faults.rows.map(
+    ({ arrow, cells }) =>
+      html`<tr>
+        <td>${arrow.line}</td>
+        <td>${arrowName(arrow)}</td>
+        ${cells.map(cellOf)}
+      </tr>`,
+  );
+  const heading = { title: faults.name, note: tableNote(faults), isOpen: faults.instances > 0 };
+  return html`<div class="card faults">
+    ${section(heading, table(['line', 'call', ...Object.values(FAULT_HEADINGS)], rows))}
+  </div>`;
+}
+
+function cellOf({ status, reason }: FaultCell): Markup {
+  const { text, tone } = CELL_STYLES[status];
+  return html`<td class="${OUTCOME_TONES[tone]}">
+    <span class="tone">${text}</span>
+    <p class="muted">${reason}</p>
+  </td>`;
+}

@@ -1,0 +1,63 @@
+import type { FaultCell, FaultReport, FaultRow, FaultTable } from '../../faults/index.ts';
+import { escapeText } from '../markup.ts';
+import { stepText } from './text.ts';
+import { arrowName, confirmationOf, FAULT_HEADINGS, faultsOf, totalsOf, type Finding } from './wording.ts';
+
+/** One test case for each arrow and fault, and one for the search, which fails whenever the command does. */
+export function faultsJunit(report: FaultReport): string {
+  const { tables, findings, warnings, exitCode, outcome, seed } = report;
+  const headline = `${outcome}: ${totalsOf(report)}`;
+  const details = [...findings.flatMap(findingLines), ...warnings];
+  const cases = [
+    ...tables.flatMap((table) =>
+      table.rows.flatMap((row) => row.cells.map((cell) => cellCase(report, table, row, cell))),
+    ),
+    testCase(
+      'search',
+      'search',
+      exitCode === 0 ? element('system-out', warnings) : element('failure', details, headline),
+    ),
+  ];
+  const countWith = (tag: string): number => cases.filter((text) => text.includes(`<${tag} `)).length;
+  const counts = `tests="${cases.length}" failures="${countWith('failure')}" errors="0"`;
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<testsuites name="asdrawn" ${counts}>
+<testsuite name="fuzz" ${counts} skipped="${countWith('skipped')}">
+<properties>
+<property name="seed" value="${seed}"/>
+<property name="result" value="${escapeText(headline)}"/>
+</properties>
+${cases.join('\n')}
+</testsuite>
+</testsuites>
+`;
+}
+
+function cellCase({ findings }: FaultReport, table: FaultTable, { arrow }: FaultRow, cell: FaultCell): string {
+  const { status, reason, fault } = cell;
+  const own = findings.filter(
+    ({ spec, faults }) => spec === table.name && faults.some((one) => one.arrow?.index === arrow.index),
+  );
+  const body =
+    status === 'violated'
+      ? element('failure', own.flatMap(findingLines), reason)
+      : status === 'held' || status === 'warning'
+        ? element('system-out', [`${status}: ${reason}`])
+        : element('skipped', [], reason);
+  return testCase(table.name, `line ${arrow.line}, ${arrowName(arrow)}: ${FAULT_HEADINGS[fault]}`, body);
+}
+
+const findingLines = (finding: Finding): string[] => [
+  `${finding.spec}: ${finding.message}`,
+  ...faultsOf(finding).map((text) => `fault: ${text}`),
+  ...finding.steps.map((step) => [stepText(step), step.fault, step.problem].filter(Boolean).join('   # ')),
+  ...confirmationOf(finding),
+  `hint: ${finding.hint}`,
+  `replay: ${finding.replay}`,
+];
+
+const element = (tag: string, lines: readonly string[], message?: string): string =>
+  `<${tag}${message === undefined ? '' : ` message="${escapeText(message)}"`}>${lines.map(escapeText).join('\n')}</${tag}>`;
+
+const testCase = (group: string, name: string, body: string): string =>
+  `<testcase classname="fuzz.${escapeText(group)}" name="${escapeText(name)}">${body}</testcase>`;

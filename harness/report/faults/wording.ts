@@ -1,0 +1,64 @@
+/** Wording that the formats of a fault report share. */
+import type { CallArrow, CellStatus, FaultCell, FaultReport, FaultTable } from '../../faults/index.ts';
+import type { Outcome } from '../../verdict/index.ts';
+import { counted } from '../summary.ts';
+
+export type Finding = FaultReport['findings'][number];
+
+export const FAULT_HEADINGS: Readonly<Record<FaultCell['fault'], string>> = {
+  delay: 'delay',
+  refuse: 'refuse',
+  unavailable: 'error reply',
+  'lose-reply': 'lose reply',
+};
+
+/** `tone` selects the colour. */
+export const CELL_STYLES: Readonly<Record<CellStatus, { readonly text: string; readonly tone: Outcome }>> = {
+  held: { text: '✓ held', tone: 'conforms' },
+  warning: { text: '! warning', tone: 'incomplete' },
+  violated: { text: '✗ violated', tone: 'violates' },
+  inconclusive: { text: '? inconclusive', tone: 'inconclusive' },
+  'not-reached': { text: '○ not reached', tone: 'vacuous' },
+};
+
+export const arrowName = ({ from, to, text }: CallArrow): string => `${from} → ${to}: ${text}`;
+
+export const tableNote = ({ file, instances }: FaultTable): string =>
+  `${file} · ${counted(instances, 'instance')} without faults`;
+
+/** `2 findings; 16 faults: 12 held, 4 violated; 7 runs`. */
+export function totalsOf({ tables, findings, runs }: FaultReport): string {
+  const cells = tables.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
+  const counts = Object.keys(CELL_STYLES).flatMap((status) => {
+    const count = cells.filter((cell) => cell.status === status).length;
+    if (count === 0) return [];
+    return status === 'warning' ? `${count} held with a warning` : `${count} ${status.replace('-', ' ')}`;
+  });
+  const purposes = Object.entries(runs).flatMap(([purpose, count]) => (count === 0 ? [] : `${count} ${purpose}`));
+  const total = Object.values(runs).reduce((sum, count) => sum + count, 1);
+  return [
+    counted(findings.length, 'finding'),
+    ...(counts.length === 0 ? [] : [`faults: ${counts.join(', ')}`]),
+    `${counted(total, 'run')} (${['1 without faults', ...purposes].join(', ')})`,
+  ].join(' · ');
+}
+
+export const faultsOf = ({ faults }: Finding): readonly string[] =>
+  faults.length === 0 ? ['none: it also occurs without faults'] : faults.map(({ text }) => text);
+
+export const confirmationOf = ({ isConfirmed }: Finding): readonly string[] =>
+  isConfirmed ? [] : ['it was seen once and not confirmed, so the replay may need several tries'];
+
+/** The cells of a row that have the same status and reason, together. */
+export function reasonsOf(cells: readonly FaultCell[]): readonly (FaultCell & { readonly faults: string })[] {
+  const isLike = (one: FaultCell, other: FaultCell): boolean =>
+    one.status === other.status && one.reason === other.reason;
+  return cells
+    .filter((cell) => cells.find((one) => isLike(one, cell)) === cell)
+    .map((cell) => {
+      const alike = cells.filter((one) => isLike(one, cell));
+      const faults =
+        alike.length === cells.length ? 'all faults' : alike.map(({ fault }) => FAULT_HEADINGS[fault]).join(', ');
+      return { ...cell, faults };
+    });
+}
