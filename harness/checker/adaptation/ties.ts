@@ -39,6 +39,18 @@ function isDrawnBefore(contract: Contract, earlier: Draft, later: Draft): boolea
   return mayPrecede(earlier, later) && !mayPrecede(later, earlier);
 }
 
+/** Whether both events are in one parallel loop, so that they may belong to different iterations. */
+function shareParallelLoop(contract: Contract, one: Draft, other: Draft): boolean {
+  const loopsAround = ({ messages }: Draft) => loopsOf(contract).get(messages[0]?.index ?? -1) ?? [];
+  return loopsAround(one).some((loop) => loop.parallel === true && loopsAround(other).includes(loop));
+}
+
+/** Whether the event is the call, or was caused by it. */
+function isPartOf(draft: Draft, call: Draft | undefined): boolean {
+  for (let next: Draft | undefined = draft; next !== undefined; next = next.cause) if (next === call) return true;
+  return false;
+}
+
 /** Corrects the reply times of one trace, and returns whether its events must be sequenced again. */
 export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
   let isChanged = orderConcurrentArrivals(batch.plan.contract, drafts);
@@ -93,6 +105,7 @@ function warnOfTie({ plan: { contract }, warnings }: Batch, one: MatchedEnd, oth
     : [other.draft, one.draft];
   const outlastsTick = ({ returnedMs = -Infinity }: Draft): boolean => returnedMs > one.at.tickMs;
   if (!isDrawnBefore(contract, first, second) || (outlastsTick(second) && !outlastsTick(first))) return;
+  if (shareParallelLoop(contract, first, second)) return;
   const names = [first, second].map(({ messages }) => messageText(contract, messages[0]?.index));
   warnings.add(
     { key: `${names.join(' and ')} have the same timestamp, so their order was not checked`, isUnchecked: true },
@@ -112,10 +125,17 @@ function advanceReply(
 ): boolean {
   let tickMs = at.tickMs - REPLY_LAG_MS;
   let passed: Draft | undefined;
+  let hasMoved = false;
   for (let before = index - 1; before >= 0; before--) {
     const end = ends[before];
     if (end === undefined || end.at.tickMs < at.tickMs - REPLY_LAG_MAX_MS) break;
     if (end.draft.entry !== draft.entry) continue;
+    if (shareParallelLoop(contract, draft, end.draft) && !isPartOf(end.draft, draft.cause)) {
+      // An event of another iteration neither holds the reply back nor needs a warning.
+      if (isDrawnBefore(contract, draft, end.draft) && mayFollowReply(end, at.tickMs))
+        [tickMs, hasMoved] = [Math.min(tickMs, end.at.tickMs), true];
+      continue;
+    }
     if (!isDrawnBefore(contract, draft, end.draft)) {
       tickMs = Math.max(tickMs, end.at.tickMs);
       break;
@@ -125,7 +145,7 @@ function advanceReply(
     tickMs = Math.min(tickMs, end.at.tickMs);
   }
   draft.event.span = { ...draft.event.span, sender: { ...at, tickMs } };
-  if (passed === undefined) return false;
+  if (passed === undefined) return hasMoved;
   const [reply, other] = [draft, passed].map(({ messages }) => messageText(contract, messages[0]?.index));
   warnings.add(
     { key: `${other} started as the server span of ${reply} ended, so their order was not checked`, isUnchecked: true },
