@@ -6,7 +6,7 @@ import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { conformsSoFar } from '../correlation/trial.ts';
-import { withIterationNumbers } from '../monitor/iterations/parallel-loops.ts';
+import { numberIterations } from '../monitor/iterations/parallel-loops.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { lettersOf } from '../monitor/instance-letters.ts';
 import { checkInstance } from '../monitor/instance.ts';
@@ -33,9 +33,9 @@ export function expanded(
 ): CompiledSlice {
   const numbered =
     parallelLoops(contract.term).length === 0
-      ? events
-      : withIterationNumbers(contract, events, lettersOf(events, order, contract));
-  const expansion = expandEach(contract, numbered, messagesMax);
+      ? { contract, events }
+      : numberIterations({ contract, events }, lettersOf(events, order, contract), order === null);
+  const expansion = expandEach(numbered.contract, numbered.events, messagesMax);
   return {
     machine: machineOf(expansion.contract, termsMax, expansion.originals),
     part: { key, events: expansion.events },

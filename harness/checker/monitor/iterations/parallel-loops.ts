@@ -1,50 +1,102 @@
 /** Numbers the iterations of parallel loops, so that `expandEach` can give each one its own copy of the body. */
-import { childrenOf, messagesIn, nodesOf, type Contract } from '../../../contract/index.ts';
+import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../../contract/index.ts';
 import { enclosingLoops } from '../../algebra/lifetimes.ts';
-import { parallelLoops, type Loop } from '../../algebra/overlapping-loops.ts';
-import type { Letter } from '../../automaton/step.ts';
+import { mayOverlap, parallelLoops, rewrite, type Loop } from '../../algebra/overlapping-loops.ts';
+import type { End, Letter } from '../../automaton/step.ts';
+import { getOrCompute } from '../../base/get-or-compute.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../../matching/matcher.ts';
 import { iterationParameter } from '../../slicing/expand-each.ts';
 import { scopeOf, stepsOf, type Scope, type Step } from './scope.ts';
 import { divide } from './search.ts';
 
+/** A contract and an instance's events, ready for `expandEach`. */
+export interface Numbered {
+  readonly contract: Contract;
+  readonly events: readonly MatchedEvent[];
+}
+
+/** With more iterations than this, those that do not overlap share a copy, because each copy slows down every step. */
+const OWN_COPIES_MAX = 24;
+
 /**
  * Gives each event in a parallel loop the number of its iteration, as the value of `iterationParameter`. The division is
  * only a proposal: the monitor then checks every iteration. `letters` are those of `events`, in order.
  */
-export function withIterationNumbers(
-  contract: Contract,
-  events: readonly MatchedEvent[],
+export function numberIterations(
+  { contract, events }: Numbered,
   letters: readonly Letter[],
-): readonly MatchedEvent[] {
+  hasOneClock: boolean,
+): Numbered {
   const numbers = new Map<number, Map<string, string>>();
+  const sharing = new Set<Node>();
   for (const loop of parallelLoops(contract.term)) {
     const scope = scopeOf(contract, loop);
-    const outer = enclosingLoops(contract.term).get(messagesIn(loop)[0] ?? -1) ?? [];
+    const around = enclosingLoops(contract.term).get(messagesIn(loop)[0] ?? -1) ?? [];
+    const outer = around.slice(0, around.indexOf(loop));
     const outerValues = ({ matchedEvent: { index, values } }: Letter): string =>
       JSON.stringify(
-        outer
-          .slice(0, outer.indexOf(loop))
-          .map((one) =>
-            one.each === undefined ? numbers.get(index)?.get(iterationParameter(one)) : values.get(one.each),
-          ),
+        outer.map((one) => numbers.get(index)?.get(iterationParameter(one)) ?? values.get(one.each ?? '')),
       );
-    for (const group of groupBy(letters, outerValues).values())
-      for (const steps of executionsOf(scope, loop, group)) {
-        const { iterations } = divide(scope, steps, true);
-        const byRoot = new Map(iterations.flatMap((roots, number) => roots.map((root) => [root, number] as const)));
-        for (const { event, root } of steps) {
-          const own = numbers.get(event.index) ?? new Map<string, string>();
-          numbers.set(event.index, own.set(iterationParameter(loop), String(byRoot.get(root) ?? 0)));
-        }
+    const executions = [...groupBy(letters, outerValues).values()]
+      .flatMap((group) => [...executionsOf(scope, loop, group)])
+      .map((steps) => ({ steps, ...divide(scope, steps, true) }));
+    const isLarge = executions.some(({ iterations }) => iterations.length > OWN_COPIES_MAX);
+    if (isLarge && hasOneClock && mayShareCopies(loop) && executions.every(({ followsBody }) => followsBody))
+      sharing.add(loop);
+    for (const { steps, iterations } of executions) {
+      const byRoot = new Map(iterations.flatMap((roots, number) => roots.map((root) => [root, number] as const)));
+      const own = steps.map(({ root }) => byRoot.get(root) ?? 0);
+      const copies = sharing.has(loop)
+        ? sharedCopies(own, loop.body.kind === 'message' && contract.order !== 'strict' && isFifo(steps))
+        : own;
+      for (const [at, { event }] of steps.entries()) {
+        const values = numbers.get(event.index) ?? new Map<string, string>();
+        numbers.set(event.index, values.set(iterationParameter(loop), String(copies[at] ?? 0)));
       }
+    }
   }
-  return events.map((event) => {
-    const own = numbers.get(event.index);
-    return own === undefined ? event : { ...event, values: new Map([...event.values, ...own]) };
-  });
+  return {
+    contract: sharing.size === 0 ? contract : { ...contract, term: asEachLoops(contract.term, sharing) },
+    events: events.map((event) => {
+      const own = numbers.get(event.index);
+      return own === undefined ? event : { ...event, values: new Map([...event.values, ...own]) };
+    }),
+  };
 }
+
+/** A copy that repeats does not count its iterations, and a `break` would end all of them. */
+const mayShareCopies = ({ min, max, body }: Loop): boolean =>
+  min <= 1 && max === null && nodesOf(body).every((node) => node.kind !== 'break' && !mayOverlap(node));
+
+/** Maps the iteration of each step to the lowest copy that is free from its first step to its last. */
+function sharedCopies(iterations: readonly number[], isOneQueue: boolean): readonly number[] {
+  const lastSteps = new Map(iterations.map((iteration, at) => [iteration, at]));
+  const copies = new Map<number, number>();
+  const busyUntil: number[] = [];
+  return iterations.map((iteration, at) =>
+    getOrCompute(copies, iteration, () => {
+      const free = isOneQueue ? 0 : busyUntil.findIndex((last) => last < at);
+      const copy = free < 0 ? busyUntil.length : free;
+      busyUntil[copy] = lastSteps.get(iteration) ?? at;
+      return copy;
+    }),
+  );
+}
+
+/** Whether the events are received in the order of their sends. */
+function isFifo(steps: readonly Step[]): boolean {
+  const without = (end: End): string => steps.flatMap((step) => (step.end === end ? [] : step.event.index)).join();
+  return without('send') === without('receive');
+}
+
+/** The shared copies of a loop are the values of an `each` loop. */
+const asEachLoops = (term: Node, loops: ReadonlySet<Node>): Node =>
+  rewrite(term, (node) => {
+    if (node.kind !== 'loop' || !loops.has(node)) return undefined;
+    const { parallel, ...sequential } = node;
+    return { ...sequential, each: iterationParameter(node) };
+  });
 
 /** A loop is executed again in each run and in each iteration of an outer loop. A message drawn above or below separates them. */
 function executionsOf(scope: Scope, loop: Loop, letters: readonly Letter[]): Iterable<readonly Step[]> {
