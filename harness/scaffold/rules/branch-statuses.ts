@@ -81,12 +81,13 @@ const isProseReply = ({ kind, entry, match }: ContractMessage): boolean =>
 
 /** The replies of the conforming runs that have a timeline. */
 function repliesIn({ verdict, sample }: Observed): readonly Reply[] {
-  const byId = new Map(sample.trace.events.map(({ event }) => [event.id ?? event.seq, event]));
+  // Fitting renumbers the events, so `seq` identifies only those of a native trace.
+  const byCall = new Map(sample.trace.events.map(({ event }) => [event.replyTo ?? event.seq, event]));
   return verdict.instances
     .filter(({ outcome }) => outcome === 'conforms')
     .flatMap((run) =>
-      (run.timeline ?? []).flatMap(({ arrow, event: { id, seq, kind, status } }) => {
-        const event = byId.get(id ?? seq);
+      (run.timeline ?? []).flatMap(({ arrow, event: { replyTo, seq, kind, status } }) => {
+        const event = byCall.get(replyTo ?? seq);
         const outcome = event && outcomeOf(event);
         if (arrow === null || kind !== 'reply' || outcome === undefined) return [];
         return [{ run, arrow, status, isError: outcome !== 'success' }];
