@@ -69,9 +69,16 @@ export interface UrlTemplate {
   readonly method: string;
   readonly segments: readonly TemplateSegment[];
   /** Required query parameters. A null value matches any value. Other parameters are ignored. */
-  readonly query: readonly { readonly key: string; readonly value: string | null }[];
+  readonly query: readonly QueryParameter[];
   /** More specific templates of other arrows: `/members/self` is not a value of `/members/{id}`. */
   readonly except?: readonly UrlTemplate[];
+}
+
+/** A required query parameter. `pattern` captures placeholders from its value, but never prevents a match. */
+export interface QueryParameter {
+  readonly key: string;
+  readonly value: string | null;
+  readonly pattern?: TemplateSegment;
 }
 
 /** One segment of a path, or one word of a label. */
@@ -265,13 +272,7 @@ export interface SharedPlaceholder {
 /** A placeholder in the path or label of a message, or else in its `query`. */
 export interface PlaceholderUse {
   readonly message: number;
-  readonly query?: QueryPlaceholder;
-}
-
-/** A query parameter whose value has a placeholder. */
-export interface QueryPlaceholder {
-  readonly key: string;
-  readonly value: TemplateSegment;
+  readonly query?: QueryParameter;
 }
 
 /** A guard from the binding or from a branch's label, with the fragment and operand that it applies to. */

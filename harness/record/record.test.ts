@@ -136,3 +136,19 @@ test('any set of requests conforms to the diagram recorded from it', () => {
     { numRuns: caseCount(30, 1_000), seed: 5 },
   );
 });
+
+test('overlapping calls are drawn with their nested calls', () => {
+  const nested = http('a GET /a', sql('SELECT * FROM items'));
+  const { text, outcome } = record([par(nested, nested, nested)]);
+  expect(text).toContain('loop in parallel');
+  expect([outcome(par(nested, nested)), outcome(par(nested, a))]).toEqual(['conforms', 'violates']);
+});
+
+test('a name from two routes is compared only if its values agree in the sample', () => {
+  const calls = (one: number, other: number) => [
+    http(`a GET /a/${one} 200 /a/:userId`),
+    http(`b GET /b/${other} 200 /b/:userId`),
+  ];
+  expect(record(calls(1, 1), calls(2, 2)).outcome(...calls(3, 4))).toBe('violates');
+  expect(record(calls(1, 1), calls(2, 5)).outcome(...calls(3, 4))).toBe('conforms');
+});

@@ -60,11 +60,16 @@ const at =
   (context, startMs) =>
     action({ ...context, service }, startMs);
 
-/** `request` is `SERVICE METHOD PATH [STATUS]`. */
+/** `request` is `SERVICE METHOD PATH [STATUS [ROUTE]]`. */
 function http(request: string, ...body: readonly Action[]): Action {
-  const [service = '', method = '', path = '', status = '200'] = request.split(' ');
+  const [service = '', method = '', path = '', status = '200', route] = request.split(' ');
   const attributes = { 'http.request.method': method, 'url.path': path, 'http.response.status_code': Number(status) };
-  return span('client', method, attributes, at(service, span('server', method, attributes, seq(...body))));
+  return span(
+    'client',
+    method,
+    attributes,
+    at(service, span('server', method, { ...attributes, ...(route && { 'http.route': route }) }, seq(...body))),
+  );
 }
 
 /** Publishes to Kafka. The producer does not wait for the consumers. */

@@ -86,6 +86,8 @@ export interface SpanFacts {
   readonly isHousekeeping?: boolean | undefined;
   /** The ID of a span that held this operation and others, such as a pipeline. */
   readonly batch?: string | undefined;
+  /** The checker sets this if one arrow stands for this command and for equal ones later in its batch. */
+  readonly standsForRepeats?: true;
   /** The caller recorded no client span, so its times come from the receiver, whose clock may differ. */
   readonly hasBorrowedTimes?: boolean | undefined;
   /** On a self-message: the in-process participant that it starts, such as a tool. */

@@ -36,6 +36,7 @@ export function matchingKeyOf(event: ScopedEvent): string {
     write,
     recorded,
     span.proxies,
+    span.standsForRepeats,
     span.labels,
     span.sender.aliases,
     span.receiver.aliases,

@@ -70,16 +70,19 @@ const openingSteps = perContract((contract): ReadonlySet<number> => {
 
 /** One arrow may stand for a whole batch of equal commands, so a batch counts only as often as the diagram draws it. */
 function excludeRepeatsInBatches({ plan: { contract } }: Batch, drafts: readonly Draft[]): void {
-  const counts = new Map<string, number>();
+  const kept = new Map<string, Draft[]>();
   for (const draft of drafts) {
     const { event, messages, cause } = draft;
     if (event.kind === 'reply' && cause?.event.isOutOfScope === true) exclude(draft);
     if (event.span.batch === undefined || messages.length === 0) continue;
     const indexes = messages.map(({ index }) => index);
     const key = `${event.span.batch} ${indexes.join()}`;
-    const count = (counts.get(key) ?? 0) + 1;
-    counts.set(key, count);
-    if (count > maxOccurrences(contract.term, new Set(indexes))) exclude(draft);
+    const earlier = kept.get(key) ?? [];
+    if (earlier.length < maxOccurrences(contract.term, new Set(indexes))) kept.set(key, [...earlier, draft]);
+    else {
+      exclude(draft);
+      for (const one of earlier) one.event.span = { ...one.event.span, standsForRepeats: true };
+    }
   }
 }
 

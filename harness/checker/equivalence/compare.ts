@@ -1,4 +1,5 @@
 import { holdsConcurrent, lateMessages, type Contract } from '../../contract/index.ts';
+import { parallelLoops } from '../algebra/overlapping-loops.ts';
 import { FAIL, LimitExceeded, type Term } from '../algebra/terms.ts';
 import { sharedAlphabet, type SharedAlphabet } from './alphabet.ts';
 import { automataOf, endOf, type AutomatonPair, type MoveKey } from './automata.ts';
@@ -67,6 +68,9 @@ export function compareContracts(
       ? findDifference(automata.searched, 'messages', statesMax)
       : { kind: 'same' };
     if (found.kind === 'same') found = findDifference(automata.searched, 'ends', statesMax);
+    // The automata run the iterations of a loop in sequence.
+    if (found.kind === 'same' && [first, second].some(({ term }) => parallelLoops(term).length > 0))
+      return { kind: 'unknown', bound: 'overlapping iterations of a parallel loop', depth: 0 };
     return found.kind === 'differs' ? counterexample(automata.own, found) : found;
   } catch (error) {
     if (!(error instanceof LimitExceeded)) throw error;

@@ -21,6 +21,8 @@ export interface PlaceholderValue {
   readonly text: string;
   /** The normalized value, followed by the parts of it that may be the value: `7` in `7.json` and in `7:cart`. Empty if hidden. */
   readonly forms: readonly string[];
+  /** The event has the first of several keys that one arrow stands for, as in a pipeline or an `MGET`. */
+  readonly isOneOfSeveral: boolean;
 }
 
 /** The values of the placeholders of `message`, for an event that matches it. */
@@ -28,13 +30,15 @@ export function placeholderValues(contract: Contract, message: number, event: Tr
   if (contract.placeholders === undefined) return [];
   return (readersOf(contract).get(message) ?? []).flatMap(({ placeholder, read }) => {
     const text = read(event);
-    return text === undefined ? [] : [{ placeholder, text, forms: isHidden(text) ? [] : formsOf(text) }];
+    if (text === undefined) return [];
+    const isOneOfSeveral = event.span?.standsForRepeats === true || /^M(?:GET|SET)/iu.test(event.label);
+    return [{ placeholder, text, forms: isHidden(text) ? [] : formsOf(text), isOneOfSeveral }];
   });
 }
 
-/** Whether the values need a comparison. Those of the key have one instance each, unless they are in a query. */
+/** Whether the values need a comparison. Each value of the key has its own instance, but one event may have two. */
 export const needsComparison = ({ key }: Contract, { name, uses }: SharedPlaceholder): boolean =>
-  !key.includes(name) || uses.some(({ query }) => query !== undefined);
+  !key.includes(name) || new Set(uses.map(({ message }) => message)).size < uses.length;
 
 /** Whether two values that are not hidden stand for the same thing. */
 export const areSameValue = ({ forms: one }: PlaceholderValue, { forms: other }: PlaceholderValue): boolean =>
@@ -57,7 +61,7 @@ function readerOf(name: string, { query }: PlaceholderUse, match: Matcher): Read
   if (query !== undefined) return (event) => matchQuery(query, requestOf(event)?.query ?? null)?.get(name) ?? HIDDEN;
   if (template === undefined) {
     const content = contentOf(match);
-    return (event) => (hasSeveralKeys(event) ? undefined : content(event)?.get(name));
+    return (event) => content(event)?.get(name);
   }
   const byPath = { method: template.method, segments: template.segments, query: [] };
   return (event) => {
@@ -67,9 +71,6 @@ function readerOf(name: string, { query }: PlaceholderUse, match: Matcher): Read
     return values.find((value) => value != null && !isHidden(value)) ?? HIDDEN;
   };
 }
-
-/** One arrow stands for all keys of such a command, but its label has only the first. */
-const hasSeveralKeys = ({ label }: TraceEvent): boolean => /^M(?:GET|SET)/iu.test(label);
 
 const HIDDEN = '?';
 /** A route template such as `{id}` or `:id`, or what SDKs and collectors write in place of a value. */

@@ -1,6 +1,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
+import { needsComparison } from '../matching/placeholder-values.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { type MatchedLog, lifelinesOfLog } from './events.ts';
@@ -36,8 +37,10 @@ function emptyLogWarning(names: readonly string[]): string[] {
 }
 
 /** The rules of the contract that need a common clock. */
-export function uncheckedRules({ timings = [], exclusive, messages, lifetimes = [], ends }: Contract): string[] {
+export function uncheckedRules(contract: Contract): string[] {
+  const { timings = [], exclusive, messages, lifetimes = [], ends, placeholders = [] } = contract;
   return [
+    ...(placeholders.some((one) => needsComparison(contract, one)) ? ['equal values of placeholders'] : []),
     ...(timings.length > 0 ? ['timing'] : []),
     ...(exclusive === true || messages.some(({ entry }) => (entry?.criticals.length ?? 0) > 0)
       ? ['atomicity of critical fragments']

@@ -112,8 +112,8 @@ export class TraitReader {
     for (const { message, isAsDrawn, sign, captures } of candidates)
       key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}`;
     for (const { message } of candidates)
-      for (const { placeholder, forms } of placeholderValues(contract, message.index, event)) {
-        key += ` ${message.index}{${placeholder}}${forms.length}`;
+      for (const { placeholder, forms, isOneOfSeveral } of placeholderValues(contract, message.index, event)) {
+        key += ` ${message.index}{${placeholder}}${forms.length}${isOneOfSeveral ? '+' : ''}`;
         for (const value of forms) slots.push({ role: 'placeholder', name: '', attribute: null, value });
       }
     const mayBeRetried =

@@ -3,9 +3,9 @@ import type { Diagram } from '../../diagram/index.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
-import { capturesOf, queryPlaceholders, type Parameters } from '../patterns/placeholders.ts';
+import type { Parameters } from '../patterns/placeholders.ts';
 import { parametersIn } from '../patterns/segments.ts';
-import type { Contract, ContractMessage, DrawnArrow, Node, PlaceholderUse, SharedPlaceholder } from '../types.ts';
+import type { Contract, ContractMessage, Node, PlaceholderUse, SharedPlaceholder } from '../types.ts';
 import { childrenOf } from './entries.ts';
 
 /** Names that say what kind of value this is, but not whose. `record` numbers them within a label: `{id}`, `{id2}`. */
@@ -15,7 +15,6 @@ const GENERIC =
 interface Sources {
   readonly diagram: Diagram;
   readonly content: BindingContent;
-  readonly drawn: readonly DrawnArrow[];
   readonly messages: readonly ContractMessage[];
   readonly term: Node;
   readonly parameters: Parameters;
@@ -74,7 +73,7 @@ interface LocatedUse {
 }
 
 /** Every occurrence of a placeholder, from top to bottom. */
-function usesOf({ term, messages, drawn, parameters }: Sources): readonly LocatedUse[] {
+function usesOf({ term, messages }: Sources): readonly LocatedUse[] {
   const uses: LocatedUse[] = [];
   const pending: { readonly node: Node; readonly ancestors: readonly Ancestor[] }[] = [{ node: term, ancestors: [] }];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
@@ -84,10 +83,11 @@ function usesOf({ term, messages, drawn, parameters }: Sources): readonly Locate
     const message = node.kind === 'message' ? messages[node.message] : undefined;
     if (message === undefined) continue;
     const { index, match } = message;
-    for (const name of new Set(capturesOf(match))) uses.push({ name, use: { message: index }, ancestors });
-    for (const query of queryPlaceholders(drawn[message.drawn]?.text ?? '', parameters))
-      if (match.template?.query.some(({ key }) => key === query.key) === true)
-        for (const name of parametersIn(query.value)) uses.push({ name, use: { message: index, query }, ancestors });
+    for (const name of new Set((match.template?.segments ?? match.words ?? []).flatMap(parametersIn)))
+      uses.push({ name, use: { message: index }, ancestors });
+    for (const query of match.template?.query ?? [])
+      for (const name of query.pattern === undefined ? [] : parametersIn(query.pattern))
+        uses.push({ name, use: { message: index, query }, ancestors });
   }
   return uses;
 }

@@ -1,8 +1,8 @@
-import type { Matcher, Parameter, QueryPlaceholder, TemplateSegment, UrlTemplate } from '../types.ts';
+import type { Matcher, Parameter, QueryParameter, TemplateSegment, UrlTemplate } from '../types.ts';
 import { findRequest, type RequestLine } from './request-line.ts';
 import { parametersIn, splitSegment } from './segments.ts';
 import { otherSpellings } from './spellings.ts';
-import { decoded, printTemplate, queryOf, segmentsOf } from './template.ts';
+import { anyValue, decoded, printTemplate, queryOf, segmentsOf } from './template.ts';
 
 /** Parameters by name: those that the binding declares, then those that the drawing's own texts suggest. */
 export class Parameters {
@@ -90,8 +90,11 @@ export function matchDrawnText(
 }
 
 function templateOf({ method, path, query }: RequestLine, parameters: Parameters): UrlTemplate {
-  const isVariable = (value: string): boolean =>
-    value === '*' || /\.{3}|…/u.test(value) || wordOf(value, parameters).kind !== 'text';
+  const queryParameter = ({ key, value }: QueryParameter): QueryParameter => {
+    if (value === null || value === '*' || /\.{3}|…/u.test(value)) return { key, value: null };
+    const pattern = wordOf(value, parameters);
+    return pattern.kind === 'text' ? { key, value } : anyValue(key, pattern);
+  };
   return {
     method,
     // `POST /login(user,password)` has an argument list.
@@ -100,7 +103,7 @@ function templateOf({ method, path, query }: RequestLine, parameters: Parameters
     ),
     query: queryOf(query)
       .filter(({ key }) => !ELLIPSIS.test(key) && !BRACKETED.test(key.replace(/^\$/u, '')))
-      .map(({ key, value }) => ({ key, value: value === null || isVariable(value) ? null : value })),
+      .map(queryParameter),
   };
 }
 
@@ -149,13 +152,6 @@ export const showsExample = (text: string, parameter: Parameter): boolean =>
 
 /** The parameters that a request, or the words of a label, capture. */
 export const capturesOf = ({ template, words = [] }: Pick<Matcher, 'template' | 'words'>): string[] =>
-  [...(template?.segments ?? []), ...words].flatMap(parametersIn);
-
-/** The query parameters of a drawn request whose values have placeholders. */
-export function queryPlaceholders(text: string, known: Parameters): QueryPlaceholder[] {
-  const parameters = new Parameters(known.list);
-  return queryOf(findRequest(text)?.query ?? null).flatMap(({ key, value: drawn }) => {
-    const value = wordOf(drawn ?? '', parameters);
-    return parametersIn(value).length === 0 ? [] : [{ key, value }];
-  });
-}
+  [...(template?.segments ?? []), ...(template?.query ?? []).flatMap(({ pattern }) => pattern ?? []), ...words].flatMap(
+    parametersIn,
+  );

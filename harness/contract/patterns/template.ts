@@ -1,6 +1,6 @@
-import type { QueryPlaceholder, TemplateSegment, UrlTemplate } from '../types.ts';
+import type { QueryParameter, TemplateSegment, UrlTemplate } from '../types.ts';
 import { readRequestLine } from './request-line.ts';
-import { matchSegment, printSegment, readSegment } from './segments.ts';
+import { matchSegment, parametersIn, printSegment, readSegment } from './segments.ts';
 
 /** The segments of a path, ignoring one leading and one trailing slash. */
 export const segmentsOf = (path: string): string[] => {
@@ -39,8 +39,16 @@ export function readTemplate(pattern: string): UrlTemplate | TemplateError | nul
       return { error: `"${segment}" has a malformed placeholder: write {name} or *`, offset: pattern.indexOf(segment) };
     segments.push(read.kind === 'text' ? { kind: 'text', text: decoded(segment).normalize() } : read);
   }
-  return { method: request.method, segments, query: queryOf(request.query) };
+  const query = queryOf(request.query).map((one) => {
+    const pattern = readSegment(one.value ?? '');
+    return parametersIn(pattern).length === 0 ? one : anyValue(one.key, pattern);
+  });
+  return { method: request.method, segments, query };
 }
+
+/** A query parameter with any value, which is captured if the segment has placeholders. */
+export const anyValue = (key: string, pattern: TemplateSegment): QueryParameter =>
+  parametersIn(pattern).length === 0 ? { key, value: null } : { key, value: null, pattern };
 
 /**
  * Whether a request is of this form: its captures by parameter, or null. One trailing slash does not count, percent
@@ -55,6 +63,8 @@ export function matchTemplate(
   if (method !== template.method) return null;
   const captures = matchPath(template.segments, valuesOf(path));
   if (captures === null || (template.query.length > 0 && !hasQuery(template.query, query))) return null;
+  for (const parameter of template.query)
+    for (const [name, value] of matchQuery(parameter, query) ?? []) if (!captures.has(name)) captures.set(name, value);
   return template.except?.some((other) => matchTemplate(other, method, path, query) !== null) === true
     ? null
     : captures;
@@ -95,11 +105,13 @@ function hasQuery(wanted: UrlTemplate['query'], query: string | null): boolean {
   );
 }
 
-/** The captures in the value of a query parameter, or null if the raw query lacks it, repeats it or has another form. */
-export function matchQuery({ key, value }: QueryPlaceholder, query: string | null): ReadonlyMap<string, string> | null {
+/** The captures in the value of a query parameter, or null if the raw query lacks, repeats or hides it, or has another form. */
+export function matchQuery({ key, pattern }: QueryParameter, query: string | null): ReadonlyMap<string, string> | null {
+  if (pattern === undefined) return null;
   const [given, ...others] = queryOf(query).filter((one) => one.key === key);
+  if (given?.value == null || others.length > 0 || isRedacted(given.value)) return null;
   const captures = new Map<string, string>();
-  return others.length === 0 && matchSegment(value, given?.value ?? '', captures) ? captures : null;
+  return matchSegment(pattern, given.value.normalize(), captures) ? captures : null;
 }
 
 /** .NET replaces the whole query. Other SDKs keep its keys. */
@@ -131,6 +143,11 @@ export function decoded(text: string): string {
 /** A template as the author would write it. */
 export function printTemplate(template: UrlTemplate): string {
   const path = template.segments.map((segment) => `/${printSegment(segment)}`).join('');
-  const query = template.query.map(({ key, value }) => (value === null ? key : `${key}=${value}`)).join('&');
+  const query = template.query
+    .map(({ key, value, pattern }) => {
+      const text = pattern === undefined ? value : printSegment(pattern);
+      return text === null ? key : `${key}=${text}`;
+    })
+    .join('&');
   return `${template.method} ${path === '' ? '/' : path}${query === '' ? '' : `?${query}`}`;
 }

@@ -34,12 +34,28 @@ export function wrongValues(contract: Contract, run: OrderedRun): Violation[] {
     const letters = run.letters.filter(({ matchedEvent: { index } }) =>
       scope.messages.has(originalOf(run.assigned.get(index) ?? -1)),
     );
-    const steps = stepsOf(scope, letters, { candidatesOf, hasValues: run.isOwn });
+    const steps = withoutLists(contract, stepsOf(scope, letters, { candidatesOf, hasValues: run.isOwn }));
     const violations = conflictsIn(scope, steps, run.isFinished).map((conflict) => violationOf(contract, conflict));
     const isFirst = ({ arrow, mustFollow }: Violation, at: number): boolean =>
       violations.findIndex((other) => other.arrow === arrow && other.mustFollow === mustFollow) === at;
     return violations.filter(isFirst);
   });
+}
+
+/** If the first arrow with a placeholder stands for several keys, later arrows may have any of them. */
+function withoutLists({ placeholders = [] }: Contract, steps: readonly Step[]): readonly Step[] {
+  const lists = new Set<number>();
+  for (const { message, values } of steps.flatMap(({ readings }) => readings))
+    for (const { placeholder, isOneOfSeveral } of values)
+      if (isOneOfSeveral && placeholders[placeholder]?.uses[0]?.message === message) lists.add(placeholder);
+  if (lists.size === 0) return steps;
+  return steps.map((step) => ({
+    ...step,
+    readings: step.readings.map(({ message, values }) => ({
+      message,
+      values: values.filter(({ placeholder }) => !lists.has(placeholder)),
+    })),
+  }));
 }
 
 function conflictsIn(scope: Scope, steps: readonly Step[], isFinished: boolean): readonly Conflict[] {
