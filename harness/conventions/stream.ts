@@ -3,7 +3,8 @@ import type { Convention } from './convention.ts';
 
 const PREFIX = /^(?:stream|sse|event|emit|send|push|ws|websocket|frame|message|data|type)(?::\s*|\s+)/iu;
 /** `emit("joined")` and `{ type: "joined" }` */
-const QUOTED_TYPE = /^(?:(?:\w+\.)?(?:emit|send)\s*\(\s*|.*?\b(?:type|kind|event|op)["']?\s*[:=]\s*)["']([^"']+)["']/u;
+const NAMED_TYPE =
+  /^(?:(?:\w+\.)?(?:emit|send)\s*\(\s*|[^:=]*[{(]\s*["']?(?:type|kind|event)["']?\s*[:=]\s*)["']?([\w:./-]+)/u;
 
 /** Labels a message by its event name and the type in its payload. */
 export const stream: Convention = {
@@ -14,7 +15,7 @@ export const stream: Convention = {
   labels: (attributes, spanName) => [spanName, ...String(attributes['stream.types'] ?? spanName).split('|')],
   phrasing(text, withoutDetails) {
     const bare = withoutDetails.replace(/\s+[{[].*$/u, '').replace(PREFIX, '');
-    const readings = [QUOTED_TYPE.exec(text)?.[1] ?? bare, bare.replace(/\s+(?:event|message|frame)$|^"|"$/giu, '')];
+    const readings = [NAMED_TYPE.exec(text)?.[1] ?? bare, bare.replace(/\s+(?:event|message|frame)$|^"|"$/giu, '')];
     return readings.map((label) => [label]);
   },
   hasFixedLabel: (attributes) => attributes['stream.sender'] !== undefined,

@@ -113,11 +113,12 @@ function hiddenInputs(html: string): [string, string][] {
   });
 }
 
-/** The events in the text of an event stream. They all get the same time, because the text has none. */
-export function eventsOfStream(text: string, timeMs: number): StreamMessage[] {
+/** The events in the text of an event stream. The text has no times, so each has the period of the stream. */
+export function eventsOfStream(text: string, timeMs: number, latestMs: number): StreamMessage[] {
   const messages: StreamMessage[] = [];
   createParser({
-    onEvent: ({ event, id, data }) => messages.push({ from: 'server', timeMs, event, id, data: { text: data } }),
+    onEvent: ({ event, id, data }) =>
+      messages.push({ from: 'server', timeMs, latestMs, event, id, data: { text: data } }),
   }).feed(text);
   return messages;
 }

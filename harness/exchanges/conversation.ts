@@ -202,12 +202,21 @@ export class Conversation {
     }
   }
 
-  #addMessage({ from, timeMs, event, id }: StreamMessage, { types, content, isUpkeep }: Payload): Operation {
+  #addMessage(
+    { from, timeMs, latestMs = timeMs, event, id }: StreamMessage,
+    { types, content, isUpkeep }: Payload,
+  ): Operation {
     const { writer, graphql } = this.#recording;
     const { http, isMcp } = this.#transport;
     const startMs = Math.max(timeMs, http.startMs);
     const attributes: Operation['attributes'] = { [MESSAGE_SENDER]: from };
-    const operation = { name: types[0] ?? 'message', attributes, startMs, endMs: startMs, isFailed: false };
+    const operation = {
+      name: types[0] ?? 'message',
+      attributes,
+      startMs,
+      endMs: Math.max(startMs, latestMs),
+      isFailed: false,
+    };
     for (const name of INHERITED) if (http.attributes[name] !== undefined) attributes[name] = http.attributes[name];
     if (types.length > 1) attributes['stream.types'] = types.join('|');
     if (event !== undefined && event !== '') attributes['stream.event'] = writer.credentials.inText(event);

@@ -37,6 +37,8 @@ export interface ExchangeResponse {
 export interface StreamMessage {
   readonly from: 'client' | 'server';
   readonly timeMs: number;
+  /** Present if its time is unknown: it came between `timeMs` and this time. */
+  readonly latestMs?: number | undefined;
   /** The `event` field of a server-sent event. */
   readonly event?: string | undefined;
   /** The `id` field of a server-sent event. */

@@ -1,5 +1,5 @@
 /** Reads the entries of an HTTP Archive (HAR 1.2), with the extensions of Chrome, Firefox, Playwright and mitmproxy. */
-import { fieldsOf, isFields, textOf, type Fields } from './bodies.ts';
+import { fieldsOf, isFields, parseJson, textOf, type Fields } from './bodies.ts';
 import { headerOf, type Body, type Exchange, type Headers, type StreamMessage } from './exchange.ts';
 
 /** An entry is an exchange, a request that never reached a server, or invalid. */
@@ -9,9 +9,10 @@ export type HarEntry =
   | { readonly kind: 'invalid'; readonly reason: string };
 
 /** Reads a body that Playwright stored in a file next to the archive. Undefined if that is not possible. */
-export type AttachmentReader = (name: string) => Body | undefined;
+export type AttachmentReader = (name: string, bytesMax?: number) => Body | undefined;
 
-const BLOCKED = /BLOCKED_BY_CLIENT|^(?:blocked|csp|mixed-content)|BLOCKED_BY_CSP|UNSAFE_PORT/iu;
+/** Chrome gives a blocked request an empty error, and Playwright the reason. */
+const BLOCKED = /^(?:|inspector|csp|mixed-content|subresource-filter)$|BLOCKED_BY_(?:CLIENT|CSP)|UNSAFE_PORT/u;
 
 /** Reads one element of `log.entries`. */
 export function readHarEntry(entry: Fields, readAttachment?: AttachmentReader): HarEntry {
@@ -26,12 +27,13 @@ export function readHarEntry(entry: Fields, readAttachment?: AttachmentReader): 
   if (!Number.isInteger(status) || status > 999) return invalid('response.status');
   const [sent, received] = [headersOf(request, 'cookie'), headersOf(response, 'set-cookie')];
   if (sent === undefined || received === undefined) return invalid(`${sent ? 'response' : 'request'}.headers`);
-  const error = textOf(response['_error'] ?? response['_failureText'] ?? entry['_error']);
-  if (status <= 0 && BLOCKED.test(error ?? '')) return { kind: 'blocked' };
+  const error = response['_error'] ?? response['_failureText'];
+  if (status <= 0 && typeof error === 'string' && BLOCKED.test(error)) return { kind: 'blocked' };
   if (isCached(entry, response, received)) return { kind: 'cached' };
   if (method === 'CONNECT' && url.startsWith('http')) return { kind: 'local' };
   const times = timesOf(entry, started);
-  const messages = messagesOf(entry, times.round);
+  const messages = messagesOf(status === 101 ? withAttachedFrames(entry, readAttachment) : entry, times.round);
+  const isStream = headerOf(received, 'content-type')?.includes('event-stream') === true;
   const exchange: Exchange = {
     request: { method, url, headers: sent, body: requestBody(request, sent, readAttachment) },
     response:
@@ -43,10 +45,10 @@ export function readHarEntry(entry: Fields, readAttachment?: AttachmentReader): 
             body: responseBody({ entry, method, status, headers: received }, messages, readAttachment),
             startMs: times.headersMs,
           },
-    error,
+    error: textOf(error),
     startMs: times.startMs,
     // A client may act on the headers, and follow a redirect or load a page's resources, before the body ends.
-    endMs: times.headersMs ?? times.endMs,
+    endMs: isStream ? times.endMs : (times.headersMs ?? times.endMs),
     messages,
   };
   return { kind: 'exchange', exchange };
@@ -58,10 +60,14 @@ const durationOf = (value: unknown): number => (typeof value === 'number' && val
 
 /** A response from the browser's cache or a service worker, or a redirect that the browser made up. A 304 reached the server. */
 function isCached(entry: Fields, response: Fields, headers: Headers): boolean {
-  if (response['status'] === 304) return false;
+  if (response['status'] === 304 || response['status'] === 101) return false;
   return (
     textOf(entry['_fromCache']) !== undefined ||
-    entry['_servedFromCache'] === true ||
+    // Playwright and Firefox only show that no bytes were received.
+    ('_frameref' in entry && response['_transferSize'] === 0 && Number(response['bodySize']) < -1) ||
+    (headers.length > 0 &&
+      entry['time'] === 0 &&
+      [response, fieldsOf(entry['request'])].every((one) => one['headersSize'] === 0)) ||
     response['_fetchedViaServiceWorker'] === true ||
     (response['status'] === 307 && headerOf(headers, 'non-authoritative-reason') !== undefined)
   );
@@ -102,9 +108,11 @@ function timesOf(entry: Fields, started: string): Times {
   const finer = /\.\d{3}(\d+)/u.exec(started)?.[1];
   const startMs = Date.parse(started) + Number(`0.${finer ?? 0}`);
   const round = finer === undefined ? Math.floor : (timeMs: number): number => timeMs;
-  const { wait, receive } = fieldsOf(entry['timings']);
+  const { blocked, dns, connect, send, wait } = fieldsOf(entry['timings']);
   const endMs = startMs + durationOf(entry['time']);
-  const headersMs = durationOf(wait) > 0 ? round(Math.max(startMs, endMs - durationOf(receive))) : undefined;
+  // Playwright's `time` counts the TLS handshake twice, so the phases are added here.
+  const waitedMs = [blocked, dns, connect, send, wait].reduce((sum: number, phase) => sum + durationOf(phase), 0);
+  const headersMs = waitedMs > 0 ? round(Math.min(endMs, startMs + waitedMs)) : undefined;
   return { startMs, headersMs, endMs: round(endMs), round };
 }
 
@@ -148,6 +156,15 @@ function bodyOf({ text, encoding, mimeType, size, _file, _sha1 }: Fields, read?:
   return { text: decoded.replace(/^\uFEFF/u, ''), loss: isCut ? 'cut' : undefined };
 }
 
+/** Playwright may attach the frames of a WebSocket as JSON lines. A file that was cut counts as missing. */
+function withAttachedFrames(entry: Fields, read?: AttachmentReader): Fields {
+  const name = textOf(fieldsOf(fieldsOf(entry['response'])['content'])['_file']);
+  const file = name === undefined ? undefined : read?.(name, FRAMES_BYTES_MAX);
+  if (file === undefined || file.loss !== undefined) return entry;
+  return { ...entry, _webSocketMessages: file.text.split('\n').map(parseJson) };
+}
+
+const FRAMES_BYTES_MAX = 256 * 1024 * 1024;
 const OPCODE_TEXT = 1;
 const OPCODE_BINARY = 2;
 

@@ -63,14 +63,21 @@ function httpOperation(exchange: Exchange, url: URL, writer: AttributeWriter): O
   if (response === undefined || error !== undefined)
     attributes['error.type'] = writer.credentials.inText(error?.slice(0, 200) ?? 'no_response');
   const isFailed = response === undefined || response.status >= 500;
-  return { name: method, attributes, startMs, endMs: Math.max(startMs, endMs), isFailed };
+  return {
+    name: `${method} ${String(attributes['url.path'])}`,
+    attributes,
+    startMs,
+    endMs: Math.max(startMs, endMs),
+    isFailed,
+  };
 }
 
 /** A CORS preflight or a static asset. */
-function isHousekeeping({ name, attributes }: Operation, responseType: string): boolean {
-  if (name === 'OPTIONS') return attributes['http.request.header.access-control-request-method'] !== undefined;
+function isHousekeeping({ attributes }: Operation, responseType: string): boolean {
+  const method = attributes['http.request.method'];
+  if (method === 'OPTIONS') return attributes['http.request.header.access-control-request-method'] !== undefined;
   return (
-    (name === 'GET' || name === 'HEAD') &&
+    (method === 'GET' || method === 'HEAD') &&
     (ASSET_DESTINATION.test(String(attributes['http.request.header.sec-fetch-dest'])) ||
       ASSET_TYPE.test(responseType) ||
       (ASSET_PATH.test(String(attributes['url.path'])) && !responseType.includes('json')))
@@ -78,11 +85,11 @@ function isHousekeeping({ name, attributes }: Operation, responseType: string): 
 }
 
 function messagesOf(
-  { messages = [], response, endMs }: Exchange,
+  { messages = [], response, startMs, endMs }: Exchange,
   stream: Transport['stream'],
 ): readonly StreamMessage[] {
   if (messages.length > 0 || stream !== 'events') return messages;
-  return eventsOfStream(response?.body?.text ?? '', Math.min(response?.startMs ?? endMs, endMs));
+  return eventsOfStream(response?.body?.text ?? '', Math.min(response?.startMs ?? startMs, endMs), endMs);
 }
 
 /** Socket.IO starts by polling, with its packets in the bodies. */

@@ -13,6 +13,7 @@ import {
   type Waiver,
 } from '../verdict/index.ts';
 import type { ReportInput } from './types.ts';
+import { listedAttributes } from './exchange-attributes.ts';
 
 /** Wording and counts that all reports share, so that they agree. */
 
@@ -117,8 +118,7 @@ export function labelWithStatus({ label, status }: QuotedEvent): string {
 /** The status and attributes of an event: `status 409`, `k8s.pod.name=web-1`. */
 export function eventDetails(event: QuotedEvent): readonly string[] {
   const status = event.status === undefined ? [] : [`status ${event.status}`];
-  const attributes = Object.entries(event.attributes ?? {}).map(([name, value]) => `${name}=${String(value)}`);
-  return [...status, ...attributes];
+  return [...status, ...listedAttributes(event.attributes ?? {})];
 }
 
 /** The number of instances with each outcome, including those that the verdicts count but do not list. */

@@ -107,6 +107,10 @@ export interface SpanFacts {
   /** `message`: a server-sent event or WebSocket message. `opening`: a request whose response is a stream of them. */
   readonly stream?: 'opening' | 'message';
   readonly omitted?: readonly Omission[] | undefined;
+  /** For a stream message whose own time was not recorded: the end of its stream. */
+  readonly latestMs?: number | undefined;
+  /** Set by the checker: why the verdict of this event's instance depends on something that was not recorded. */
+  readonly doubt?: string;
 }
 
 /** A part of an exchange that was not recorded in full. `label` and `outcome` may have been in the missing part of a body. */

@@ -2,6 +2,7 @@
 import { conventionOf } from '../../conventions/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
+import { doubtOf } from './omitted-parts.ts';
 import { presenceOf, type Presence } from './participants.ts';
 import { resolveEnds } from './stream-ends.ts';
 
@@ -27,6 +28,8 @@ export interface Observations extends Presence {
   readonly entered: ReadonlySet<number | null>;
   /** Whether every matching event has a trace ID, or a parent to inherit one from. */
   readonly hasTraceIds: boolean;
+  /** Why requests that match no arrow might have matched one, had they been recorded in full. */
+  readonly doubts: ReadonlySet<string>;
 }
 
 /** Identifies a sender and a receiver. */
@@ -48,6 +51,7 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     brokers: set(),
     entered: set(),
     hasTraceIds: true,
+    doubts: new Set<string>(),
   };
   for (const { event } of events) {
     const { span, kind, parent, traceId } = event;
@@ -72,6 +76,8 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
       if (isMessaging && !isDelivery) found.published.add(message.index);
       if (traceId === undefined && parent === undefined) found.hasTraceIds = false;
     }
+    const doubt = messages.length === 0 && parent === undefined ? doubtOf(index, event) : undefined;
+    if (doubt !== undefined) found.doubts.add(doubt);
     for (const sender of messages.length === 0 && span?.stream !== 'message' ? index.lifelinesNamed(from) : [])
       for (const receiver of index.lifelinesNamed(to)) found.unmatchedDirections.add(directionKey(sender, receiver));
     if (isMessaging) for (const lifeline of index.lifelinesNamed(isDelivery ? from : to)) found.brokers.add(lifeline);

@@ -33,6 +33,8 @@ export interface CheckPlan {
   readonly solidReplies?: readonly number[];
   /** The calls whose reply arrows are read as stream messages, by message index. */
   readonly streamedCalls?: readonly number[];
+  /** Why a request that was not recorded in full may belong to any instance. */
+  readonly doubt?: string | undefined;
   readonly losses: readonly string[];
 }
 
@@ -72,6 +74,7 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
     unobservable,
     solidReplies: [...solidReplies.keys()],
     streamedCalls: [...streamed.values()],
+    doubt: shape === 'tree' ? undefined : [...(spans?.doubts ?? [])].sort()[0],
     losses,
   };
 }

@@ -8,11 +8,13 @@ import { withDomainsIfNeeded } from './clock-domains.ts';
 import { applyExplicitEntries } from './explicit-entries.ts';
 import { fitEvents } from './fitting/passes.ts';
 import { findGaps } from './gaps.ts';
+import { markOmissions, markUntimedMessages } from './omissions.ts';
 import type { Presence } from './participants.ts';
 import type { CheckPlan } from './plan.ts';
 import { draftsOf } from './rename.ts';
 import { markRetriedWrites } from './retried-writes.ts';
 import { scopeSpans, scopeTraces } from './scope.ts';
+import { delayStreamReplies, excludeStreamHeaders } from './streams.ts';
 import { resequence } from './tie-order.ts';
 import { adjustTimes } from './ties.ts';
 
@@ -39,13 +41,18 @@ function prepareSpans(batch: Batch, presence: Presence, events: readonly Sourced
     const drafts = draftsOf(arrowIndexOf(contract), presence, fitted);
     scopeSpans(batch, drafts);
     applyExplicitEntries(batch, presence, drafts);
+    markOmissions(contract, drafts, batch.warnings);
     if (drafts.every(({ entry }) => entry === undefined)) return drafts;
+    excludeStreamHeaders(batch, drafts);
+    if (!isAcrossTraces) markUntimedMessages(drafts);
     findGaps(batch, drafts);
     markRetriedWrites(batch, drafts);
-    const isChanged = adjustTimes(batch, drafts) || fitted.some(({ original }) => original !== undefined);
+    const isDelayed = delayStreamReplies(drafts);
+    const isChanged = adjustTimes(batch, drafts) || isDelayed || fitted.some(({ original }) => original !== undefined);
     return isAcrossTraces ? drafts : withDomainsIfNeeded(batch, isChanged ? resequence(batch, drafts) : drafts);
   });
   if (!isAcrossTraces) return prepared;
+  markUntimedMessages(prepared);
   const merged = withDomainsIfNeeded(batch, resequence(batch, prepared));
   // Without a key, trace IDs would split the flow into its requests.
   if (shape === 'flow' && contract.key.length === 0) for (const { event } of merged) delete event.traceId;

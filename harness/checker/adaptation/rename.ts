@@ -3,7 +3,8 @@ import type { SpanFacts, TraceEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import type { Draft } from './batch.ts';
 import type { FittedEvent } from './fitting/drawing.ts';
-import { resolveParticipants, type Presence } from './participants.ts';
+import type { Presence } from './participants.ts';
+import { resolveEnds } from './stream-ends.ts';
 
 /** Copies the events, renames their participants and looks up their messages. */
 export function draftsOf(index: ArrowIndex, presence: Presence, events: readonly FittedEvent[]): Draft[] {
@@ -69,7 +70,7 @@ function copyOf(event: TraceEvent, span: SpanFacts): Draft['event'] {
 
 function renameRequest(index: ArrowIndex, presence: Presence, draft: Draft): void {
   const { event } = draft;
-  const { from, to, assumed } = resolveParticipants(index, presence, event, event.span);
+  const { from, to, assumed } = resolveEnds(index, presence, event, event.span);
   const { from: sender, to: receiver } = draft.original.event;
   // What a tool sends from its own lifeline does not count as sent by its process.
   const isOwn = event.span.within === undefined && sender !== receiver;

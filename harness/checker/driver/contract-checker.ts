@@ -71,7 +71,7 @@ export class ContractChecker {
     const plan = planFitted(this.#contract, { events: [...this.#examples.values()], unobservable });
     const { contract, byTrace, shape, spans } = plan;
     const presence = [spans?.instrumented, spans?.named].map((lifelines) => lifelines && [...lifelines].sort());
-    const key = JSON.stringify([contract, byTrace, shape, presence, [...plan.unobservable]]);
+    const key = JSON.stringify([contract, byTrace, shape, presence, [...plan.unobservable], plan.doubt]);
     if (key !== this.#planKey) [this.plan, this.#planKey, this.#cache] = [plan, key, new VariantCache()];
   }
 

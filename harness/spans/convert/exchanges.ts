@@ -1,6 +1,6 @@
 /** Creates the events of stream messages, and adds what only recorded HTTP exchanges know to an event. */
 import { labelsOf } from '../../conventions/index.ts';
-import { BATCH, MESSAGE_CALL, MESSAGE_SENDER, OMITTED } from '../../exchanges/index.ts';
+import { BATCH, MESSAGE_CALL, MESSAGE_SENDER, OMITTED, REMOTE_PARENT } from '../../exchanges/index.ts';
 import type { Omission, SpanEnd, SpanEvent, SpanFacts } from '../../trace/index.ts';
 import type { SpanNode } from '../operations/span-tree.ts';
 import { isExchange, type Span } from '../span.ts';
@@ -10,7 +10,8 @@ import type { Context } from './events.ts';
 export function withExchangeFacts(events: readonly SpanEvent[], node: SpanNode): readonly SpanEvent[] {
   const [call, reply] = events;
   const { span, convention, children } = node;
-  if (call === undefined || reply === undefined || !isExchange(span)) return events;
+  if (call === undefined || reply === undefined || !(isExchange(span) || REMOTE_PARENT in span.attributes))
+    return events;
   const { [BATCH]: batch, [OMITTED]: omitted, 'http.response.status_code': status } = span.attributes;
   const facts = { isExchange: true, serverNames: serverNamesOf(span), omitted: omissionsOf(omitted) };
   // The response to an MCP request is its reply, even if other messages come before it in the stream.
@@ -50,6 +51,7 @@ export function streamMessage(node: SpanNode, { parent, clocks, traceId }: Conte
     isHousekeeping,
     isExchange: true,
     stream: 'message',
+    latestMs: attributes[MESSAGE_CALL] === undefined && span.endMs > span.startMs ? span.endMs : undefined,
     serverNames: opening.span.serverNames,
     omitted: omissionsOf(attributes[OMITTED]),
   };

@@ -51,7 +51,8 @@ export class HarDecoder implements SpanDecoder {
     const archive = this.#archives.get(origin.source) ?? { entries: 0, isFromDevTools: false, hasCredentials: false };
     this.#archives.set(origin.source, archive);
     archive.isFromDevTools ||= objectOf(creator)['name'] === 'WebInspector';
-    const readAttachment = (name: string): Body | undefined => readBeside(origin.source, name, this.#bodyBytesMax);
+    const readAttachment = (name: string, bytesMax = this.#bodyBytesMax): Body | undefined =>
+      readBeside(origin.source, name, bytesMax);
     const spans = objectsOf(entries, 'entries').flatMap((fields) => {
       archive.entries++;
       const entry = readHarEntry(fields, readAttachment);

@@ -8,6 +8,7 @@ import { connectConsumers } from './messaging.ts';
 import { separateAttempts } from './receivers.ts';
 import { inferCalls } from './service-links.ts';
 import { buildTree, type SpanNode, type SpanTree } from './span-tree.ts';
+import { joinTracedExchanges } from './traced-exchanges.ts';
 
 const PASSES: readonly ((tree: SpanTree) => void)[] = [
   inferCalls,
@@ -23,7 +24,7 @@ const PASSES: readonly ((tree: SpanTree) => void)[] = [
 
 /** The operations of linked traces, parents first. The order of the spans does not matter. */
 export function operationsOf(spans: readonly Span[]): readonly SpanNode[] {
-  const tree = buildTree(spans);
+  const tree = buildTree(joinTracedExchanges(spans));
   for (const pass of PASSES) pass(tree);
   return tree.nodes;
 }
