@@ -40,6 +40,7 @@ export function readBaseline(contracts: readonly Contract[], { trace, injection 
       doubts.has(call) ? undefined : { slot: slotOf.get(call) ?? slots.get(traceId) ?? 0, setup: [] },
     );
     const whyNoSite = (message: ContractMessage): string => {
+      if (verdict.instances.length === 0) return 'no request of the tests matches this diagram';
       const call = tree.calls.find(({ messages }) => messages[0] === message);
       if (call === undefined) return verdict.arrows[message.drawn]?.reason ?? 'no test makes this call';
       return doubts.get(call) ?? whyNotSeen(call);
@@ -51,5 +52,5 @@ export function readBaseline(contracts: readonly Contract[], { trace, injection 
 function whyNotSeen({ event }: Call): string {
   if (event.point === 'receive') return 'a broker delivers it; faults strike the publish';
   if (event.from === EXTERNAL_CALLER) return 'its sender has no spans';
-  return `the calls of ${event.from} to ${event.to} were not intercepted; it must be a Node process of the command that calls a loopback address, or use --proxy`;
+  return `not intercepted: ${event.from} must be a Node process of the command that calls a loopback address, or go through --proxy`;
 }

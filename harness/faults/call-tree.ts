@@ -1,6 +1,6 @@
 /** The calls of a run as a tree, each with its reply and its arrow in one diagram. */
 import { matchEvents, outcomeOf } from '../checker/index.ts';
-import type { ContractMessage } from '../contract/index.ts';
+import { foldName, type Contract, type ContractMessage } from '../contract/index.ts';
 import type { FaultKind, ObservedCall } from '../inject/index.ts';
 import type { Trace, TraceEvent } from '../trace/index.ts';
 import type { Drawing } from './drawing.ts';
@@ -38,7 +38,7 @@ export class CallTree {
       if (answered !== undefined) Object.assign(answered, { reply: event, replyMessages: messages });
       else if (event.kind !== 'reply' && event.kind !== 'self') this.#add(event, [...new Set(messages)], roots);
     }
-    for (const call of this.calls) adoptForwarded(call);
+    for (const call of this.calls) adoptForwarded(call, contract);
     for (const one of observed) {
       const call = this.locate(one);
       if (call !== undefined) call.observed ??= one;
@@ -70,9 +70,10 @@ export class CallTree {
 }
 
 /** One arrow may stand for two hops through a proxy or broker. Its sender made the first. */
-function adoptForwarded(call: Call): void {
+function adoptForwarded(call: Call, { lifelines }: Contract): void {
   const sender = call.parent?.messages[0]?.to;
-  if (call.messages.length > 0 || sender === undefined) return;
+  const isOwn = lifelines[sender ?? -1]?.traced.some(({ name }) => foldName(name) === foldName(call.event.from));
+  if (call.messages.length > 0 || isOwn !== true) return;
   const last = call.children.find(
     ({ messages, event }) => messages[0]?.from === sender && event.from !== call.event.from,
   );
@@ -100,7 +101,9 @@ export function isUnsuccessful(call: Call): boolean {
 /** Whether the call ended with an error other than a refusal. A timeout may be reported as 408. */
 export const hasFailed = (call: Call): boolean =>
   isUnsuccessful(call) &&
-  (call.fault === 'lose-reply' || outcomeOf(call.reply ?? call.event) !== 'refusal' || call.reply?.status === 408);
+  ((call.fault ?? 'delay') !== 'delay' ||
+    outcomeOf(call.reply ?? call.event) !== 'refusal' ||
+    call.reply?.status === 408);
 
 /** When the caller received the reply, on the caller's clock. */
 export const returnedMs = ({ reply, event }: Call): number =>

@@ -82,7 +82,8 @@ export const isDrawnWrite = (call: Call): boolean => isDrawn(call) && effectOf(c
 /** A delayed call that timed out took effect if its callee has a span. A write in a transaction needs its COMMIT. */
 export function tookEffect(call: Call): boolean {
   const arrivedLate = call.fault === 'delay' && hasFailed(call) && call.event.span?.receiver.aliases === undefined;
-  if (isUnsuccessful(call) && call.fault !== 'lose-reply' && !arrivedLate) return false;
+  const wasServed = call.fault === 'lose-reply' && !call.children.some(hasFailed);
+  if (isUnsuccessful(call) && !wasServed && !arrivedLate) return false;
   const isBoundary = ({ event }: Call): boolean =>
     event.to === call.event.to && /^(?:BEGIN|START|COMMIT|ROLLBACK)\b/iu.test(event.label);
   const before = call.siblings.slice(0, call.siblings.indexOf(call)).findLast(isBoundary);
@@ -102,7 +103,8 @@ const isUndone = (first: Call, second: Call): boolean =>
     (one) => one.event.seq < second.event.seq && one.event.to === first.event.to && isUndoing(one) && tookEffect(one),
   );
 
-function isIdempotent(first: Call, second: Call): boolean {
+/** Whether the kind of the call, or its key, makes it safe to repeat. */
+export function isIdempotent(first: Call, second: Call): boolean {
   const key = first.observed?.idempotencyKey;
   if (key !== undefined) return key === second.observed?.idempotencyKey;
   const { label, span, attributes = {} } = first.event;

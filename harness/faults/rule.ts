@@ -45,10 +45,11 @@ export function judgeFailure(call: Call, context: RuleContext): Decision {
   if (repeat !== undefined) return repeated(repeat, drawing);
   const last = attempts.at(-1) ?? call;
   const reason = `${senderOf(call, drawing)} retried`;
-  if (attempts.length > 1 && !isUnsuccessful(last))
+  const isAnswered = attempts.length > 1 && !hasFailed(last);
+  if (isAnswered && (!isUnsuccessful(last) || last.replyMessages.some(({ match }) => match.status !== undefined)))
     return { status: 'held', reason, superseded: groups.flatMap((group) => group.slice(0, -1)) };
-  // After a lost reply, 409 or 404 tells the caller that its first attempt worked.
-  if (last !== call && call.fault === 'lose-reply' && !hasFailed(last)) return { status: 'held', reason };
+  // After a lost reply, 409 or 404 tells the caller that an earlier attempt worked.
+  if (isAnswered && attempts.some(tookEffect)) return { status: 'held', reason };
   if (isOutermost(call, drawing)) return stopped(call, drawing, `${receiverOf(call, drawing)} ${endOf(call)}`);
   return judgeCaller(call, context);
 }

@@ -267,6 +267,29 @@ describe.each([
   );
 });
 
+test('a consumer keeps its own arrows when the broker is not drawn', async () => {
+  const contract = contractOf('Shop-)Mailer: paid; Shop-->>User: 201; Mailer->>DB: INSERT orders');
+  const result = await search(
+    [contract],
+    times(
+      4,
+      ignoring((s) => s.call('publish paid mailer', { serve: book })),
+    ),
+  );
+  expect([gridOf(result), result.outcome]).toEqual(['hhhh hhhh', 'conforms']);
+});
+
+test('a test script that throws is not a crash', async () => {
+  const suite = times(4, inOrder(PRICE));
+  const play: SearchOptions['play'] = (plans) => {
+    const { trace, injection } = simulateRun(suite, plans);
+    const crashes = [{ service: 'tests.mjs', message: 'TypeError: fetch failed', atMs: Infinity }];
+    return Promise.resolve({ trace, injection: { ...injection, crashes } });
+  };
+  const result = await search([contractOf(price)], suite, { play });
+  expect([gridOf(result), result.runs.single, result.warnings]).toEqual(['hhhh', 1, []]);
+});
+
 const TEN_ARROWS = `${reserve}; ${charge}; ${insert}; ${price}`;
 const fourCalls = inOrder(RESERVE, CHARGE, INSERT, PRICE);
 

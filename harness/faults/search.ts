@@ -9,7 +9,7 @@ import { findingOf, isViolated, type Sighting } from './finding.ts';
 import { judgeRun, type Judgement } from './judge.ts';
 import { aimAt, combination, exhaustRetries, plansOf, shotsOf, type Aim } from './plan.ts';
 import { shrink, signatureOf } from './shrink.ts';
-import { callKey, requestKey, shotsAt, sitesIn, type Shot } from './sites.ts';
+import { callKey, requestKey, shotsAt, sitesIn, type Shot, type Site } from './sites.ts';
 import type { FaultFinding, FaultResult, FaultRun } from './types.ts';
 
 export type Phase = keyof FaultResult['runs'];
@@ -180,9 +180,10 @@ class Search {
       total,
       violations: this.#sightings.size,
     });
-    const run = await this.#options.play(plansOf(planned));
-    this.#isInterrupted = run === undefined;
-    if (run === undefined) return undefined;
+    const recorded = await this.#options.play(plansOf(planned));
+    this.#isInterrupted = recorded === undefined;
+    if (recorded === undefined) return undefined;
+    const run = withoutFailedTests(recorded, this.#board.sites);
     this.#runs[phase] += 1;
     const shots = run.injection.plans
       .flat()
@@ -225,6 +226,16 @@ class Search {
       for (const site of sites) this.#board.add(site);
     }
   }
+}
+
+/** A test script ends with an uncaught error when it fails. Only the crash of a service matters. */
+function withoutFailedTests({ trace, injection }: FaultRun, sites: readonly Site[]): FaultRun {
+  const callees = trace.events.flatMap(({ event }) => (event.kind === 'reply' ? [] : event.to));
+  const services = new Set([...callees, ...sites.map(({ observed }) => observed.call.service)]);
+  const crashes = injection.crashes
+    .filter(({ service, message }) => services.has(service) && !message.startsWith('AssertionError'))
+    .map((crash) => ({ ...crash, message: crash.message.split('\n', 1).join() }));
+  return { trace, injection: { ...injection, crashes } };
 }
 
 const sightingsIn = ({ judgements, shots }: Played): Sighting[] =>

@@ -55,7 +55,7 @@ function findingCard(finding: Finding): Markup {
 
 function markOf({ fault, problem }: FaultStep): Mark | null {
   if (problem !== undefined) return { tone: 'bad', text: fault === undefined ? problem : `${fault}; ${problem}` };
-  return fault === undefined ? null : { tone: 'warn', text: `fault: ${fault}` };
+  return fault === undefined ? null : { tone: 'warn', text: fault };
 }
 
 function diagramOf({ spec, participants, steps }: Finding): Diagram {

@@ -33,9 +33,9 @@ export function faultsText(report: FaultReport, { colour }: { readonly colour: b
 
 function tableLines(table: FaultTable, paint: Paint): string[] {
   const heading = `${printable(table.name)}   ${printable(tableNote(table))}`;
-  if (table.instances === 0 && table.rows.every(({ cells }) => cells.every(({ requests }) => requests === 0)))
-    return [heading, '  ○ not reached: no request of the tests conforms to this diagram'];
   if (table.rows.length === 0) return [heading, '  the diagram has no call between services'];
+  const reasons = reasonLines(table);
+  if (table.instances === 0) return [heading, ...reasons];
   const names = table.rows.map(
     ({ arrow }) => `${String(arrow.line).padStart(4)}  ${printable(shortened(arrowName(arrow), NAME_MAX))}`,
   );
@@ -46,14 +46,6 @@ function tableLines(table: FaultTable, paint: Paint): string[] {
       .map(({ tone, text }) => paint(tone, text) + ' '.repeat(CELL_COLUMNS - text.length));
     return `  ${padded(names[index] ?? '', columns)} ${results.join('')}`;
   });
-  const reasons = table.rows.flatMap(({ arrow, cells }) =>
-    reasonsOf(cells)
-      .filter(({ status }) => status !== 'held')
-      .map(
-        ({ status, faults, reason }) =>
-          `  ${CELL_STYLES[status].text.charAt(0)} line ${arrow.line}, ${faults}: ${printable(reason)}`,
-      ),
-  );
   const headings = Object.values(FAULT_HEADINGS).map((text) => text.padEnd(CELL_COLUMNS));
   return [
     heading,
@@ -61,6 +53,20 @@ function tableLines(table: FaultTable, paint: Paint): string[] {
     ...rows,
     ...(reasons.length > 0 ? ['', ...reasons] : []),
   ];
+}
+
+/** The reason for every result but "held". Rows with the same reason for the same faults share a line. */
+function reasonLines({ rows }: FaultTable): string[] {
+  const groups = new Map<string, { readonly cell: ReturnType<typeof reasonsOf>[number]; readonly lines: number[] }>();
+  for (const { arrow, cells } of rows)
+    for (const cell of reasonsOf(cells).filter(({ status }) => status !== 'held')) {
+      const key = [cell.status, cell.faults, cell.reason].join('\0');
+      groups.set(key, { cell, lines: [...(groups.get(key)?.lines ?? []), arrow.line] });
+    }
+  return [...groups.values()].map(({ cell: { status, faults, reason }, lines }) => {
+    const place = `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`;
+    return `  ${CELL_STYLES[status].text.charAt(0)} ${place} (${faults}): ${printable(reason)}`;
+  });
 }
 
 function findingLines(finding: Finding, paint: Paint): string[] {

@@ -26,9 +26,10 @@ export const arrowName = ({ from, to, text }: CallArrow): string => `${from} →
 export const tableNote = ({ file, instances }: FaultTable): string =>
   `${file} · ${counted(instances, 'instance')} without faults`;
 
-/** `2 findings; 16 faults: 12 held, 4 violated; 7 runs`. */
+/** The findings, results and runs, counted on one line. */
 export function totalsOf({ tables, findings, runs }: FaultReport): string {
-  const cells = tables.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
+  const unused = tables.filter(({ instances }) => instances === 0);
+  const cells = tables.flatMap(({ rows, instances }) => (instances === 0 ? [] : rows.flatMap((row) => row.cells)));
   const counts = Object.keys(CELL_STYLES).flatMap((status) => {
     const count = cells.filter((cell) => cell.status === status).length;
     if (count === 0) return [];
@@ -39,6 +40,7 @@ export function totalsOf({ tables, findings, runs }: FaultReport): string {
   return [
     counted(findings.length, 'finding'),
     ...(counts.length === 0 ? [] : [`faults: ${counts.join(', ')}`]),
+    ...(unused.length === 0 ? [] : [`${counted(unused.length, 'diagram')} not reached`]),
     `${counted(total, 'run')} (${['1 without faults', ...purposes].join(', ')})`,
   ].join(' · ');
 }

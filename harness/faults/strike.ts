@@ -1,0 +1,187 @@
+/** Judges one injected fault: by the rule for failures, or else by the diagram as usual. */
+import type { ContractMessage } from '../contract/index.ts';
+import type { FaultResult } from '../inject/index.ts';
+import type { InstanceVerdict, Violation } from '../verdict/index.ts';
+import {
+  ancestorsOf,
+  hasFailed,
+  isUnsuccessful,
+  returnedMs,
+  subtreeOf,
+  type Call,
+  type CallTree,
+} from './call-tree.ts';
+import type { Drawing } from './drawing.ts';
+import { attemptsOf, isDrawnWrite, isIdempotent } from './repeats.ts';
+import { isAwaited, judgeFailure, mayBeSkipped, senderOf, type Decision, type RuleContext } from './rule.ts';
+import type { Shot, Site } from './sites.ts';
+
+export type Injected = Extract<FaultResult, { status: 'injected' }>;
+
+/** A fault that struck a drawn call. `call` is undefined if no span recorded it. */
+export interface Strike extends Shot {
+  readonly message: ContractMessage;
+  readonly call: Call | undefined;
+  readonly injected: Injected;
+}
+
+/** An instance that does not conform, with its calls. */
+export interface Deviation {
+  readonly instance: InstanceVerdict;
+  readonly calls: ReadonlySet<Call>;
+}
+
+/** What is known about a strike's request. */
+export interface Evidence {
+  readonly drawing: Drawing;
+  /** The result of `judgeIfFailed`. */
+  readonly failure: Decision | undefined;
+  readonly deviation: Deviation | undefined;
+  /** A failure in the same instance explains why it left the diagram. */
+  readonly isExcused: boolean;
+}
+
+export type StrikeDecision = Decision | { readonly status: 'inconclusive' | 'not-reached'; readonly reason: string };
+
+const NO_SPANS = 'the request never finished, or its spans were lost';
+const ENDED_EARLY = 'the tests ended before the work that follows this call';
+const AWAIT_HINT = 'await the call; if the order does not matter, draw the calls in a `par` or as async arrows';
+
+/** Finds the call that a fault struck, and marks it in the tree. `site` is the same call in the run without faults. */
+export function strikeOf(injected: Injected, tree: CallTree, site: Site | undefined): Strike[] {
+  const { fault, at, isAbsorbed } = injected;
+  const call = tree.locate(at);
+  // A client that retries inside one span records only the status of its last attempt.
+  const isHidden = fault.kind !== 'lose-reply' && call?.reply?.status !== undefined && !isUnsuccessful(call);
+  if (call !== undefined && (fault.kind === 'delay' || !(isAbsorbed || isHidden))) call.fault = fault.kind;
+  // A failed call may lack what its arrow matches, such as the name and route of the callee.
+  if (call !== undefined && site !== undefined && !call.messages.includes(site.message))
+    if (call.messages.length === 0 || isUnsuccessful(call)) call.messages = [site.message];
+  const message = call?.messages[0] ?? site?.message;
+  return message === undefined ? [] : [{ request: at.request, fault, message, call, injected }];
+}
+
+/** Whether the call and the requests around it have spans. */
+export const isRecorded = (call: Call | undefined): call is Call =>
+  call !== undefined && ![call, ...ancestorsOf(call)].some(({ event }) => event.span?.gap === 'missing-parent');
+
+/** Applies the rule for failures, if the fault made a call fail. A delay does if a caller gave up waiting. */
+export function judgeIfFailed({ call, message }: Strike, context: RuleContext): Decision | undefined {
+  if (!isRecorded(call) || call.fault === undefined) return undefined;
+  if (call.fault !== 'delay') return judgeFailure(call, context);
+  const isAbandoned = (one: Call): boolean =>
+    hasFailed(one) && (one === call || returnedMs(one) <= returnedMs(call) + 1);
+  const isRetried =
+    !context.drawing.isInLoop(message) &&
+    attemptsOf(call, context.usualTimes(call)).some(
+      ({ event }) => event.seq > call.event.seq && (event.time ?? 0) < returnedMs(call),
+    );
+  const abandoned = isRetried ? call : [call, ...ancestorsOf(call)].find(isAbandoned);
+  if (abandoned === undefined) return undefined;
+  // A timeout that does not cancel the call shows only in the caller's reply, such as 504.
+  const isReported = abandoned === call.parent && abandoned.reply?.status !== undefined;
+  const decision = judgeFailure(isReported ? call : abandoned, context);
+  return { ...decision, reason: `after a timeout, ${decision.reason}` };
+}
+
+/** Whether the rule for failures has the last word. After a retry that succeeded, the diagram does. */
+export const isSettled = (decision: Decision | undefined): boolean =>
+  decision !== undefined && (decision.status === 'violated' || decision.superseded === undefined);
+
+export function judgeStrike(strike: Strike, evidence: Evidence): StrikeDecision {
+  const { call, message, fault } = strike;
+  const { drawing, failure, deviation, isExcused } = evidence;
+  if (failure !== undefined && isSettled(failure)) return failure;
+  if (!isRecorded(call)) return judgeUnrecorded(strike, evidence);
+  if (deviation?.instance.outcome === 'violates') {
+    const violations = deviation.instance.violations.filter((one) => isRelevant(one, call, evidence));
+    const [first] = violations;
+    if (first !== undefined && isInBackground(call, drawing) && violations.every(({ kind }) => kind === 'missing'))
+      return { status: 'not-reached', reason: ENDED_EARLY };
+    if (first !== undefined && fault.kind === 'delay') return overtaken(first, call, deviation, drawing);
+    if (first !== undefined) return violated(first, deviation, 'after a retry, the request must go on as drawn');
+  } else if (deviation !== undefined && !isExcused)
+    return { status: 'inconclusive', reason: deviation.instance.reason ?? NO_SPANS };
+  if (failure !== undefined) return failure;
+  if (fault.kind === 'delay') return judgeOpenCall(call, message, drawing);
+  return fault.kind === 'lose-reply' && isDrawnWrite(call) && !message.idempotent && !isIdempotent(call, call)
+    ? { status: 'warning', reason: 'the client library sent the write again, so it may have taken effect twice' }
+    : { status: 'held', reason: 'the client library retried' };
+}
+
+/** A call has no span if its process stopped while the call was held back. A request that had its reply by then did not wait. */
+function judgeUnrecorded(
+  { call, message, fault }: Strike,
+  { drawing, deviation, isExcused }: Evidence,
+): StrikeDecision {
+  if (fault.kind !== 'delay') return { status: 'inconclusive', reason: NO_SPANS };
+  const isAnswered = [...(deviation?.calls ?? [])].some(
+    (one) =>
+      one.messages[0]?.to === message.from &&
+      !hasFailed(one) &&
+      one.replyMessages.some((reply) => drawing.follows(reply, message)),
+  );
+  if (call !== undefined || message.kind !== 'call' || message.mayFail !== undefined || isExcused || !isAnswered)
+    return { status: 'not-reached', reason: ENDED_EARLY };
+  const reason = `${drawing.nameOf(message.from)} replied without waiting for ${drawing.quote(message)}`;
+  return { status: 'violated', kind: 'violation', reason, hint: AWAIT_HINT };
+}
+
+/** Whether no reply to the tests waits for the call, so that they may end before its consequences. */
+const isInBackground = (call: Call, drawing: Drawing): boolean =>
+  [call, ...ancestorsOf(call)].some(
+    (one) =>
+      one.event.kind !== 'call' ||
+      one.messages.some((message) => drawing.isOneWay(message)) ||
+      (one.parent !== undefined && !isAwaited(one, one.parent, drawing)),
+  );
+
+/** The arrows of these calls, of the calls nested in them, and of their replies. */
+const arrowsOf = (calls: readonly Call[], drawing: Drawing): readonly (number | null)[] =>
+  calls
+    .flatMap(subtreeOf)
+    .flatMap(({ messages }) => messages.flatMap((one) => [one, ...drawing.repliesTo(one)]))
+    .map(({ drawn }) => drawn);
+
+function isRelevant({ arrow, mustFollow }: Violation, call: Call, { drawing, failure, isExcused }: Evidence): boolean {
+  // The retry may get another status, and need not repeat what the first attempt did.
+  if (failure?.status === 'held') return !isExcused && !arrowsOf(failure.superseded ?? [], drawing).includes(arrow);
+  if (call.fault !== 'delay') return !isExcused;
+  const own = arrowsOf([call], drawing);
+  const isOvertaken = own.includes(mustFollow);
+  return (isOvertaken || !isExcused) && !(mayBeSkipped(call, drawing) && (isOvertaken || own.includes(arrow)));
+}
+
+/** Names the missing wait, if that is what the violation shows. */
+function overtaken(violation: Violation, call: Call, deviation: Deviation, drawing: Drawing): Decision {
+  const decision = violated(violation, deviation, AWAIT_HINT);
+  const [message] = call.messages;
+  const early = drawing.messages.find(({ drawn }) => drawn === violation.arrow);
+  const isOwn = violation.kind === 'out-of-order' && arrowsOf([call], drawing).includes(violation.mustFollow);
+  if (!isOwn || message === undefined || early?.from !== message.from) return decision;
+  const reason = `${senderOf(call, drawing)} sent ${drawing.quote(early)} without waiting for ${drawing.quote(message)}`;
+  return { ...decision, reason };
+}
+
+/** A solid arrow without a reply does not make the caller wait, so `check` only warns, and so does this. */
+function judgeOpenCall(call: Call, message: ContractMessage, drawing: Drawing): Decision {
+  const { parent } = call;
+  const isOpen =
+    message.kind === 'send' &&
+    !drawing.isOneWay(message) &&
+    message.mayFail === undefined &&
+    parent?.reply?.time !== undefined &&
+    isAwaited(call, parent, drawing) &&
+    parent.reply.time + 1 < returnedMs(call);
+  if (!isOpen) return { status: 'held', reason: 'the request conformed' };
+  const reason = `${senderOf(call, drawing)} replied while the call was still open; to require the wait, draw its reply`;
+  return { status: 'warning', reason };
+}
+
+/** The decision for a violation that the checker found. */
+export function violated({ text, kind, event }: Violation, { calls }: Deviation, hint: string): Decision {
+  const call = [...calls].find((one) => one.event.id === (event?.replyTo ?? event?.id));
+  const mark = kind === 'out-of-order' ? 'too early' : kind.replaceAll('-', ' ');
+  const culprit = call && kind !== 'missing' ? { call, isReply: event?.kind === 'reply', mark } : undefined;
+  return { status: 'violated', kind: 'violation', reason: text, hint, culprit };
+}
