@@ -27,11 +27,15 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
     (mayStart ? roots.find(({ messages }) => messages.length > 0) : undefined);
   const next = nextAttempts(contract, drafts);
   const firstAttempts = firstListedAttempts(next, drafts);
+  // Nothing says which request on a WebSocket a one-way message belongs to.
+  const hasFrames = roots.some(
+    ({ event, messages }) => event.span.stream === 'message' && event.kind === 'async' && messages.length > 0,
+  );
   let count = 0;
   for (const draft of drafts) {
     const { cause, event, messages } = draft;
     if (cause?.entry !== undefined) draft.entry = cause.entry;
-    else if (isEntry(draft)) draft.entry = shape === 'tree' ? (firstAttempts.get(draft) ?? draft) : first;
+    else if (isEntry(draft)) draft.entry = shape === 'tree' && !hasFrames ? (firstAttempts.get(draft) ?? draft) : first;
     else if (cause === undefined && isOrphan(draft)) draft.entry = first;
     else if (messages.length > 0 && (cause === undefined || cause === first?.cause || shape !== 'tree'))
       draft.entry = first;
