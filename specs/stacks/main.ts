@@ -4,6 +4,7 @@ import { chmodSync, cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { run, runOrThrow, stopAll } from './processes.ts';
+import { testPythonFaults } from './python-faults.ts';
 import { saveRecording } from './recordings.ts';
 import { installPrograms, startPostgres, startRedis } from './servers.ts';
 import { findDifferences, ROOT, STACKS, VARIANTS, type Stack, type Variant } from './stacks.ts';
@@ -62,6 +63,12 @@ async function testStack(stack: Stack): Promise<void> {
   for (const command of stack.setUp) await runOrThrow(command, { cwd, env });
   for (const variant of VARIANTS)
     await reportErrors(`${stack.name}, ${variant}`, () => testVariant(stack, variant, { cwd, env }));
+  if (stack.name !== 'python') return;
+  for (const variant of VARIANTS)
+    await reportErrors(`python, ${variant} with faults`, async () => {
+      console.log(`python: ${await testPythonFaults(variant, { cwd, env })}`);
+      counts.passed++;
+    });
 }
 
 async function testVariant(stack: Stack, variant: Variant, { cwd, env }: { cwd: string; env: NodeJS.ProcessEnv }) {

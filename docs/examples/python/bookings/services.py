@@ -1,3 +1,5 @@
+import os
+
 import redis
 import requests
 from django.conf import settings
@@ -27,8 +29,12 @@ class BookingService:
             booking = Booking.objects.create(event=event, user_id=user_id)
             Ticket.objects.bulk_create(Ticket(booking=booking, seat=event.seats_left - n) for n in range(seats))
             charge = {"card": card, "cents": 4500 * seats}
-            if not requests.post(f"{settings.PAYMENTS_URL}/charges", json=charge, timeout=30).ok:
+            reply = requests.post(f"{settings.PAYMENTS_URL}/charges", json=charge, timeout=30)
+            if reply.status_code == 402:
                 raise PaymentFailed
+            # The planted bug: any other error counts as a payment.
+            if os.environ.get("BUG") != "ignored-error":
+                reply.raise_for_status()
             Event.objects.filter(pk=event_id).update(seats_left=F("seats_left") - seats)
             transaction.on_commit(lambda: self.announce(booking, seats))
         return booking

@@ -28,14 +28,16 @@ TRAEFIK = [
 @pytest.fixture(scope="session")
 def base_url() -> Iterator[str]:
     load_sample_data()
-    payments, bookings, proxy = free_address(), free_address(), free_address()
+    bookings, proxy = free_address(), free_address()
+    payments = os.environ.get("PAYMENTS_ADDRESS") or free_address()
+    payments_url = os.environ.get("PAYMENTS_URL", f"http://{payments}")  # --proxy sets it.
     traefik = [*TRAEFIK, f"--entrypoints.web.address={proxy}"]
     if endpoint := os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT"):
         traefik.append(f"--tracing.otlp.http.endpoint={endpoint}/v1/traces")
     with ExitStack() as stack:
         stack.enter_context(service("worker", CELERY, C_FORCE_ROOT="1"))
         stack.enter_context(service("payments", [*GUNICORN, payments]))
-        stack.enter_context(service("bookings", [*GUNICORN, bookings], PAYMENTS_URL=f"http://{payments}"))
+        stack.enter_context(service("bookings", [*GUNICORN, bookings], PAYMENTS_URL=payments_url))
         wait_until(lambda: is_healthy(payments) and is_healthy(bookings))
         stack.enter_context(service("traefik", traefik, BOOKINGS_URL=f"http://{bookings}"))
         wait_until(lambda: is_healthy(proxy))
