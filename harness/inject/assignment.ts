@@ -42,12 +42,12 @@ export class Assignment {
 
   /** Undefined if the call was seen before: by the preload and then by a proxy, or because its client sent it again. */
   call(record: CallRecord): AssignedCall | undefined {
-    const { service, protocol, label, requestId, spanId, clientPort } = record;
+    const { service, protocol, label, requestId, spanId, clientPort, fingerprint } = record;
     if (spanId !== undefined) {
       if (this.#spanIds.has(requestId + spanId)) return undefined;
       this.#spanIds.add(requestId + spanId);
     }
-    const request = this.#requestOf(requestId, `${service} calls ${label}`);
+    const request = this.#requestOf(requestId, `${service} calls ${label}${fingerprint ? ` (${fingerprint})` : ''}`);
     if (clientPort !== undefined) this.#requestOfPort.set(clientPort, request);
     const occurrence = increment(request.occurrences, JSON.stringify([service, protocol, label]));
     const call = { service, protocol, label, occurrence };

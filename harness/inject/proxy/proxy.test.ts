@@ -109,6 +109,15 @@ test.each([
   expect(recognizeCall(Buffer.from(bytes, 'latin1'))?.label).toBe(label);
 });
 
+test('statements have one fingerprint if they differ only in their values', () => {
+  const [first, second, other] = [
+    "UPDATE events SET name = 'a' WHERE id IN (1)",
+    "UPDATE events SET name = 'it''s' WHERE id IN (2, 3)",
+    'UPDATE events SET seats = 1 WHERE id IN (1)',
+  ].map((sql) => recognizeCall(Buffer.from(`Q\0\0\0\0${sql}\0`))?.fingerprint);
+  expect([first === second, first === other]).toEqual([true, false]);
+});
+
 test.each([
   ['postgres://app:secret@db/shop?sslmode=disable', 'postgres://app:secret@127.0.0.1:9/shop?sslmode=disable'],
   ['jdbc:postgresql://localhost:5433/shop', 'jdbc:postgresql://127.0.0.1:9/shop'],

@@ -1,4 +1,5 @@
 /** Recognizes a call in the bytes that a client sends, as far as they are readable. */
+import { createHash } from 'node:crypto';
 import type { NewCall } from '../decider.ts';
 import { cacheLabel, shapeOfSpan } from '../shapes.ts';
 
@@ -10,7 +11,7 @@ const MONGODB = /^.{12}\xdd\x07\0\0.{4}\0.{5}(\w+)\0(?:.{4}([\w.-]+)\0)?/su;
 const SQL = /(?:SELECT|INSERT|UPDATE|DELETE|MERGE|REPLACE|WITH|CALL)\s[^\0]*|(?:BEGIN|COMMIT|ROLLBACK)\b/iu;
 const TRACEPARENT = /00-([\da-f]{32})-([\da-f]{16})-0/u;
 
-export interface TcpCall extends Pick<NewCall, 'protocol' | 'label'> {
+export interface TcpCall extends Pick<NewCall, 'protocol' | 'label' | 'fingerprint'> {
   /** The position of a database statement's verb. */
   readonly verbAt?: number;
   /** A published message names its span. */
@@ -36,6 +37,22 @@ export function recognizeCall(bytes: Buffer): TcpCall | undefined {
   }
   // PostgreSQL's Query and Parse messages, and MySQL's query and prepare commands.
   const sql = /^[QP]\0|^.{3}\0[\x03\x16]/su.test(text) ? SQL.exec(text) : null;
-  if (sql !== null) return { ...shapeOfSpan({ 'db.query.text': sql[0] }, '', false), verbAt: sql.index };
+  if (sql !== null)
+    return {
+      ...shapeOfSpan({ 'db.query.text': sql[0] }, '', false),
+      verbAt: sql.index,
+      fingerprint: fingerprintOf(sql[0]),
+    };
   return ids && { protocol: 'messaging', label: 'publish', ids };
+}
+
+/** A hash of a statement without its values. A fixture's `UPDATE events` then does not count as the service's. */
+function fingerprintOf(statement: string): string {
+  const names = statement
+    .replace(/'(?:[^']|'')*'?|\/\*.*?\*\/|\b(?:true|false|null)\b/gisu, ' ')
+    .match(/\b[a-z_]+\b/giu);
+  return createHash('sha256')
+    .update([...new Set(names)].join())
+    .digest('hex')
+    .slice(0, 6);
 }

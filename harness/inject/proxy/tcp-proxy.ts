@@ -98,7 +98,15 @@ class Connection {
     const ids = known?.ids ?? { requestId: randomUUID() };
     const limits = known?.verbAt === undefined ? WITHOUT_TEXT : { kinds: FAULT_KINDS };
     if (heldBy !== undefined) decider.note({ type: 'touch', callId: heldBy, requestId: ids.requestId });
-    const call = { service, protocol, label, ...ids, ...limits, serverPort: client.localPort };
+    const call = {
+      service,
+      protocol,
+      label,
+      fingerprint: known?.fingerprint,
+      ...ids,
+      ...limits,
+      serverPort: client.localPort,
+    };
     const fault = decider.decide(call, { address: host });
     if (fault?.kind === 'unavailable' && known?.verbAt !== undefined) spoilVerb(bytes, known.verbAt);
     return fault;
