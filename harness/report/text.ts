@@ -1,5 +1,6 @@
 import { displayWidth, printable } from '../diagnostics/index.ts';
 import {
+  codeSiteText,
   neverSeen,
   type ArrowVerdict,
   type Excerpt,
@@ -226,6 +227,7 @@ function failure(spec: SpecVerdict, instance: InstanceVerdict, paint: Paint): re
   return [
     head,
     ...indent(2, body),
+    ...indent(2, codeLines(instance)),
     ...indent(2, laterLines(later)),
     ...indent(2, alignmentLines(spec, instance)),
     ...indent(2, excerptLines(spec, instance.excerpt)),
@@ -255,6 +257,9 @@ function expectedLines(spec: SpecVerdict, expected: readonly number[]): readonly
     .map((arrow, index) => `${index === 0 ? 'expected' : '      or'}  ${placed(arrow)}`);
   return arrows.length > EXPECTED_MAX ? [...lines, `          and ${arrows.length - EXPECTED_MAX} more`] : lines;
 }
+
+const codeLines = ({ codeSites = [] }: InstanceVerdict): readonly string[] =>
+  codeSites.map((site) => `${site.isFailed === true ? 'error' : 'code '}     ${printable(codeSiteText(site))}`);
 
 function laterLines(later: readonly Violation[]): readonly string[] {
   if (later.length === 0) return [];

@@ -1,4 +1,5 @@
 export type * from './types.ts';
+export { codeSiteText } from './code-site-text.ts';
 export { exitCodeOf, gateOutcome, isUncovered, judgeRun, onlyIfSure, percentOf, worstOf } from './exit-code.ts';
 export { neverSeen } from './never-seen.ts';
 export {

@@ -1,5 +1,5 @@
 import type { Contract, DrawnArrow, Order } from '../contract/index.ts';
-import type { Attribute } from '../trace/index.ts';
+import type { CodeSite, Attribute } from '../trace/index.ts';
 
 /**
  * The result of a check. `conforms`: the trace follows the diagram. `violates`: it does not. `incomplete`: required
@@ -117,6 +117,8 @@ export interface InstanceVerdict {
   readonly expected: readonly number[];
   /** The trace around the first violation, or around the end of an unfinished instance; empty when it conforms. */
   readonly excerpt: readonly Excerpt[];
+  /** Unless it conforms: the errors that its spans recorded, and the code location of its first violation. */
+  readonly codeSites?: readonly CodeSite[];
   /** The events of this run in order, from its start. Collected only for the HTML report, and left out of JSON. */
   readonly timeline?: readonly Excerpt[];
   /** How often each arrow occurred, by arrow index. Zero counts are left out. */

@@ -13,7 +13,9 @@ import { TRACE_KEY } from '../slicing/slices.ts';
 import { arrowsText, messageText } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
 import { excerptAround, quote } from '../violations/excerpt.ts';
+import { codeSitesOf } from './code-sites.ts';
 import { borrowedTimesText } from './gaps.ts';
+import { noteExceptions, reviewResponses } from './outcome-review.ts';
 import type { Prepared } from './prepare.ts';
 import { findUnawaited, type Unawaited } from './unawaited.ts';
 
@@ -28,10 +30,18 @@ export function reviewFindings(prepared: Prepared, findings: Findings): Findings
   const isStrict = plan.contract.unawaited === 'violate';
   if (!isStrict) for (const one of unawaited) warnOfUnawaited(prepared, one);
   const checked = isStrict ? withUnawaited(findings, unawaited, eventsOf) : findings.instances;
-  const instances = checked.map((instance) => {
-    if (instance.outcome === 'conforms') return reviewPass(prepared, instance);
-    return instance.outcome === 'violates' ? reviewFailure(prepared, instance, eventsOf(instance)) : instance;
-  });
+  const doubts = reviewResponses(prepared, findings);
+  const review = (instance: InstanceVerdict): InstanceVerdict => {
+    if (instance.outcome === 'violates') return reviewFailure(prepared, instance, eventsOf(instance));
+    if (instance.outcome !== 'conforms') return instance;
+    const [doubt] = doubts.size === 0 ? [] : eventsOf(instance).flatMap((event) => doubts.get(event) ?? []);
+    return doubt === undefined ? reviewPass(prepared, instance) : instanceWithMissingEvidence(instance, doubt);
+  };
+  const withCodeSites = codeSitesOf(plan.contract, prepared.events);
+  const instances = checked
+    .map(review)
+    .map((one) => (one.outcome === 'conforms' || plan.spans === null ? one : withCodeSites(one, eventsOf(one))));
+  noteExceptions(prepared, findings);
   if (findings.inside.length > 0) warnOfPlan(prepared);
   warnOfRepeatedWrites(prepared, findings.inside);
   return { ...findings, instances, counted: [...(findings.counted ?? []), ...warnings.list] };

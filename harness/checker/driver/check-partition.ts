@@ -79,7 +79,7 @@ function findingsOf(
   const proof = orderOfTrace(events);
   const proven = typeof proof === 'string' ? null : proof;
   const { matched, unmatched, unconnected, preconditions, labels } = matchEvents(contract, events, matching, proven);
-  const { inside, failed } = answers(contract, events, markDuplicateReplies(contract, matched));
+  const { inside, failed, unhandled } = answers(contract, events, markDuplicateReplies(contract, matched));
   const unexplained = withoutImplicitReplies(contract, unmatched, { events, inside: matched });
   let misdirected: readonly Misdirected[] | undefined;
   const facts: InstanceInput['facts'] = {
@@ -112,6 +112,7 @@ function findingsOf(
     unmatched: unexplained,
     standing: preconditions,
     failed,
+    unhandled,
     foreign: crossInstanceCauses(contract.key, inside),
     isSingleTrace: true,
     ...checked,

@@ -8,6 +8,7 @@ import { matchKinds, type MatchKind } from '../fast-path/match-kinds.ts';
 import { monitor, type Monitored, type MonitorSetup, type Suspect } from '../fast-path/monitor.ts';
 import { PartitionMatcher, type MatchedPartition } from '../fast-path/partition-matcher.ts';
 import { isSupportedByDfa } from '../fast-path/supports.ts';
+import { hasHandlers } from '../matching/handled-errors.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
 import { countErrorReply } from '../results/tabulate.ts';
 import { arrowsOf } from '../summary/latencies.ts';
@@ -106,12 +107,17 @@ function summarizeAccepted(
 ): DfaResult {
   const { contract, shape, entries } = checker.input.plan;
   const { events, kinds, answered } = matched;
+  const failedArrowAt = (at: number): number | undefined =>
+    kinds[at]?.error === null ? undefined : kinds[answered[at] ?? NO_EVENT]?.unansweredArrow;
+  // Whether the diagram handles an error depends on what follows it.
+  if (hasHandlers(contract) && kinds.some((kind, at) => kind.isUndrawnError || failedArrowAt(at) !== undefined))
+    return UNDECIDED;
   const counts = new Map<MatchKind, number>();
   const unmatched: number[] = [];
   const timed = new Map<MatchKind, { readonly positions: number[]; readonly arrows: readonly number[] }>();
   kinds.forEach((kind, at) => {
     if (kind.isUnmatched) unmatched.push(at);
-    const arrow = kind.error === null ? undefined : kinds[answered[at] ?? NO_EVENT]?.unansweredArrow;
+    const arrow = failedArrowAt(at);
     if (arrow !== undefined) countErrorReply(builder, arrow, kind.error ?? 0);
     if (kind.messages.length === 0) return;
     counts.set(kind, (counts.get(kind) ?? 0) + 1);

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../trace/index.ts';
 import { blockingCalls } from '../adaptation/unawaited.ts';
 import type { Automaton, Letter } from '../automaton/lazy-dfa.ts';
 import type { End, Machine } from '../automaton/step.ts';
-import { errorOf, lacksReplyArrow } from '../matching/error-replies.ts';
+import { anyStatusReplies, errorOf, lacksReplyArrow } from '../matching/error-replies.ts';
 import { candidatesOfEvent, type MatchResult } from '../matching/matcher.ts';
 import { replyLimits, recordedEnds } from '../matching/reply-limits.ts';
 import { rulesOf } from '../matching/rules.ts';
@@ -36,6 +36,8 @@ export interface MatchKind {
   readonly ends: number;
   /** The status of an unmatched error reply. */
   readonly error: number | null;
+  /** An error reply whose arrows name no status. */
+  readonly isUndrawnError: boolean;
   /** For a call without a reply arrow: its arrow, and whether its caller should wait for it. */
   readonly unansweredArrow: number | undefined;
   readonly isBlocking: boolean;
@@ -52,6 +54,7 @@ export function matchKinds(
   const known = new Map<string, MatchKind>();
   const limitsByCall = replyLimits(contract);
   const ownCalls = new Set(callsWithKeyedWork(contract).flat());
+  const open = anyStatusReplies(contract);
   const create = (at: number, byArrows: MatchResult, keySlots: readonly number[]): MatchKind => {
     const [eventClass, sourced] = [classes.of(at), index.eventAt(at)];
     const { event } = sourced;
@@ -85,6 +88,7 @@ export function matchKinds(
       isLimitedReply: !limits.includes(0),
       ends: recordedEnds(event),
       error: ordered.length === 0 ? errorOf(event) : null,
+      isUndrawnError: ordered.length > 0 && errorOf(event) !== null && ordered.every((one) => open.has(one)),
       unansweredArrow: arrowsOf(
         contract,
         messages.filter((one) => lacksReplyArrow(contract, one)),

@@ -1,59 +1,112 @@
-import type { Contract, ContractMessage, Matcher } from '../../contract/index.ts';
+import { foldName, mentionsError, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import { callsByInstance } from './call-pairs.ts';
-import type { MatchedEvent } from './matcher.ts';
+import { handledFailures, type Failure } from './handled-errors.ts';
+import { loopedCallsOf, withoutEarlierReplies } from './last-attempts.ts';
+import { contentOf, type MatchedEvent, type ScopedEvent } from './matcher.ts';
+import { isUnsuccessful } from './outcome.ts';
+import { perContract } from './per-contract.ts';
 import { withoutRetried } from './retries.ts';
 import { NO_RULES } from './rule-match.ts';
 import { canAgree, readStatus, statusOf } from './status.ts';
 
-/** By arrow: the error statuses returned to a call that has no reply arrow. */
+/** By arrow: the statuses of the errors that the diagram neither draws nor handles. */
 export type FailedCalls = ReadonlyMap<number, readonly number[]>;
 
 /**
- * Removes retried attempts and collects error replies that the diagram does not mention. With `errors: violate`, those
- * replies become violations, as do errors on a reply arrow without a status.
+ * Removes retried attempts and collects the failed calls, sends and consumers that the diagram does not mention. With
+ * `errors: violate`, those become violations, as do errors on a reply arrow without a status.
  */
 export function answers(
   contract: Contract,
   trace: readonly SourcedEvent[],
   inside: readonly MatchedEvent[],
-): { readonly inside: readonly MatchedEvent[]; readonly failed: FailedCalls } {
+): { readonly inside: readonly MatchedEvent[]; readonly failed: FailedCalls; readonly unhandled?: readonly Failure[] } {
   const isAsked =
-    contract.messages.some(({ retry }) => retry !== undefined) || trace.some(({ event }) => errorOf(event) !== null);
+    contract.messages.some(({ retry }) => retry !== undefined) ||
+    loopedCallsOf(contract).size > 0 ||
+    trace.some(({ event }) => hasFailed(event));
   if (!isAsked || inside.length === 0) return { inside, failed: new Map() };
   const callOf = callsByInstance(contract, trace, inside);
-  const kept = withoutRetried(contract, inside, trace, callOf);
-  const labels = new Map(kept.map((matchedEvent) => [matchedEvent.index, matchedEvent]));
+  const kept = withoutEarlierReplies(contract, withoutRetried(contract, inside, trace, callOf), callOf);
+  const byIndex = new Map(kept.map((event) => [event.index, event]));
+  const failures = trace.flatMap((sourced, index) =>
+    hasFailed(sourced.event) ? (undrawnFailure(contract, { sourced, index, byIndex, callOf }) ?? []) : [],
+  );
+  const handled = handledFailures(contract, kept, failures);
   const failed = new Map<number, number[]>();
-  const reported: MatchedEvent[] = [];
-  for (const [reply, call] of callOf) {
-    const sourced = trace[reply];
-    const called = labels.get(call);
-    const status = sourced === undefined || called === undefined ? null : errorOf(sourced.event);
-    if (sourced === undefined || called === undefined || status === null || labels.get(reply)?.messages.length)
-      continue;
-    const messages = called.messages.filter((message) => lacksReplyArrow(contract, message));
-    const [message] = messages;
-    if (message === undefined) continue;
-    const arrow = contract.messages[message]?.drawn ?? -1;
-    failed.set(arrow, [...(failed.get(arrow) ?? []), status]);
-    const rules = { ...NO_RULES, failed: [message] };
-    reported.push({ messages: [], wrongStatus: [], values: called.values, rules, index: reply, sourced });
+  const unhandled: Failure[] = [];
+  for (const failure of failures) {
+    const { index, sourced, call, messages } = failure;
+    const own = byIndex.get(index);
+    const reply = sourced.event.kind === 'reply' ? own?.messages[0] : undefined;
+    const message = reply ?? messages[0] ?? -1;
+    if (handled.has(failure) || (contract.errors !== 'violate' && sourced.event.span?.isMiss === true)) {
+      if (own !== undefined && reply !== undefined) byIndex.set(index, { ...own, isHandled: true });
+    } else if (contract.errors === 'violate') {
+      const event = own ?? { messages: [], wrongStatus: [], values: call.values, index, sourced };
+      byIndex.set(index, { ...event, rules: { ...(own?.rules ?? NO_RULES), failed: [message] } });
+    } else {
+      unhandled.push(failure);
+      if (reply !== undefined) continue;
+      const statuses = getOrCompute(failed, contract.messages[message]?.drawn ?? -1, (): number[] => []);
+      statuses.push(errorOf(sourced.event) ?? (sourced.event.point === undefined ? NOT_SENT : CONSUMER_FAILED));
+    }
   }
-  if (contract.errors !== 'violate') return { inside: kept, failed };
-  const open = anyStatusReplies(contract);
-  const all = [...kept.map((matchedEvent) => asFailedReply(matchedEvent, open)), ...reported];
-  return { inside: all.sort((a, b) => a.index - b.index), failed: new Map() };
+  return { inside: [...byIndex.values()].sort((a, b) => a.index - b.index), failed, unhandled };
 }
 
-/** Marks an error reply as failed if none of its arrows names a status. */
-function asFailedReply(matchedEvent: MatchedEvent, open: ReadonlySet<number>): MatchedEvent {
-  const { messages, rules = NO_RULES, sourced } = matchedEvent;
-  const [reply] = messages;
-  if (reply === undefined || errorOf(sourced.event) === null || !messages.every((one) => open.has(one)))
-    return matchedEvent;
-  return { ...matchedEvent, rules: { ...rules, failed: [reply] } };
+/** An error reply, or a failed send or consumer in spans. The trace format has `lost` for a message that a network dropped. */
+const hasFailed = (event: TraceEvent): boolean =>
+  event.kind === 'reply'
+    ? errorOf(event) !== null
+    : event.kind !== 'self' && event.span !== undefined && isUnsuccessful(event);
+
+interface FailedEvent extends Pick<MatchedEvent, 'index' | 'sourced'> {
+  readonly byIndex: ReadonlyMap<number, MatchedEvent>;
+  readonly callOf: ReadonlyMap<number, number>;
 }
+
+/** The failure of a drawn operation, unless an arrow stands for the error itself. */
+function undrawnFailure(contract: Contract, { sourced, index, byIndex, callOf }: FailedEvent): Failure | undefined {
+  const { event } = sourced;
+  const own = byIndex.get(index);
+  const isDrawn = (own?.messages.length ?? 0) > 0;
+  if (event.kind === 'lost') return isDrawn ? undefined : unsentMessage(contract, sourced, index);
+  if (event.kind !== 'reply') return own && isDrawn ? { index, sourced, call: own, messages: own.messages } : undefined;
+  const call = byIndex.get(callOf.get(index) ?? -1);
+  if (own !== undefined && isDrawn) {
+    const open = anyStatusReplies(contract, isHiddenError(event));
+    return own.messages.every((one) => open.has(one))
+      ? { index, sourced, call: call ?? own, messages: call?.messages ?? [] }
+      : undefined;
+  }
+  const messages = call?.messages.filter((message) => lacksReplyArrow(contract, message)) ?? [];
+  return call === undefined || messages.length === 0 ? undefined : { index, sourced, call, messages };
+}
+
+/** A failed send matches no arrow, so a loop or an `opt` around it would hide it. */
+function unsentMessage(contract: Contract, sourced: SourcedEvent, index: number): Failure | undefined {
+  const event: ScopedEvent = sourced.event;
+  const isSender = (lifeline: number | null): boolean =>
+    contract.lifelines[lifeline ?? -1]?.traced.some(({ name }) => foldName(name) === foldName(event.from)) === true;
+  for (const { from, kind, match, index: message } of event.isOutOfScope === true ? [] : contract.messages) {
+    const isNamed = kind === 'send' && isSender(from) && (readsLabel(match) || match.when !== undefined);
+    const values = isNamed ? contentOf(match)({ ...event, kind: 'async' }) : null;
+    if (values !== null)
+      return { index, sourced, call: { messages: [], wrongStatus: [], values, index, sourced }, messages: [message] };
+  }
+  return undefined;
+}
+
+/** Whether the span failed although its status code means success. */
+export const isHiddenError = (event: TraceEvent): boolean =>
+  errorOf(event) !== null && Math.floor((statusOf(event) ?? 0) / 100) === 2;
+
+/** These stand for the status of a failed one-way message. */
+export const NOT_SENT = -2;
+const CONSUMER_FAILED = -3;
 
 /** Stands for the status of a failure that has no code, such as a timeout. */
 export const NO_CODE = -1;
@@ -69,11 +122,18 @@ export function lacksReplyArrow({ messages, drawn }: Contract, message: number):
   return found?.kind === 'send' && found.entry === undefined && drawn[found.drawn]?.style !== 'dashed';
 }
 
-/** Reply arrows that accept any status, and whose label does not suggest an error as `not found` does. */
-const anyStatusReplies = (contract: Contract): ReadonlySet<number> =>
-  new Set(
-    contract.messages.filter((one) => isReplyArrow(one) && namesNoStatus(contract, one)).map(({ index }) => index),
-  );
+/**
+ * Reply arrows that accept any status, and whose label does not suggest an error as `not found` does. For an error that is
+ * hidden under HTTP 200, an arrow with that code says nothing either.
+ */
+export const anyStatusReplies = (contract: Contract, isHidden = false): ReadonlySet<number> =>
+  openReplies(contract)[isHidden ? 'hidden' : 'any'];
+
+const openReplies = perContract((contract) => {
+  const replies = contract.messages.filter((one) => isReplyArrow(one) && namesNoError(contract, one));
+  const any = replies.filter(({ match }) => (match.status ?? match.httpStatus) === undefined);
+  return { any: new Set(any.map(({ index }) => index)), hidden: new Set(replies.map(({ index }) => index)) };
+});
 
 /** The same arrows, except those that may be the error branch because another reply to their call stands for success. */
 export function presumedSuccessReplies(contract: Contract): ReadonlySet<number> {
@@ -92,15 +152,12 @@ export function presumedSuccessReplies(contract: Contract): ReadonlySet<number> 
 
 const isReplyArrow = ({ kind, replyOf }: ContractMessage): boolean => kind === 'reply' && replyOf !== undefined;
 
-/** Whether neither the label nor the binding restricts the reply's outcome. */
-const namesNoStatus = ({ drawn }: Contract, { drawn: arrow, match }: ContractMessage): boolean =>
-  (match.status ?? match.httpStatus) === undefined &&
+/** Whether neither the words of the label nor a condition in the binding may stand for an error. */
+const namesNoError = ({ drawn }: Contract, { drawn: arrow, match }: ContractMessage): boolean =>
+  (match.status === undefined || !canAgree(match.status, { kind: 'error' })) &&
   match.when === undefined &&
   !readsLabel(match) &&
-  !MENTIONS_ERROR.test(drawn[arrow]?.text ?? '');
-
-const MENTIONS_ERROR =
-  /\b(?:errors?|fail\w*|not ?found|declin\w*|den(?:y|ied|ies)|reject\w*|time(?:d )?-?out|refus\w*|conflict\w*|unavailable|invalid\w*|forbidden|unauthori[sz]ed|exception|no such|missing|abort\w*|cancel\w*|bad|nack)\b/iu;
+  !mentionsError(drawn[arrow]?.text ?? '');
 
 const readsLabel = ({ label, words, template }: Matcher): boolean =>
   label !== undefined || words !== undefined || template !== undefined;

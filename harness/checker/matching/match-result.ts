@@ -33,6 +33,8 @@ export interface ScopedEvent extends TraceEvent {
 export interface MatchedEvent extends MatchResult {
   readonly index: number;
   readonly sourced: SourcedEvent;
+  /** An error reply whose arrow names no status, after which the caller did what the diagram draws for an error. */
+  readonly isHandled?: true;
 }
 
 /** The messages that may consume an event. Those with a wrong status count only if nothing else matches. */

@@ -30,6 +30,13 @@ export function outcomeOf(event: TraceEvent): OperationOutcome | undefined {
 /** Whether the event records a refusal, a failure or no response. */
 export const isUnsuccessful = (event: TraceEvent): boolean => (outcomeOf(event) ?? 'success') !== 'success';
 
+/** What the review of errors reads of a span event, besides its status. Empty if there is nothing to review. */
+export function spanOutcomeKeyOf({ kind, span }: TraceEvent): string {
+  if (span === undefined || (kind !== 'lost' && (span.noResponse ?? span.isMiss ?? span.failures) === undefined))
+    return '';
+  return ` ${kind} ${span.noResponse ?? ''} ${span.isMiss ?? ''} ${span.failures !== undefined}`;
+}
+
 function outcomeOfStatus({ http, grpc = 0, failed }: Status): OperationOutcome {
   if (!failed) return 'success';
   if (http === 0 || GRPC_NO_RESPONSE.has(grpc)) return 'no-response';

@@ -1,9 +1,10 @@
-import type { Contract, ContractMessage, EventPattern } from '../../contract/index.ts';
+import type { Contract, ContractMessage, EventPattern, Guard } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { testOf, valueOf, type MatchResult, type Test, type Values } from './matcher.ts';
 import { EventMatcher } from './pattern.ts';
 import { perContract } from './per-contract.ts';
 import { NO_RULES } from './rule-match.ts';
+import { leadsToBranch } from './status.ts';
 
 /** The matcher for a contract's rules, or null if it has none. */
 export function rulesOf(contract: Contract): Rules | null {
@@ -17,12 +18,21 @@ export function rulesOf(contract: Contract): Rules | null {
 
 const compiledRules = perContract((contract) => new Rules(contract));
 
+function guardTest({ when, unless = [], status }: Guard): (event: TraceEvent) => boolean {
+  const [test, others] = [testOf(when), unless.map(testOf)];
+  return (event) =>
+    test?.(event) === true &&
+    !others.some((other) => other?.(event) === true) &&
+    (status === undefined || leadsToBranch(status, event));
+}
+
 class Rules {
   readonly #only: Test | null;
   readonly #forbidden: readonly EventMatcher[];
   readonly #ends: EventMatcher | null;
   readonly #triggers: readonly { readonly exception: number; readonly matcher: EventMatcher }[];
-  readonly #guards: readonly (Test | null)[];
+  readonly #guards: readonly ReturnType<typeof guardTest>[];
+  readonly #isDeciding: (copy: ContractMessage) => boolean;
   readonly #entries = new Map<number, ContractMessage[]>();
   readonly #lists = new Map<string, readonly number[]>();
   readonly #parameters: readonly { readonly name: string; readonly valueOf: (event: TraceEvent) => string | null }[];
@@ -35,7 +45,8 @@ class Rules {
     this.#triggers = (contract.exceptions ?? []).flatMap(({ after }, exception) =>
       after.map((pattern) => ({ exception, matcher: matcher(pattern) })),
     );
-    this.#guards = (contract.guards ?? []).map(({ when }) => testOf(when));
+    this.#guards = (contract.guards ?? []).map(guardTest);
+    this.#isDeciding = ({ entry }) => contract.guards?.[entry?.guards[0] ?? -1]?.reply !== undefined;
     for (const message of contract.messages)
       if (message.entry !== undefined)
         this.#entries.set(message.entry.of, [...(this.#entries.get(message.entry.of) ?? []), message]);
@@ -47,7 +58,7 @@ class Rules {
   extend(label: MatchResult, event: TraceEvent): MatchResult {
     if (this.#only !== null && !this.#only(event)) return label;
     const { messages, denied } = this.#withEntries(label.messages, event);
-    const { messages: wrongStatus } = this.#withEntries(label.wrongStatus, event);
+    const { messages: wrongStatus } = this.#withEntries(label.wrongStatus, event, true);
     const captured = this.#forbidden.map((forbidden) => forbidden.match(event));
     const ending = this.#ends?.match(event) ?? null;
     const forbidden = captured.flatMap((found, index) => (found === null ? [] : [index]));
@@ -74,11 +85,13 @@ class Rules {
   #withEntries(
     messages: readonly number[],
     event: TraceEvent,
+    hasWrongStatus = false,
   ): { readonly messages: readonly number[]; readonly denied: readonly number[] } {
     if (this.#entries.size === 0 || messages.length === 0) return { messages, denied: [] };
     const entries = messages.flatMap((message) => this.#entries.get(message) ?? []);
-    const isAllowed = ({ entry }: ContractMessage): boolean =>
-      entry?.guards.every((guard) => this.#guards[guard]?.(event) === true) === true;
+    const isAllowed = (copy: ContractMessage): boolean =>
+      (hasWrongStatus && this.#isDeciding(copy)) ||
+      copy.entry?.guards.every((guard) => this.#guards[guard]?.(event) === true) === true;
     const allowed = entries.filter(isAllowed).map(({ index }) => index);
     const denied = entries.filter((entry) => !isAllowed(entry)).map(({ index }) => index);
     return { messages: this.#list([...messages, ...allowed]), denied };

@@ -25,11 +25,14 @@ export function diagnoseRun(context: InstanceContext, run: Run, isComplete: bool
     return neverCame ? { ...violation, kind: 'missing', arrow: mustFollow, mustFollow: arrow } : violation;
   });
   const endsEarly = isComplete && !run.accepts && !run.isSurplus && (run.hasStarted || violations.length === 0);
+  // A consumer fails at the end of its work, so what it did or left out comes first.
+  const isConsumerFailure = ({ kind, event }: Violation): number =>
+    Number(kind === 'wrong-status' && event?.kind === 'async');
   return [
     ...missingPreconditions(context, run),
     ...addTexts(context, run, violations),
     ...(endsEarly ? missingAtEnd(context, run, new Set(violations.map(awaitedArrow))) : []),
-  ];
+  ].sort((one, other) => isConsumerFailure(one) - isConsumerFailure(other));
 }
 
 /** The enabled arrows that the run requires. If it requires none in particular, they are alternatives: `isChoice`. */

@@ -2,7 +2,6 @@ import type { Violation } from '../../verdict/index.ts';
 import { isReceipt, messageOf } from '../algebra/occurrence.ts';
 import { FAIL } from '../algebra/terms.ts';
 import { candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
-import { statusOf } from '../matching/matcher.ts';
 import { ChildEventCounts } from '../matching/nested-calls.ts';
 import {
   repeatedWriteText,
@@ -164,7 +163,7 @@ export class Run {
     const { contract } = this.#machine;
     for (const rule of rules.forbidden) this.log.addRule(letter, 'forbidden', null, forbiddenText(contract, rule));
     for (const message of rules.failed)
-      this.log.addRule(letter, 'wrong-status', message, errorReplyText(contract, message, statusOf(sourced.event)));
+      this.log.addRule(letter, 'wrong-status', message, errorReplyText(contract, message, sourced.event));
     if (rules.second !== null && (hasFullKey || this.#isPartOf(letter, this.assigned)))
       this.log.addRule(letter, 'repeated', rules.second, duplicateReplyText(contract, rules.second));
     const { excess, repeatedWrite: write } = rules;

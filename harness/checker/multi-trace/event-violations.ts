@@ -26,7 +26,14 @@ export function ruleViolations(contract: Contract, events: readonly MatchedEvent
     };
     for (const index of rules.forbidden) report('forbidden', null, forbiddenText(contract, index));
     for (const message of rules.failed)
-      report('wrong-status', message, errorReplyText(contract, message, statusOf(sourced.event) ?? status));
+      report(
+        'wrong-status',
+        message,
+        errorReplyText(contract, message, {
+          ...sourced.event,
+          ...(status !== undefined && { status: statusOf(sourced.event) ?? status }),
+        }),
+      );
     if (rules.excess !== null) report('repeated', rules.excess, retryLimitText(contract, rules.excess));
     const write = rules.repeatedWrite;
     if (write?.isCertain === true) report('repeated', write.message, repeatedWriteText(contract, write));

@@ -12,7 +12,7 @@ import {
   type ScopedEvent,
   type Test,
 } from '../matching/matcher.ts';
-import { outcomeOf } from '../matching/outcome.ts';
+import { outcomeOf, spanOutcomeKeyOf } from '../matching/outcome.ts';
 import { placeholderValues } from '../matching/placeholder-values.ts';
 import { allowsRetries, isRetryable, REQUEST_ATTRIBUTES } from '../matching/retries.ts';
 import { rulesOf } from '../matching/rules.ts';
@@ -127,7 +127,9 @@ export class TraitReader {
     for (const { role, name } of slots) key += ` ${role}:${name}`;
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);
     if (status !== undefined) key += JSON.stringify(status);
-    const isRelevant = isMatchable || isHop || isStray || scoping.length > preconditions;
+    const outcome = spanOutcomeKeyOf(event);
+    key += outcome;
+    const isRelevant = outcome !== '' || isMatchable || isHop || isStray || scoping.length > preconditions;
     return {
       key,
       kind: event.kind,

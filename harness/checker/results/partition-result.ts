@@ -16,6 +16,7 @@ export interface MatchedExample {
   readonly messages: readonly number[];
   readonly wrongStatus: readonly number[];
   readonly parameters: readonly string[];
+  readonly isHandled?: true;
 }
 
 /** The item type of each table in a result. */

@@ -34,7 +34,7 @@ export function matchedRow(event: MatchedEvent): Row<MatchedExample> {
   const { messages, wrongStatus, parameters, sourced } = first;
   const { kind, parent } = sourced.event;
   const status = readStatus(sourced.event);
-  const key = `${messages.join()} ${wrongStatus.join()} ${parameters.join()} ${kind} ${parent === undefined}`;
+  const key = `${messages.join()} ${wrongStatus.join()} ${parameters.join()} ${kind} ${parent === undefined}${first.isHandled === true ? ' handled' : ''}`;
   return { key: status === undefined ? key : key + JSON.stringify(status), first, count: 1 };
 }
 
@@ -45,9 +45,10 @@ export function countErrorReply(builder: ResultBuilder, arrow: number, status: n
 /** Drops whatever the adaptation of span events has attached. */
 export const plainEvent = ({ event, source, line }: SourcedEvent): SourcedEvent => ({ event, source, line });
 
-const exampleOf = ({ sourced, messages, wrongStatus, values }: MatchedEvent): MatchedExample => ({
+const exampleOf = ({ sourced, messages, wrongStatus, values, isHandled }: MatchedEvent): MatchedExample => ({
   sourced: plainEvent(sourced),
   messages,
   wrongStatus,
   parameters: [...values.keys()],
+  ...(isHandled === true && { isHandled }),
 });

@@ -2,6 +2,7 @@ import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import type { InstanceVerdict, UndrawnWrite } from '../../verdict/index.ts';
 import type { FailedCalls } from '../matching/error-replies.ts';
+import type { Failure } from '../matching/handled-errors.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Counted } from './counted.ts';
 import type { CrossInstanceCause } from './cross-instance.ts';
@@ -16,6 +17,8 @@ export interface Findings {
   readonly instances: readonly InstanceVerdict[];
   readonly reason: string | null;
   readonly failed: FailedCalls;
+  /** The errors of this partition that are neither handled nor violations. */
+  readonly unhandled?: readonly Failure[] | undefined;
   /** Warnings that relate several events, and so cannot be derived from examples. */
   readonly counted?: readonly Counted[];
   /** Matched events without a full key that no instance consumed. */

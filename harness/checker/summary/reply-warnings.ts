@@ -3,7 +3,14 @@ import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import { unique } from '../automaton/step.ts';
 import { groupBy } from '../base/group-by.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
-import { presumedSuccessReplies, errorOf, NO_CODE } from '../matching/error-replies.ts';
+import {
+  anyStatusReplies,
+  isHiddenError,
+  presumedSuccessReplies,
+  errorOf,
+  NO_CODE,
+  NOT_SENT,
+} from '../matching/error-replies.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText } from './arrow-names.ts';
@@ -47,15 +54,24 @@ export function statuslessReplyCount({ contract, trace, inside }: Findings): num
     .filter(({ event }) => readStatus(event) === undefined).length;
 }
 
-/** Notes error replies that the diagram does not mention. */
-export function errorReplyNotes({ contract, failed }: Findings): string[] {
+/** Notes errors that the diagram does not mention: those that `--sure` counts, or else the lookups that found nothing. */
+export function errorReplyNotes({ contract, failed }: Findings, isCounted: boolean): string[] {
   const nameOf = (drawn: number): string => arrowText(contract, contract.drawn[drawn]);
-  return [...failed].map(([drawn, statuses]) => {
+  const listed = [...failed].filter(([drawn, all]) => isCounted !== all.every((one) => isMiss(contract, drawn, one)));
+  return listed.map(([drawn, statuses]) => {
     const count = statuses.length === 1 ? 'once' : `${statuses.length} times`;
+    if (statuses.every((status) => status === NOT_SENT)) return `${nameOf(drawn)} could not be sent ${count}`;
+    if (statuses.every((status) => status < NO_CODE)) return `${nameOf(drawn)} failed in its consumer ${count}`;
     const reply = solidReplyTo(contract, drawn);
     const why = reply === undefined ? 'the diagram has no reply for it' : `the diagram expects ${nameOf(reply)}`;
     return `${nameOf(drawn)} got an error reply ${count} (${statusesText(statuses)}); ${why}`;
   });
+}
+
+/** A 404 to a request that writes nothing, or gRPC's `NOT_FOUND`, is often the expected result. */
+function isMiss({ messages }: Contract, arrow: number, status: number): boolean {
+  const method = messages.find(({ drawn }) => drawn === arrow)?.match.template?.method ?? '';
+  return status === 5 || (status === 404 && !['POST', 'PUT', 'PATCH'].includes(method));
 }
 
 /** The solid arrow with a status that stands for the reply to this arrow. */
@@ -102,10 +118,14 @@ function acceptedSuccessWarnings({ contract, inside }: Findings): string[] {
 function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findings): string[] {
   // With `errors: violate`, these are already violations.
   const open = contract.errors === 'violate' ? new Set<number>() : presumedSuccessReplies(contract);
-  if (open.size === 0) return [];
+  const codes = contract.errors === 'violate' ? open : anyStatusReplies(contract, true);
+  if (codes.size === 0) return [];
   const failed = inside.filter(
-    ({ messages, sourced }) =>
-      messages.length > 0 && messages.every((message) => open.has(message)) && errorOf(sourced.event) !== null,
+    ({ messages, sourced, isHandled }) =>
+      isHandled !== true &&
+      messages.length > 0 &&
+      errorOf(sourced.event) !== null &&
+      messages.every((message) => (isHiddenError(sourced.event) ? codes : open).has(message)),
   );
   const byReply = groupBy(failed, ({ messages: [message] }) => contract.messages[message ?? -1]?.drawn ?? -1);
   return [...byReply].map(([reply, events]) => {
@@ -118,11 +138,18 @@ function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findi
     const call = contract.drawn[contract.messages[replyOf]?.drawn ?? -1];
     const place = placeName(contract, contract.drawn[reply]);
     const isBlank = contract.drawn[reply]?.text.trim() === '';
-    return `${arrowText(contract, call)} got an error reply ${count === 1 ? 'once' : `${count} times`} (${statusesText(statuses)}); its reply (${place}) has ${isBlank ? 'no label' : 'no status'}`;
+    const hasCode = contract.messages.some(({ drawn, match }) => drawn === reply && match.status !== undefined);
+    const lack = hasCode ? 'names no error' : `has ${isBlank ? 'no label' : 'no status'}`;
+    return `${arrowText(contract, call)} got an error reply ${count === 1 ? 'once' : `${count} times`} (${statusesText(statuses)}); its reply (${place}) ${lack}`;
   });
 }
 
 const statusesText = (statuses: readonly number[]): string =>
   unique(statuses)
-    .map((status) => (status === NO_CODE ? 'no status code' : (GRPC_ERRORS.get(status)?.name ?? status)))
+    .map((status) => {
+      if (status <= NO_CODE) return 'no status code';
+      return Math.floor(status / 100) === 2
+        ? `a failed span under ${status}`
+        : (GRPC_ERRORS.get(status)?.name ?? status);
+    })
     .join(', ');

@@ -51,7 +51,7 @@ export function warningsOf(
     );
   return [
     ...remarks,
-    ...errorReplyNotes(findings),
+    ...errorReplyNotes(findings, false),
     ...prose,
     ...staleEntryWarnings(findings),
     ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
@@ -69,7 +69,7 @@ export interface Unchecked {
 
 export const uncheckedIn = (findings: Findings): Unchecked => ({
   status: uncheckedStatusWarnings(findings),
-  prose: proseReplyWarnings(findings),
+  prose: [...errorReplyNotes(findings, true), ...proseReplyWarnings(findings)],
   unsure: correlationWarnings(findings),
   gaps: unresolvedReferenceWarnings(findings),
 });

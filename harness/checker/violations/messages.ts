@@ -6,9 +6,10 @@ import {
   type DrawnArrow,
   type Node,
 } from '../../contract/index.ts';
-import type { SourcedEvent } from '../../trace/index.ts';
+import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { statusOf } from '../matching/matcher.ts';
+import { outcomeOf } from '../matching/outcome.ts';
 import type { RepeatedWrite } from '../matching/rule-match.ts';
 
 /** Describes a violation in one sentence, naming arrows by label and source location. */
@@ -76,11 +77,19 @@ export const forbiddenText = ({ forbidden }: Contract, index: number): string =>
   `"${forbidden?.[index]?.name ?? ''}" must never occur`;
 
 /** Describes an error reply. `message` is a reply drawn without a status, or a call drawn without a reply. */
-export const errorReplyText = (contract: Contract, message: number, status: number | undefined): string => {
+export const errorReplyText = (contract: Contract, message: number, event: TraceEvent): string => {
   const { kind, replyOf = message } = contract.messages[message] ?? {};
   const why = kind === 'reply' ? `its reply ${nameMessage(contract, message)} names no status` : 'no reply is drawn';
-  return `${nameMessage(contract, replyOf)} got an error reply (${statusText(status)}); ${why}, and the binding sets errors: violate`;
+  const what = failureText(event) ?? `got an error reply (${statusText(statusOf(event))})`;
+  return `${nameMessage(contract, replyOf)} ${what}${event.kind === 'reply' ? `; ${why}` : ''}, and the binding sets errors: violate`;
 };
+
+function failureText(event: TraceEvent): string | undefined {
+  if (event.kind !== 'reply') return event.point === undefined ? 'could not be sent' : 'failed in its consumer';
+  const status = statusOf(event);
+  if (status === undefined) return outcomeOf(event) === 'no-response' ? 'got no response' : undefined;
+  return status === 0 || Math.floor(status / 100) !== 2 ? undefined : `failed under status ${status}`;
+}
 
 /** Describes a call that exceeded its retry limit. */
 export const retryLimitText = (contract: Contract, message: number): string => {
@@ -139,6 +148,10 @@ export const notLostText = (contract: Contract, message: number): string =>
 /** Describes a failed guard. If the message enters several branches, the innermost guard is the relevant one. */
 export const guardText = (contract: Contract, message: number): string => {
   const guard = contract.messages[message]?.entry?.guards.at(-1);
+  const { reply, fragment = -1 } = contract.guards?.[guard ?? -1] ?? {};
+  const { kind = '', file = '', line = 0 } = contract.fragments?.[fragment] ?? {};
+  if (reply !== undefined)
+    return `no branch of the ${kind} (${file}:${line}) allows the result of ${nameMessage(contract, message)}`;
   return `${nameMessage(contract, message)} happened, although "${contract.guards?.[guard ?? -1]?.text ?? ''}" is not true of it`;
 };
 

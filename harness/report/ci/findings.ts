@@ -1,4 +1,4 @@
-import { gateOutcome, type SpecVerdict } from '../../verdict/index.ts';
+import { codeSiteText, gateOutcome, type SpecVerdict } from '../../verdict/index.ts';
 import { causeLine, causesOf } from '../causes.ts';
 import {
   counted,
@@ -23,6 +23,8 @@ export interface Finding {
   readonly subject: string;
   readonly message: string;
   readonly detail?: string;
+  /** The errors and code locations of the example, one line each. */
+  readonly sites?: readonly string[];
   /** The number of instances with this problem. */
   readonly count?: number;
   /** Counts the instances that the other findings of its diagram leave out. It is not a cause of its own. */
@@ -93,6 +95,9 @@ function specFindings(spec: SpecVerdict, subject: string): readonly Finding[] {
           : `diagram violated: ${VIOLATION_WORDS[violation.kind]}`,
       message: causeLine(spec, cause) + suffix,
       detail: `Example: ${instanceName(instance)}${violation === undefined ? '' : `: ${violation.text}`}`,
+      sites: (instance.codeSites ?? []).map(
+        (site) => `${site.isFailed === true ? 'Error' : 'Code'}: ${codeSiteText(site)}`,
+      ),
       count: cause.instances.length,
       location: cause.arrow ?? base.location,
     };

@@ -53,12 +53,15 @@ const placesOf = (findings: readonly Finding[]): string =>
     ...new Set(findings.map(({ location, subject }) => (location ? `${location.file}:${location.line}` : subject))),
   ].join(', ');
 
-function annotation({ level, subject, message, detail, location }: Finding, { repositoryPath }: ReportInput): string {
+function annotation(
+  { level, subject, message, detail, sites = [], location }: Finding,
+  { repositoryPath }: ReportInput,
+): string {
   const place =
     location === undefined
       ? ''
       : `file=${escapeProperty(repositoryPath?.(location.file) ?? location.file)},line=${location.line},col=${location.column},`;
-  const text = (detail === undefined ? [message] : [message, detail]).map(escapeData).join('%0A');
+  const text = [message, detail ?? [], sites].flat().map(escapeData).join('%0A');
   return `::${level === 'error' ? 'error' : 'notice'} ${place}title=${escapeProperty(subject)}::${text}`;
 }
 

@@ -1,4 +1,4 @@
-import { gateOutcome, type InstanceVerdict, type SpecVerdict } from '../../verdict/index.ts';
+import { codeSiteText, gateOutcome, type InstanceVerdict, type SpecVerdict } from '../../verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
 import { shortened } from '../long-text.ts';
@@ -149,7 +149,7 @@ function causeText(spec: SpecVerdict, cause: Cause): string {
   return [shortened(causeLine(spec, cause)), ...examples].join('\n\n');
 }
 
-function bodyOf(spec: SpecVerdict, { violations, expected, alignment }: InstanceVerdict): string {
+function bodyOf(spec: SpecVerdict, { violations, expected, alignment, codeSites = [] }: InstanceVerdict): string {
   const places = (indexes: readonly number[]): string => {
     const arrows = indexes.flatMap((index) => spec.arrows[index] ?? []);
     const named = arrows.slice(0, EXPECTED_MAX).map(({ file, line, text }) => `${file}:${line} ${shortened(text)}`);
@@ -168,7 +168,8 @@ function bodyOf(spec: SpecVerdict, { violations, expected, alignment }: Instance
   const edits = alignment === undefined ? [] : [alignmentText(alignmentWords(spec, alignment))];
   // What came is as drawn: then it says what may come next.
   const next = told.length > 0 || expected.length === 0 ? [] : [`expected: ${places(expected)}`];
-  return [...told, ...next, ...edits].join('\n\n');
+  const sites = codeSites.map((site) => `${site.isFailed === true ? 'error:' : 'code: '}    ${codeSiteText(site)}`);
+  return [...told, ...next, ...sites, ...edits].join('\n\n');
 }
 
 const alignmentText = ({ head, sentences }: AlignmentWords): string =>

@@ -57,9 +57,10 @@ function writeItems(spec: SpecVerdict, name: string): string[] {
   return [...items, ...(more === 0 ? [] : [`and ${more} more`])].map((item) => `- ${code(name)}: ${item}`);
 }
 
-function findingItem({ level, message, detail = '', location }: Finding): string {
+function findingItem({ level, message, detail = '', sites = [], location }: Finding): string {
   const place = location === undefined ? '' : ` at ${code(`${location.file}:${location.line}`)}`;
-  return `- ${level === 'error' ? '✗' : '○'} ${code(message)}${place}${detail === '' ? '' : `\n  - ${code(detail)}`}`;
+  const details = [detail, ...sites].flatMap((text) => (text === '' ? [] : `\n  - ${code(text)}`));
+  return `- ${level === 'error' ? '✗' : '○'} ${code(message)}${place}${details.join('')}`;
 }
 
 const limited = (lines: readonly string[], max: number): readonly string[] =>

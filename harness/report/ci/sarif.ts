@@ -28,7 +28,10 @@ const ruleOf = ([id, text]: readonly [string, string]): object => ({
   help: { text: helpOf(id) },
 });
 
-function resultOf({ rule, level, message, detail, count, location }: Finding, { repositoryPath }: ReportInput): object {
+function resultOf(
+  { rule, level, message, detail, sites = [], count, location }: Finding,
+  { repositoryPath }: ReportInput,
+): object {
   const physicalLocation = location && {
     artifactLocation: { uri: uriOf(repositoryPath?.(location.file) ?? location.file) },
     region: { startLine: location.line, startColumn: location.column },
@@ -36,7 +39,7 @@ function resultOf({ rule, level, message, detail, count, location }: Finding, { 
   return {
     ruleId: rule,
     level,
-    message: { text: (detail === undefined ? [message] : [message, detail]).map(plainText).join('\n') },
+    message: { text: [message, detail ?? [], sites].flat().map(plainText).join('\n') },
     occurrenceCount: count,
     locations: physicalLocation === undefined ? [] : [{ physicalLocation }],
   };

@@ -1,4 +1,4 @@
-import type { InstanceVerdict, SpecVerdict } from '../../verdict/index.ts';
+import { codeSiteText, type InstanceVerdict, type SpecVerdict } from '../../verdict/index.ts';
 import { alignmentWords } from '../alignment-words.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import { arrowName, placeName, VIOLATION_WORDS } from '../summary.ts';
@@ -47,13 +47,18 @@ function diagramMarks({ outcome, violations, expected }: InstanceVerdict): Reado
   return marks;
 }
 
-function explain(spec: SpecVerdict, { violations, reason, expected, alignment }: InstanceVerdict): readonly Fact[] {
+function explain(
+  spec: SpecVerdict,
+  { violations, reason, expected, alignment, codeSites = [] }: InstanceVerdict,
+): readonly Fact[] {
   const [first, ...later] = violations;
   const arrows = (first?.expected ?? expected).flatMap((index) => spec.arrows[index] ?? []);
   const fix = alignment && alignmentWords(spec, alignment);
   return [
     ...facts('First violation', first === undefined ? [] : [first.text]),
     ...facts('Reason', reason === undefined ? [] : [reason]),
+    ...facts('Errors', codeSites.filter(({ isFailed }) => isFailed).map(codeSiteText)),
+    ...facts('Code', codeSites.filter(({ isFailed }) => isFailed !== true).map(codeSiteText)),
     ...facts(
       'Expected',
       arrows.map((arrow) => `${arrowName(arrow)} (${placeName(spec, arrow)})`),

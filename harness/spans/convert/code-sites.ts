@@ -28,6 +28,13 @@ export function failureOf({ status, attributes, resource, name }: Span): CodeSit
   return { service: resource.service, span: firstLine(name), isFailed: true, ...Object.fromEntries(details) };
 }
 
+/** Stands for the error that the span of a cancelled call does not record. */
+export const cancellationOf = (span: Span): CodeSite => ({
+  ...(codeSiteOf([span]) ?? { service: span.resource.service, span: firstLine(span.name) }),
+  isFailed: true,
+  message: 'cancelled before a response arrived',
+});
+
 /** `name (file:line)`, from the current attributes or the older ones. */
 function locationOf(attributes: SpanAttributes): string | undefined {
   const file = attributes['code.file.path'] ?? attributes['code.filepath'];

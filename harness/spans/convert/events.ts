@@ -15,8 +15,8 @@ import { LATE_END_MS } from '../operations/late-ends.ts';
 import type { SpanNode } from '../operations/span-tree.ts';
 import type { Span, SpanAttributes } from '../span.ts';
 import { hostOf, type Clocks } from './clocks.ts';
-import { codeSiteOf } from './code-sites.ts';
-import { noResponseOf } from './responses.ts';
+import { cancellationOf, codeSiteOf } from './code-sites.ts';
+import { isMiss, noResponseOf } from './responses.ts';
 
 /** Where a message stands in its trace. */
 export interface Context {
@@ -105,7 +105,7 @@ export function outgoingCall(node: SpanNode, context: Context): [SpanEvent, Span
     receiver: observed(start, peer.aliases),
   });
   const reply = replyTo(call, span, observed(end, peer.aliases), end);
-  return [call, withoutResponse(reply, noResponseOf(node))];
+  return [call, withoutResponse(reply, span, noResponseOf(node))];
 }
 
 /** The call and reply of a server span, paired with its client span if there is one. */
@@ -142,7 +142,7 @@ export function incomingCall(node: SpanNode, context: Context): [SpanEvent, Span
   const noResponse = noResponseOf(sender, span);
   if (noResponse !== undefined) {
     const unanswered = { ...call, event: { ...call.event, attributes: client.attributes } };
-    return [call, withoutResponse(replyTo(unanswered, client, observed(received), received), noResponse)];
+    return [call, withoutResponse(replyTo(unanswered, client, observed(received), received), client, noResponse)];
   }
   const reply = replyTo(call, client.status === 'error' ? client : span, end, received);
   reply.event.time = span.endMs;
@@ -179,11 +179,13 @@ function applicationAttributes(spans: readonly Span[]): Record<string, SpanAttri
 }
 
 /** Marks a reply that only stands for the end of the caller's wait. */
-function withoutResponse(reply: SpanEvent, noResponse: SpanFacts['noResponse']): SpanEvent {
+function withoutResponse(reply: SpanEvent, client: Span, noResponse: SpanFacts['noResponse']): SpanEvent {
   if (noResponse === undefined) return reply;
   const { event } = reply;
   if (noResponse === 'certain' && event.status === undefined) event.label = 'error';
   event.span = { ...event.span, noResponse, failed: noResponse === 'certain' };
+  if (noResponse === 'certain' && client.status !== 'error')
+    event.span = { ...event.span, failures: [cancellationOf(client)] };
   return reply;
 }
 
@@ -207,6 +209,7 @@ function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiv
     span: { protocol, convention, labels: NONE, sender, receiver, failed, isHousekeeping, code },
   };
   if (status !== undefined) event.status = status.code;
+  if (protocol === 'database' && isMiss(span)) event.span = { ...event.span, isMiss: true };
   return { event, source: span.source, line: span.line };
 }
 

@@ -10,6 +10,14 @@ const RECORDS_STATUS =
 /** A server span may end this much later than its client's, although the client got the response. */
 const OUTLASTS_MS = 5;
 
+/** Some Go libraries mark a span as failed if it finds no row or key. */
+const MISS =
+  /^(?:redis: nil|(?:sql: )?no rows in result set|record not found|memcache: cache miss|mongo: no documents in result)$/u;
+
+/** Whether the error of a span is only an empty result. */
+export const isMiss = ({ status, attributes }: Span): boolean =>
+  status === 'error' && MISS.test(String(attributes['exception.message']));
+
 /**
  * Whether the caller timed out, lost the connection or cancelled the call. A cancelled HTTP call has neither a status code
  * nor an error, but so has a hand-written span that leaves the status out.
