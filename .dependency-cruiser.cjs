@@ -24,6 +24,7 @@ const CHECKER_LAYERS = [
   'alignment',
   'monitor',
   'correlation',
+  'runs',
   'summary',
   'adaptation',
   'partition',

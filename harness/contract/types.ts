@@ -373,6 +373,8 @@ export interface Contract {
   readonly key: readonly string[];
   /** Set if the binding has `instance`: whether it chose the trace ID or the parameters in `key`. */
   readonly instance?: 'traceId' | 'key';
+  /** The names of the values that may join requests into runs. Default: any. */
+  readonly join?: readonly string[];
   /** Only requests whose entry call returned this status are checked. */
   readonly entryStatus?: StatusRule;
   /** How to report a reply that is sent while a call without a reply arrow is still open. The default is a warning. */

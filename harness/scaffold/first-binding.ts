@@ -6,6 +6,7 @@ import { inferFromWords, stepLines } from './binding-text.ts';
 import { hasEvidence } from './evidence.ts';
 import { REVIEW } from './rules/rule.ts';
 import { withStrictRules } from './rules/strict-rules.ts';
+import { inferFlow } from './flows/infer.ts';
 import { sampleOf, type Sample } from './sample.ts';
 import { inferFromStructure } from './structure/infer.ts';
 import {
@@ -13,6 +14,7 @@ import {
   conformingShare,
   describeSample,
   isUnrelated,
+  qualityOf,
   verify,
   type Inferred,
   type SampleCheck,
@@ -136,21 +138,29 @@ function describesHappyPath(diagram: Diagram, { sample, lines }: Inferred, { tra
 /** Structure decides where the sample has it. Words also find relayed messages and nested keys, so they win if they do better. */
 export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): Inferred {
   const byStructure = inferFromStructure(diagram, sample, searchWidth);
+  const isSettled = byStructure?.sample.outcome === 'conforms' && byStructure.open.length === 0;
+  const hasExchanges = sample.trace.events.some(({ event }) => event.span?.isExchange === true);
+  const flow = isSettled && !hasExchanges ? null : inferFlow(diagram, sample);
+  if (
+    flow !== null &&
+    (byStructure === null ||
+      qualityOf(flow) > qualityOf(byStructure) ||
+      (hasExchanges && qualityOf(flow) === qualityOf(byStructure)))
+  )
+    return flow;
   if (byStructure !== null && sample.hasSpans) return byStructure;
-  if (sample.hasStructure && byStructure?.sample.outcome === 'conforms' && byStructure.open.length === 0)
-    return byStructure;
+  if (sample.hasStructure && isSettled) return byStructure;
   const byWords = inferFromWords(diagram, sample);
   if (byStructure === null) return byWords;
-  const quality = (one: Inferred): number => one.matched.size * (1 + conformingShare(one));
   if (!sample.hasStructure)
-    return conformingShare(byStructure) === 1 && quality(byStructure) > quality(byWords) ? byStructure : byWords;
+    return conformingShare(byStructure) === 1 && qualityOf(byStructure) > qualityOf(byWords) ? byStructure : byWords;
   const hasTraceIds = sample.trace.events.every(({ event }) => event.traceId !== undefined);
   const needsRelay = byWords.contract.messages.some(({ match }) => match.via !== undefined);
   // If no run conforms, the diagram may span several call trees, and positions in one tree are weak evidence.
   const isBetter =
     byStructure.sample.conforming === 0
-      ? quality(byWords) >= quality(byStructure)
-      : quality(byWords) > quality(byStructure);
+      ? qualityOf(byWords) >= qualityOf(byStructure)
+      : qualityOf(byWords) > qualityOf(byStructure);
   return (needsRelay || !hasTraceIds) && isBetter ? byWords : byStructure;
 }
 

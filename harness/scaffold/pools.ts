@@ -1,6 +1,7 @@
 import { foldName, type Contract } from '../contract/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { classesOf, type EventClass } from './event-classes.ts';
+import { fanOutTargets } from './fan-out.ts';
 import { likenessOfNames } from './participants.ts';
 
 /** Traced names that are one drawn participant (`worker-1`, `worker-2`), by the first of them, which speaks for all. */
@@ -14,7 +15,8 @@ const ALIKE = 0.5;
  * The names that a binding lists for one participant; and names that differ in a number or an id alone, where nothing is drawn for
  * one of them by itself and they exchange messages of one form.
  */
-export function poolsOf({ lifelines }: Contract, trace: Trace): Pools {
+export function poolsOf(contract: Contract, trace: Trace): Pools {
+  const { lifelines } = contract;
   const names = namesIn(trace);
   const drawn = lifelines.map(({ traced }) => new Set(traced.map(({ name }) => foldName(name))));
   const drawnFor = (name: string): number => drawn.filter((own) => own.has(foldName(name))).length;
@@ -33,7 +35,9 @@ export function poolsOf({ lifelines }: Contract, trace: Trace): Pools {
     lifelines.filter(({ label }) => likenessOfNames(label, stem) >= ALIKE).length < 2;
   const alike = [...byStem].flatMap(([stem, own]) => (own.length > 1 && isDrawnOnce(stem) ? [own] : []));
   const classes = alike.length === 0 ? [] : classesOf(trace);
-  const pools = [...listed, ...alike.filter((own) => doTheSame(own, classes))].filter((own) => own.length > 1);
+  const replicas = [...listed, ...alike.filter((own) => doTheSame(own, classes))].filter((own) => own.length > 1);
+  const targets = fanOutTargets(contract, trace).filter((name) => !replicas.flat().includes(name));
+  const pools = targets.length > 1 ? [...replicas, targets] : replicas;
   return new Map(pools.flatMap((own) => (own[0] === undefined ? [] : [[own[0], own] as const])));
 }
 

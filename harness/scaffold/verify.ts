@@ -75,6 +75,9 @@ export function verify(contract: Contract, trace: Trace): Verified {
 
 export const conformingShare = ({ sample }: Verified): number => sample.conforming / Math.max(1, sample.instances);
 
+/** Compares two inferred bindings: the matched arrows count double if every run conforms. */
+export const qualityOf = (one: Verified): number => one.matched.size * (1 + conformingShare(one));
+
 /** Neither the words nor the shape fit, so the sample probably shows another flow. */
 export const isUnrelated = ({ isShapeOnly, sample, open, matched }: Inferred): boolean =>
   isShapeOnly === true && sample.conforming === 0 && open.length * 3 > matched.size;

@@ -1,6 +1,6 @@
 import { customRanges, isCustomSecretName } from './custom.ts';
 import { createMasker, MASK } from './mask-text.ts';
-import { isSecretName, looksGenerated } from './patterns.ts';
+import { isHashed, isSecretName, looksGenerated } from './patterns.ts';
 import { maskPayload, maskQuotedSql, maskSpanLabels } from './payloads.ts';
 
 /** Fields whose keys are names chosen by the traced system. */
@@ -32,7 +32,10 @@ export function maskData<T>(data: T): T {
     if (isRecord(span) && isRecord(attributes)) copy['span'] = maskSpanLabels(span, attributes);
     for (const name of Object.keys(copy))
       if (hasNames)
-        copy[name] = isSecret(name) ? MASK : maskValue(maskPayload(name, value), NAMED_VALUES.has(name), mask);
+        copy[name] =
+          isSecret(name) && !isHashed(value[name])
+            ? MASK
+            : maskValue(maskPayload(name, value), NAMED_VALUES.has(name), mask);
       else copy[name] = maskValue(copy[name], NAMED_VALUES.has(name), STRUCTURE.has(name) ? maskCredentials : mask);
     return copy;
   };
@@ -49,7 +52,7 @@ function secretValuesIn(data: unknown, isSecret: (name: string) => boolean): Rea
       if (!hasNames || !isSecret(name)) visit(value[name], NAMED_VALUES.has(name));
       else
         for (const item of [value[name]].flat())
-          if (typeof item === 'string' && looksGenerated(item)) secrets.add(item);
+          if (typeof item === 'string' && looksGenerated(item) && !isHashed(item)) secrets.add(item);
     }
   };
   visit(data, false);

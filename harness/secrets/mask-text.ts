@@ -1,5 +1,5 @@
 import { customRanges } from './custom.ts';
-import { isPlaceholder, SECRET_PATTERNS } from './patterns.ts';
+import { isHashed, isPlaceholder, SECRET_PATTERNS } from './patterns.ts';
 
 /** The text that replaces a secret. */
 export const MASK = '•••';
@@ -67,7 +67,7 @@ function patternRanges(text: string): Range[] {
     for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
       const { name = '', value = '' } = match.groups ?? {};
       const range = match.indices?.groups?.['value'];
-      if (range === undefined || accepts?.(name, value) === false || isPlaceholder(value)) continue;
+      if (range === undefined || accepts?.(name, value) === false || isPlaceholder(value) || isHashed(value)) continue;
       ranges.push(range);
       pattern.lastIndex = Math.max(pattern.lastIndex, range[1]);
     }

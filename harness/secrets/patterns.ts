@@ -12,6 +12,10 @@ export const isSecretName = (name: string): boolean => SECRET_NAME.test(name) &&
 export const looksGenerated = (value: string): boolean =>
   value.length >= 20 || (value.length >= 5 && /\d/.test(value) && /[a-z]/i.test(value));
 
+/** Whether a value is the hash that replaced a credential of an HTTP exchange. It is safe to show, and names a run. */
+export const isHashed = (value: unknown): boolean =>
+  typeof value === 'string' && /^(?:\w+ )?hashed-[\da-f]{20}(?: #\d+)?$/.test(value);
+
 /** `{token}`, `<token>`, `${TOKEN}`, `$1`, `:token`, `*`, `?` and `...` stand for a value and reveal nothing. */
 export const isPlaceholder = (value: string): boolean =>
   value.length <= 100 &&

@@ -4,11 +4,12 @@ import type { TraceEvent } from '../../trace/index.ts';
 import type { ScopedEvent } from '../matching/matcher.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import { isBareAddress, isUnreachable } from './participants.ts';
+import { isFromBrowser, isRedirect } from './http-clients.ts';
 
 /** Equal for fitted events that `planCheck` cannot tell apart. Names count only as far as the diagram uses them. */
 export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
   const { kind, from, to, point = '', parent, traceId, span } = event;
-  if (kind === 'reply') return `${span === undefined}`;
+  if (kind === 'reply') return span !== undefined && isRedirect(event) ? `redirect ${from}` : `${span === undefined}`;
   const nameOf = (name: string): string => (arrows.lifelinesNamed(name).length > 0 ? name : '?');
   const known = (name: string): string | null => (nameOf(name) === name ? name : null);
   const messages = arrows
@@ -18,7 +19,16 @@ export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
   if (span === undefined) return key;
   const aliases = [span.sender, span.receiver].map((end) => end.aliases?.map(nameOf).join() ?? '-');
   const address = span.receiver.aliases !== undefined && [isBareAddress(event), isUnreachable(event)].join();
-  return `${key} ${address} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
+  const exchange = span.isExchange === true ? `exchange ${isFromBrowser(event)} ${messages.length > 0 ? to : ''}` : '';
+  // A request that follows a redirect may match an arrow from another sender.
+  const others =
+    parent === undefined && known(from) !== null
+      ? arrows
+          .matching(event, null, known(to))
+          .map(({ index }) => index)
+          .join()
+      : '';
+  return `${key} ${address} ${exchange} ${others} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
 }
 
 /** What matching reads of a span event besides the fields of the trace format. */

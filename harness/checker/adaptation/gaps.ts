@@ -36,8 +36,10 @@ function gapOf(
   // A client may send a `traceparent` header without exporting its own span.
   const isFromOutside =
     plan.shape !== 'trace' &&
-    entry?.event === event &&
-    messages.some(({ from, index }) => plan.entries.has(index) && !isInstrumented(from));
+    (entry?.event === event || plan.joining !== undefined) &&
+    messages.some(
+      ({ from, index }) => (plan.entries.has(index) || plan.joining !== undefined) && !isInstrumented(from),
+    );
   if (gap === 'missing-parent' && !isFromOutside)
     return {
       key: `the trace is incomplete: a span of ${sender.aliases === undefined ? event.from : event.to} has a missing parent`,

@@ -3,6 +3,7 @@ import { conventionOf } from '../../conventions/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import { doubtOf } from './omitted-parts.ts';
+import { isFromBrowser } from './http-clients.ts';
 import { presenceOf, type Presence } from './participants.ts';
 import { resolveEnds } from './stream-ends.ts';
 
@@ -26,6 +27,9 @@ export interface Observations extends Presence {
   readonly brokers: ReadonlySet<number | null>;
   /** Lifelines that received a request from outside. */
   readonly entered: ReadonlySet<number | null>;
+  /** Whether all events are HTTP exchanges, and whether a browser made all of those. */
+  readonly hasOnlyExchanges: boolean;
+  readonly hasOnlyBrowsers: boolean;
   /** Whether every matching event has a trace ID, or a parent to inherit one from. */
   readonly hasTraceIds: boolean;
   /** Why requests that match no arrow might have matched one, had they been recorded in full. */
@@ -50,6 +54,8 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     streamed: set(),
     brokers: set(),
     entered: set(),
+    hasOnlyExchanges: true,
+    hasOnlyBrowsers: true,
     hasTraceIds: true,
     doubts: new Set<string>(),
   };
@@ -57,6 +63,8 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     const { span, kind, parent, traceId } = event;
     if (kind === 'reply') continue;
     const { from, to } = span === undefined ? event : resolveEnds(index, presence, event, span);
+    found.hasOnlyExchanges &&= span?.isExchange === true;
+    found.hasOnlyBrowsers &&= found.hasOnlyExchanges && (kind !== 'call' || isFromBrowser(event));
     const isMessaging = conventionOf(span).peer === 'broker' && event.point !== 'both';
     const isDelivery = isMessaging && event.point === 'receive';
     const origin =

@@ -3,6 +3,8 @@ import type { ContractMessage } from '../../contract/index.ts';
 import { conventionOf, grpcStatusOf } from '../../conventions/index.ts';
 import type { SourcedEvent, SpanEnd, SpanFacts, TraceEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
+import { isFromBrowser, isRedirect } from './http-clients.ts';
+import { guessServers } from './unnamed-servers.ts';
 
 /** How the lifelines appear in the spans. */
 export interface Presence {
@@ -10,6 +12,13 @@ export interface Presence {
   readonly instrumented: ReadonlySet<number | null>;
   /** Lifelines that another participant's spans name as their peer. */
   readonly named: ReadonlySet<number | null>;
+  /** Lifelines that recorded a request to them, and those that answered one with a redirect. */
+  readonly servers: ReadonlySet<number | null>;
+  readonly redirecting: ReadonlySet<number | null>;
+  /** The lifelines that servers with other names were assumed to be. */
+  readonly guessedServers: ReadonlyMap<string, number>;
+  /** Some events come from HTTP exchanges, which have headers and bodies but may not name their caller. */
+  readonly hasExchanges: boolean;
 }
 
 /** The traced names of an event's participants. */
@@ -23,19 +32,30 @@ export interface Resolved {
 /** Collects the presence of each lifeline. */
 export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): Presence {
   const [instrumented, named] = [new Set<number>(), new Set<number>()];
+  const guessedServers = guessServers(index, events);
+  const nameOf = (name: string): string => tracedName(index, guessedServers.get(name)) ?? name;
   const add = (name: string, { aliases }: SpanEnd): void => {
     const known = aliases === undefined ? name : [name, ...aliases].find((one) => index.lifelinesNamed(one).length > 0);
     for (const lifeline of index.lifelinesNamed(known ?? name))
       (aliases === undefined ? instrumented : named).add(lifeline);
   };
+  const [servers, redirecting] = [new Set<number>(), new Set<number>()];
+  let hasExchanges = false;
   for (const { event } of events) {
-    if (event.span === undefined || event.kind === 'reply') continue;
-    add(event.from, event.span.sender);
+    if (event.span === undefined) continue;
+    if (event.kind === 'reply') {
+      if (isRedirect(event)) for (const lifeline of index.lifelinesNamed(nameOf(event.from))) redirecting.add(lifeline);
+      continue;
+    }
+    hasExchanges ||= event.span.isExchange === true;
+    if (event.kind === 'call' && event.span.receiver.aliases === undefined)
+      for (const lifeline of index.lifelinesNamed(nameOf(event.to))) servers.add(lifeline);
+    add(nameOf(event.from), event.span.sender);
     // The span of a tool or an agent is its own record of the call.
-    if (conventionOf(event.span).peer !== 'component') add(event.to, event.span.receiver);
+    if (conventionOf(event.span).peer !== 'component') add(nameOf(event.to), event.span.receiver);
     else for (const lifeline of index.lifelinesNamed(event.to)) instrumented.add(lifeline);
   }
-  return { instrumented, named };
+  return { instrumented, named, servers, redirecting, guessedServers, hasExchanges };
 }
 
 /** Resolves the participants of a non-reply event: by name, then by alias, then by the arrow that it matches. */
@@ -50,9 +70,10 @@ export function resolveParticipants(
   const nameOf = (name: string, { aliases }: SpanEnd): string | undefined =>
     index.lifelinesNamed(name).length > 0
       ? name
-      : aliases?.find((alias) =>
+      : (tracedName(index, presence.guessedServers.get(name)) ??
+        aliases?.find((alias) =>
           index.lifelinesNamed(alias).some((one) => isService || !presence.instrumented.has(one)),
-        );
+        ));
   const from = nameOf(event.from, span.sender);
   const to = preferMapped(index, event, from, nameOf(event.to, span.receiver));
   if (from !== undefined && to === undefined && span.receiver.aliases !== undefined && peerNaming !== 'exact') {
@@ -64,7 +85,11 @@ export function resolveParticipants(
     const assumed = unknown.length > 0 || !isAnonymous ? unknown : others;
     return { from, to: tracedName(index, assumed[0]) ?? event.to, assumed };
   }
-  if (from !== undefined || to === undefined) return { from: from ?? event.from, to: to ?? event.to };
+  if (to === undefined) return { from: from ?? event.from, to: event.to };
+  if (from !== undefined) {
+    const isUndrawn = presence.redirecting.size > 0 && index.matching(event, from, to).length === 0;
+    return { from: (isUndrawn ? tracedName(index, redirectorOf(index, presence, event, to)) : undefined) ?? from, to };
+  }
   if (peer === 'broker' && span.sender.aliases !== undefined) {
     const assumed = endsOf(index.matching(event, null, to), 'from').filter(
       (one) => isUnknown(index, presence, one) && !isMapped(index, one),
@@ -119,17 +144,29 @@ function mayBe(index: ArrowIndex, lifeline: number, event: TraceEvent): boolean 
 }
 
 /** The caller of a root request is the lifeline without spans that sends it in the diagram. */
-function callerOf(index: ArrowIndex, { instrumented }: Presence, event: TraceEvent, to: string): number | undefined {
+function callerOf(index: ArrowIndex, presence: Presence, event: TraceEvent, to: string): number | undefined {
+  const { instrumented } = presence;
   const senders = endsOf(index.matching(event, null, to), 'from');
-  const caller = senders.find((one) => !instrumented.has(one));
+  const caller = senders.find((one) => !instrumented.has(one)) ?? redirectorOf(index, presence, event, to);
   if (caller !== undefined) return caller;
-  if (event.span?.gap === 'missing-parent' && senders.length > 0) return senders[0];
+  const mayBeServer = event.span?.gap === 'missing-parent' || (isFromUnknownCaller(event) && !isFromBrowser(event));
+  if (mayBeServer && senders.length > 0) return senders[0];
   // An unmatched request is attributed to the initiator, so that it is listed as unmatched traffic.
   const first = index.messages.find((message) => instrumented.has(message.to));
   return first === undefined || instrumented.has(first.from) || !index.lifelinesNamed(to).includes(first.to ?? -1)
     ? undefined
     : (first.from ?? undefined);
 }
+
+/** The server whose redirect the request may follow, if an arrow from it matches. `browser.ts` confirms that in each run. */
+function redirectorOf(index: ArrowIndex, { redirecting }: Presence, event: TraceEvent, to: string): number | undefined {
+  if (redirecting.size === 0 || event.parent !== undefined || event.span?.protocol !== 'http') return undefined;
+  const arrows = index.matching(event, null, to).filter((one) => hasContent(one) && one.from !== one.to);
+  return endsOf(arrows, 'from').find((one) => redirecting.has(one));
+}
+
+const isFromUnknownCaller = ({ span }: TraceEvent): boolean =>
+  span?.isExchange === true && span.sender.aliases !== undefined;
 
 const isUnknown = ({ contract }: ArrowIndex, { instrumented, named }: Presence, lifeline: number): boolean =>
   !instrumented.has(lifeline) && !named.has(lifeline) && contract.lifelines[lifeline]?.isActor !== true;

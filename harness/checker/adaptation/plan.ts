@@ -1,15 +1,17 @@
 /** Makes the decisions that depend on an entire trace: what an instance is, and which arrows are observable. */
-import { holdsConcurrent, type Contract, type ContractMessage } from '../../contract/index.ts';
-import type { Trace } from '../../trace/index.ts';
+import { capturesOf, holdsConcurrent, type Contract, type ContractMessage } from '../../contract/index.ts';
+import type { Trace, TraceEvent } from '../../trace/index.ts';
 import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { maxOccurrences } from '../matching/reply-limits.ts';
+import { statusFits } from '../matching/status.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import type { Drawing } from './fitting/drawing.ts';
 import { drawingOf, fitEvents } from './fitting/passes.ts';
 import { observe, type Observations } from './observations.ts';
 import type { Presence } from './participants.ts';
 import { removeMessages } from './remove-messages.ts';
+import type { RunAssignment } from './runs.ts';
 import { findSolidReplies, withSolidReplies } from './solid-replies.ts';
 import { findStreamedReplies, withStreamedReplies } from './streams.ts';
 import { declaredUnobservable, unobservableInSpans, type Unobservable } from './unobservable.ts';
@@ -24,6 +26,10 @@ export interface CheckPlan {
   readonly byTrace: boolean;
   /** `tree`: one request and its effects. `trace`: several requests in one trace. `flow`: anything else. */
   readonly shape: 'tree' | 'trace' | 'flow';
+  /** Set if the traces of a flow are joined into runs by the values that they echo. */
+  readonly joining?: Joining | undefined;
+  /** The runs of the entire recording, if the events are checked a part at a time. */
+  readonly runs?: RunAssignment;
   /** The initiator's requests. */
   readonly entries: ReadonlySet<number>;
   /** Null unless the events were made from spans. */
@@ -36,6 +42,12 @@ export interface CheckPlan {
   /** Why a request that was not recorded in full may belong to any instance. */
   readonly doubt?: string | undefined;
   readonly losses: readonly string[];
+}
+
+/** The `names` of the values that may join, if the binding limits them, and the `placeholder` that would have been the key. */
+interface Joining {
+  readonly names: ReadonlySet<string> | undefined;
+  readonly placeholder: string | undefined;
 }
 
 type PlannedTrace = Pick<Trace, 'events' | 'unobservable' | 'losses'>;
@@ -64,8 +76,10 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
   const contract = withStreamedReplies(withSolidReplies(observable, solidReplies), streamed);
   const shape = seen?.hasTraceIds === true ? shapeOf(contract, seen, hasSpans) : 'flow';
   const isKeyedByTrace = shape !== 'flow' && !hasDeclaredKey;
+  const joining = shape === 'flow' && spans !== null && !hasDeclaredKey ? joiningOf(contract, spans) : undefined;
   return {
-    contract: isKeyedByTrace ? withoutKey(contract) : contract,
+    contract: isKeyedByTrace || joining !== undefined ? withoutKey(contract) : contract,
+    joining,
     drawing: drawingOf(original),
     byTrace: isKeyedByTrace && contract.exclusive !== true && contract.standing.length === 0,
     shape,
@@ -77,6 +91,14 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
     doubt: shape === 'tree' ? undefined : [...(spans?.doubts ?? [])].sort()[0],
     losses,
   };
+}
+
+/** Spans rarely have more than the path, so a placeholder in a path or label stays their key. */
+function joiningOf(contract: Contract, { hasExchanges }: Observations): Joining | undefined {
+  const { key, join, exclusive, standing, messages } = contract;
+  const hasKey = messages.some(({ match }) => capturesOf(match).some((name) => key.includes(name)));
+  if (exclusive === true || standing.length > 0 || (hasKey && !hasExchanges)) return undefined;
+  return { names: join && new Set(join.map((name) => name.toLowerCase())), placeholder: key.at(-1) };
 }
 
 const requestsOf = (contract: Contract): ContractMessage[] =>
@@ -97,11 +119,18 @@ const entriesOf = perContract((contract): ReadonlySet<number> => {
   );
 });
 
-function shapeOf(contract: Contract, { roots, orphans, caused }: Observations, hasSpans: boolean): CheckPlan['shape'] {
+function shapeOf(contract: Contract, seen: Observations, hasSpans: boolean): CheckPlan['shape'] {
+  const { roots, orphans, caused, hasExchanges, redirecting } = seen;
   const entries = entriesOf(contract);
   const requests = requestsOf(contract);
-  const startsOwnTrace = ({ index, match: { inside } }: ContractMessage): boolean =>
-    roots.has(index) && !caused.has(index) && (inside.kind !== 'caller' || inside.call === null);
+  const startsOwnTrace = ({ index, from, match: { inside } }: ContractMessage): boolean =>
+    !caused.has(index) &&
+    // A proxy or a HAR file does not link a nested call to its cause.
+    (hasExchanges
+      ? roots.has(index) || orphans.has(index)
+      : roots.has(index) && (inside.kind !== 'caller' || inside.call === null || redirecting.has(from)));
+  if (hasSpans && contract.instance === undefined && contract.join !== undefined) return 'flow';
+  if (hasExchanges && contract.instance === undefined && endsAfterRedirect(contract, seen)) return 'flow';
   const loops = enclosingLoops(contract.term);
   const hasOneEntry =
     maxOccurrences(contract.term, entries) === 1 &&
@@ -117,6 +146,21 @@ function shapeOf(contract: Contract, { roots, orphans, caused }: Observations, h
   return hasSpans && !requests.some((one) => startsOwnTrace(one) || (entries.has(one.index) && orphans.has(one.index)))
     ? 'trace'
     : 'flow';
+}
+
+/** Whether a server that redirects has only drawn replies that cannot be a redirect, so that the flow goes on after it. */
+function endsAfterRedirect(contract: Contract, { redirecting }: Observations): boolean {
+  const entries = entriesOf(contract);
+  const replies = contract.messages.filter(({ replyOf = -1, from }) => entries.has(replyOf) && redirecting.has(from));
+  const redirects = [301, 302, 303, 307, 308].map((status): TraceEvent => ({
+    seq: 0,
+    from: '',
+    to: '',
+    kind: 'reply',
+    label: '',
+    status,
+  }));
+  return replies.length > 0 && replies.every(({ match }) => !redirects.some((reply) => statusFits(match, reply)));
 }
 
 const withoutKey = perContract((contract): Contract => {

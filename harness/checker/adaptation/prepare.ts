@@ -4,6 +4,7 @@ import { groupBy } from '../base/group-by.ts';
 import { Warnings } from '../summary/counted.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
+import { fitBrowser } from './browser.ts';
 import { withDomainsIfNeeded } from './clock-domains.ts';
 import { applyExplicitEntries } from './explicit-entries.ts';
 import { fitEvents } from './fitting/passes.ts';
@@ -13,6 +14,7 @@ import type { Presence } from './participants.ts';
 import type { CheckPlan } from './plan.ts';
 import { draftsOf } from './rename.ts';
 import { markRetriedWrites } from './retried-writes.ts';
+import { groupByRun, isUnjoined, noteLostValues, type RunDrafts } from './runs.ts';
 import { scopeSpans, scopeTraces } from './scope.ts';
 import { delayStreamReplies, excludeStreamHeaders } from './streams.ts';
 import { resequence } from './tie-order.ts';
@@ -27,7 +29,8 @@ export interface Prepared extends Batch {
 /** Renames, scopes and orders events. They must include every event of each of their trace IDs. */
 export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[], statesMax?: number): Prepared {
   const batch: Batch = { plan, statesMax, warnings: new Warnings(), gaps: new Map() };
-  if (plan.spans !== null) return { events: prepareSpans(batch, plan.spans, events), ...batch };
+  if (plan.spans !== null)
+    return { events: (plan.joining === undefined ? prepareSpans : prepareRuns)(batch, plan.spans, events), ...batch };
   if (plan.shape === 'flow') return { events, ...batch };
   const traced = inheritTraceIds(events);
   return { ...batch, events: plan.shape === 'tree' ? scopeTraces(batch, traced) : traced };
@@ -39,16 +42,9 @@ function prepareSpans(batch: Batch, presence: Presence, events: readonly Sourced
   const prepared = [...groupBy(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
     const fitted = fitEvents(drawing, trace);
     const drafts = draftsOf(arrowIndexOf(contract), presence, fitted);
-    scopeSpans(batch, drafts);
-    applyExplicitEntries(batch, presence, drafts);
-    markOmissions(contract, drafts, batch.warnings);
-    if (drafts.every(({ entry }) => entry === undefined)) return drafts;
-    excludeStreamHeaders(batch, drafts);
+    if (!inspect(batch, presence, drafts)) return drafts;
     if (!isAcrossTraces) markUntimedMessages(drafts);
-    findGaps(batch, drafts);
-    markRetriedWrites(batch, drafts);
-    const isDelayed = delayStreamReplies(drafts);
-    const isChanged = adjustTimes(batch, drafts) || isDelayed || fitted.some(({ original }) => original !== undefined);
+    const isChanged = correctTimes(batch, drafts) || fitted.some(({ original }) => original !== undefined);
     return isAcrossTraces ? drafts : withDomainsIfNeeded(batch, isChanged ? resequence(batch, drafts) : drafts);
   });
   if (!isAcrossTraces) return prepared;
@@ -57,6 +53,64 @@ function prepareSpans(batch: Batch, presence: Presence, events: readonly Sourced
   // Without a key, trace IDs would split the flow into its requests.
   if (shape === 'flow' && contract.key.length === 0) for (const { event } of merged) delete event.traceId;
   return merged;
+}
+
+/** Scopes the drafts of one trace or run, and notes their gaps and retries. Returns whether any of them is in scope. */
+function inspect(batch: Batch, presence: Presence, drafts: readonly Draft[]): boolean {
+  scopeSpans(batch, drafts);
+  applyExplicitEntries(batch, presence, drafts);
+  markOmissions(batch.plan.contract, drafts, batch.warnings);
+  if (drafts.every(({ entry }) => entry === undefined)) return false;
+  excludeStreamHeaders(batch, drafts);
+  findGaps(batch, drafts);
+  markRetriedWrites(batch, drafts);
+  return true;
+}
+
+/** Returns whether the drafts must be sequenced again. */
+function correctTimes(batch: Batch, drafts: readonly Draft[]): boolean {
+  const isDelayed = delayStreamReplies(drafts);
+  return adjustTimes(batch, drafts) || isDelayed;
+}
+
+/** The drafts of each trace. */
+export function draftsByTrace(plan: CheckPlan, presence: Presence, events: readonly SourcedEvent[]): Draft[][] {
+  return [...groupBy(events, ({ event }) => event.traceId).values()].map((trace) =>
+    draftsOf(arrowIndexOf(plan.contract), presence, fitEvents(plan.drawing, trace)),
+  );
+}
+
+/** Checks each run like one trace. Runs share no events, so each is sequenced on its own. */
+function prepareRuns(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
+  const { runs, others } = groupByRun(batch, draftsByTrace(batch.plan, presence, events));
+  noteLostValues(batch, runs);
+  for (const drafts of others) inspect(batch, presence, drafts);
+  let seq = 1;
+  const renumbered = (drafts: readonly Draft[]): readonly Draft[] => {
+    const shift = seq - (drafts[0]?.event.seq ?? 0);
+    for (const { event } of drafts) {
+      event.seq += shift;
+      if (event.receivedSeq !== undefined) event.receivedSeq += shift;
+      seq = Math.max(seq, (event.receivedSeq ?? 0) + 1, event.seq + 1);
+    }
+    return drafts;
+  };
+  return [...runs.map((run) => prepareRun(batch, presence, run)), ...others].flatMap(renumbered);
+}
+
+function prepareRun(batch: Batch, presence: Presence, { name, traces }: RunDrafts): readonly Draft[] {
+  const drafts = fitBrowser(batch, traces.flat());
+  if (!isUnjoined(name)) for (const { event } of drafts) event.traceId = name ?? '';
+  for (const part of groupBy(drafts, ({ event }) => event.traceId).values())
+    if (inspect(batch, presence, part)) correctTimes(batch, part);
+  const ordered = withDomainsIfNeeded(batch, resequence(batch, drafts));
+  for (const { event } of ordered) {
+    const gap = batch.gaps.get(event.traceId);
+    if (gap !== undefined && !batch.gaps.has(name)) batch.gaps.set(name, gap);
+    if (name === undefined) delete event.traceId;
+    else event.traceId = name;
+  }
+  return ordered;
 }
 
 /** An event without a trace ID belongs to the trace of its call or parent. */

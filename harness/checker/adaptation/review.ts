@@ -17,10 +17,11 @@ import { codeSitesOf } from './code-sites.ts';
 import { borrowedTimesText } from './gaps.ts';
 import { noteExceptions, reviewResponses } from './outcome-review.ts';
 import type { Prepared } from './prepare.ts';
+import { isUnjoined } from './runs.ts';
 import { findUnawaited, type Unawaited } from './unawaited.ts';
 
 const NO_KEY =
-  'the diagram spans several traces, and no key connects them (add `parameters` and `instance` to the binding)';
+  'the diagram spans several traces, and no key connects them (record one run at a time, or an ID that its requests share: use a HAR file, --capture, or `parameters` and `instance` in the binding)';
 
 /** Returns the findings with reviewed instances and with `counted` warnings. */
 export function reviewFindings(prepared: Prepared, findings: Findings): Findings {
@@ -125,6 +126,7 @@ function isUncorrelated(
     spans !== null &&
     shape === 'flow' &&
     contract.key.length === 0 &&
+    isUnjoined(events[0]?.sourced.event.traceId) &&
     events.filter(({ messages }) => messages.includes(first)).length > 1
   );
 }
@@ -169,6 +171,13 @@ function warnOfPlan({ plan, warnings }: Prepared): void {
       fix: 'draw them in each branch, after their call',
       isUnchecked: true,
     });
+  for (const [server, lifeline] of plan.spans?.guessedServers ?? []) {
+    const name = contract.lifelines[lifeline]?.label ?? '';
+    const address = server.replace(/:\d{5}$/u, ' with a temporary port');
+    const fix = `to confirm this, add \`participants: { ${JSON.stringify(name)}: ${JSON.stringify(server)} }\` to the binding`;
+    const key = `${name} was assumed to be ${address}, because the labels match`;
+    warnings.add(address === server ? { key, fix, isUnchecked: true } : { key, isUnchecked: false });
+  }
   for (const key of losses) warnings.add({ key, isUnchecked: true });
   const silent = [...unobservable].filter(([, why]) => why.silent !== undefined);
   for (const [reason, messages] of groupBy(silent, ([, why]) => why.reason)) {

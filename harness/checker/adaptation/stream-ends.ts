@@ -7,7 +7,7 @@ import { resolveParticipants, tracedName, type Presence, type Resolved } from '.
 export function resolveEnds(index: ArrowIndex, presence: Presence, event: TraceEvent, span: SpanFacts): Resolved {
   if (span.stream !== 'message' || event.to !== EXTERNAL_CALLER || index.lifelinesNamed(event.to).length > 0)
     return resolveParticipants(index, presence, event, span);
-  const { from } = event;
+  const from = tracedName(index, presence.guessedServers.get(event.from)) ?? event.from;
   const servers = index.lifelinesNamed(from);
   const client = [
     ...index.matching(event, from, null).map(({ to }) => to),

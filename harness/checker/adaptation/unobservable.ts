@@ -67,9 +67,11 @@ function ofRequest(message: ContractMessage, index: ArrowIndex, seen: Observatio
   if (from === null || to === null) return undefined;
   if (from !== to && !seen.instrumented.has(from) && !seen.instrumented.has(to))
     return withoutObserver(message, index, seen);
+  if (seen.hasOnlyBrowsers && isBehindServer(message, index, seen)) return BEHIND_SERVER;
   // A binding entry or a request line states that the arrow is recorded.
   if (index.contract.bound?.includes(drawn) === true || match.template !== undefined) return undefined;
-  if (from === to) return { reason: 'no internal span has this name' };
+  if (from === to) return { reason: seen.hasOnlyExchanges ? ONLY_HTTP : 'no internal span has this name' };
+  if (seen.hasOnlyExchanges && isOutsideRecording(to, index, seen)) return { reason: ONLY_HTTP };
   const text = textOf(index, message);
   if (TRANSACTION_CONTROL.test(text) && !seen.instrumented.has(to) && !seen.brokers.has(to))
     return recordsTransactions(from, index, seen) ? undefined : UNRECORDED_TRANSACTIONS;
@@ -79,6 +81,24 @@ function ofRequest(message: ContractMessage, index: ArrowIndex, seen: Observatio
     return { reason: BROKER_PROTOCOL };
   return isHumanAction(message, index, seen) ? HUMAN_ACTION : undefined;
 }
+
+const ONLY_HTTP = 'only HTTP exchanges were recorded';
+const BEHIND_SERVER: Unobservable = { reason: 'a browser does not see the calls that servers make' };
+
+/** An arrow from a server that is neither to the browser nor a redirect through it. */
+function isBehindServer(message: ContractMessage, index: ArrowIndex, seen: Observations): boolean {
+  const { from, to, match } = message;
+  const isRedirect = seen.redirecting.has(from) && /\bredirect|\b30[12378]\b/iu.test(textOf(index, message));
+  const mayBeReply = match.orReply?.calls?.some((call) => seen.matched.has(call)) === true;
+  return seen.servers.has(from) && from !== to && !isRedirect && !mayBeReply && !isClient(to, index, seen);
+}
+
+/** A participant that neither made nor received a recorded request, such as a database. */
+const isOutsideRecording = (lifeline: number, index: ArrowIndex, seen: Observations): boolean =>
+  !seen.instrumented.has(lifeline) && !seen.named.has(lifeline) && !isClient(lifeline, index, seen);
+
+const isClient = (lifeline: number | null, index: ArrowIndex, seen: Observations): boolean =>
+  !seen.servers.has(lifeline) && index.messages.some((one) => one.from === lifeline && seen.matched.has(one.index));
 
 const TRANSACTION_CONTROL = /^\W*(?:begin|start(?= t)|commit|rollback)(?: (?:transaction|tx|txn))?\W*$/iu;
 const UNRECORDED_TRANSACTIONS: Unobservable = { reason: 'the database driver records no span for it' };
@@ -107,12 +127,13 @@ function isHumanAction({ from, to, match, drawn }: ContractMessage, index: Arrow
 function withoutObserver({ from, to, match }: ContractMessage, index: ArrowIndex, seen: Observations): Unobservable {
   const labelOf = (lifeline: number | null): string => index.contract.lifelines[lifeline ?? -1]?.label ?? '';
   const first = index.messages.findIndex((one) => seen.instrumented.has(one.from) || seen.instrumented.has(one.to));
-  const isClient = (lifeline: number | null): boolean =>
+  const isInFront = (lifeline: number | null): boolean =>
     !seen.brokers.has(lifeline) && index.messages.slice(0, first + 1).some((one) => one.from === lifeline);
   if (match.template === undefined) {
     if (isActor(index, from) || isActor(index, to)) return HUMAN_ACTION;
-    if (isClient(from) || isClient(to)) return { reason: `neither ${labelOf(from)} nor ${labelOf(to)} sent spans` };
+    if (isInFront(from) || isInFront(to)) return { reason: `neither ${labelOf(from)} nor ${labelOf(to)} sent spans` };
   }
-  const silent = (isClient(from) || seen.brokers.has(from) ? to : from) ?? -1;
+  if (seen.hasOnlyExchanges && !isInFront(from)) return { reason: ONLY_HTTP };
+  const silent = (isInFront(from) || seen.brokers.has(from) ? to : from) ?? -1;
   return { reason: `${labelOf(silent)} sent no spans`, silent };
 }

@@ -1,11 +1,13 @@
 import type { Contract } from '../../contract/index.ts';
 import type { EventSource, SourcedEvent } from '../../trace/index.ts';
 import type { CheckPlan } from '../adaptation/plan.ts';
-import { prepareEvents } from '../adaptation/prepare.ts';
+import { draftsByTrace, prepareEvents } from '../adaptation/prepare.ts';
+import { assignRuns, summarize, type RunAssignment } from '../adaptation/runs.ts';
 import { groupBy } from '../base/group-by.ts';
 import { DisjointSets } from '../partition/disjoint-sets.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
+import type { RequestSummary } from '../runs/types.ts';
 import { ContractChecker } from './contract-checker.ts';
 import { matchEvents } from './match-events.ts';
 import { BATCH_EVENTS, PARTITION_EVENTS_MAX, partitionLimitReason, type PartitionOptions } from './options.ts';
@@ -55,10 +57,15 @@ async function checkAgain(
   const onOverflow = (): void => {
     builder.addReason(partitionLimitReason(partitionEventsMax));
   };
-  const batches = checker.plan.byTrace
-    ? source.read()
-    : readGroups(source, await groupTraces(checker.plan, source), partitionEventsMax, onOverflow);
-  for await (const events of rebatch(batches, options))
+  const { plan } = checker;
+  let batches: Batches | undefined;
+  if (plan.joining !== undefined) {
+    const { runs, groups } = await groupRuns(plan, source);
+    checker.plan = { ...plan, runs };
+    batches = readGroups(source, groups, partitionEventsMax, onOverflow);
+  } else if (!plan.byTrace)
+    batches = readGroups(source, await groupTraces(plan, source), partitionEventsMax, onOverflow);
+  for await (const events of rebatch(batches ?? source.read(), options))
     checker.checkBatch({ ...facts, events: events.sort((a, b) => a.event.seq - b.event.seq) }, builder);
   return builder.build();
 }
@@ -108,6 +115,22 @@ async function groupTraces(plan: CheckPlan, source: EventSource): Promise<readon
   }
   if (!isSplittable) for (const trace of relevant) sets.join(relevant[0] ?? trace, trace);
   return Array.from({ length: count }, (_, trace) => sets.rootOf(trace));
+}
+
+/** The runs of a flow, and for each trace the first trace of its run. */
+async function groupRuns(plan: CheckPlan, source: EventSource): Promise<{ runs: RunAssignment; groups: number[] }> {
+  const [traceIds, requests]: [string[], RequestSummary[]] = [[], []];
+  for await (const events of tracesOf(source)) {
+    traceIds.push(events[0]?.event.traceId ?? '');
+    const request = plan.spans && summarize(plan, draftsByTrace(plan, plan.spans, events).flat());
+    if (request !== null) requests.push(request);
+  }
+  const runs = assignRuns(plan, requests);
+  const sets = new DisjointSets();
+  const joinByRun = sets.joinerByValue();
+  for (const [trace, traceId] of traceIds.entries())
+    for (const { index } of runs.get(traceId) ?? []) joinByRun(trace, index);
+  return { runs, groups: traceIds.map((_, trace) => sets.rootOf(trace)) };
 }
 
 /** Yields each group when its last trace has been read. Stops if more than `eventsMax` events are waiting for that. */

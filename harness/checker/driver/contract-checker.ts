@@ -70,8 +70,17 @@ export class ContractChecker {
     if (this.#examples.size === known) return;
     const plan = planFitted(this.#contract, { events: [...this.#examples.values()], unobservable });
     const { contract, byTrace, shape, spans } = plan;
-    const presence = [spans?.instrumented, spans?.named].map((lifelines) => lifelines && [...lifelines].sort());
-    const key = JSON.stringify([contract, byTrace, shape, presence, [...plan.unobservable], plan.doubt]);
+    const sets = spans === null ? [] : [spans.instrumented, spans.named, spans.servers, spans.redirecting];
+    const presence = [...sets.map((lifelines) => [...lifelines].sort()), ...(spans?.guessedServers ?? [])];
+    const key = JSON.stringify([
+      contract,
+      byTrace,
+      shape,
+      presence,
+      spans?.hasExchanges,
+      [...plan.unobservable],
+      plan.doubt,
+    ]);
     if (key !== this.#planKey) [this.plan, this.#planKey, this.#cache] = [plan, key, new VariantCache()];
   }
 

@@ -6,6 +6,7 @@ import {
   type UndrawnWrite,
   type UnmatchedTraffic,
 } from '../../verdict/index.ts';
+import { withJoiningValue } from '../runs/names.ts';
 import { countedText } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import type { Findings } from './findings.ts';
@@ -50,7 +51,7 @@ export function assemble(findings: Findings, { hints = true }: { readonly hints?
     ...(why === undefined ? {} : { reason: why }),
     arrows,
     coverage: coverageOf(contract, arrows, instances, unlisted),
-    instances,
+    instances: instances.map(withJoiningValue),
     ...(left === 0 ? {} : { unlisted: left }),
     key: contract.key,
     counts: { events, taken, outside: events - inside },

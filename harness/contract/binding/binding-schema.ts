@@ -310,6 +310,14 @@ export const BINDING_SCHEMA = {
       description:
         'The parameters that identify an instance, outermost first, or traceId. Default: the last declared parameter.',
     },
+    join: {
+      type: ['string', 'array'],
+      minLength: 1,
+      minItems: 1,
+      items: { type: 'string', minLength: 1 },
+      description:
+        'Joins requests into runs by the values of these query parameters, headers, cookies or body fields, or of a path.',
+    },
     parameters: {
       type: 'object',
       propertyNames: { pattern: PARAMETER_NAME },

@@ -22,6 +22,7 @@ export interface BindingContent {
   readonly within?: Readonly<Record<string, string>>;
   readonly forbid?: Readonly<Record<string, EventBinding>>;
   readonly runs?: 'sequential' | 'once';
+  readonly join?: string | readonly string[];
   readonly entryStatus?: StatusBinding;
   readonly unawaited?: 'warn' | 'violate' | 'allow';
   readonly errors?: 'note' | 'violate';

@@ -21,6 +21,7 @@ import { bridgedArrows } from '../ordering/bridges.ts';
 import { DrawnOrder } from '../ordering/drawn-order.ts';
 import { orderedArrows } from '../ordering/ordered.ts';
 import { overtakenArrows, refuseOvertaking, withOvertaking } from '../ordering/overtaking.ts';
+import { backgroundPolls } from '../ordering/polls.ts';
 import { precedence, unorderedArrows, type Unordered } from '../ordering/unordered.ts';
 import { onOneLine, quoted, suggest } from '../patterns/names.ts';
 import { Parameters } from '../patterns/placeholders.ts';
@@ -136,7 +137,10 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
   const { term } = decisions;
   const overtaken = overtakenArrows(diagram);
   const mayPrecede = precedence(diagram, drawing, overtaken);
-  const unordered = unorderedArrows(content, { addresses, plans, mayPrecede }, findings);
+  const unordered = [
+    ...unorderedArrows(content, { addresses, plans, mayPrecede }, findings),
+    ...backgroundPolls(diagram, drawing.arrows),
+  ];
   const { concurrent } = choices;
   const drawnOrder = new DrawnOrder({ diagram, plans, order, mayPrecede, overtaken, unordered, concurrent });
   if (messages.length === 0 && findings.diagnostics.length === 0)
@@ -480,7 +484,7 @@ function notesOf(
     if (omitted !== null) notes.push({ ...omitted, drawn });
     if (standing !== null) notes.push({ kind: 'standing', drawn, reason: standing });
   }
-  for (const { arrow, others } of unordered)
-    notes.push({ kind: 'unordered', drawn: drawnOf(arrow), others: others.map(drawnOf), reason: UNORDERED_REASON });
+  for (const { arrow, others, reason = UNORDERED_REASON } of unordered)
+    notes.push({ kind: 'unordered', drawn: drawnOf(arrow), others: others.map(drawnOf), reason });
   return notes.sort((one, other) => one.drawn - other.drawn);
 }

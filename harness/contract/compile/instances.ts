@@ -1,4 +1,4 @@
-/** Compiles the binding keys that define an instance: `instance` and `entryStatus`. */
+/** Compiles the binding keys that define an instance: `instance`, `join` and `entryStatus`. */
 import type { Binding, BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
@@ -11,8 +11,15 @@ export function instanceKey(
   binding: Binding | null,
   parameters: Parameters,
   findings: Findings,
-): Pick<Contract, 'key' | 'instance'> {
-  const instance = binding?.content.instance;
+): Pick<Contract, 'key' | 'instance' | 'join'> {
+  const { instance, join } = binding?.content ?? {};
+  if (join !== undefined && instance === undefined) return { key: [], join: [join].flat() };
+  if (join !== undefined)
+    findings.atKey(['join'], {
+      code: 'BND240',
+      message: '`join` and `instance` both say what an instance is',
+      hint: 'remove one of them',
+    });
   if (instance === undefined) {
     const last = binding === null ? parameters.guessedKey : parameters.list.findLast(({ guessed }) => !guessed);
     return { key: last === undefined ? [] : [last.name] };

@@ -61,7 +61,7 @@ const selectorText = ({ name, when }: Selector): string =>
   when === undefined ? clean(name) : `${clean(name)} when ${clean(when)}`;
 
 function instanceLines(contract: Contract): string[] {
-  const { key, parameters, only, closed, closedToWrites, binding, entryStatus } = contract;
+  const { key, join, parameters, only, closed, closedToWrites, binding, entryStatus } = contract;
   const lines = parameters.map(({ name, example, from, guessed }) => {
     const drawn = example === undefined ? '' : `, drawn as ${clean(example)}`;
     const found = from === undefined ? ', captured by a pattern' : `, read from ${clean(from)}`;
@@ -69,7 +69,9 @@ function instanceLines(contract: Contract): string[] {
   });
   const named =
     key.length === 0
-      ? 'no key: one instance per trace ID, or a single instance without trace IDs'
+      ? join === undefined
+        ? 'no key: one instance per trace ID, or a single instance without trace IDs'
+        : `one instance per run, whose requests are joined by ${join.map(clean).join(', ')}`
       : `one instance per ${key.map(clean).join(', ')}`;
   return [
     ...lines,

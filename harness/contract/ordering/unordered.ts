@@ -10,6 +10,8 @@ import { quoted, suggest } from '../patterns/names.ts';
 export interface Unordered {
   readonly arrow: number;
   readonly others: readonly number[];
+  /** Set if the diagram implies it, and not the binding. */
+  readonly reason?: string;
 }
 
 interface DrawnOrder {

@@ -10,7 +10,11 @@ type Components = 'none' | 'similar' | 'tool' | 'all';
 /** The distinct ways to fit the events, the likeliest first. Names alone do not say whether a proxy or a tool is drawn. */
 export function fittingsOf(contract: Contract, all: readonly SourcedEvent[]): (readonly TraceEvent[])[] {
   const words = new Set(contract.drawn.flatMap(({ text }) => text.toUpperCase().split(/[^\w/]+/u)));
-  const events = withoutHousekeeping(all, ({ label }) => words.has(label.toUpperCase()));
+  const events = withoutHousekeeping(
+    all,
+    ({ label, span }) =>
+      [label, ...(span?.labels ?? [])].some((one) => words.has(one.toUpperCase())) || span?.stream === 'message',
+  );
   const hasComponents = events.some(({ event }) => event.span?.component !== undefined);
   const found = new Map<string, readonly TraceEvent[]>();
   for (const hidesProxies of [true, false])
@@ -24,9 +28,20 @@ export function fittingsOf(contract: Contract, all: readonly SourcedEvent[]): (r
           (isChanged ? sequenced(fitted) : fitted).map(({ event }) => event),
         );
     }
-  return [...found.values()].flatMap((fitted) =>
-    fitted.some(isAnyTool) ? [fitted.map(withoutToolName), fitted] : [fitted],
-  );
+  const isGeneral = contract.drawn.some(({ text }) => ANY_OPERATION.test(text));
+  return [...found.values()]
+    .map((fitted) => (isGeneral ? fitted.map(withoutOperationName) : fitted))
+    .flatMap((fitted) => (fitted.some(isAnyTool) ? [fitted.map(withoutToolName), fitted] : [fitted]));
+}
+
+/** `Sends a GraphQL operation` is about every operation, whichever the sample has. */
+const ANY_OPERATION = /\b(?:graphql|the|an?|each) (?:operation|query|request)\W*$/iu;
+
+function withoutOperationName(event: TraceEvent): TraceEvent {
+  const { span, kind, attributes = {} } = event;
+  const [method, path] = [attributes['http.request.method'], attributes['url.path']];
+  if (span?.convention !== 'graphql' || kind !== 'call' || method === undefined || path === undefined) return event;
+  return { ...event, label: `${String(method)} ${String(path)}`, span: { ...span, convention: undefined } };
 }
 
 const ANY_TOOL = 'tool';

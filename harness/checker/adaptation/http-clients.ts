@@ -1,0 +1,11 @@
+/** What an HTTP request or reply says about its client. */
+import type { TraceEvent } from '../../trace/index.ts';
+
+const REDIRECTS: ReadonlySet<number | undefined> = new Set([301, 302, 303, 307, 308]);
+
+/** Whether the reply sends its client to another URL. */
+export const isRedirect = (reply: TraceEvent | undefined): boolean => REDIRECTS.has(reply?.status);
+
+/** Whether a browser made the request. */
+export const isFromBrowser = ({ attributes }: TraceEvent): boolean =>
+  String(attributes?.['user_agent.original'] ?? '').startsWith('Mozilla/');

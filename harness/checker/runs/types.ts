@@ -1,0 +1,32 @@
+/** The input and the result of joining requests into runs. */
+import type { EchoedValue } from './values.ts';
+
+/** What joining needs to know about one trace: a request and its effects. */
+export interface RequestSummary {
+  readonly traceId: string;
+  readonly startMs: number;
+  readonly endMs: number;
+  /** The steps that it performs. Empty if the diagram does not show it. */
+  readonly steps: readonly Step[];
+  readonly values: readonly EchoedValue[];
+  readonly isFailed: boolean;
+}
+
+/** A kind of request in a flow. Steps are compared by identity. */
+export interface Step {
+  /** The positions of its first and last arrow. */
+  readonly first: number;
+  readonly last: number;
+  /** How often one run may have it. */
+  readonly max: number;
+}
+
+/** The requests of one run through a flow. */
+export interface Run {
+  /** In the order of their start. */
+  readonly requests: readonly RequestSummary[];
+  /** The values that joined it, the one with the most requests first. Empty for the requests that joined no run. */
+  readonly joinedBy: readonly EchoedValue[];
+  /** Requests without a joining value that another run, active at the same time, could have made instead. */
+  readonly guessed: readonly RequestSummary[];
+}

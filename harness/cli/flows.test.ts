@@ -1,0 +1,42 @@
+// Flows of several requests: small cases, and recordings that are checked with the unedited output of `bind`.
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { testCases } from '../testing/cases.ts';
+import { captureIo } from '../testing/index.ts';
+import type { RunVerdict } from '../verdict/index.ts';
+import { runProgram } from './index.ts';
+
+testCases(join(import.meta.dirname, 'testdata/flows'));
+
+const RECORDINGS = join(import.meta.dirname, '../exchanges/testdata/flows');
+const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-flows-'));
+afterAll(() => {
+  rmSync(scratch, { recursive: true });
+});
+
+describe.each(readdirSync(RECORDINGS).filter((name) => !name.endsWith('.md')))('%s', (flow) => {
+  const path = (file: string): string => join(RECORDINGS, flow, file);
+  const [diagram, binding] = [path('diagram.mmd'), join(scratch, `${flow}.yaml`)];
+  const recordings = readdirSync(path('.')).filter((file) => /^(?:good|bug)/.test(file));
+
+  beforeAll(async () => {
+    const sample = recordings.find((file) => file.startsWith('good.'))!;
+    await runProgram(captureIo(), ['bind', diagram, '--trace', path(sample), '--out', binding], '0');
+  });
+
+  test('bind maps every arrow, and does not make each trace an instance of a flow', () => {
+    const text = readFileSync(binding, 'utf8');
+    expect(text).not.toMatch(/unobservable|no matching event/);
+    expect(text).toMatch(flow === 'federation' ? /^instance: traceId/m : /^join: \[/m);
+  });
+
+  test.each(recordings)('%s gets its correct result, and the correct runs conform', async (file) => {
+    const io = captureIo();
+    const exit = await runProgram(io, ['check', diagram, '--binding', binding, '--trace', path(file), '--json'], '0');
+    expect(exit).toBe(file.startsWith('good') ? 0 : 1);
+    const { instances } = (JSON.parse(io.printed()) as RunVerdict).specs[0]!;
+    expect(instances.filter(({ outcome }) => outcome === 'conforms').length).toBeGreaterThanOrEqual(exit === 0 ? 5 : 4);
+  });
+});

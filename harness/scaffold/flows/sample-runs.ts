@@ -1,0 +1,147 @@
+/** Divides a sample into runs without a diagram, and lists what happened in each. */
+import {
+  isFromBrowser,
+  isRedirect,
+  isUnsuccessful,
+  joinRuns,
+  valuesOf,
+  type RequestSummary,
+} from '../../checker/index.ts';
+import { EXTERNAL_CALLER, type TraceEvent } from '../../trace/index.ts';
+import type { CallNode, CallTree } from '../structure/call-tree.ts';
+import { cached } from '../structure/occurrences.ts';
+import { isHealthCheck } from '../structure/scoring.ts';
+
+/** A request or one-way message of a run. */
+export interface Item {
+  readonly event: TraceEvent;
+  readonly node: CallNode;
+  readonly reply: TraceEvent | undefined;
+  /** The server whose redirect the request follows. */
+  readonly redirectedBy: string | undefined;
+  /** For a request from an unknown caller, the server that was handling another request of the run. */
+  readonly during: string | undefined;
+}
+
+/** Runs that have the same sequence of requests. */
+export type Variant = readonly (readonly Item[])[];
+
+/** One way to divide the sample. The most frequent variant comes first. */
+export interface Division {
+  readonly variants: readonly Variant[];
+  /** The names of the values that joined the runs. */
+  readonly joinedBy: readonly string[];
+}
+
+type Trace = RequestSummary & { readonly node: CallNode; readonly events: readonly number[] };
+
+/** The plausible divisions. Without a diagram, a repeated request may be a second run or a step of the first. */
+export function divisionsOf(tree: CallTree): Division[] {
+  const traces = tracesOf(tree);
+  const counts = [...countBy(traces.map(({ node }) => node)).values()];
+  const [commonest = 1] = [...countBy(counts)].sort((a, b) => b[1] - a[1] || b[0] - a[0])[0] ?? [];
+  const runCounts = new Set([countByVaryingValues(traces), commonest, counts[0] ?? 1, 1].filter((count) => count > 0));
+  return [...runCounts].map((runCount) => divide(tree, traces, runCount));
+}
+
+function countBy<Key>(keys: readonly Key[]): Map<Key, number> {
+  const counts = new Map<Key, number>();
+  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return counts;
+}
+
+function tracesOf({ events, nodeOf, replies }: CallTree): Trace[] {
+  const byTrace = new Map<string | undefined, number[]>();
+  for (const event of nodeOf.keys()) cached(byTrace, events[event]?.traceId, () => []).push(event);
+  return [...byTrace.values()]
+    .flatMap((own): Trace[] => {
+      const [root = -1] = own;
+      const [node, reply] = [nodeOf.get(root), events[replies.get(root) ?? -1]];
+      if (node === undefined || isHealthCheck(node.text)) return [];
+      const startMs = events[root]?.time ?? 0;
+      const values = own.flatMap((index) => events[index] ?? []).flatMap((event) => valuesOf(event, undefined));
+      const isFailed = reply !== undefined && isUnsuccessful(reply);
+      const endMs = reply?.time ?? startMs;
+      return [{ traceId: String(root), startMs, endMs, steps: [], values, isFailed, node, events: own }];
+    })
+    .sort((one, other) => one.startMs - other.startMs);
+}
+
+/** How many groups the values form, without those that never change. Zero if they form none. */
+function countByVaryingValues(traces: readonly Trace[]): number {
+  const texts = new Map<string, Set<string>>();
+  for (const { name, text } of traces.flatMap(({ values }) => values)) cached(texts, name, () => new Set()).add(text);
+  const step = { first: 0, last: 0, max: Infinity };
+  const varying = traces.map((trace) => ({
+    ...trace,
+    steps: [step],
+    values: trace.values.filter(({ name, isUnique }) => isUnique && (texts.get(name)?.size ?? 0) > 1),
+  }));
+  return joinRuns(varying).filter(({ joinedBy }) => joinedBy.length > 0).length;
+}
+
+function divide(tree: CallTree, traces: readonly Trace[], runCount: number): Division {
+  const steps = new Map(
+    [...countBy(traces.map(({ node }) => node))].map(([node, count], first) => {
+      const max = Math.ceil(count / runCount);
+      // A request that most runs lack, such as a discovery at start-up, is no step.
+      return [node, count * 2 < runCount ? [] : [{ first, last: max > 1 ? Infinity : first, max }]] as const;
+    }),
+  );
+  const byId = new Map(traces.map((trace) => [trace.traceId, { ...trace, steps: steps.get(trace.node) ?? [] }]));
+  const runs = joinRuns([...byId.values()]);
+  const joined = runs.filter(({ joinedBy }) => joinedBy.length > 0);
+  const groups = (joined.length > 0 ? joined : runs).map(({ requests }) =>
+    requests.flatMap(({ traceId }) => byId.get(traceId) ?? []),
+  );
+  const variants = new Map<string, Item[][]>();
+  for (const group of joined.length > 0 ? groups : groups.flatMap(inSequence)) {
+    const items = itemsOf(tree, group);
+    cached(variants, items.map(({ node }) => `${node.to} ${node.text}`).join('\n'), () => []).push(items);
+  }
+  const sizeOf = (variant: Variant): number => variant.length * (variant[0]?.length ?? 0);
+  return {
+    variants: [...variants.values()].sort((one, other) => sizeOf(other) - sizeOf(one)),
+    joinedBy: [...new Set(joined.flatMap(({ joinedBy }) => joinedBy.map(({ name }) => name)))],
+  };
+}
+
+/** Runs without joining values must follow each other. A new one starts when the first step comes once too often. */
+function inSequence(traces: readonly Trace[]): Trace[][] {
+  const drawn = traces.filter(({ steps }) => steps.length > 0);
+  const start = drawn[0]?.steps[0];
+  const runs: Trace[][] = [];
+  let count = 0;
+  for (const trace of drawn) {
+    if (trace.steps[0] === start && count++ % (start?.max ?? 1) === 0) runs.push([]);
+    runs.at(-1)?.push(trace);
+  }
+  return runs;
+}
+
+function itemsOf({ events, nodeOf, replies }: CallTree, traces: readonly Trace[]): Item[] {
+  const items = traces
+    .flatMap((trace) => trace.events)
+    .flatMap((index) => {
+      const [event, node] = [events[index], nodeOf.get(index)];
+      return event && node ? [{ event, node, reply: events[replies.get(index) ?? -1] }] : [];
+    })
+    .sort((one, other) => (one.event.time ?? 0) - (other.event.time ?? 0));
+  const requests = items.filter(({ event }) => event.parent === undefined && event.span?.stream !== 'message');
+  return items.map((item) => {
+    const { event } = item;
+    const earlier = requests.slice(0, Math.max(0, requests.indexOf(item)));
+    const previous = earlier.findLast((one) => clientOf(one.event) === clientOf(event));
+    const isUnknown = event.from === EXTERNAL_CALLER && !isFromBrowser(event);
+    const open = earlier.findLast((one) => one.event.to !== event.to && (one.reply?.time ?? 0) > (event.time ?? 0));
+    return {
+      ...item,
+      redirectedBy: isRedirect(previous?.reply) ? previous?.event.to : undefined,
+      during: isUnknown ? open?.event.to : undefined,
+    };
+  });
+}
+
+/** Tells the clients of a recording apart, as far as their requests do. */
+export const clientOf = ({ from, attributes }: TraceEvent): string =>
+  `${from} ${String(attributes?.['user_agent.original'] ?? '')}`;
