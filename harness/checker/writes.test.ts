@@ -40,7 +40,7 @@ const sql = (text: string, more: SpanAttributes = {}): Node => ({
 const order = (...children: Node[]): Node => served('shop POST /orders', ...children);
 
 /** Each root is a trace. Spans start on whole milliseconds, as in the JavaScript SDK. */
-function traceOf(roots: readonly Node[], stepMs: number): Trace {
+function spansOf(roots: readonly Node[], stepMs: number): Span[] {
   const spans: Span[] = [];
   let [now, count] = [1.7e12, 0];
   const add = ({ kind, attributes, failed, children, ...node }: Node, traceId: string, parent?: Span): void => {
@@ -72,8 +72,10 @@ function traceOf(roots: readonly Node[], stepMs: number): Trace {
         .slice(0, 32),
     );
   });
-  return traceOfSpans(spans);
+  return spans;
 }
+
+const traceOf = (roots: readonly Node[], stepMs: number): Trace => traceOfSpans(spansOf(roots, stepMs));
 
 /** Checks in memory, and asserts that a streamed check agrees. */
 async function verdictOf(diagram: string, binding: string, roots: readonly Node[], stepMs = 5) {
@@ -157,6 +159,16 @@ describe('a retry', () => {
       order(...Array<Node>(count).fill(outside('bank POST /charges 503')), CHARGE);
     const { outcomes } = await verdictOf(DIRECT, 'retry: 2', [failing(1), failing(2), failing(3)], stepMs);
     expect(outcomes).toEqual(['conforms', 'conforms', 'repeated']);
+  });
+
+  test.each([
+    [3, 'conforms'],
+    [100, 'violates'],
+  ])('that starts %s ms before the failed span ends %s', (lateMs, outcome) => {
+    const spans = spansOf([order(outside('bank POST /charges 503'), CHARGE)], 200).map((span) =>
+      span.status === 'error' ? { ...span, endMs: span.endMs + 200 + lateMs } : span,
+    );
+    expect(check(tryCompile(`sequenceDiagram\n${DIRECT}`, 'retry: 1')!, traceOfSpans(spans)).outcome).toBe(outcome);
   });
 
   test('that may have taken effect twice is named', async () => {

@@ -1,3 +1,4 @@
+import type { Lifeline } from '../contract/index.ts';
 import { appendFile } from 'node:fs/promises';
 import { printable, type Diagnostic, type Read } from '../diagnostics/index.ts';
 import { reporters, reportExitCode, withoutWorkflowCommands, type ReportInput } from '../report/index.ts';
@@ -22,7 +23,11 @@ export interface Gate {
   /** A pass becomes inconclusive if something was not checked. */
   readonly sure?: boolean;
   /** Applies the config file's rules. `hasErrors`: some diagrams may have no verdict. */
-  readonly policy?: (verdicts: readonly SpecVerdict[], hasErrors: boolean) => Read<readonly SpecVerdict[]>;
+  readonly policy?: (
+    verdicts: readonly SpecVerdict[],
+    hasErrors: boolean,
+    lifelines?: readonly Lifeline[],
+  ) => Read<readonly SpecVerdict[]>;
   /** The policy needs every instance listed in the verdicts. */
   readonly listAll?: boolean;
 }
@@ -50,10 +55,11 @@ export async function conclude(
   options: SpecOptions & TraceOptions & ReportFiles & Gate,
 ): Promise<number> {
   const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
-  const gated = options.policy?.(verdicts, specErrors.length > 0) ?? { value: verdicts, diagnostics: [] };
+  const lifelines = loaded.specs.flatMap(({ contract }) => contract.lifelines);
+  const gated = options.policy?.(verdicts, specErrors.length > 0, lifelines) ?? { value: verdicts, diagnostics: [] };
   tell(io, gated.diagnostics, sources);
   const run = judgeRun(applySure(gated.value, loaded, options), undefined, options.minCoverage);
-  const errors = [...specErrors, ...otherErrors, ...gated.diagnostics];
+  const errors = [...specErrors, ...otherErrors, ...gated.diagnostics.filter(({ severity }) => severity === 'error')];
   const code = await report(
     io,
     { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources, errors },

@@ -30,9 +30,23 @@ export function resolveAlternatives(spec: SpecVerdict, group: readonly SpecVerdi
     });
   };
   const moved = new Set(spec.instances.filter(belongsElsewhere));
-  const result = moved.size === 0 ? spec : without(spec, moved);
+  const result = moved.size === 0 ? spec : withoutTheirWrites(without(spec, moved), group, moved.size);
   if (result.outcome !== 'vacuous' || group.every(({ outcome }) => outcome === 'vacuous')) return result;
   return { ...result, waiver: { kind: 'unexercised', reason: 'every request followed an alternative diagram' } };
+}
+
+/** Removes the undrawn writes that another diagram draws, if the moved instances account for them. */
+function withoutTheirWrites(spec: SpecVerdict, group: readonly SpecVerdict[], movedCount: number): SpecVerdict {
+  const { undrawnWrites = [], ...rest } = spec;
+  const own = undrawnWrites.filter(({ from, to, label, events }) => {
+    const isAlike = (one: { readonly from: string; readonly to: string }): boolean =>
+      one.from === from && one.to === to;
+    const draws = ({ arrows, undrawnWrites: theirs = [] }: SpecVerdict): boolean =>
+      arrows.some((arrow) => isAlike(arrow) && arrow.events > 0) &&
+      !theirs.some((write) => isAlike(write) && write.label === label);
+    return events > movedCount || !group.some(draws);
+  });
+  return own.length === 0 ? rest : { ...rest, undrawnWrites: own };
 }
 
 /** Unmatched traffic and anonymous runs have no identity that could be found in another verdict. */

@@ -1,3 +1,4 @@
+import { foldName, type Lifeline } from '../contract/index.ts';
 import type { Diagnostic, Read } from '../diagnostics/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
 import { resolveAlternatives } from './alternatives.ts';
@@ -9,6 +10,8 @@ export interface PolicyContext {
   readonly relativePath: (file: string) => string;
   /** Only some of the configured diagrams were checked, so an entry that matches none is not an error. */
   readonly isSubset: boolean;
+  /** The participants of all diagrams, if they are known. */
+  readonly lifelines?: readonly Lifeline[] | undefined;
 }
 
 const LISTED_MAX = 8;
@@ -17,7 +20,7 @@ const LISTED_MAX = 8;
 export function applyPolicy(
   verdicts: readonly SpecVerdict[],
   { config, errorAt }: ConfigFile,
-  { relativePath, isSubset }: PolicyContext,
+  { relativePath, isSubset, lifelines }: PolicyContext,
 ): Read<readonly SpecVerdict[]> {
   const diagnostics: Diagnostic[] = [];
   const diagrams = verdicts.map(({ spec }) => ({ file: relativePath(spec.file), name: spec.name }));
@@ -30,6 +33,17 @@ export function applyPolicy(
     diagnostics.push(errorAt(path, { code: 'CFG105', message: `"${reference}" matches no checked diagram`, hint }));
     return [];
   };
+
+  const drawn = new Set(lifelines?.flatMap(({ id, label }) => [foldName(id), foldName(label)]));
+  for (const name of isSubset || drawn.size === 0 ? [] : Object.keys(config.participants ?? {})) {
+    if (drawn.has(foldName(name))) continue;
+    const problem = {
+      code: 'CFG105',
+      message: `no diagram has a participant "${name}"`,
+      hint: 'correct or remove the entry',
+    };
+    diagnostics.push({ ...errorAt(['participants', name], problem), severity: 'warning' });
+  }
 
   let current = verdicts;
   for (const [position, references] of (config.alternatives ?? []).entries()) {

@@ -423,6 +423,15 @@ describe('every report', () => {
   });
 });
 
+test.each(['text', 'markdown', 'html', 'json'])('%s lists the undrawn writes of a pass, without secrets', (name) => {
+  const first = { source: 'run.ndjson', line: 3 };
+  const write = { from: 'a', to: 'b', kind: 'call', label: 'POST /refunds?api_key=hunter2', events: 2, first } as const;
+  const report = render(name, inputOf([{ ...GREEN, undrawnWrites: [write], undrawnWritesOmitted: 4321 }]));
+  expect(report).toMatch(/POST \/refunds/u);
+  expect(report).toContain('4321');
+  expect(report).not.toContain('hunter2');
+});
+
 describe('text', () => {
   test('a green run is one line a spec and one at the end', () => {
     expect(render('text', inputOf([GREEN]))).toBe(

@@ -1,11 +1,15 @@
 /** Finds the attempts of retried calls among span events, from their times. */
 import type { Contract } from '../../contract/index.ts';
 import { groupBy } from '../base/group-by.ts';
+import { repeatsWithin } from '../matching/arrow-places.ts';
 import { allowsRetries, isRetryable } from '../matching/retries.ts';
 import type { Draft } from './batch.ts';
 
 /** The most failed calls that wait for a retry at once. */
 const WAITING_MAX = 100;
+
+/** A client span may end this much later than the moment when its caller saw the failure. */
+const LATE_END_MAX_MS = 20;
 
 /** For each failed call that was retried, the next attempt. */
 export function nextAttempts(contract: Contract, drafts: readonly Draft[]): ReadonlyMap<Draft, Draft> {
@@ -16,7 +20,6 @@ export function nextAttempts(contract: Contract, drafts: readonly Draft[]): Read
   const calls = drafts.filter(({ event, messages }) => event.kind === 'call' && messages.some(({ retry }) => retry));
   const keyOf = (draft: Draft): string =>
     JSON.stringify([draft.event.traceId, enclosingOf(draft)?.event.id, operationKeyOf(draft)]);
-  const startOf = ({ event }: Draft): number => event.span.sender.tickMs;
   for (const alike of groupBy(calls, keyOf).values()) {
     let waiting: Draft[] = [];
     // With whole milliseconds, several attempts may start at the same time. Those that failed at once came first.
@@ -24,15 +27,49 @@ export function nextAttempts(contract: Contract, drafts: readonly Draft[]): Read
       (one, other) =>
         startOf(one) - startOf(other) ||
         (one.returnedMs ?? 0) - (other.returnedMs ?? 0) ||
-        Number(failed.has(other)) - Number(failed.has(one)),
+        Number(failed.has(other)) - Number(failed.has(one)) ||
+        one.event.span.receiver.tickMs - other.event.span.receiver.tickMs,
     );
     for (const call of sorted) {
-      const earlier = waiting.find(({ returnedMs = Infinity }) => returnedMs <= startOf(call));
+      const earlier =
+        waiting.find((one) => latenessOf(one, call) <= 0) ?? waiting.find((one) => hasEndedLate(contract, one, call));
       if (earlier !== undefined) next.set(earlier, call);
       waiting = [...waiting.filter((one) => one !== earlier), ...(failed.has(call) ? [call] : [])].slice(-WAITING_MAX);
     }
   }
   return next;
+}
+
+const startOf = ({ event }: Draft): number => event.span.sender.tickMs;
+
+const latenessOf = ({ returnedMs = Infinity }: Draft, later: Draft): number => returnedMs - startOf(later);
+
+/**
+ * A caller may retry as soon as it has the status, while the span stays open until the body is read. Where the diagram
+ * allows several such calls, they may be concurrent instead, so the retry must start in the second half of that span.
+ */
+function hasEndedLate(contract: Contract, earlier: Draft, later: Draft): boolean {
+  const [lateMs, arrows] = [latenessOf(earlier, later), later.messages.map(({ index }) => index)];
+  if (lateMs > LATE_END_MAX_MS) return false;
+  const isDrawnOnce = arrows.length === 1 && enclosingOf(later) !== undefined && !repeatsWithin(contract, arrows, []);
+  return isDrawnOnce || lateMs <= startOf(later) - startOf(earlier);
+}
+
+/** Moves the end of each failed attempt back to the start of its retry. Returns whether there is a retry. */
+export function endFailedAttempts(contract: Contract, drafts: readonly Draft[]): boolean {
+  const next = nextAttempts(contract, drafts);
+  for (const { event, cause } of next.size === 0 ? [] : drafts) {
+    const retry = event.kind === 'reply' && cause !== undefined ? next.get(cause) : undefined;
+    if (cause === undefined || retry === undefined || latenessOf(cause, retry) <= 0) continue;
+    const { sender, receiver } = event.span;
+    const tickMs = (cause.returnedMs = startOf(retry));
+    event.span = {
+      ...event.span,
+      receiver: { ...receiver, tickMs },
+      sender: sender.aliases ? { ...sender, tickMs } : sender,
+    };
+  }
+  return next.size > 0;
 }
 
 /** The attempts of each retried call, in order. */

@@ -4,6 +4,7 @@ import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { groupBy } from '../base/group-by.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { messageText } from '../summary/arrow-names.ts';
+import { endFailedAttempts } from './attempts.ts';
 import type { Batch, Draft } from './batch.ts';
 import { matchedEnds, type MatchedEnd } from './matched-ends.ts';
 
@@ -53,7 +54,8 @@ function isPartOf(draft: Draft, call: Draft | undefined): boolean {
 
 /** Corrects the reply times of one trace, and returns whether its events must be sequenced again. */
 export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
-  let isChanged = orderConcurrentArrivals(batch.plan.contract, drafts);
+  const hasRetries = endFailedAttempts(batch.plan.contract, drafts);
+  let isChanged = orderConcurrentArrivals(batch.plan.contract, drafts) || hasRetries;
   for (const ends of groupBy(matchedEnds(drafts), ({ at }) => at.clock).values())
     for (const [index, end] of ends.entries()) {
       const previous = ends[index - 1];

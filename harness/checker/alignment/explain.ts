@@ -13,6 +13,9 @@ const ORDER_KINDS: ReadonlySet<Violation['kind']> = new Set([
   'wrong-participant',
 ]);
 
+/** An alignment sees one merged attempt, so it knows nothing of what a retry repeated. */
+const isAboutOrder = ({ kind, text }: Violation): boolean => ORDER_KINDS.has(kind) && !/ was retried\b/u.test(text);
+
 /**
  * Attaches the alignment, and rewrites the violations from it if it explains lost messages better.
  *
@@ -25,6 +28,8 @@ export function explainByAlignment(
   alignment: Alignment,
   arrows: readonly DrawnArrow[],
 ): InstanceVerdict {
+  // A forbidden event outside any run lacks no arrows.
+  if (verdict.events === 0 && verdict.violations.every(({ kind }) => kind === 'forbidden')) return verdict;
   const aligned = { ...verdict, alignment };
   if (alignment.kind !== 'found' || !hasOnlyMissing(alignment)) return aligned;
   const missing = new Set(alignment.edits.map(({ arrow }) => arrow));
@@ -32,10 +37,10 @@ export function explainByAlignment(
   const isNearMatch = ({ kind, arrow }: Violation): boolean =>
     (kind === 'wrong-participant' || kind === 'wrong-status') && (arrow === null || missing.has(arrow));
   if (verdict.violations.some(isNearMatch)) return aligned;
-  const orderViolations = verdict.violations.filter(({ kind }) => ORDER_KINDS.has(kind));
+  const orderViolations = verdict.violations.filter(isAboutOrder);
   const gaps = gapsOf(alignment.edits);
   if (gaps.length >= orderViolations.length && !reportOtherArrows(orderViolations, missing)) return aligned;
-  const rest = verdict.violations.filter(({ kind }) => !ORDER_KINDS.has(kind));
+  const rest = verdict.violations.filter((violation) => !isAboutOrder(violation));
   return { ...aligned, violations: [...gaps.map((gap) => violationOf(gap, verdict, arrows)), ...rest] };
 }
 

@@ -28,23 +28,25 @@ export class AttemptMerger {
   readonly resumed = new Set<number>();
   /** By the index of the later write. */
   readonly repeats = new Map<number, RepeatedWrite>();
-  readonly #contract: Contract;
+  readonly contract: Contract;
+  readonly #resumes: boolean;
 
-  constructor(contract: Contract) {
-    this.#contract = contract;
+  constructor(contract: Contract, { resumes = true } = {}) {
+    this.contract = contract;
+    this.#resumes = resumes;
   }
 
   /** Returns the operation that stands for both attempts. */
   merge(earlier: Operation, later: Operation): Operation {
     this.#noteRepeats(earlier, later, later.arrows[0] ?? -1, true);
-    if (!this.#isRedone(earlier, later)) return this.#resume(earlier, later);
+    if (this.#resumes && !this.#isRedone(earlier, later)) return this.#resume(earlier, later);
     this.#drop(earlier, later);
     return later;
   }
 
   #noteRepeats(earlier: Operation, later: Operation, call: number, isCertain: boolean): void {
     const writes = this.#writesOf(earlier);
-    const { messages } = this.#contract;
+    const { messages } = this.contract;
     const mayRepeat = eventOf(later).write === 'repeatable' || later.arrows.some((one) => messages[one]?.idempotent);
     // If the receiver's own writes are drawn, they show whether the call took effect twice.
     if (writes.length === 0 && isLastingWrite(earlier) && isLastingWrite(later) && !mayRepeat)
@@ -60,7 +62,7 @@ export class AttemptMerger {
   /** In a loop, an equal label may be the next item. It is the same item if it ends in an ID, or if other items differ. */
   #isIdentified(write: Operation, earlier: Operation, later: Operation): boolean {
     if (!this.#isInLoop(write, earlier)) return true;
-    const { template, words } = this.#contract.messages[write.arrows[0] ?? -1]?.match ?? {};
+    const { template, words } = this.contract.messages[write.arrows[0] ?? -1]?.match ?? {};
     if (((template?.segments ?? words)?.at(-1)?.kind ?? 'text') !== 'text') return true;
     const identity = this.#identityOf(write, earlier);
     return [...earlier.children, ...later.children].some(
@@ -83,7 +85,7 @@ export class AttemptMerger {
     const writes = this.#writesThatCount(earlier, later);
     const pairs = this.#pairs(earlier, later);
     const isSettled = ({ arrows }: Operation): boolean =>
-      writes.some((write) => isDrawnBefore(this.#contract, arrows, write.arrows));
+      writes.some((write) => isDrawnBefore(this.contract, arrows, write.arrows));
     const replayedTo = writes.reduce((last, write) => Math.max(last, pairs.get(write)?.event.index ?? -1), -1);
     const isReplayed = (one: Operation): boolean => !this.#isInLoop(one, earlier) || one.event.index <= replayedTo;
     const restart = later.children.find((one) => !isReplayed(one));
@@ -123,10 +125,11 @@ export class AttemptMerger {
         child.hasSucceeded &&
         eventOf(child).write !== 'undone' &&
         !this.#isOnOtherBranch(child, earlier, later) &&
-        !abandoned.some(({ arrows }) => isDrawnBefore(this.#contract, arrows, child.arrows))
+        !abandoned.some(({ arrows }) => isDrawnBefore(this.contract, arrows, child.arrows))
       );
     };
-    return new Set(earlier.children.filter((child) => isAchieved(child) || abandoned.push(child) < 0));
+    for (const child of earlier.children) if (!isAchieved(child)) abandoned.push(child);
+    return new Set(earlier.children.filter((child) => !abandoned.includes(child)));
   }
 
   #hasEffect(operation: Operation): boolean {
@@ -136,10 +139,10 @@ export class AttemptMerger {
   /** The nested operations that had an effect, except the call's own error handling and what that undid. */
   #writesOf(call: Operation): Operation[] {
     if (call.children.length === 0) return [];
-    const successes = this.#contract.messages.flatMap(({ index, replyOf = -1, entry, match: { status } }) =>
+    const successes = this.contract.messages.flatMap(({ index, replyOf = -1, entry, match: { status } }) =>
       call.arrows.includes(replyOf) && !entry && (!status || canAgree(status, { kind: 'success' })) ? [index] : [],
     );
-    const handling = call.children.filter(({ arrows }) => areExclusive(this.#contract, arrows, successes));
+    const handling = call.children.filter(({ arrows }) => areExclusive(this.contract, arrows, successes));
     const undoing = handling.filter((one) => one.hasSucceeded && isUndo(eventOf(one)));
     return call.children.filter(
       (child) =>
@@ -156,20 +159,20 @@ export class AttemptMerger {
       (write) =>
         !later.hasSucceeded ||
         !this.#isOnOtherBranch(write, earlier, later) ||
-        others.some(({ arrows }) => areExclusive(this.#contract, write.arrows, arrows)),
+        others.some(({ arrows }) => areExclusive(this.contract, write.arrows, arrows)),
     );
   }
 
   #isOnOtherBranch(child: Operation, earlier: Operation, { children, replies }: Operation): boolean {
     const taken = [
       ...children.filter((one) => !this.#isInLoop(one, earlier)).map(({ arrows }) => arrows),
-      ...replies.map((reply) => arrowsOfEvent(this.#contract, reply)),
+      ...replies.map((reply) => arrowsOfEvent(this.contract, reply)),
     ];
-    return taken.some((arrows) => areExclusive(this.#contract, child.arrows, arrows));
+    return taken.some((arrows) => areExclusive(this.contract, child.arrows, arrows));
   }
 
   #isInLoop(child: Operation, call: Operation): boolean {
-    return repeatsWithin(this.#contract, child.arrows, call.arrows);
+    return repeatsWithin(this.contract, child.arrows, call.arrows);
   }
 
   /** Maps each nested operation of the earlier attempt to its repetition. An arrow that is drawn twice may occur twice. */
@@ -181,7 +184,7 @@ export class AttemptMerger {
     for (const [identity, group] of groupBy(done, identityOf)) {
       const [[first], again = []] = [group, candidates.get(identity)];
       if (first === undefined || first.arrows.length === 0 || again.length === 0) continue;
-      const allowed = this.#isInLoop(first, earlier) ? 0 : maxOccurrences(this.#contract.term, new Set(first.arrows));
+      const allowed = this.#isInLoop(first, earlier) ? 0 : maxOccurrences(this.contract.term, new Set(first.arrows));
       group.slice(0, Math.max(0, group.length + again.length - allowed)).forEach((one, at) => {
         if (again[at] !== undefined) pairs.set(one, again[at]);
       });
@@ -193,7 +196,7 @@ export class AttemptMerger {
   #identityOf(child: Operation, call: Operation): string {
     const { arrows, event } = child;
     if (!this.#isInLoop(child, call))
-      return JSON.stringify([arrows, this.#contract.key.map((name) => event.values.get(name))]);
+      return JSON.stringify([arrows, this.contract.key.map((name) => event.values.get(name))]);
     const label = effectOf(eventOf(child)) === 'write' ? eventOf(child).label : '';
     return JSON.stringify([arrows, label, [...event.values].sort()]);
   }

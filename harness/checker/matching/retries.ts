@@ -2,6 +2,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { AttemptMerger } from './attempts.ts';
+import { callsByInstance } from './call-pairs.ts';
 import { attributeOf } from './content.ts';
 import type { MatchedEvent, MatchResult } from './match-result.ts';
 import { operationsOf, type Operation } from './operations.ts';
@@ -22,18 +23,40 @@ export const allowsRetries = ({ messages }: Contract): boolean => messages.some(
  * Replaces the attempts of each retried call with one call. An event that is left out stays only if it breaks a rule.
  * `callOf` maps the index of each reply to that of its call.
  */
-export function withoutRetried(
+export const withoutRetried = (
   contract: Contract,
   matched: readonly MatchedEvent[],
   trace: readonly SourcedEvent[],
   callOf: ReadonlyMap<number, number>,
+): readonly MatchedEvent[] => mergeAttempts(new AttemptMerger(contract), matched, trace, callOf);
+
+/** Keeps the last attempt even if an earlier one wrote, because separate logs must all keep the same attempt. */
+export const withLastAttempts = (
+  contract: Contract,
+  matched: readonly MatchedEvent[],
+  log: readonly SourcedEvent[],
+): readonly MatchedEvent[] =>
+  allowsRetries(contract)
+    ? mergeAttempts(
+        new AttemptMerger(contract, { resumes: false }),
+        matched,
+        log,
+        callsByInstance(contract, log, matched),
+      )
+    : matched;
+
+function mergeAttempts(
+  merger: AttemptMerger,
+  matched: readonly MatchedEvent[],
+  trace: readonly SourcedEvent[],
+  callOf: ReadonlyMap<number, number>,
 ): readonly MatchedEvent[] {
+  const { contract } = merger;
   if (!allowsRetries(contract)) return matched;
   const replyOf = new Map([...callOf].map(([reply, call]) => [call, reply]));
   const chains = chainsOf(contract, matched, trace, replyOf).filter(({ attempts }) => attempts.length > 1);
   if (chains.length === 0) return matched;
   const operations = operationsOf(contract, matched, trace, callOf);
-  const merger = new AttemptMerger(contract);
   const excess = new Map<number, number>();
   // A nested chain starts later than the attempt around it, and must be merged first.
   for (const { message, attempts } of chains.toReversed()) {
@@ -71,11 +94,12 @@ export function withoutRetried(
 function mergeChain(merger: AttemptMerger, attempts: readonly Operation[]): void {
   const [first, ...later] = attempts;
   if (first === undefined) return;
-  const siblings = first.parent?.children.filter((one) => one === first || !later.includes(one)) ?? [];
-  // A retry may name the failed reply as its parent.
-  for (const { parent } of later) if (parent) parent.children = parent.children.filter((one) => !later.includes(one));
+  for (const parent of new Set(attempts.flatMap((attempt) => attempt.parent ?? [])))
+    parent.children = parent.children.filter((child) => !attempts.includes(child));
   const merged = later.reduce((earlier, next) => merger.merge(earlier, next), first);
-  if (first.parent) first.parent.children = siblings.map((one) => (one === first ? merged : one));
+  // A retry may name the failed reply as its parent.
+  const parent = attempts.some((attempt) => attempt === merged.parent) ? first.parent : merged.parent;
+  if (parent) parent.children = [...parent.children, merged].sort((one, other) => one.event.index - other.event.index);
 }
 
 /** Returns a function that points an event's links at the calls that remain. */

@@ -2,6 +2,7 @@ import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import { answers, type FailedCalls } from '../matching/error-replies.ts';
 import { hasParents, TraceMatcher, matcherOptions, type MatchResult, type MatchedEvent } from '../matching/matcher.ts';
+import { withLastAttempts } from '../matching/retries.ts';
 import { rulesOf } from '../matching/rules.ts';
 
 /** The lifelines for a log's name, which lists participants separated by commas. Null if one is not in the diagram. */
@@ -85,7 +86,7 @@ function matchLog(contract: Contract, log: NamedLog, traceMatcher: TraceMatcher,
       inside.push({ ...label, messages, index, sourced });
     else if (label.messages.length === 0 && traceMatcher.isBetweenDrawn(sourced.event)) unmatched.push(sourced);
   });
-  const afterRetries = answers(contract, events, inside);
+  const afterRetries = answers(contract, events, withLastAttempts(contract, inside, events));
   if (afterRetries.inside !== inside) {
     const kept = new Set(afterRetries.inside.map(({ index }) => index));
     for (const { index, sourced } of inside)

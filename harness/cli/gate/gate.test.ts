@@ -231,6 +231,16 @@ describe('the config', () => {
   });
 });
 
+test('a participant in the config that no diagram has is reported', async () => {
+  trace([['save', 201]]);
+  config({ participants: { Db: 'Db', Cache: 'redis' } });
+  const { code, all } = await run('check');
+  expect([code, all.match(/CFG105.*/g)]).toEqual([
+    0,
+    [expect.stringContaining('no diagram has a participant "Cache"')],
+  ]);
+});
+
 describe('alternatives', () => {
   beforeEach(() => {
     write('docs/declined.md', `# Declined\n\n\`\`\`mermaid\n${DECLINED}\`\`\`\n`);
@@ -257,6 +267,20 @@ describe('alternatives', () => {
     expect(verdict.specs.map(({ instances }) => instances.map(({ outcome }) => outcome))).toEqual([declined, paid]);
     expect(code).toBe(exitCode);
     expect(JSON.stringify(verdict)).not.toContain('entryStatus');
+  });
+
+  test('do not list the writes that the other diagram draws', async () => {
+    trace([
+      ['save', 'delete cart', 201],
+      ['release', 402],
+    ]);
+    const { specs } = JSON.parse((await run('check', '--json')).out) as {
+      specs: { undrawnWrites?: { label: string }[] }[];
+    };
+    expect(specs.map(({ undrawnWrites }) => undrawnWrites?.map(({ label }) => label))).toEqual([
+      ['delete cart'],
+      ['delete cart'],
+    ]);
   });
 
   test('work with more requests than a verdict normally lists', async () => {

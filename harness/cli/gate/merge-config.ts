@@ -18,9 +18,10 @@ export function mergeConfig(
 ): { readonly paths: readonly string[]; readonly options: CheckFlags } {
   const { minCoverage, sure, partial, alternatives = [] } = loaded.config;
   const { paths, includesFile, unmatchedGlobs } = selectSpecs(loaded, named);
-  const policy: Gate['policy'] = (verdicts, hasErrors) => {
+  const policy: Gate['policy'] = (verdicts, hasErrors, lifelines) => {
     const { value, diagnostics } = applyPolicy(verdicts, loaded, {
       relativePath: (file) => relativePath(loaded.folder, file),
+      lifelines,
       isSubset: hasErrors || named.length > 0 || flags.diagram !== undefined,
     });
     return { value, diagnostics: [...unmatchedGlobs(), ...diagnostics] };

@@ -29,7 +29,12 @@ export const drawingOf = perContract((contract: Contract): Drawing => {
     isSameParticipant: (one, other) =>
       one !== other && index.lifelinesNamed(one).some((lifeline) => index.lifelinesNamed(other).includes(lifeline)),
     receiverOf(event, from) {
-      const arrow = index.matching(event, from, null).find((one) => one.from !== one.to && hasContent(one));
+      const named = [from, ...(event.span?.component?.names ?? [])].flatMap((name) => index.lifelinesNamed(name));
+      const mayBe = (lifeline: number): boolean =>
+        contract.lifelines[lifeline]?.isMapped !== true || named.includes(lifeline);
+      const arrow = index
+        .matching(event, from, null)
+        .find((one) => one.from !== one.to && hasContent(one) && mayBe(one.to ?? -1));
       return tracedName(index, arrow?.to ?? undefined);
     },
     hasArrow: (event, from, to) => index.matching(event, from, to).length > 0,
