@@ -226,7 +226,7 @@ export class Conversation {
     const subscription = fieldsOf(content.value)['payload'];
     if (isRpcRequest(content.value)) describeRpc(operation, content.value, isMcp, writer.credentials);
     else if (isGraphql(subscription)) graphql.describe(operation, subscription);
-    else if (types.length === 0) markOmitted(operation, 'label', content.loss);
+    else if (types.length === 0) markOmitted(operation, 'messages', content.loss);
     this.#messages.add(operation);
     return operation;
   }

@@ -131,10 +131,13 @@ function responseBody(
   messages: readonly StreamMessage[] | undefined,
   readAttachment?: AttachmentReader,
 ): Body | undefined {
-  if (messages !== undefined) return undefined;
-  if (status === 101) return Array.isArray(entry['_webSocketMessages']) ? undefined : { text: '', loss: 'removed' };
+  if (status === 101)
+    return messages !== undefined || Array.isArray(entry['_webSocketMessages'])
+      ? undefined
+      : { text: '', loss: 'removed' };
   const content = fieldsOf(fieldsOf(entry['response'])['content']);
   const recorded = bodyOf(content, readAttachment);
+  if (messages !== undefined) return recorded && { text: recorded.text };
   if (recorded !== undefined) return recorded;
   const [length, type] = [headerOf(headers, 'content-length'), headerOf(headers, 'content-type')];
   // Browsers do not keep the body of a redirect.

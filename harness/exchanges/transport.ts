@@ -88,8 +88,13 @@ function messagesOf(
   { messages = [], response, startMs, endMs }: Exchange,
   stream: Transport['stream'],
 ): readonly StreamMessage[] {
-  if (messages.length > 0 || stream !== 'events') return messages;
-  return eventsOfStream(response?.body?.text ?? '', Math.min(response?.startMs ?? startMs, endMs), endMs);
+  if (stream !== 'events' || (messages.length > 0 && messages.every(({ data }) => data.loss !== 'removed')))
+    return messages;
+  const parsed = eventsOfStream(response?.body?.text ?? '', Math.min(response?.startMs ?? startMs, endMs), endMs);
+  if (messages.length === 0) return parsed;
+  // Chrome's default export removes the data of each event, but keeps the text of a stream that has ended.
+  if (parsed.length !== messages.length) return messages;
+  return messages.map((message, index) => ({ ...message, data: parsed[index]?.data ?? message.data }));
 }
 
 /** Socket.IO starts by polling, with its packets in the bodies. */

@@ -3,6 +3,7 @@ import { effectOf } from '../../conventions/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import type { ScopedEvent } from '../matching/matcher.ts';
 import type { ArrowIndex } from './arrow-index.ts';
+import { doubtOf } from './omitted-parts.ts';
 import { isBareAddress, isUnreachable } from './participants.ts';
 import { isFromBrowser, isRedirect } from './http-clients.ts';
 
@@ -28,7 +29,8 @@ export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
           .map(({ index }) => index)
           .join()
       : '';
-  return `${key} ${address} ${exchange} ${others} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
+  const recorded = span.isExchange === true ? `${span.stream ?? ''} ${doubtOf(arrows, event) ?? ''} ` : '';
+  return `${recorded}${key} ${address} ${exchange} ${others} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
 }
 
 /** What matching reads of a span event besides the fields of the trace format. */
@@ -40,6 +42,8 @@ export function matchingKeyOf(event: ScopedEvent): string {
     span.failed,
     span.noResponse,
     span.isHousekeeping,
+    span.isExchange,
+    span.doubt,
     span.gap,
     effectOf(event),
     isOutOfScope,

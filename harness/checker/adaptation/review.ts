@@ -16,6 +16,7 @@ import { excerptAround, quote } from '../violations/excerpt.ts';
 import { codeSitesOf } from './code-sites.ts';
 import { borrowedTimesText } from './gaps.ts';
 import { noteExceptions, reviewResponses } from './outcome-review.ts';
+import { withDoubts } from './omissions.ts';
 import type { Prepared } from './prepare.ts';
 import { isUnjoined } from './runs.ts';
 import { findUnawaited, type Unawaited } from './unawaited.ts';
@@ -39,7 +40,10 @@ export function reviewFindings(prepared: Prepared, findings: Findings): Findings
     return doubt === undefined ? reviewPass(prepared, instance) : instanceWithMissingEvidence(instance, doubt);
   };
   const withCodeSites = codeSitesOf(plan.contract, prepared.events);
+  const hasOmissions =
+    plan.doubt !== undefined || findings.inside.some(({ sourced }) => sourced.event.span?.doubt !== undefined);
   const instances = checked
+    .map((one) => (hasOmissions ? withDoubts(one, eventsOf(one), plan.doubt) : one))
     .map(review)
     .map((one) => (one.outcome === 'conforms' || plan.spans === null ? one : withCodeSites(one, eventsOf(one))));
   noteExceptions(prepared, findings);
