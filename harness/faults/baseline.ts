@@ -24,7 +24,7 @@ export function readBaseline(contracts: readonly Contract[], { trace, injection 
   const slots = new Map(traceIds.map((traceId, slot) => [traceId, slot]));
   return contracts.map((contract) => {
     const drawing = new Drawing(contract);
-    const tree = new CallTree(drawing, trace, injection.calls);
+    const tree = new CallTree(contract, trace, injection.calls);
     const verdict = check(contract, trace, { complete: true, timelines: true });
     const doubts = new Map<Call, string>();
     const slotOf = new Map<Call, number>();

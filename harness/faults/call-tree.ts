@@ -3,14 +3,13 @@ import { matchEvents, outcomeOf } from '../checker/index.ts';
 import { foldName, type Contract, type ContractMessage } from '../contract/index.ts';
 import type { FaultKind, ObservedCall } from '../inject/index.ts';
 import type { Trace, TraceEvent } from '../trace/index.ts';
-import type { Drawing } from './drawing.ts';
 
 /** A call or a one-way message. */
 export interface Call {
   readonly event: TraceEvent;
   readonly parent: Call | undefined;
-  /** The parent's children, including this call. For a call without a parent: the others of its trace and sender. */
-  readonly siblings: readonly Call[];
+  /** The parent's children, including this call. For a call without a parent: the others of its sender in one trace or flow. */
+  siblings: readonly Call[];
   readonly children: Call[];
   /** The messages that it matches, the likeliest first. Empty if it is not drawn. */
   messages: readonly ContractMessage[];
@@ -27,7 +26,7 @@ export class CallTree {
   readonly calls: Call[] = [];
   readonly #byId = new Map<string | undefined, Call>();
 
-  constructor({ contract }: Drawing, trace: Trace, observed: readonly ObservedCall[]) {
+  constructor(contract: Contract, trace: Trace, observed: readonly ObservedCall[]) {
     const matches = matchEvents(contract, trace);
     const roots = new Map<string, Call[]>();
     for (const [index, { event }] of trace.events.entries()) {
@@ -80,6 +79,12 @@ function adoptForwarded(call: Call, { lifelines }: Contract): void {
   if (last === undefined) return;
   Object.assign(call, { messages: last.messages, replyMessages: last.replyMessages });
   last.messages = [];
+}
+
+/** Makes siblings of the requests that one client sent in one run through a flow, although each has its own trace. */
+export function joinRequests(calls: ReadonlySet<Call>): void {
+  const roots = [...calls].filter(({ parent }) => parent === undefined);
+  for (const call of roots) call.siblings = roots.filter(({ event }) => event.from === call.event.from);
 }
 
 export const isDrawn = ({ messages }: Call): boolean => messages.length > 0;

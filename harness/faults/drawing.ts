@@ -20,6 +20,8 @@ const CHOICES = ['alt', 'opt', 'break', 'critical'];
 
 export class Drawing {
   readonly contract: Contract;
+  /** Without `entryStatus`, which would hide the very requests that a fault made fail. */
+  readonly unscoped: Contract;
   /** The messages that can occur, in diagram order. */
   readonly messages: readonly ContractMessage[];
   /** The calls that a fault can strike. */
@@ -29,7 +31,9 @@ export class Drawing {
   readonly #around = new Map<number, readonly Branch[]>();
 
   constructor(contract: Contract) {
+    const { entryStatus, ...unscoped } = contract;
     this.contract = contract;
+    this.unscoped = entryStatus === undefined ? contract : unscoped;
     this.messages = [...new Set(messagesIn(contract.term))].flatMap((index) => contract.messages[index] ?? []);
     const { fragments = [] } = contract;
     const branches = fragments.map(({ kind, operands }, fragment) =>

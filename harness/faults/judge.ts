@@ -3,7 +3,7 @@ import { check } from '../checker/index.ts';
 import type { Crash } from '../inject/index.ts';
 import type { Trace } from '../trace/index.ts';
 import type { InstanceVerdict } from '../verdict/index.ts';
-import { ancestorsOf, CallTree, isUnsuccessful, subtreeOf, type Call } from './call-tree.ts';
+import { ancestorsOf, CallTree, isUnsuccessful, joinRequests, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 import type { Decision, RuleContext } from './rule.ts';
 import { shapeKey, type Site } from './sites.ts';
@@ -27,7 +27,9 @@ export interface JudgedRun {
 
 /** `sites` are those of the run without faults. A fault that another one may have disturbed gets no judgement. */
 export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites: readonly Site[]): JudgedRun {
-  const tree = new CallTree(drawing, trace, injection.calls);
+  const tree = new CallTree(drawing.unscoped, trace, injection.calls);
+  if (tree.calls.some(({ parent, messages }) => !parent && messages.some((one) => drawing.calls.includes(one))))
+    for (const instance of instancesIn(drawing, trace)) joinRequests(callsOf(instance, tree));
   const usual = new Map(sites.map((site) => [shapeKey(site.observed.request, site.observed.call), site]));
   const injected = injection.plans.flat().filter((result) => result.status === 'injected');
   const strikes = injected.flatMap((one) => strikeOf(one, tree, usual.get(shapeKey(one.at.request, one.fault.call))));
@@ -42,11 +44,13 @@ export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites
   const failures = new Map(own.map((strike) => [strike, judgeIfFailed(strike, context)]));
   const superseded = [...failures.values()].flatMap((one) => (one?.status === 'held' ? (one.superseded ?? []) : []));
   const deviations = deviationsIn(drawing, without(trace, superseded), tree);
-  const judgements = own.map((strike): Judgement => {
+  const judgements = own.flatMap((strike): Judgement[] => {
     const deviation = deviations.find((one) => includes(one, strike));
     const isExcused = own.some((other) => deviation && includes(deviation, other) && isSettled(failures.get(other)));
     const decision = judgeStrike(strike, { drawing, failure: failures.get(strike), deviation, isExcused });
-    return { drawing, strike, decision, calls: [...requestOf(strike, tree), ...(deviation?.calls ?? [])] };
+    if (decision.status === 'violated' && decision.kind === 'violation' && isDisturbed(strike, deviation, injected))
+      return [];
+    return [{ drawing, strike, decision, calls: [...requestOf(strike, tree), ...(deviation?.calls ?? [])] }];
   });
   const faulted = new Set([...touched, ...injected.map(({ at }) => at.traceId)]);
   const bystanders = deviations.filter(
@@ -61,6 +65,22 @@ export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites
     tree,
     judgements: [...judgements, ...bystanders.flatMap((one) => judgeBystander(one, drawing, hasFailures))],
   };
+}
+
+/** Whether the request has an error that its own faults do not explain, after a failure in another request. */
+function isDisturbed(
+  { injected: { at } }: Strike,
+  deviation: Deviation | undefined,
+  all: readonly Injected[],
+): boolean {
+  const isUnexplained = (call: Call): boolean =>
+    isUnsuccessful(call) &&
+    call.replyMessages.length === 0 &&
+    subtreeOf(call).every(({ fault }) => (fault ?? 'delay') === 'delay');
+  return (
+    all.some((other) => other.fault.kind !== 'delay' && other.at.traceId !== at.traceId && other.at.atMs < at.atMs) &&
+    [...(deviation?.calls ?? [])].some(isUnexplained)
+  );
 }
 
 /** A request may fail because an earlier one did: a circuit breaker opened, or the test lacks what it meant to create. */
@@ -107,9 +127,12 @@ function without(trace: Trace, attempts: readonly Call[]): Trace {
   return { ...trace, events: trace.events.filter(({ event }) => !events.has(event)) };
 }
 
-function deviationsIn({ contract }: Drawing, trace: Trace, tree: CallTree): readonly Deviation[] {
-  return check(contract, trace, { complete: true, timelines: true })
-    .instances.filter(({ outcome }) => outcome !== 'conforms')
+const instancesIn = ({ contract }: Drawing, trace: Trace): readonly InstanceVerdict[] =>
+  check(contract, trace, { complete: true, timelines: true }).instances;
+
+function deviationsIn(drawing: Drawing, trace: Trace, tree: CallTree): readonly Deviation[] {
+  return instancesIn(drawing, trace)
+    .filter(({ outcome }) => outcome !== 'conforms')
     .map((instance) => ({ instance, calls: callsOf(instance, tree) }));
 }
 
@@ -124,6 +147,6 @@ function includes({ calls }: Deviation, { call, injected }: Strike): boolean {
 
 function requestOf({ call, injected }: Strike, tree: CallTree): readonly Call[] {
   const top = call && (ancestorsOf(call).findLast(({ messages }) => messages.length > 0) ?? call);
-  if (top !== undefined && top !== call) return subtreeOf(top);
-  return tree.calls.filter(({ event }) => event.traceId === injected.at.traceId);
+  if (top === undefined) return tree.calls.filter(({ event }) => event.traceId === injected.at.traceId);
+  return top === call || top.parent === undefined ? top.siblings.flatMap(subtreeOf) : subtreeOf(top);
 }

@@ -279,6 +279,35 @@ test('a consumer keeps its own arrows when the broker is not drawn', async () =>
   expect([gridOf(result), result.outcome]).toEqual(['hhhh hhhh', 'conforms']);
 });
 
+test('entryStatus does not hide a request that went on and then failed', async () => {
+  const contract = contractOf(`${price}; ${charge}`, 'entryStatus: 2xx');
+  const result = await search(
+    [contract],
+    times(4, (s) => reply([s.ok(PRICE), s.ok(CHARGE)].every(Boolean))),
+  );
+  expect(gridOf(result)).toBe('hvvv hhhw');
+});
+
+test('a delayed request that fails because of an earlier fault is tried again', async () => {
+  let isCreated = false;
+  const create: Handler = (s) => reply((isCreated = s.ok(RESERVE)));
+  const read: Handler = (s) => (!s.ok(PRICE) ? 502 : isCreated ? 201 : 404);
+  const contracts = [contractOf(reserve), contractOf(price, '', 'User->>Shop: GET /order')];
+  for (const seed of [1, 2, 3]) {
+    const result = await search(
+      contracts,
+      {
+        requests: [
+          ['shop POST /buy', create],
+          ['shop GET /order', read],
+        ],
+      },
+      { seed },
+    );
+    expect([gridOf(result), result.outcome]).toEqual(['hhhw hhhh', 'conforms']);
+  }
+});
+
 test('a test script that throws is not a crash', async () => {
   const suite = times(4, inOrder(PRICE));
   const play: SearchOptions['play'] = (plans) => {

@@ -215,11 +215,12 @@ class Search {
   }
 
   /** A fault may lead into a branch that no test covers. Its calls are then faulted too, after that fault. */
-  #discoverSites({ trees }: Played, aims: readonly Aim[]): void {
+  #discoverSites({ trees, judgements }: Played, aims: readonly Aim[]): void {
     const known = new Set(this.#board.sites.map(({ message }) => message));
     for (const [drawing, tree] of trees) {
-      const sites = sitesIn(drawing, tree, ({ messages }, { request }) => {
-        const aim = aims.find(({ site }) => requestKey(site.observed.request) === requestKey(request));
+      const sites = sitesIn(drawing, tree, ({ messages }, { traceId }) => {
+        const strike = judgements.find((one) => one.strike?.injected.at.traceId === traceId)?.strike;
+        const aim = aims.find(({ site }) => strike && requestKey(site.observed.request) === requestKey(strike.request));
         if (aim === undefined || messages.slice(0, 1).some((message) => known.has(message))) return undefined;
         return { slot: aim.site.slot, setup: shotsAt(aim.site, aim.cell.kind) };
       });

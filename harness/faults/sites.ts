@@ -10,6 +10,8 @@ export interface Site {
   readonly drawing: Drawing;
   readonly message: ContractMessage;
   readonly observed: ObservedCall;
+  /** The label of its event. */
+  readonly label: string;
   /** The position of its request in the run. Calls of one trace have the same. */
   readonly slot: number;
   /** Long enough that a caller which does not wait for the call overtakes it. */
@@ -49,7 +51,9 @@ export function sitesIn(
     if (placed === undefined) return [];
     const delayMs = Math.min(DELAY_MAX_MS, Math.ceil(gapMs(call, message, drawing) * DELAY_FACTOR) + DELAY_MARGIN_MS);
     const isInSuccess = ![call, ...ancestorsOf(call)].some(isUnsuccessful);
-    return [{ drawing, message, observed, delayMs, times: timesMade(call), isInSuccess, ...placed }];
+    return [
+      { drawing, message, observed, label: call.event.label, delayMs, times: timesMade(call), isInSuccess, ...placed },
+    ];
   });
 }
 

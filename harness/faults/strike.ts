@@ -47,10 +47,12 @@ const NO_SPANS = 'the request never finished, or its spans were lost';
 const ENDED_EARLY = 'the tests ended before the work that follows this call';
 const AWAIT_HINT = 'await the call; if the order does not matter, draw the calls in a `par` or as async arrows';
 
-/** Finds the call that a fault struck, and marks it in the tree. `site` is the same call in the run without faults. */
-export function strikeOf(injected: Injected, tree: CallTree, site: Site | undefined): Strike[] {
+/** Finds the call that a fault struck, and marks it in the tree. `usual` is the same call in the run without faults. */
+export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undefined): Strike[] {
   const { fault, at, isAbsorbed } = injected;
   const call = tree.locate(at);
+  // A TCP proxy knows a call only by its position, which an earlier fault may have shifted.
+  const site = fault.call.protocol === 'tcp' && call?.event.label !== usual?.label ? undefined : usual;
   // A client that retries inside one span records only the status of its last attempt.
   const isHidden = fault.kind !== 'lose-reply' && call?.reply?.status !== undefined && !isUnsuccessful(call);
   if (call !== undefined && (fault.kind === 'delay' || !(isAbsorbed || isHidden))) call.fault = fault.kind;

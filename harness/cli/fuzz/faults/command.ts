@@ -52,7 +52,7 @@ export async function faultsCommand(io: Io, paths: readonly string[], options: F
     const loaded = await loadSpecs(paths, options);
     if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
     // Checked first, so that a finding is never made and then lost.
-    const outputs = [options.html, options.junit, logOf(options, 'baseline'), logOf(options, 'latest')];
+    const outputs = [options.html, options.junit];
     const blocked = await outputProblem(outputs, [...loaded.sources.keys(), ...[options.replay ?? []].flat()]);
     if (blocked !== null) throw toFuzzError(blocked);
     return await interruptible((interruption) =>
@@ -76,7 +76,7 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   const saved = replay !== undefined ? [await readFaultFile(replay)] : options.saved ? await readSavedFaults(out) : [];
   const startMs = performance.now();
   progress.show('without faults');
-  await writeOrThrow(logOf(options, 'baseline'), '');
+  for (const name of ['baseline', 'latest']) await writeOrThrow(logOf(options, name), '');
   const first = await play(io, options, [], logOf(options, 'baseline'));
   progress.end();
   const interrupted = interruption.code();
