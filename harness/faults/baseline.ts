@@ -51,6 +51,7 @@ export function readBaseline(contracts: readonly Contract[], { trace, injection 
 
 function whyNotSeen({ event }: Call): string {
   if (event.point === 'receive') return 'a broker delivers it; faults strike the publish';
-  if (event.from === EXTERNAL_CALLER) return 'its sender has no spans';
+  if (event.from === EXTERNAL_CALLER)
+    return 'it comes from the tests or a client without spans, and only the calls of services get faults';
   return `not intercepted: ${event.from} must be a Node process of the command that calls a loopback address, or go through --proxy`;
 }

@@ -7,7 +7,7 @@ import type { FaultResult, SearchOptions } from './index.ts';
 
 /** The arrows go between `User->>Shop: POST /buy` and the shop's reply, unless they have a reply to the user. */
 function contractOf(arrows: string, binding = '', entry = 'User->>Shop: POST /buy'): Contract {
-  const reply = arrows.includes('>>User') ? '' : 'Shop-->>User: 201';
+  const reply = entry === '' || arrows.includes('>>User') ? '' : 'Shop-->>User: 201';
   const text = ['sequenceDiagram', 'actor User', entry, ...arrows.split('; '), reply].join('\n');
   const [diagram] = readDocument(text, 'buy.mmd').value;
   const bindings = readBinding(binding, 'buy.bindings.yaml');
@@ -417,6 +417,15 @@ test.each([
     aborts: true,
   });
   expect([gridOf(result), result.outcome]).toEqual([outcome === 'conforms' ? 'hhhw hhhw' : 'hhhw hvvv', outcome]);
+});
+
+test.each([
+  ['hhhh hhhh', (s: Service) => s.ok(RESERVE) && s.ok(CHARGE)],
+  ['hvvv hhhh', (s: Service) => [s.ok(RESERVE), s.ok(CHARGE)]],
+])('a client whose requests are separate traces gets %s', async (grid, steps) => {
+  const contract = contractOf(`${reserve}; ${charge}`, '', '');
+  const result = await search([contract], { ...times(1, ignoring(steps)), isClient: true });
+  expect(gridOf(result)).toBe(grid);
 });
 
 test('a search that injects nothing does not pass', async () => {

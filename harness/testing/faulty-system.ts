@@ -18,6 +18,8 @@ export interface Suite {
   readonly requests: readonly (readonly [string, Handler])[];
   /** The tests stop at the first request that returns 500 or more. */
   readonly aborts?: boolean;
+  /** Each handler is a client: nothing calls it, and each of its calls starts a trace. */
+  readonly isClient?: boolean;
 }
 
 interface Request {
@@ -166,8 +168,24 @@ const spanOf = ({ traceId, spans }: Request, service: string, name: string, hasF
     line: spans.length + 1,
   }) as const;
 
+/** Removes the entry span, which is the last. The calls below it must have no nested calls. */
+function splitTrace({ spans, calls, traceId }: Request): void {
+  const entry = spans.pop();
+  for (const [index, call] of calls.entries()) {
+    const own = (index + 1).toString(16).padStart(4, 'b') + traceId.slice(4);
+    calls[index] = { ...call, traceId: own };
+    for (const [at, span] of spans.entries()) {
+      const parentSpanId = span.parentSpanId === entry?.spanId ? undefined : span.parentSpanId;
+      if (call.spanIds.includes(span.spanId)) spans[at] = { ...span, traceId: own, parentSpanId };
+    }
+  }
+}
+
 /** Runs the suite once. A crash loses the spans of its request, and ends the run. */
-export function simulateRun({ requests, aborts = false }: Suite, plans: readonly RequestPlan[]): FaultRun {
+export function simulateRun(
+  { requests, aborts = false, isClient = false }: Suite,
+  plans: readonly RequestPlan[],
+): FaultRun {
   const made: Request[] = [];
   const crashes: Crash[] = [];
   for (const [entry, handler] of requests) {
@@ -178,6 +196,7 @@ export function simulateRun({ requests, aborts = false }: Suite, plans: readonly
     const startMs = 1.7e12 + made.push(request) * 100_000;
     try {
       const { status } = serve(request, { ...operationOf(entry), serve: handler }, { spanId: 'e'.repeat(16), startMs });
+      if (isClient) splitTrace(request);
       if (aborts && status >= 500) break;
     } catch (error) {
       if (error !== CRASH) throw error;
