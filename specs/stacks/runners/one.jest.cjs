@@ -1,0 +1,1 @@
+test('checkout', () => require('./checkout.cjs').checkOutTwice());
