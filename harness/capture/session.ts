@@ -1,6 +1,6 @@
 /** Records the HTTP exchanges of one run of a command. */
 import { tmpdir } from 'node:os';
-import { BODY_BYTES_MAX } from '../exchanges/index.ts';
+import { BODY_BYTES_MAX, type Exchange } from '../exchanges/index.ts';
 import type { Span } from '../spans/index.ts';
 import { assemble } from './assemble/assemble.ts';
 import { Collector } from './assemble/collector.ts';
@@ -9,7 +9,7 @@ import { withPreload } from './node-options.ts';
 import { openPipe } from './pipe.ts';
 import { preloadPath } from './preload-path.ts';
 import { startProxy, type RunningProxy } from './proxy/proxy.ts';
-import type { ProxyTarget } from './proxy/target.ts';
+import { isHttpTarget, type ProxyTarget } from './proxy/target.ts';
 import { SETTINGS_VARIABLE, type PipeSettings } from './record/packets.ts';
 import { nowMs } from './record/recording.ts';
 
@@ -32,7 +32,8 @@ export interface CaptureOptions {
 }
 
 export interface CaptureResult extends Joined {
-  readonly exchangeCount: number;
+  /** These still hold credentials, so they must not be shown or saved. */
+  readonly exchanges: readonly Exchange[];
   /** The Node processes that loaded the preload. */
   readonly processCount: number;
   /** The proxies that no request reached. */
@@ -46,7 +47,7 @@ export interface Capture {
   readonly environment: (env: Environment) => Environment;
   /** Takes the command's own spans as they arrive. */
   readonly addSpans: (spans: readonly Span[]) => void;
-  /** Stops recording, and converts the exchanges. Their credentials are hashed in the result. */
+  /** Stops recording, and converts the exchanges. The spans have their credentials hashed. */
   readonly finish: () => Promise<CaptureResult>;
   /** Stops recording. It may be called again. */
   readonly dispose: () => Promise<void>;
@@ -99,11 +100,12 @@ export async function startCapture(options: CaptureOptions): Promise<Capture> {
         losses.add('the capture ran out of memory (raise --max-capture-mb, or lower --max-body-kb)');
       if (captured.some(({ hasLostMessages }) => hasLostMessages))
         losses.add('messages of a stream were not recorded, because it is damaged or too long (raise --max-body-kb)');
+      const idleTargets = options.targets.filter((target) => isHttpTarget(target) && !reached.has(target));
       return {
-        ...joinSpans(captured, own),
-        exchangeCount: captured.length,
+        ...joinSpans(captured, own, { bodyBytesMax, hasIdleProxy: idleTargets.length > 0 }),
+        exchanges: captured.map(({ exchange }) => exchange),
         processCount: collector.processes.size,
-        idleTargets: options.targets.filter((target) => !reached.has(target)),
+        idleTargets,
         losses: [...losses],
       };
     },

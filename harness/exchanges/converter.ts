@@ -89,6 +89,11 @@ export class ExchangeConverter {
       : { ...span, name, attributes: attributes ?? span.attributes };
   }
 
+  /** Replaces the same credentials in any text. */
+  replaceKnownSecrets(text: string): string {
+    return this.#recording.writer.credentials.table.replaceKnown(text);
+  }
+
   /** IDs come from the time and the position, because a hash of the content would let a credential be guessed. */
   #frameOf(exchange: Exchange, { attributes }: Operation, url: URL, { source, line }: SpanOrigin): Frame {
     const { startMs, endMs, caller, callee, parentSpanId } = exchange;

@@ -21,6 +21,8 @@ export const BATCH = 'asdrawn.batch';
 export const OMITTED = 'asdrawn.omitted';
 /** The span ID in a `traceparent` header that decided the trace ID. */
 export const REMOTE_PARENT = 'asdrawn.remote_parent';
+/** True if a capture saw the server only from outside, and so could not see the calls that it made. */
+export const UNRECORDED_SERVER = 'asdrawn.unrecorded_server';
 /** On a stream message: `client` or `server`. */
 export const MESSAGE_SENDER = 'stream.sender';
 /** On a stream message that expects a reply: `answered` or `unanswered`. */

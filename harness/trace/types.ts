@@ -104,6 +104,8 @@ export interface SpanFacts {
   readonly failures?: readonly CodeSite[];
   /** It was made from a recorded HTTP exchange, so it has the headers and bodies, apart from those in `omitted`. */
   readonly isExchange?: boolean;
+  /** A capture saw the server only from outside, and so could not see the calls that it made. */
+  readonly isServerUnrecorded?: boolean;
   /** For an exchange: its server's name in events, followed by the other names that a diagram may use for it. */
   readonly serverNames?: readonly string[] | undefined;
   /** `message`: a server-sent event or WebSocket message. `opening`: a request whose response is a stream of them. */

@@ -11,7 +11,8 @@ import { isToolTraffic } from './tooling.ts';
 export interface Captured extends Merged {
   /** Its `parentSpanId` is the `spanId` of an earlier exchange. It has no `traceId` yet. */
   readonly exchange: Exchange & { readonly spanId: string };
-  readonly clientSpanId: string;
+  /** The preload ran in its server. */
+  readonly isServerRecorded: boolean;
   /** The process that sent the request, if it was recorded there. */
   readonly callerPid: number | undefined;
   /** The port from which the request reached its server. */
@@ -32,13 +33,21 @@ export async function assemble(
     const { request: last, sent } = chain.at(-1) ?? chain[0];
     const { exchange, ...merged } = await mergeViews(chain, options);
     const spanId = last.role === 'client' ? newId() : last.id;
+    const clientSpanId = first.role === 'client' ? first.id : undefined;
     const parentSpanId = spanIds.has(first.cause) ? first.cause : undefined;
     spanIds.add(spanId);
     const clientPort = (sent ?? last).ports?.split(':')[0];
     captured.push({
       ...merged,
-      exchange: { ...exchange, caller: names.callerOf(chain), callee: names.calleeOf(chain), spanId, parentSpanId },
-      clientSpanId: first.role === 'client' ? first.id : newId(),
+      exchange: {
+        ...exchange,
+        caller: names.callerOf(chain),
+        callee: names.calleeOf(chain),
+        spanId,
+        clientSpanId,
+        parentSpanId,
+      },
+      isServerRecorded: last.role === 'server',
       callerPid: first.role === 'client' ? first.pid : undefined,
       clientPort: clientPort === undefined ? undefined : Number(clientPort),
     });

@@ -69,10 +69,11 @@ function nameProcesses(processes: ReadonlySet<ProcessPart>): ReadonlyMap<Process
       const isRole = rivals.some(({ file, word }) => file === script.file && word !== script.word);
       const isTaken = rivals.some(({ file, ownName }) => file !== script.file && ownName === script.ownName);
       const own = isTaken ? `${script.name}-${files.indexOf(script.file) + 1}` : script.ownName;
-      return [
-        script.process,
-        { ...script, name: (isRole ? script.word : undefined) ?? (files.length > 1 ? own : script.name) },
-      ];
+      // Beside provider.js, app.js is one service of the package and not the whole.
+      const isApp =
+        script.ownName === 'app' && services.some(({ root, file }) => root === script.root && file !== script.file);
+      const name = (isRole ? script.word : undefined) ?? (files.length > 1 || isApp ? own : script.name);
+      return [script.process, { ...script, name }];
     }),
   );
 }

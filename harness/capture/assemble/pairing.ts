@@ -1,33 +1,53 @@
-/** Finds the views that show the same exchange, by the connection on which it travelled. No header is added for this. */
+/** Finds the views that show the same exchange, without a header that was added for the purpose. */
 import type { View } from './collector.ts';
 
 /** The views of one exchange, from its caller through any proxy to its server. */
 export type Chain = readonly [View, ...View[]];
 
+type KeyOf = (view: View, ports: string | undefined) => string | undefined;
+
+const targetOf = ({ request }: View): string => `${request.method} ${request.url.replace(/^\w+:\/\/[^/]*/, '')}`;
+
+const byConnection: KeyOf = (view, ports) => (ports === undefined ? undefined : `${ports} ${targetOf(view)}`);
+
+/** A Unix socket has no ports, and a TCP relay changes them. Both leave the request as it is. */
+const byContent: KeyOf = (view) => {
+  const body = Buffer.concat(view.flows.client.chunks.map(({ bytes }) => bytes)).toString('latin1', 0, 1024);
+  const head = (view.sent?.headers ?? view.request.headers).join('\n');
+  // undici adds these two after it has reported the headers.
+  return [targetOf(view), head.replace(/\n(?:content-length|transfer-encoding)\n.*/gi, ''), body].join('\n');
+};
+
 /** Returns the chains in the order in which they started. */
 export function pairViews(views: Iterable<View>): readonly Chain[] {
   const sorted = [...views].sort((a, b) => a.request.timeMs - b.request.timeMs);
-  const waiting = new Map<string, { readonly sender: View; readonly chain: View[] }[]>();
-  const chains: Chain[] = [];
-  for (const view of sorted) {
-    const { role, ports, timeMs } = view.request;
-    const queue = role === 'client' ? [] : (waiting.get(keyOf(view, ports)) ?? []);
-    // A sender that already has its response was answered by a server that we did not record.
-    while ((queue[0]?.sender.response?.timeMs ?? Infinity) < timeMs) queue.shift();
-    let chain = queue.shift()?.chain;
-    if (chain === undefined) chains.push((chain = [view]) as [View]);
-    else chain.push(view);
-    if (view.sent === undefined) continue;
-    const key = keyOf(view, view.sent.ports);
-    waiting.set(key, [...(waiting.get(key) ?? []), { sender: view, chain }]);
-  }
-  return chains;
+  const receiverOf = new Map<View, View>();
+  for (const keyOf of [byConnection, byContent]) pair(sorted, keyOf, receiverOf);
+  const chainOf = (view: View): Chain => {
+    const receiver = receiverOf.get(view);
+    return receiver === undefined ? [view] : [view, ...chainOf(receiver)];
+  };
+  const received = new Set(receiverOf.values());
+  return sorted.filter((view) => !received.has(view)).map(chainOf);
 }
 
-/** A Unix socket has no ports, so the request's headers and the start of its body must tell its callers apart. */
-function keyOf({ request, sent, flows }: View, ports: string | undefined): string {
-  const target = request.url.replace(/^\w+:\/\/[^/]*/, '');
-  if (ports !== undefined) return `${ports} ${request.method} ${target}`;
-  const body = Buffer.concat(flows.client.chunks.map(({ bytes }) => bytes)).toString('latin1', 0, 1024);
-  return [request.method, target, ...(sent?.headers ?? request.headers), body].join('\n');
+/** Gives each receiver that has no sender yet the earliest one with its key. */
+function pair(sorted: readonly View[], keyOf: KeyOf, receiverOf: Map<View, View>): void {
+  const received = new Set(receiverOf.values());
+  const waiting = new Map<string | undefined, View[]>();
+  for (const view of sorted) {
+    const { role, ports, timeMs } = view.request;
+    const queue = role === 'client' || received.has(view) ? [] : (waiting.get(keyOf(view, ports)) ?? []);
+    // A sender that already has its response was answered by a server that we did not record.
+    while ((queue[0]?.response?.timeMs ?? Infinity) < timeMs) queue.shift();
+    // A sender that has failed may never have reached a server, so its retry is preferred.
+    const stillWaiting = queue.findIndex(({ end }) => (end?.timeMs ?? Infinity) >= timeMs);
+    const [sender] = queue.splice(stillWaiting, 1);
+    if (sender !== undefined) receiverOf.set(sender, view);
+    const key = view.sent === undefined || receiverOf.has(view) ? undefined : keyOf(view, view.sent.ports);
+    if (key === undefined) continue;
+    const senders = waiting.get(key) ?? [];
+    senders.push(view);
+    waiting.set(key, senders);
+  }
 }

@@ -10,6 +10,8 @@ import type { ProcessPart } from '../record/part.ts';
 const GENERIC =
   /^(?:index|main|app|application|server|srv|httpServer|start|www|run|cli|src|dist|lib|bin|build|out|.)$/i;
 const TEST_FILE = /(?:^|[._-])(?:tests?|specs?|e2e|integration|smoke)(?:[._-]|$)/i;
+/** Files that start servers for tests. */
+const TEST_HELPER = /helper|setup|util|support|harness|fixture/i;
 const TEST_RUNNER =
   /^(?:jest(?:-.*)?|vitest|tinypool|mocha|ava|tap|@tapjs\/.*|jasmine|uvu|playwright|@playwright\/test|@cucumber\/.*|cypress)$/;
 const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
@@ -20,6 +22,8 @@ const SERVER_VARIABLE =
 /** A program or a source file. */
 export interface Script {
   readonly file: string;
+  /** The folder of its package. */
+  readonly root: string;
   readonly isTest: boolean;
   /** Its package if it is the package's entry point, or else its file or folder. */
   readonly name: string;
@@ -38,17 +42,18 @@ export function scriptOfProcess({ argv: [first, ...args], folder }: ProcessPart)
   // A launcher such as ts-node or next runs the file that it is given, or else the package in its folder.
   const given = args.find((arg) => SOURCE_FILE.test(arg) && existsSync(resolve(folder, arg)));
   if (!isTest && given !== undefined) return scriptOfFile(resolve(folder, given));
-  return { file, isTest, name: packageOf(folder).name, ownName: basename(tool) };
+  const { root, name } = packageOf(folder);
+  return { file, root, isTest, name, ownName: basename(tool) };
 }
 
-export function scriptOfFile(file: string): Script {
+function scriptOfFile(file: string, isHelper = false): Script {
   const { root, name: packageName, entryPoints } = packageOf(dirname(file));
   const ownName = basename(file, extname(file));
-  const isTest = TEST_FILE.test(ownName) || /(?:^|[\\/])__tests__[\\/]/.test(file);
+  const isTest = isHelper || TEST_FILE.test(ownName) || /(?:^|[\\/])__tests__[\\/]/.test(file);
   const words = [ownName, ...relative(root, dirname(file)).split(sep).reverse()];
   const specific = words.find((word) => word !== '' && !GENERIC.test(word));
   const isEntryPoint = entryPoints.some((entry) => resolve(root, entry) === file);
-  return { file, isTest, name: isTest || isEntryPoint ? packageName : (specific ?? packageName), ownName };
+  return { file, root, isTest, name: isTest || isEntryPoint ? packageName : (specific ?? packageName), ownName };
 }
 
 /** Where a server was created: the first frame of a stack trace that is in the user's code. */
@@ -61,7 +66,8 @@ export function siteOf(stack: string): { readonly script: Script; readonly varia
     const text = safely(() => readFileSync(file, 'utf8').split('\n')[Number(line) - 1]) ?? '';
     const variables = [...text.matchAll(SERVER_VARIABLE)].map((match) => match[1] ?? match[2] ?? match[3] ?? '');
     const variable = variables.map((name) => name.replace(/_?(?:App|Server)$/i, '')).find(isSpecific);
-    return { script: scriptOfFile(file), variable };
+    const isHelper = TEST_HELPER.test(basename(file)) || /node_modules.supertest/.test(stack);
+    return { script: scriptOfFile(file, isHelper), variable };
   }
   return undefined;
 }

@@ -1,12 +1,12 @@
 /** Makes one trace of the captured exchanges and the command's own spans, in which each request appears once. */
-import { exchangesToSpans, type Exchange } from '../../exchanges/index.ts';
+import { ExchangeConverter, UNRECORDED_SERVER, type Exchange, type ExchangeOptions } from '../../exchanges/index.ts';
 import type { Span, SpanEdit, SpanIds } from '../../spans/index.ts';
 import type { Captured } from '../assemble/assemble.ts';
 import { newId } from '../record/recording.ts';
 import { findTwins, httpSpanOf, traceparentOf, type HttpSpan, type Twins } from './twins.ts';
 
 /** The source name of spans that were made from exchanges. */
-export const CAPTURE_SOURCE = '<capture>';
+const CAPTURE_SOURCE = '<capture>';
 /** The exchange's values replace these, because only it has its credentials hashed. */
 const REPLACED = /^(?:url\.(?:full|path|query)|http\.(?:url|target)|http\.(?:request|response)\.header\..*)$/;
 
@@ -14,14 +14,21 @@ const REPLACED = /^(?:url\.(?:full|path|query)|http\.(?:url|target)|http\.(?:req
 export class OwnSpans {
   readonly http: HttpSpan[] = [];
   readonly traceIds = new Set<string>();
+  readonly services = new Set<string>();
 
   add(spans: readonly Span[]): void {
     for (const span of spans) {
       const http = httpSpanOf(span);
       if (http !== undefined) this.http.push(http);
       this.traceIds.add(span.traceId);
+      this.services.add(span.resource.service);
     }
   }
+}
+
+export interface JoinOptions extends ExchangeOptions {
+  /** A proxy got no request. A drawn call that is absent may have been meant for it, so that call must count as missing. */
+  readonly hasIdleProxy?: boolean;
 }
 
 export interface Joined {
@@ -29,14 +36,16 @@ export interface Joined {
   readonly spans: readonly Span[];
   /** The changes to one of the command's spans: it gains headers and bodies, and may move into its caller's trace. */
   readonly editOf: (span: SpanIds) => SpanEdit;
+  /** Replaces the credentials of the exchanges, which the command's spans may repeat. */
+  readonly replaceSecrets: (text: string) => string;
 }
 
 /** An exchange with the IDs that it has in the joined trace. */
-interface Placed extends Twins, Pick<Captured, 'served' | 'clientSpanId'> {
+interface Placed extends Twins, Pick<Captured, 'served' | 'isServerRecorded'> {
   readonly exchange: Exchange & { readonly traceId: string; readonly spanId: string };
 }
 
-export function joinSpans(captured: readonly Captured[], own: OwnSpans): Joined {
+export function joinSpans(captured: readonly Captured[], own: OwnSpans, options: JoinOptions = {}): Joined {
   const movedTraces = new Map<string, string>();
   const finalTrace = (traceId: string): string => {
     const moved = movedTraces.get(traceId);
@@ -50,12 +59,15 @@ export function joinSpans(captured: readonly Captured[], own: OwnSpans): Joined 
   const twins = new Map(
     placed.flatMap(({ client, server }) => [client ?? [], server ?? []].flat()).map((twin) => [twin.spanId, twin]),
   );
-  const made = spansOf(placed);
+  const converter = new ExchangeConverter(options);
+  const converted = spansOf(placed, converter);
+  const made = options.hasIdleProxy === true ? converted : markUnrecordedServers(converted, placed, own);
   const copies = new Map(made.filter(({ spanId }) => twins.has(spanId)).map((span) => [span.spanId, span]));
   return {
     spans: made
       .filter(({ spanId }) => !twins.has(spanId))
       .map((span) => ({ ...span, traceId: finalTrace(span.traceId) })),
+    replaceSecrets: (text) => converter.replaceKnownSecrets(text),
     editOf({ traceId, spanId }) {
       const copy = twins.get(spanId)?.traceId === traceId ? copies.get(spanId) : undefined;
       const edit = { traceId: finalTrace(traceId) };
@@ -74,7 +86,7 @@ function place(twins: ReadonlyMap<Captured, Twins>, { traceIds }: OwnSpans): rea
     if (server !== undefined && exchange.callee !== undefined) ownNames.set(exchange.callee, server.service);
   }
   const placed = new Map<string | undefined, Placed>();
-  for (const [{ exchange, served, clientSpanId }, { client, server }] of twins) {
+  for (const [{ exchange, served, isServerRecorded }, { client, server }] of twins) {
     const cause = placed.get(exchange.parentSpanId)?.exchange;
     const header = traceparentOf(exchange);
     const first = client ?? server;
@@ -86,14 +98,14 @@ function place(twins: ReadonlyMap<Captured, Twins>, { traceIds }: OwnSpans): rea
       ownParent ??
       (!first && header && traceIds.has(header.traceId) ? header : undefined);
     placed.set(exchange.spanId, {
-      ...{ client, server, served },
-      clientSpanId: client?.spanId ?? clientSpanId,
+      ...{ client, server, served, isServerRecorded },
       exchange: {
         ...exchange,
         caller: client?.service ?? ownNames.get(exchange.caller) ?? exchange.caller,
         callee: server?.service ?? ownNames.get(exchange.callee) ?? exchange.callee,
         traceId: (parent ?? first ?? header)?.traceId ?? newId() + newId(),
         spanId: server?.spanId ?? exchange.spanId,
+        clientSpanId: client?.spanId ?? exchange.clientSpanId,
         parentSpanId: parent?.spanId,
       },
     });
@@ -101,22 +113,34 @@ function place(twins: ReadonlyMap<Captured, Twins>, { traceIds }: OwnSpans): rea
   return [...placed.values()];
 }
 
-/** The conversion knows one pair of times and one ID for an exchange. A capture has these for both of its ends. */
-function spansOf(placed: readonly Placed[]): readonly Span[] {
-  const spans = exchangesToSpans(
-    placed.map(({ exchange }) => exchange),
-    CAPTURE_SOURCE,
-  );
+/** The conversion gives both ends of an exchange the caller's times. A server's own times show what it did after its reply. */
+function spansOf(placed: readonly Placed[], converter: ExchangeConverter): readonly Span[] {
   const byServerId = new Map(placed.map((one) => [one.exchange.spanId, one]));
-  const clientIds = new Map<string | undefined, string>();
-  for (const { spanId, parentSpanId } of spans) {
-    const one = byServerId.get(spanId);
-    if (one?.exchange.caller !== undefined) clientIds.set(parentSpanId, one.clientSpanId);
+  const spans = placed.flatMap(({ exchange }, index) =>
+    converter.add(exchange, { source: CAPTURE_SOURCE, line: index + 1 }),
+  );
+  return [...spans, ...converter.finish()].map((converted) => {
+    const span = converter.withoutKnownSecrets(converted);
+    const one = byServerId.get(span.spanId);
+    if (one === undefined) return span;
+    // The conversion moves the end of a stream, and of a call whose reply came in a stream.
+    const endMs = span.endMs === one.exchange.endMs ? one.served.endMs : span.endMs;
+    return { ...span, startMs: one.served.startMs, endMs };
+  });
+}
+
+/** The calls of a service that has neither the preload nor spans are not missing: we could not see them. */
+function markUnrecordedServers(spans: readonly Span[], placed: readonly Placed[], own: OwnSpans): readonly Span[] {
+  const recorded = new Set<string | undefined>(own.services);
+  for (const { exchange, isServerRecorded } of placed) {
+    recorded.add(exchange.caller);
+    if (isServerRecorded) recorded.add(exchange.callee);
   }
-  return spans.map((span) => ({
-    ...span,
-    ...byServerId.get(span.spanId)?.served,
-    spanId: clientIds.get(span.spanId) ?? span.spanId,
-    parentSpanId: clientIds.get(span.parentSpanId) ?? span.parentSpanId,
-  }));
+  const isUnrecorded = ({ kind, resource }: Span): boolean => kind === 'server' && !recorded.has(resource.service);
+  const clients = new Set(spans.filter(isUnrecorded).map(({ parentSpanId }) => parentSpanId));
+  return spans.map((span) =>
+    isUnrecorded(span) || (span.kind === 'client' && clients.has(span.spanId))
+      ? { ...span, attributes: { ...span.attributes, [UNRECORDED_SERVER]: true } }
+      : span,
+  );
 }

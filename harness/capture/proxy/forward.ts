@@ -1,5 +1,12 @@
 /** Passes requests on with httpxy, and undoes its changes to their headers. */
-import type { Agent, ClientRequest, IncomingMessage, OutgoingMessage, ServerResponse } from 'node:http';
+import type {
+  Agent,
+  ClientRequest,
+  IncomingMessage,
+  InformationEvent,
+  OutgoingMessage,
+  ServerResponse,
+} from 'node:http';
 import type { Socket } from 'node:net';
 import { createProxyServer } from 'httpxy';
 
@@ -27,10 +34,10 @@ export function forwardRequest(
       const dropped = request.headers.upgrade === undefined ? undefined : H2C_HEADERS;
       restoreHeaders(outgoing, request, origin, dropped);
       onRequest(outgoing);
-      outgoing.on('close', resolve).on('continue', () => {
-        response.writeContinue();
+      outgoing.on('close', resolve).on('information', (interim) => {
+        relayInterim(interim, response);
       });
-      outgoing.flushHeaders();
+      flushHeaders(outgoing);
       copyTrailers(request, outgoing);
     });
     proxy.on('proxyRes', (incoming) => {
@@ -71,10 +78,21 @@ export function forwardUpgrade(
 function relay(incoming: IncomingMessage, response: ServerResponse): void {
   response.sendDate = false;
   removeDefaultHeaders(response);
-  response.writeHead(incoming.statusCode ?? 0, incoming.statusMessage, incoming.rawHeaders).flushHeaders();
+  response.writeHead(incoming.statusCode ?? 0, incoming.statusMessage, incoming.rawHeaders);
+  flushHeaders(response);
   copyTrailers(incoming, response);
   incoming.pipe(response);
 }
+
+/** Passes on a 1xx response, such as early hints. */
+function relayInterim({ statusCode, statusMessage, rawHeaders }: InformationEvent, response: ServerResponse): void {
+  const lines = rawHeaders.map((text, at) => (at % 2 === 0 ? `${text}: ` : `${text}\r\n`));
+  if (statusCode === 100) response.writeContinue();
+  else response.socket?.write(`HTTP/1.1 ${statusCode} ${statusMessage}\r\n${lines.join('')}\r\n`, 'latin1');
+}
+
+/** Node's own `flushHeaders` would encode the bytes above 127 as UTF-8. */
+const flushHeaders = (message: OutgoingMessage): unknown => message.write('', 'latin1');
 
 /** Gives a request the headers that the client sent, in their case and order, and the target's `Host`. */
 function restoreHeaders(outgoing: ClientRequest, request: IncomingMessage, origin: URL, dropped?: RegExp): void {

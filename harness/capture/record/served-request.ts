@@ -49,8 +49,11 @@ export function recordServedRequest(
     recording.data('server', chunk, encoding);
     recording.end();
   });
+  before(response, 'destroy', (_, [error]) => {
+    recording.end(error === undefined ? 'ECONNRESET' : errorTypeOf(error));
+  });
   response.once('close', () => {
-    recording.end(response.errored ? errorTypeOf(response.errored) : 'ECONNRESET');
+    recording.end('ECONNRESET');
   });
   return recording;
 }

@@ -15,6 +15,8 @@ export interface Presence {
   /** Lifelines that recorded a request to them, and those that answered one with a redirect. */
   readonly servers: ReadonlySet<number | null>;
   readonly redirecting: ReadonlySet<number | null>;
+  /** Servers that a capture saw only from outside. */
+  readonly unrecorded: ReadonlySet<number | null>;
   /** The lifelines that servers with other names were assumed to be. */
   readonly guessedServers: ReadonlyMap<string, number>;
   /** Some events come from HTTP exchanges, which have headers and bodies but may not name their caller. */
@@ -39,7 +41,7 @@ export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): 
     for (const lifeline of index.lifelinesNamed(known ?? name))
       (aliases === undefined ? instrumented : named).add(lifeline);
   };
-  const [servers, redirecting] = [new Set<number>(), new Set<number>()];
+  const [servers, redirecting, unrecorded] = [new Set<number>(), new Set<number>(), new Set<number>()];
   let hasExchanges = false;
   for (const { event } of events) {
     if (event.span === undefined) continue;
@@ -50,12 +52,14 @@ export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): 
     hasExchanges ||= event.span.isExchange === true;
     if (event.kind === 'call' && event.span.receiver.aliases === undefined)
       for (const lifeline of index.lifelinesNamed(nameOf(event.to))) servers.add(lifeline);
+    if (event.span.isServerUnrecorded === true)
+      for (const lifeline of index.lifelinesNamed(nameOf(event.to))) unrecorded.add(lifeline);
     add(nameOf(event.from), event.span.sender);
     // The span of a tool or an agent is its own record of the call.
     if (conventionOf(event.span).peer !== 'component') add(nameOf(event.to), event.span.receiver);
     else for (const lifeline of index.lifelinesNamed(event.to)) instrumented.add(lifeline);
   }
-  return { instrumented, named, servers, redirecting, guessedServers, hasExchanges };
+  return { instrumented, named, servers, redirecting, unrecorded, guessedServers, hasExchanges };
 }
 
 /** Resolves the participants of a non-reply event: by name, then by alias, then by the arrow that it matches. */

@@ -68,6 +68,7 @@ function ofRequest(message: ContractMessage, index: ArrowIndex, seen: Observatio
   if (from !== to && !seen.instrumented.has(from) && !seen.instrumented.has(to))
     return withoutObserver(message, index, seen);
   if (seen.hasOnlyBrowsers && isBehindServer(message, index, seen)) return BEHIND_SERVER;
+  if (seen.unrecorded.has(from) && !seen.servers.has(to) && isBehindServer(message, index, seen)) return BEHIND_CAPTURE;
   // A binding entry or a request line states that the arrow is recorded.
   if (index.contract.bound?.includes(drawn) === true || match.template !== undefined) return undefined;
   if (from === to) return { reason: seen.hasOnlyExchanges ? ONLY_HTTP : 'no internal span has this name' };
@@ -84,6 +85,9 @@ function ofRequest(message: ContractMessage, index: ArrowIndex, seen: Observatio
 
 const ONLY_HTTP = 'only HTTP exchanges were recorded';
 const BEHIND_SERVER: Unobservable = { reason: 'a browser does not see the calls that servers make' };
+const BEHIND_CAPTURE: Unobservable = {
+  reason: 'the sender ran outside --capture, and the receiver has no --proxy',
+};
 
 /** An arrow from a server that is neither to the browser nor a redirect through it. */
 function isBehindServer(message: ContractMessage, index: ArrowIndex, seen: Observations): boolean {

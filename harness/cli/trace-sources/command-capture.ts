@@ -8,7 +8,7 @@ import { problem, reasonOf, warning, type Problem } from '../files.ts';
 import { wordsOf } from './sdk-hints.ts';
 import { COMMAND_SOURCE, MEBIBYTE, type OpenContext, type TraceOptions } from './types.ts';
 
-/** A span may hold two bodies, so a document stays far below the size that readers accept. */
+/** A long stream is split into documents of about this size, which is far below what readers accept. */
 const DOCUMENT_CHARS_MAX = 4 * MEBIBYTE;
 
 /** Starts the capture that the options ask for, if any. `ownUrls` are the addresses of the OTLP receiver. */
@@ -18,7 +18,9 @@ export async function openCapture(
 ): Promise<Capture | Problem | undefined> {
   const { capture: usesPreload = false, proxy: targets = [], maxBodyKb, maxCaptureMb, trial } = options;
   if (!usesPreload && targets.length === 0) return undefined;
-  const other = trial?.startProxy === undefined ? targets.find((target) => !isHttpTarget(target)) : undefined;
+  const other = targets.find((target) =>
+    isHttpTarget(target) ? !URL.canParse(target.url) : trial?.startProxy === undefined,
+  );
   if (other !== undefined)
     return problem(
       'CLI441',
@@ -42,14 +44,18 @@ export async function openCapture(
 }
 
 /** The OTLP documents of the whole run: the command's own, with the changes that join them, and then the exchanges. */
-export async function* joinedDocuments(received: ByteInput, { editOf, spans, losses }: CaptureResult): AsyncGenerator {
-  const editor = otlpJsonEditor(editOf);
+export async function* joinedDocuments(
+  received: ByteInput,
+  { editOf, replaceSecrets, spans, losses }: CaptureResult,
+): AsyncGenerator {
+  const editor = otlpJsonEditor(editOf, replaceSecrets);
   for await (const line of createInterface(Readable.from(received.read()))) yield JSON.parse(line, editor);
   let start = 0;
   let chars = 0;
-  for (const [at, { attributes }] of spans.entries()) {
+  for (const [at, { attributes, line }] of spans.entries()) {
     for (const [name, value] of Object.entries(attributes)) chars += name.length + String(value).length;
-    if (chars < DOCUMENT_CHARS_MAX && at < spans.length - 1) continue;
+    // Each exchange gets its own line, which reports can then point to.
+    if (chars < DOCUMENT_CHARS_MAX && spans[at + 1]?.line === line) continue;
     yield encodeOtlpJson(spans.slice(start, at + 1));
     [start, chars] = [at + 1, 0];
   }
@@ -62,7 +68,7 @@ export function idleCaptures(result: CaptureResult, options: TraceOptions, hasTr
     `no request reached the proxy in ${variable}`,
     `make the client read its base URL from ${variable}; a .env file or a test's configuration must not override it, and a container cannot reach the proxy`,
   ]);
-  if (options.capture === true && result.exchangeCount === 0) reasons.unshift(preloadReason(result, options));
+  if (options.capture === true && result.exchanges.length === 0) reasons.unshift(preloadReason(result, options));
   return reasons.map(([message, hint]) =>
     hasTrace
       ? warning('CLI440', COMMAND_SOURCE, message, hint)

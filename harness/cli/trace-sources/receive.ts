@@ -78,7 +78,8 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   if (hasErrors(diagnostics)) return { inputs: [], files: [], isOver: true, diagnostics, failure };
   if (recording.spanCount === 0)
     return { ...rawTraceOf(await noSpans(receiver, recording, { ...options, failure }), diagnostics), failure };
-  const input = await recording.spool.finish(saveTrace ?? RECEIVER_SOURCE);
+  const name = saveTrace ?? (recording.capture === undefined ? RECEIVER_SOURCE : COMMAND_SOURCE);
+  const input = await recording.spool.finish(name);
   if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input, diagnostics), failure };
   return { ...rawTraceOf((await save(input, saveTrace)) ?? input, diagnostics), files: [saveTrace], failure };
 }

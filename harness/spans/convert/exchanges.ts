@@ -1,6 +1,13 @@
 /** Creates the events of stream messages, and adds what only recorded HTTP exchanges know to an event. */
 import { labelsOf } from '../../conventions/index.ts';
-import { BATCH, MESSAGE_CALL, MESSAGE_SENDER, OMITTED, REMOTE_PARENT } from '../../exchanges/index.ts';
+import {
+  BATCH,
+  MESSAGE_CALL,
+  MESSAGE_SENDER,
+  OMITTED,
+  REMOTE_PARENT,
+  UNRECORDED_SERVER,
+} from '../../exchanges/index.ts';
 import type { Omission, SpanEnd, SpanEvent, SpanFacts } from '../../trace/index.ts';
 import type { SpanNode } from '../operations/span-tree.ts';
 import { isExchange, type Span } from '../span.ts';
@@ -17,6 +24,7 @@ export function withExchangeFacts(events: readonly SpanEvent[], node: SpanNode):
   // The response to an MCP request is its reply, even if other messages come before it in the stream.
   const isOpening = convention.name !== 'mcp' && children.some(({ role }) => role === 'stream');
   Object.assign(call.event.span, facts, typeof batch === 'string' && { batch }, isOpening && { stream: 'opening' });
+  if (span.attributes[UNRECORDED_SERVER] === true) Object.assign(call.event.span, { isServerUnrecorded: true });
   Object.assign(reply.event.span, facts, status === undefined && { noResponse: 'certain' });
   return events;
 }

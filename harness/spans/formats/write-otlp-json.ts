@@ -4,6 +4,8 @@ import type { Span, SpanAttributes, SpanResource } from '../span.ts';
 import { idOf, isObject, SPAN_ID_DIGITS, textOf, TRACE_ID_DIGITS, type JsonObject } from './fields.ts';
 import { OTLP_KINDS, OTLP_STATUSES } from './otlp-json.ts';
 
+const TEXT_FIELDS: ReadonlySet<string> = new Set(['name', 'message', 'stringValue', 'string_value']);
+
 export type SpanIds = Pick<Span, 'traceId' | 'spanId'>;
 
 /** Changes to a span. */
@@ -34,17 +36,19 @@ export function encodeOtlpJson(spans: readonly Span[]): JsonObject {
   };
 }
 
-/** A `JSON.parse` reviver that edits each span of a document. A link follows the span that it names to its new trace. */
+/** A `JSON.parse` reviver that edits each span of a document. `editText` gets their names and text values. */
 export const otlpJsonEditor =
-  (editOf: (span: SpanIds) => SpanEdit) =>
-  (key: string, list: unknown): unknown => {
-    if ((key !== 'spans' && key !== 'links') || !Array.isArray(list)) return list;
-    return list.map((fields: unknown) => {
+  (editOf: (span: SpanIds) => SpanEdit, editText: (text: string) => string) =>
+  (key: string, value: unknown): unknown => {
+    if (typeof value === 'string') return TEXT_FIELDS.has(key) ? editText(value) : value;
+    if ((key !== 'spans' && key !== 'links') || !Array.isArray(value)) return value;
+    return value.map((fields: unknown) => {
       if (!isObject(fields)) return fields;
       const traceId = idOf(fields['traceId'] ?? fields['trace_id'], TRACE_ID_DIGITS);
       const spanId = idOf(fields['spanId'] ?? fields['span_id'], SPAN_ID_DIGITS);
       if (typeof traceId !== 'string' || typeof spanId !== 'string') return fields;
       const edit = editOf({ traceId, spanId });
+      // A link follows the span that it names to its new trace.
       return key === 'links' ? { ...fields, traceId: edit.traceId } : editSpan(fields, edit);
     });
   };
