@@ -36,6 +36,7 @@ test.each([
   '500 ms passed',
   'order with 100 items',
   'CANCELLED',
+  '409, seen in 2 requests',
   'validation failed',
 ])('the branch label "%s" names no status', (label) => {
   expect(readBranchStatus(label)).toBeUndefined();

@@ -56,6 +56,8 @@ export function readBranchStatus(label: string): BranchStatus | undefined {
     .replace(/^\[|\]$/gu, '')
     .replace(/=+/gu, ' ')
     .trim();
+  // `record` names a branch after any reply in it, and draws the status on that reply.
+  if (/\bseen in \d+ /u.test(text)) return undefined;
   const word = OUTCOME_WORD.exec(text)?.[1];
   const hasStatus = (HAS_STATUS.test(text) || GRPC_NAME.test(text)) && !COMPARISON.test(label);
   const rule = word !== undefined || hasStatus ? readStatusRule(word ?? text) : undefined;
