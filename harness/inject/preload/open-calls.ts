@@ -1,5 +1,6 @@
 /** The client spans that are open in this process, and the writes that send them. */
 import type { Socket } from 'node:net';
+import { basename } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers';
 import { firstText, normalizeAttributes } from '../../conventions/index.ts';
@@ -45,7 +46,12 @@ export class OpenCall {
   }
 }
 
-export const serviceOf = (span: SdkSpan): string => String(span.resource.attributes['service.name']);
+/** The environment comes first, because some SDKs read it only after the first spans have started. */
+export function serviceOf(span: SdkSpan | undefined): string {
+  const { OTEL_SERVICE_NAME, OTEL_RESOURCE_ATTRIBUTES = '' } = process.env;
+  const named = OTEL_SERVICE_NAME || /(?:^|,)\s*service\.name=([^,]+)/u.exec(OTEL_RESOURCE_ATTRIBUTES)?.[1];
+  return named ?? String(span?.resource.attributes['service.name'] ?? basename(process.argv[1] ?? 'node'));
+}
 
 function describe(span: SdkSpan, spanId: string): Description {
   const attributes = normalizeAttributes(span.attributes);

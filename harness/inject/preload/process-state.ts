@@ -1,6 +1,5 @@
 /** What the parts of the preload share. */
 import type { Socket } from 'node:net';
-import { basename } from 'node:path';
 import { normalizeAttributes } from '../../conventions/index.ts';
 import type { Decider, Decision } from '../decider.ts';
 import type { Peer } from '../guard.ts';
@@ -26,7 +25,7 @@ export class ProcessState {
   /** By local port, the hosts that connections reach through a forward proxy. */
   readonly tunnels = new Map<number | undefined, string>();
   readonly decider: Decider;
-  #service = process.env['OTEL_SERVICE_NAME'] ?? basename(process.argv[1] ?? 'node');
+  #service = serviceOf(undefined);
 
   constructor(decider: Decider) {
     this.decider = decider;

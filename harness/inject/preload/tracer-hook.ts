@@ -41,7 +41,11 @@ export function onSpanStart(listener: (span: SdkSpan) => void): void {
     patched.add(prototype);
     prototype.startSpan = function (...args) {
       const span = startSpan.apply(this, args);
-      if (span.attributes !== undefined && span.resource !== undefined) listener(span as SdkSpan);
+      try {
+        if (span.attributes !== undefined && span.resource !== undefined) listener(span as SdkSpan);
+      } catch {
+        // An SDK with other spans must keep working. Its calls are reported as not intercepted.
+      }
       return span;
     };
   };
