@@ -8,6 +8,8 @@ export interface ProxyTarget {
 const OPTION = /^([A-Za-z_][\w.]*)=(\S+)$/;
 /** The scheme and credentials, the host, and the port. A JDBC URL has two schemes, and `host:port` has none. */
 const AUTHORITY = /^((?:([a-z][a-z\d+.:-]*):\/\/(?:[^/?#]*@)?)?)(\[[\da-f:.]+\]|[\w.-]+)(?::(\d{1,5}))?(?=[/?#;]|$)/i;
+/** A variable such as PGPORT holds only a port on this machine. */
+const PORT = /^\d+$/;
 const DEFAULT_PORTS = [
   [/^(?:http|ws)$/i, 80],
   [/^(?:http|ws)s$/i, 443],
@@ -19,7 +21,7 @@ const DEFAULT_PORTS = [
   [/^amqps$/i, 5671],
 ] as const;
 
-/** Reads `VARIABLE=URL` or `VARIABLE=HOST:PORT`. Undefined if the text has another form, or names no single address. */
+/** Reads `VARIABLE=` and a URL, `HOST:PORT` or a port. Undefined if the text has another form, or names no single address. */
 export function parseProxyTarget(text: string): ProxyTarget | undefined {
   const [, variable, url] = OPTION.exec(text) ?? [];
   if (variable === undefined || url === undefined || tcpAddressOf(url) === undefined) return undefined;
@@ -28,7 +30,7 @@ export function parseProxyTarget(text: string): ProxyTarget | undefined {
 
 /** The address that a URL or `host:port` leads to. */
 export function tcpAddressOf(url: string): { readonly host: string; readonly port: number } | undefined {
-  const [, , scheme = '', host, given] = AUTHORITY.exec(url) ?? [];
+  const [, , scheme = '', host, given] = AUTHORITY.exec(PORT.test(url) ? `localhost:${url}` : url) ?? [];
   const port = Number(given ?? DEFAULT_PORTS.find(([pattern]) => pattern.test(scheme))?.[1]);
   return host !== undefined && port > 0 && port < 65536 ? { host: host.replace(/^\[|\]$/g, ''), port } : undefined;
 }
@@ -45,4 +47,6 @@ export function serviceOf({ variable }: ProxyTarget): string | undefined {
 
 /** The target's URL with a proxy's port on loopback as its address. The proxy does not serve TLS. */
 export const urlThroughProxy = ({ url }: ProxyTarget, port: number): string =>
-  url.replace(/^(http|ws)s:/i, '$1:').replace(AUTHORITY, (_, start: string) => `${start}127.0.0.1:${port}`);
+  PORT.test(url)
+    ? String(port)
+    : url.replace(/^(http|ws)s:/i, '$1:').replace(AUTHORITY, (_, start: string) => `${start}127.0.0.1:${port}`);

@@ -123,6 +123,7 @@ test.each([
   ['jdbc:postgresql://localhost:5433/shop', 'jdbc:postgresql://127.0.0.1:9/shop'],
   ['redis://:secret@[::1]:6380', 'redis://:secret@127.0.0.1:9'],
   ['localhost:9092', '127.0.0.1:9'],
+  ['5432', '9'],
   ['localhost', undefined],
   ['nats://localhost', undefined],
   ['mongodb://a:1,b:2/shop', undefined],
