@@ -21,7 +21,7 @@ export function transportOf(exchange: Exchange, url: URL, writer: AttributeWrite
   const isSocket = response?.status === 101 || url.protocol.startsWith('ws');
   const stream = isSocket ? 'socket' : /^text\/event-stream/iu.test(responseType) ? 'events' : undefined;
   const isPoll = isSocketIo(url) && !isSocket;
-  const messages = isPoll ? polledPackets(exchange) : messagesOf(exchange, stream);
+  const messages = inOrder(isPoll ? polledPackets(exchange) : messagesOf(exchange, stream), startMs);
   const loss = stream === undefined ? undefined : response?.body?.loss;
   markOmitted(http, 'messages', loss);
   // A stream is answered when it opens, so that it is no open call while its messages arrive.
@@ -95,6 +95,18 @@ function messagesOf(
   // Chrome's default export removes the data of each event, but keeps the text of a stream that has ended.
   if (parsed.length !== messages.length) return messages;
   return messages.map((message, index) => ({ ...message, data: parsed[index]?.data ?? message.data }));
+}
+
+/** A stream proves the order of its messages, so equal times are moved apart: backwards, but not before the request. */
+function inOrder(messages: readonly StreamMessage[], startMs: number): readonly StreamMessage[] {
+  const times = messages.map(({ timeMs }) => timeMs);
+  for (let at = times.length - 2; at >= 0; at--)
+    if (messages[at]?.timeMs === messages[at + 1]?.timeMs) times[at] = (times[at + 1] ?? 0) - INSTANT_MS;
+  let previousMs = startMs + INSTANT_MS;
+  return messages.map((message, at) => {
+    previousMs = Math.max(times[at] ?? 0, previousMs + INSTANT_MS);
+    return { ...message, timeMs: previousMs };
+  });
 }
 
 /** Socket.IO starts by polling, with its packets in the bodies. */

@@ -32,7 +32,7 @@ export function fitBrowser({ plan }: Batch, drafts: readonly Draft[]): readonly 
   for (const visits of visitsByClient(index, drafts, isServer)) {
     confirmRedirects(visits);
     for (const at of visits.keys()) deferReply(index, { visits, at, drafts }, edits);
-    showPages(index, visits, edits);
+    showPages(index, visits, edits, plan.streamed);
   }
   if (edits.size === 0) return drafts;
   return drafts.flatMap((draft) => (edits.has(draft) ? (edits.get(draft) ?? []) : [draft]));
@@ -118,7 +118,7 @@ function deferReply(index: ArrowIndex, { visits, at, drafts }: Position, edits: 
 const isDrawnRequest = ({ call, isRedirected }: Visit): boolean => !isRedirected && call.messages.length > 0;
 
 /** An arrow from a server to the client, which replies to no drawn request, stands for the response to an undrawn one. */
-function showPages(index: ArrowIndex, visits: readonly Visit[], edits: Edits): void {
+function showPages(index: ArrowIndex, visits: readonly Visit[], edits: Edits, streamed: readonly number[] = []): void {
   const counts = new Map<string, number>();
   for (const { call, reply, client } of visits) {
     if (reply === undefined || reply.messages.length > 0 || edits.has(reply)) continue;
@@ -130,7 +130,9 @@ function showPages(index: ArrowIndex, visits: readonly Visit[], edits: Edits): v
       return (counts.get(indexes.join()) ?? 0) < maxOccurrences(index.contract.term, new Set(indexes));
     };
     page.to = receiverOf(index, page, client);
-    const unbound = proseArrowsFor(index, page, reply.event).find((message) => hasRoom([message]));
+    const unbound = proseArrowsFor(index, page, reply.event).find(
+      (message) => !streamed.includes(message.index) && hasRoom([message]),
+    );
     if (unbound?.match.label !== undefined) span.labels = [...span.labels, unbound.match.label];
     const messages = (response.status ?? 0) < 400 ? index.matching(page).filter(({ kind }) => kind === 'send') : [];
     // A page may be shown again, so only as many count as are drawn.

@@ -29,7 +29,10 @@ export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
           .map(({ index }) => index)
           .join()
       : '';
-  const recorded = span.isExchange === true ? `${span.stream ?? ''} ${doubtOf(arrows, event) ?? ''} ` : '';
+  const recorded =
+    span.isExchange === true
+      ? `${span.stream ?? ''} ${span.omitted?.join() ?? ''} ${doubtOf(arrows, event) ?? ''} `
+      : '';
   return `${recorded}${key} ${address} ${exchange} ${others} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
 }
 

@@ -78,7 +78,10 @@ const peerOf = ({ event }: Draft['original']): string =>
 /** Says so when a service is seen only from its caller's side, or a peer was identified by its arrows. */
 function notePeer({ plan, warnings }: Batch, { event, messages, assumed, original }: Draft): void {
   const isServiceCall =
-    event.kind === 'call' && conventionOf(event.span).peer === 'service' && event.span.receiver.aliases !== undefined;
+    event.kind === 'call' &&
+    event.span.stream !== 'message' &&
+    conventionOf(event.span).peer === 'service' &&
+    event.span.receiver.aliases !== undefined;
   const lifeline = assumed?.[0] ?? (isServiceCall ? messages[0]?.to : undefined) ?? null;
   if (lifeline === null || plan.spans?.instrumented.has(lifeline) === true) return;
   const name = plan.contract.lifelines[lifeline]?.label ?? '';

@@ -1,6 +1,6 @@
 /** Collects the facts about an entire trace that `planCheck` needs. Each fact depends on single events only. */
 import { conventionOf } from '../../conventions/index.ts';
-import type { SourcedEvent } from '../../trace/index.ts';
+import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import { doubtOf } from './omitted-parts.ts';
 import { isFromBrowser } from './http-clients.ts';
@@ -57,8 +57,8 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     hasOnlyExchanges: true,
     hasOnlyBrowsers: true,
     hasTraceIds: true,
-    doubts: new Set<string>(),
   };
+  const incomplete: TraceEvent[] = [];
   for (const { event } of events) {
     const { span, kind, parent, traceId } = event;
     if (kind === 'reply') continue;
@@ -84,13 +84,14 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
       if (isMessaging && !isDelivery) found.published.add(message.index);
       if (traceId === undefined && parent === undefined) found.hasTraceIds = false;
     }
-    const doubt = messages.length === 0 && parent === undefined ? doubtOf(index, event) : undefined;
-    if (doubt !== undefined) found.doubts.add(doubt);
+    if (messages.length === 0 && parent === undefined && span?.omitted !== undefined) incomplete.push(event);
     for (const sender of messages.length === 0 && span?.stream !== 'message' ? index.lifelinesNamed(from) : [])
       for (const receiver of index.lifelinesNamed(to)) found.unmatchedDirections.add(directionKey(sender, receiver));
     if (isMessaging) for (const lifeline of index.lifelinesNamed(isDelivery ? from : to)) found.brokers.add(lifeline);
     if (kind === 'call' && parent === undefined)
       for (const lifeline of index.lifelinesNamed(to)) found.entered.add(lifeline);
   }
-  return { ...presence, ...found };
+  const requested = new Set([...found.roots].filter((message) => found.called.has(message)));
+  const doubts = new Set(incomplete.flatMap((event) => doubtOf(index, event, requested) ?? []));
+  return { ...presence, ...found, doubts };
 }

@@ -10,8 +10,11 @@ import { doubtOf } from './omitted-parts.ts';
 
 /** Marks all events of a trace if the check of one of them depends on an omission. */
 export function markOmissions(contract: Contract, drafts: readonly Draft[], warnings: Warnings): void {
+  if (drafts.every(({ event }) => event.span.omitted === undefined)) return;
+  const requests = drafts.filter(({ event }) => event.span.stream !== 'message');
+  const requested = new Set(requests.flatMap(({ messages }) => messages.map(({ index }) => index)));
   for (const draft of drafts) {
-    const doubt = doubtOf(arrowIndexOf(contract), draft.event);
+    const doubt = doubtOf(arrowIndexOf(contract), draft.event, requested);
     if (doubt === undefined) continue;
     warnings.add({ key: doubt, isUnchecked: true }, draft);
     for (const { event } of drafts) event.span = { ...event.span, doubt };

@@ -5,22 +5,27 @@ import { contentOf } from '../matching/content.ts';
 import { perContract } from '../matching/per-contract.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 
-/** Why the missing part of a request or stream message could change the verdict, if it could. */
-export function doubtOf(index: ArrowIndex, event: TraceEvent): string | undefined {
+/**
+ * Why the missing part of a request or stream message could change the verdict, if it could. `requested` has the messages
+ * that ordinary requests match, which a missing stream therefore does not hold.
+ */
+export function doubtOf(index: ArrowIndex, event: TraceEvent, requested?: ReadonlySet<number>): string | undefined {
   const { span, kind } = event;
   if (span?.omitted === undefined || kind === 'reply') return undefined;
-  const omission = span.omitted.find((one) => matters(index, event, one));
+  const omission = span.omitted.find((one) => matters(index, event, one, requested));
   return omission && describeOmission(omission);
 }
 
-function matters(index: ArrowIndex, event: TraceEvent, omission: Omission): boolean {
+function matters(index: ArrowIndex, event: TraceEvent, omission: Omission, requested?: ReadonlySet<number>): boolean {
   const [part = ''] = omission.split(':');
   const lifelines = [event.from, event.to].flatMap((name) => index.lifelinesNamed(name));
   const touches = ({ from, to }: ContractMessage): boolean =>
     from !== to && (lifelines.includes(from ?? -1) || lifelines.includes(to ?? -1));
   if (part === 'cookies' || lifelines.length === 0) return part === 'cookies' && readsMissing(index, event, COOKIES);
   if (part === 'label' || part === 'messages')
-    return index.messages.some((one) => touches(one) && needsLabel(one, part));
+    return index.messages.some(
+      (one) => touches(one) && needsLabel(one, part) && !(part === 'messages' && requested?.has(one.index) === true),
+    );
   if (part === 'outcome') return index.matching(event, null, null).some(touches);
   return readsMissing(index, event, part === 'request-body' ? REQUEST_BODY : RESPONSE_BODY);
 }

@@ -39,6 +39,8 @@ export interface CheckPlan {
   readonly solidReplies?: readonly number[];
   /** The calls whose reply arrows are read as stream messages, by message index. */
   readonly streamedCalls?: readonly number[];
+  /** The messages that open a stream or are sent on one, by message index. */
+  readonly streamed?: readonly number[];
   /** Why a request that was not recorded in full may belong to any instance. */
   readonly doubt?: string | undefined;
   readonly losses: readonly string[];
@@ -88,6 +90,7 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
     unobservable,
     solidReplies: [...solidReplies.keys()],
     streamedCalls: [...streamed.values()],
+    streamed: [...(spans?.streamed ?? [])].sort(),
     doubt: shape === 'tree' ? undefined : [...(spans?.doubts ?? [])].sort()[0],
     losses,
   };

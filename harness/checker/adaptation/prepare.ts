@@ -43,7 +43,6 @@ function prepareSpans(batch: Batch, presence: Presence, events: readonly Sourced
     const fitted = fitEvents(drawing, trace);
     const drafts = draftsOf(arrowIndexOf(contract), presence, fitted);
     if (!inspect(batch, presence, drafts)) return drafts;
-    if (!isAcrossTraces) markUntimedMessages(drafts);
     const isChanged = correctTimes(batch, drafts) || fitted.some(({ original }) => original !== undefined);
     return isAcrossTraces ? drafts : withDomainsIfNeeded(batch, isChanged ? resequence(batch, drafts) : drafts);
   });
@@ -62,6 +61,7 @@ function inspect(batch: Batch, presence: Presence, drafts: readonly Draft[]): bo
   markOmissions(batch.plan.contract, drafts, batch.warnings);
   if (drafts.every(({ entry }) => entry === undefined)) return false;
   excludeStreamHeaders(batch, drafts);
+  markUntimedMessages(drafts);
   findGaps(batch, drafts);
   markRetriedWrites(batch, drafts);
   return true;
@@ -103,6 +103,7 @@ function prepareRun(batch: Batch, presence: Presence, { name, traces }: RunDraft
   if (!isUnjoined(name)) for (const { event } of drafts) event.traceId = name ?? '';
   for (const part of groupBy(drafts, ({ event }) => event.traceId).values())
     if (inspect(batch, presence, part)) correctTimes(batch, part);
+  markUntimedMessages(drafts);
   const ordered = withDomainsIfNeeded(batch, resequence(batch, drafts));
   for (const { event } of ordered) {
     const gap = batch.gaps.get(event.traceId);

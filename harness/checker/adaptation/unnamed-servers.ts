@@ -10,7 +10,13 @@ export function guessServers(index: ArrowIndex, events: readonly SourcedEvent[])
   for (const { event } of events) {
     if (event.kind === 'reply' || event.span === undefined) continue;
     for (const name of [event.from, event.to]) for (const lifeline of index.lifelinesNamed(name)) named.add(lifeline);
-    if (event.span.isExchange === true && event.kind === 'call' && index.lifelinesNamed(event.to).length === 0)
+    const isToServer = event.to === event.span.serverNames?.[0] || event.span.stream !== 'message';
+    if (
+      event.span.isExchange === true &&
+      event.kind === 'call' &&
+      isToServer &&
+      index.lifelinesNamed(event.to).length === 0
+    )
       unnamed.push(event);
   }
   const arrows = new Map<string, Map<number, Set<number>>>();

@@ -80,6 +80,7 @@ export class ContractChecker {
       spans?.hasExchanges,
       [...plan.unobservable],
       plan.doubt,
+      plan.streamed,
     ]);
     if (key !== this.#planKey) [this.plan, this.#planKey, this.#cache] = [plan, key, new VariantCache()];
   }
