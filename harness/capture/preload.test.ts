@@ -206,6 +206,23 @@ test('events and WebSocket messages have the times at which they were sent', asy
   expect(losses).toEqual([]);
 });
 
+test("the global WebSocket's messages are recorded, including one that arrives with the handshake", async () => {
+  const program = `import { createHash } from 'node:crypto';
+    const url = await listen(net.createServer((socket) => socket.once('data', (head) => {
+      const accept = createHash('sha1').update(/key: (\\S+)/i.exec(head)[1] + '258EAFA5-E914-47DA-95CA-C5AB0DC85B11').digest('base64');
+      socket.write('HTTP/1.1 101 OK\\r\\nUpgrade: websocket\\r\\nConnection: Upgrade\\r\\nSec-WebSocket-Accept: ' + accept + '\\r\\n\\r\\n\\x81\\x01a', 'latin1');
+      socket.once('data', () => socket.write('\\x81\\x01c', 'latin1'));
+    })));
+    const socket = new WebSocket(url.replace('http', 'ws'));
+    await once(socket, 'message');
+    socket.send('b');
+    await once(socket, 'message');
+    process.exit(0);`;
+  const env = 'WebSocket' in globalThis ? {} : { NODE_OPTIONS: '--experimental-websocket' };
+  const { exchanges } = await capturedRun({ 'a.test.mjs': program }, { env });
+  expect(exchanges[0]!.messages!.map(({ data }) => data.text)).toEqual(['a', 'b', 'c']);
+});
+
 test('children, workers and killed processes are recorded, and each service has its own name', async () => {
   const service = `const http = require('node:http');
     const server = http.createServer(async (request, response) => {

@@ -13,6 +13,7 @@ interface UndiciRequest {
   readonly origin: string | URL;
   readonly method: string;
   readonly path: string;
+  readonly upgrade?: string | null;
   /** A string before undici 6. */
   readonly headers: string | readonly unknown[];
 }
@@ -55,8 +56,9 @@ export function observeUndici(host: Host): void {
   on('request:bodyChunkReceived', (recording, { request, chunk }) => {
     if (!hasOldMethods(request)) recording.data('server', chunk);
   });
-  on('request:trailers', (recording) => {
-    recording.end();
+  on('request:trailers', (recording, { request }) => {
+    // Newer versions also report an upgrade as the end of its request.
+    if (!request.upgrade) recording.end();
   });
   on('request:error', (recording, { error }) => {
     recording.end(errorTypeOf(error));
