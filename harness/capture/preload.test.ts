@@ -328,6 +328,16 @@ test("a package manager's, an exporter's and a browser driver's requests are lef
   expect(summarize(exchanges)).toEqual(['? -> ? GET /session 204']);
 });
 
+test('a package script that replaces NODE_OPTIONS is still recorded, with its own options', async () => {
+  const { exchanges, stdout } = await capturedRun({
+    'npm-cli.js': `require('node:child_process').execSync('NODE_OPTIONS=--title=mine node a.test.mjs', { stdio: 'inherit' })`,
+    'a.test.mjs': `await call(await listen(http.createServer((request, response) => response.end())));
+    console.log(process.title, process.env.PATH);
+    process.exit(0);`,
+  });
+  expect([summarize(exchanges), stdout]).toEqual([['? -> shop GET / 200'], `mine ${process.env['PATH']!}\n`]);
+});
+
 test('reaching a limit is reported as a loss', async () => {
   const files = {
     'a.test.mjs': `const server = http.createServer((request, response) => response.setHeader('content-type', 'text/event-stream').writeHead(200).end('data: 1\\n\\n'.repeat(1000)));

@@ -38,6 +38,8 @@ export interface CaptureResult extends Joined {
   readonly processCount: number;
   /** The proxies that no request reached. */
   readonly idleTargets: readonly ProxyTarget[];
+  /** The proxies whose requests all failed, each with its last error. */
+  readonly failingTargets: ReadonlyMap<ProxyTarget, string>;
   /** Why exchanges or messages are missing, as clauses. */
   readonly losses: readonly string[];
 }
@@ -64,7 +66,8 @@ export async function startCapture(options: CaptureOptions): Promise<Capture> {
   const onDamage = (): unknown => losses.add('a program wrote other data to the pipe of --capture');
   const pipe = preload === undefined ? undefined : await openPipe(temporaryFolder, collector.add, onDamage);
   const proxies = new Map<ProxyTarget, RunningProxy>();
-  const reached = new Set<ProxyTarget>();
+  const [reached, answered] = [new Set<ProxyTarget>(), new Set<ProxyTarget>()];
+  const errors = new Map<ProxyTarget, string>();
   const close = async (): Promise<unknown> =>
     Promise.all([pipe, ...proxies.values()].map(async (open) => open?.close()));
   let closing: Promise<unknown> | undefined;
@@ -73,6 +76,8 @@ export async function startCapture(options: CaptureOptions): Promise<Capture> {
     for (const target of options.targets) {
       const sink: typeof collector.add = (part, bytes) => {
         reached.add(target);
+        if (part.kind === 'response') answered.add(target);
+        else if (part.kind === 'end' && part.error !== undefined) errors.set(target, part.error);
         collector.add(part, bytes);
       };
       proxies.set(target, await (options.startProxy ?? startProxy)(target, { output: { sink, bodyBytesMax } }));
@@ -106,6 +111,7 @@ export async function startCapture(options: CaptureOptions): Promise<Capture> {
         exchanges: captured.map(({ exchange }) => exchange),
         processCount: collector.processes.size,
         idleTargets,
+        failingTargets: new Map([...errors].filter(([target]) => !answered.has(target))),
         losses: [...losses],
       };
     },

@@ -3,7 +3,7 @@ import { Ajv } from 'ajv';
 import standaloneCode from 'ajv/dist/standalone/index.js';
 import { build } from 'esbuild';
 import { existsSync, readdirSync } from 'node:fs';
-import { chmod, rm } from 'node:fs/promises';
+import { chmod, cp, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /**
@@ -91,3 +91,5 @@ await build({
   outExtension: { '.js': '.cjs' },
   logLevel: 'warning',
 });
+await cp('harness/capture/preload/node.sh', 'dist/preload/bin/node');
+await chmod('dist/preload/bin/node', 0o755);

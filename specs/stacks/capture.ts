@@ -77,7 +77,7 @@ const PARTS: Readonly<Record<string, () => Promise<void>>> = {
     const cwd = await install(join(ROOT, 'specs/stacks/runners'), 'runners');
     writeFileSync(join(cwd, 'checkout.mmd'), CHECKOUT);
     for (const [command, instances] of [
-      ['npx --no -- jest --testRegex jest.cjs$ --maxWorkers=2 --no-cache', 4],
+      ['npm test', 4],
       ['npx --no -- vitest run vitest --pool=forks', 2],
       ['npx --no -- vitest run vitest --pool=threads', 2],
       ['node --test clients.test.mjs', 14],

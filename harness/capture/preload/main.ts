@@ -2,7 +2,7 @@
 import { isMainThread } from 'node:worker_threads';
 import { SETTINGS_VARIABLE, type PipeSettings } from '../record/packets.ts';
 import { safely } from '../record/wrap.ts';
-import { followChildren } from './children.ts';
+import { followChildren, followScripts } from './children.ts';
 import { detachSockets } from './context.ts';
 import type { Host } from './host.ts';
 import { observeClients } from './http-client.ts';
@@ -18,7 +18,11 @@ const PACKAGE_MANAGER = /(?:^|[\\/])(?:npm|npx|pnpm|pnpx|yarn|yarnpkg|corepack)(
 function start(settings: string): void {
   const { pipe, bodyBytesMax } = JSON.parse(settings) as PipeSettings;
   const argv = process.argv.slice(1);
-  const sink = PACKAGE_MANAGER.test(argv[0] ?? '') ? undefined : openPipeSink(pipe);
+  if (PACKAGE_MANAGER.test(argv[0] ?? '')) {
+    followScripts(process);
+    return;
+  }
+  const sink = openPipeSink(pipe);
   if (sink === undefined) return;
   const host: Host = { output: { sink, bodyBytesMax }, recordings: new WeakMap() };
   Object.defineProperty(globalThis, LOADED, { value: true });

@@ -8,7 +8,7 @@ import type {
   ServerResponse,
 } from 'node:http';
 import type { Socket } from 'node:net';
-import { createProxyServer } from 'httpxy';
+import { createProxyServer, type ProxyServerOptions } from 'httpxy';
 
 /** Where a request goes. */
 export interface Upstream {
@@ -29,7 +29,7 @@ export function forwardRequest(
   { origin, agent, onRequest, discardsReply }: Upstream & { readonly discardsReply: boolean },
 ): Promise<void> {
   return new Promise((resolve) => {
-    const proxy = createProxyServer({ target: origin, agent, selfHandleResponse: true });
+    const proxy = createProxyServer({ ...optionsFor(origin), agent, selfHandleResponse: true });
     proxy.on('proxyReq', (outgoing) => {
       const dropped = request.headers.upgrade === undefined ? undefined : H2C_HEADERS;
       restoreHeaders(outgoing, request, origin, dropped);
@@ -61,7 +61,7 @@ export function forwardUpgrade(
   socket: Socket,
   { origin, onRequest }: Upstream,
 ): Promise<void> {
-  const proxy = createProxyServer({ target: origin });
+  const proxy = createProxyServer(optionsFor(origin));
   proxy.on('proxyReqWs', (outgoing) => {
     restoreHeaders(outgoing, request, origin);
     onRequest(outgoing);
@@ -74,6 +74,12 @@ export function forwardUpgrade(
   proxy.on('error', () => socket.destroy());
   return proxy.ws(request, socket, {});
 }
+
+/** Node takes the name for TLS from the `Host` that a request is created with, and wants an IPv6 address without brackets. */
+const optionsFor = ({ protocol, host, hostname, port }: URL): ProxyServerOptions => ({
+  target: { protocol, port, hostname: hostname.replace(/^\[|\]$/g, '') },
+  headers: { host },
+});
 
 function relay(incoming: IncomingMessage, response: ServerResponse): void {
   response.sendDate = false;

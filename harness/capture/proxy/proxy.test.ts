@@ -114,7 +114,7 @@ test('the proxy records requests, WebSocket messages and failures under the name
   await once(new WebSocket(`${url}/other`), 'error');
   server.close().closeAllConnections();
   await expect(fetch(`${url}/down`)).rejects.toThrow();
-  const { exchanges, idleTargets } = await finish();
+  const { exchanges, idleTargets, failingTargets } = await finish();
   expect(summarize(exchanges)).toEqual([
     '? -> stock POST /echo 200',
     '? -> stock GET /chat 101',
@@ -126,7 +126,15 @@ test('the proxy records requests, WebSocket messages and failures under the name
     response: { body: { text: 'hello' } },
   });
   expect(exchanges[1]!.messages!.map(({ data }) => data.text)).toEqual(['ping', 'pong']);
-  expect(idleTargets).toEqual([]);
+  expect([idleTargets, failingTargets.size]).toEqual([[], 0]);
+});
+
+test('a target that never answers is reported with its error', async () => {
+  const server = createServer();
+  const { url, finish } = await proxied(server);
+  server.close();
+  await expect(fetch(url)).rejects.toThrow();
+  expect([...(await finish()).failingTargets.values()]).toEqual(['ECONNREFUSED']);
 });
 
 test('a request that the preload and the proxy both see is one exchange', async () => {

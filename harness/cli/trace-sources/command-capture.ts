@@ -68,6 +68,12 @@ export function idleCaptures(result: CaptureResult, options: TraceOptions, hasTr
     `no request reached the proxy in ${variable}`,
     `make the client read its base URL from ${variable}; a .env file or a test's configuration must not override it, and a container cannot reach the proxy`,
   ]);
+  // A trial's requests may fail on purpose.
+  for (const [{ variable }, error] of options.trial === undefined ? result.failingTargets : [])
+    reasons.push([
+      `no request through the proxy in ${variable} was answered (${error})`,
+      'check that the service runs at that URL; for a private certificate, set NODE_EXTRA_CA_CERTS',
+    ]);
   if (options.capture === true && result.exchanges.length === 0) reasons.unshift(preloadReason(result, options));
   return reasons.map(([message, hint]) =>
     hasTrace
