@@ -110,6 +110,8 @@ module.exports = {
     mayOnlyUse('matcher'),
     mayOnlyUse('system', 'contract', 'receiver', 'spans', 'trace', 'diagnostics'),
     mayOnlyUse('fuzz', 'diagram', 'contract', 'trace', 'verdict', 'checker', 'system', 'diagnostics'),
+    mayOnlyUse('capture', 'exchanges', 'spans'),
+    mayOnlyUse('inject', 'capture', 'conventions', 'spans'),
     mayOnlyUse('faults', 'inject', 'contract', 'conventions', 'trace', 'verdict', 'checker'),
     mayOnlyUse('report', 'faults', 'verdict', 'diagram', 'contract', 'trace', 'diagnostics'),
     rule(
@@ -124,7 +126,7 @@ module.exports = {
       {
         path: '^harness/',
         pathNot: [
-          '^harness/(cli|testing|system|receiver|spans|exchanges|kubernetes|matcher|trace/endpoint)/',
+          '^harness/(cli|testing|system|receiver|spans|exchanges|capture|inject|kubernetes|matcher|trace/endpoint)/',
           ORACLE,
           '/oracle-[a-z]+[.]ts$',
           TEST,

@@ -17,7 +17,7 @@ export { arrowsOfEvents, arrowsSeen, matchEvents } from './adaptation/event-arro
 export { isUnsuccessful, outcomeOf, type OperationOutcome } from './matching/outcome.ts';
 export { EventMatcher } from './matching/pattern.ts';
 export { labelTestOf } from './adaptation/label-test.ts';
-export { isFromBrowser, isRedirect } from './adaptation/http-clients.ts';
+export { isFromBrowser, isPageRequest, isRedirect } from './adaptation/http-clients.ts';
 export { joinRuns } from './runs/join.ts';
 export type { RequestSummary } from './runs/types.ts';
 export { valuesOf } from './runs/values.ts';

@@ -135,19 +135,19 @@ function describesHappyPath(diagram: Diagram, { sample, lines }: Inferred, { tra
   return scoped !== null && verify(scoped, trace).sample.outcome === 'conforms';
 }
 
+/** If no single request conforms, a flow that explains nearly as many arrows is the likelier reading. */
+function isBetterFlow(flow: Inferred, byStructure: Inferred, hasExchanges: boolean): boolean {
+  const lead = qualityOf(flow) - qualityOf(byStructure);
+  return lead > 0 || (lead === 0 && hasExchanges) || (lead >= -1 && byStructure.sample.conforming === 0);
+}
+
 /** Structure decides where the sample has it. Words also find relayed messages and nested keys, so they win if they do better. */
 export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): Inferred {
   const byStructure = inferFromStructure(diagram, sample, searchWidth);
   const isSettled = byStructure?.sample.outcome === 'conforms' && byStructure.open.length === 0;
   const hasExchanges = sample.trace.events.some(({ event }) => event.span?.isExchange === true);
   const flow = isSettled && !hasExchanges ? null : inferFlow(diagram, sample);
-  if (
-    flow !== null &&
-    (byStructure === null ||
-      qualityOf(flow) > qualityOf(byStructure) ||
-      (hasExchanges && qualityOf(flow) === qualityOf(byStructure)))
-  )
-    return flow;
+  if (flow !== null && (byStructure === null || isBetterFlow(flow, byStructure, hasExchanges))) return flow;
   if (byStructure !== null && sample.hasSpans) return byStructure;
   if (sample.hasStructure && isSettled) return byStructure;
   const byWords = inferFromWords(diagram, sample);

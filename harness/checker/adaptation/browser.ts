@@ -8,7 +8,7 @@ import { maxOccurrences } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';
 import { arrowIndexOf, type ArrowIndex } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
-import { isFromBrowser, isRedirect } from './http-clients.ts';
+import { isFromBrowser, isPageRequest, isRedirect } from './http-clients.ts';
 
 /** A request that starts a trace. */
 interface Visit {
@@ -154,8 +154,7 @@ function receiverOf(index: ArrowIndex, page: TraceEvent, client: string): string
 /** Without a binding entry, such an arrow is any HTML page with the status that it names. */
 function proseArrowsFor(index: ArrowIndex, page: TraceEvent, reply: TraceEvent): ContractMessage[] {
   const { bound = [], drawn } = index.contract;
-  const type = String(page.attributes?.['http.response.header.content-type'] ?? '');
-  if (!type.startsWith('text/html') || isRedirect(reply)) return [];
+  if (!isPageRequest(page) || isRedirect(reply)) return [];
   const [senders, receivers] = [index.lifelinesNamed(page.from), index.lifelinesNamed(page.to)];
   return index.messages.filter(({ kind, from, to, drawn: arrow }) => {
     if (kind !== 'send' || !senders.includes(from ?? -1) || !receivers.includes(to ?? -1)) return false;

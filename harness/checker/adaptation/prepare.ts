@@ -14,7 +14,7 @@ import type { Presence } from './participants.ts';
 import type { CheckPlan } from './plan.ts';
 import { draftsOf } from './rename.ts';
 import { markRetriedWrites } from './retried-writes.ts';
-import { groupByRun, isUnjoined, noteLostValues, type RunDrafts } from './runs.ts';
+import { groupByRun, isUnjoined, noteUncertainRuns, type RunDrafts } from './runs.ts';
 import { scopeSpans, scopeTraces } from './scope.ts';
 import { delayStreamReplies, excludeStreamHeaders } from './streams.ts';
 import { resequence } from './tie-order.ts';
@@ -83,7 +83,7 @@ export function draftsByTrace(plan: CheckPlan, presence: Presence, events: reado
 /** Checks each run like one trace. Runs share no events, so each is sequenced on its own. */
 function prepareRuns(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
   const { runs, others } = groupByRun(batch, draftsByTrace(batch.plan, presence, events));
-  noteLostValues(batch, runs);
+  noteUncertainRuns(batch, runs);
   for (const drafts of others) inspect(batch, presence, drafts);
   let seq = 1;
   const renumbered = (drafts: readonly Draft[]): readonly Draft[] => {

@@ -111,6 +111,8 @@ export function assignRuns({ joining, spans }: CheckPlan, requests: readonly Req
 export interface RunDrafts {
   readonly name: string | undefined;
   readonly hasLeftovers: boolean;
+  /** How many of its drawn requests were assigned by time, among runs that overlap. */
+  readonly guessed: number;
   readonly traces: readonly (readonly Draft[])[];
 }
 
@@ -142,14 +144,22 @@ export function groupByRun(
     .map(([, own]) => ({
       name: own[0]?.name,
       hasLeftovers: own[0]?.hasLeftovers === true,
+      guessed: own.filter(({ isGuessed, drafts }) => isGuessed && stepsIn(drafts).length > 0).length,
       traces: own.map(({ drafts }) => drafts),
     }));
   return { runs, others: traces.filter((drafts) => membershipsOf(drafts).length === 0) };
 }
 
-/** If requests were left over, the value that would have joined them may be in a part that the recording lacks. */
-export function noteLostValues({ gaps }: Batch, runs: readonly RunDrafts[]): void {
-  for (const { name, hasLeftovers, traces } of runs) {
+const GUESSED_RUN =
+  'no value connects some requests to this run, and other runs overlap it (record one run at a time, or use a HAR file or --capture)';
+
+/**
+ * Marks the runs whose violations may come from a wrong join. One request per run is assigned by time without error, but
+ * several are not. If requests were left over, their value may be in a part that the recording lacks.
+ */
+export function noteUncertainRuns({ gaps }: Batch, runs: readonly RunDrafts[]): void {
+  for (const { name, hasLeftovers, guessed, traces } of runs) {
+    if (guessed > 1) gaps.set(name, GUESSED_RUN);
     const drawn = hasLeftovers ? traces.flat().filter(({ messages }) => messages.length > 0) : [];
     const starts = drawn.filter(({ event, messages }) => event.kind === 'call' && messages[0]?.index === 0);
     const [omission] = drawn.flatMap(({ event }) => event.span.omitted ?? []);

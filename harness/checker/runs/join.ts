@@ -48,11 +48,13 @@ const unjoined = (groups: readonly Group[]): Run => ({
   guessed: [],
 });
 
-/** The step that the most groups have. Each group with it is a run, and the others may be parts of those. */
+/** The step that the most groups have, preferring one that a run has only once. Each group with it is a run, and the others may be parts of those. */
 function commonestStep(groups: readonly Group[]): Step | undefined {
   const counts = new Map<Step, number>();
   for (const group of groups) for (const step of group.counts.keys()) counts.set(step, (counts.get(step) ?? 0) + 1);
-  return [...counts].sort(([one, a], [other, b]) => b - a || one.first - other.first)[0]?.[0];
+  return [...counts].sort(
+    ([one, a], [other, b]) => Number(one.max > 1) - Number(other.max > 1) || b - a || one.first - other.first,
+  )[0]?.[0];
 }
 
 /** Whether a part sends a value of its own where such requests send their run's. Assigning it by time would hide a wrong ID. */

@@ -1,5 +1,5 @@
 /** Aligns the arrows of a diagram with the requests of one run, by a beam search from the first arrow to the last. */
-import { isFromBrowser, isUnsuccessful } from '../../checker/index.ts';
+import { isFromBrowser, isPageRequest, isUnsuccessful } from '../../checker/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { EXTERNAL_CALLER } from '../../trace/index.ts';
 import { isConditional, isInLoop, type Arrow, type Relation } from '../structure/arrows.ts';
@@ -126,16 +126,16 @@ class Search {
   }
 
   /** The alignment with the names that this reading implies, or undefined if they contradict earlier ones. */
-  #withEnds(alignment: Alignment, { from, to }: Arrow, item: Item, kind: Choice['kind']): Alignment | undefined {
+  #withEnds(alignment: Alignment, arrow: Arrow, item: Item, kind: Choice['kind']): Alignment | undefined {
+    const { from, to } = arrow;
     const { event, redirectedBy, reply } = item;
     if ((from === to) !== (event.from === event.to)) return undefined;
     const isUsed = alignment.choices.some((one) => one.kind === 'redirect' && this.#run[one.item] === item);
     if (kind === 'page') {
-      const isHtml = String(event.attributes?.['http.response.header.content-type']).startsWith('text/html');
-      if (!isHtml || reply?.status !== 200) return undefined;
+      if (!isPageRequest(event) || reply?.status !== 200) return undefined;
       return this.#withSender(this.#named(alignment, from, event.to), to, item);
     }
-    if (isUsed) return undefined;
+    if (isUsed || this.#isOtherRequest(alignment, arrow, item)) return undefined;
     const isToClient = event.to === EXTERNAL_CALLER;
     const received = isToClient
       ? this.#withSender(alignment, to, { ...item, event: { ...event, from: event.to } })
@@ -144,6 +144,15 @@ class Search {
     return redirectedBy === undefined || redirectedBy === event.to
       ? undefined
       : this.#named(received, from, redirectedBy);
+  }
+
+  /** Two arrows that name different requests cannot both be a respelling of one. */
+  #isOtherRequest({ choices }: Alignment, arrow: Arrow, { node, event }: Item): boolean {
+    if (arrow.template === undefined || arrow.matchesAsDrawn(event)) return false;
+    return choices.some(
+      (one, at) =>
+        'item' in one && this.#run[one.item]?.node === node && this.#drawn.arrows[at]?.drawn.text !== arrow.drawn.text,
+    );
   }
 
   /** Where the recording does not name the sender of a request, it may be a server too, unless it is a browser. */

@@ -1,5 +1,6 @@
 /** Infers the binding of a diagram that spans several requests. */
-import { compileContract } from '../../contract/index.ts';
+import { planCheck } from '../../checker/index.ts';
+import { compileContract, type Contract } from '../../contract/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import { EXTERNAL_CALLER } from '../../trace/index.ts';
 import type { Sample } from '../sample.ts';
@@ -28,21 +29,36 @@ export function inferFlow(diagram: Diagram, sample: Sample): Inferred | null {
   let best: Inferred | null = null;
   for (const division of divisionsOf(callTreeOf(fittingsOf(contract, sample.masked.events)[0] ?? []))) {
     const draft = draftOf(drawn, division);
+    if (draft === null) continue;
+    const excused = excusedArrows(compileLines(diagram, linesOf(drawn, draft, [])), sample);
+    const entries = draft.entries.filter((entry) => !isOpen(entry) || !excused.has(entry.arrow.drawn.index));
+    const open = entries.filter(isOpen).map(({ arrow }) => arrow.drawn.line);
     // Naming the joining values must not lose a run that conforms without them.
-    for (const joinedBy of draft === null ? [] : new Set([division.joinedBy, []])) {
-      const lines = draft === null ? [] : linesOf(drawn, draft, joinedBy);
+    for (const joinedBy of new Set([division.joinedBy, []])) {
+      const lines = linesOf(drawn, { ...draft, excused }, joinedBy);
       const bound = compileLines(diagram, lines);
-      if (bound === null || draft === null) continue;
-      const open = draft.entries.filter(isOpen).map(({ arrow }) => arrow.drawn.line);
+      if (bound === null) continue;
       const found = { ...verify(bound, sample.trace), lines, open, orderOnly: [] };
       if (best === null || qualityOf(found) > qualityOf(best)) best = found;
-      if (best.sample.outcome === 'conforms') return best;
+      if (found.sample.outcome === 'conforms' && open.length === 0) return found;
     }
   }
   return best;
 }
 
+/** The arrows that this recording cannot show. They get no entry, so that a fuller recording checks them. */
+function excusedArrows(bound: Contract | null, { trace }: Sample): ReadonlySet<number> {
+  if (bound === null) return new Set();
+  const { unobservable } = planCheck(bound, trace);
+  return new Set(
+    [...unobservable].flatMap(([message, { silent }]) =>
+      silent === undefined ? (bound.messages[message]?.drawn ?? []) : [],
+    ),
+  );
+}
+
 interface Draft {
+  readonly excused?: ReadonlySet<number>;
   readonly entries: readonly FlowEntry[];
   readonly names: ReadonlyMap<number, string>;
 }
@@ -74,7 +90,7 @@ function draftOf(drawn: Drawn, { variants }: Division): Draft | null {
 /** The operating system picks a port in this range anew each time. */
 const EPHEMERAL_ADDRESS = /:(?:3[2-9]|[4-6]\d)\d{3}$/u;
 
-function linesOf({ contract }: Drawn, { entries, names }: Draft, joinedBy: readonly string[]): string[] {
+function linesOf({ contract }: Drawn, { entries, names, excused }: Draft, joinedBy: readonly string[]): string[] {
   const participants = contract.lifelines.flatMap((lifeline, index) => {
     const name = names.get(index) ?? EXTERNAL_CALLER;
     if (name === EXTERNAL_CALLER || hasName(lifeline, name) || EPHEMERAL_ADDRESS.test(name)) return [];
@@ -96,7 +112,9 @@ function linesOf({ contract }: Drawn, { entries, names }: Draft, joinedBy: reado
     return [`  ${address}:`, ...group.map((entry) => `    - ${valueOf(entry)} ${noteOn([entry])}`)];
   });
   const open = entries.filter(isOpen).flatMap((entry) => {
-    const { line, from, to } = entry.arrow.drawn;
+    const { index, line, from, to } = entry.arrow.drawn;
+    if (excused?.has(index) === true)
+      return [comment(`line ${line}, ${from} -> ${to}: this recording cannot show it`, 2)];
     return [
       comment(`line ${line}, ${from} -> ${to}: no matching event. Record a sample that reaches this arrow, or use:`, 2),
       comment(`${addressFor(entry)}: { unobservable: why }`, 2),

@@ -39,8 +39,8 @@ type Trace = RequestSummary & { readonly node: CallNode; readonly events: readon
 export function divisionsOf(tree: CallTree): Division[] {
   const traces = tracesOf(tree);
   const counts = [...countBy(traces.map(({ node }) => node)).values()];
-  const [commonest = 1] = [...countBy(counts)].sort((a, b) => b[1] - a[1] || b[0] - a[0])[0] ?? [];
-  const runCounts = new Set([countByVaryingValues(traces), commonest, counts[0] ?? 1, 1].filter((count) => count > 0));
+  const common = [...countBy(counts)].sort((a, b) => b[1] - a[1] || b[0] - a[0]).map(([count]) => count);
+  const runCounts = new Set([countByVaryingValues(traces), ...common.slice(0, 3), 1].filter((count) => count > 0));
   return [...runCounts].map((runCount) => divide(tree, traces, runCount));
 }
 
@@ -91,7 +91,8 @@ function divide(tree: CallTree, traces: readonly Trace[], runCount: number): Div
   const byId = new Map(traces.map((trace) => [trace.traceId, { ...trace, steps: steps.get(trace.node) ?? [] }]));
   const runs = joinRuns([...byId.values()]);
   const joined = runs.filter(({ joinedBy }) => joinedBy.length > 0);
-  const groups = (joined.length > 0 ? joined : runs).map(({ requests }) =>
+  const certain = joined.filter(({ guessed }) => guessed.length < 2);
+  const groups = ([certain, joined].find(({ length }) => length > 0) ?? runs).map(({ requests }) =>
     requests.flatMap(({ traceId }) => byId.get(traceId) ?? []),
   );
   const variants = new Map<string, Item[][]>();
