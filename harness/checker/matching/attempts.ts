@@ -24,7 +24,7 @@ const isLastingWrite = (operation: Operation): boolean =>
 export class AttemptMerger {
   /** By the index of each event that is left out: the call that stands for it. */
   readonly replaced = new Map<number, MatchedEvent>();
-  /** The indexes of the calls that a later attempt resumed. */
+  /** The indexes of the calls that a later attempt resumed, or may resume. */
   readonly resumed = new Set<number>();
   /** By the index of the later write. */
   readonly repeats = new Map<number, RepeatedWrite>();
@@ -105,6 +105,7 @@ export class AttemptMerger {
     const [answering, other] = earlier.hasSucceeded ? [earlier, later] : [later, earlier];
     for (const { index } of [later.event, ...other.replies]) this.replaced.set(index, earlier.event);
     this.resumed.add(earlier.event.index);
+    if (!later.hasSucceeded) this.resumed.add(later.event.index);
     earlier.children = [...kept, ...added];
     earlier.replies = answering.replies;
     earlier.hasSucceeded = answering.hasSucceeded;
