@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { compileContract, readBinding, type Contract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
+import { isDeepRun } from '../testing/case-count.ts';
 import { NO_REPLY, simulateRun, type Handler, type Service, type Suite } from '../testing/faulty-system.ts';
 import { readBaseline, readSavedPlans, savedFormOf, searchFaults } from './index.ts';
 import type { FaultResult, SearchOptions } from './index.ts';
@@ -318,6 +319,18 @@ test('a test script that throws is not a crash', async () => {
   const result = await search([contractOf(price)], suite, { play });
   expect([gridOf(result), result.runs.single, result.warnings]).toEqual(['hhhh', 1, []]);
 });
+
+test.each(Array.from({ length: isDeepRun ? 10 : 1 }, (_, index) => index + 2))(
+  'seed %i gives the same outcomes',
+  async (seed) => {
+    const cases = [...CORRECT, ...FAULTY].filter((_, index) => isDeepRun || index % 10 === 0);
+    for (const one of cases) {
+      const [name, arrows, handler, , binding] = one;
+      const { outcome } = await search([contractOf(arrows, binding)], times(4, handler), { seed });
+      expect([name, outcome]).toEqual([name, CORRECT.includes(one) ? 'conforms' : 'violates']);
+    }
+  },
+);
 
 const TEN_ARROWS = `${reserve}; ${charge}; ${insert}; ${price}`;
 const fourCalls = inOrder(RESERVE, CHARGE, INSERT, PRICE);

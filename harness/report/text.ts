@@ -12,8 +12,6 @@ import {
 } from '../verdict/index.ts';
 import { alignmentWords } from './alignment-words.ts';
 import { causeLine, causesOf, type Cause } from './causes.ts';
-import { withoutWorkflowCommands } from '../diagnostics/index.ts';
-import { shortened } from './long-text.ts';
 import { causeHeading, notCheckedLines, scenarioCauses } from './scenario-causes.ts';
 import {
   arrowCounts,
@@ -36,6 +34,7 @@ import {
   unseenChoices,
   VIOLATION_WORDS,
 } from './summary.ts';
+import { ansi, joinLines, padded, plain, type Paint } from './terminal.ts';
 import type { ReportInput } from './types.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from './undrawn-writes.ts';
 
@@ -49,8 +48,6 @@ const UNMATCHED_MAX = 5;
 const EDITS_SHOWN = 6;
 const UNSEEN_MAX = 6;
 const DETAILS_COLUMNS = 100;
-/** In characters. */
-const LINE_MAX = 2_000;
 
 /** The terminal report: one line per spec, then the causes of failure and a few examples. */
 export function renderText(input: ReportInput): string {
@@ -90,22 +87,6 @@ export function specsText({ run, colour = false }: Pick<ReportInput, 'run' | 'co
     ]),
   );
 }
-
-const joinLines = (lines: readonly string[]): string =>
-  lines.map((line) => `${withoutWorkflowCommands(shortened(line, LINE_MAX)).trimEnd()}\n`).join('');
-
-type Paint = (outcome: Outcome, text: string) => string;
-
-const plain: Paint = (_outcome, text) => text;
-
-const ANSI: Readonly<Record<Outcome, string>> = {
-  conforms: '32',
-  violates: '31',
-  incomplete: '33',
-  inconclusive: '33',
-  vacuous: '35',
-};
-const ansi: Paint = (outcome, text) => `\u001b[${ANSI[outcome]}m${text}\u001b[39m`;
 
 function headLine(spec: SpecVerdict, name: string, paint: Paint): string {
   // Logs without a common clock conform if they can have been a run: said where it is read first.
@@ -321,8 +302,6 @@ const placed = (arrow: ArrowVerdict): string =>
 
 const indent = (columns: number, lines: readonly string[]): readonly string[] =>
   lines.map((line) => (line === '' ? '' : ' '.repeat(columns) + line));
-
-const padded = (text: string, columns: number): string => text + ' '.repeat(Math.max(0, columns - displayWidth(text)));
 
 /** Cuts a text that would push the columns beside it off the screen; the whole text is in the other reports. */
 function cut(text: string, columns: number): string {
