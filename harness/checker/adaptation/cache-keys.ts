@@ -44,6 +44,8 @@ export function matchingKeyOf(event: ScopedEvent): string {
     span.convention ?? span.protocol,
     span.failed,
     span.noResponse,
+    span.isMiss,
+    span.failures !== undefined,
     span.isHousekeeping,
     span.isExchange,
     span.doubt,
