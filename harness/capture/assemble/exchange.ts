@@ -57,23 +57,28 @@ export async function mergeViews(chain: Chain, { bodyBytesMax: bytesMax, epochMs
       ?.flatMap(({ messages }) => messages.map((message) => ({ ...message, timeMs: epochMs + message.timeMs })))
       .sort((a, b) => a.timeMs - b.timeMs),
   };
-  const served = { startMs: epochMs + last.request.timeMs, endMs: epochMs + endOf(last) };
+  // Only a server's own view tells when it finished.
+  const isTimed = last.request.role === 'server' && last.end !== undefined && !isStreaming;
+  const served = { startMs: epochMs + last.request.timeMs, endMs: isTimed ? epochMs + endOf(last) : exchange.endMs };
   return {
     exchange,
-    served:
-      last === first || isStreaming || last.end === undefined
-        ? { ...served, endMs: Math.max(served.endMs, exchange.endMs) }
-        : served,
+    served: { ...served, endMs: Math.max(served.startMs, served.endMs) },
     hasLostMessages: streams?.some(({ isCut }) => isCut) ?? false,
   };
 }
 
-const endOf = ({ end, lastMs }: View): number => end?.timeMs ?? lastMs;
+/** A response with a `Content-Length` is complete with its last byte, even if the server calls `end` later. */
+function endOf({ response, flows, end, lastMs }: View): number {
+  const length = Number(headerOf(response?.headers ?? [], 'content-length'));
+  const lastByteMs = sizeOf(flows.server) === length ? flows.server.chunks.at(-1)?.timeMs : undefined;
+  return lastByteMs ?? end?.timeMs ?? lastMs;
+}
 
 /** A caller may go on as soon as it has the headers, before it reads a body that the server has already sent. */
 function callerEnd(witness: View, last: View): number {
-  if (witness.request.role !== 'client' || witness.response === undefined) return endOf(witness);
-  return Math.max(witness.response.timeMs, witness === last ? 0 : Math.min(endOf(witness), endOf(last)));
+  if (witness.request.role === 'server' || witness.response === undefined) return endOf(witness);
+  const sentMs = last.request.role === 'server' ? Math.min(endOf(witness), endOf(last)) : 0;
+  return Math.max(witness.response.timeMs, sentMs);
 }
 
 /** A caller that cancels the body of a response has still had its answer. */

@@ -22,7 +22,13 @@ const byContent: KeyOf = (view) => {
 export function pairViews(views: Iterable<View>): readonly Chain[] {
   const sorted = [...views].sort((a, b) => a.request.timeMs - b.request.timeMs);
   const receiverOf = new Map<View, View>();
-  for (const keyOf of [byConnection, byContent]) pair(sorted, keyOf, receiverOf);
+  pair(sorted, byConnection, receiverOf);
+  // A proxy both receives and sends, so it would take an equal request from another client for its own.
+  pair(
+    sorted.filter(({ request }) => request.role !== 'proxy'),
+    byContent,
+    receiverOf,
+  );
   const chainOf = (view: View): Chain => {
     const receiver = receiverOf.get(view);
     return receiver === undefined ? [view] : [view, ...chainOf(receiver)];

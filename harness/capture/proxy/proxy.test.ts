@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer as createHttpServer } from 'node:http';
+import { createServer as createHttpServer, type ServerResponse } from 'node:http';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { afterEach, expect, test } from '@jest/globals';
 import { WebSocket, WebSocketServer } from 'ws';
@@ -127,6 +127,19 @@ test('the proxy records requests, WebSocket messages and failures under the name
   });
   expect(exchanges[1]!.messages!.map(({ data }) => data.text)).toEqual(['ping', 'pong']);
   expect([idleTargets, failingTargets.size]).toEqual([[], 0]);
+});
+
+test('equal requests at the same time stay separate, and each ends before its client goes on', async () => {
+  const waiting: ServerResponse[] = [];
+  const server = createHttpServer((request, response) => {
+    if (request.url === '/next') for (const one of [...waiting, response]) one.end();
+    else if (waiting.push(response) === 3) for (const one of waiting) one.flushHeaders();
+  });
+  const { url, finish } = await proxied(server);
+  await Promise.all([1, 2, 3].map(() => fetch(`${url}/token`)));
+  await fetch(`${url}/next`);
+  const { spans } = await finish();
+  expect(spans.map(({ endMs }) => endMs < spans.at(-1)!.startMs)).toEqual([true, true, true, false]);
 });
 
 test('a target that never answers is reported with its error', async () => {
