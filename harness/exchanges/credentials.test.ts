@@ -52,9 +52,9 @@ const FLOW = [
 ];
 const LEAK = new RegExp(`PLANTED|${btoa('app:basicPLANTED').slice(0, 16)}`, 'u');
 
-async function attributesOf(entries: readonly object[]) {
+async function attributesOf(entries: readonly object[]): Promise<Record<string, unknown>[]> {
   const { value } = await readSpans({ name: 'a.har', read: () => [Buffer.from(har(entries))] });
-  return value.map(({ name, attributes }) => ({ name, ...attributes }) as Record<string, unknown>);
+  return value.map(({ name, attributes }) => ({ name, ...attributes }));
 }
 
 test('no credential reaches a span, and each has one hash wherever it occurs', async () => {
