@@ -1,0 +1,261 @@
+/** Lists the mutants of a correct recording, and decides for each whether the diagram rules it out. */
+import { arrowsOfEvents, check } from '../../checker/index.ts';
+import { messagesIn, nodesOf, type Contract, type ContractMessage, type StatusRule } from '../../contract/index.ts';
+import { traceOfSpans, type Span } from '../../spans/index.ts';
+import type { InstanceVerdict } from '../../verdict/index.ts';
+import { hasPath, type Token } from './diagram-paths.ts';
+import { changeId, drop, fail, repeat, subtreeOf, swap, type Layers } from './span-edits.ts';
+
+export const MUTATIONS = ['drop', 'repeat', 'fail', 'change-id', 'move'] as const;
+
+export interface Mutant {
+  readonly kind: (typeof MUTATIONS)[number];
+  /** The operation and its arrow, for a failure message. */
+  readonly subject: string;
+  /** The two operations that it swaps start less than 2 ms apart, which the JavaScript SDK's timestamps cannot show. */
+  readonly isTooFine?: boolean;
+  readonly isRuledOut: () => boolean;
+  readonly spans: () => readonly Span[];
+}
+
+/** An operation that an arrow consumed in the correct run. */
+interface Operation extends Layers {
+  readonly label: string;
+  readonly arrow: number;
+  /** Every arrow that it could stand for. */
+  readonly arrows: readonly number[];
+  readonly sender: string;
+  /** The reply arrows that its reply could stand for. */
+  readonly replies: readonly number[];
+}
+
+interface Run {
+  readonly contract: Contract;
+  readonly operations: readonly Operation[];
+  readonly silent: ReadonlySet<number>;
+  /** Its spans, and those of a run like it. Alone, a run without its call to a service would lack that service entirely. */
+  readonly spans: readonly Span[];
+}
+
+/** The runs of a recording, at most 100. The checker is used only to find the operations of these correct runs. */
+export function runsOf(contract: Contract, spans: readonly Span[]): readonly Run[] {
+  const trace = traceOfSpans(spans);
+  const { outcome, instances, arrows } = check(contract, trace, { timelines: true });
+  if (outcome !== 'conforms') throw new Error(`The recording should conform, but its outcome is ${outcome}.`);
+  const matches = arrowsOfEvents(contract, trace);
+  const candidates = new Map(trace.events.map(({ event }, at) => [event.id, matches[at] ?? []]));
+  const byId = new Map(spans.map((span) => [`${span.traceId}-${span.spanId}`, span]));
+  const silent = new Set(arrows.filter(({ status }) => status === 'unobservable').map(({ index }) => index));
+  const listed = instances.filter(({ timeline }) => timeline !== undefined);
+  const all = listed.map((instance) => withFirstSpans(operationsOf(contract, instance, candidates, byId), byId));
+  return all.map((operations, at) => {
+    const taken = Object.keys(listed[at]?.taken ?? {});
+    const similar = listed.findIndex((other, index) => index !== at && taken.every((arrow) => arrow in other.taken));
+    const traces = new Set([...operations, ...(all[similar] ?? [])].map(({ span }) => span.traceId));
+    const own = spans.filter((span) => [span, ...span.links].some(({ traceId }) => traces.has(traceId)));
+    return { contract, operations, silent, spans: own };
+  });
+}
+
+/** The length of a trace ID, a hyphen and a span ID. */
+const SPAN_KEY_LENGTH = 49;
+
+function operationsOf(
+  contract: Contract,
+  { timeline = [] }: InstanceVerdict,
+  candidates: ReadonlyMap<string | undefined, readonly number[]>,
+  byId: ReadonlyMap<string, Span>,
+): readonly Operation[] {
+  const isReply = (arrow: number): boolean =>
+    contract.messages.some(({ drawn, kind }) => drawn === arrow && kind === 'reply');
+  return timeline.flatMap(({ arrow, event: { id = '', kind, label, from } }) => {
+    const span = byId.get(id.slice(0, SPAN_KEY_LENGTH));
+    if (arrow === null || kind === 'reply' || span === undefined) return [];
+    const arrows = [...new Set([arrow, ...(candidates.get(id) ?? []).filter((one) => !isReply(one))])].sort();
+    const reply = timeline.find(({ event }) => event.replyTo === id);
+    const replies = repliesTo(contract, arrows).filter(({ match }) => allows(match.status, reply?.event.status));
+    const drawn = [...new Set([...replies.map((one) => one.drawn), reply?.arrow ?? []].flat())].sort();
+    return [{ span, inner: span, label, arrow, arrows, sender: from, replies: drawn }];
+  });
+}
+
+/** Moves each operation up to its first span: that of the caller's outermost library, in front of any proxies. */
+function withFirstSpans(operations: readonly Operation[], byId: ReadonlyMap<string, Span>): readonly Operation[] {
+  const parentOf = ({ traceId, parentSpanId }: Span): Span | undefined => byId.get(`${traceId}-${parentSpanId}`);
+  const isWithin = (span: Span | undefined, outer: Span): boolean =>
+    span !== undefined && (span === outer || isWithin(parentOf(span), outer));
+  return operations.map((operation) => {
+    const others = operations.filter(({ inner }) => !isWithin(inner, operation.inner));
+    let { span } = operation;
+    for (let parent = parentOf(span); parent !== undefined && span.kind !== 'consumer'; parent = parentOf(span)) {
+      const outer = parent;
+      const isCaller = outer.kind !== 'client' && outer.resource.service === operation.sender;
+      if (isCaller || others.some(({ inner }) => isWithin(inner, outer))) break;
+      span = outer;
+    }
+    return { ...operation, span };
+  });
+}
+
+const repliesTo = ({ messages }: Contract, arrows: readonly number[]): readonly ContractMessage[] =>
+  messages.filter(({ replyOf }) => arrows.includes(messages[replyOf ?? -1]?.drawn ?? -1));
+
+function allows(rule: StatusRule | undefined, status: number | undefined): boolean {
+  if (rule === undefined || status === undefined) return true;
+  if (rule.kind === 'anyOf') return rule.rules.some((one) => allows(one, status));
+  if (rule.kind === 'exact') return rule.status === status;
+  if (rule.kind === 'class') return rule.hundreds === Math.floor(status / 100);
+  return (rule.kind === 'error') === (status >= 400 || (status > 0 && status < 100));
+}
+
+/** Whether the diagram has a path with these operations. Those in `ordered` must come in that order. */
+export function isAllowed(
+  { contract, silent }: Run,
+  operations: readonly Operation[],
+  ordered: readonly Operation[] = [],
+): boolean {
+  const tokens: readonly Token[] = [
+    ...operations.filter((one) => !ordered.includes(one)).map(({ arrows }) => ({ arrows })),
+    ...ordered.map(({ arrows }) => ({ arrows, queue: 'ordered' })),
+    ...operations
+      .filter(({ replies }) => replies.length > 0)
+      .map(({ replies }) => ({ arrows: replies, isOptional: true })),
+  ];
+  return hasPath(contract, tokens, silent);
+}
+
+/** One mutant of each kind for each operation that it applies to. */
+export function mutantsOf(run: Run): readonly Mutant[] {
+  const { contract, operations, spans } = run;
+  return operations.flatMap((operation): readonly Mutant[] => {
+    const { span, label, arrow } = operation;
+    const subject = `${label} (line ${contract.drawn[arrow]?.line}, span ${span.spanId})`;
+    const subtree = subtreeOf(spans, span);
+    const [inside, outside] = [true, false].map((side) => operations.filter((one) => subtree.has(one.span) === side));
+    const mutant = (kind: Mutant['kind'], isRuledOut: () => boolean, edit: Mutant['spans']): Mutant => ({
+      kind,
+      subject,
+      isRuledOut,
+      spans: edit,
+    });
+    // One span may hold several operations, as in a pipeline. It is mutated once.
+    if (operations.find((one) => one.span === span) !== operation) return [];
+    const failed = operations.map((one) => (one === operation ? asFailed(contract, one) : one));
+    const [id, next] = [namedIdOf(run, operation), nextAfter(run, operation)];
+    return [
+      // Without its entry request, there is no run to check.
+      ...(subtree.has(operations[0]?.span ?? span)
+        ? []
+        : [
+            mutant(
+              'drop',
+              () => !isAllowed(run, outside ?? []),
+              () => drop(spans, span),
+            ),
+            mutant(
+              'repeat',
+              () => !isAllowed(run, [...operations, ...(inside ?? [])]),
+              () => repeat(spans, span),
+            ),
+          ]),
+      mutant(
+        'fail',
+        () => !isAllowed(run, failed),
+        () => fail(spans, operation),
+      ),
+      ...(id === undefined
+        ? []
+        : [
+            mutant(
+              'change-id',
+              () => id.isShared,
+              () => changeId(spans, operation, id.value),
+            ),
+          ]),
+      ...(next === undefined
+        ? []
+        : [
+            {
+              ...mutant(
+                'move',
+                () => mustPrecede(run, operation, next),
+                () => swap(spans, span, next.span),
+              ),
+              isTooFine: areTied(span, next.span),
+            },
+          ]),
+    ];
+  });
+}
+
+const areTied = ({ startMs }: Span, next: Span): boolean =>
+  Number.isInteger(startMs) && Number.isInteger(next.startMs) && next.startMs - startMs < 2;
+
+const MAY_BE_ERROR = /error|fail|declin|den[iy]|reject|refus|invalid|not found|unavailable|time(?:d )?-?out/iu;
+
+/** The arrows that remain for an operation once it has failed. */
+function asFailed(contract: Contract, operation: Operation): Operation {
+  const { errors, drawn, messages } = contract;
+  const replies = repliesTo(contract, operation.arrows).filter((reply) =>
+    reply.match.status === undefined
+      ? errors !== 'violate' || MAY_BE_ERROR.test(drawn[reply.drawn]?.text ?? '')
+      : [500, 13].some((status) => allows(reply.match.status, status)),
+  );
+  const mayFail = (arrow: number): boolean =>
+    errors !== 'violate' ||
+    drawn[arrow]?.from === drawn[arrow]?.to ||
+    replies.some(({ replyOf }) => messages[replyOf ?? -1]?.drawn === arrow);
+  return { ...operation, arrows: operation.arrows.filter(mayFail), replies: replies.map((reply) => reply.drawn) };
+}
+
+/** The values that an operation has for the placeholders of its arrow, other than the generic `{id}`. */
+function idsOf({ drawn }: Contract, { arrow, label }: Operation): readonly (readonly [string, string])[] {
+  const text = drawn[arrow]?.text ?? '';
+  return [...text.matchAll(/([\w-]+[/:])\{(?!id\})(\w+)\}/gu)].flatMap(([, prefix = '', name = '']) => {
+    const value = new RegExp(`${prefix}([^/\\s?]+)`, 'u').exec(label)?.[1];
+    return value === undefined ? [] : [[name, value] as const];
+  });
+}
+
+/** A named ID of the operation, and whether another arrow of the run has the same placeholder and value. */
+function namedIdOf(
+  { contract, operations }: Run,
+  operation: Operation,
+): { value: string; isShared: boolean } | undefined {
+  const others = operations
+    .filter(({ arrow }) => arrow !== operation.arrow)
+    .flatMap((one) => idsOf(contract, one).map(String));
+  const ids = idsOf(contract, operation).map((id) => ({ value: id[1], isShared: others.includes(String(id)) }));
+  return ids.find(({ isShared }) => isShared) ?? ids[0];
+}
+
+/** The operations that one participant started for one request, in their order. */
+function siblingsOf({ operations, spans }: Run, operation: Operation): readonly Operation[] {
+  const callerOf = ({ span }: Operation): Operation | undefined =>
+    operations.findLast((other) => other.span !== span && subtreeOf(spans, other.span).has(span));
+  const caller = callerOf(operation);
+  const siblings = operations.filter((one) => one.sender === operation.sender && one.span.kind !== 'consumer');
+  return caller === undefined ? [] : siblings.filter((one) => callerOf(one) === caller);
+}
+
+function nextAfter(run: Run, operation: Operation): Operation | undefined {
+  const siblings = siblingsOf(run, operation);
+  const next = siblings.includes(operation) ? siblings[siblings.indexOf(operation) + 1] : undefined;
+  return next?.span === operation.span ? undefined : next;
+}
+
+function mustPrecede(run: Run, first: Operation, second: Operation): boolean {
+  const { term, messages, unordered } = run.contract;
+  const parallel = nodesOf(term).filter(
+    (node) => node.kind === 'par' || (node.kind === 'loop' && (node.parallel ?? node.each) !== undefined),
+  );
+  const groups = [...parallel.map(messagesIn), ...unordered].map((group) =>
+    group.map((message) => messages[message]?.drawn),
+  );
+  const areConcurrent = (one: Operation, other: Operation): boolean =>
+    groups.some((group) => [one, other].every(({ arrows }) => arrows.some((arrow) => group.includes(arrow))));
+  if (areConcurrent(first, second)) return false;
+  const ordered = siblingsOf(run, first).filter((one) => one === first || one === second || !areConcurrent(one, one));
+  const swapped = ordered.map((one) => (one === first ? second : one === second ? first : one));
+  return isAllowed(run, run.operations, ordered) && !isAllowed(run, run.operations, swapped);
+}
