@@ -18,6 +18,7 @@ describe('bind', () => {
     ['nothing', 'Reader->>Desk: Ask for a loan\nDesk->>Storage: Note it', true],
     ['only a database', 'Reader->>Desk: Ask for a loan\nDesk->>Database: Note it', true],
     ['only one word', 'Reader->>Desk: Ask by post\nDesk->>Storage: Note the posts\nDesk->>Desk: Wait', true],
+    ['only a verb and a database', 'Reader->>Desk: Write\nDesk->>Database: Insert a loan', true],
     ['a service and a database', 'Reader->>Blog: Write\nBlog->>Database: Note it', false],
     ['a word and a database', 'Reader->>Desk: Write\nDesk->>Database: Save the entry', false],
     ['the first request', 'Reader->>Desk: POST /posts\nDesk->>Storage: Note it', false],

@@ -5,6 +5,7 @@ import type { Diagram } from '../diagram/index.ts';
 import { EXTERNAL_CALLER, type Trace, type TraceEvent } from '../trace/index.ts';
 import { sharedWords } from './structure/label-similarity.ts';
 import { nameSimilarity, roleOf } from './structure/name-similarity.ts';
+import { wordsOf } from './words.ts';
 
 /** One shared word or name is often a coincidence. */
 const POINTS_MIN = 1.5;
@@ -15,6 +16,13 @@ const LARGE_FLOW_CALLS = 9;
 const SIMILAR_NAME = 0.5;
 /** Most systems have a database, a cache or a broker. */
 const INFRASTRUCTURE_POINTS = 0.5;
+
+/** Verbs that the operations of any system have. */
+const COMMON_WORDS: ReadonlySet<string> = new Set(
+  wordsOf(
+    'create insert add save update updateOne delete remove find select query list check validate execute process resolve',
+  ),
+);
 
 /** A message of the diagram without a binding, and the first event that its arrow matches with the binding. */
 type Example = readonly [ContractMessage, TraceEvent];
@@ -49,15 +57,17 @@ function examplesOf({ messages }: Contract, bound: Contract, trace: Trace): read
 /** The first request that is drawn identifies a flow, unless it is as general as `GET /` or `GET /{id}`. */
 function startsAsDrawn({ messages }: Contract, [first]: readonly Example[]): boolean {
   const match = messages.find((message) => message.match.template !== undefined)?.match;
-  const isSpecific = match?.template?.segments.some((segment) => segment.kind === 'text' && segment.text !== '');
-  return match !== undefined && first !== undefined && isSpecific === true && labelTestOf(match)(first[1]);
+  const hasName = match?.template?.segments.some((segment) => segment.kind === 'text' && segment.text !== '');
+  return match !== undefined && first !== undefined && hasName === true && labelTestOf(match)(first[1]);
 }
 
 function hasSimilarLabel({ drawn }: Contract, [message, event]: Example): boolean {
   const text = drawn[message.drawn]?.text.trim() ?? '';
   if (text === '') return false;
-  return labelTestOf(message.match)(event) || sharedWords(text, event.label).some((word) => /\p{L}{3}/u.test(word));
+  return labelTestOf(message.match)(event) || sharedWords(text, event.label).some(isSpecific);
 }
+
+const isSpecific = (word: string): boolean => /\p{L}{3}/u.test(word) && !COMMON_WORDS.has(word);
 
 function namePoints(unbound: Contract, bound: Contract, examples: readonly Example[]): number {
   const active = new Set(

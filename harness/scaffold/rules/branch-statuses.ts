@@ -70,7 +70,7 @@ export function withBranchGuards(lines: readonly string[], observed: Observed): 
       const condition = conditionFor(group, rivals);
       return condition === undefined
         ? []
-        : [`  ${scalar(operands[operand]?.text ?? '')}: ${scalar(condition)} ${review(noteOn(group))}`];
+        : [`  ${scalar(operands[operand]?.text ?? '')}: { reply: ${scalar(condition)} } ${review(noteOn(group))}`];
     });
   });
   return entries.length === 0 ? lines : [...lines, ...section('guards', entries, [])];
@@ -165,8 +165,8 @@ function conditionFor(own: readonly Reply[], rivals: readonly Reply[]): string |
   if (statuses.some((status) => status < 100) || rivals.length === 0) return undefined;
   const splits = (isError: boolean): boolean =>
     own.every((reply) => reply.isError === isError) && rivals.every((reply) => reply.isError !== isError);
-  if (splits(false)) return 'reply.status >= 100 && reply.status < 400';
-  return splits(true) ? undefined : `reply.status in [${statuses.join(', ')}]`;
+  if (splits(false)) return 'status >= 100 && status < 400';
+  return splits(true) ? undefined : `status in [${statuses.join(', ')}]`;
 }
 
 const noteOn = (replies: readonly Reply[]): string =>

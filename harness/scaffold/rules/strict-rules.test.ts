@@ -70,6 +70,7 @@ describe('statuses', () => {
       end`;
     const { yaml, outcome } = bind(source, paid, declined);
     expect([yaml.errors, outcome(paid, declined, order(402, charge(503)))]).toEqual(['violate', 'conforms']);
+    for (const bug of [order(201, charge(402), insert), order(402, charge(201))]) expect(outcome(bug)).toBe('violates');
   });
 });
 

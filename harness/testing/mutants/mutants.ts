@@ -27,6 +27,8 @@ interface Operation extends Layers {
   readonly sender: string;
   /** The reply arrows that its reply could stand for. */
   readonly replies: readonly number[];
+  /** Its sender later replies with an error, which `errors: violate` accepts as handling a failure. */
+  readonly endsInError: boolean;
 }
 
 interface Run {
@@ -68,14 +70,17 @@ function operationsOf(
 ): readonly Operation[] {
   const isReply = (arrow: number): boolean =>
     contract.messages.some(({ drawn, kind }) => drawn === arrow && kind === 'reply');
-  return timeline.flatMap(({ arrow, event: { id = '', kind, label, from } }) => {
+  return timeline.flatMap(({ arrow, event: { id = '', kind, label, from } }, at) => {
     const span = byId.get(id.slice(0, SPAN_KEY_LENGTH));
     if (arrow === null || kind === 'reply' || span === undefined) return [];
     const arrows = [...new Set([arrow, ...(candidates.get(id) ?? []).filter((one) => !isReply(one))])].sort();
     const reply = timeline.find(({ event }) => event.replyTo === id);
     const replies = repliesTo(contract, arrows).filter(({ match }) => allows(match.status, reply?.event.status));
     const drawn = [...new Set([...replies.map((one) => one.drawn), reply?.arrow ?? []].flat())].sort();
-    return [{ span, inner: span, label, arrow, arrows, sender: from, replies: drawn }];
+    const endsInError = timeline
+      .slice(at)
+      .some(({ event }) => event.kind === 'reply' && event.from === from && (event.status ?? 0) >= 400);
+    return [{ span, inner: span, label, arrow, arrows, sender: from, replies: drawn, endsInError }];
   });
 }
 
@@ -195,7 +200,10 @@ const MAY_BE_ERROR = /error|fail|declin|den[iy]|reject|refus|invalid|not found|u
 
 /** The arrows that remain for an operation once it has failed. */
 function asFailed(contract: Contract, operation: Operation): Operation {
-  const { errors, drawn, messages } = contract;
+  const { drawn, messages } = contract;
+  const errors = operation.endsInError ? undefined : contract.errors;
+  // A solid arrow that matches a reply by its label names no status.
+  const solid = operation.replies.filter((arrow) => drawn[arrow]?.style === 'solid');
   const replies = repliesTo(contract, operation.arrows).filter((reply) =>
     reply.match.status === undefined
       ? errors !== 'violate' || MAY_BE_ERROR.test(drawn[reply.drawn]?.text ?? '')
@@ -205,7 +213,11 @@ function asFailed(contract: Contract, operation: Operation): Operation {
     errors !== 'violate' ||
     drawn[arrow]?.from === drawn[arrow]?.to ||
     replies.some(({ replyOf }) => messages[replyOf ?? -1]?.drawn === arrow);
-  return { ...operation, arrows: operation.arrows.filter(mayFail), replies: replies.map((reply) => reply.drawn) };
+  return {
+    ...operation,
+    arrows: operation.arrows.filter(mayFail),
+    replies: [...replies.map((reply) => reply.drawn), ...solid],
+  };
 }
 
 /** The values that an operation has for the placeholders of its arrow, other than the generic `{id}`. */
