@@ -25,7 +25,9 @@ export const http: Convention = {
     // Django's routes have no leading slash.
     const paths = allTexts(attributes, ['url.path', 'http.route', 'url.template']);
     if (paths.length === 0) return allTexts(attributes, ['url.full']).map((address) => `${method} ${address}`);
-    return [...paths.map((path) => `${method} ${path.startsWith('/') ? '' : '/'}${path}`), ...paths];
+    const methods = attributes['http.request.method_original'] === undefined ? [method] : [method, '_OTHER'];
+    const requests = methods.flatMap((one) => paths.map((path) => `${one} ${path.startsWith('/') ? '' : '/'}${path}`));
+    return [...requests, ...paths];
   },
   effect: (attributes) =>
     effectOfRequest(

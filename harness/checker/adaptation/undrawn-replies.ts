@@ -2,7 +2,7 @@
  * Every span has a reply, but a diagram may draw one call twice and its reply only once, or only on one path. The other reply
  * would then look like a repetition of the drawn one.
  */
-import { childrenOf, nodesOf, type Contract, type Node } from '../../contract/index.ts';
+import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import type { Batch, Draft } from './batch.ts';
 
@@ -36,7 +36,12 @@ function unansweredIn({ term, messages }: Contract, calls: readonly Draft[], isC
   const isPossible = (message: number, before: number, width: number): boolean =>
     forward.get(message)?.has(before) === true &&
     (!isComplete || backward.get(message)?.has(calls.length - before - width) === true);
+  // The paths do not interleave the operands of a `par`, so there a call is trusted to have its drawn reply.
+  const concurrent = new Set(nodesOf(term).flatMap((node) => (node.kind === 'par' ? messagesIn(node) : [])));
+  const hasReply = (arrow: number): boolean =>
+    concurrent.has(arrow) && messages.some(({ replyOf }) => replyOf === arrow);
   return calls.filter((_, at) => {
+    if (arrows[at]?.every(hasReply) === true) return false;
     const possible = arrows[at]?.filter((arrow) => isPossible(arrow, at, 1)) ?? [];
     const replies = messages.filter(({ replyOf = -1, match }) =>
       possible.some((arrow) => arrow === replyOf || match.orReply?.calls?.includes(arrow) === true),
