@@ -66,23 +66,24 @@ function stepsOf(
   const steps = shown
     .flatMap((call) => {
       const fault = faults.get(call);
-      return stepsOfCall(call, drawing).map((step) => {
+      return stepsOfCall(call, drawing).map(({ position, ...step }) => {
         const isReply = step.kind === 'reply';
         const isFaultInReply =
           call.reply !== undefined && (fault?.kind === 'lose-reply' || fault?.kind === 'unavailable');
-        return {
+        const marked: FaultStep = {
           ...step,
           ...(fault !== undefined && isReply === isFaultInReply && { fault: faultText(fault) }),
           ...(call === culprit?.call && isReply === culprit.isReply && { problem: culprit.mark }),
         };
+        return { step: marked, position };
       });
     })
     .sort((a, b) => a.position - b.position);
-  const startMs = steps[0]?.timeMs ?? 0;
-  const first = Math.max(0, Math.min(steps.findIndex((step) => 'fault' in step) - 10, steps.length - STEPS_MAX));
+  const startMs = steps[0]?.step.timeMs ?? 0;
+  const first = Math.max(0, Math.min(steps.findIndex(({ step }) => 'fault' in step) - 10, steps.length - STEPS_MAX));
   return steps
     .slice(first, first + STEPS_MAX)
-    .map(({ position: _, ...step }) => ({ ...step, timeMs: Math.max(0, Math.round(step.timeMs - startMs)) }));
+    .map(({ step }) => ({ ...step, timeMs: Math.max(0, Math.round(step.timeMs - startMs)) }));
 }
 
 function stepsOfCall(call: Call, drawing: Drawing): (FaultStep & { readonly position: number })[] {

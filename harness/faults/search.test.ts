@@ -16,7 +16,7 @@ function contractOf(arrows: string, binding = '', entry = 'User->>Shop: POST /bu
   expect(
     [...(binding === '' ? [] : bindings.diagnostics), ...diagnostics].filter(({ severity }) => severity === 'error'),
   ).toEqual([]);
-  return value!;
+  return value;
 }
 
 function search(
@@ -67,6 +67,11 @@ const book: Handler = (s) => (s.ok(INSERT) ? 200 : 500);
 const ignoring =
   (steps: (s: Service) => unknown): Handler =>
   (s) => (steps(s), 201);
+
+const unawaitedInsert = ignoring((s) => {
+  s.start(INSERT);
+  s.sleep(300);
+});
 
 type Case = readonly [name: string, arrows: string, handler: Handler, grid: string, binding?: string];
 
@@ -164,13 +169,8 @@ const FAULTY: readonly Case[] = [
     (s) => (s.start(RESERVE), s.sleep(300), reply(s.ok(CHARGE))),
     'vvvv hwww',
   ],
-  ['a missing await before the reply', insert, ignoring((s) => (s.start(INSERT), s.sleep(300))), 'vvvv'],
-  [
-    'a missing await without a reply arrow',
-    'Shop->>DB: INSERT orders',
-    ignoring((s) => (s.start(INSERT), s.sleep(300))),
-    'wvvv',
-  ],
+  ['a missing await before the reply', insert, unawaitedInsert, 'vvvv'],
+  ['a missing await without a reply arrow', 'Shop->>DB: INSERT orders', unawaitedInsert, 'wvvv'],
   [
     'an await that comes too late',
     `${reserve}; ${charge}`,

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { XMLValidator } from 'fast-xml-parser';
+import { XMLParser } from 'fast-xml-parser';
 import type { FaultReport } from '../../../faults/index.ts';
 import { BUILT_CLI } from '../../../testing/built-cli.ts';
 import { captureIo } from '../../../testing/index.ts';
@@ -58,10 +58,9 @@ test('a retry that charges twice is found, reported and saved, and its replay pa
   expect(findings).toMatchObject([{ kind: 'repeated-write', isConfirmed: true, faults: [{ arrow: { line: 4 } }] }]);
   expect(readFileSync(join(folder, 'r.html'), 'utf8')).toMatch(/<svg.*reply lost.*second write/s);
   const junit = readFileSync(join(folder, 'r.xml'), 'utf8');
-  expect([XMLValidator.validate(junit), /tests="\d+" failures="\d+"/.exec(junit)?.[0]]).toEqual([
-    true,
-    'tests="5" failures="2"',
-  ]);
+  expect(new XMLParser({ ignoreAttributes: false }).parse(junit)).toMatchObject({
+    testsuites: { testsuite: { '@_tests': '5', '@_failures': '2' } },
+  });
   const fixed = fuzz(findings[0]!.replay);
   expect([fixed.status, fixed.stdout]).toEqual([0, expect.stringContaining('no drawn call undid "POST /charges"')]);
 }, 120_000);
