@@ -5,7 +5,6 @@ import {
   type ArrowVerdict,
   type Excerpt,
   type InstanceVerdict,
-  type Outcome,
   type QuotedEvent,
   type SpecVerdict,
   type Violation,
