@@ -18,7 +18,7 @@ import { networkError } from './socket-hook.ts';
 
 const { connect, constants } = http2;
 /** It is in Node 20.17, but not in that version's type declarations. */
-const duplexPair = Reflect.get(stream, 'duplexPair') as () => [Duplex, Duplex];
+const { duplexPair } = stream as unknown as { duplexPair: () => [Duplex, Duplex] };
 const GRPC_UNAVAILABLE = { 'grpc-status': '14', 'grpc-message': 'injected by asdrawn' };
 const ignore = (): void => undefined;
 
