@@ -71,7 +71,9 @@ export async function startCapture(options: CaptureOptions): Promise<Capture> {
   const close = async (): Promise<unknown> =>
     Promise.all([pipe, ...proxies.values()].map(async (open) => open?.close()));
   let closing: Promise<unknown> | undefined;
-  const dispose = async (): Promise<void> => void (await (closing ??= close()));
+  const dispose = async (): Promise<void> => {
+    await (closing ??= close());
+  };
   try {
     for (const target of options.targets) {
       const sink: typeof collector.add = (part, bytes) => {

@@ -19,6 +19,8 @@ const CHECKOUT = `sequenceDiagram
 /** The number of instances, all of which conform, or all of which first violate the arrow with this text. */
 interface Expected {
   readonly instances: number;
+  /** Further instances, which conform because the bug does not affect them. */
+  readonly unaffected?: number;
   readonly violated?: string;
 }
 
@@ -91,7 +93,7 @@ const PARTS: Readonly<Record<string, () => Promise<void>>> = {
     symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'));
     const args = ['checkout.md', '--capture', '--', 'node', 'integration.mjs'];
     await check(args, { cwd, BUG: '' }, { instances: 3 });
-    await check(args, { cwd, BUG: 'double-charge' }, { instances: 3, violated: 'POST /charges' });
+    await check(args, { cwd, BUG: 'double-charge' }, { instances: 2, unaffected: 1, violated: 'POST /charges' });
   },
 };
 
@@ -132,7 +134,7 @@ async function check(
   const cli = [join(project, 'node_modules/.bin/asdrawn'), 'check', '--json', '--html', 'report.html', ...recording];
   const { code, stdout, stderr } = await run([...cli, ...args], { cwd, env: { ...process.env, BUG } });
   const read = (file: string): string => readFileSync(join(cwd, file), 'utf8');
-  const { violated, instances } = expected;
+  const { violated, instances, unaffected = 0 } = expected;
   const findFault = (): string | undefined => {
     if (code !== (violated === undefined ? 0 : 1)) return `exit code ${code}`;
     const [spec] = (JSON.parse(stdout) as Verdict).specs;
@@ -140,7 +142,9 @@ async function check(
     const found = (spec?.instances ?? []).map(
       ({ outcome, violations = [] }) => lines[(spec?.arrows[violations[0]?.arrow ?? -1]?.line ?? 0) - 1] ?? outcome,
     );
-    if (found.length !== instances || !found.every((text) => text.includes(violated ?? 'conforms')))
+    const count = (wanted: string): number => found.filter((text) => text.includes(wanted)).length;
+    const total = instances + unaffected;
+    if (found.length !== total || count(violated ?? 'conforms') !== instances || count('conforms') < unaffected)
       return found.join('; ');
     const outputs = [stdout, stderr, read('report.html'), recording.length > 0 ? read('saved.jsonl') : ''];
     return outputs.some((text) => PLANTED.test(text)) ? 'a credential was shown or saved' : undefined;

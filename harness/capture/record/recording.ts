@@ -8,7 +8,7 @@ export const STREAM_LIMIT_FACTOR = 16;
 const ASSET_TYPE = /^(?:image|audio|video|font)\/|^text\/css|^\w+\/(?:javascript|wasm)\b/i;
 
 // Tests replace these with fakes after the preload has run.
-const { bigint: nanoseconds } = process.hrtime;
+const nanoseconds = process.hrtime.bigint.bind(process.hrtime);
 const { random } = Math;
 
 /** The machine's monotonic clock, in milliseconds. */
