@@ -31,6 +31,7 @@ export function withBoundStatus(match: Matcher, { kind, bound }: ArrowPlan, find
     return match;
   }
   const rules = boundStatuses(bound.details.status, path, findings);
-  const { httpStatus, ...rest } = match;
+  const rest = { ...match };
+  delete rest.httpStatus;
   return { ...rest, status: rules.length === 1 && rules[0] !== undefined ? rules[0] : { kind: 'anyOf', rules } };
 }
