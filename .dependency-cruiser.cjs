@@ -167,8 +167,8 @@ module.exports = {
     ),
     rule(
       'tests-are-leaves',
-      'Nothing imports a test, and only tests import harness/testing.',
-      { pathNot: [TEST, '^harness/testing/'] },
+      'Nothing imports a test, and only tests and the script of `test:clients` import harness/testing.',
+      { pathNot: [TEST, '^harness/testing/', '^specs/clients/main\\.ts$'] },
       { path: [TEST, '^harness/testing/'] },
     ),
   ],

@@ -248,6 +248,6 @@ function missed({ site, cell }: Aim, { run }: Played): { status: 'not-reached' |
   const results = run.injection.plans.flat().filter(({ fault }) => keys.includes(callKey({ request, fault })));
   const [result] = results;
   if (result === undefined || result.status === 'injected')
-    return { status: 'inconclusive', reason: 'the request could not be judged apart from the others' };
+    return { status: 'inconclusive', reason: 'the request could not be checked apart from the others' };
   return { status: 'not-reached', reason: result.reason };
 }

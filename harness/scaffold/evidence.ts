@@ -3,6 +3,7 @@ import { arrowsOfEvents, labelTestOf } from '../checker/index.ts';
 import { compileContract, type Contract, type ContractMessage } from '../contract/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import { EXTERNAL_CALLER, type Trace, type TraceEvent } from '../trace/index.ts';
+import { contentWords } from './flows/features.ts';
 import { sharedWords } from './structure/label-similarity.ts';
 import { nameSimilarity, roleOf } from './structure/name-similarity.ts';
 import { wordsOf } from './words.ts';
@@ -64,7 +65,10 @@ function startsAsDrawn({ messages }: Contract, [first]: readonly Example[]): boo
 function hasSimilarLabel({ drawn }: Contract, [message, event]: Example): boolean {
   const text = drawn[message.drawn]?.text.trim() ?? '';
   if (text === '') return false;
-  return labelTestOf(message.match)(event) || sharedWords(text, event.label).some(isSpecific);
+  return (
+    labelTestOf(message.match)(event) ||
+    sharedWords(text, [event.label, ...contentWords(event)].join(' ')).some(isSpecific)
+  );
 }
 
 const isSpecific = (word: string): boolean => /\p{L}{3}/u.test(word) && !COMMON_WORDS.has(word);

@@ -5,15 +5,15 @@ import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { maxOccurrences } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';
+import type { RunAssignment } from '../runs/types.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import type { Drawing } from './fitting/drawing.ts';
 import { drawingOf, fitEvents } from './fitting/passes.ts';
 import { observe, type Observations } from './observations.ts';
 import type { Presence } from './participants.ts';
 import { removeMessages } from './remove-messages.ts';
-import type { RunAssignment } from './runs.ts';
 import { findSolidReplies, withSolidReplies } from './solid-replies.ts';
-import { findStreamedReplies, withStreamedReplies } from './streams.ts';
+import { findStreamedReplies, withStreamedReplies } from './streamed-replies.ts';
 import { declaredUnobservable, unobservableInSpans, type Unobservable } from './unobservable.ts';
 
 /** How a contract is checked against one trace. It applies to every partition of that trace. */

@@ -10,25 +10,11 @@ import { placeholderValues } from '../matching/placeholder-values.ts';
 import { maxOccurrences } from '../matching/reply-limits.ts';
 import { joinRuns } from '../runs/join.ts';
 import { runNames, UNJOINED_RUN } from '../runs/names.ts';
-import type { RequestSummary, Step } from '../runs/types.ts';
+import type { Membership, RequestSummary, RunAssignment, Step } from '../runs/types.ts';
 import { valuesOf, type EchoedValue } from '../runs/values.ts';
 import { messageText } from '../summary/arrow-names.ts';
 import type { Batch, Draft } from './batch.ts';
 import type { CheckPlan } from './plan.ts';
-
-/** The place of one trace in a run. */
-export interface Membership {
-  /** The run's position among all runs, and the trace ID that its events get. That is undefined if no value joined any. */
-  readonly index: number;
-  readonly name: string | undefined;
-  /** It was assigned by time, among runs that overlap. */
-  readonly isGuessed: boolean;
-  /** Some requests of the recording joined no run. */
-  readonly hasLeftovers: boolean;
-}
-
-/** The runs of each trace. A trace that issued a shared value is in several. */
-export type RunAssignment = ReadonlyMap<string, readonly Membership[]>;
 
 const stepsOf = perContract(() => new Map<string, Step>());
 const contentsOf = perContract(({ messages }) => messages.map(({ match }) => contentOf(match)));

@@ -1,34 +1,7 @@
-/** Lets dashed arrows stand for server-sent events and WebSocket messages. */
-import type { Contract, ContractMessage } from '../../contract/index.ts';
+/** Fits the HTTP response that opens a stream to the diagram. */
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { statusFits } from '../matching/status.ts';
-import { asStreamMessage } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
-import type { Observations } from './observations.ts';
-
-/**
- * A dashed arrow after a request compiles to its reply. If that request opens a stream or is sent on one, and any stream
- * message matches the arrow, the arrow stands for such a message in every instance. Returns the call of each such arrow.
- */
-export function findStreamedReplies({ messages }: Contract, seen: Observations): ReadonlyMap<number, number> {
-  return new Map(
-    messages.flatMap(({ index, replyOf }) =>
-      replyOf !== undefined && seen.streamed.has(index) && seen.streamed.has(replyOf) ? [[index, replyOf]] : [],
-    ),
-  );
-}
-
-/** Returns the contract with these reply arrows compiled as one-way messages. */
-export function withStreamedReplies(contract: Contract, callOf: ReadonlyMap<number, number>): Contract {
-  if (callOf.size === 0) return contract;
-  const messages = contract.messages.map((message): ContractMessage => {
-    if (!callOf.has(message.entry?.of ?? message.index)) return message;
-    const send = { ...message, kind: 'send' as const, match: asStreamMessage(message.match) };
-    delete send.replyOf;
-    return send;
-  });
-  return { ...contract, messages };
-}
 
 /** If the dashed arrows after a request are its stream's messages, its successful HTTP response has no arrow. */
 export function excludeStreamHeaders({ plan: { streamedCalls = [] } }: Batch, drafts: readonly Draft[]): void {

@@ -30,3 +30,17 @@ export interface Run {
   /** Requests without a joining value that another run, active at the same time, could have made instead. */
   readonly guessed: readonly RequestSummary[];
 }
+
+/** The place of one trace in a run. */
+export interface Membership {
+  /** The run's position among all runs, and the trace ID that its events get. That is undefined if no value joined any. */
+  readonly index: number;
+  readonly name: string | undefined;
+  /** It was assigned by time, among runs that overlap. */
+  readonly isGuessed: boolean;
+  /** Some requests of the recording joined no run. */
+  readonly hasLeftovers: boolean;
+}
+
+/** The runs of each trace. A trace that issued a shared value is in several. */
+export type RunAssignment = ReadonlyMap<string, readonly Membership[]>;

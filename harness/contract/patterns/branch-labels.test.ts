@@ -41,3 +41,9 @@ test.each([
 ])('the branch label "%s" names no status', (label) => {
   expect(readBranchStatus(label)).toBeUndefined();
 });
+
+test('a negated word beside a status explains it, while a negated status is not read', () => {
+  for (const label of ['403 not cleared', 'not cleared (403)'])
+    expect(readBranchStatus(label)?.rule).toEqual({ kind: 'exact', status: 403 });
+  expect(readBranchStatus('does not return status 200')).toBeUndefined();
+});

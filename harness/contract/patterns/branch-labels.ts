@@ -42,8 +42,10 @@ const HAS_STATUS = new RegExp(
 );
 const GRPC_NAME = /\b[A-Z]+(?:_[A-Z]+)+\b|^(?:UNAVAILABLE|UNAUTHENTICATED|UNIMPLEMENTED)$/u;
 const OUTCOME_WORD = /^(?:(?:on|if|an?|any|the|call|request|response)\s+)*(ok|success|error|failed|failure|fails)$/iu;
-const COMPARISON =
-  /[<>≤≥≠]|!=|\b(?:not(?! found| allowed| modified)|non|no(?! content)|except|unless|other than|ms|seconds?)\b/iu;
+const COMPARISON = /[<>≤≥≠]|!=|\b(?:except|unless|other than|ms|seconds?)\b/iu;
+/** `not 200` negates the status, while `403 not cleared` and `not cleared (403)` explain it. */
+const NEGATED_STATUS =
+  /\b(?:not(?! found| allowed| modified)|non|no(?! content))\b[^(]*?(?:\d(?:\d\d|xx)|[A-Z]_[A-Z])/iu;
 const CONJUNCTION = /&|\b(?:and|but|after|while|first|again|once|retr\w+|attempts?)\b/iu;
 const FILLER = new RegExp(
   String.raw`${CODE}|\b(?:${PHRASES}|on|if|when|is|or|status|https?|code|returns?|response|success)\b|[^\p{L}]`,
@@ -59,7 +61,8 @@ export function readBranchStatus(label: string): BranchStatus | undefined {
   // `record` names a branch after any reply in it, and draws the status on that reply.
   if (/\bseen in \d+ /u.test(text)) return undefined;
   const word = OUTCOME_WORD.exec(text)?.[1];
-  const hasStatus = (HAS_STATUS.test(text) || GRPC_NAME.test(text)) && !COMPARISON.test(label);
+  const hasStatus =
+    (HAS_STATUS.test(text) || GRPC_NAME.test(text)) && !COMPARISON.test(label) && !NEGATED_STATUS.test(label);
   const rule = word !== undefined || hasStatus ? readStatusRule(word ?? text) : undefined;
   if (rule === undefined) return undefined;
   if (word !== undefined) return { rule, isNecessary: false, isSufficient: true };

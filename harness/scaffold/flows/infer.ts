@@ -83,7 +83,7 @@ function draftOf(drawn: Drawn, { variants }: Division): Draft | null {
   const items = draft?.entries.flatMap((entry) => entry.items.slice(0, 1)) ?? [];
   const isFlow =
     items.some(({ event }) => event.span?.isExchange === true) ||
-    new Set(items.map(({ event }) => event.traceId)).size > 1;
+    new Set(items.map(({ node }) => node).filter(({ parent }) => parent === null)).size > 1;
   return isFlow ? draft : null;
 }
 
