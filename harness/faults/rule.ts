@@ -46,6 +46,9 @@ export function judgeFailure(call: Call, context: RuleContext): Decision {
   const last = attempts.at(-1) ?? call;
   const reason = `${senderOf(call, drawing)} retried`;
   const isAnswered = attempts.length > 1 && !hasFailed(last);
+  // The repeated call was clean-up if nothing followed it but the report of the failure.
+  const isCleanUp = isAnswered && call.siblings.at(-1) === last && !isUnsuccessful(last);
+  if (isCleanUp && call.parent !== undefined && hasFailed(call.parent)) return judgeFailure(call.parent, context);
   if (isAnswered && (!isUnsuccessful(last) || last.replyMessages.some(({ match }) => match.status !== undefined)))
     return { status: 'held', reason, superseded: groups.flatMap((group) => group.slice(0, -1)) };
   // After a lost reply, 409 or 404 tells the caller that an earlier attempt worked.

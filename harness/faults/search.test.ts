@@ -80,6 +80,12 @@ const CORRECT: readonly Case[] = [
   ['a clean 502 after a read', price, inOrder(PRICE), 'hhhh'],
   ['a clean 502, which leaves a write behind', `${reserve}; ${charge}`, inOrder(RESERVE, CHARGE), 'hhhw hwww'],
   ['a retry with an idempotency key', charge, (s) => reply(twice(() => s.ok(CHARGE, { key: 'k' }))), 'hhhh'],
+  [
+    'a call that is repeated as clean-up before the failure is reported',
+    reserve,
+    (s) => (s.ok(RESERVE) ? 201 : (s.ok(RESERVE), 503)),
+    'hwww',
+  ],
   ['a retry of a PUT', reserve, (s) => reply(twice(() => s.ok(RESERVE))), 'hhhh'],
   ['a retry of an upsert', insert, (s) => reply(twice(() => s.ok(`${INSERT} ON CONFLICT DO NOTHING`))), 'hhhh'],
   [

@@ -68,8 +68,15 @@ export function groupWith(request: RequestSummary): Group {
   return { requests: [request], counts, links: [] };
 }
 
-/** A stale cookie connects the end of one run to the start of the next, and a small number may be a coincidence. */
-const rankOf = ({ value }: Link): number => (value.isAmbient ? 2 : value.isUnique ? 0 : 1);
+/**
+ * A stale cookie connects the end of one run to the start of the next, and a small number may be a coincidence. A value of
+ * undrawn requests cannot be seen to be shared until those requests have found their runs.
+ */
+function rankOf({ value, requests }: Link): number {
+  if (value.isAmbient) return 3;
+  if (requests.every(({ steps }) => steps.length === 0)) return 2;
+  return value.isUnique ? 0 : 1;
+}
 
 /** A response that repeats a known value, such as a search result, does not link its request to that value. */
 function linksOf(requests: readonly RequestSummary[]): Link[] {
@@ -95,7 +102,7 @@ function linksOf(requests: readonly RequestSummary[]): Link[] {
   );
 }
 
-/** One step too many is a fault of one run. Several steps too many are several runs. */
+/** One step too many is a fault of one run. Several steps too many, or all that are not in a loop, are several runs. */
 function isShared({ value, isConstant }: Link, groups: readonly Group[], start: number): boolean {
   const counts = new Map<Step, number>();
   const newlyExceeded = new Set<Step>();
@@ -108,7 +115,7 @@ function isShared({ value, isConstant }: Link, groups: readonly Group[], start: 
   if (newlyExceeded.size === 0) return false;
   const mayOutliveRun = value.isAmbient || !value.isUnique || isConstant;
   return (
-    newlyExceeded.size >= Math.min(2, counts.size) ||
+    newlyExceeded.size >= Math.min(2, [...counts.keys()].filter(({ max }) => max < Infinity).length) ||
     (mayOutliveRun && [...newlyExceeded].some(({ first }) => first === start))
   );
 }

@@ -81,6 +81,15 @@ describe('values', () => {
     },
   );
 
+  test('a value that some runs share joins nothing, even if all later steps are in a loop', () => {
+    const arrows = 'Client->>Api: POST /files\nloop\nClient->>Api: PATCH /files/*\nend';
+    const upload = (run: number, owner: number): Exchange[] => [
+      at(10 * run, 'POST api/files', { body: { owner: id(owner) }, reply: { id: id(run) } }),
+      at(100 + 10 * run, `PATCH api/files/${id(run)}`),
+    ];
+    expect(outcomesOf(arrows, [...upload(1, 8), ...upload(2, 8), ...upload(3, 9)])).toEqual(Array(3).fill('conforms'));
+  });
+
   test('a cookie from the previous run does not connect the next one to it', () => {
     const [first, second] = [job(1, [0, 10, 20]), job(2, [30, 40, 50])];
     first[2] = at(20, `GET api/result?job=${id(1)}`, { replyHeaders: { 'set-cookie': `last=${id(8)}` } });
