@@ -471,3 +471,17 @@ test.each([[{}], [{ format: 'asdrawn-faults', v: 2 }], [{ format: 'asdrawn-fault
     expect(typeof readSavedPlans(json)).toBe('string');
   },
 );
+
+test('a search does not pass if the run without faults is inconclusive', async () => {
+  const suite = times(4, inOrder(PRICE));
+  const baselines = readBaseline([contractOf(price)], simulateRun(suite, []));
+  const outcomeWith = async (outcome: 'conforms' | 'inconclusive') => {
+    const result = await searchFaults({
+      baselines: baselines.map((baseline) => ({ ...baseline, verdict: { ...baseline.verdict, outcome } })),
+      seed: 1,
+      play: (plans) => Promise.resolve(simulateRun(suite, plans)),
+    });
+    return result.outcome;
+  };
+  expect([await outcomeWith('conforms'), await outcomeWith('inconclusive')]).toEqual(['conforms', 'inconclusive']);
+});

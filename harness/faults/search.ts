@@ -160,7 +160,11 @@ class Search {
     if (this.#sightings.size > 0) return 'violates';
     if (this.#isInterrupted) return 'incomplete';
     if (cells.some(({ status }) => status === 'inconclusive')) return 'inconclusive';
-    return cells.some(({ requests }) => requests > 0) ? 'conforms' : 'vacuous';
+    if (!cells.some(({ requests }) => requests > 0)) return 'vacuous';
+    // A request that is inconclusive without faults gets none, and a missing `await` may be the cause.
+    return this.#options.baselines.some(({ verdict }) => verdict.outcome === 'inconclusive')
+      ? 'inconclusive'
+      : 'conforms';
   }
 
   #mayRun(byDefault: boolean): boolean {
