@@ -5,6 +5,7 @@ package=$(dirname "$(node -p "require.resolve('asdrawn/package.json')")")
 cp -r "$package/docs/examples/shop/." .
 mkdir docs node_modules
 mv checkout.md docs
+rm subscription.md
 sdk=$(cd "$root" && node -p "require.resolve('@opentelemetry/sdk-node')")
 ln -s "${sdk%/sdk-node/*}" node_modules/@opentelemetry
 

@@ -26,7 +26,7 @@ const isSymbol = (value: Attribute): boolean => /^[A-Za-z][A-Za-z_./:-]{0,40}$/u
 /** The words of an event's field names, symbolic values and query parameters. */
 export function contentWords(event: TraceEvent): ReadonlySet<string> {
   if (event.span?.isExchange !== true) return new Set();
-  const query = event.span?.stream === 'message' ? '' : String(event.attributes?.['url.query'] ?? '');
+  const query = event.span.stream === 'message' ? '' : String(event.attributes?.['url.query'] ?? '');
   const fields = [...fieldsOf(event), ...new URLSearchParams(query)];
   return new Set(fields.flatMap(([key, value]) => wordsOf(`${nameOf(key)} ${isSymbol(value) ? String(value) : ''}`)));
 }

@@ -94,8 +94,9 @@ function isFifo(steps: readonly Step[]): boolean {
 const asEachLoops = (term: Node, loops: ReadonlySet<Node>): Node =>
   rewrite(term, (node) => {
     if (node.kind !== 'loop' || !loops.has(node)) return undefined;
-    const { parallel, ...sequential } = node;
-    return { ...sequential, each: iterationParameter(node) };
+    const sequential = { ...node, each: iterationParameter(node) };
+    delete sequential.parallel;
+    return sequential;
   });
 
 /** A loop is executed again in each run and in each iteration of an outer loop. A message drawn above or below separates them. */
