@@ -33,7 +33,7 @@ export interface CallRecord extends CallShape {
   readonly requestId: string;
   readonly spanId?: string | undefined;
   readonly clientPort?: number | undefined;
-  /** Tells apart statements with one label, when no trace says which request they belong to. */
+  /** Distinguishes statements with one label, when no trace says which request they belong to. */
   readonly fingerprint?: string | undefined;
   /** The port of the TCP proxy that saw the call. */
   readonly serverPort?: number | undefined;

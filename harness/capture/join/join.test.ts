@@ -125,7 +125,7 @@ test('a traceparent that a service passes on does not merge its call with the re
   ]);
 });
 
-test('equal requests at the same time are told apart by their ports, and other requests are left alone', () => {
+test('equal requests at the same time are distinguished by their ports, and other requests are left alone', () => {
   const spans = [
     own('a a - server first /items', { 'net.peer.port': 2 }),
     own('b b - server second /items', { 'net.peer.port': 1 }),

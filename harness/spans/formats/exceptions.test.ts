@@ -36,7 +36,7 @@ jinja2.exceptions.TemplateNotFound: welcome.html`,
     'Go',
     `goroutine 7 [running]:
 go.opentelemetry.io/otel/sdk/trace.recordStackTrace()
-\t/root/go/pkg/mod/go.opentelemetry.io/otel/sdk@v1.31.0/trace/span.go:512 +0x5f
+\t/go/pkg/mod/go.opentelemetry.io/otel/sdk@v1.31.0/trace/span.go:512 +0x5f
 panic({0x8f1a20?, 0xd3c5f0?})
 \t/usr/lib/go/src/runtime/panic.go:785 +0x132
 main.(*server).charge(0xc000112000, {0x9f0c48, 0xc0001a2000})
