@@ -13,19 +13,15 @@ const UNLINTED = [
 const message =
   'Components also run in the deterministic simulation. Use the injected clock, transport or random source.';
 
+// The rules that need type information run in Oxlint (.oxlintrc.json), which uses the native TypeScript compiler.
 export default tseslint.config(
   { ignores: ['node_modules', 'dist', 'reports', 'coverage', '**/*.generated.ts', ...UNLINTED] },
-  ...tseslint.configs.strictTypeChecked,
+  ...tseslint.configs.strict,
   {
-    languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
     rules: {
       '@typescript-eslint/consistent-type-imports': 'error',
-      '@typescript-eslint/switch-exhaustiveness-check': 'error',
-      '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true, allowBoolean: true }],
       // An index signature that is tested for undefined is our normal way to read maps (noUncheckedIndexedAccess).
       '@typescript-eslint/no-dynamic-delete': 'off',
-      // The compiler rejects enums (erasableSyntaxOnly), and this is one of the slowest rules.
-      '@typescript-eslint/no-unsafe-enum-assignment': 'off',
       'max-params': ['error', 5],
     },
   },
@@ -34,8 +30,6 @@ export default tseslint.config(
     rules: {
       // A failed assertion is a test's normal way to say that a value was absent.
       '@typescript-eslint/no-non-null-assertion': 'off',
-      '@typescript-eslint/no-unsafe-assignment': 'off',
-      '@typescript-eslint/no-unsafe-member-access': 'off',
     },
   },
   {
@@ -84,11 +78,6 @@ export default tseslint.config(
       'no-restricted-syntax': ['error', { selector: 'NewExpression[callee.name="Date"][arguments.length=0]', message }],
       'no-restricted-imports': ['error', { patterns: [{ regex: '^(node:)?(timers|crypto|perf_hooks)', message }] }],
     },
-  },
-  // These files belong to no TypeScript project.
-  {
-    files: ['**/*.{js,cjs,mjs}', 'harness/matcher/setup/*.{cts,mts}', 'docs/**/*.{ts,mts}'],
-    extends: [tseslint.configs.disableTypeChecked],
   },
   { files: ['**/*.{cjs,cts}'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
 );

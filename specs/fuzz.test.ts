@@ -118,7 +118,7 @@ describe('asdrawn fuzz', () => {
       const found = await cli(...CREATE_POD, ...mutant, '--html', html, '--junit', junit);
       expect(found.code).toBe(1);
       expect(readFileSync(html, 'utf8')).toMatch(/create pod bare-1[^]*Ranges explored[^]*bind pod/);
-      // eslint-disable-next-line @typescript-eslint/no-deprecated -- validates the XML without another dependency
+      // oxlint-disable-next-line typescript/no-deprecated -- validates the XML without another dependency
       expect(new XMLParser({ ignoreAttributes: false }).parse(readFileSync(junit), true).testsuites['@_failures']).toBe(
         '1',
       );

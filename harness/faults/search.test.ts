@@ -172,7 +172,11 @@ const FAULTY: readonly Case[] = [
   [
     'a missing await',
     `${reserve}; ${charge}`,
-    (s) => (s.start(RESERVE), s.sleep(300), reply(s.ok(CHARGE))),
+    (s) => {
+      s.start(RESERVE);
+      s.sleep(300);
+      return reply(s.ok(CHARGE));
+    },
     'vvvv hwww',
   ],
   ['a missing await before the reply', insert, unawaitedInsert, 'vvvv'],

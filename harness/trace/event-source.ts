@@ -25,7 +25,7 @@ export function sourceOfTrace(trace: Trace, name: string, diagnostics: readonly 
   const { events, ...facts } = trace;
   return {
     name,
-    // eslint-disable-next-line @typescript-eslint/require-await -- the interface requires an async iterable
+    // oxlint-disable-next-line typescript/require-await -- the interface requires an async iterable
     async *read() {
       yield events;
     },

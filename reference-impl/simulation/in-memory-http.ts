@@ -14,7 +14,7 @@ export interface ResponseSink {
 }
 
 /** Tells the body parser that the request has already been read. */
-// eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- the simulation has no real sockets
+// oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- the simulation has no real sockets
 const DRAINED_SOCKET = { readable: false } as Socket;
 
 /**

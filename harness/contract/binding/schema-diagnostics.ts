@@ -44,7 +44,7 @@ function schemaMessage(error: DefinedError): Told {
   const where = nameOf(error.instancePath);
   const form = (message: string, hint: string, key?: string): Told =>
     key === undefined ? { code: 'BND105', message, hint } : { code: 'BND105', message, hint, key };
-  // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- the rest of the keywords the schema does not use
+  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest of the keywords the schema does not use
   switch (error.keyword) {
     case 'additionalProperties':
       return unknownKey(error.params.additionalProperty, error);

@@ -35,9 +35,9 @@ export const destinationOf = (socket: Socket): Destination => destinations.get(s
 
 export function onWrite(listener: (write: Write) => void): void {
   const { prototype } = Socket;
-  /* eslint-disable @typescript-eslint/unbound-method -- They are called with `call` and `apply`. */
+  /* oxlint-disable typescript/unbound-method -- They are called with `call` and `apply`. */
   const { connect, _write: write, _writev: writev } = prototype;
-  /* eslint-enable @typescript-eslint/unbound-method */
+  /* oxlint-enable typescript/unbound-method */
   prototype.connect = function (this: Socket, ...args: unknown[]) {
     const [first, second] = args.flat();
     const byPosition = typeof first === 'string' && Number.isNaN(Number(first)) ? { path: first } : { host: second };
