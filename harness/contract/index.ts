@@ -26,6 +26,7 @@ export { readLoopLabel } from './patterns/loop-label.ts';
 export type { LoopReading } from './patterns/loop-label.ts';
 export { readPattern } from './patterns/pattern.ts';
 export { readRequestLine } from './patterns/request-line.ts';
+export { isGenericName } from './compile/shared-placeholders.ts';
 export { capturesOf } from './patterns/placeholders.ts';
 export { plainLabel } from './patterns/spellings.ts';
 export { GRPC_ERRORS, statusOfPhrase } from './patterns/status-names.ts';

@@ -349,7 +349,10 @@ describe('an address finds what is drawn', () => {
     ['messages:\n  getter: PUT /{pdo}\nparameters:\n  pod: x', '2:11 BND123 "pdo" is not a declared parameter'],
     ['messages:\n  getter: put {pdo}\nparameters:\n  pod: x', '2:11 BND123 "pdo" is not a declared parameter'],
     ['messages:\n  getter: { match: PUT /a, fold: [x, y] }', '2:13 BND106 "fold" and "match" cannot be used together'],
-    ['messages:\n  getter: { fold: [x, "GET /{y}"] }', '2:23 BND123 "y" is not a declared parameter'],
+    [
+      'messages:\n  getter: { fold: [x, "GET /{pods}"] }\nparameters:\n  pod: x',
+      '2:23 BND123 "pods" is not a declared parameter',
+    ],
     ['instance: pdo\nparameters:\n  pod: x', '1:11 BND124 "pdo" is not a declared parameter'],
     ['instance: [pod, x]\nparameters:\n  pod: x', '1:17 BND124 "x" is not a declared parameter'],
     [

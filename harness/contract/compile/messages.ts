@@ -3,7 +3,7 @@ import type { Pairing } from '../arrows/pairing.ts';
 import type { MessageDetails, PartBinding, Path } from '../binding/binding.ts';
 import { namesDemanded, namesRead } from '../expressions/expression-names.ts';
 import type { Findings } from '../findings.ts';
-import { quoted, suggest } from '../patterns/names.ts';
+import { mistypedFrom, quoted, suggest } from '../patterns/names.ts';
 import { readPattern } from '../patterns/pattern.ts';
 import { capturesOf, matchDrawnText, Parameters, showsExample } from '../patterns/placeholders.ts';
 import { readHttpOnlyStatus, readStatusRule } from '../patterns/status-rule.ts';
@@ -96,7 +96,7 @@ function matchOf(plan: ArrowPlan, part: PartBinding | null, position: number, so
   if (part === null) return boundMatch(plan, bound.details, bound.path, sources);
   const details = typeof part === 'string' ? { match: part } : part;
   const path = [...bound.path, 'fold', position, ...(typeof part === 'string' ? [] : ['match'])];
-  return { ...patternMatch(details.match, [details.when, bound.details.when], path, sources) };
+  return arrowMatch(details.match, [details.when, bound.details.when], path, sources);
 }
 
 function drawnMatch({ kind, arrow }: ArrowPlan, { parameters }: Pick<MessageSources, 'parameters'>): Match {
@@ -120,7 +120,7 @@ function boundMatch(plan: ArrowPlan, details: MessageDetails, path: Path, source
   const relayed = viaOf(details, sources);
   if (match !== undefined || erratum !== undefined) {
     const patternPath = sources.findings.isText(path) ? path : [...path, 'match'];
-    return { ...patternMatch(match, [when], patternPath, sources), ...relayed };
+    return { ...arrowMatch(match, [when], patternPath, sources), ...relayed };
   }
   const { label, words, also, orMessage, ...asked } = drawnMatch(plan, sources);
   const isProse = when !== undefined || via !== undefined;
@@ -134,6 +134,16 @@ function boundMatch(plan: ArrowPlan, details: MessageDetails, path: Path, source
     ...relayed,
   };
 }
+
+/** An arrow's pattern introduces placeholders as its label does. A name that resembles a declared parameter is a typo. */
+const arrowMatch: typeof patternMatch = (match, conditions, path, sources) => {
+  const { parameters } = sources;
+  const declared = parameters.list.flatMap(({ name, guessed }) => (guessed ? [] : [name]));
+  const pattern = match === undefined ? null : readPattern(match);
+  for (const name of pattern?.kind === 'template' || pattern?.kind === 'words' ? capturesOf(pattern) : [])
+    if (mistypedFrom(name, declared) === undefined) parameters.add(name);
+  return patternMatch(match, conditions, path, sources);
+};
 
 /** What reading a pattern needs. */
 export type PatternSources = Pick<MessageSources, 'parameters' | 'findings'>;

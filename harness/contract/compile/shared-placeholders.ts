@@ -12,6 +12,9 @@ import { childrenOf } from './entries.ts';
 const GENERIC =
   /^(?:[a-z]|id|uuid|guid|pk|key|name|slug|path|type|value|param|token|hash|version|timestamp|page|cursor|offset|limit)\d*$/iu;
 
+/** Whether a placeholder with this name matches any value each time. */
+export const isGenericName = (name: string): boolean => GENERIC.test(name);
+
 interface Sources {
   readonly diagram: Diagram;
   readonly content: BindingContent;
@@ -40,7 +43,8 @@ export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholde
   const isRecorded = hasRecordedNames(diagram);
   // A parameter with `from` has its value in an attribute, and a label may hold another name for the same thing.
   const compared = parameters.list.filter(
-    ({ name, from }) => settings.get(name) ?? (!isRecorded && from === undefined && !GENERIC.test(name)),
+    ({ name, example, from }) =>
+      settings.get(name) ?? (!(isRecorded && example !== undefined) && from === undefined && !isGenericName(name)),
   );
   if (compared.length === 0) return {};
   const uses = usesOf(sources);

@@ -65,7 +65,7 @@ function instanceLines(contract: Contract): string[] {
   const lines = parameters.map(({ name, example, from, guessed }) => {
     const drawn = example === undefined ? '' : `, drawn as ${clean(example)}`;
     const found = from === undefined ? ', captured by a pattern' : `, read from ${clean(from)}`;
-    return `${clean(name)}${drawn}${found}${guessed ? ' (guessed from the diagram)' : ''}`;
+    return `${clean(name)}${drawn}${found}${guessed && example !== undefined ? ' (guessed from the diagram)' : ''}`;
   });
   const named =
     key.length === 0

@@ -27,6 +27,11 @@ export class Parameters {
     return this.#byName.get(name);
   }
 
+  /** Adds a placeholder from a pattern of the binding. */
+  add(name: string): void {
+    if (!this.#byName.has(name)) this.#byName.set(name, { name, guessed: true });
+  }
+
   withExample(text: string): Parameter | undefined {
     return this.list.find(({ example }) => example === text);
   }
