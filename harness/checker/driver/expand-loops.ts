@@ -43,7 +43,9 @@ export function expanded(
 }
 
 /** The test behind a hint is skipped for an instance with more events, because it would slow down the report. */
-const HINT_EVENTS_MAX = 400;
+const HINT_EVENTS_MAX = 200;
+/** It also gives up early, because each open iteration whose branches start alike doubles the number of states. */
+const HINT_TERMS_PER_EVENT = 20;
 
 const parallelVariants = perContract(() => new Map<number, Contract>());
 
@@ -54,6 +56,10 @@ export function conformsInParallel(
   facts: TraceFacts,
   limits: Limits,
 ): (loop: number) => boolean {
+  const termsMax = Math.min(
+    limits.termsMax ?? TERMS_MAX,
+    HINT_TERMS_PER_EVENT * (slice.events.length + contract.messages.length),
+  );
   let results: Map<number, boolean> | undefined;
   const test = (loop: number): boolean => {
     const marked = (node: Node): Node | undefined =>
@@ -62,7 +68,7 @@ export function conformsInParallel(
       ...contract,
       term: rewrite(contract.term, marked),
     }));
-    const { machine, part } = expanded(variant, slice, facts.order, limits);
+    const { machine, part } = expanded(variant, slice, facts.order, { ...limits, termsMax });
     return checkInstance(machine, part, { ...trialFacts(facts), outcomeOnly: true }).every(conformsSoFar);
   };
   return (loop) =>
