@@ -8,7 +8,7 @@ export { memoize } from './memoize.ts';
 export { messaging, messagingOperationOf } from './messaging.ts';
 export { other } from './other.ts';
 export { peerOf } from './peers.ts';
-export { idempotencyKeyOf, isConditionalWrite, isDeletion, isUndo } from './repeats.ts';
+export { idempotencyKeyOf, isConditionalWrite, isDeletion, isIdempotentWrite, isUndo } from './repeats.ts';
 export { rpc } from './rpc.ts';
 export { drawnJoins } from './sql-summary.ts';
 export { CONVENTIONS, conventionOf, labelsOf, normalizeAttributes, recognize } from './table.ts';

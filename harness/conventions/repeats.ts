@@ -1,15 +1,17 @@
 /** Recognizes the writes that undo another, and those that may be repeated without harm. */
 import type { TraceEvent } from '../trace/index.ts';
 import { firstText } from './attributes.ts';
+import { isCache } from './database.ts';
 
-const UNDO_WORD = /(?<![a-z])(?:refund|cancel|release|void|revert|revers(?:e|al)|undo|roll_?back|compensat(?:e|ion))/iu;
-const DELETION = /^(?:DELETE|DEL|UNLINK|delete(?:One|Many)?)\b/u;
+const UNDO_WORD =
+  /(?<![a-z])(?:refund|cancel|release|unlock|restock|restore|abort|void|revert|revers(?:e|al)|undo|roll_?back|compensat(?:e|ion))/iu;
+const DELETION = /^(?:DELETE|DEL|UNLINK)\b|(?:(?<![a-z])(?:delete|remove)|Delete|Remove)(?![a-z])/u;
 
 /** Whether the operation removes something. It undoes only a write to the same target. */
-export const isDeletion = ({ label }: TraceEvent): boolean => DELETION.test(label);
+export const isDeletion = ({ label }: Pick<TraceEvent, 'label'>): boolean => DELETION.test(label);
 
 /** Whether the label says that the operation takes back an earlier write, as `POST /refunds` or `ROLLBACK` does. */
-export const isUndo = (event: TraceEvent): boolean =>
+export const isUndo = (event: Pick<TraceEvent, 'label'>): boolean =>
   isDeletion(event) || UNDO_WORD.test(event.label.replace(/(?<=[a-z])(?=[A-Z])/gu, ' '));
 
 const CONDITIONAL_STATEMENT =
@@ -18,6 +20,24 @@ const CONDITIONAL_STATEMENT =
 /** Whether a statement changes nothing if its row or key exists. */
 export const isConditionalWrite = ({ attributes = {} }: TraceEvent): boolean =>
   CONDITIONAL_STATEMENT.test(firstText(attributes, ['db.query.text']) ?? '');
+
+const IDEMPOTENT_REQUEST = /^(?:PUT|DELETE) /u;
+const IDEMPOTENT_COMMAND = /^(?:[HM]?SET\w*|P?SETEX|H?DEL|UNLINK|[SZ](?:ADD|REM)|P?EXPIRE\w*)\b/iu;
+const IDEMPOTENT_OPERATION = /^(?:\w+\.)?(?:delete|remove|replace|upsert|merge|PutItem)/iu;
+const IDEMPOTENT_STATEMENT =
+  /^\s*UPDATE\b|\bON (?:CONFLICT|DUPLICATE KEY)\b|\bINSERT OR REPLACE\b|\bWHERE NOT EXISTS\b/iu;
+/** `SET stock = stock - 1`. */
+const RELATIVE_UPDATE = /(\w+)["`]?\s*=\s*(?:["`]?\w+["`]?\.)?["`]?\1["`]?\s*(?:[-+*/]|\|\|)/iu;
+
+/** Whether a write has no further effect if it is sent again with the same values. A conditional write has none with any values. */
+export function isIdempotentWrite(event: TraceEvent): boolean {
+  const { label, span, attributes = {} } = event;
+  if (isConditionalWrite(event)) return true;
+  if (span?.protocol !== 'database') return IDEMPOTENT_REQUEST.test(label);
+  if (isCache(attributes)) return IDEMPOTENT_COMMAND.test(label);
+  const statement = firstText(attributes, ['db.query.text']) ?? '';
+  return !RELATIVE_UPDATE.test(statement) && (IDEMPOTENT_OPERATION.test(label) || IDEMPOTENT_STATEMENT.test(statement));
+}
 
 const KEY_ATTRIBUTES = ['http.request.header.', 'rpc.request.metadata.', 'rpc.grpc.request.metadata.'].flatMap(
   (prefix) =>

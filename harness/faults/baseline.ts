@@ -2,18 +2,18 @@
 import { check } from '../checker/index.ts';
 import type { Contract, ContractMessage } from '../contract/index.ts';
 import { EXTERNAL_CALLER } from '../trace/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import type { InstanceVerdict, SpecVerdict } from '../verdict/index.ts';
 import { CallTree, type Call } from './call-tree.ts';
 import { Drawing } from './drawing.ts';
 import { callsOf } from './judge.ts';
-import { sitesIn, type Site } from './sites.ts';
+import { sitesIn, type Place, type Site } from './sites.ts';
 import type { FaultRun } from './types.ts';
 
 /** One diagram in the run without faults. */
 export interface Baseline {
   readonly drawing: Drawing;
   readonly verdict: SpecVerdict;
-  /** Only in instances that conform. */
+  /** Only in instances that conform or are inconclusive. A delay may decide an order that the spans leave open. */
   readonly sites: readonly Site[];
   /** Why a call has no site. */
   readonly whyNoSite: (message: ContractMessage) => string;
@@ -27,17 +27,17 @@ export function readBaseline(contracts: readonly Contract[], { trace, injection 
     const tree = new CallTree(contract, trace, injection.calls);
     const verdict = check(contract, trace, { complete: true, timelines: true });
     const doubts = new Map<Call, string>();
-    const slotOf = new Map<Call, number>();
+    const places = new Map<Call, Place>();
     for (const instance of verdict.instances) {
       const calls = [...callsOf(instance, tree)];
       // The requests of one flow depend on each other, so they share one fault.
       const slot = Math.min(...calls.map(({ event }) => slots.get(event.traceId) ?? Infinity));
       for (const call of calls)
-        if (instance.outcome === 'conforms') slotOf.set(call, slot);
+        if (isUsable(instance)) places.set(call, { slot, setup: [], isUndecided: instance.outcome !== 'conforms' });
         else doubts.set(call, `without faults, its request is ${instance.outcome}: ${instance.reason ?? ''}`);
     }
     const sites = sitesIn(drawing, tree, (call, { traceId }) =>
-      doubts.has(call) ? undefined : { slot: slotOf.get(call) ?? slots.get(traceId) ?? 0, setup: [] },
+      doubts.has(call) ? undefined : (places.get(call) ?? { slot: slots.get(traceId) ?? 0, setup: [] }),
     );
     const whyNoSite = (message: ContractMessage): string => {
       if (verdict.instances.length === 0) return 'no request of the tests matches this diagram';
@@ -48,6 +48,9 @@ export function readBaseline(contracts: readonly Contract[], { trace, injection 
     return { drawing, verdict, sites, whyNoSite };
   });
 }
+
+/** Whether the calls of an instance get faults. */
+export const isUsable = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms' || outcome === 'inconclusive';
 
 function whyNotSeen({ event }: Call): string {
   if (event.point === 'receive') return 'a broker delivers it; faults strike the publish';

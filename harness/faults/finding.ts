@@ -1,15 +1,15 @@
 /** Describes a violation for reports. */
 import type { Fault } from '../inject/index.ts';
-import { arrowOf } from './board.ts';
+import { arrowOf, FAULT_KINDS } from './board.ts';
 import { isDrawn, returnedMs, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 import type { Judgement } from './judge.ts';
 import { plansOf } from './plan.ts';
-import { receiverOf, senderOf, type Decision } from './rule.ts';
+import { receiverOf, senderOf, type Breach } from './rule.ts';
 import { callKey, type Shot } from './sites.ts';
 import type { FaultFinding, FaultStep } from './types.ts';
 
-export type Violated = Judgement & { readonly decision: Extract<Decision, { status: 'violated' }> };
+export type Violated = Judgement & { readonly decision: Breach };
 
 export const isViolated = (judgement: Judgement): judgement is Violated => judgement.decision.status === 'violated';
 
@@ -23,7 +23,12 @@ export interface Sighting {
 /** A longer request is cut to the steps around its first fault. */
 const STEPS_MAX = 60;
 
-export function findingOf({ violated, shots, judgements }: Sighting, isConfirmed: boolean): FaultFinding {
+/** `seen` holds every sighting of the same cause. */
+export function findingOf(
+  { violated, shots, judgements }: Sighting,
+  isConfirmed: boolean,
+  seen: readonly Sighting[],
+): FaultFinding {
   const { drawing, decision } = violated;
   const strikes = judgements.flatMap((one) => (one.drawing === drawing ? (one.strike ?? []) : []));
   const faults = shots.map((shot) => {
@@ -38,6 +43,12 @@ export function findingOf({ violated, shots, judgements }: Sighting, isConfirmed
       text: `${name}${nth}: ${faultText(shot.fault)}, in request ${shot.request.ordinal} of ${shot.request.entry}`,
     };
   });
+  const otherFaults = drawing.calls.flatMap((message) =>
+    FAULT_KINDS.filter((kind) => {
+      const isIt = ({ strike }: Judgement): boolean => strike?.message === message && strike.fault.kind === kind;
+      return !isIt(violated) && seen.some((one) => isIt(one.violated));
+    }).map((kind) => ({ kind, arrow: arrowOf(drawing, message) })),
+  );
   const marks = new Map(strikes.map(({ call, fault }) => [call, fault]));
   return {
     spec: drawing.contract.spec.name,
@@ -45,6 +56,7 @@ export function findingOf({ violated, shots, judgements }: Sighting, isConfirmed
     message: decision.reason,
     hint: decision.hint,
     faults,
+    otherFaults,
     plans: plansOf(shots),
     isConfirmed,
     participants: drawing.contract.lifelines.map(({ label }) => label),
@@ -54,7 +66,7 @@ export function findingOf({ violated, shots, judgements }: Sighting, isConfirmed
 
 function faultText(fault: Fault): string {
   if (fault.kind === 'delay') return `delayed by ${fault.delayMs} ms`;
-  if (fault.kind !== 'unavailable') return fault.kind === 'refuse' ? 'connection refused' : 'reply lost';
+  if (fault.kind !== 'unavailable') return fault.kind === 'refuse' ? 'refused before it arrived' : 'reply lost';
   return fault.call.protocol === 'http' ? 'answered with 503' : 'answered with an error';
 }
 
@@ -63,7 +75,7 @@ function stepsOf(
   faults: ReadonlyMap<Call | undefined, Fault>,
 ): FaultStep[] {
   const shown = [...new Set(calls)].filter((call) => isDrawn(call) || faults.has(call) || call === culprit?.call);
-  const steps = shown
+  const recorded = shown
     .flatMap((call) => {
       const fault = faults.get(call);
       return stepsOfCall(call, drawing).map(({ position, ...step }) => {
@@ -75,15 +87,29 @@ function stepsOf(
           ...(fault !== undefined && isReply === isFaultInReply && { fault: faultText(fault) }),
           ...(call === culprit?.call && isReply === culprit.isReply && { problem: culprit.mark }),
         };
-        return { step: marked, position };
+        return { step: marked, position, call };
       });
     })
     .sort((a, b) => a.position - b.position);
-  const startMs = steps[0]?.step.timeMs ?? 0;
-  const first = Math.max(0, Math.min(steps.findIndex(({ step }) => 'fault' in step) - 10, steps.length - STEPS_MAX));
-  return steps
-    .slice(first, first + STEPS_MAX)
-    .map(({ step }) => ({ ...step, timeMs: Math.max(0, Math.round(step.timeMs - startMs)) }));
+  const steps = inTimeOrder(recorded);
+  const startMs = steps[0]?.timeMs ?? 0;
+  const first = Math.max(0, Math.min(steps.findIndex((step) => 'fault' in step) - 10, steps.length - STEPS_MAX));
+  return steps.slice(first, first + STEPS_MAX).map((step) => ({ ...step, timeMs: Math.round(step.timeMs - startMs) }));
+}
+
+/** A trace keeps only the order of causes. Clocks round and may differ, so no step moves before one that led to it. */
+function inTimeOrder(recorded: readonly { readonly step: FaultStep; readonly call: Call }[]): FaultStep[] {
+  const placed: { step: FaultStep; call: Call }[] = [];
+  for (const { step, call } of recorded) {
+    const isAnswer = step.kind === 'reply' && call.reply?.status !== undefined && call.fault === undefined;
+    const leadsHere = (one: (typeof placed)[number]): boolean =>
+      one.call.siblings === call.siblings ||
+      (one.call === call.parent && one.step.kind !== 'reply') ||
+      (isAnswer && one.call.parent === call);
+    const timeMs = placed.filter(leadsHere).reduce((latest, one) => Math.max(latest, one.step.timeMs), step.timeMs);
+    placed.push({ step: { ...step, timeMs }, call });
+  }
+  return placed.map(({ step }) => step).sort((a, b) => a.timeMs - b.timeMs);
 }
 
 function stepsOfCall(call: Call, drawing: Drawing): (FaultStep & { readonly position: number })[] {

@@ -1,13 +1,13 @@
 /** Judges one run with faults against one diagram. It is pure. */
 import { check } from '../checker/index.ts';
 import type { Crash } from '../inject/index.ts';
-import type { Trace } from '../trace/index.ts';
+import type { SpanEnd, Trace } from '../trace/index.ts';
 import type { InstanceVerdict } from '../verdict/index.ts';
 import { ancestorsOf, CallTree, isUnsuccessful, joinRequests, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 import type { Decision, RuleContext } from './rule.ts';
 import { shapeKey, type Site } from './sites.ts';
-import { isRecorded, isSettled, judgeIfFailed, judgeStrike, strikeOf, violated } from './strike.ts';
+import { arrowsOf, isRecorded, isSettled, judgeIfFailed, judgeStrike, strikeOf, violated } from './strike.ts';
 import type { Deviation, Injected, Strike, StrikeDecision } from './strike.ts';
 import type { FaultRun } from './types.ts';
 
@@ -43,9 +43,12 @@ export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites
   const own = strikes.filter((strike) => !touched.has(strike.injected.at.traceId ?? ''));
   const failures = new Map(own.map((strike) => [strike, judgeIfFailed(strike, context)]));
   const superseded = [...failures.values()].flatMap((one) => (one?.status === 'held' ? (one.superseded ?? []) : []));
-  const deviations = deviationsIn(drawing, without(trace, superseded), tree);
+  const checked = without(trace, superseded);
+  const deviations = deviationsIn(drawing, checked, tree);
+  const timed = deviations.some(isInconclusive) ? deviationsIn(drawing, onOneClock(checked, tree), tree) : [];
   const judgements = own.flatMap((strike): Judgement[] => {
-    const deviation = deviations.find((one) => includes(one, strike));
+    const usually = deviations.find((one) => includes(one, strike));
+    const deviation = (isInconclusive(usually) ? overtakingIn(timed, strike, drawing) : undefined) ?? usually;
     const isExcused = own.some((other) => deviation && includes(deviation, other) && isSettled(failures.get(other)));
     const decision = judgeStrike(strike, { drawing, failure: failures.get(strike), deviation, isExcused });
     if (decision.status === 'violated' && decision.kind === 'violation' && isDisturbed(strike, deviation, injected))
@@ -65,6 +68,32 @@ export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites
     tree,
     judgements: [...judgements, ...bystanders.flatMap((one) => judgeBystander(one, drawing, hasFailures))],
   };
+}
+
+const isInconclusive = (deviation: Deviation | undefined): boolean => deviation?.instance.outcome === 'inconclusive';
+
+/** The processes whose calls the injector saw run on this machine, so they share a clock even without a `host.name`. */
+function onOneClock(trace: Trace, { calls }: CallTree): Trace {
+  const senders = calls.flatMap(({ observed, event }) => (observed && event.span?.sender) ?? []);
+  const clocks = new Set(senders.map(({ clock }) => clock));
+  const host = senders.find((one) => one.host !== undefined)?.host ?? 'this machine';
+  const placed = (end: SpanEnd): SpanEnd => (clocks.has(end.clock) ? { ...end, host } : end);
+  const events = trace.events.map((one) => {
+    const { span } = one.event;
+    if (span === undefined) return one;
+    const ends = { sender: placed(span.sender), receiver: placed(span.receiver) };
+    return { ...one, event: { ...one.event, span: { ...span, ...ends } } };
+  });
+  return { ...trace, events };
+}
+
+/** The strike's instance, with only the messages that overtook its delayed call. Other orders are not the delay's doing. */
+function overtakingIn(deviations: readonly Deviation[], strike: Strike, drawing: Drawing): Deviation | undefined {
+  const deviation = deviations.find((one) => includes(one, strike));
+  if (deviation === undefined || strike.call?.fault !== 'delay') return undefined;
+  const own = arrowsOf([strike.call], drawing);
+  const violations = deviation.instance.violations.filter(({ mustFollow }) => own.includes(mustFollow));
+  return violations.length === 0 ? undefined : { ...deviation, instance: { ...deviation.instance, violations } };
 }
 
 /** Whether the request has an error that its own faults do not explain, after a failure in another request. */

@@ -39,9 +39,12 @@ export function aimAt(open: readonly Cell[], seed: number): readonly Aim[] {
   return [...aims.values()].sort((a, b) => a.site.slot - b.site.slot);
 }
 
+/** The sites at which the fault shows most. In an inconclusive request, a delay decides only a call that was overlapped. */
 function usableSites({ sites, kind }: Cell): readonly Site[] {
-  const telling = sites.filter(({ isInSuccess }) => isInSuccess);
-  return kind === 'delay' || telling.length === 0 ? sites : telling;
+  const worth = ({ isInSuccess, isUndecided = false, isOverlapped }: Site): number =>
+    Number(!isUndecided) + 2 * Number(kind === 'delay' ? isUndecided && isOverlapped : isInSuccess);
+  const best = sites.reduce((most, site) => Math.max(most, worth(site)), 0);
+  return sites.filter((site) => worth(site) === best);
 }
 
 /** Fails every attempt of these calls, one for each request, because a retry that works hides what follows a failure. */

@@ -1,16 +1,7 @@
 /** Finds the retries of a failed call, and the writes that they repeat. */
-import { effectOf, firstText, isCache } from '../conventions/index.ts';
+import { effectOf, isIdempotentWrite, isUndo } from '../conventions/index.ts';
 import { hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
-
-const UNDOING =
-  /^(?:DELETE|DEL|UNLINK|ROLLBACK)\b|(?:\b|_)(?:release|unlock|cancel|refund|revert|reverse|undo|void|abort|rollback|compensat|restock|restore|delete|remove)/iu;
-const REPEATABLE_REQUEST = /^(?:PUT|DELETE) /u;
-const REPEATABLE_COMMAND = /^(?:[HM]?SET\w*|P?SETEX|H?DEL|UNLINK|[SZ](?:ADD|REM)|P?EXPIRE\w*)\b/iu;
-const REPEATABLE_OPERATION = /^(?:\w+\.)?(?:delete|remove|replace|upsert|merge|PutItem)/iu;
-const UPSERT = /\bON (?:CONFLICT|DUPLICATE KEY)\b|\bINSERT (?:OR )?(?:IGNORE|REPLACE)\b|\bWHERE NOT EXISTS\b/iu;
-/** `SET stock = stock - 1`. */
-const RELATIVE_UPDATE = /(\w+)["`]?\s*=\s*(?:["`]?\w+["`]?\.)?["`]?\1["`]?\s*(?:[-+*/]|\|\|)/iu;
 
 /** A write that took effect in two attempts. */
 export interface Repeat {
@@ -94,8 +85,7 @@ export function tookEffect(call: Call): boolean {
 
 /** Whether the call's name says that it takes something back. */
 export const isUndoing = ({ event, messages: [message] }: Call, drawing?: Drawing): boolean =>
-  UNDOING.test(event.label.replace(/(?<=[a-z])(?=[A-Z])/gu, ' ')) ||
-  (message !== undefined && UNDOING.test(drawing?.quote(message) ?? ''));
+  isUndo(event) || isUndo({ label: drawing?.contract.drawn[message?.drawn ?? -1]?.text ?? '' });
 
 /** Whether the caller took the first write back before it made the second. */
 const isUndone = (first: Call, second: Call): boolean =>
@@ -107,15 +97,8 @@ const isUndone = (first: Call, second: Call): boolean =>
 export function isIdempotent(first: Call, second: Call): boolean {
   const key = first.observed?.idempotencyKey;
   if (key !== undefined) return key === second.observed?.idempotencyKey;
-  const { label, span, attributes = {} } = first.event;
-  if (span?.protocol !== 'database') {
-    const path = (call: Call): unknown => call.event.attributes?.['url.path'] ?? call.event.label;
-    return REPEATABLE_REQUEST.test(label) && path(first) === path(second);
-  }
-  if (isCache(attributes)) return REPEATABLE_COMMAND.test(label);
-  const statement = firstText(attributes, ['db.query.text']) ?? '';
-  if (RELATIVE_UPDATE.test(statement)) return false;
-  return REPEATABLE_OPERATION.test(label) || UPSERT.test(statement) || /^\s*UPDATE\b/iu.test(statement);
+  const path = ({ event }: Call): unknown => event.attributes?.['url.path'] ?? event.label;
+  return isIdempotentWrite(first.event) && (first.event.span?.protocol === 'database' || path(first) === path(second));
 }
 
 /** Whether the callee treated the second call as a duplicate: it left out a write, or it gave a reply that is not drawn. */

@@ -8,7 +8,7 @@ import { effectOf, isCache } from '../conventions/index.ts';
 import { EXTERNAL_CALLER } from '../trace/index.ts';
 import { ancestorsOf, hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
 import { namesFailureStatus, type Branch, type Drawing } from './drawing.ts';
-import { attemptsOf, isDrawnWrite, isUndoing, redoneWith, repeatIn, tookEffect, type Repeat } from './repeats.ts';
+import { attemptsOf, isUndoing, redoneWith, repeatIn, tookEffect, type Repeat } from './repeats.ts';
 import type { ProblemKind } from './types.ts';
 
 export type Decision =
@@ -18,14 +18,24 @@ export type Decision =
       /** Set if a retry succeeded. Without these attempts, the request must conform as usual. */
       readonly superseded?: readonly Call[];
     }
-  | {
-      readonly status: 'violated';
-      readonly reason: string;
-      readonly kind: ProblemKind;
-      readonly hint: string;
-      /** The call, or its reply, that breaks the rule. */
-      readonly culprit?: { readonly call: Call; readonly isReply: boolean; readonly mark: string } | undefined;
-    };
+  | Breach;
+
+export interface Breach {
+  readonly status: 'violated';
+  readonly reason: string;
+  readonly kind: ProblemKind;
+  readonly hint: string;
+  /** Equal for violations that one change to the system would fix, whichever fault showed them. */
+  readonly cause: { readonly problem: string; readonly arrow: number | null };
+  /** The call, or its reply, that breaks the rule. */
+  readonly culprit?: { readonly call: Call; readonly isReply: boolean; readonly mark: string } | undefined;
+}
+
+/** The cause of a caller's going on without the result of a call, whether that is late or a failure. */
+export const ignored = (call: ContractMessage | undefined): Breach['cause'] => ({
+  problem: 'ignored',
+  arrow: call?.drawn ?? null,
+});
 
 export interface RuleContext {
   readonly drawing: Drawing;
@@ -46,8 +56,9 @@ export function judgeFailure(call: Call, context: RuleContext): Decision {
   const last = attempts.at(-1) ?? call;
   const reason = `${senderOf(call, drawing)} retried`;
   const isAnswered = attempts.length > 1 && !hasFailed(last);
-  // The repeated call was clean-up if nothing followed it but the report of the failure.
-  const isCleanUp = isAnswered && call.siblings.at(-1) === last && !isUnsuccessful(last);
+  // The repeated call was clean-up if nothing that is drawn followed it but more clean-up and the report of the failure.
+  const isCleanUp =
+    isAnswered && !isUnsuccessful(last) && laterSiblings(last).every((one) => !isDrawn(one) || isUndoing(one, drawing));
   if (isCleanUp && call.parent !== undefined && hasFailed(call.parent)) return judgeFailure(call.parent, context);
   if (isAnswered && (!isUnsuccessful(last) || last.replyMessages.some(({ match }) => match.status !== undefined)))
     return { status: 'held', reason, superseded: groups.flatMap((group) => group.slice(0, -1)) };
@@ -179,17 +190,16 @@ function skippedBranch(call: Call, drawing: Drawing): Decision | undefined {
   const missing = branch && missingFrom(branch, call);
   if (call.reply?.status === undefined || reply === undefined || missing === undefined) return undefined;
   const reason = `${senderOf(call, drawing)} did not send ${drawing.quote(missing)} after ${drawing.quote(reply)}`;
-  return { status: 'violated', kind: 'violation', reason, hint: 'the diagram requires this message after that reply' };
+  const hint = 'the diagram requires this message after that reply';
+  return { status: 'violated', kind: 'violation', reason, hint, cause: { problem: 'missing', arrow: missing.drawn } };
 }
 
-function continued(call: Call, drawing: Drawing, action: string, culprit: Culprit): Decision {
+function continued(call: Call, drawing: Drawing, action: string, culprit: Breach['culprit']): Decision {
   const reason = `${action} although ${nameOf(call, drawing)} failed`;
   const hint =
     'await the call and handle its error; if it may fail, draw an error branch or set `mayFail` on it in the binding';
-  return { status: 'violated', kind: 'continued', reason, hint, culprit };
+  return { status: 'violated', kind: 'continued', reason, hint, culprit, cause: ignored(call.messages[0]) };
 }
-
-type Culprit = Extract<Decision, { status: 'violated' }>['culprit'];
 
 function repeated({ first, second }: Repeat, drawing: Drawing): Decision {
   const name = nameOf(first, drawing);
@@ -202,6 +212,7 @@ function repeated({ first, second }: Repeat, drawing: Drawing): Decision {
     kind: 'repeated-write',
     reason: `a retry made ${name} take effect twice`,
     hint: 'send one Idempotency-Key with every attempt; if repeating it is safe, set `idempotent: true` on it in the binding',
+    cause: { problem: 'repeated', arrow: first.messages[0]?.drawn ?? null },
     culprit: { call: second, isReply: false, mark: 'second write' },
   };
 }
@@ -209,21 +220,23 @@ function repeated({ first, second }: Repeat, drawing: Drawing): Decision {
 /** The request has ended with a failure. Warns of a write that it leaves behind. */
 function stopped(request: Call, drawing: Drawing, reason: string): Decision {
   const calls = subtreeOf(request).slice(1);
-  const writes = calls.filter((one) => isDrawnWrite(one) && effectOf(one.event) === 'write' && tookEffect(one));
-  const isCompensation = (one: Call): boolean =>
-    isUndoing(one, drawing) || one.messages.every((message) => drawing.isOnErrorPath(message));
-  const isCompensated = (write: Call): boolean =>
-    [write, ...ancestorsOf(write)].some(({ event }) =>
-      writes.some((one) => one.event.seq > event.seq && one.event.to === event.to && isCompensation(one)),
-    );
-  const left = writes.filter(
-    (one) => !isCompensation(one) && !isCompensated(one) && !isCacheAccess(one, drawing) && !one.messages[0]?.mayFail,
+  const effective = calls.filter((one) => effectOf(one.event) !== 'read' && tookEffect(one));
+  // Few diagrams draw their clean-up, so it counts even without an arrow.
+  const compensations = effective.filter(
+    (one) => isUndoing(one, drawing) || (isDrawn(one) && one.messages.every((each) => drawing.isOnErrorPath(each))),
   );
+  // Services that share a database server have their own tables.
+  const undoes = ({ event: undo }: Call, { event: write }: Call): boolean =>
+    undo.seq > write.seq && undo.to === write.to && (undo.from === write.from || write.span?.protocol !== 'database');
+  const left = effective
+    .filter((one) => isDrawn(one) && effectOf(one.event) === 'write' && !compensations.includes(one))
+    .filter((one) => ![one, ...ancestorsOf(one)].some((write) => compensations.some((undo) => undoes(undo, write))))
+    .filter((one) => !isCacheAccess(one, drawing) && !one.messages[0]?.mayFail);
   const lines = [...new Set(left.map(({ messages }) => drawing.contract.drawn[messages[0]?.drawn ?? -1]?.line))];
   const [first] = left;
   if (first === undefined) return { status: 'held', reason };
   const names = lines.length === 1 ? nameOf(first, drawing) : `the writes in lines ${lines.join(', ')}`;
-  return { status: 'warning', reason: `the request failed, and no drawn call undid ${names}` };
+  return { status: 'warning', reason: `the request failed, and no call undid ${names}` };
 }
 
 const endOf = ({ reply }: Call): string =>

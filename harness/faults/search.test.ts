@@ -86,6 +86,24 @@ const CORRECT: readonly Case[] = [
     (s) => (s.ok(RESERVE) ? 201 : (s.ok(RESERVE), 503)),
     'hwww',
   ],
+  [
+    'a call that is repeated among other clean-up',
+    reserve,
+    (s) => (s.ok(RESERVE) ? 201 : (s.ok(RESERVE), s.call('bank POST /refunds'), s.call('log POST /errors'), 503)),
+    'hwww',
+  ],
+  [
+    'a compensation that is not drawn',
+    `${reserve}; ${price}`,
+    (s) => (s.ok(RESERVE) && s.ok(PRICE) ? 201 : (s.call(RELEASE), 502)),
+    'hhhh hhhh',
+  ],
+  [
+    'a compensation that is not drawn, and leaves the row of another service',
+    `${booked}; ${price}`,
+    (s) => (s.ok(CHARGE, { serve: book }) && s.ok(PRICE) ? 201 : (s.call('sql DELETE FROM carts'), 502)),
+    'hhhw hhhw hwww',
+  ],
   ['a retry of a PUT', reserve, (s) => reply(twice(() => s.ok(RESERVE))), 'hhhh'],
   ['a retry of an upsert', insert, (s) => reply(twice(() => s.ok(`${INSERT} ON CONFLICT DO NOTHING`))), 'hhhh'],
   [
@@ -476,16 +494,77 @@ test.each([[{}], [{ format: 'asdrawn-faults', v: 2 }], [{ format: 'asdrawn-fault
   },
 );
 
-test('a search does not pass if the run without faults is inconclusive', async () => {
-  const suite = times(4, inOrder(PRICE));
-  const baselines = readBaseline([contractOf(price)], simulateRun(suite, []));
-  const outcomeWith = async (outcome: 'conforms' | 'inconclusive') => {
-    const result = await searchFaults({
-      baselines: baselines.map((baseline) => ({ ...baseline, verdict: { ...baseline.verdict, outcome } })),
-      seed: 1,
-      play: (plans) => Promise.resolve(simulateRun(suite, plans)),
-    });
-    return result.outcome;
+describe('if the run without faults is inconclusive', () => {
+  const contracts = [contractOf('Shop->>Bank: POST /charges; Bank->>DB: INSERT orders; Shop->>DB: UPDATE carts')];
+  const searchWith = (waitMs: number, options: Partial<SearchOptions> = {}) => {
+    const suite = {
+      ...times(
+        4,
+        (s) => (s.start(CHARGE, { serve: book }), s.sleep(waitMs), reply(s.ok('sql UPDATE carts SET n = 0'))),
+      ),
+      omitsHost: true,
+    };
+    const baselines = readBaseline(contracts, simulateRun(suite, []));
+    expect(baselines[0]?.verdict.outcome).toBe('inconclusive');
+    const play: SearchOptions['play'] = (plans) => Promise.resolve(simulateRun(suite, plans));
+    return searchFaults({ baselines, seed: 1, play, ...options });
   };
-  expect([await outcomeWith('conforms'), await outcomeWith('inconclusive')]).toEqual(['conforms', 'inconclusive']);
+
+  test.each([0, 30])('a delay shows the missing await, with %i ms before the next call', async (waitMs) => {
+    const { findings, tables } = await searchWith(waitMs);
+    expect(tables[0]?.instances).toBe(4);
+    expect(findings).toMatchObject([
+      {
+        message: 'Shop sent "UPDATE carts" (line 6) without waiting for "POST /charges" (line 4)',
+        faults: [{ kind: 'delay', arrow: { line: 4 } }],
+        isConfirmed: true,
+      },
+    ]);
+  });
+
+  test('a search without a finding does not pass, and says why', async () => {
+    const { outcome, warnings } = await searchWith(0, { mayRun: () => false });
+    expect([outcome, warnings]).toEqual(['inconclusive', [expect.stringContaining('nothing orders')]]);
+  });
+});
+
+test('services without a host name that wait for their calls have no finding', async () => {
+  const contract = contractOf('Shop->>Bank: POST /charges; Bank->>DB: INSERT orders; Shop->>DB: UPDATE carts');
+  const handler: Handler = (s) => reply(s.ok(CHARGE, { serve: book }) && s.ok('sql UPDATE carts SET n = 0'));
+  expect((await search([contract], { ...times(4, handler), omitsHost: true })).outcome).toBe('conforms');
+});
+
+test.each<[string, string, Handler, string[]]>([
+  ['an ignored error', booked, ignoring((s) => s.call(CHARGE, { serve: book })), ['4 4 4 5 5 5']],
+  ['an unsafe retry', booked, (s) => reply(twice(() => s.ok(CHARGE, { serve: book }))), ['5 4']],
+  ['a missing await', insert, unawaitedInsert, ['4 4 4 4']],
+  ['two ignored errors', `${price}; ${reserve}`, ignoring((s) => [s.call(PRICE), s.call(RESERVE)]), ['4 4 4', '6 6 6']],
+])('each cause is one finding, which lists its faults: %s', async (_, arrows, handler, lines) => {
+  const { findings } = await search([contractOf(arrows)], times(4, handler));
+  const linesOf = ({ faults, otherFaults }: FaultResult['findings'][number]): string =>
+    [...faults, ...otherFaults].map(({ arrow }) => arrow?.line).join(' ');
+  expect(findings.map(linesOf)).toEqual(lines);
+});
+
+test('the steps of a finding are in the order of time', async () => {
+  const suite = times(1, (s) => reply(twice(() => s.ok(CHARGE, { serve: book }))));
+  const [finding] = (await search([contractOf(booked)], { ...suite, omitsHost: true })).findings;
+  const moments = finding?.steps.map(({ timeMs }) => timeMs) ?? [];
+  expect([moments.length, moments]).toEqual([10, moments.toSorted((a, b) => a - b)]);
+});
+
+test("a fault that strikes the statement of a fixture says nothing about the service's call", async () => {
+  const baselines = readBaseline([contractOf(insert)], simulateRun(times(1, inOrder(INSERT)), []));
+  const play: SearchOptions['play'] = (plans) => {
+    // A TCP proxy takes the fixture's statement for the shop's, which is equal.
+    const { trace, injection } = simulateRun(times(1, inOrder(INSERT)), plans);
+    const events = trace.events.flatMap(({ event: { parent, ...event }, ...rest }) => {
+      const [from, to] = [event.from, event.to].map((name) => name.replace('shop', 'fixture'));
+      return event.span?.protocol === 'database' && parent
+        ? { ...rest, event: { ...event, from: from!, to: to! } }
+        : [];
+    });
+    return Promise.resolve({ trace: { ...trace, events }, injection });
+  };
+  expect(gridOf(await searchFaults({ baselines, seed: 1, play }))).toBe('iiii');
 });

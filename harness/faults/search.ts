@@ -1,14 +1,14 @@
 /** The search: saved failures, every single fault, combinations, and then the shrinking of what they found. */
 import type { RequestPlan } from '../inject/index.ts';
 import type { Outcome } from '../verdict/index.ts';
-import type { Baseline } from './baseline.ts';
+import { isUsable, type Baseline } from './baseline.ts';
 import { Board, type Cell } from './board.ts';
 import type { CallTree } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 import { findingOf, isViolated, type Sighting } from './finding.ts';
 import { judgeRun, type Judgement } from './judge.ts';
 import { aimAt, combination, exhaustRetries, plansOf, shotsOf, type Aim } from './plan.ts';
-import { shrink, signatureOf } from './shrink.ts';
+import { clearest, shrink, signatureOf } from './shrink.ts';
 import { callKey, requestKey, shotsAt, sitesIn, type Shot, type Site } from './sites.ts';
 import type { FaultFinding, FaultResult, FaultRun } from './types.ts';
 
@@ -60,7 +60,8 @@ class Search {
   readonly #options: SearchOptions;
   readonly #board: Board;
   readonly #runs = { saved: 0, single: 0, combined: 0, shrinking: 0 };
-  readonly #sightings = new Map<string, Sighting>();
+  /** By cause. */
+  readonly #sightings = new Map<string, readonly [Sighting, ...Sighting[]]>();
   readonly #warnings = new Set<string>();
   /** The cells whose call was retried with success. */
   readonly #retried = new Set<Cell>();
@@ -125,11 +126,12 @@ class Search {
     const { shrinkRunsMax = SHRINK_RUNS_MAX } = this.#options;
     const findings: FaultFinding[] = [];
     for (const seen of this.#sightings.values()) {
-      const { sighting, isConfirmed } = await shrink(seen, async (shots) => {
+      const { sighting, isConfirmed } = await shrink(clearest(...seen), async (shots) => {
         const played = this.#runs.shrinking < shrinkRunsMax ? await this.#play('shrinking', shots) : undefined;
         return played && sightingsIn(played);
       });
-      findings.push(findingOf(sighting, isConfirmed));
+      // The faults of a combination may need each other.
+      findings.push(findingOf(sighting, isConfirmed, this.#runs.combined === 0 ? seen : []));
     }
     if (shrinkRunsMax > 0 && this.#runs.shrinking >= shrinkRunsMax)
       this.#warnings.add(`shrinking stopped after ${shrinkRunsMax} runs; raise --max-shrink-runs`);
@@ -143,15 +145,19 @@ class Search {
     const instancesOf = (drawing: Drawing): number => {
       const { instances = [], unlisted = 0 } =
         this.#options.baselines.find((one) => one.drawing === drawing)?.verdict ?? {};
-      return unlisted + instances.filter(({ outcome }) => outcome === 'conforms').length;
+      return unlisted + instances.filter(isUsable).length;
     };
+    const doubts = this.#options.baselines.flatMap(({ verdict: { spec, instances } }) => {
+      const doubt = findings.length > 0 ? undefined : instances.find(({ outcome }) => outcome === 'inconclusive');
+      return doubt === undefined ? [] : `${spec.name} is inconclusive without faults: ${doubt.reason ?? ''}`;
+    });
     return {
       outcome: this.#outcome(),
       runs: this.#runs,
       injected: this.#injected,
       tables: this.#board.tables(instancesOf),
       findings,
-      warnings: [...this.#warnings],
+      warnings: [...doubts, ...this.#warnings],
     };
   }
 
@@ -160,11 +166,9 @@ class Search {
     if (this.#sightings.size > 0) return 'violates';
     if (this.#isInterrupted) return 'incomplete';
     if (cells.some(({ status }) => status === 'inconclusive')) return 'inconclusive';
-    if (!cells.some(({ requests }) => requests > 0)) return 'vacuous';
-    // A request that is inconclusive without faults gets none, and a missing `await` may be the cause.
-    return this.#options.baselines.some(({ verdict }) => verdict.outcome === 'inconclusive')
-      ? 'inconclusive'
-      : 'conforms';
+    if (this.#board.sites.length === 0) return 'vacuous';
+    if (this.#options.baselines.some(({ verdict }) => verdict.outcome === 'inconclusive')) return 'inconclusive';
+    return cells.some(({ requests }) => requests > 0) ? 'conforms' : 'vacuous';
   }
 
   #mayRun(byDefault: boolean): boolean {
@@ -213,9 +217,11 @@ class Search {
     }
     for (const { service, message } of played.run.injection.crashes)
       this.#warnings.add(`${service} crashed: ${message}`);
-    for (const sighting of sightingsIn(played))
-      if (!this.#sightings.has(signatureOf(sighting.violated)))
-        this.#sightings.set(signatureOf(sighting.violated), sighting);
+    for (const sighting of sightingsIn(played)) {
+      const signature = signatureOf(sighting.violated);
+      const earlier = this.#sightings.get(signature);
+      this.#sightings.set(signature, earlier === undefined ? [sighting] : [...earlier, sighting]);
+    }
   }
 
   /** A fault may lead into a branch that no test covers. Its calls are then faulted too, after that fault. */

@@ -6,10 +6,18 @@ import { callKey, type Shot } from './sites.ts';
 export type Attempt = (shots: readonly Shot[]) => Promise<readonly Sighting[] | undefined>;
 
 /** Equal for violations that one change to the system would fix. */
-export function signatureOf({ drawing, strike, decision }: Violated): string {
+export function signatureOf({ drawing, decision: { cause } }: Violated): string {
   const { name, file } = drawing.contract.spec;
-  const arrow = strike?.message.drawn ?? `at ${decision.culprit?.call.messages[0]?.drawn ?? ''}`;
-  return JSON.stringify([file, name, decision.kind, arrow]);
+  return JSON.stringify([file, name, cause.problem, cause.arrow]);
+}
+
+/** Of the sightings of one cause, the clearest has its fault on the arrow to fix. A missing wait explains an ignored error too. */
+export function clearest(first: Sighting, ...others: readonly Sighting[]): Sighting {
+  const clarity = ({ violated: { strike, decision } }: Sighting): number =>
+    strike === undefined
+      ? -1
+      : Number(strike.message.drawn === decision.cause.arrow) + 2 * Number(decision.kind === 'violation');
+  return others.reduce((best, one) => (clarity(one) > clarity(best) ? one : best), first);
 }
 
 /** Tries the violation's own fault, then those of its request, then all; and then removes one fault at a time. */

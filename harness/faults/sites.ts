@@ -1,27 +1,44 @@
 /** Finds where a run can be faulted: the drawn calls that the injector saw. */
 import type { ContractMessage } from '../contract/index.ts';
 import type { Fault, FaultKind, ObservedCall, RequestTarget } from '../inject/index.ts';
-import { ancestorsOf, isUnsuccessful, laterSiblings, subtreeOf, type Call, type CallTree } from './call-tree.ts';
+import {
+  ancestorsOf,
+  isUnsuccessful,
+  laterSiblings,
+  returnedMs,
+  subtreeOf,
+  type Call,
+  type CallTree,
+} from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 import { timesMade } from './repeats.ts';
 
 /** One drawn call of one request. */
-export interface Site {
+export interface Site extends Place {
   readonly drawing: Drawing;
   readonly message: ContractMessage;
   readonly observed: ObservedCall;
   /** The label of its event. */
   readonly label: string;
-  /** The position of its request in the run. Calls of one trace have the same. */
-  readonly slot: number;
+  readonly sender: string;
   /** Long enough that a caller which does not wait for the call overtakes it. */
   readonly delayMs: number;
   /** How often its request made the call. */
   readonly times: number;
   /** The request ended in success. In any other, an ignored error cannot be told from a reported one. */
   readonly isInSuccess: boolean;
+  /** Its caller sent a later message before the call returned. */
+  readonly isOverlapped: boolean;
+}
+
+/** The request of a site. */
+export interface Place {
+  /** Its position in the run. Calls of one trace have the same. */
+  readonly slot: number;
   /** The faults that make the request reach the call, if it is in an error branch. */
   readonly setup: readonly Shot[];
+  /** It is inconclusive without faults. */
+  readonly isUndecided?: boolean;
 }
 
 /** A fault and the request that gets it. */
@@ -39,7 +56,7 @@ export const DELAY_MAX_MS = 10_000;
 export function sitesIn(
   drawing: Drawing,
   tree: CallTree,
-  place: (call: Call, observed: ObservedCall) => Pick<Site, 'slot' | 'setup'> | undefined,
+  place: (call: Call, observed: ObservedCall) => Place | undefined,
 ): Site[] {
   return tree.calls.flatMap((call): Site[] => {
     const {
@@ -49,11 +66,13 @@ export function sitesIn(
     if (observed === undefined || message === undefined || !drawing.calls.includes(message)) return [];
     const placed = place(call, observed);
     if (placed === undefined) return [];
-    const delayMs = Math.min(DELAY_MAX_MS, Math.ceil(gapMs(call, message, drawing) * DELAY_FACTOR) + DELAY_MARGIN_MS);
+    const { label, from: sender, time = 0 } = call.event;
+    const gap = gapMs(call, message, drawing);
+    const delayMs = Math.min(DELAY_MAX_MS, Math.ceil(gap * DELAY_FACTOR) + DELAY_MARGIN_MS);
+    const isOverlapped = time + gap + 1 < returnedMs(call);
+    const times = timesMade(call);
     const isInSuccess = ![call, ...ancestorsOf(call)].some(isUnsuccessful);
-    return [
-      { drawing, message, observed, label: call.event.label, delayMs, times: timesMade(call), isInSuccess, ...placed },
-    ];
+    return [{ drawing, message, observed, label, sender, delayMs, times, isInSuccess, isOverlapped, ...placed }];
   });
 }
 

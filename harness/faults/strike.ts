@@ -13,7 +13,16 @@ import {
 } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 import { attemptsOf, isDrawnWrite, isIdempotent } from './repeats.ts';
-import { isAwaited, judgeFailure, mayBeSkipped, senderOf, type Decision, type RuleContext } from './rule.ts';
+import {
+  ignored,
+  isAwaited,
+  judgeFailure,
+  mayBeSkipped,
+  senderOf,
+  type Breach,
+  type Decision,
+  type RuleContext,
+} from './rule.ts';
 import type { Shot, Site } from './sites.ts';
 
 export type Injected = Extract<FaultResult, { status: 'injected' }>;
@@ -51,8 +60,11 @@ const AWAIT_HINT = 'await the call; if the order does not matter, draw the calls
 export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undefined): Strike[] {
   const { fault, at, isAbsorbed } = injected;
   const call = tree.locate(at);
-  // A TCP proxy knows a call only by its position, which an earlier fault may have shifted.
-  const site = fault.call.protocol === 'tcp' && call?.event.label !== usual?.label ? undefined : usual;
+  // A TCP proxy knows a call only by its position, which an earlier fault may have shifted, even to a fixture's statement.
+  const isOther =
+    (fault.call.protocol === 'tcp' && call?.event.label !== usual?.label) ||
+    (fault.call.protocol === 'database' && call !== undefined && call.event.from !== usual?.sender);
+  const site = isOther ? undefined : usual;
   // A client that retries inside one span records only the status of its last attempt.
   const isHidden = fault.kind !== 'lose-reply' && call?.reply?.status !== undefined && !isUnsuccessful(call);
   if (call !== undefined && (fault.kind === 'delay' || !(isAbsorbed || isHidden))) call.fault = fault.kind;
@@ -126,7 +138,7 @@ function judgeUnrecorded(
   if (call !== undefined || message.kind !== 'call' || message.mayFail !== undefined || isExcused || !isAnswered)
     return { status: 'not-reached', reason: ENDED_EARLY };
   const reason = `${drawing.nameOf(message.from)} replied without waiting for ${drawing.quote(message)}`;
-  return { status: 'violated', kind: 'violation', reason, hint: AWAIT_HINT };
+  return { status: 'violated', kind: 'violation', reason, hint: AWAIT_HINT, cause: ignored(message) };
 }
 
 /** Whether no reply to the tests waits for the call, so that they may end before its consequences. */
@@ -139,7 +151,7 @@ const isInBackground = (call: Call, drawing: Drawing): boolean =>
   );
 
 /** The arrows of these calls, of the calls nested in them, and of their replies. */
-const arrowsOf = (calls: readonly Call[], drawing: Drawing): readonly (number | null)[] =>
+export const arrowsOf = (calls: readonly Call[], drawing: Drawing): readonly (number | null)[] =>
   calls
     .flatMap(subtreeOf)
     .flatMap(({ messages }) => messages.flatMap((one) => [one, ...drawing.repliesTo(one)]))
@@ -157,12 +169,12 @@ function isRelevant({ arrow, mustFollow }: Violation, call: Call, { drawing, fai
 /** Names the missing wait, if that is what the violation shows. */
 function overtaken(violation: Violation, call: Call, deviation: Deviation, drawing: Drawing): Decision {
   const decision = violated(violation, deviation, AWAIT_HINT);
-  const [message] = call.messages;
   const early = drawing.messages.find(({ drawn }) => drawn === violation.arrow);
   const isOwn = violation.kind === 'out-of-order' && arrowsOf([call], drawing).includes(violation.mustFollow);
-  if (!isOwn || message === undefined || early?.from !== message.from) return decision;
-  const reason = `${senderOf(call, drawing)} sent ${drawing.quote(early)} without waiting for ${drawing.quote(message)}`;
-  return { ...decision, reason };
+  const message = [call, ...ancestorsOf(call)].map((one) => one.messages[0]).find((one) => one?.from === early?.from);
+  if (!isOwn || message === undefined || early === undefined) return decision;
+  const reason = `${drawing.nameOf(message.from)} sent ${drawing.quote(early)} without waiting for ${drawing.quote(message)}`;
+  return { ...decision, reason, cause: ignored(message) };
 }
 
 /** A solid arrow without a reply does not make the caller wait, so `check` only warns, and so does this. */
@@ -181,9 +193,9 @@ function judgeOpenCall(call: Call, message: ContractMessage, drawing: Drawing): 
 }
 
 /** The decision for a violation that the checker found. */
-export function violated({ text, kind, event }: Violation, { calls }: Deviation, hint: string): Decision {
+export function violated({ text, kind, event, arrow }: Violation, { calls }: Deviation, hint: string): Breach {
   const call = [...calls].find((one) => one.event.id === (event?.replyTo ?? event?.id));
   const mark = kind === 'out-of-order' ? 'too early' : kind.replaceAll('-', ' ');
   const culprit = call && kind !== 'missing' ? { call, isReply: event?.kind === 'reply', mark } : undefined;
-  return { status: 'violated', kind: 'violation', reason: text, hint, culprit };
+  return { status: 'violated', kind: 'violation', reason: text, hint, culprit, cause: { problem: kind, arrow } };
 }

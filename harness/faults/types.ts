@@ -42,7 +42,7 @@ export interface FaultTable {
   readonly name: string;
   readonly file: string;
   readonly participants: readonly string[];
-  /** The number of conforming instances in the run without faults. */
+  /** The number of instances that conform or are inconclusive in the run without faults. */
   readonly instances: number;
   readonly rows: readonly FaultRow[];
 }
@@ -69,7 +69,9 @@ export interface FaultFinding {
   readonly hint: string;
   /** Empty if the violation also occurs without faults. */
   readonly faults: readonly { readonly kind: FaultKind; readonly text: string; readonly arrow: CallArrow | null }[];
-  /** The same faults, as they are injected and saved. */
+  /** Other single faults that showed the same cause, in diagram order. */
+  readonly otherFaults: readonly { readonly kind: FaultKind; readonly arrow: CallArrow }[];
+  /** `faults`, as they are injected and saved. */
   readonly plans: readonly RequestPlan[];
   /** It occurred again in a run with only these faults. */
   readonly isConfirmed: boolean;

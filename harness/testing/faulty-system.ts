@@ -20,6 +20,8 @@ export interface Suite {
   readonly aborts?: boolean;
   /** Each handler is a client: nothing calls it, and each of its calls starts a trace. */
   readonly isClient?: boolean;
+  /** The spans do not say that the services share a machine, and so a clock. */
+  readonly omitsHost?: boolean;
 }
 
 interface Request {
@@ -28,6 +30,7 @@ interface Request {
   readonly faults: readonly Fault[];
   readonly spans: Span[];
   readonly calls: ObservedCall[];
+  readonly omitsHost: boolean;
 }
 
 interface Operation extends CallOptions, Pick<CallShape, 'protocol' | 'label'> {
@@ -156,13 +159,13 @@ function serve(
 const statusAttributes = (protocol: string, status: number): SpanAttributes =>
   protocol === 'http' ? { 'http.response.status_code': status } : {};
 
-const spanOf = ({ traceId, spans }: Request, service: string, name: string, hasFailed: boolean) =>
+const spanOf = ({ traceId, spans, omitsHost }: Request, service: string, name: string, hasFailed: boolean) =>
   ({
     traceId,
     name,
     status: hasFailed ? 'error' : 'unset',
     links: [],
-    resource: createResource({ 'service.name': service, 'host.name': 'one' }),
+    resource: createResource({ 'service.name': service, ...(!omitsHost && { 'host.name': 'one' }) }),
     scope: '',
     source: 'spans',
     line: spans.length + 1,
@@ -183,7 +186,7 @@ function splitTrace({ spans, calls, traceId }: Request): void {
 
 /** Runs the suite once. A crash loses the spans of its request, and ends the run. */
 export function simulateRun(
-  { requests, aborts = false, isClient = false }: Suite,
+  { requests, aborts = false, isClient = false, omitsHost = false }: Suite,
   plans: readonly RequestPlan[],
 ): FaultRun {
   const made: Request[] = [];
@@ -192,7 +195,7 @@ export function simulateRun(
     const ordinal = 1 + made.filter(({ target }) => target.entry === entry).length;
     const faults = plans.find(({ request }) => request?.entry === entry && request.ordinal === ordinal)?.faults ?? [];
     const traceId = (made.length + 1).toString(16).padStart(32, 'a');
-    const request: Request = { traceId, target: { entry, ordinal }, faults, spans: [], calls: [] };
+    const request: Request = { traceId, target: { entry, ordinal }, faults, spans: [], calls: [], omitsHost };
     const startMs = 1.7e12 + made.push(request) * 100_000;
     try {
       const { status } = serve(request, { ...operationOf(entry), serve: handler }, { spanId: 'e'.repeat(16), startMs });

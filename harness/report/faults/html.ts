@@ -11,6 +11,7 @@ import {
   confirmationOf,
   FAULT_HEADINGS,
   faultsOf,
+  otherFaultsOf,
   tableNote,
   totalsOf,
   type Finding,
@@ -45,6 +46,7 @@ function findingCard(finding: Finding): Markup {
     <header class="bad"><h2 class="tone">✗ ${spec}: ${message}</h2></header>
     ${factList([
       ['Fault', faultsOf(finding).join('\n')],
+      ...otherFaultsOf(finding).map((text) => ['Also with', text] as const),
       ...confirmationOf(finding).map((text) => ['Note', text] as const),
       ['Hint', hint],
     ])}
@@ -71,7 +73,8 @@ function diagramOf({ spec, participants, steps }: Finding): Diagram {
       to,
       text: label,
       line: kind === 'reply' ? 'dashed' : 'solid',
-      head: fault === 'reply lost' || fault === 'connection refused' ? 'cross' : kind === 'async' ? 'open' : 'arrow',
+      head:
+        fault === 'reply lost' || fault?.startsWith('refused') === true ? 'cross' : kind === 'async' ? 'open' : 'arrow',
       at: NOWHERE,
     })),
     items: steps.map((_, message) => ({ message })),

@@ -1,7 +1,15 @@
 import type { FaultCell, FaultReport, FaultRow, FaultTable } from '../../faults/index.ts';
 import { escapeText } from '../markup.ts';
 import { stepText } from './text.ts';
-import { arrowName, confirmationOf, FAULT_HEADINGS, faultsOf, totalsOf, type Finding } from './wording.ts';
+import {
+  arrowName,
+  confirmationOf,
+  FAULT_HEADINGS,
+  faultsOf,
+  otherFaultsOf,
+  totalsOf,
+  type Finding,
+} from './wording.ts';
 
 /** One test case for each arrow and fault, and one for the search, which fails whenever the command does. */
 export function faultsJunit(report: FaultReport): string {
@@ -36,7 +44,8 @@ ${cases.join('\n')}
 function cellCase({ findings }: FaultReport, table: FaultTable, { arrow }: FaultRow, cell: FaultCell): string {
   const { status, reason, fault } = cell;
   const own = findings.filter(
-    ({ spec, faults }) => spec === table.name && faults.some((one) => one.arrow?.index === arrow.index),
+    ({ spec, faults, otherFaults }) =>
+      spec === table.name && [...faults, ...otherFaults].some((one) => one.arrow?.index === arrow.index),
   );
   const body =
     status === 'violated'
@@ -50,6 +59,7 @@ function cellCase({ findings }: FaultReport, table: FaultTable, { arrow }: Fault
 const findingLines = (finding: Finding): string[] => [
   `${finding.spec}: ${finding.message}`,
   ...faultsOf(finding).map((text) => `fault: ${text}`),
+  ...otherFaultsOf(finding).map((text) => `also with: ${text}`),
   ...finding.steps.map((step) => [stepText(step), step.fault, step.problem].filter(Boolean).join('   # ')),
   ...confirmationOf(finding),
   `hint: ${finding.hint}`,

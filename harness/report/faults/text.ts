@@ -1,5 +1,5 @@
 import { displayWidth, printable } from '../../diagnostics/index.ts';
-import type { FaultReport, FaultStep, FaultTable } from '../../faults/index.ts';
+import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../faults/index.ts';
 import { OUTCOME_GLYPH } from '../summary.ts';
 import { ansi, joinLines, padded, plain, type Paint } from '../terminal.ts';
 import { shortened } from '../long-text.ts';
@@ -9,7 +9,8 @@ import {
   confirmationOf,
   FAULT_HEADINGS,
   faultsOf,
-  reasonsOf,
+  otherFaultsOf,
+  placesOf,
   tableNote,
   totalsOf,
   type Finding,
@@ -55,17 +56,13 @@ function tableLines(table: FaultTable, paint: Paint): string[] {
   ];
 }
 
-/** The reason for every result but "held". Rows with the same reason for the same faults share a line. */
+/** The reason for every result but "held", once. */
 function reasonLines({ rows }: FaultTable): string[] {
-  const groups = new Map<string, { readonly cell: ReturnType<typeof reasonsOf>[number]; readonly lines: number[] }>();
-  for (const { arrow, cells } of rows)
-    for (const cell of reasonsOf(cells).filter(({ status }) => status !== 'held')) {
-      const key = [cell.status, cell.faults, cell.reason].join('\0');
-      groups.set(key, { cell, lines: [...(groups.get(key)?.lines ?? []), arrow.line] });
-    }
-  return [...groups.values()].map(({ cell: { status, faults, reason }, lines }) => {
-    const place = `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`;
-    return `  ${CELL_STYLES[status].text.charAt(0)} ${place} (${faults}): ${printable(reason)}`;
+  const cells = rows.flatMap(({ arrow, cells }) => cells.map((cell) => ({ ...cell, arrow, kind: cell.fault })));
+  const keyOf = ({ status, reason }: FaultCell): string => `${CELL_STYLES[status].text.charAt(0)}${reason}`;
+  return [...new Set(cells.filter(({ status }) => status !== 'held').map(keyOf))].map((key) => {
+    const places = placesOf(cells.filter((cell) => keyOf(cell) === key));
+    return `  ${key.charAt(0)} ${places}: ${printable(key.slice(1))}`;
   });
 }
 
@@ -80,6 +77,7 @@ function findingLines(finding: Finding, paint: Paint): string[] {
   return [
     paint('violates', `✗ ${printable(spec)}: ${printable(message)}`),
     ...faultsOf(finding).map((text) => `  fault: ${printable(text)}`),
+    ...otherFaultsOf(finding).map((text) => `  also with: ${text}`),
     '',
     ...sequence,
     '',

@@ -27,7 +27,8 @@ export const tableNote = ({ file, instances }: FaultTable): string =>
   `${file} · ${counted(instances, 'instance')} without faults`;
 
 /** The findings, results and runs, counted on one line. */
-export function totalsOf({ tables, findings, runs }: FaultReport): string {
+export function totalsOf({ outcome, tables, findings, runs }: FaultReport): string {
+  if (outcome === 'violates' && findings.length === 0) return 'already without faults, so none was tried';
   const unused = tables.filter(({ instances }) => instances === 0);
   const cells = tables.flatMap(({ rows, instances }) => (instances === 0 ? [] : rows.flatMap((row) => row.cells)));
   const counts = Object.keys(CELL_STYLES).flatMap((status) => {
@@ -51,16 +52,18 @@ export const faultsOf = ({ faults }: Finding): readonly string[] =>
 export const confirmationOf = ({ isConfirmed }: Finding): readonly string[] =>
   isConfirmed ? [] : ['it was seen once and not confirmed, so the replay may need several tries'];
 
-/** The cells of a row that have the same status and reason, together. */
-export function reasonsOf(cells: readonly FaultCell[]): readonly (FaultCell & { readonly faults: string })[] {
-  const isLike = (one: FaultCell, other: FaultCell): boolean =>
-    one.status === other.status && one.reason === other.reason;
-  return cells
-    .filter((cell) => cells.find((one) => isLike(one, cell)) === cell)
-    .map((cell) => {
-      const alike = cells.filter((one) => isLike(one, cell));
-      const faults =
-        alike.length === cells.length ? 'all faults' : alike.map(({ fault }) => FAULT_HEADINGS[fault]).join(', ');
-      return { ...cell, faults };
-    });
+export const otherFaultsOf = ({ otherFaults }: Finding): readonly string[] =>
+  otherFaults.length === 0 ? [] : [placesOf(otherFaults)];
+
+/** `line 14 (delay), lines 16, 20 (all faults)`. */
+export function placesOf(faults: Finding['otherFaults']): string {
+  const linesByKinds = new Map<string, number[]>();
+  for (const line of new Set(faults.map(({ arrow }) => arrow.line))) {
+    const kinds = new Set(faults.flatMap(({ arrow, kind }) => (arrow.line === line ? FAULT_HEADINGS[kind] : [])));
+    const text = kinds.size === Object.keys(FAULT_HEADINGS).length ? 'all faults' : [...kinds].join(', ');
+    linesByKinds.set(text, [...(linesByKinds.get(text) ?? []), line]);
+  }
+  return [...linesByKinds]
+    .map(([kinds, lines]) => `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')} (${kinds})`)
+    .join(', ');
 }

@@ -50,10 +50,12 @@ const fuzz = (line: string, BUG = '') =>
   });
 
 test('a retry that charges twice is found, reported and saved, and its replay passes once it is fixed', () => {
-  const flags = '--capture --quiet-period 0 --json --html r.html --junit r.xml';
+  const flags =
+    '--capture --proxy DATABASE_URL=postgres://127.0.0.1:1/unused --quiet-period 0 --json --html r.html --junit r.xml';
   const { status, stdout, stderr } = fuzz(`fuzz buy.mmd ${flags} -- node test.mjs`, 'retry');
   expect([status, stderr]).toEqual([1, expect.stringContaining('run 2, single faults (0 of 4 done)')]);
-  const { findings, tables } = JSON.parse(stdout) as FaultReport;
+  const { findings, tables, warnings } = JSON.parse(stdout) as FaultReport;
+  expect(warnings).toEqual([expect.stringMatching(/proxy for DATABASE_URL .* fixture/)]);
   expect(tables[0]?.rows[0]?.cells.map((cell) => cell.status)).toEqual(['held', 'held', 'held', 'violated']);
   expect(findings).toMatchObject([{ kind: 'repeated-write', isConfirmed: true, faults: [{ arrow: { line: 4 } }] }]);
   expect(readFileSync(join(folder, 'r.html'), 'utf8')).toMatch(/<svg.*reply lost.*second write/s);
@@ -62,7 +64,7 @@ test('a retry that charges twice is found, reported and saved, and its replay pa
     testsuites: { testsuite: { '@_tests': '5', '@_failures': '2' } },
   });
   const fixed = fuzz(findings[0]!.replay);
-  expect([fixed.status, fixed.stdout]).toEqual([0, expect.stringContaining('no drawn call undid "POST /charges"')]);
+  expect([fixed.status, fixed.stdout]).toEqual([0, expect.stringContaining('no call undid "POST /charges"')]);
 }, 120_000);
 
 test.each([

@@ -1,6 +1,7 @@
 /** `asdrawn fuzz SPEC -- COMMAND`: runs the command with delays and failures of the drawn calls. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isHttpTarget } from '../../../capture/index.ts';
 import { printable, printableLines } from '../../../diagnostics/index.ts';
 import {
   readBaseline,
@@ -111,7 +112,7 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   // A finding that needed no fault is replayed without any.
   if (result.outcome === 'vacuous' && result.runs.saved > 0 && replay !== undefined && saved.flat().length === 0)
     return publish(context, { ...result, outcome: 'conforms' });
-  return publish(context, withSetUpHint(context, result, baselines, first));
+  return publish(context, withProxyLimits(context, withSetUpHint(context, result, first)));
 }
 
 const isAbout = ({ injection: { calls } }: Played, plans: readonly RequestPlan[]): boolean =>
@@ -142,7 +143,7 @@ async function failedWithoutFaults({ io, options }: Context, failure: string): P
 function violatedWithoutFaults({ io, paths, options }: Context, violated: readonly Baseline[]): FaultResult {
   const run = judgeRun(violated.map(({ verdict }) => verdict));
   io.err(specsText({ run: maskData(run), colour: io.isColour }));
-  const names = violated.map(({ verdict }) => verdict.spec.name).join(', ');
+  const names = violated.map(({ verdict }) => verdict.spec.name).join('", "');
   const check = `${io.command} check ${[...paths, '--', ...options.command].map(shellWord).join(' ')}`;
   return {
     outcome: 'violates',
@@ -150,18 +151,24 @@ function violatedWithoutFaults({ io, paths, options }: Context, violated: readon
     injected: 0,
     tables: [],
     findings: [],
-    warnings: [`no fault was tried, because the run without faults violates ${names}; fix that first: ${check}`],
+    warnings: [`the run without faults violates "${names}"; fix that first: ${check}`],
   };
 }
 
-function withSetUpHint(
-  { io, options }: Context,
-  result: FaultResult,
-  baselines: readonly Baseline[],
-  first: Played,
-): FaultResult {
+/** States the limit of each TCP proxy, which may strike a statement that is not drawn. */
+function withProxyLimits({ options: { proxy = [] } }: Context, result: FaultResult): FaultResult {
+  const limits = proxy
+    .filter((target) => result.injected > 0 && !isHttpTarget(target))
+    .map(
+      ({ variable }) =>
+        `the proxy for ${variable} cannot tell who sent a statement, so a fault may have struck an equal one of a fixture; to rule that out, give fixtures the real address`,
+    );
+  return { ...result, warnings: [...result.warnings, ...limits] };
+}
+
+function withSetUpHint({ io, options }: Context, result: FaultResult, first: Played): FaultResult {
   if (result.outcome !== 'vacuous' || options.replay !== undefined) return result;
-  const hint = baselines.every(({ verdict }) => verdict.instances.every(({ outcome }) => outcome !== 'conforms'))
+  const hint = result.tables.every(({ instances }) => instances === 0)
     ? `no request of the tests conforms to a diagram; "${io.command} check" shows why, and "${io.command} bind" maps prose labels`
     : first.injection.calls.length === 0
       ? 'no call was intercepted; let the command start your Node services and pass NODE_OPTIONS on to them, or add --proxy VARIABLE=URL for other languages'
