@@ -4,6 +4,8 @@ const config: Config = {
   testEnvironment: '<rootDir>/harness/testing/environment.mjs',
   // Use all cores. By default Jest leaves one idle, which is half of a small machine.
   maxWorkers: '100%',
+  // Node never frees the ES modules of a finished test file, and collecting garbage in a large heap takes seconds.
+  workerIdleMemoryLimit: '500MB',
   // Tests that start processes can take many seconds on a busy machine.
   testTimeout: 60_000,
   testMatch: ['<rootDir>/{harness,reference-impl,specs}/**/*.test.ts'],

@@ -6,6 +6,7 @@ import { compileContract, compileExpression, readBinding, type Binding, type Con
 import type { Diagram } from '../diagram/index.ts';
 import { readDocument } from '../dialects/index.ts';
 import { loadSystem, play, readScenario } from '../system/index.ts';
+import { isDeepRun } from '../testing/case-count.ts';
 import { readTraceText, type Trace } from '../trace/index.ts';
 import { firstBinding } from './index.ts';
 
@@ -80,12 +81,16 @@ describe('arrows that a first binding gets right without help', () => {
     reference = await recordReference();
   }, TIMEOUT_MS);
 
-  test.each([
+  const cases = [
     ['000', 'create-pod/diagram.txt', 0, 11],
     // "Delete Pod object" and its reply count as wrong: an erratum maps that DELETE to a PUT as well, which is never inferred.
     ['001 complicate', 'k8s-diagram-collection/diagrams.md', 0, 23],
     ['001 simple', 'k8s-diagram-collection/diagrams.md', 1, 11],
-  ] as const)('%s, against the reference system', (name, file, position, rightMin) => {
+  ] as const;
+  // The largest diagram takes most of a minute.
+  const selected = cases.filter(([name]) => isDeepRun || name !== '001 complicate');
+
+  test.each(selected)('%s, against the reference system', (name, file, position, rightMin) => {
     const { diagrams, bindings } = read(file, file.replace(/\.[^.]*$/u, '.bindings.yaml'));
     const diagram = diagrams[position];
     if (diagram === undefined) throw new Error(`${file} has no diagram ${position}`);
