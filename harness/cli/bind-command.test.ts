@@ -56,7 +56,7 @@ describe('asdrawn bind', () => {
   test('counts no reply whose status is not the drawn one', async () => {
     writeFileSync('login.mmd', DRAWING.replace('Browser: 200', 'Browser: 402'));
     const { said } = await run('bind', 'login.mmd', '--trace', 't.ndjson');
-    expect(said).toMatch(/3 of 4 arrows have events in this trace; reply not seen: line 5\n/);
+    expect(said).toMatch(/3 of 4 arrows have events in this trace; never seen: line 5\n/);
   });
 
   test('never overwrites a file that is there, unless told to', async () => {

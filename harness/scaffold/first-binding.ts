@@ -4,12 +4,14 @@ import type { Diagram } from '../diagram/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { inferFromWords, stepLines } from './binding-text.ts';
 import { hasEvidence } from './evidence.ts';
+import { withRacesProposed } from './races.ts';
 import { REVIEW } from './rules/rule.ts';
 import { withStrictRules } from './rules/strict-rules.ts';
 import { inferFlow } from './flows/infer.ts';
 import { sampleOf, type Sample } from './sample.ts';
 import { inferFromStructure } from './structure/infer.ts';
 import {
+  arrowsReached,
   compileLines,
   conformingShare,
   describeSample,
@@ -36,11 +38,11 @@ export interface BindingText {
   /** The YAML file. */
   readonly text: string;
   readonly arrows: number;
-  /** How many arrows match an event of the sample with this binding. */
+  /** How many arrows have an event in the sample with this binding. */
   readonly matched: number;
   /** Arrows that could not be mapped. */
   readonly open: readonly number[];
-  /** Replies that match no event, because their status or their call did not occur. */
+  /** Mapped arrows without events, because their status, their call or their branch did not occur. */
   readonly unseen: readonly number[];
   /** Runs overlap in the sample, and no trace ID or attribute separates them. */
   readonly areRunsMixed?: boolean;
@@ -54,6 +56,8 @@ export interface BindingText {
   readonly isRefused?: boolean;
   /** The number of rules and statuses that only the sample supports. Their lines are marked `REVIEW`. */
   readonly rules?: number;
+  /** Arrows that the sample has in both orders. The text suggests an `unordered` entry in a comment. */
+  readonly races?: readonly number[];
   /** Only failed requests violate the diagram. The text suggests an `entryStatus` line in a comment. */
   readonly isHappyPath?: boolean;
   /** The result of checking the sample with this binding. Absent for a numbered list. */
@@ -92,9 +96,11 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
   const scope = isHappyPath
     ? [comment('Only failed requests violate the diagram. To exclude them, uncomment:'), comment(SUCCESS_ONLY)]
     : [];
+  const { lines, races } = withRacesProposed(diagram, inferred, sample.trace);
   return {
-    text: fileOf(diagram, options, notesOn(summary), [...scope, ...inferred.lines]),
+    text: fileOf(diagram, options, notesOn(summary), [...scope, ...lines]),
     ...summary,
+    races,
     isHappyPath,
     isRefused,
   };
@@ -182,18 +188,11 @@ function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): In
   };
 }
 
-type Summary = Required<Omit<BindingText, 'text' | 'isHappyPath' | 'isRefused'>>;
+type Summary = Required<Omit<BindingText, 'text' | 'races' | 'isHappyPath' | 'isRefused'>>;
 
-function summarize({
-  lines,
-  contract,
-  matched,
-  open,
-  orderOnly,
-  sample,
-  isShapeOnly = false,
-  areRunsMixed = false,
-}: Inferred): Summary {
+function summarize(inferred: Inferred): Summary {
+  const { lines, contract, open, orderOnly, sample, isShapeOnly = false, areRunsMixed = false } = inferred;
+  const matched = arrowsReached(inferred);
   const excluded = new Set(contract.notes.flatMap(({ kind, drawn }) => (kind === 'unobservable' ? [drawn] : [])));
   const rest = contract.drawn.filter(({ index, line }) => !matched.has(index) && !open.includes(line));
   return {

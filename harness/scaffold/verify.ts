@@ -20,6 +20,8 @@ export interface Verified {
   readonly sample: SampleCheck;
   /** The arrows that match an event, by index. */
   readonly matched: ReadonlySet<number>;
+  /** The number of events that the check assigns to each arrow. An event that matches several arrows counts for one. */
+  readonly events: readonly number[];
 }
 
 /** The result of one inference method. Arrows are listed by line. */
@@ -56,7 +58,7 @@ export function compileLines(diagram: Diagram, lines: readonly string[]): Contra
 
 /** Checks the sample against a contract. */
 export function verify(contract: Contract, trace: Trace): Verified {
-  const { outcome, instances, unlisted = 0, reason } = check(contract, trace);
+  const { outcome, arrows, instances, unlisted = 0, reason } = check(contract, trace);
   const failed = instances.filter((instance) => instance.outcome !== 'conforms');
   const first = maskData(failed.find(({ violations }) => violations.length > 0) ?? failed[0]);
   const problem = first?.violations[0]?.text ?? first?.reason ?? maskData(reason);
@@ -70,8 +72,13 @@ export function verify(contract: Contract, trace: Trace): Verified {
       ...(problem === undefined ? {} : { problem }),
     },
     matched: arrowsSeen(contract, trace),
+    events: arrows.map(({ events }) => events),
   };
 }
+
+/** The arrows that have an event. After a violation, the check may not assign the events that match. */
+export const arrowsReached = ({ matched, events, sample }: Verified): ReadonlySet<number> =>
+  sample.outcome === 'conforms' ? new Set([...matched].filter((arrow) => events[arrow] !== 0)) : matched;
 
 export const conformingShare = ({ sample }: Verified): number => sample.conforming / Math.max(1, sample.instances);
 

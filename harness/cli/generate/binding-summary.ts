@@ -20,7 +20,7 @@ export function bindingSummary(name: string, binding: BindingText): string {
   const counts = [
     `${matched} of ${arrows} arrows have events in this trace`,
     ...listLines('not mapped', open),
-    ...listLines('reply not seen', unseen),
+    ...listLines('never seen', unseen),
   ];
   return paragraph(`${name}: ${counts.join('; ')}`, [
     ...(sample === undefined ? [] : sampleLines(sample)),
@@ -32,6 +32,9 @@ export function bindingSummary(name: string, binding: BindingText): string {
     ...(binding.isHappyPath === true
       ? ['only failed requests violate it: to exclude them, uncomment "entryStatus" in the binding']
       : []),
+    ...listLines('seen in both orders', binding.races).map(
+      (line) => `${line}; if that is a harmless race, uncomment "unordered" in the binding`,
+    ),
     ...listLines('mapped by order alone, please review', orderOnly),
     ...((binding.rules ?? 0) === 0
       ? []

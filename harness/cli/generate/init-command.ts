@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { CONFIG_FILE } from '../../config/index.ts';
 import { printable } from '../../diagnostics/index.ts';
 import {
+  arrowsReached,
   bindingFor,
   plural,
   rulesFor,
@@ -92,7 +93,8 @@ function withAddress(spec: LoadedSpec, { diagrams }: LoadedSpecs): Found {
 /** A project has many diagrams that the trace does not exercise, so this is stricter than `bind` about accepting a mapping. */
 async function planFor(spec: Found, input: Sample): Promise<Plan> {
   const { diagram, contract, isOneOfSeveral } = spec;
-  const { sample, matched } = verify(contract, input.trace);
+  const unbound = verify(contract, input.trace);
+  const { sample, matched } = unbound;
   const existing = await findBindingFile(diagram.file);
   if (existing !== null) return { ...spec, sample, advice: `kept ${existing}` };
   const asDrawn = (): Plan => {
@@ -102,7 +104,8 @@ async function planFor(spec: Found, input: Sample): Promise<Plan> {
   if (sample.outcome === 'conforms' && matched.size === contract.drawn.length) return asDrawn();
   const binding = bindingFor(diagram, input, { isOneOfSeveral });
   const { sample: bound = sample, open, isShapeOnly } = binding;
-  const isBetter = binding.matched > matched.size || (bound.outcome === 'conforms' && sample.outcome !== 'conforms');
+  const isBetter =
+    binding.matched > arrowsReached(unbound).size || (bound.outcome === 'conforms' && sample.outcome !== 'conforms');
   if (!isBetter || binding.isRefused === true) return asDrawn();
   const isConvincing = isShapeOnly !== true && (bound.conforming > 0 || open.length * 3 <= binding.matched);
   if (isConvincing) return { ...spec, sample: bound, binding };

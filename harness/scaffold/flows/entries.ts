@@ -12,9 +12,9 @@ import type { Item, Variant } from './sample-runs.ts';
 export interface FlowEntry {
   readonly arrow: Arrow;
   readonly choice: Choice;
-  readonly details: EntryDetails & { readonly erratum?: string; readonly status?: string | number };
-  /** The requests that it stands for, in all runs of its variant. */
-  readonly items: readonly Item[];
+  readonly details: EntryDetails;
+  /** The request that it stands for in the first run of its variant. */
+  readonly item?: Item | undefined;
 }
 
 interface Context {
@@ -30,16 +30,14 @@ export function flowEntries(drawn: Drawn, variant: Variant, alignment: Alignment
     const choice = alignment.choices[at] ?? { kind: 'none' };
     if (choice.kind === 'none') {
       const unobservable = reasonFor(context, arrow, at);
-      return { arrow, choice, details: unobservable === undefined ? {} : { unobservable }, items: [] };
+      return { arrow, choice, details: unobservable === undefined ? {} : { unobservable } };
     }
-    if (choice.kind === 'reply')
-      return { arrow, choice, details: replyDetails(context, arrow, choice.call), items: [] };
-    const items = itemsAt(variant, choice.item);
+    if (choice.kind === 'reply') return { arrow, choice, details: replyDetails(context, arrow, choice.call) };
     return {
       arrow,
       choice,
       details: { ...contentDetails(context, arrow, choice), ...role(context, arrow, at) },
-      items,
+      item: variant[0]?.[choice.item],
     };
   });
 }
@@ -55,11 +53,7 @@ function patternFor({ event: { span, attributes = {} }, node }: Item): string {
   return isGraphql ? `${String(method)} ${String(path)}` : patternOf(node, { kind: 'none' });
 }
 
-function contentDetails(
-  context: Context,
-  arrow: Arrow,
-  choice: Extract<Choice, { item: number }>,
-): FlowEntry['details'] {
+function contentDetails(context: Context, arrow: Arrow, choice: Extract<Choice, { item: number }>): EntryDetails {
   const { variant, alignment, drawn } = context;
   const [run = []] = variant;
   const item = run[choice.item];
@@ -109,7 +103,7 @@ function role({ alignment: { choices }, drawn: { contract } }: Context, arrow: A
 }
 
 /** A reply that fails in every run is part of the flow, as a challenge or a cache miss is. */
-function replyDetails({ alignment, variant }: Context, arrow: Arrow, call: number): FlowEntry['details'] {
+function replyDetails({ alignment, variant }: Context, arrow: Arrow, call: number): EntryDetails {
   const choice = alignment.choices[call];
   const replies =
     choice !== undefined && 'item' in choice ? itemsAt(variant, choice.item).flatMap((one) => one.reply ?? []) : [];

@@ -3,15 +3,14 @@ import { planCheck } from '../../checker/index.ts';
 import { compileContract, type Contract } from '../../contract/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import { EXTERNAL_CALLER } from '../../trace/index.ts';
+import { commentOn, isOpen, messageLines, participantKey, unmappedLines } from '../entry-lines.ts';
 import type { Sample } from '../sample.ts';
-import { addressOf } from '../scaffold.ts';
 import { arrowsOf, relationsOf } from '../structure/arrows.ts';
 import { callTreeOf } from '../structure/call-tree.ts';
 import { fittingsOf } from '../structure/fittings.ts';
 import { hasName } from '../structure/name-similarity.ts';
-import { cached } from '../structure/occurrences.ts';
 import { compileLines, qualityOf, verify, type Inferred } from '../verify.ts';
-import { comment, plural, scalar, section } from '../yaml-text.ts';
+import { comment, scalar, section } from '../yaml-text.ts';
 import { align, type Drawn } from './align.ts';
 import { flowEntries, type FlowEntry } from './entries.ts';
 import { divisionsOf, type Division } from './sample-runs.ts';
@@ -30,15 +29,16 @@ export function inferFlow(diagram: Diagram, sample: Sample): Inferred | null {
   for (const division of divisionsOf(callTreeOf(fittingsOf(contract, sample.masked.events)[0] ?? []))) {
     const draft = draftOf(drawn, division);
     if (draft === null) continue;
-    const excused = excusedArrows(compileLines(diagram, linesOf(drawn, draft, [])), sample);
+    const excused = excusedArrows(compileLines(diagram, linesOf(drawn, draft)), sample);
     const entries = draft.entries.filter((entry) => !isOpen(entry) || !excused.has(entry.arrow.drawn.index));
     const open = entries.filter(isOpen).map(({ arrow }) => arrow.drawn.line);
     // Naming the joining values must not lose a run that conforms without them.
     for (const joinedBy of new Set([division.joinedBy, []])) {
-      const lines = linesOf(drawn, { ...draft, excused }, joinedBy);
-      const bound = compileLines(diagram, lines);
+      const joined = { ...draft, excused, joinedBy };
+      const bound = compileLines(diagram, linesOf(drawn, joined));
       if (bound === null) continue;
-      const found = { ...verify(bound, sample.trace), lines, open, orderOnly: [] };
+      const result = verify(bound, sample.trace);
+      const found = { ...result, lines: linesOf(drawn, joined, result.events), open, orderOnly: [] };
       if (best === null || qualityOf(found) > qualityOf(best)) best = found;
       if (found.sample.outcome === 'conforms' && open.length === 0) return found;
     }
@@ -59,12 +59,10 @@ function excusedArrows(bound: Contract | null, { trace }: Sample): ReadonlySet<n
 
 interface Draft {
   readonly excused?: ReadonlySet<number>;
+  readonly joinedBy?: readonly string[];
   readonly entries: readonly FlowEntry[];
   readonly names: ReadonlyMap<number, string>;
 }
-
-const isOpen = ({ choice, details }: FlowEntry): boolean =>
-  choice.kind === 'none' && details.unobservable === undefined;
 
 /** Rarer variants supply the branches that the commonest one does not take. */
 function draftOf(drawn: Drawn, { variants }: Division): Draft | null {
@@ -72,15 +70,15 @@ function draftOf(drawn: Drawn, { variants }: Division): Draft | null {
   for (const variant of variants.slice(0, VARIANTS_MAX)) {
     const alignment = align(drawn, variant[0]?.slice(0, ITEMS_MAX) ?? [], draft?.names);
     const known: readonly FlowEntry[] = draft?.entries ?? [];
-    const taken = new Set(known.map(({ items }) => items[0]?.node).filter(Boolean));
+    const taken = new Set(known.map(({ item }) => item?.node).filter(Boolean));
     const entries = flowEntries(drawn, variant, alignment).map((entry, at) => {
       const before = known[at];
-      return before === undefined || (isOpen(before) && !taken.has(entry.items[0]?.node)) ? entry : before;
+      return before === undefined || (isOpen(before) && !taken.has(entry.item?.node)) ? entry : before;
     });
     draft = { entries, names: alignment.names };
     if (!entries.some(isOpen)) break;
   }
-  const items = draft?.entries.flatMap((entry) => entry.items.slice(0, 1)) ?? [];
+  const items = draft?.entries.flatMap((entry) => entry.item ?? []) ?? [];
   const isFlow =
     items.some(({ event }) => event.span?.isExchange === true) ||
     new Set(items.map(({ node }) => node).filter(({ parent }) => parent === null)).size > 1;
@@ -90,64 +88,30 @@ function draftOf(drawn: Drawn, { variants }: Division): Draft | null {
 /** The operating system picks a port in this range anew each time. */
 const EPHEMERAL_ADDRESS = /:(?:3[2-9]|[4-6]\d)\d{3}$/u;
 
-function linesOf({ contract }: Drawn, { entries, names, excused }: Draft, joinedBy: readonly string[]): string[] {
+function linesOf({ contract }: Drawn, draft: Draft, events: readonly number[] = []): string[] {
+  const { entries, names, excused, joinedBy = [] } = draft;
   const participants = contract.lifelines.flatMap((lifeline, index) => {
     const name = names.get(index) ?? EXTERNAL_CALLER;
     if (name === EXTERNAL_CALLER || hasName(lifeline, name) || EPHEMERAL_ADDRESS.test(name)) return [];
-    const isUnique = contract.lifelines.every((other) => other === lifeline || !hasName(other, lifeline.label));
-    return [`  ${scalar(isUnique ? lifeline.label : lifeline.id)}: ${scalar(name)}`];
+    return [`  ${participantKey(contract, lifeline)}: ${scalar(name)}`];
   });
-  const groups = new Map<string, readonly FlowEntry[]>();
-  const addressFor = ({ arrow: { drawn } }: FlowEntry): string =>
-    scalar(
-      addressOf(contract, drawn).address ?? `${drawn.from} ${drawn.style === 'dashed' ? '-->' : '->'} ${drawn.to}`,
+  const open = entries
+    .filter(isOpen)
+    .flatMap(({ arrow: { drawn } }) =>
+      excused?.has(drawn.index) === true
+        ? [commentOn(drawn, 'this recording cannot show it')]
+        : unmappedLines(contract, drawn),
     );
-  for (const entry of entries.filter(({ details }) => Object.keys(details).length > 0)) {
-    const { arrows } = addressOf(contract, entry.arrow.drawn);
-    cached(groups, addressFor(entry), () => entries.filter(({ arrow }) => arrows.includes(arrow.drawn.index)));
-  }
-  const messages = [...groups].flatMap(([address, group]) => {
-    const [value = '', ...others] = new Set(group.map(valueOf));
-    if (others.length === 0) return [`  ${address}: ${value} ${noteOn(group)}`];
-    return [`  ${address}:`, ...group.map((entry) => `    - ${valueOf(entry)} ${noteOn([entry])}`)];
-  });
-  const open = entries.filter(isOpen).flatMap((entry) => {
-    const { index, line, from, to } = entry.arrow.drawn;
-    if (excused?.has(index) === true)
-      return [comment(`line ${line}, ${from} -> ${to}: this recording cannot show it`, 2)];
-    return [
-      comment(`line ${line}, ${from} -> ${to}: no matching event. Record a sample that reaches this arrow, or use:`, 2),
-      comment(`${addressFor(entry)}: { unobservable: why }`, 2),
-    ];
-  });
   const join = `join: [${joinedBy.map(scalar).join(', ')}] ${comment('the values that connect the requests of one run')}`;
   return [
     ...(joinedBy.length === 0 ? [] : [join]),
     ...section('participants', participants, []),
-    ...section('messages', messages, open),
+    ...section('messages', messageLines(contract, entries, events, remarksOn), open),
   ];
 }
 
-function valueOf({ details }: FlowEntry): string {
-  const pairs = Object.entries(details).map(([key, value]: [string, unknown]) => {
-    if (Array.isArray(value)) return `${key}: [${value.map(String).map(scalar).join(', ')}]`;
-    return `${key}: ${typeof value === 'string' ? scalar(value) : String(value)}`;
-  });
-  if (pairs.length === 1 && details.match !== undefined) return scalar(details.match);
-  // A list item cannot be empty, so it states a default.
-  return pairs.length === 0 ? '{ times: 1 }' : `{ ${pairs.join(', ')} }`;
-}
-
-const NOTES: Partial<Record<FlowEntry['choice']['kind'], string>> = {
-  redirect: '; a redirect through the browser',
-  page: '; the response to this request',
-};
-
-function noteOn(group: readonly FlowEntry[]): string {
-  const count = group.reduce((sum, { items }) => sum + items.length, 0);
-  const lines = group.map(({ arrow }) => arrow.drawn.line).join(', ');
-  const differs = group.some(({ details }) => details.erratum !== undefined) ? '; DIFFERS from the diagram' : '';
-  return comment(
-    `line ${lines}${count === 0 ? '' : `: ${plural(count, 'event')}`}${NOTES[group[0]?.choice.kind ?? 'none'] ?? ''}${differs}`,
-  );
-}
+const remarksOn = (group: readonly FlowEntry[]): readonly string[] => [
+  ...(group[0]?.choice.kind === 'redirect' ? ['a redirect through the browser'] : []),
+  ...(group[0]?.choice.kind === 'page' ? ['the response to this request'] : []),
+  ...(group.some(({ details }) => details.erratum !== undefined) ? ['DIFFERS from the diagram'] : []),
+];

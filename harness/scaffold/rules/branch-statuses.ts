@@ -5,6 +5,7 @@ import { printStatusRule, type Contract, type ContractMessage } from '../../cont
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { addressOf } from '../scaffold.ts';
 import { scalar, section } from '../yaml-text.ts';
+import { printDocument } from './bound-patterns.ts';
 import { review, REVIEW, type Observed } from './rule.ts';
 
 /** A reply of the sample. A database or an in-process call has no status code. */
@@ -40,7 +41,7 @@ export function withBranchStatuses(lines: readonly string[], observed: Observed)
   if (statuses.size === 0) return lines;
   const document = parseDocument(lines.join('\n'));
   for (const [arrow, { own, rules }] of statuses) setStatus(document, contract, arrow, { rules, note: noteOn(own) });
-  return document.toString({ lineWidth: 0, flowCollectionPadding: true }).trimEnd().split('\n');
+  return printDocument(document);
 }
 
 /** Gives `guards` to the branches of an `alt` that the reply above it decides. */

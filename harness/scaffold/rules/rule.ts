@@ -2,6 +2,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import type { Sample } from '../sample.ts';
+import type { Inferred } from '../verify.ts';
 import { comment } from '../yaml-text.ts';
 
 /** A sample, and its verdict with timelines under the binding without strict rules. */
@@ -9,6 +10,8 @@ export interface Observed {
   readonly contract: Contract;
   readonly verdict: SpecVerdict;
   readonly sample: Sample;
+  /** Checks the sample with other lines. Null if they are invalid, or fail a further run. */
+  readonly tryLines: (lines: readonly string[]) => Inferred | null;
 }
 
 /** Adds to the lines of a binding. Returns the same array if it has nothing to add. */

@@ -6,14 +6,20 @@ import { readDocument } from '../../dialects/index.ts';
 import { simulatedSpans } from '../../testing/index.ts';
 import { firstBinding } from '../index.ts';
 
-const { http, sql, traceOf } = simulatedSpans;
+const { http, redis, sql, traceOf } = simulatedSpans;
 type Action = ReturnType<typeof sql>;
 
+const diagramOf = (source: string) =>
+  readDocument(`sequenceDiagram\nUser->>Shop: POST /orders\n${source}\n`, 'flow.mmd').value[0]!;
+
+function outcomeWith(source: string, binding: string) {
+  const contract = compileContract(diagramOf(source), readBinding(binding, 'flow.bindings.yaml').value).value;
+  return (...runs: Action[]) => check(contract, traceOf(runs)).outcome;
+}
+
 function bind(source: string, ...sample: Action[]) {
-  const diagram = readDocument(`sequenceDiagram\nUser->>Shop: POST /orders\n${source}\n`, 'flow.mmd').value[0]!;
-  const { text } = firstBinding(diagram, traceOf(sample));
-  const contract = compileContract(diagram, readBinding(text, 'flow.bindings.yaml').value).value;
-  return { text, yaml: parse(text), outcome: (...runs: Action[]) => check(contract, traceOf(runs)).outcome };
+  const binding = firstBinding(diagramOf(source), traceOf(sample));
+  return { ...binding, yaml: parse(binding.text), outcome: outcomeWith(source, binding.text) };
 }
 
 const order = (status: number, ...steps: Action[]) => http(`shop POST /orders ${status}`, ...steps);
@@ -107,4 +113,122 @@ describe('rules', () => {
     const { yaml, outcome } = bind(`loop ${label}\nShop->>Postgres: Save the order\nend\nShop-->>User: 201`, ...sample);
     expect([yaml.loops, outcome(order(201))]).toEqual([loops, loops === undefined ? 'conforms' : 'violates']);
   });
+});
+
+describe('IDs', () => {
+  const SOURCE =
+    'Shop->>Billing: Look up the customer\nShop->>Redis: Remember the visit\nShop->>Billing: Charge the account\nShop-->>User: 201';
+  const visit = (customer: string, cached: string, account: string) =>
+    order(
+      201,
+      http(`billing GET /customers/${customer}`),
+      redis(`SET customer:${cached}`),
+      http(`billing POST /accounts/${account}/charges 201`),
+    );
+  const sampleOf = (...ids: string[]) => ids.map((id) => visit(id, id, id));
+
+  test('that recur across arrows get a placeholder, so that a wrong one is a violation', () => {
+    const { yaml, text, outcome } = bind(SOURCE, ...sampleOf('cus_81f', 'cus_92a', 'cus_07b'));
+    expect(Object.values(yaml.messages)).toEqual([
+      'GET /customers/{customerId}',
+      'SET customer:{customerId}',
+      'POST /accounts/{customerId}/charges',
+    ]);
+    expect(text).toContain('3 events; REVIEW: the same {customerId} as on other arrows');
+    expect(outcome(...sampleOf('cus_555', 'cus_556'))).toBe('conforms');
+    for (const bug of [visit('cus_1', 'cus_2', 'cus_1'), visit('cus_1', 'cus_1', 'cus_2')])
+      expect(outcome(bug)).toBe('violates');
+  });
+
+  test.each([
+    ['1', '2', '3'],
+    ['1001', '1002', '1003'],
+  ])('from counters in step (%s) are tied only by their names', (...ids) => {
+    const { outcome } = bind(SOURCE, ...sampleOf(...ids));
+    expect([outcome(visit('4', '4', '5')), outcome(visit('4', '5', '4'))]).toEqual(['conforms', 'violates']);
+  });
+
+  test.each([
+    ['never vary', sampleOf('cus_81f', 'cus_81f', 'cus_81f')],
+    ['differ in one request', [...sampleOf('cus_81f', 'cus_92a'), visit('cus_1', 'cus_2', 'cus_3')]],
+  ])('that %s stay wildcards', (_, sample) => {
+    expect(bind(SOURCE, ...sample).outcome(visit('cus_4', 'cus_5', 'cus_6'))).toBe('conforms');
+  });
+
+  test('take the name of a placeholder in the diagram', () => {
+    const source = SOURCE.replace('Look up the customer', 'GET /customers/{buyer}');
+    const { yaml, outcome } = bind(source, ...sampleOf('cus_81f', 'cus_92a'));
+    expect(yaml.messages['Remember the visit']).toBe('SET customer:{buyer}');
+    expect(outcome(visit('cus_1', 'cus_2', 'cus_2'))).toBe('violates');
+  });
+
+  test('in a loop have one value per iteration', () => {
+    const item = (read: string, written = read) => [
+      http(`stock GET /items/${read}`),
+      http(`stock PUT /items/${written}/hold`),
+    ];
+    const source = 'loop each item\nShop->>Stock: Get the item\nShop->>Stock: Hold the item\nend\nShop-->>User: 201';
+    const { outcome } = bind(source, order(201, ...item('1'), ...item('2')), order(201, ...item('3')));
+    expect(outcome(order(201, ...item('7'), ...item('5'), ...item('6')))).toBe('conforms');
+    expect(outcome(order(201, ...item('7'), ...item('5', '7')))).toBe('violates');
+  });
+});
+
+test('a JOIN is kept if every statement of the sample has it', () => {
+  const load = (...tables: string[]) => order(201, sql(`SELECT * FROM ${['carts', ...tables].join(' JOIN ')}`));
+  const { yaml, outcome } = bind(
+    'Shop->>Postgres: Load the cart\nShop-->>User: 201',
+    load('items', 'coupons'),
+    load('items'),
+  );
+  expect(yaml.messages).toEqual({ 'Load the cart': 'SELECT carts JOIN items' });
+  expect([outcome(load('gifts', 'items')), outcome(load('coupons'))]).toEqual(['conforms', 'violates']);
+});
+
+describe('undrawn writes', () => {
+  const FLAT = 'Shop->>Billing: Charge the card\nShop->>Postgres: Save the order\nShop-->>User: 201';
+  const deleting = order(201, charge(201), insert, sql('DELETE FROM carts'));
+
+  test('are forbidden, unless the sample has one', () => {
+    const { outcome } = bind(FLAT, paid);
+    expect([outcome(deleting), outcome(order(201, charge(201), insert, sql('SELECT * FROM carts')))]).toEqual([
+      'violates',
+      'conforms',
+    ]);
+    expect(bind(FLAT, paid, deleting).text).not.toContain('closed');
+  });
+
+  test('are allowed while an arrow is not mapped', () => {
+    const { text, outcome } = bind(
+      FLAT.replace('Shop-->>', 'opt last item\nShop->>Postgres: Empty the cart\nend\n$&'),
+      paid,
+    );
+    expect([text.includes('# closed: writes'), outcome(deleting)]).toEqual([true, 'conforms']);
+  });
+});
+
+describe('two arrows in the wrong order', () => {
+  const SOURCE =
+    'Shop->>Postgres: INSERT orders\nShop->>Billing: POST /charges\nBilling-->>Shop: 201\nShop-->>User: 201';
+  const drawn = order(201, insert, charge(201));
+
+  test('get a proposal for `unordered` if the sample has both orders, and still violate', () => {
+    const { text, outcome } = bind(SOURCE, drawn, paid, drawn);
+    expect(text).toContain('uncomment:\n# unordered:\n#   - [line 3, line 4, line 5]\n');
+    expect(outcome(paid)).toBe('violates');
+    const accepted = outcomeWith(SOURCE, text.replace(/^# (?=unordered| {2}-)/gmu, ''));
+    expect([accepted(paid, drawn), accepted(order(201, charge(201)))]).toEqual(['conforms', 'violates']);
+  });
+
+  test('get none if the sample has only that order', () => {
+    expect(bind(SOURCE, paid, paid).text).not.toContain('unordered');
+  });
+});
+
+test('an event that matches two arrows is counted once, as in `check`', () => {
+  const source =
+    'alt new\nShop->>Postgres: INSERT orders\nShop->>Billing: Charge\nelse known\nShop->>Billing: Charge\nend';
+  const { text, matched, unseen } = bind(source, ...Array.from({ length: 3 }, () => order(201, insert, charge(201))));
+  expect([matched, unseen]).toEqual([3, [7]]);
+  expect(text).toContain('POST /charges # line 5, 7: 3 events');
 });

@@ -3,14 +3,26 @@ import { check, isUnsuccessful } from '../../checker/index.ts';
 import { readLoopLabel, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import type { FragmentCoverage, SpecVerdict } from '../../verdict/index.ts';
+import { isTechnical } from '../contradictions.ts';
 import type { Sample } from '../sample.ts';
 import { compileLines, verify, type Inferred } from '../verify.ts';
 import { comment, scalar, section } from '../yaml-text.ts';
 import { withBranchGuards, withBranchStatuses } from './branch-statuses.ts';
+import { withJoins } from './joins.ts';
 import { review, type Observed, type Rule } from './rule.ts';
+import { withSharedValues } from './shared-values.ts';
 
 /** In this order, because `errors` depends on the statuses. */
-const RULES: readonly Rule[] = [withBranchStatuses, withBranchGuards, withLoopMinimums, withAwaitedCalls, withErrors];
+const RULES: readonly Rule[] = [
+  withSharedValues,
+  withJoins,
+  withBranchStatuses,
+  withBranchGuards,
+  withLoopMinimums,
+  withAwaitedCalls,
+  withErrors,
+  withClosedWrites,
+];
 
 /** Returns the binding with `retry` if the sample needs it, and with each further rule that fails no run of the sample. */
 export function withStrictRules(diagram: Diagram, inferred: Inferred, sample: Sample): Inferred {
@@ -20,14 +32,20 @@ export function withStrictRules(diagram: Diagram, inferred: Inferred, sample: Sa
   };
   let best = withRetries(inferred, sample, attempt);
   if (best.sample.conforming === 0) return best;
-  const verdict = check(best.contract, sample.trace, { timelines: true });
-  const observed: Observed = { contract: best.contract, verdict, sample };
-  for (const rule of RULES) {
-    const lines = rule(best.lines, observed);
-    const found = lines === best.lines ? null : attempt(lines);
-    if (found?.sample.conforming === best.sample.conforming && found.sample.outcome === best.sample.outcome)
-      best = found;
-  }
+  const { contract, sample: before } = best;
+  const tried = new WeakMap<readonly string[], Inferred | null>([[best.lines, best]]);
+  const tryLines = (lines: readonly string[]): Inferred | null => {
+    const found = tried.get(lines) ?? attempt(lines);
+    tried.set(lines, found);
+    return found?.sample.conforming === before.conforming && found.sample.outcome === before.outcome ? found : null;
+  };
+  const observed: Observed = {
+    contract,
+    verdict: check(contract, sample.trace, { timelines: true }),
+    sample,
+    tryLines,
+  };
+  for (const rule of RULES) best = tryLines(rule(best.lines, observed)) ?? best;
   return best;
 }
 
@@ -103,6 +121,28 @@ const acceptsErrors = ({ messages }: Contract): boolean =>
   messages.some(
     (message) => hasNoReplyArrow(message) || (message.kind === 'reply' && message.match.status === undefined),
   );
+
+/** A prose arrow that the sample lacks has no pattern, so its write would count as undrawn. */
+function withClosedWrites(lines: readonly string[], { contract, verdict }: Observed): readonly string[] {
+  if (verdict.undrawnWrites !== undefined) return lines;
+  const unmapped = verdict.arrows.find(({ index, status, text }) =>
+    contract.messages.some(
+      ({ drawn, kind, from, to, match }) =>
+        drawn === index &&
+        status === 'unseen' &&
+        kind !== 'reply' &&
+        from !== to &&
+        contract.bound?.includes(index) !== true &&
+        !isTechnical(text, match.template),
+    ),
+  );
+  return [
+    ...lines,
+    unmapped === undefined
+      ? `closed: writes ${review('the sample has no write that the diagram does not show')}`
+      : comment(`closed: writes # first map line ${unmapped.line}, which the sample does not reach`),
+  ];
+}
 
 const AFTER_ERROR =
   /\b(?:err|fail|re-?tr|attempt|tries|again|until|poll|time(?:d )?-?out|fall ?back|not?\b|miss|declin|den[iy]|reject|refus|invalid|expired|un[a-z]+(?:ed|able)\b|down\b|[45](?:\d\d|xx)\b)/iu;

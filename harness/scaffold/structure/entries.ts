@@ -9,7 +9,7 @@ import type { Choice, Mapping, MappingProblem } from './problem.ts';
 import { isHealthCheck } from './scoring.ts';
 import { unobservableReasons } from './unobservable.ts';
 
-/** The keys of an entry under `messages` that structure can infer. */
+/** The keys of an entry under `messages` that can be inferred. */
 export interface EntryDetails {
   readonly match?: string;
   readonly fold?: readonly string[];
@@ -19,6 +19,8 @@ export interface EntryDetails {
   readonly call?: true;
   readonly inside?: false;
   readonly unobservable?: string;
+  readonly erratum?: string;
+  readonly status?: string | number;
 }
 
 /** What the binding says about one arrow. With no details, the arrow needs no entry. */

@@ -1,12 +1,13 @@
 import { compileContract, type Contract } from '../../contract/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import type { Trace } from '../../trace/index.ts';
+import { isOpen } from '../entry-lines.ts';
 import { classesOf } from '../event-classes.ts';
 import { guessParameters } from '../parameters.ts';
 import { poolsOf, withPools } from '../pools.ts';
 import type { Sample } from '../sample.ts';
 import { compileLines, conformingShare, isUnrelated, verify, type Inferred } from '../verify.ts';
-import { draftLines, isOpen, isOrderOnly, type Draft } from './binding-lines.ts';
+import { draftLines, isOrderOnly, type Draft } from './binding-lines.ts';
 import { callTreeOf } from './call-tree.ts';
 import { entriesFor, type ArrowEntry } from './entries.ts';
 import { fittingsOf } from './fittings.ts';
@@ -69,14 +70,14 @@ function guessedAttribute(contract: Contract, trace: Trace): string | undefined 
 }
 
 function verified(diagram: Diagram, problem: MappingProblem, draft: Draft, trace: Trace): Inferred | null {
-  const lines = draftLines(problem, draft);
-  const contract = compileLines(diagram, lines);
+  const contract = compileLines(diagram, draftLines(problem, draft));
   if (contract === null) return null;
+  const result = verify(contract, trace);
   const linesOf = (test: (entry: ArrowEntry) => boolean): number[] =>
     draft.entries.filter(test).map(({ arrow }) => arrow.drawn.line);
   return {
-    ...verify(contract, trace),
-    lines,
+    ...result,
+    lines: draftLines(problem, draft, result.events),
     open: linesOf(isOpen),
     orderOnly: linesOf(isOrderOnly),
     isShapeOnly: isShapeOnly(problem, draft),

@@ -1,0 +1,93 @@
+/** Finds the patterns of a binding with their events in the sample, and rewrites them. */
+import { isMap, isScalar, isSeq, parseDocument, type Document, type Node, type Scalar } from 'yaml';
+import { cached } from '../structure/occurrences.ts';
+import type { TraceEvent } from '../../trace/index.ts';
+import { addressOf } from '../scaffold.ts';
+import { REVIEW, type Observed } from './rule.ts';
+
+/** A pattern under `messages`. */
+export interface BoundPattern {
+  /** Its position among the patterns of the binding. */
+  readonly index: number;
+  readonly text: string;
+  /** The labels of its arrows. */
+  readonly label: string;
+  readonly runs: Runs;
+}
+
+/** The events of some arrows in each conforming run. */
+export type Runs = readonly (readonly TraceEvent[])[];
+
+/** A narrower pattern, and what the sample shows. */
+export interface Rewrite {
+  readonly text: string;
+  readonly reason: string;
+}
+
+/** Looks up the events that the check assigned to arrows. */
+export function runsOf({ verdict, sample }: Observed): (arrows: readonly number[]) => Runs {
+  // Fitting renumbers the events, so `seq` identifies only those of a native trace.
+  const byId = new Map(sample.trace.events.map(({ event }) => [event.id ?? event.seq, event]));
+  const timelines = verdict.instances.flatMap(({ outcome, timeline }) =>
+    outcome === 'conforms' && timeline ? [timeline] : [],
+  );
+  return (arrows) =>
+    timelines.map((timeline) =>
+      timeline.flatMap(({ arrow, event }) =>
+        arrows.includes(arrow ?? -1) ? (byId.get(event.id ?? event.seq) ?? []) : [],
+      ),
+    );
+}
+
+/** The patterns of a binding, from top to bottom. */
+export function boundPatterns(lines: readonly string[], observed: Observed): readonly BoundPattern[] {
+  const eventsOf = runsOf(observed);
+  return patternNodes(parseDocument(lines.join('\n')), observed).map(({ node, arrows }, index) => ({
+    index,
+    text: String(node.value),
+    label: observed.contract.drawn[arrows[0] ?? -1]?.text ?? '',
+    runs: eventsOf(arrows),
+  }));
+}
+
+/** Replaces patterns by their index, and marks their lines for review. */
+export function withRewrites(
+  lines: readonly string[],
+  observed: Observed,
+  rewrites: ReadonlyMap<number, Rewrite>,
+): readonly string[] {
+  if (rewrites.size === 0) return lines;
+  const document = parseDocument(lines.join('\n'));
+  for (const [index, { node, entry }] of patternNodes(document, observed).entries()) {
+    const { text, reason } = rewrites.get(index) ?? {};
+    if (text === undefined) continue;
+    node.value = text;
+    entry.comment = `${entry.comment ?? ''}; ${REVIEW}: ${reason}`;
+  }
+  return printDocument(document);
+}
+
+/** The lines of a binding that was parsed and changed. */
+export const printDocument = (document: Document): readonly string[] =>
+  document.toString({ lineWidth: 0, flowCollectionPadding: true }).trimEnd().split('\n');
+
+interface PatternNode {
+  readonly node: Scalar;
+  /** The node that has the comment of its line. */
+  readonly entry: Node;
+  readonly arrows: number[];
+}
+
+function patternNodes(document: Document, { contract }: Observed): readonly PatternNode[] {
+  const found = new Map<Scalar, PatternNode>();
+  for (const drawn of contract.drawn) {
+    const { address, arrows } = addressOf(contract, drawn);
+    const value = address === null ? undefined : document.getIn(['messages', address], true);
+    const entry = isSeq(value) ? value.items[arrows.indexOf(drawn.index)] : value;
+    if (!isMap(entry) && !isScalar(entry)) continue;
+    const pattern: unknown = isMap(entry) ? (entry.get('match', true) ?? entry.get('fold', true)) : entry;
+    for (const node of isSeq(pattern) ? pattern.items : [pattern])
+      if (isScalar(node)) cached(found, node, () => ({ node, entry, arrows: [] })).arrows.push(drawn.index);
+  }
+  return [...found.values()];
+}
