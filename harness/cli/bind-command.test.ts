@@ -48,7 +48,7 @@ describe('asdrawn bind', () => {
     const { code, said } = await run('bind', 'login.mmd', '--trace', 't.ndjson');
     expect(code).toBe(0);
     expect(said).toMatch(
-      /4 of 4 arrows have events in this trace\n {2}the sample conforms \(1 instance\)\nwritten: login.bindings.yaml\nnext: asdrawn check login.mmd --trace t.ndjson\n/,
+      /4 of 4 arrows have events in this trace\n {2}the sample conforms \(1 instance\)\n {2}1 rule taken .*\nwritten: login.bindings.yaml\nnext: asdrawn check login.mmd --trace t.ndjson\n/,
     );
     expect((await run('check', 'login.mmd', '--trace', 't.ndjson')).code).toBe(0);
   });
@@ -102,7 +102,7 @@ describe('asdrawn bind', () => {
     await run('bind', 'two.md', '--trace', 't.ndjson', '--diagram', 'Two', '--force');
     const after = readFileSync('two.bindings.yaml', 'utf8');
     expect(after).toContain(kept);
-    expect(after).not.toContain('closed');
+    expect(after).not.toContain('closed: true');
     expect((await run('check', 'two.md', '--trace', 't.ndjson', '--diagram', 'Two')).code).toBe(0);
   });
 

@@ -87,6 +87,7 @@ describe('the login of the README, in a system with other names', () => {
         '  Db: postgres',
         'messages:',
         '  find user: SELECT users',
+        'closed: writes',
       ].join('\n'),
     );
     expect(verdictWith(LOGIN, LOGIN_ELSEWHERE, text)).toBe('conforms');

@@ -74,6 +74,7 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
     expect(parse(readFileSync('docs/technical.bindings.yaml', 'utf8'))).toEqual({
       unawaited: 'violate',
       errors: 'violate',
+      closed: 'writes',
     });
     expect((await run('check')).code).toBe(0);
     expect((await run('check', '--trace', data('shop', 'bug-double-charge.jsonl.gz'))).code).toBe(1);
