@@ -226,6 +226,13 @@ describe('undrawn writes', () => {
     ]);
   });
 
+  test('that replace a drawn write are reported once, at its arrow', async () => {
+    const misplaced = order(CHARGE, sql('INSERT INTO credits'));
+    const { outcomes } = await verdictOf(DIAGRAM, 'closed: writes', [misplaced]);
+    expect(outcomes).toEqual(['missing']);
+    expect((await verdictOf(DIAGRAM, 'closed: writes', [misplaced, wrong(7)])).outcomes).toContain('not-drawn');
+  });
+
   test('add up across results, and the list is bounded', () => {
     const contract = tryCompile(`sequenceDiagram\n${DIAGRAM}`, '')!;
     const resultOf = (from: number) => {

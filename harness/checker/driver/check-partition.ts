@@ -118,7 +118,7 @@ function findingsOf(
     ...checked,
     instances: [
       ...checked.instances,
-      ...notDrawn(contract, unexplained, inside),
+      ...notDrawn(contract, unexplained, inside, checked.instances),
       ...notConnected(contract, unconnected, inside),
     ],
   };

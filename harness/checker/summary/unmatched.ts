@@ -4,6 +4,7 @@ import type { InstanceVerdict } from '../../verdict/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import { lacksReplyArrow } from '../matching/error-replies.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
+import { TRACE_KEY } from '../slicing/slices.ts';
 import { excerptAround, quote } from '../violations/excerpt.ts';
 import { describeViolation } from '../violations/messages.ts';
 import { isUndrawnWrite } from './undrawn-writes.ts';
@@ -11,14 +12,25 @@ import { isUndrawnWrite } from './undrawn-writes.ts';
 /** The most rows of unmatched events that are reported. */
 export const UNMATCHED_ROWS = 20;
 
-/** With `closed`, reports unmatched events between the diagram's participants, or only the writes, as violations. */
+/**
+ * With `closed`, reports unmatched events between the diagram's participants, or only the writes, as violations. A write in a
+ * request that lacks a message, such as one to the wrong table, is not reported twice: the missing arrow shows where to look.
+ */
 export function notDrawn(
   contract: Contract,
   unmatched: readonly SourcedEvent[],
   inside: readonly MatchedEvent[] = [],
+  instances: readonly InstanceVerdict[] = [],
 ): InstanceVerdict[] {
   if (!contract.closed && contract.closedToWrites !== true) return [];
-  const events = contract.closed ? unmatched : unmatched.filter(({ event }) => isUndrawnWrite(event));
+  const reported = new Set(
+    instances.flatMap(({ key, outcome, violations }) =>
+      outcome === 'violates' && violations[0]?.kind === 'missing' ? (key[TRACE_KEY] ?? []) : [],
+    ),
+  );
+  const events = contract.closed
+    ? unmatched
+    : unmatched.filter(({ event }) => isUndrawnWrite(event) && !reported.has(event.traceId ?? ''));
   return traceWideViolations(contract, events, { kind: 'not-drawn', inside });
 }
 
