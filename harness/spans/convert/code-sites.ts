@@ -2,12 +2,13 @@
 import { firstText } from '../../conventions/index.ts';
 import type { CodeSite } from '../../trace/index.ts';
 import { firstLine } from '../formats/exceptions.ts';
+import { isLibraryCode } from '../formats/stack-frames.ts';
 import type { Span, SpanAttributes } from '../span.ts';
 
-/** The first of these spans that has `code.*` attributes. */
+/** The first of these spans whose `code.*` attributes point into the application. */
 export function codeSiteOf(spans: readonly (Span | undefined)[]): CodeSite | undefined {
   for (const span of spans) {
-    const location = span && locationOf(span.attributes);
+    const location = span && ownCode(span, locationOf(span.attributes));
     if (span !== undefined && location !== undefined)
       return { service: span.resource.service, span: firstLine(span.name), location };
   }
@@ -15,14 +16,15 @@ export function codeSiteOf(spans: readonly (Span | undefined)[]): CodeSite | und
 }
 
 /** The error of a failed span. Undefined if it did not fail, or records nothing but a status code. */
-export function failureOf({ status, attributes, resource, name }: Span): CodeSite | undefined {
+export function failureOf(span: Span): CodeSite | undefined {
+  const { status, attributes, resource, name } = span;
   if (status !== 'error') return undefined;
   const type = firstText(attributes, ['exception.type', 'error.type', 'exception']);
   const details = Object.entries({
     type: type === undefined || /^(?:\d+|_OTHER|none)$/iu.test(type) ? undefined : type,
     message: firstText(attributes, ['exception.message']),
-    frame: firstText(attributes, ['exception.frame']),
-    location: locationOf(attributes),
+    frame: ownCode(span, firstText(attributes, ['exception.frame'])),
+    location: ownCode(span, locationOf(attributes)),
   }).flatMap(([key, text]) => (text === undefined ? [] : [[key, firstLine(text)] as const]));
   if (details.length === 0) return undefined;
   return { service: resource.service, span: firstLine(name), isFailed: true, ...Object.fromEntries(details) };
@@ -34,6 +36,15 @@ export const cancellationOf = (span: Span): CodeSite => ({
   isFailed: true,
   message: 'cancelled before a response arrived',
 });
+
+/**
+ * A client library records its span below the application, so its location would hide the one in an enclosing span. That of
+ * a handler is kept, because the application itself may be an installed package.
+ */
+const ownCode = ({ kind }: Span, location: string | undefined): string | undefined =>
+  location === undefined || (kind !== 'server' && kind !== 'consumer' && isLibraryCode(location))
+    ? undefined
+    : location;
 
 /** `name (file:line)`, from the current attributes or the older ones. */
 function locationOf(attributes: SpanAttributes): string | undefined {

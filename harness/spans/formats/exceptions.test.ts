@@ -57,6 +57,21 @@ main.(*server).charge(0xc000112000, {0x9f0c48, 0xc0001a2000})
     'System.InvalidOperationException: Sequence contains no elements\r\n   at System.Linq.ThrowHelper.ThrowNoElementsException()\r\n   at Shop.Orders.Create(Int32 id, String sku) in C:\\src\\Orders.cs:line 42\r\n',
     'Shop.Orders.Create (C:\\src\\Orders.cs:42)',
   ],
+  [
+    'Java, below drivers',
+    'x\n\tat redis.clients.jedis.Jedis.get(Jedis.java:4)\n\tat com.sun.net.Filter.run(Filter.java:9)\n\tat shop.Cart.load(Cart.java:7)',
+    'shop.Cart.load (Cart.java:7)',
+  ],
+  [
+    'Go, below the standard library and a vendored module',
+    'os.Open()\n\t/usr/local/go/src/os/file.go:3\nlib.Do()\n\t/go/src/pay/vendor/lib/do.go:4\nmain.pay()\n\t/go/src/pay/main.go:5',
+    'main.pay (/go/src/pay/main.go:5)',
+  ],
+  [
+    'Python, below generated code',
+    ' File "app.py", line 3, in <module>\n File "<string>", line 2, in run',
+    '<module> (app.py:3)',
+  ],
   ['only a library', 'Error: x\n    at connect (node:net:1595:16)', 'connect (node:net:1595)'],
   ['no known format', 'something went wrong at noon', undefined],
 ])('the top frame of a stack trace: %s', (_, stack, frame) => {

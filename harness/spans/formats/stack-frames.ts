@@ -25,9 +25,19 @@ const FORMATS: readonly RegExp[] = [
 ];
 
 const LIBRARY_PLACE =
-  /(?:site|dist)-packages|[\\/]lib[\\/]python\d|^<frozen |node_modules|^node:|\/pkg\/mod\/|@v\d+\.\d|\/go[\d.-]*\/src\/(?:runtime|net|database|testing|reflect)\//u;
-const LIBRARY_NAME =
-  /^(?:javax?|jakarta|jdk|sun|kotlinx?|reactor|okhttp3|org\.(?:springframework|apache|hibernate|postgresql|eclipse)|com\.(?:zaxxer|mysql|fasterxml)|io\.(?:opentelemetry|grpc|netty|micrometer)|System|Microsoft|Npgsql|Grpc|runtime|go\.opentelemetry)[./]|^panic$/u;
+  /(?:site|dist)-packages|[\\/]lib(?:64)?[\\/]python\d|[\\/]Python\d+[\\/]Lib[\\/]|(?:^|\()(?:<[^>]*>:\d|node:)|node_modules|\.yarn[\\/]|\/vendor\/|\/pkg\/mod\/|@v\d+\.\d|\/(?:local|lib|libexec|opt|sdk)\/go(?:lang)?[\d.-]*\/src\/|\/go[\d.-]*\/src\/(?:runtime|net|database|testing|reflect)\//u;
+const LIBRARY_PACKAGES = [
+  'javax?|jakarta|jdk|sun|kotlinx?|scala|akka|reactor|okhttp3|okio|retrofit2|feign|oracle|redis\\.clients|software\\.amazon',
+  'org\\.(?:springframework|apache|hibernate|postgresql|eclipse|glassfish|jboss|junit|jooq|mybatis|mariadb|sqlite|h2)',
+  'com\\.(?:sun|zaxxer|mysql|fasterxml|mongodb|rabbitmq|amazonaws|google\\.(?:common|gson|protobuf))',
+  'io\\.(?:opentelemetry|grpc|netty|micrometer|lettuce|vertx|quarkus|micronaut|ktor|undertow|github\\.resilience4j)',
+  'System|Microsoft|Npgsql|Grpc|Polly|Dapper|Newtonsoft|StackExchange',
+  'runtime|net/http|database/sql|encoding/json|go\\.opentelemetry',
+];
+const LIBRARY_NAME = new RegExp(`^(?:${LIBRARY_PACKAGES.join('|')})[./]|^panic(?: |$)`, 'u');
+
+/** Whether a frame or code location, as `name (file:line)`, belongs to a runtime, a framework or an installed package. */
+export const isLibraryCode = (location: string): boolean => LIBRARY_PLACE.test(location) || LIBRARY_NAME.test(location);
 
 /** The innermost frame outside libraries, or else the innermost one, as `name (file:line)`. */
 export function topFrameOf(stack: string): string | undefined {
@@ -36,9 +46,10 @@ export function topFrameOf(stack: string): string | undefined {
   const lines = (isReversed ? stack.slice(-CHARACTERS_MAX) : stack.slice(0, CHARACTERS_MAX)).split(/\r?\n/u);
   const frames = lines.flatMap((line, index) => frameOf(line, lines[index - 1] ?? '') ?? []);
   if (isReversed) frames.reverse();
-  const top = frames.find(({ name, place }) => !LIBRARY_PLACE.test(place) && !LIBRARY_NAME.test(name)) ?? frames[0];
-  if (top === undefined) return undefined;
-  return top.name === '' || top.place === '' ? top.name + top.place : `${top.name} (${top.place})`;
+  const locations = frames.map(({ name, place }) =>
+    name === '' || place === '' ? name + place : `${name} (${place})`,
+  );
+  return locations.find((location) => !isLibraryCode(location)) ?? locations[0];
 }
 
 function frameOf(text: string, previous: string): Frame | undefined {
