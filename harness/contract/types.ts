@@ -284,9 +284,19 @@ export interface Guard {
   readonly operand: number;
   /** The message above the fragment that the guard tests, instead of the first event of the operand. */
   readonly reply?: number;
+  /** The arrows that the binding names as that reply. */
+  readonly of?: readonly number[];
   readonly status?: BranchCondition;
   /** The conditions of the other operands, of which none may be true. */
   readonly unless?: readonly string[];
+}
+
+/** A fragment below a reply, whose branches may follow any result of that reply. */
+export interface UntiedFragment {
+  readonly fragment: number;
+  readonly reply: number;
+  /** The label of the reply lists several statuses. Otherwise it is prose. */
+  readonly listsStatuses: boolean;
 }
 
 /** A time limit from any message in `from` to any in `to`. It applies per iteration if one loop contains both. */
@@ -399,6 +409,7 @@ export interface Contract {
    */
   readonly connections?: readonly (readonly [number, number])[];
   readonly guards?: readonly Guard[];
+  readonly untied?: readonly UntiedFragment[];
   readonly exceptions?: readonly ContractException[];
   readonly timings?: readonly Timing[];
   readonly forbidden?: readonly Forbidden[];

@@ -1,4 +1,11 @@
-import { flatItems, mapChildren, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
+import {
+  flatItems,
+  mapChildren,
+  messagesIn,
+  type Contract,
+  type ContractMessage,
+  type Node,
+} from '../../contract/index.ts';
 import { groupBy } from '../base/group-by.ts';
 
 const NOTHING: Node = { kind: 'seq', items: [] };
@@ -6,7 +13,8 @@ const IMPOSSIBLE: Node = { kind: 'alt', operands: [], optional: false, fragment:
 
 /**
  * The term, with each deciding reply moved into the choice that it decides: `R ; x ; alt(A, B)` becomes
- * `alt(R1 ; x ; A, R2 ; x ; B)`, where R1 and R2 are the entry copies of R that carry the guards of A and B.
+ * `alt(R1 ; x ; A, R2 ; x ; B)`, where R1 and R2 are the entry copies of R that carry the guards of A and B. A `par` that
+ * holds R moves with it.
  */
 export function withDecidedFragments({ term, messages, guards = [] }: Contract): Node {
   const copies = messages.filter(({ entry }) => guards[entry?.guards[0] ?? -1]?.reply !== undefined);
@@ -15,16 +23,26 @@ export function withDecidedFragments({ term, messages, guards = [] }: Contract):
   const operandOf = ({ entry }: ContractMessage, item: Node): number | undefined =>
     entry?.guards.map((guard) => guards[guard]).find((guard) => 'fragment' in item && guard?.fragment === item.fragment)
       ?.operand;
+  const replyIn = (item: Node, items: readonly Node[]): number | undefined =>
+    (item.kind === 'message' || item.kind === 'par' ? messagesIn(item) : []).find((message) =>
+      copiesOf.get(message)?.some((copy) => items.some((other) => operandOf(copy, other) !== undefined)),
+    );
   const decide = (items: readonly Node[]): readonly Node[] => {
-    const first = items.findIndex((item) => item.kind === 'message' && copiesOf.has(item.message));
-    const reply = items[first];
-    if (reply?.kind !== 'message') return items;
-    const ways = copiesOf.get(reply.message) ?? [];
-    const last = items.findLastIndex((item) => ways.some((copy) => operandOf(copy, item) !== undefined));
-    const end = Math.max(first, last) + 1;
+    const first = items.findIndex((item) => replyIn(item, items) !== undefined);
+    const holder = items[first];
+    const reply = holder && replyIn(holder, items);
+    if (reply === undefined) return items;
+    const ways = copiesOf.get(reply) ?? [];
+    const end = 1 + items.findLastIndex((item) => ways.some((copy) => operandOf(copy, item) !== undefined));
     const operands = ways.map((copy): Node => {
-      const rest = items.slice(first + 1, end).map((item) => taken(item, operandOf(copy, item)));
-      return { kind: 'seq', items: [{ kind: 'message', message: copy.index }, ...decide(rest)] };
+      const withCopy = (node: Node): Node =>
+        node.kind === 'message' && node.message === reply
+          ? { ...node, message: copy.index }
+          : mapChildren(node, withCopy);
+      const way = items
+        .slice(first, end)
+        .map((item, at) => (at === 0 ? withCopy(item) : taken(item, operandOf(copy, item))));
+      return { kind: 'seq', items: decide(way) };
     });
     const choice: Node = { kind: 'alt', operands, optional: false, fragment: -1, keyed: false };
     return [...items.slice(0, first), choice, ...decide(items.slice(end))];
@@ -32,7 +50,7 @@ export function withDecidedFragments({ term, messages, guards = [] }: Contract):
   const rewrite = (node: Node): Node => {
     if (node.kind !== 'seq' || node.late !== undefined) return mapChildren(node, rewrite);
     const items = flatItems(node);
-    const hasReply = items.some((item) => item.kind === 'message' && copiesOf.has(item.message));
+    const hasReply = items.some((item) => replyIn(item, items) !== undefined);
     return hasReply ? { ...node, items: decide(items.map(rewrite)) } : mapChildren(node, rewrite);
   };
   return rewrite(term);

@@ -2,6 +2,7 @@ import { lateMessages, nodesOf, type Contract } from '../../contract/index.ts';
 import type { Machine } from '../automaton/step.ts';
 import { needsComparison } from '../matching/placeholder-values.ts';
 import { loopedCallsOf } from '../matching/last-attempts.ts';
+import { retryLoopsOf } from '../matching/retry-loops.ts';
 import { hasEach } from '../slicing/expand-each.ts';
 
 /** The contract fields that the DFA monitor handles or can ignore. A contract with any other field is declined. */
@@ -29,6 +30,7 @@ const SUPPORTED: readonly string[] = [
   'gaps',
   'inlined',
   'guards',
+  'untied',
   'placeholders',
 ] satisfies (keyof Contract)[];
 const SUPPORTED_NODES = ['message', 'seq', 'alt', 'opt', 'loop', 'par', 'concurrent', 'guarded'];
@@ -42,7 +44,7 @@ export function isSupportedByDfa({ contract, constraints }: Machine): boolean {
     ) &&
     nodesOf(contract.term).every(({ kind }) => SUPPORTED_NODES.includes(kind)) &&
     constraints === null &&
-    loopedCallsOf(contract).size === 0 &&
+    loopedCallsOf(contract).size + retryLoopsOf(contract).size === 0 &&
     !hasEach(contract) &&
     contract.placeholders?.some((one) => needsComparison(contract, one)) !== true &&
     lateMessages(contract).size === 0 &&

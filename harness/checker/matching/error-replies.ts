@@ -8,6 +8,7 @@ import { contentOf, type MatchedEvent, type ScopedEvent } from './matcher.ts';
 import { isUnsuccessful } from './outcome.ts';
 import { perContract } from './per-contract.ts';
 import { withoutRetried } from './retries.ts';
+import { markRetriesAfterSuccess, retryLoopsOf } from './retry-loops.ts';
 import { NO_RULES } from './rule-match.ts';
 import { canAgree, readStatus, statusOf } from './status.ts';
 
@@ -25,11 +26,12 @@ export function answers(
 ): { readonly inside: readonly MatchedEvent[]; readonly failed: FailedCalls; readonly unhandled?: readonly Failure[] } {
   const isAsked =
     contract.messages.some(({ retry }) => retry !== undefined) ||
-    loopedCallsOf(contract).size > 0 ||
+    loopedCallsOf(contract).size + retryLoopsOf(contract).size > 0 ||
     trace.some(({ event }) => hasFailed(event));
   if (!isAsked || inside.length === 0) return { inside, failed: new Map() };
   const callOf = callsByInstance(contract, trace, inside);
-  const kept = withoutEarlierReplies(contract, withoutRetried(contract, inside, trace, callOf), callOf);
+  const attempts = markRetriesAfterSuccess(contract, withoutRetried(contract, inside, trace, callOf), trace, callOf);
+  const kept = withoutEarlierReplies(contract, attempts, callOf);
   const byIndex = new Map(kept.map((event) => [event.index, event]));
   const failures = trace.flatMap((sourced, index) =>
     hasFailed(sourced.event) ? (undrawnFailure(contract, { sourced, index, byIndex, callOf }) ?? []) : [],

@@ -1,12 +1,12 @@
 /** Decides whether the diagram handles an error that no arrow draws. */
-import { errorBranches, mentionsError, type Contract } from '../../contract/index.ts';
-import type { SourcedEvent } from '../../trace/index.ts';
+import { errorBranches, mentionsError, type Contract, type DrawnOperand } from '../../contract/index.ts';
+import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { askAboutFollowUps, type Question } from './follow-ups.ts';
 import type { MatchedEvent } from './matcher.ts';
-import { isUnsuccessful } from './outcome.ts';
+import { outcomeOf } from './outcome.ts';
 import { perContract } from './per-contract.ts';
-import { canAgree } from './status.ts';
+import { canAgree, statusOf } from './status.ts';
 
 /** An operation that did not succeed. */
 export interface Failure {
@@ -42,21 +42,36 @@ export const hasHandlers = (contract: Contract): boolean =>
 
 /**
  * The failures after which the caller's next message enters an error branch, tries again in a retry loop, or is a drawn error
- * reply. A consumer's failure is handled if any of its messages enters an error branch.
+ * reply. A consumer's failure is handled if any of its messages enters an error branch. An outage is not handled as a refusal.
  */
 export function handledFailures(
   contract: Contract,
   events: readonly MatchedEvent[],
   failures: readonly Failure[],
 ): ReadonlySet<Failure> {
-  const { branches, retried } = handlersOf(contract);
+  const { around, branches, refusals, retried } = handlersOf(contract);
   const arrowOf = (message: number): number => contract.messages[message]?.drawn ?? -1;
-  const branchesOf = (message: number): readonly object[] => branches.get(arrowOf(message)) ?? [];
+  const branchesOf = (message: number): readonly DrawnOperand[] => branches.get(arrowOf(message)) ?? [];
   const entersBranch = (failure: Failure, { messages }: MatchedEvent): boolean =>
     messages.length > 0 &&
     messages.every((next) =>
-      branchesOf(next).some((branch) => !failure.messages.every((one) => branchesOf(one).includes(branch))),
+      branchesOf(next).some(
+        (branch) =>
+          !failure.messages.every((one) => branchesOf(one).includes(branch)) &&
+          !(refusals.has(branch) && isOutage(failure.sourced.event)),
+      ),
     );
+  // The 403 that ends the branch `denied` is sent whether or not a write in that branch failed.
+  const isSentAnyway = (failure: Failure, reply: number): boolean => {
+    const [branch] = around.get(arrowOf(reply)) ?? [];
+    const status = contract.messages[reply]?.match.status;
+    const isInBranch = (one: number): boolean =>
+      branch !== undefined && around.get(arrowOf(one))?.includes(branch) === true;
+    return failure.messages.every(isInBranch) && (status === undefined || !canAgree(status, { kind: 'success' }));
+  };
+  const reports = (failure: Failure, { messages, sourced: { event } }: MatchedEvent): boolean =>
+    !['success', ...(isOutage(failure.sourced.event) ? ['refusal'] : [])].includes(outcomeOf(event) ?? 'success') &&
+    messages.some((one) => errorReplies(contract).has(one) && !isSentAnyway(failure, one));
   const handled = new Set<Failure>();
   const questions = new Map<number, Question>();
   let children: ReadonlyMap<string | undefined, readonly MatchedEvent[]> | undefined;
@@ -77,9 +92,9 @@ export function handledFailures(
         next.messages.some((one) => retried.has(arrowOf(one)) && branchesOf(one).length === 0)
       )
         return false;
-      const isReported =
-        isUnsuccessful(next.sourced.event) && next.messages.some((one) => errorReplies(contract).has(one));
-      if (isAgain ? isRetried || kind === 'lost' : !isDelivery && (isReported || entersBranch(failure, next)))
+      if (
+        isAgain ? isRetried || kind === 'lost' : !isDelivery && (reports(failure, next) || entersBranch(failure, next))
+      )
         handled.add(failure);
       return true;
     };
@@ -87,4 +102,12 @@ export function handledFailures(
   }
   askAboutFollowUps(contract, events, questions);
   return handled;
+}
+
+/** A 5xx or no response. An error without a code, or under HTTP 200, may be a refusal, such as a duplicate key. */
+function isOutage(event: TraceEvent): boolean {
+  const outcome = outcomeOf(event);
+  return (
+    outcome === 'no-response' || (outcome === 'failure' && event.kind === 'reply' && (statusOf(event) ?? 0) >= 500)
+  );
 }

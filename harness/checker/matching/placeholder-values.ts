@@ -1,5 +1,6 @@
 /** Reads the values that an event gives to shared placeholders, in a form that can be compared. */
 import {
+  decoded,
   matchQuery,
   matchTemplate,
   readRequestLine,
@@ -87,19 +88,11 @@ function formsOf(text: string): readonly string[] {
 
 /** Ignores percent-encoding, `+` for a space, case, quotes, the dashes of a UUID and leading zeros. */
 function normalize(text: string): string {
-  return decode(decode(text))
+  return decoded(decoded(text))
     .normalize()
     .toLowerCase()
     .replaceAll('+', ' ')
     .replace(/^(["'])(.*)\1$/u, '$2')
     .replace(/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/u, (uuid) => uuid.replaceAll('-', ''))
     .replace(/^0+(?=\d+$)/u, '');
-}
-
-function decode(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

@@ -12,6 +12,8 @@ export interface RuleMatch {
   readonly failed: readonly number[];
   /** The message whose retry limit this event exceeds. */
   readonly excess: number | null;
+  /** The excess is an attempt in a retry loop, after one that succeeded. */
+  readonly followsSuccess?: true;
   /** Present if an earlier attempt of a retried call had made this write already. */
   readonly repeatedWrite?: RepeatedWrite;
   /** The reply message that this event duplicates. */

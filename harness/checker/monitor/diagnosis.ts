@@ -7,6 +7,7 @@ import { countWhile } from '../base/binary-search.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
 import { loopOverlapText, tooManyIterationsText } from '../violations/loop-hints.ts';
 import { describeViolation, tooFewIterationsText, missingReplyText } from '../violations/messages.ts';
+import { withCause, type Consumed } from './causes.ts';
 import { arrowOf, arrowsOf } from './message-lookup.ts';
 import type { Run } from './run.ts';
 import type { InstanceContext } from './trace-facts.ts';
@@ -58,9 +59,20 @@ const countEvents = (machine: Machine, run: Run, arrow: number | null): number =
 /** Fills in the empty texts. Each loop hint is given only once. */
 function addTexts(context: InstanceContext, run: Run, violations: readonly Violation[]): Violation[] {
   const hints = new Set<string>();
-  return violations.map((violation) => {
+  const { machine, slice } = context;
+  let consumed: readonly Consumed[] | undefined;
+  const consumedEvents = (): readonly Consumed[] =>
+    (consumed ??= [...run.assigned].flatMap(([at, message]) => {
+      const event = slice.events[countWhile(slice.events, ({ index }) => index < at)];
+      return event === undefined ? [] : { event, arrow: arrowOf(machine, message) };
+    }));
+  return violations.flatMap((violation) => {
     const repeat = violation.text === '' ? describeRepeat(context, run, violation) : null;
-    if (repeat === null) return { ...violation, text: describeViolation(violation, context.machine.contract.drawn) };
+    if (repeat === null)
+      return withCause(machine.contract, violation, consumedEvents).map((one) => ({
+        ...one,
+        text: describeViolation(one, machine.contract.drawn),
+      }));
     const hint = hints.has(repeat.hint) ? '' : repeat.hint;
     hints.add(hint);
     return { ...violation, text: `${repeat.text}${hint}` };

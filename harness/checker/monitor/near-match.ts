@@ -1,9 +1,9 @@
 import { namesRead } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
-import type { Slice } from '../slicing/slices.ts';
+import { TRACE_KEY, type Slice } from '../slicing/slices.ts';
 import { quote } from '../violations/excerpt.ts';
-import { wrongReplyText, misdirectedText, nameArrow, unmetText } from '../violations/messages.ts';
+import { wrongReplyText, misdirectedText, missingJoinText, nameArrow, unmetText } from '../violations/messages.ts';
 import type { Misdirected } from '../violations/misdirected.ts';
 import { arrowOf } from './message-lookup.ts';
 import type { InstanceContext } from './trace-facts.ts';
@@ -24,6 +24,8 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
   used.add(sourced);
   const { drawn } = machine.contract;
   const [name, event] = [nameArrow(drawn, arrow), quote(sourced)];
+  if (match.lacksJoin)
+    return { ...violation, event, mustFollow: null, expected: [arrow], text: missingJoinText(name, sourced) };
   if (unmet !== undefined) {
     const kind = namesRead(unmet).some((field) => field.name === 'status') ? 'wrong-status' : 'missing';
     return { ...violation, kind, event, mustFollow: null, text: unmetText(name, unmet, sourced) };
@@ -39,6 +41,8 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
 
 function belongsTo(slice: Slice, { calls, values, sourced }: Misdirected): boolean {
   if ([...slice.key].some(([name, value]) => (values.get(name) ?? value) !== value)) return false;
+  const { traceId } = sourced.event;
+  if (traceId !== undefined && (slice.key.get(TRACE_KEY) ?? traceId) !== traceId) return false;
   if (calls === null) return true;
   // A reply with neither `replyTo` nor the full key cannot be attributed to an instance.
   const isCorrelated = sourced.event.replyTo !== undefined || [...slice.key.keys()].every((name) => values.has(name));

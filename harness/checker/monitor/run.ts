@@ -5,7 +5,7 @@ import { candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/
 import { ChildEventCounts } from '../matching/nested-calls.ts';
 import {
   repeatedWriteText,
-  retryLimitText,
+  excessAttemptText,
   errorReplyText,
   forbiddenText,
   guardText,
@@ -168,7 +168,7 @@ export class Run {
       this.log.addRule(letter, 'repeated', rules.second, duplicateReplyText(contract, rules.second));
     const { excess, repeatedWrite: write } = rules;
     if ((excess === null && write?.isCertain !== true) || !(hasFullKey || this.#residual.allows(letter))) return;
-    if (excess !== null) this.log.addRule(letter, 'repeated', excess, retryLimitText(contract, excess));
+    if (excess !== null) this.log.addRule(letter, 'repeated', excess, excessAttemptText(contract, excess, rules));
     if (write?.isCertain === true)
       this.log.addRule(letter, 'repeated', write.message, repeatedWriteText(contract, write));
   }

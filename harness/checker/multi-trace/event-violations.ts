@@ -5,7 +5,7 @@ import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { quote } from '../violations/excerpt.ts';
 import {
   repeatedWriteText,
-  retryLimitText,
+  excessAttemptText,
   errorReplyText,
   forbiddenText,
   nameArrow,
@@ -34,7 +34,7 @@ export function ruleViolations(contract: Contract, events: readonly MatchedEvent
           ...(status !== undefined && { status: statusOf(sourced.event) ?? status }),
         }),
       );
-    if (rules.excess !== null) report('repeated', rules.excess, retryLimitText(contract, rules.excess));
+    if (rules.excess !== null) report('repeated', rules.excess, excessAttemptText(contract, rules.excess, rules));
     const write = rules.repeatedWrite;
     if (write?.isCertain === true) report('repeated', write.message, repeatedWriteText(contract, write));
   }

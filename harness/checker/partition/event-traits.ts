@@ -15,6 +15,7 @@ import {
 import { outcomeOf, spanOutcomeKeyOf } from '../matching/outcome.ts';
 import { placeholderValues } from '../matching/placeholder-values.ts';
 import { allowsRetries, isRetryable, REQUEST_ATTRIBUTES } from '../matching/retries.ts';
+import { retryLoopsOf } from '../matching/retry-loops.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { readStatus } from '../matching/status.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
@@ -123,6 +124,7 @@ export class TraitReader {
       key += `${event.write ?? ''}${isUndo(event)}`;
       slots.push({ role: 'write', name: '', attribute: null, value: event.label });
     }
+    if (candidates.some(({ message }) => retryLoopsOf(contract).has(message.index))) key += effectOf(event);
     for (const { index } of scoping) key += `~${index}`;
     for (const { role, name } of slots) key += ` ${role}:${name}`;
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);

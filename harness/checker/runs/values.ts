@@ -1,4 +1,5 @@
 /** Finds the values in a request and its response that may identify a run: session IDs, codes, tokens and created IDs. */
+import { decoded } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 
 /** One occurrence of a value. */
@@ -138,11 +139,3 @@ function resourceOf(segments: readonly string[]): string | undefined {
 /** `order` for `orderId`, `order_id` and `x-order-id`. */
 const namedResource = (name: string): string | undefined =>
   ID_NAME.test(name) ? singular(name.replace(/^x-/u, '').replace(/[_.-]?id$/iu, '')) : undefined;
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}

@@ -1,4 +1,4 @@
-import { placeName } from '../../contract/index.ts';
+import { placeName, untiedText } from '../../contract/index.ts';
 import { hasOneDomain } from '../../trace/index.ts';
 import { neverSeen, type ArrowVerdict } from '../../verdict/index.ts';
 import { arrowText } from './arrow-names.ts';
@@ -53,6 +53,7 @@ export function warningsOf(
     ...remarks,
     ...errorReplyNotes(findings, false),
     ...prose,
+    ...untiedNotes(findings, false),
     ...staleEntryWarnings(findings),
     ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
     ...gaps,
@@ -69,10 +70,18 @@ export interface Unchecked {
 
 export const uncheckedIn = (findings: Findings): Unchecked => ({
   status: uncheckedStatusWarnings(findings),
-  prose: [...errorReplyNotes(findings, true), ...proseReplyWarnings(findings)],
+  prose: [...errorReplyNotes(findings, true), ...proseReplyWarnings(findings), ...untiedNotes(findings, true)],
   unsure: correlationWarnings(findings),
   gaps: unresolvedReferenceWarnings(findings),
 });
+
+/** Notes the fragments that were reached, but not tied to their reply. `--sure` counts those whose reply lists statuses. */
+const untiedNotes = ({ contract, inside }: Findings, isCounted: boolean): readonly string[] =>
+  (contract.untied ?? [])
+    .filter(
+      ({ reply, listsStatuses }) => listsStatuses === isCounted && inside.some((one) => one.messages.includes(reply)),
+    )
+    .map((untied) => untiedText(contract, untied));
 
 const unresolvedReferenceWarnings = ({ contract }: Findings): readonly string[] =>
   (contract.gaps ?? []).map(

@@ -10,7 +10,7 @@ import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { statusOf } from '../matching/matcher.ts';
 import { outcomeOf } from '../matching/outcome.ts';
-import type { RepeatedWrite } from '../matching/rule-match.ts';
+import type { RepeatedWrite, RuleMatch } from '../matching/rule-match.ts';
 
 /** Describes a violation in one sentence, naming arrows by label and source location. */
 export function describeViolation(violation: Violation, arrows: readonly DrawnArrow[], waiting = 0): string {
@@ -36,7 +36,7 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'repeated':
       return `${arrow} happened again, but the diagram does not repeat it`;
     case 'unexpected':
-      return `${arrow} is not possible here: ${alternativesText(violation, arrows)}`;
+      return `${arrow} is not possible here: another branch was chosen, or its fragment has ended${expectedText(violation, arrows)}`;
     case 'wrong-status':
       return `${arrow} came with status ${statusText(violation.event?.status, violation.event?.label)}, which the diagram does not allow`;
     case 'wrong-value':
@@ -91,8 +91,10 @@ function failureText(event: TraceEvent): string | undefined {
   return status === 0 || Math.floor(status / 100) !== 2 ? undefined : `failed under status ${status}`;
 }
 
-/** Describes a call that exceeded its retry limit. */
-export const retryLimitText = (contract: Contract, message: number): string => {
+/** Describes a call that exceeded its retry limit, or that was retried although it had succeeded. */
+export const excessAttemptText = (contract: Contract, message: number, { followsSuccess }: RuleMatch): string => {
+  if (followsSuccess === true)
+    return `${nameMessage(contract, message)} was retried after it had succeeded, but a retry loop ends at the first success; if it may repeat, set idempotent: true for it in the binding`;
   const max = contract.messages[message]?.retry?.max ?? 0;
   return `${nameMessage(contract, message)} was retried more than the ${max === 1 ? 'one time' : `${max} times`} that the binding allows`;
 };
@@ -202,21 +204,24 @@ export function unmetText(name: string, unmet: string, { event, line }: SourcedE
   return `${name} ${problem}: "${unmet}" is not true of the event in line ${line}`;
 }
 
+/** Describes a missing query for which a statement ran that lacks only a drawn `JOIN`. */
+export const missingJoinText = (name: string, { event, line }: SourcedEvent): string =>
+  `${name} ran without a drawn JOIN: the event in line ${line} is "${[event.label, ...(event.span?.labels ?? []).filter((label) => label.startsWith('JOIN '))].join(' ')}"`;
+
 /** Describes a wrong status for a reply that is drawn as a solid arrow. */
 export const wrongReplyText = (call: string, reply: string, { event, line }: SourcedEvent): string =>
   `${call} got a reply with status ${statusText(statusOf(event), event.label)} (event in line ${line}), where ${reply} is drawn`;
 
 /** Names at most three expected arrows, to keep the message readable. */
-function alternativesText({ expected }: Violation, arrows: readonly DrawnArrow[]): string {
-  const why = 'another branch was chosen, or its fragment has ended';
-  if (expected.length === 0) return why;
+export function expectedText({ expected }: Violation, arrows: readonly DrawnArrow[]): string {
+  if (expected.length === 0) return '';
   const named = expected.slice(0, 3).map((index) => nameArrow(arrows, index));
   const more = expected.length > 3 ? `, or ${expected.length - 3} others` : '';
-  return `${why}; expected ${named.join(', ')}${more}`;
+  return `; expected ${named.join(', ')}${more}`;
 }
 
 /** A status code, with its gRPC name if it has one. A failed query or a timeout has only a label. */
-function statusText(status: number | null | undefined, label?: string): string {
+export function statusText(status: number | null | undefined, label?: string): string {
   if (status === undefined || status === null) return label === undefined ? 'unknown' : `"${label}"`;
   const name = GRPC_ERRORS.get(status)?.name;
   return name === undefined ? String(status) : `${status} (${name})`;

@@ -1,4 +1,4 @@
-import { foldName, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { foldName, printWords, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import {
   compileSelector,
@@ -15,13 +15,14 @@ import { perContract } from '../matching/per-contract.ts';
 
 /**
  * An event that nearly matches a message. It has one wrong participant, was lost, fails the `when` condition `unmet`,
- * or has the wrong status for a reply that is drawn as a solid arrow.
+ * lacks a drawn `JOIN`, or has the wrong status for a reply that is drawn as a solid arrow.
  */
 export interface Misdirected {
   readonly message: number;
   /** For a reply: the calls that it may reply to. */
   readonly calls: readonly number[] | null;
   readonly unmet?: string;
+  readonly lacksJoin?: true;
   readonly sourced: SourcedEvent;
   readonly values: Values;
 }
@@ -33,6 +34,7 @@ interface Candidate {
   readonly content: (event: TraceEvent) => Values | null;
   /** Matches while ignoring `when`. Null if there is no `when`, or if nothing else identifies the message. */
   readonly contentWithoutWhen: ((event: TraceEvent) => Values | null) | null;
+  readonly contentWithoutJoins: ((event: TraceEvent) => Values | null) | null;
 }
 
 const compiledParts = perContract((contract) => {
@@ -51,6 +53,7 @@ const compiledParts = perContract((contract) => {
       message,
       content: contentOf(message.match),
       contentWithoutWhen: contentWithoutWhen(message),
+      contentWithoutJoins: contentWithoutJoins(message),
     }));
   return { selectors, only, parameters, candidates };
 });
@@ -65,31 +68,44 @@ export function misdirectedEvents(contract: Contract, unmatched: readonly Source
       const value = read(event);
       return value === null ? [] : [[name, value] as const];
     });
-    return candidates.flatMap(({ message, content, contentWithoutWhen: matchWithoutWhen }): Misdirected[] => {
-      const { when: unmet } = message.match;
-      const relaxed =
-        unmet === undefined || !matchesKindAndEnds(message, event, selectors) ? null : matchWithoutWhen?.(event);
-      if (relaxed != null && unmet !== undefined && content(event) === null) {
-        const repliedCalls = message.replyOf === undefined ? null : [message.replyOf];
-        return [
-          {
-            message: message.index,
-            calls: repliedCalls,
-            unmet,
-            sourced,
-            values: new Map([...relaxed, ...parameterValues]),
-          },
-        ];
-      }
-      const calls = callsWithWrongStatus(message, event, selectors);
-      if (calls !== null) return [{ message: message.index, calls, sourced, values: new Map(parameterValues) }];
-      if ((message.kind === 'reply') !== (event.kind === 'reply') || !isLostOrMisrouted(message, event, selectors))
-        return [];
-      const captured = content(event);
-      return captured === null
-        ? []
-        : [{ message: message.index, calls: null, sourced, values: new Map([...captured, ...parameterValues]) }];
-    });
+    return candidates.flatMap(
+      ({
+        message,
+        content,
+        contentWithoutWhen: matchWithoutWhen,
+        contentWithoutJoins: matchWithoutJoins,
+      }): Misdirected[] => {
+        const { when: unmet } = message.match;
+        const relaxed =
+          unmet === undefined || !matchesKindAndEnds(message, event, selectors) ? null : matchWithoutWhen?.(event);
+        if (relaxed != null && unmet !== undefined && content(event) === null) {
+          const repliedCalls = message.replyOf === undefined ? null : [message.replyOf];
+          return [
+            {
+              message: message.index,
+              calls: repliedCalls,
+              unmet,
+              sourced,
+              values: new Map([...relaxed, ...parameterValues]),
+            },
+          ];
+        }
+        if (
+          matchWithoutJoins?.(event) != null &&
+          matchesKindAndEnds(message, event, selectors) &&
+          content(event) === null
+        )
+          return [{ message: message.index, calls: null, lacksJoin: true, sourced, values: new Map(parameterValues) }];
+        const calls = callsWithWrongStatus(message, event, selectors);
+        if (calls !== null) return [{ message: message.index, calls, sourced, values: new Map(parameterValues) }];
+        if ((message.kind === 'reply') !== (event.kind === 'reply') || !isLostOrMisrouted(message, event, selectors))
+          return [];
+        const captured = content(event);
+        return captured === null
+          ? []
+          : [{ message: message.index, calls: null, sourced, values: new Map([...captured, ...parameterValues]) }];
+      },
+    );
   });
 }
 
@@ -98,6 +114,14 @@ function contentWithoutWhen({ match, replyOf }: ContractMessage): Candidate['con
   const { when, ...others } = match;
   const isIdentifiable = replyOf !== undefined || (match.template ?? match.words ?? match.label) !== undefined;
   return when === undefined || !isIdentifiable || match.via !== undefined ? null : contentOf(others);
+}
+
+function contentWithoutJoins({
+  match: { label, words, when, inside },
+}: ContractMessage): Candidate['contentWithoutJoins'] {
+  const text = words === undefined ? (label ?? '') : printWords(words);
+  const join = text.search(/\sJOIN\s/iu);
+  return join < 0 || when !== undefined ? null : contentOf({ label: text.slice(0, join), inside });
 }
 
 function matchesKindAndEnds(message: ContractMessage, event: TraceEvent, selectors: Selectors): boolean {

@@ -16,7 +16,7 @@ export interface BindingContent {
   readonly concurrent?: readonly string[];
   readonly loops?: Readonly<Record<string, number | string | LoopBinding>>;
   readonly optional?: readonly string[];
-  readonly guards?: Readonly<Record<string, string | { readonly reply: string }>>;
+  readonly guards?: Readonly<Record<string, string | { readonly reply: string; readonly of?: string }>>;
   readonly ends?: EventBinding;
   readonly exceptions?: Readonly<Record<string, ExceptionBinding>>;
   readonly within?: Readonly<Record<string, string>>;

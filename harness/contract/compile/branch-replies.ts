@@ -37,10 +37,11 @@ interface Reply {
 const SIBLINGS_MAX = 50;
 const SUCCESS_WORD = /\b(?:accepted|approved|authori[sz]ed|succe\w+|ok|valid|created|granted|confirmed|paid|found)\b/iu;
 /** These words name no error, but neither the happy path. */
-const SETBACK =
+export const SETBACK =
   /\b(?:no|not|non|out|or|else|otherwise|expired|locked|blocked|insufficient|limit\w*|throttl\w*|too|busy|unknown|duplicate|already|exists?|retry|wrong|miss|empty|pending|challenge|required?|down|unreachable)\b|[/|]/iu;
 const ANY_OUTCOME = /^\W*(?:(?:the|an?|http|returns?)\s+)*(?:response|reply|result|answer|status|outcome)?\W*$/iu;
-const NOT_FOUND = /\b(?:not ?found|no such|missing)\b/iu;
+/** Words for a lookup that found nothing. */
+export const NOT_FOUND = /\b(?:not ?found|no such|missing)\b/iu;
 
 /** The messages, with a `branch` condition on each prose reply that has a sibling in another branch. */
 export function withBranchConditions(contract: Drawn): readonly ContractMessage[] {
@@ -146,7 +147,8 @@ function conditionOf(reply: Reply, replies: readonly Reply[]): BranchCondition |
   return branchCondition(reply.named, [...codes, ...(isFound ? NOT_FOUND_RULES : [])], { only: reply.only, isSuccess });
 }
 
-const NOT_FOUND_RULES: readonly SingleStatusRule[] = [{ kind: 'exact', status: 5 }];
+/** `NOT_FOUND`, which HTTP 404 satisfies too. */
+export const NOT_FOUND_RULES: readonly SingleStatusRule[] = [{ kind: 'exact', status: 5 }];
 
 /** Its words say so, or every other reply to its call is an error. */
 function standsForSuccess({ text, named }: Reply, siblings: readonly Reply[]): boolean {

@@ -110,7 +110,7 @@ function show(diagram: Diagram, content: BindingContent, findings: Findings): Sh
     drawing: withArrowRoles(drawing, bound),
     bound,
     addresses,
-    choices: chooseFragments(diagram, content, findings),
+    choices: chooseFragments(diagram, content, addresses, findings),
     steps: [],
   };
 }
@@ -183,6 +183,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     ...(content.closed === 'writes' ? { closedToWrites: true } : {}),
     ...connectionsOf(diagram, lifelines),
     ...listed('guards', decisions.guards),
+    ...listed('untied', decisions.untied),
     ...listed(
       'timings',
       timedArrows(content, drawing, diagram, { addresses, drawnOrder }, findings).map(inMessages(plans)),

@@ -1,14 +1,22 @@
 /**
- * Ties fragments to the reply above them, by the statuses in their labels or by guards that test that reply. The reply gets
+ * Ties fragments to the reply above them, by what their labels say or by guards that test that reply. The reply gets
  * an entry copy for each way through these fragments, and the checker follows the way of the copy that an event matches.
  */
 import { namesRead } from '../expressions/expression-names.ts';
 import type { Findings } from '../findings.ts';
-import { isErrorRule, mentionsError, overlaps, readBranchStatus, rulesIn } from '../patterns/branch-labels.ts';
+import {
+  isErrorRule,
+  mentionsError,
+  overlaps,
+  readBranchStatus,
+  rulesIn,
+  type BranchStatus,
+} from '../patterns/branch-labels.ts';
 import { quoted } from '../patterns/names.ts';
-import type { ContractMessage, Guard, Node } from '../types.ts';
+import type { ContractMessage, Guard, Node, SingleStatusRule, StatusRule, UntiedFragment } from '../types.ts';
 import { flatItems, mapChildren, messagesIn, nodesOf } from '../walk-term.ts';
 import { branchCondition, isProse, mayHaveStatus, type Drawn } from './branch-replies.ts';
+import { impliedStatuses, listsStatuses, type Branch } from './implied-statuses.ts';
 
 type Choice = Extract<Node, { kind: 'alt' | 'opt' | 'break' }>;
 type Compiled = Drawn & { readonly term: Node; readonly guards: readonly Guard[] };
@@ -21,6 +29,7 @@ export interface Decisions {
   readonly term: Node;
   readonly guards: readonly Guard[];
   readonly ways: ReadonlyMap<number, readonly (readonly number[])[]>;
+  readonly untied: readonly UntiedFragment[];
 }
 
 /** Finds the fragments that a reply decides. Their guards move from the term to the ways of that reply. */
@@ -33,21 +42,26 @@ export function findDecisions(contract: Compiled, findings: Findings): Decisions
   };
   const decided = new Set<Node>();
   const visited = new Set<Node>();
+  const untied: UntiedFragment[] = [];
   for (const node of nodesOf(contract.term)) {
     if (node.kind !== 'seq' || node.late !== undefined || visited.has(node)) continue;
     const items = flatItems(node, visited);
     items.forEach((choice, at) => {
-      if (choice.kind !== 'alt' && choice.kind !== 'opt' && choice.kind !== 'break') return;
-      const cases = casesOf(contract, choice, () => messagesAbove(contract, items.slice(0, at), decided));
+      if (!isChoice(choice)) return;
+      const site = siteOf(contract, choice, items.slice(0, at), decided);
+      const bound = contract.guards.filter(({ fragment }) => fragment === choice.fragment);
+      const cases = bound.length > 0 ? byGuards(contract, site, bound) : byLabels(contract, site, items.slice(at + 1));
       const reply = cases[0]?.reply;
       const known = ways.get(reply ?? -1) ?? [[]];
-      if (reply === undefined || known.length * cases.length > WAYS_MAX) return;
+      const isTied = reply !== undefined && known.length * cases.length <= WAYS_MAX;
+      if (bound.length === 0) untied.push(...untiedAt(contract, site, isTied ? cases : []));
+      if (!isTied) return;
       const indexes = cases.map((guard) => {
-        const bound = guards.findIndex(
+        const found = guards.findIndex(
           ({ fragment, operand, when }) =>
             fragment === guard.fragment && operand === guard.operand && when === guard.when,
         );
-        const index = bound < 0 ? guards.length : bound;
+        const index = found < 0 ? guards.length : found;
         guards[index] = guard;
         return index;
       });
@@ -62,14 +76,18 @@ export function findDecisions(contract: Compiled, findings: Findings): Decisions
     if (reply === UNRESOLVED)
       findings.atKey(['guards'], {
         code: 'BND160',
-        message: `the guard of ${quoted(text)} tests a reply, but none is drawn above its alt, opt or break`,
-        hint: 'draw the reply directly above the fragment, or write the condition without `reply` to test the first event of the branch',
+        message: `the guard of ${quoted(text)} tests a reply, but no single reply above its alt, opt or break fits`,
+        hint: 'draw the reply directly above the fragment, name the same one of several replies with `of` in each guard, or write the condition without `reply` to test the first event of the branch',
       });
   const unguarded = (node: Node): Node =>
     node.kind === 'guarded' && guards[node.guard]?.reply !== undefined
       ? unguarded(node.body)
       : mapChildren(node, unguarded);
-  return { term: ways.size === 0 ? contract.term : unguarded(contract.term), guards, ways };
+  const term = ways.size === 0 ? contract.term : unguarded(contract.term);
+  // A reply that decides one fragment need not decide those around it.
+  const decidesAnother = ({ fragment, reply }: UntiedFragment): boolean =>
+    guards.some((guard) => guard.reply === reply && guard.fragment !== fragment);
+  return { term, guards, ways, untied: untied.filter((one) => !decidesAnother(one)) };
 }
 
 /** The `reply` of a guard from the binding, until that reply is found. */
@@ -90,42 +108,71 @@ export function withDecidingCopies(
   return all;
 }
 
-/** The calls and replies above a fragment, the nearest first, up to a fragment that no reply decides. */
-function messagesAbove({ messages }: Compiled, items: readonly Node[], decided: ReadonlySet<Node>): ContractMessage[] {
-  const start = items.findLastIndex((item) => item.kind !== 'message' && !decided.has(item));
-  return items
-    .slice(start + 1)
-    .flatMap((item) => (item.kind === 'message' ? (messages[item.message] ?? []) : []))
-    .filter(({ from, to, oneWay }) => from !== to && oneWay !== true)
-    .reverse();
+const isChoice = (node: Node): node is Choice => node.kind === 'alt' || node.kind === 'opt' || node.kind === 'break';
+
+/** An operand with its guard, or the way around the fragment. */
+interface Case extends Branch {
+  readonly guard: Guard;
 }
 
-/** A guard for each operand, and one for skipping the fragment. Empty if no reply decides it. */
-function casesOf(contract: Compiled, choice: Choice, above: () => readonly ContractMessage[]): Guard[] {
+/** A fragment and the messages above it. */
+interface Site {
+  readonly choice: Choice;
+  readonly cases: readonly Case[];
+  /** The calls and replies, the nearest first, up to a fragment that no reply decides. Those of a `par` are equally near. */
+  readonly above: readonly (readonly ContractMessage[])[];
+}
+
+function siteOf(contract: Compiled, choice: Choice, before: readonly Node[], decided: ReadonlySet<Node>): Site {
   const bodies = choice.kind === 'alt' ? choice.operands : [choice.body];
   const labels = contract.fragments?.[choice.fragment]?.operands ?? [];
-  const bound = contract.guards.filter(({ fragment }) => fragment === choice.fragment);
   const maySkip = choice.kind !== 'alt' || choice.optional;
-  const cases = [...bodies, ...(maySkip ? [undefined] : [])].map((body, operand) => ({
-    guard: { text: labels[operand]?.text ?? '', when: 'true', fragment: choice.fragment, operand },
-    messages: body === undefined ? [] : messagesIn(body).flatMap((index) => contract.messages[index] ?? []),
-  }));
-  return bound.length > 0 ? byGuards(contract, cases, bound, above()) : byLabels(cases, above);
+  const cases = [...bodies, ...(maySkip ? [undefined] : [])].map((body, operand) => {
+    const text = labels[operand]?.text ?? '';
+    const guard = { text, when: 'true', fragment: choice.fragment, operand };
+    return { text, guard, messages: body === undefined ? [] : messagesOf(contract, [body]) };
+  });
+  const isPlain = (item: Node): boolean =>
+    item.kind === 'message' || (item.kind === 'par' && nodesOf(item).every(({ kind }) => kind !== 'break'));
+  const start = before.findLastIndex((item) => !isPlain(item) && !decided.has(item));
+  const above = before.slice(start + 1).map((item) => messagesOf(contract, lastSteps(contract, item)));
+  return { choice, cases, above: above.filter((messages) => messages.length > 0).reverse() };
 }
 
-interface Case {
-  readonly guard: Guard;
-  readonly messages: readonly ContractMessage[];
+const messagesOf = ({ messages }: Compiled, nodes: readonly Node[]): ContractMessage[] =>
+  nodes.flatMap(messagesIn).flatMap((index) => messages[index] ?? []);
+
+/** Whether it is a self-message or an async message, which may lie between a reply and its fragment. */
+function isAside({ messages }: Compiled, node: Node): boolean {
+  const message = node.kind === 'message' ? messages[node.message] : undefined;
+  return message !== undefined && (message.from === message.to || message.oneWay === true);
 }
+
+/** The call or reply that ends the node, or one for each operand of a `par`. */
+function lastSteps(contract: Compiled, node: Node): Node[] {
+  if (node.kind === 'par') return node.operands.flatMap((operand) => lastSteps(contract, operand));
+  if (node.kind !== 'seq') return node.kind === 'message' && !isAside(contract, node) ? [node] : [];
+  const last = node.late === undefined ? flatItems(node).findLast((item) => !isAside(contract, item)) : undefined;
+  return last === undefined ? [] : lastSteps(contract, last);
+}
+
+/** The nearest messages above that pass the test. */
+const nearest = ({ above }: Site, test: (message: ContractMessage) => boolean): readonly ContractMessage[] =>
+  above.find((messages) => messages.some(test))?.filter(test) ?? [];
+
+const single = <Item>(items: readonly Item[]): Item | undefined => (items.length === 1 ? items[0] : undefined);
+
+const isReply = ({ kind }: ContractMessage): boolean => kind === 'reply';
+
+/** Of the replies in a `par`, the only one, or else the only one that has several statuses. */
+const decidingReply = (replies: readonly ContractMessage[]): ContractMessage | undefined =>
+  single(replies) ?? single(replies.filter(({ match }) => match.status?.kind === 'anyOf'));
 
 /** Only a reply has a status. So if a branch that reads it begins with something else, the guards mean the reply above. */
-function byGuards(
-  contract: Compiled,
-  cases: readonly Case[],
-  bound: readonly Guard[],
-  above: readonly ContractMessage[],
-): Guard[] {
-  const reply = above.find(({ kind }) => kind === 'reply')?.index;
+function byGuards(contract: Compiled, site: Site, bound: readonly Guard[]): Guard[] {
+  const { cases } = site;
+  const isNamed = (message: ContractMessage): boolean => bound.every(({ of }) => of?.includes(message.drawn) ?? true);
+  const reply = decidingReply(nearest(site, (message) => isReply(message) && isNamed(message)))?.index;
   const readsStatus = ({ when }: Guard): boolean => namesRead(when).some(({ name }) => name === 'status');
   const beginsWithRequest = ({ operand }: Guard): boolean => {
     const first = cases[operand]?.messages[0];
@@ -142,19 +189,37 @@ function byGuards(
   });
 }
 
-function byLabels(cases: readonly Case[], above: () => readonly ContractMessage[]): Guard[] {
-  const statuses = cases.map(({ guard }) => readBranchStatus(guard.text));
-  if (statuses.every((status) => status === undefined)) return [];
-  const names = ({ match: { status } }: ContractMessage): boolean =>
-    status?.kind === 'anyOf' && statuses.some((one) => one !== undefined && overlaps(status, one.rule));
-  const candidates = above();
-  const subject = candidates.find(names) ?? candidates[0];
-  if (subject === undefined || !(names(subject) || isUndecided(subject, cases))) return [];
+/** A guard for each case, or none if no reply decides the fragment. `after` holds the items below it. */
+function byLabels(contract: Compiled, site: Site, after: readonly Node[]): Guard[] {
+  const { cases, above } = site;
+  const statuses = cases.map(({ text }) => readBranchStatus(text));
+  const hasCodes = statuses.some((one) => rulesIn(one?.rule).some(({ kind }) => kind === 'exact' || kind === 'class'));
+  const reply = decidingReply(above[0]?.filter(isReply) ?? []);
+  if (!hasCodes && reply !== undefined && beginsEachBranch(reply.to, cases)) {
+    const end = after.findIndex((item) => !isChoice(item) && !isAside(contract, item));
+    const later = messagesOf(contract, (end < 0 ? after : after.slice(0, end)).filter(isChoice));
+    const isEitherOr = site.choice.kind === 'alt' && !site.choice.optional && cases.length === 2;
+    const guards = byStatuses(cases, reply, impliedStatuses(contract, reply, { branches: cases, isEitherOr, later }));
+    if (guards.length > 0) return guards;
+  }
+  const listing = nearest(site, (message) => listsAny(message, statuses));
+  const subject = single(listing.length > 0 ? listing : (above[0] ?? []));
+  return subject !== undefined && (listing.length > 0 || isUndecided(subject, cases))
+    ? byStatuses(cases, subject, statuses)
+    : [];
+}
+
+type Statuses = readonly (BranchStatus | undefined)[];
+
+const listsAny = ({ match: { status } }: ContractMessage, statuses: Statuses): boolean =>
+  status?.kind === 'anyOf' && statuses.some((one) => one !== undefined && overlaps(status, one.rule));
+
+function byStatuses(cases: readonly Case[], subject: ContractMessage, statuses: Statuses): Guard[] {
   // In `alt 404`, the status may also be the one that the branch itself replies with. Then only errors are followed.
   const isCertain = statuses.map(
     (status, at) =>
       status !== undefined &&
-      (names(subject) ||
+      (listsAny(subject, statuses) ||
         (subject.kind === 'reply' &&
           cases[at]?.messages.every((one) => !isReplyLike(one) || !mayHaveStatus(one, status.rule)) === true)),
   );
@@ -171,7 +236,7 @@ function byLabels(cases: readonly Case[], above: () => readonly ContractMessage[
       rulesIn(own?.rule),
       claimed.filter(({ kind }) => kind !== 'error'),
       {
-        only: isCertain[at] === true && own?.isNecessary === true ? own.rule : undefined,
+        only: isCertain[at] === true && own?.isNecessary === true ? allowedBy(own) : undefined,
         isSuccess:
           claimed.some(({ kind }) => kind === 'error') &&
           !rulesIn(own?.rule).some(isErrorRule) &&
@@ -183,11 +248,38 @@ function byLabels(cases: readonly Case[], above: () => readonly ContractMessage[
   return guards.some(({ status }) => status !== undefined) ? guards : [];
 }
 
+const allowedBy = ({ rule, also = [] }: BranchStatus): StatusRule =>
+  also.length === 0 ? rule : { kind: 'anyOf', rules: [...rulesIn(rule), ...also] };
+
 const isReplyLike = ({ kind, match }: ContractMessage): boolean => kind === 'reply' || match.orReply !== undefined;
 
 /** A prose reply, or a call without a reply arrow, whose span has the status too. Its caller must begin each branch. */
 function isUndecided(subject: ContractMessage, cases: readonly Case[]): boolean {
   if (subject.kind === 'call' || (subject.kind === 'reply' && !isProse(subject))) return false;
-  const caller = subject.kind === 'reply' ? subject.to : subject.from;
-  return cases.every(({ messages: [first] }) => first === undefined || first.from === caller);
+  return beginsEachBranch(subject.kind === 'reply' ? subject.to : subject.from, cases);
+}
+
+const beginsEachBranch = (caller: number | null, cases: readonly Case[]): boolean =>
+  cases.every(({ messages: [first] }) => first === undefined || first.from === caller);
+
+/** The reply that seems to decide the fragment, if `guards` leave several of its results open to several branches. */
+function untiedAt(contract: Compiled, site: Site, guards: readonly Guard[]): UntiedFragment[] {
+  const { choice, cases, above } = site;
+  const replies = nearest(site, (message) => isReply(message) && beginsEachBranch(message.to, cases));
+  const listing = replies.find((message) => listsStatuses(contract, message));
+  const isOpen = (message: ContractMessage): boolean => isProse(message) || message.match.status?.kind === 'anyOf';
+  const isDirect = choice.kind === 'alt' && choice.operands.length > 1;
+  const reply = listing ?? replies.find((message) => isDirect && isOpen(message) && above[0]?.includes(message));
+  if (reply === undefined) return [];
+  const isShared = (rule: SingleStatusRule): boolean =>
+    guards.filter(({ status: { only, except, isSuccess } = {} }) => {
+      const isExcluded = (except !== undefined && overlaps(except, rule)) || (isSuccess === true && isErrorRule(rule));
+      return !isExcluded && (only === undefined || overlaps(only, rule));
+    }).length > 1;
+  if (
+    guards.length > 0 &&
+    (guards[0]?.reply !== listing?.index || rulesIn(reply.match.status).filter(isShared).length < 2)
+  )
+    return [];
+  return [{ fragment: choice.fragment, reply: reply.index, listsStatuses: listing !== undefined }];
 }

@@ -1,11 +1,26 @@
 /** Finds the parts of a diagram that handle a failed call: error branches, and loops that try again. */
-import { describesError, isErrorRule, isRetryLabel, readBranchStatus, rulesIn } from '../patterns/branch-labels.ts';
+import {
+  describesError,
+  describesRefusal,
+  endsAtSuccess,
+  isErrorRule,
+  isServerError,
+  isRetryLabel,
+  readBranchStatus,
+  rulesIn,
+} from '../patterns/branch-labels.ts';
 import type { Contract, DrawnFragment, DrawnOperand, Node } from '../types.ts';
 import { messagesIn, nodesOf } from '../walk-term.ts';
 
-/** By arrow: the operands around it that stand for an error, and the loops around it that retry. */
+/** What the fragments around each arrow say about errors. */
 export interface ErrorBranches {
+  /** By arrow: the branches around it, the innermost first. */
+  readonly around: ReadonlyMap<number, readonly DrawnOperand[]>;
+  /** By arrow: those that stand for an error. */
   readonly branches: ReadonlyMap<number, readonly DrawnOperand[]>;
+  /** The error branches that stand only for a refusal, such as `403` or `not found`. */
+  readonly refusals: ReadonlySet<DrawnOperand>;
+  /** The arrows in loops that retry or poll. */
   readonly retried: ReadonlySet<number>;
 }
 
@@ -19,13 +34,16 @@ export function errorBranches({ fragments = [], guards = [] }: Contract): ErrorB
     ),
   );
   const branches = new Map<number, readonly DrawnOperand[]>();
+  const conditional = new Map<number, readonly DrawnOperand[]>();
   const retried = new Set<number>();
   for (const fragment of fragments)
     fragment.operands.forEach(({ arrows }, index) => {
       const around = enclosing(fragments, fragment, index);
       const errors = around.filter(([one, operand]) => tested.has(operand) || isErrorBranch(one, operand));
       const isRetried = around.some(([{ kind }, { text }]) => kind === 'loop' && isRetryLabel(text));
+      const choices = around.flatMap(([{ kind }, operand]) => (['alt', 'opt', 'break'].includes(kind) ? operand : []));
       for (const arrow of arrows) {
+        conditional.set(arrow, choices);
         if (errors.length > 0)
           branches.set(
             arrow,
@@ -34,7 +52,17 @@ export function errorBranches({ fragments = [], guards = [] }: Contract): ErrorB
         if (isRetried) retried.add(arrow);
       }
     });
-  return { branches, retried };
+  const refusals = new Set([...branches.values()].flat().filter((one) => !tested.has(one) && isRefusalLabel(one.text)));
+  return { around: conditional, branches, refusals, retried };
+}
+
+function isRefusalLabel(text: string): boolean {
+  const rules = rulesIn(readBranchStatus(text)?.rule);
+  if (rules.length === 0) return describesRefusal(text);
+  return (
+    rules.every((rule) => rule.kind === 'class' || (rule.kind === 'exact' && rule.status >= 100)) &&
+    !rules.some(isServerError)
+  );
 }
 
 function enclosing(
@@ -56,6 +84,29 @@ function isErrorBranch({ kind, operands }: DrawnFragment, operand: DrawnOperand)
   if (rules.length > 0) return rules.some(isErrorRule);
   if (!/^\W*(?:else|otherwise)?\W*$/iu.test(operand.text)) return describesError(operand.text);
   return operands.some(({ text }) => rulesIn(readBranchStatus(text)?.rule).some((rule) => !isErrorRule(rule)));
+}
+
+/**
+ * The calls that a loop repeats until they succeed, each with the messages of that loop. In an outer loop, a further call may
+ * begin the next iteration, so such a loop is left out. So is a loop whose `break` draws when it ends.
+ */
+export function retriedCalls({ term, messages, fragments }: Contract): ReadonlyMap<number, ReadonlySet<number>> {
+  const loops = nodesOf(term).flatMap((node) =>
+    node.kind === 'loop' ? [{ node, body: new Set(messagesIn(node)) }] : [],
+  );
+  const found = new Map<number, ReadonlySet<number>>();
+  for (const { node, body } of loops) {
+    const label = fragments?.[node.fragment ?? -1]?.operands[0]?.text ?? '';
+    if (!endsAtSuccess(label) || (node.each ?? node.parallel) !== undefined) continue;
+    if (nodesOf(node).some(({ kind }) => kind === 'break')) continue;
+    const requests = [...body]
+      .flatMap((index) => messages[index] ?? [])
+      .filter(({ kind, from, to, oneWay }) => kind !== 'reply' && from !== to && oneWay !== true);
+    for (const { index, from, idempotent } of requests)
+      if (from === requests[0]?.from && idempotent !== true && loops.filter((one) => one.body.has(index)).length === 1)
+        found.set(index, body);
+  }
+  return found;
 }
 
 /** A call in a loop whose reply is drawn after that loop. */

@@ -1,4 +1,5 @@
 import type { Diagram, Fragment } from '../../diagram/index.ts';
+import type { Addresses } from '../arrows/addresses.ts';
 import type { BindingContent, Path } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { readLoopLabel } from '../patterns/loop-label.ts';
@@ -8,13 +9,18 @@ import { UNRESOLVED } from './decisions.ts';
 import type { Bounds, FragmentChoices } from './term.ts';
 
 /** What the binding says of loops and alternatives, by fragment. */
-export function chooseFragments(diagram: Diagram, content: BindingContent, findings: Findings): FragmentChoices {
+export function chooseFragments(
+  diagram: Diagram,
+  content: BindingContent,
+  addresses: Addresses,
+  findings: Findings,
+): FragmentChoices {
   const choices = {
     bounds: new Map<number, Bounds>(),
     each: new Map<number, string>(),
     optional: new Set<number>(),
     concurrent: new Set<number>(),
-    guards: guardsOf(diagram, content, findings),
+    guards: guardsOf(diagram, content, addresses, findings),
   };
   const find = (address: string, kind: Fragment['kind'], tell: 'atKey' | 'atValue', path: Path): readonly number[] => {
     const found = fragmentsNamed(diagram, kind, address);
@@ -110,14 +116,21 @@ function withLoopLabels(
 }
 
 /** Bound guards, each for every operand that has its text. */
-function guardsOf(diagram: Diagram, content: BindingContent, findings: Findings): readonly Guard[] {
+function guardsOf(
+  diagram: Diagram,
+  content: BindingContent,
+  addresses: Addresses,
+  findings: Findings,
+): readonly Guard[] {
   const operands = diagram.fragments.flatMap((fragment, index) =>
     UNGUARDED.has(fragment.kind)
       ? []
       : fragment.operands.map(({ guard }, operand) => ({ text: foldLabel(guard), guard, fragment: index, operand })),
   );
   return Object.entries(content.guards ?? {}).flatMap(([address, value]) => {
-    const test = typeof value === 'string' ? { when: value } : { when: value.reply, reply: UNRESOLVED };
+    const of =
+      typeof value === 'string' || value.of === undefined ? {} : { of: addresses.find(value.of)?.arrows ?? [] };
+    const test = typeof value === 'string' ? { when: value } : { when: value.reply, reply: UNRESOLVED, ...of };
     const folded = foldLabel(address);
     const exact = operands.filter(({ text }) => text === folded);
     const found = exact.length > 0 ? exact : operands.filter(({ text }) => beginsAtWord(text, folded));

@@ -1,7 +1,7 @@
 /** Describes how replies decide branches. */
-import { repliesAfterLoops } from '../compile/error-branches.ts';
+import { repliesAfterLoops, retriedCalls } from '../compile/error-branches.ts';
 import { printStatusRule } from '../patterns/status-rule.ts';
-import type { BranchCondition, Contract, Guard } from '../types.ts';
+import type { BranchCondition, Contract, Guard, UntiedFragment } from '../types.ts';
 import { clean, lineName, placeName } from '../walk-term.ts';
 
 /** `status 402`, `not status 402 or 404`, `no error other than 404`. */
@@ -28,6 +28,21 @@ export function guardLines(contract: Contract, { text, when, reply, status, unle
   const subject = `the reply ${contract.messages[reply]?.kind === 'reply' ? 'in' : 'to'} ${lineName(contract, reply)}`;
   return conditions.length === 0 ? [] : [`${name} requires that ${subject} ${conditions.join(' and ')}`];
 }
+
+/** Says that a reply does not decide the fragment below it, and how to change that. */
+export function untiedText(contract: Contract, { fragment, reply }: UntiedFragment): string {
+  const drawn = contract.fragments?.[fragment];
+  const label = clean(drawn?.operands[0]?.text ?? '');
+  const guard = label === '' ? 'a guard' : `\`guards: { ${JSON.stringify(label)}: { reply: CONDITION } }\``;
+  return `the ${drawn?.kind ?? ''} in ${placeName(contract, drawn)} is not tied to the reply in ${lineName(contract, reply)}, so the choice of branch is not checked; to tie it, put a status in each branch's label, or add ${guard} to the binding`;
+}
+
+/** The calls that their retry loop may not repeat after a success. */
+export const retryLoopLines = (contract: Contract): string[] =>
+  [...retriedCalls(contract).keys()].map(
+    (call) =>
+      `${lineName(contract, call)} may not be repeated after it succeeded, unless it only reads; to allow that, set idempotent: true for it`,
+  );
 
 /** The replies that are drawn after the loop of their call. */
 export const lastAttemptLines = (contract: Contract): string[] =>

@@ -14,7 +14,7 @@ import type {
   StatusRule,
 } from '../types.ts';
 import { clean, lineName, lineOf, messagesIn, nodesOf, placeName } from '../walk-term.ts';
-import { conditionText, guardLines, lastAttemptLines } from './explain-branches.ts';
+import { conditionText, guardLines, lastAttemptLines, retryLoopLines, untiedText } from './explain-branches.ts';
 import { exceptionLines } from './explain-exceptions.ts';
 import { repetitions, structuredLines } from './explain-structure.ts';
 import {
@@ -119,7 +119,9 @@ function ruleLines(contract: Contract): string[] {
   const retried = contract.messages.filter(({ retry, entry }) => retry !== undefined && entry === undefined);
   return [
     ...guards.flatMap((guard) => guardLines(contract, guard)),
+    ...(contract.untied ?? []).map((untied) => untiedText(contract, untied)),
     ...lastAttemptLines(contract),
+    ...retryLoopLines(contract),
     ...nodesOf(contract.term).flatMap((node) =>
       node.kind === 'loop' && node.each !== undefined
         ? [`the loop of ${linesOf(messagesIn(node).slice(0, 1))} iterates separately for each ${clean(node.each)}`]

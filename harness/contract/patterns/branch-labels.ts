@@ -14,9 +14,22 @@ export const mentionsError = (text: string): boolean => ERROR_WORD.test(text);
 /** Whether it stands for nothing but an error. */
 export const describesError = (text: string): boolean => mentionsError(text) && !NEGATED.test(text);
 
+const FAILURE_WORD =
+  /\b(?:errors?|fail\w*|time(?:d )?-?out|unavailable|exception|abort\w*|cancel\w*|connection|gateway|response)\b/iu;
+
+/** Whether it stands for a request that was declined, as `not found` does, and not for a service that failed. */
+export const describesRefusal = (text: string): boolean => describesError(text) && !FAILURE_WORD.test(text);
+
 /** Whether a loop repeats one call until it gets the reply that it wants. */
 export const isRetryLabel = (text: string): boolean =>
   /\b(?:re-?tr(?:y|ies|ying)|poll\w*|until|while|attempts?|tries|again|back-?off|wait\w*|ready|pending|every \d)/iu.test(
+    text,
+  );
+
+/** Whether a loop ends at the first success. A poll does not, and neither does a loop over items. */
+export const endsAtSuccess = (text: string): boolean =>
+  /\b(?:re-?tr(?:y|ies|ying)|attempts?|tries|back-?off)\b/iu.test(text) &&
+  !/\b(?:poll\w*|while|wait\w*|ready|pending|each|foreach|per|all|every(?! \d)|parallel|concurrent\w*|until(?! (?:(?:it|the \w+) )?(?:succe|works|ok\b|2\d\d|2xx)))\b/iu.test(
     text,
   );
 
@@ -27,6 +40,8 @@ export interface BranchStatus {
   readonly isNecessary: boolean;
   /** The status always leads to this branch, unlike `401 and token expired`. */
   readonly isSufficient: boolean;
+  /** Statuses that no branch claims, and that may lead here despite `isNecessary`. */
+  readonly also?: readonly SingleStatusRule[];
 }
 
 const PHRASES = [...REASON_PHRASES.keys()].join('|');
@@ -84,6 +99,9 @@ export function isErrorRule(rule: SingleStatusRule): boolean {
   if (rule.kind === 'exact') return rule.status >= 400 || (rule.status > 0 && rule.status < 100);
   return rule.kind === 'class' ? rule.hundreds >= 4 : rule.kind === 'error';
 }
+
+/** Whether only HTTP 5xx satisfies the rule. */
+export const isServerError = (rule: SingleStatusRule): boolean => covers({ kind: 'class', hundreds: 5 }, rule);
 
 /** Whether every status that satisfies `inner` satisfies `outer` too. */
 export function covers(outer: SingleStatusRule, inner: SingleStatusRule): boolean {
