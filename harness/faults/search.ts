@@ -10,6 +10,7 @@ import { judgeRun, type Judgement } from './judge.ts';
 import { aimAt, combination, exhaustRetries, plansOf, shotsOf, type Aim } from './plan.ts';
 import { clearest, shrink, signatureOf } from './shrink.ts';
 import { callKey, requestKey, shotsAt, sitesIn, type Shot, type Site } from './sites.ts';
+import { whyUndecided } from './strike.ts';
 import type { FaultFinding, FaultResult, FaultRun } from './types.ts';
 
 export type Phase = keyof FaultResult['runs'];
@@ -149,7 +150,7 @@ class Search {
     };
     const doubts = this.#options.baselines.flatMap(({ verdict: { spec, instances } }) => {
       const doubt = findings.length > 0 ? undefined : instances.find(({ outcome }) => outcome === 'inconclusive');
-      return doubt === undefined ? [] : `${spec.name} is inconclusive without faults: ${doubt.reason ?? ''}`;
+      return doubt === undefined ? [] : `${spec.name} is inconclusive without faults: ${whyUndecided(doubt)}`;
     });
     return {
       outcome: this.#outcome(),

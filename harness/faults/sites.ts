@@ -47,6 +47,8 @@ export interface Shot {
   readonly fault: Fault;
 }
 
+/** The JavaScript SDK starts spans on whole milliseconds. */
+const ROUNDING_MS = 2;
 const DELAY_FACTOR = 1.25;
 const DELAY_MARGIN_MS = 150;
 /** A longer delay would mostly test the time limit of the tests. */
@@ -69,7 +71,7 @@ export function sitesIn(
     const { label, from: sender, time = 0 } = call.event;
     const gap = gapMs(call, message, drawing);
     const delayMs = Math.min(DELAY_MAX_MS, Math.ceil(gap * DELAY_FACTOR) + DELAY_MARGIN_MS);
-    const isOverlapped = time + gap + 1 < returnedMs(call);
+    const isOverlapped = time + gap + ROUNDING_MS < returnedMs(call);
     const times = timesMade(call);
     const isInSuccess = ![call, ...ancestorsOf(call)].some(isUnsuccessful);
     return [{ drawing, message, observed, label, sender, delayMs, times, isInSuccess, isOverlapped, ...placed }];

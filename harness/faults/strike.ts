@@ -115,13 +115,16 @@ export function judgeStrike(strike: Strike, evidence: Evidence): StrikeDecision 
     if (first !== undefined && fault.kind === 'delay') return overtaken(first, call, deviation, drawing);
     if (first !== undefined) return violated(first, deviation, 'after a retry, the request must go on as drawn');
   } else if (deviation !== undefined && !isExcused)
-    return { status: 'inconclusive', reason: deviation.instance.reason ?? NO_SPANS };
+    return { status: 'inconclusive', reason: whyUndecided(deviation.instance) };
   if (failure !== undefined) return failure;
   if (fault.kind === 'delay') return judgeOpenCall(call, message, drawing);
   return fault.kind === 'lose-reply' && isDrawnWrite(call) && !message.idempotent && !isIdempotent(call, call)
     ? { status: 'warning', reason: 'the client library sent the write again, so it may have taken effect twice' }
     : { status: 'held', reason: 'the client library retried' };
 }
+
+/** The reason for an instance's outcome, without its places in a trace that the report does not show. */
+export const whyUndecided = ({ reason = NO_SPANS }: InstanceVerdict): string => reason.replace(/ in <\w+>:\d+/gu, '');
 
 /** A call has no span if its process stopped while the call was held back. A request that had its reply by then did not wait. */
 function judgeUnrecorded(
