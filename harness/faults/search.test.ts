@@ -498,10 +498,11 @@ describe('if the run without faults is inconclusive', () => {
   const contracts = [contractOf('Shop->>Bank: POST /charges; Bank->>DB: INSERT orders; Shop->>DB: UPDATE carts')];
   const searchWith = (waitMs: number, options: Partial<SearchOptions> = {}) => {
     const suite = {
-      ...times(
-        4,
-        (s) => (s.start(CHARGE, { serve: book }), s.sleep(waitMs), reply(s.ok('sql UPDATE carts SET n = 0'))),
-      ),
+      ...times(4, (s) => {
+        s.start(CHARGE, { serve: book });
+        s.sleep(waitMs);
+        return reply(s.ok('sql UPDATE carts SET n = 0'));
+      }),
       omitsHost: true,
     };
     const baselines = readBaseline(contracts, simulateRun(suite, []));
