@@ -1,7 +1,7 @@
 /** Records the HTTP exchanges of one run of a command. */
 import { tmpdir } from 'node:os';
-import { BODY_BYTES_MAX, type Exchange } from '../exchanges/index.ts';
-import type { Span } from '../spans/index.ts';
+import { BODY_BYTES_MAX, ExchangeConverter, type Exchange } from '../exchanges/index.ts';
+import { withEditedTexts, type Span } from '../spans/index.ts';
 import { assemble } from './assemble/assemble.ts';
 import { Collector } from './assemble/collector.ts';
 import { joinSpans, OwnSpans, type Joined } from './join/join.ts';
@@ -47,8 +47,8 @@ export interface CaptureResult extends Joined {
 export interface Capture {
   /** Adds what the command needs to its whole environment. */
   readonly environment: (env: Environment) => Environment;
-  /** Takes the command's own spans as they arrive. */
-  readonly addSpans: (spans: readonly Span[]) => void;
+  /** Takes the command's own spans as they arrive, and returns their OTLP document with its credentials hashed. */
+  readonly addSpans: (spans: readonly Span[], document: unknown) => unknown;
   /** Stops recording, and converts the exchanges. The spans have their credentials hashed. */
   readonly finish: () => Promise<CaptureResult>;
   /** Stops recording. It may be called again. */
@@ -60,6 +60,7 @@ export async function startCapture(options: CaptureOptions): Promise<Capture> {
   const { ownUrls, bodyBytesMax = BODY_BYTES_MAX, temporaryFolder = tmpdir() } = options;
   const collector = new Collector(options.captureBytesMax ?? CAPTURE_BYTES_MAX);
   const own = new OwnSpans();
+  const converter = new ExchangeConverter({ bodyBytesMax });
   const losses = new Set<string>();
   const epochMs = performance.timeOrigin + performance.now() - nowMs();
   const preload = options.usesPreload ? preloadPath('capture') : undefined;
@@ -97,8 +98,9 @@ export async function startCapture(options: CaptureOptions): Promise<Capture> {
         [SETTINGS_VARIABLE]: JSON.stringify({ pipe: pipe.path, bodyBytesMax } satisfies PipeSettings),
       }),
     }),
-    addSpans: (spans) => {
+    addSpans: (spans, document) => {
       own.add(spans);
+      return withEditedTexts(document, (text, attribute) => converter.withoutSecrets(text, attribute));
     },
     async finish() {
       await dispose();
@@ -109,7 +111,7 @@ export async function startCapture(options: CaptureOptions): Promise<Capture> {
         losses.add('messages of a stream were not recorded, because it is damaged or too long (raise --max-body-kb)');
       const idleTargets = options.targets.filter((target) => isHttpTarget(target) && !reached.has(target));
       return {
-        ...joinSpans(captured, own, { bodyBytesMax, hasIdleProxy: idleTargets.length > 0 }),
+        ...joinSpans(captured, own, { converter, hasIdleProxy: idleTargets.length > 0 }),
         exchanges: captured.map(({ exchange }) => exchange),
         processCount: collector.processes.size,
         idleTargets,

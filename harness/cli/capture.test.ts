@@ -30,6 +30,34 @@ const { folder, remove } = writeProject({
     // Nothing but the pipe is on the disk while the command runs.
     const { pipe } = JSON.parse(process.env.ASDRAWN_CAPTURE);
     process.exit(statSync(pipe).isFIFO() && readdirSync(dirname(pipe)).length === 1 ? 0 : 1);`,
+  'login.mmd': 'sequenceDiagram\npar\nUser->>App: GET /start\nand\nUser->>App: GET /callback\nend',
+  // Only the first request is an exchange. The others are the spans of a service in another language.
+  'login.test.mjs': `const string = (stringValue) => ({ stringValue });
+    const attributes = (values) => Object.entries(values).map(([key, value]) => ({ key, value: Array.isArray(value) ? { arrayValue: { values: value.map(string) } } : string(value) }));
+    process.env.OTEL_SERVICE_NAME = 'app';
+    const app = http.createServer((_, response) => response.end('{"next":"/verify/Pl4nted0InPath"}'));
+    await fetch(await listen(app) + '/start?code=Pl4nted1Code');
+    const time = Date.now() + 50 + '000000';
+    const span = { traceId: '1'.repeat(32), spanId: '1'.repeat(16), kind: 2, startTimeUnixNano: time, endTimeUnixNano: time,
+      name: 'GET /callback?api_key=Pl4nted2',
+      attributes: attributes({
+        'http.request.method': 'GET', 'url.path': '/callback', 'url.query': 'code=Pl4nted1Code&otp=Pl4&sig=REDACTED',
+        'url.full': 'http://me:Pl4nted3@app/callback;jsessionid=Pl4nted4?access_token=Pl4nted0InPath',
+        'http.request.header.authorization': ['Basic ' + btoa('me:Pl4nted5')], 'http.request.header.x_api_key': ['Pl4'],
+        'http.response.header.set-cookie': ['sid=Pl4nted6; Path=/', 'cart=Pl4nted7'], 'rpc.grpc.request.metadata.authorization': 'Bearer Pl4nted8',
+        'user.password': 'Pl4', 'note': 'Pl4nted5', 'routing_key': 'order.created.v1' }),
+      events: [{ name: 'exception', attributes: attributes({ 'exception.message': 'refused Bearer Pl4nted9Token' }) }] };
+    const resource = { attributes: attributes({ 'service.name': 'app', 'process.command_line': 'app --password Pl4nted10', 'process.command_args': ['--token', 'Pl4nted11'] }) };
+    await fetch(process.env.OTEL_EXPORTER_OTLP_ENDPOINT + '/v1/traces', { method: 'POST', headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ resourceSpans: [{ resource, scopeSpans: [{ spans: [span] }] }] }) });
+    process.exit();`,
+  'large.mmd': 'sequenceDiagram\nUser->>Store: POST /files\nStore-->>User: 200',
+  'large.bindings.yaml':
+    'messages:\n  POST /files: { when: http.request.body.last == 1 && http.response.body.last == 1 }',
+  'large.test.mjs': `const body = JSON.stringify({ first: 'x'.repeat(1.5 * 2 ** 20), last: 1 });
+    const store = http.createServer((request, response) => request.resume().on('end', () => response.end(body)));
+    await (await fetch(await listen(store) + '/files', { method: 'POST', body })).text();
+    process.exit();`,
 });
 afterAll(remove);
 
@@ -69,6 +97,26 @@ test('a missing await is found without instrumentation, again in the saved trace
   expect(readFileSync(saved, 'utf8')).toContain('http.request.header.authorization');
   for (const text of [live.out, live.err, readFileSync(saved, 'utf8'), readFileSync(html, 'utf8')])
     expect(text).not.toContain('Planted');
+});
+
+test("the command's own spans lose their credentials too, and still join its exchanges", async () => {
+  const [saved, html] = [join(folder, 'own.jsonl'), join(folder, 'own.html')];
+  const files = ['--save-trace', saved, '--html', html, '--json'];
+  const login = ['--', process.execPath, join(folder, 'login.test.mjs')];
+  const { out, err } = await run('check', join(folder, 'login.mmd'), '--capture', ...files, ...login);
+  expect(JSON.parse(out)).toMatchObject({
+    specs: [{ instances: [{ outcome: 'conforms', key: { code: expect.stringMatching(/^hashed-/) } }] }],
+  });
+  const spans = readFileSync(saved, 'utf8');
+  for (const text of [out, err, spans, readFileSync(html, 'utf8')]) expect(text).not.toMatch(/Pl4|bWU6UGw0/);
+  for (const kept of ['sig=REDACTED', 'order.created.v1', 'Path=/']) expect(spans).toContain(kept);
+});
+
+test('--max-body-kb raises the limit of a captured body', async () => {
+  const check = ['check', join(folder, 'large.mmd'), '--capture'] as const;
+  const large = ['--', process.execPath, join(folder, 'large.test.mjs')];
+  expect((await run(...check, ...large)).out).toMatch(/raise --max-body-kb/);
+  expect(await run(...check, '--max-body-kb', '2048', ...large)).toMatchObject({ code: 0 });
 });
 
 test("a service's calls are missing only if they could have been seen", async () => {

@@ -15,6 +15,7 @@ const FIELDS_MIN = 64;
 const CHARACTERS_MIN = 1024;
 const PATH_CHARS_MAX = 512;
 const HEADERS_CACHED_MAX = 10_000;
+const CAPTURED_HEADER = /\.(?:request|response)\.(?:headers?|metadata)\.(.+)$/u;
 
 /** A value that still has to be written, and the name that decides whether it is a credential. */
 interface Field {
@@ -39,6 +40,7 @@ export class AttributeWriter {
   readonly #fieldsMax: number;
   readonly #charactersMax: number;
   readonly #headers = { request: new Map<string, KnownHeader>(), response: new Map<string, KnownHeader>() };
+  #isAfterSecretOption = false;
 
   constructor(bodyBytesMax: number) {
     this.#fieldsMax = Math.max(FIELDS_MIN, bodyBytesMax / BYTES_PER_FIELD);
@@ -49,15 +51,30 @@ export class AttributeWriter {
   url(attributes: Attributes, url: URL): void {
     const { credentials } = this;
     if (url.password !== '') credentials.table.drop(url.password);
-    // Servlet containers put the session into the path.
-    const path = credentials.inText(
-      url.pathname.replace(/(?<=;jsessionid=)[^/;]+/iu, (id) => credentials.table.hash(id)),
-    );
+    const path = credentials.inUrl(url.pathname);
     const query = url.search === '' ? '' : credentials.inText(url.search);
     attributes['url.full'] = `${url.protocol}//${url.host}${path}${query}`;
     attributes['url.scheme'] = url.protocol.slice(0, -1);
     attributes['url.path'] = path;
     if (query !== '') attributes['url.query'] = query.slice(1);
+  }
+
+  /**
+   * Replaces the credentials in a text of a span that an SDK recorded. Names such as `key` and `code` mean something else
+   * in an attribute than in a query, and a name such as `auth: verify2fa` is kept, because arrows match it.
+   */
+  inSpan(text: string, attribute: string | undefined): string {
+    const { credentials } = this;
+    if (attribute === undefined) return text.includes('=') || text.includes('eyJ') ? credentials.inUrl(text) : text;
+    // In `process.command_args`, an option and its value are separate texts.
+    const isOptionValue = attribute === 'process.command_args' && this.#isAfterSecretOption && !text.startsWith('-');
+    this.#isAfterSecretOption = /^--[\w-]+$/u.test(text) && credentials.isSecret(text);
+    if (isOptionValue || isCustomSecretName(attribute)) return credentials.table.hash(text);
+    const header = CAPTURED_HEADER.exec(attribute)?.[1]?.replaceAll('_', '-').toLowerCase();
+    if (header === 'cookie' || header === 'set-cookie') return this.#cookies({}, 'request', header, text);
+    if (header !== undefined) return credentials.inHeader(header, text);
+    if (attribute === 'url.query' || attribute === 'url.fragment') return credentials.inQuery(text);
+    return credentials.isSecret(attribute) ? credentials.inField(attribute, text) : credentials.inUrl(text);
   }
 
   /** Writes headers and cookies. The values of a repeated header are joined with commas. */

@@ -89,6 +89,13 @@ export class ExchangeConverter {
       : { ...span, name, attributes: attributes ?? span.attributes };
   }
 
+  /** Replaces the credentials in a text of a span that is no exchange. They get the same hashes as in exchanges. */
+  withoutSecrets(text: string, attribute: string | undefined): string {
+    const { writer } = this.#recording;
+    writer.credentials.table.salt ||= String(Date.now());
+    return writer.inSpan(text, attribute);
+  }
+
   /** Replaces the same credentials in any text. */
   replaceKnownSecrets(text: string): string {
     return this.#recording.writer.credentials.table.replaceKnown(text);

@@ -17,7 +17,7 @@ const SESSION_COOKIE = /sess|sid|auth|login|user|id$/iu;
 
 /** Text that may hold a credential contains one of these. The full patterns are too slow to run on every value. */
 const SUSPICIOUS =
-  /(?:auth|cookie|token|pass|secret|credential|key|pwd|jwt|sig|otp|sess|sid|code|ticket|assertion)[^]{0,80}[=:%]|(?:bearer|basic|auth)[ %]|:\/\/.{0,300}@|eyJ|A[KS]IA|gh[pousr]_|github_pat|glpat|xox|[sr]k[-_]|AIza|hf_|gsk_|xai-|npm_|pypi-|PRIVATE KEY/iu;
+  /(?:auth|cookie|token|pass|secret|credential|key|pwd|jwt|sig|otp|sess|sid|code|ticket|assertion)[^]{0,80}[=:%]|(?:bearer|basic|auth)[ %]|:\/\/.{0,300}@|eyJ|A[KS]IA|gh[pousr]_|github_pat|glpat|xox|[sr]k[-_]|AIza|hf_|gsk_|xai-|npm_|pypi-|PRIVATE KEY|(?:^| )--\w|(?:password|identified by) '|@(?:tcp|unix)\(|jdbc:/iu;
 const PARAMETER = /(^|[?&#])([^=?&#\s"'<>]{1,100})=([^&#\s"'<>]*)/gu;
 const URL_DEPTH_MAX = 3;
 const NAMES_CACHED_MAX = 10_000;
@@ -71,6 +71,12 @@ export class Credentials {
       if (replaced === value) return all;
       return `${separator}${name}=${isHashed(replaced) ? replaced : encodeURIComponent(replaced)}`;
     });
+  }
+
+  /** Any text that may be a URL. Servlet containers put the session into the path. */
+  inUrl(text: string): string {
+    const [, start, session = '', end = ''] = /^(.*?;jsessionid=)([^/;?#\s]+)(.*)$/isu.exec(text) ?? [];
+    return start === undefined ? this.inText(text) : this.inText(start) + this.table.hash(session) + this.inText(end);
   }
 
   /** Any text. Credentials are found in its URLs, after their names, and by their format. */

@@ -9,6 +9,8 @@ const SECRETS_MAX = 2_000_000;
 /** The search looks up this many characters at each position, so shorter credentials are not searched for. */
 const PREFIX_CHARS = 6;
 const FILTER_BITS = 22;
+/** What SDKs and route templates have in place of a value. A hash would look like a recorded one. */
+const NO_VALUE = /^(?:\[?REDACTED\]?|[*?]*|\{\w{1,40}\})$/u;
 
 /** Whether a text is the replacement of a credential. */
 export const isHashed = (text: string): boolean =>
@@ -43,7 +45,7 @@ export class SecretTable {
 
   /** The hash of a credential. It is the same however a URL, a form or a cookie encodes the credential. */
   hash(secret: string): string {
-    if (secret === '' || isHashed(secret)) return secret;
+    if (isHashed(secret) || NO_VALUE.test(secret)) return secret;
     const known = this.#replacements.get(secret);
     if (known !== undefined) return known;
     const plain = percentDecoded(secret).replaceAll(' ', '+');

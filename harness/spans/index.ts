@@ -3,7 +3,7 @@ export { createResource } from './span.ts';
 export { MalformedSpans } from './formats/fields.ts';
 export type { DecodedSpans } from './formats/fields.ts';
 export { decodeOtlpJson, isOtlpJson, lossDocument } from './formats/otlp-json.ts';
-export { encodeOtlpJson, otlpJsonEditor } from './formats/write-otlp-json.ts';
+export { encodeOtlpJson, otlpJsonEditor, withEditedTexts } from './formats/write-otlp-json.ts';
 export type { SpanEdit, SpanIds } from './formats/write-otlp-json.ts';
 export { loadProtobuf } from './formats/load-protobuf.ts';
 export { exceedsJsonValues } from './formats/value-count.ts';

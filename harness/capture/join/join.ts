@@ -1,5 +1,5 @@
 /** Makes one trace of the captured exchanges and the command's own spans, in which each request appears once. */
-import { ExchangeConverter, UNRECORDED_SERVER, type Exchange, type ExchangeOptions } from '../../exchanges/index.ts';
+import { ExchangeConverter, UNRECORDED_SERVER, type Exchange } from '../../exchanges/index.ts';
 import type { Span, SpanEdit, SpanIds } from '../../spans/index.ts';
 import type { Captured } from '../assemble/assemble.ts';
 import { newId } from '../record/recording.ts';
@@ -7,7 +7,7 @@ import { findTwins, httpSpanOf, traceparentOf, type HttpSpan, type Twins } from 
 
 /** The source name of spans that were made from exchanges. */
 const CAPTURE_SOURCE = '<capture>';
-/** The exchange's values replace these, because only it has its credentials hashed. */
+/** The exchange's values replace these, because an SDK may have redacted or shortened them. */
 const REPLACED = /^(?:url\.(?:full|path|query)|http\.(?:url|target)|http\.(?:request|response)\.header\..*)$/;
 
 /** What the join needs to know of the command's own spans. */
@@ -26,7 +26,9 @@ export class OwnSpans {
   }
 }
 
-export interface JoinOptions extends ExchangeOptions {
+export interface JoinOptions {
+  /** It already knows the credentials of the command's own spans. */
+  readonly converter?: ExchangeConverter;
   /** A proxy got no request. A drawn call that is absent may have been meant for it, so that call must count as missing. */
   readonly hasIdleProxy?: boolean;
 }
@@ -59,7 +61,7 @@ export function joinSpans(captured: readonly Captured[], own: OwnSpans, options:
   const twins = new Map(
     placed.flatMap(({ client, server }) => [client ?? [], server ?? []].flat()).map((twin) => [twin.spanId, twin]),
   );
-  const converter = new ExchangeConverter(options);
+  const { converter = new ExchangeConverter() } = options;
   const converted = spansOf(placed, converter);
   const made = options.hasIdleProxy === true ? converted : markUnrecordedServers(converted, placed, own);
   const copies = new Map(made.filter(({ spanId }) => twins.has(spanId)).map((span) => [span.spanId, span]));

@@ -53,8 +53,8 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   const receiver = await openReceiver(options, {
     onSpans: (spans, document) => {
       recording.spanCount += spans.length;
-      if (recording.capture === undefined) options.trial?.onSpans(spans);
-      else recording.capture.addSpans(spans);
+      if (recording.capture !== undefined) return recording.write(recording.capture.addSpans(spans, document));
+      options.trial?.onSpans(spans);
       return recording.write(document);
     },
     onRefusedOrigin: (origin) => {

@@ -4,8 +4,6 @@ import type { Span, SpanAttributes, SpanResource } from '../span.ts';
 import { idOf, isObject, SPAN_ID_DIGITS, textOf, TRACE_ID_DIGITS, type JsonObject } from './fields.ts';
 import { OTLP_KINDS, OTLP_STATUSES } from './otlp-json.ts';
 
-const TEXT_FIELDS: ReadonlySet<string> = new Set(['name', 'message', 'stringValue', 'string_value']);
-
 export type SpanIds = Pick<Span, 'traceId' | 'spanId'>;
 
 /** Changes to a span. */
@@ -35,6 +33,23 @@ export function encodeOtlpJson(spans: readonly Span[]): JsonObject {
     })),
   };
 }
+
+/** Gets a text and the key of its attribute, which is undefined for a name or a status message. */
+export type TextEdit = (text: string, attribute: string | undefined) => string;
+
+/** Returns a copy of a document with its names, messages and text values edited, also in events, links and resources. */
+export function withEditedTexts(value: unknown, edit: TextEdit, attribute?: string): unknown {
+  if (Array.isArray(value)) return value.map((item) => withEditedTexts(item, edit, attribute));
+  if (!isObject(value)) return value;
+  const key = typeof value['key'] === 'string' ? value['key'] : attribute;
+  const copy = { ...value };
+  for (const [field, inner] of Object.entries(value))
+    if (typeof inner === 'object') copy[field] = withEditedTexts(inner, edit, key);
+    else if (typeof inner === 'string' && TEXT_FIELDS.has(field)) copy[field] = edit(inner, key);
+  return copy;
+}
+
+const TEXT_FIELDS: ReadonlySet<string> = new Set(['name', 'message', 'stringValue', 'string_value']);
 
 /** A `JSON.parse` reviver that edits each span of a document. `editText` gets their names and text values. */
 export const otlpJsonEditor =
