@@ -314,6 +314,16 @@ test('a key that spans traces is flagged instead of giving violations', () => {
   expect(stop()).toMatchObject({ outcome: 'inconclusive', reason: expect.stringContaining('(id) spans traces') });
 });
 
+test('a flow without a key is inconclusive, with the command that joins its requests', () => {
+  const { live, wait, stop } = listener({}, compile('Client->>Shop: POST /carts', 'Bank->>Shop: POST /paid'));
+  live.accept([root('a', '/carts')]);
+  wait(QUIET_MS);
+  live.accept([root('b', '/paid')]);
+  const { outcome, reason, instances } = stop();
+  expect([outcome, ...instances.map((one) => one.outcome)]).toEqual(['inconclusive', 'inconclusive', 'inconclusive']);
+  expect(reason).toMatch(/cannot join requests into runs.*check --listen/);
+});
+
 test('an arrow that seemed unobservable in early traces does not pass once another trace records it', () => {
   const { live, wait, verdict, stop } = listener({}, flow('Shop->>Shop: validate'));
   live.accept([root('a')]);

@@ -17,6 +17,10 @@ export interface MergeOptions {
   readonly losses?: readonly string[];
 }
 
+/** Why a listener has no verdict for a diagram that spans traces, and how to get one. */
+export const LISTEN_CANNOT_JOIN =
+  'listen checks each trace on its own, so it cannot join requests into runs; receive the spans with `asdrawn check --listen PORT` instead, or pass a recording to `check --trace`';
+
 /** Adds up one or more shards. */
 export const sumOfShards = (shards: readonly Shard[], options: MergeOptions = {}): Shard => ({
   results: shards.reduce((sum, { results }) => sum.add(results), new ResultSum(options)).build(),
@@ -48,7 +52,9 @@ export function verdictsOfShards(
     if (!mayBeSplit || !spansTraces(planOfResult(contract, result.partition)))
       return verdictOf(contract, result, losses, []);
     const subject = contract.key.length === 0 ? 'the diagram' : `the instance key (${contract.key.join(', ')})`;
-    const flag = `${subject} spans traces, which were checked separately; for a definite verdict, run check on all the traces together`;
+    const flag = isLive
+      ? `${subject} spans traces, and ${LISTEN_CANNOT_JOIN}`
+      : `${subject} spans traces, which were checked separately; for a definite verdict, run check on all the traces together`;
     const reviewed = {
       ...result,
       partition: withSplitInstances(result.partition, isLive ? () => true : occursInSeveral(parts)),

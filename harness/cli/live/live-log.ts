@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import { printable, withoutWorkflowCommands } from '../../diagnostics/index.ts';
-import type { Announcement } from '../../live/index.ts';
+import { LISTEN_CANNOT_JOIN, type Announcement } from '../../live/index.ts';
 import { maskData } from '../../secrets/index.ts';
 
 const LINES_PER_SECOND_MAX = 100;
@@ -24,9 +24,7 @@ export class LiveLog {
       const name = this.#contracts[index]?.spec.name ?? '';
       if (spansTraces && partition.instances.length > 0 && !this.#flagged.has(index)) {
         this.#flagged.add(index);
-        this.print(
-          `warning  ${name} spans traces, so listen cannot give a definite verdict; use check on all the spans`,
-        );
+        this.print(`warning  ${name} spans traces, and ${LISTEN_CANNOT_JOIN}`);
       }
       const isCorrection =
         kind === 'corrected' &&
