@@ -6,6 +6,7 @@ import type { ArrowIndex } from './arrow-index.ts';
 import { doubtOf } from './omitted-parts.ts';
 import { isBareAddress, isUnreachable } from './participants.ts';
 import { isFromBrowser, isRedirect } from './http-clients.ts';
+import { isServiceRequest } from './unnamed-servers.ts';
 
 /** Equal for fitted events that `planCheck` cannot tell apart. Names count only as far as the diagram uses them. */
 export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
@@ -20,7 +21,9 @@ export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
   if (span === undefined) return key;
   const aliases = [span.sender, span.receiver].map((end) => end.aliases?.map(nameOf).join() ?? '-');
   const address = span.receiver.aliases !== undefined && [isBareAddress(event), isUnreachable(event)].join();
-  const exchange = span.isExchange === true ? `exchange ${isFromBrowser(event)} ${messages.length > 0 ? to : ''}` : '';
+  const server = messages.length > 0 || isServiceRequest(event) ? to : '';
+  const exchange =
+    span.isExchange === true ? `exchange ${isFromBrowser(event)} ${server} ${span.isServerUnrecorded ?? ''}` : '';
   // A request that follows a redirect may match an arrow from another sender.
   const others =
     parent === undefined && known(from) !== null

@@ -6,6 +6,7 @@ import { doubtOf } from './omitted-parts.ts';
 import { isFromBrowser } from './http-clients.ts';
 import { presenceOf, type Presence } from './participants.ts';
 import { resolveEnds } from './stream-ends.ts';
+import { isServiceRequest, unmappedServers, type Request } from './unnamed-servers.ts';
 
 /** Which lifelines and messages occur in a trace, and how. */
 export interface Observations extends Presence {
@@ -27,6 +28,8 @@ export interface Observations extends Presence {
   readonly brokers: ReadonlySet<number | null>;
   /** Lifelines that received a request from outside. */
   readonly entered: ReadonlySet<number | null>;
+  /** The servers that HTTP exchanges reached but no lifeline stands for, each with the lifelines that may have called it. */
+  readonly unmappedServers: ReadonlyMap<string, ReadonlySet<number>>;
   /** Whether all events are HTTP exchanges, and whether a browser made all of those. */
   readonly hasOnlyExchanges: boolean;
   readonly hasOnlyBrowsers: boolean;
@@ -59,12 +62,14 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     hasTraceIds: true,
   };
   const incomplete: TraceEvent[] = [];
+  const requests: Request[] = [];
   for (const { event } of events) {
     const { span, kind, parent, traceId } = event;
     if (kind === 'reply') continue;
     const { from, to } = span === undefined ? event : resolveEnds(index, presence, event, span);
     found.hasOnlyExchanges &&= span?.isExchange === true;
     found.hasOnlyBrowsers &&= found.hasOnlyExchanges && (kind !== 'call' || isFromBrowser(event));
+    if (isServiceRequest(event)) requests.push({ caller: event.from, server: to });
     const isMessaging = conventionOf(span).peer === 'broker' && event.point !== 'both';
     const isDelivery = isMessaging && event.point === 'receive';
     const origin =
@@ -93,5 +98,5 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
   }
   const requested = new Set([...found.roots].filter((message) => found.called.has(message)));
   const doubts = new Set(incomplete.flatMap((event) => doubtOf(index, event, requested) ?? []));
-  return { ...presence, ...found, doubts };
+  return { ...presence, ...found, doubts, unmappedServers: unmappedServers(index, requests) };
 }

@@ -106,7 +106,8 @@ export function resolveParticipants(
   return { from: (isOther ? undefined : tracedName(index, caller)) ?? event.from, to };
 }
 
-const isMapped = ({ contract }: ArrowIndex, lifeline: number): boolean =>
+/** Whether the binding gives the traced names of a lifeline. */
+export const isMapped = ({ contract }: ArrowIndex, lifeline: number): boolean =>
   contract.lifelines[lifeline]?.isMapped === true;
 
 /** A peer may have the names of two participants. If only the one that the binding maps has an arrow, it is that one. */

@@ -190,6 +190,7 @@ function warnOfPlan({ plan, warnings }: Prepared): void {
       messages.flatMap(([message]) => contract.messages[message]?.drawn ?? []),
     );
     const fix =
+      messages[0]?.[1].fix ??
       'export its spans, map its service name under `participants`, or mark these arrows `unobservable` in the binding';
     warnings.add({ key: `${reason}, so these arrows were not checked: ${arrows}`, fix, isUnchecked: true });
   }

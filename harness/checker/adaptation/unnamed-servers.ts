@@ -1,7 +1,8 @@
-/** Finds the participant for a server that a recording knows only by an address, such as `localhost:41233`. */
+/** Finds the participant for a recorded server whose name is not in the diagram, such as `localhost:41233`. */
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import type { ArrowIndex } from './arrow-index.ts';
+import { isFromBrowser } from './http-clients.ts';
 
 /** For each such server, the one participant without a traced name to which most of its matching arrows lead. */
 export function guessServers(index: ArrowIndex, events: readonly SourcedEvent[]): ReadonlyMap<string, number> {
@@ -35,6 +36,32 @@ export function guessServers(index: ArrowIndex, events: readonly SourcedEvent[])
       return best === undefined || best[1].size === second?.[1].size ? [] : [[server, best[0]] as const];
     }),
   );
+}
+
+/** The traced names of the two ends of a request. */
+export interface Request {
+  readonly caller: string;
+  readonly server: string;
+}
+
+/** Whether the event is an HTTP exchange that a service may have started. */
+export function isServiceRequest(event: TraceEvent): boolean {
+  const { kind, span } = event;
+  const isRequest = kind === 'call' && span?.isExchange === true && span.stream !== 'message';
+  return isRequest && span.isHousekeeping !== true && !isFromBrowser(event);
+}
+
+/** The servers without a lifeline, and their possible callers. An unknown caller is no lifeline whose calls carry its name. */
+export function unmappedServers(index: ArrowIndex, requests: readonly Request[]): Map<string, Set<number>> {
+  const known = new Set(requests.flatMap(({ caller }) => index.lifelinesNamed(caller)));
+  const others = [...index.contract.lifelines.keys()].filter((lifeline) => !known.has(lifeline));
+  const servers = new Map<string, Set<number>>();
+  for (const { caller, server } of requests) {
+    if (index.lifelinesNamed(server).length > 0) continue;
+    const [named, callers] = [index.lifelinesNamed(caller), getOrCompute(servers, server, () => new Set<number>())];
+    for (const lifeline of named.length > 0 ? named : others) callers.add(lifeline);
+  }
+  return servers;
 }
 
 /** A `GET` that leads back to the participant that starts the flow stands for a page that it receives. */

@@ -3,12 +3,15 @@ import type { ContractMessage } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import type { Observations } from './observations.ts';
+import { isMapped } from './participants.ts';
 
 /** Why a message cannot be observed. */
 export interface Unobservable {
   readonly reason: string;
   /** The lifeline of a service that should have recorded it, but sent no spans. */
   readonly silent?: number;
+  /** How to have the messages of that service checked, if not by exporting its spans. */
+  readonly fix?: string;
   /** The message is a poll, whose reply arrow is the delivery and stays observable. */
   readonly keepsReply?: boolean;
 }
@@ -38,7 +41,7 @@ export function unobservableInSpans(index: ArrowIndex, seen: Observations): Map<
     if (seen.matched.has(message.index)) continue;
     const why =
       message.replyOf === undefined
-        ? ofRequest(message, index, seen)
+        ? unlessUnmapped(ofRequest(message, index, seen), message, index, seen)
         : ofReply(message, found.get(message.replyOf), index, seen);
     if (why !== undefined) found.set(message.index, why);
   }
@@ -68,9 +71,11 @@ function ofRequest(message: ContractMessage, index: ArrowIndex, seen: Observatio
   if (from !== to && !seen.instrumented.has(from) && !seen.instrumented.has(to))
     return withoutObserver(message, index, seen);
   if (seen.hasOnlyBrowsers && isBehindServer(message, index, seen)) return BEHIND_SERVER;
-  if (seen.unrecorded.has(from) && !seen.servers.has(to) && isBehindServer(message, index, seen)) return BEHIND_CAPTURE;
   // A binding entry or a request line states that the arrow is recorded.
-  if (index.contract.bound?.includes(drawn) === true || match.template !== undefined) return undefined;
+  const isBound = index.contract.bound?.includes(drawn) === true;
+  if (seen.unrecorded.has(from) && !seen.servers.has(to) && isBehindServer(message, index, seen))
+    return isBound || isMapped(index, to) ? { ...NO_REQUEST, silent: to } : BEHIND_CAPTURE;
+  if (isBound || match.template !== undefined) return undefined;
   if (from === to) return { reason: seen.hasOnlyExchanges ? ONLY_HTTP : 'no internal span has this name' };
   if (seen.hasOnlyExchanges && isOutsideRecording(to, index, seen)) return { reason: ONLY_HTTP };
   const text = textOf(index, message);
@@ -88,6 +93,37 @@ const BEHIND_SERVER: Unobservable = { reason: 'a browser does not see the calls 
 const BEHIND_CAPTURE: Unobservable = {
   reason: 'the sender ran outside --capture, and the receiver has no --proxy',
 };
+const NO_REQUEST: Unobservable = {
+  reason: 'the sender ran outside --capture, and no request to the receiver was recorded',
+  fix: 'if the calls were made, give the receiver a --proxy, or mark these arrows `unobservable` in the binding',
+};
+
+const NOT_HTTP =
+  /\b(?:database|cache|queue|broker|bus|postgres|mongo|redis|kafka|rabbit|disk|file ?system)|(?:db|sql|sqlite|mq)\b/iu;
+const SERVERS_NAMED_MAX = 3;
+
+/** A call to an absent participant may have been recorded under another name. Its omission must then not pass. */
+function unlessUnmapped(
+  why: Unobservable | undefined,
+  { from, to }: ContractMessage,
+  index: ArrowIndex,
+  seen: Observations,
+): Unobservable | undefined {
+  if ((why !== BEHIND_CAPTURE && why?.reason !== ONLY_HTTP) || from === null || to === null || from === to) return why;
+  const { id = '', label = '', isActor: isPerson = false } = index.contract.lifelines[to] ?? {};
+  if (isPerson || isMapped(index, to) || NOT_HTTP.test(`${id} ${label}`) || !isOutsideRecording(to, index, seen))
+    return why;
+  const servers = [...seen.unmappedServers].flatMap(([name, callers]) => (callers.has(from) ? name : [])).sort();
+  if (servers.length === 0) return why;
+  const names =
+    servers.slice(0, SERVERS_NAMED_MAX).join(' or ') + (servers.length > SERVERS_NAMED_MAX ? ' or others' : '');
+  const entry = `${JSON.stringify(label)}: ${servers.length === 1 ? JSON.stringify(names) : 'NAME'}`;
+  return {
+    reason: `${label} may have been recorded as ${names}`,
+    silent: to,
+    fix: `run \`asdrawn bind\`, or add \`participants: { ${entry} }\` to the binding; if it was not recorded, mark these arrows \`unobservable\``,
+  };
+}
 
 /** An arrow from a server that is neither to the browser nor a redirect through it. */
 function isBehindServer(message: ContractMessage, index: ArrowIndex, seen: Observations): boolean {
