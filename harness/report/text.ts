@@ -192,7 +192,8 @@ function unmatched(spec: SpecVerdict): readonly string[] {
     .map(
       ({ from, to, label, events }) => `  ${String(events).padStart(6)} × ${printable(`${from} → ${to}: ${label}`)}`,
     );
-  return ['', 'unmatched events between participants of the diagram:', ...rows];
+  const more = spec.unmatched.length > UNMATCHED_MAX ? ['  and other kinds; --json and --html list more'] : [];
+  return ['', 'unmatched events between participants of the diagram:', ...rows, ...more];
 }
 
 function failure(spec: SpecVerdict, instance: InstanceVerdict, paint: Paint): readonly string[] {

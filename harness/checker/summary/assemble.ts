@@ -6,10 +6,12 @@ import {
   type UndrawnWrite,
   type UnmatchedTraffic,
 } from '../../verdict/index.ts';
+import { isUnsuccessful } from '../matching/outcome.ts';
 import { withJoiningValue } from '../runs/names.ts';
 import { countedText } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import type { Findings } from './findings.ts';
+import { identicalBranchesOf } from './identical-branches.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
 import { suspectedTypos } from './suspected-typos.ts';
 import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
@@ -85,7 +87,7 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
     return note?.reason;
   };
   const allViolations = instances.flatMap((instance) => instance.violations);
-  return contract.drawn.map((drawn) => {
+  const verdicts = contract.drawn.map((drawn): ArrowVerdict => {
     const { index } = drawn;
     const taken = instances.map((instance) => instance.taken[index] ?? 0);
     const others = (tally?.unlisted ?? []).filter(({ instance }) => (instance.taken[index] ?? 0) > 0);
@@ -123,6 +125,13 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
       ...(latency === undefined ? {} : { latencyMs: latency }),
     };
   });
+  const { twins } = identicalBranchesOf(contract);
+  const isSeen = (index: number): boolean => (verdicts[index]?.events ?? 0) > 0;
+  return verdicts.map((arrow) =>
+    arrow.status === 'unseen' && twins.get(arrow.index)?.some(isSeen) === true
+      ? { ...arrow, status: 'conforms' }
+      : arrow,
+  );
 }
 
 const undrawnWrites = ({ contract, unmatched }: Findings): UndrawnWrite[] =>
@@ -131,7 +140,9 @@ const undrawnWrites = ({ contract, unmatched }: Findings): UndrawnWrite[] =>
 function traffic({ unmatched, tally }: Findings): UnmatchedTraffic[] {
   const rows = new Map<string, UnmatchedTraffic>();
   for (const sourced of unmatched) {
-    const { from, to, label } = sourced.event;
+    const { from, to, label, kind, span } = sourced.event;
+    // Every span has a reply, and a successful one says nothing that its call does not.
+    if (kind === 'reply' && span !== undefined && !isUnsuccessful(sourced.event)) continue;
     const key = JSON.stringify([from, to, label]);
     const count = tally?.countOf(sourced) ?? 1;
     rows.set(key, { from, to, label, events: (rows.get(key)?.events ?? 0) + count });

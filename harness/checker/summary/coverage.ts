@@ -1,4 +1,4 @@
-import { childrenOf, type Contract, type DrawnFragment, type Node } from '../../contract/index.ts';
+import { childrenOf, messagesIn, type Contract, type DrawnFragment, type Node } from '../../contract/index.ts';
 import {
   percentOf,
   type ArrowVerdict,
@@ -7,6 +7,7 @@ import {
   type FragmentCoverage,
   type InstanceVerdict,
 } from '../../verdict/index.ts';
+import { identicalBranchesOf } from './identical-branches.ts';
 
 /**
  * Computes coverage from the number of events that each arrow consumed, which is all that is kept of a long trace. An
@@ -28,7 +29,8 @@ export function coverageOf(
   const fragments = coveredFragments(contract, plan, tally);
   const choices = fragments.flatMap((fragment) => fragment.choices).filter(({ status }) => status !== 'left-out');
   const possible = arrows.filter(({ status }) => status !== 'absent' && status !== 'unobservable');
-  const shown = { seen: possible.filter(({ events }) => events > 0).length, possible: possible.length };
+  const seenArrows = possible.filter(({ events, status }) => events > 0 || status === 'conforms');
+  const shown = { seen: seenArrows.length, possible: possible.length };
   const seen = shown.seen + choices.filter(({ status }) => status === 'seen').length;
   const all = shown.possible + choices.length;
   return { seen, possible: all, percent: percentOf(seen, all), arrows: shown, fragments };
@@ -264,6 +266,7 @@ const isEmpty = (node: Node): boolean => node.kind === 'seq' && node.items.lengt
 function coveredFragments(contract: Contract, plan: Plan, tally: ReadonlyMap<string, number>): FragmentCoverage[] {
   const { fragments = [] } = contract;
   const shown = operandVisibility(contract, fragments);
+  const identical = identicalBranchesOf(contract);
   const nodes = new Map<number, IndexedNode>();
   for (const place of plan.places)
     if ('fragment' in place.node && place.node.fragment !== null) nodes.set(place.node.fragment, place);
@@ -272,18 +275,23 @@ function coveredFragments(contract: Contract, plan: Plan, tally: ReadonlyMap<str
     if (kind === 'rect' || kind === 'group' || kind === 'ref') return [];
     const place = nodes.get(fragment);
     const isEndless = plan.places[place?.parent ?? -1]?.node.kind === 'concurrent';
-    const choices = choicesOf({ drawn, fragment, place, isEndless, shown: shown[fragment] ?? [], tally });
+    const choices = choicesOf({ drawn, fragment, place, isEndless, shown: shown[fragment] ?? [], tally }).map(
+      (choice): ChoiceCoverage =>
+        identical.fragments.has(fragment) || identical.operands.has(`${fragment} ${choice.operand ?? ''}`)
+          ? { ...choice, instances: 0, status: 'left-out' }
+          : choice,
+    );
     const { file, line, column, operands } = drawn;
     return [{ fragment, kind, file, line, column, text: operands[0]?.text ?? '', choices }];
   });
 }
 
-/** `empty`: the operand has no arrows. `hidden`: the binding removed all of them. */
+/** `empty`: the operand has no arrows. `hidden`: all of them are absent or unobservable. */
 type Visibility = 'shown' | 'empty' | 'hidden';
 
 /** By fragment and operand. */
-function operandVisibility({ messages }: Contract, fragments: readonly DrawnFragment[]): readonly Visibility[][] {
-  const bound = new Set(messages.map(({ drawn }) => drawn));
+function operandVisibility({ messages, term }: Contract, fragments: readonly DrawnFragment[]): readonly Visibility[][] {
+  const bound = new Set(messagesIn(term).map((index) => messages[index]?.drawn));
   const shown = fragments.map(({ operands }) =>
     operands.map(({ arrows }): Visibility => {
       if (arrows.some((arrow) => bound.has(arrow))) return 'shown';
