@@ -24,6 +24,7 @@ import { survivorWarning } from './survivors.ts';
 import { COMMAND_SOURCE, rawTraceOf, type OpenContext, type RawTrace, type TraceOptions } from './types.ts';
 
 const QUIET_MS = 1000;
+const PROMPT_QUIET_MS = 100;
 /** Services started elsewhere do not get our variables, and SDKs export every 5 seconds by default. */
 const EXTERNAL_QUIET_MS = 6000;
 
@@ -93,7 +94,15 @@ async function record(
 ): Promise<Pick<RawTrace, 'failure' | 'diagnostics'> | Problem> {
   const { io, options } = context;
   const { command, listen, timeout: timeoutMs, trial } = options;
-  const afterExit = (): Promise<void> => awaitLateSpans(receiver, recording, options);
+  let isPrompt = listen === undefined;
+  const afterExit = async (hasSurvivors = false): Promise<void> => {
+    const { spanCount } = recording;
+    isPrompt &&= !hasSurvivors;
+    const shorter = isPrompt &&
+      trial?.expectsPrompt === true && { quietPeriod: options.quietPeriod ?? PROMPT_QUIET_MS };
+    await awaitLateSpans(receiver, recording, { ...options, ...shorter });
+    isPrompt &&= recording.spanCount === spanCount;
+  };
   if (listen !== undefined) io.err(`listening for OTLP on ${receiver.urls.join(', ')}\n`);
   if (command === undefined) {
     io.err('press Ctrl-C to stop recording and continue\n');
@@ -118,7 +127,7 @@ async function record(
   });
   if ('problem' in ended) return ended;
   const diagnostics = ended.survivors.length === 0 ? [] : [survivorWarning(ended.survivors)];
-  trial?.onEnd(ended.failure);
+  trial?.onEnd({ failure: ended.failure, isPrompt });
   if (ended.failure === null || trial !== undefined) return { diagnostics };
   await recording.write(lossDocument(`${ended.failure}, so spans may be missing`));
   const hint = "see the command's output; the run fails even if the spans conform";

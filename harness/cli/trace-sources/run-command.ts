@@ -17,7 +17,7 @@ export interface CommandOptions {
   readonly killAfterMs?: number;
   readonly err: (text: string) => void;
   /** Runs when the command has ended, while its remaining processes are still managed. */
-  readonly afterExit: () => Promise<void>;
+  readonly afterExit: (hasSurvivors: boolean) => Promise<void>;
   /** The file descriptor for the command's output. Default: standard error. */
   readonly output?: number | undefined;
   /** Stop the processes that the command leaves running. `afterExit` then runs again. */
@@ -49,10 +49,10 @@ export async function runCommand(
     const failure = await failureOf(group).catch((error: unknown) => cannotRun(command, error));
     if (failure !== null && typeof failure !== 'string') return failure;
     await stopper.commandEnded();
-    await options.afterExit();
+    await options.afterExit(group.members().length > 0);
     await stopper.commandEnded();
     const reason = stopper.reason ?? failure;
-    if (options.stopsSurvivors === true && (await stopper.stopSurvivors())) await options.afterExit();
+    if (options.stopsSurvivors === true && (await stopper.stopSurvivors())) await options.afterExit(true);
     return { failure: reason, survivors: group.members() };
   } finally {
     stopper.dispose();

@@ -50,8 +50,13 @@ export interface Trial {
   /** Starts each proxy of `--proxy`, whatever its protocol. */
   readonly startProxy?: typeof startProxy;
   readonly onSpans: (spans: readonly Span[]) => void;
-  /** `failure` is null if the command succeeded, or else a sentence on how it ended. */
-  readonly onEnd: (failure: string | null) => void;
+  /** An earlier run was prompt. If this one leaves no process behind either, the default wait for late spans is short. */
+  readonly expectsPrompt?: boolean | undefined;
+  /**
+   * `failure` is null if the command succeeded, or else a sentence on how it ended. `isPrompt`: no process outlived the
+   * command, and no span arrived after it.
+   */
+  readonly onEnd: (end: { readonly failure: string | null; readonly isPrompt: boolean }) => void;
 }
 
 /** The content of a trace, in the forms that commands need. */

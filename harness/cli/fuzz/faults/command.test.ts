@@ -8,6 +8,8 @@ import type { FaultReport } from '../../../faults/index.ts';
 import { BUILT_CLI } from '../../../testing/built-cli.ts';
 import { captureIo } from '../../../testing/index.ts';
 import { runProgram } from '../../program.ts';
+import type { FaultOptions } from './options.ts';
+import { play } from './play.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-faults-test-'));
 afterAll(() => {
@@ -82,4 +84,12 @@ test.each([
   const io = captureIo();
   expect(await runProgram(io, ['fuzz', '--out', folder, '--quiet-period', '0', ...args], '0')).toBe(2);
   expect(io.complained()).toMatch(message);
+});
+
+test.each([
+  ['true', true],
+  ['sleep 60 &', false],
+])('after "%s", later runs may wait less for late spans: %s', async (line, isPrompt) => {
+  const options = { command: ['sh', '-c', line], quietPeriod: 0 } as Partial<FaultOptions> as FaultOptions;
+  expect(await play(captureIo(), options, [], join(folder, 'run.log'))).toMatchObject({ failure: null, isPrompt });
 });

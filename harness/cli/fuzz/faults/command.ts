@@ -126,7 +126,12 @@ function faultedPlayer({ io, options, interruption }: Context, first: Played) {
     const usualMs = Math.ceil(first.durationMs / 1000) * 1000;
     const timeout =
       options.timeout ?? delays.reduce((sum, ms) => sum + ms, usualMs * TIMEOUT_FACTOR + TIMEOUT_MARGIN_MS);
-    const played = await play(io, { ...options, timeout }, plans, logOf(options, 'latest'));
+    const played = await play(
+      io,
+      { ...options, timeout, expectsPrompt: first.isPrompt },
+      plans,
+      logOf(options, 'latest'),
+    );
     if (options.keepTraces === true)
       await writeOrThrow(join(options.out, 'traces', `${++count}.ndjson`), toNdjson(played.trace));
     return interruption.code() === null ? played : undefined;

@@ -15,21 +15,29 @@ export interface Played extends FaultRun {
   readonly hasTrace: boolean;
   /** Null if the command succeeded, or else a sentence on how it ended. */
   readonly failure: string | null;
+  /** No process outlived the command, and no span arrived after it. */
+  readonly isPrompt: boolean;
   /** The warnings and errors about the run, as they would be printed. */
   readonly messages: string;
   readonly durationMs: number;
 }
 
 /** `log` is the file for the command's output. */
-export async function play(io: Io, options: FaultOptions, plans: readonly RequestPlan[], log: string): Promise<Played> {
+export async function play(
+  io: Io,
+  options: FaultOptions & Pick<Trial, 'expectsPrompt'>,
+  plans: readonly RequestPlan[],
+  log: string,
+): Promise<Played> {
   const startMs = performance.now();
   const output = openSync(log, 'w');
   const injector = startInjector({ plans, hosts: options.faultHost, temporaryFolder: io.temporaryFolder });
   const batches: (readonly Span[])[] = [];
-  const run: { -readonly [Key in 'trace' | 'hasTrace' | 'failure' | 'messages']: Played[Key] } = {
+  const run: { -readonly [Key in 'trace' | 'hasTrace' | 'failure' | 'isPrompt' | 'messages']: Played[Key] } = {
     trace: { events: [], begun: true, ended: true },
     hasTrace: false,
     failure: null,
+    isPrompt: false,
     messages: '',
   };
   const trial: Trial = {
@@ -37,7 +45,8 @@ export async function play(io: Io, options: FaultOptions, plans: readonly Reques
     startProxy: injector.startProxy,
     output,
     onSpans: (spans) => batches.push(spans),
-    onEnd: (failure) => (run.failure = failure),
+    expectsPrompt: options.expectsPrompt,
+    onEnd: (end) => Object.assign(run, end),
   };
   // Only the notice after Ctrl-C cannot wait.
   const err = (text: string): void => {
