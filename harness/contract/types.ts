@@ -122,6 +122,8 @@ export interface Matcher {
   readonly label?: string;
   /** Other spellings that match instead of `template`, `words` or `label`, such as the label without its markup. */
   readonly also?: readonly Pick<Matcher, 'words' | 'label'>[];
+  /** What a server-sent event or a WebSocket message must hold. Other events ignore it. */
+  readonly frame?: Frame;
   readonly when?: string;
   readonly status?: StatusRule;
   /** Required of HTTP replies only. For a cache or database, `Not Found` is a successful reply. */
@@ -141,6 +143,19 @@ export interface Matcher {
     | { readonly kind: 'caller'; readonly call: number | null }
     | { readonly kind: 'message'; readonly message: number }
     | { readonly kind: 'free' };
+}
+
+/** The JSON that a label draws. With `hasName`, the label's text in front of it must match too. */
+export interface Frame {
+  readonly fields: readonly FrameField[];
+  readonly hasName: boolean;
+}
+
+/** A required field, such as `.user.id` or `.2`. It has one of the `values`, or any value, which `name` may stand for. */
+export interface FrameField {
+  readonly path: string;
+  readonly values?: readonly (string | number | boolean | null)[];
+  readonly name?: string;
 }
 
 /**
@@ -267,12 +282,16 @@ export interface SharedPlaceholder {
   /** The fragment of the loop in whose iterations the value may change. Null if it holds for the entire run. */
   readonly loop: number | null;
   readonly uses: readonly PlaceholderUse[];
+  /** The binding has `same: true`, so an event without a value is reported. */
+  readonly isRequired?: true;
 }
 
-/** A placeholder in the path or label of a message, or else in its `query`. */
+/** A placeholder in the path or label of a message, or else in its `query`, a `field` of its frame, or an `expression` (CEL). */
 export interface PlaceholderUse {
   readonly message: number;
   readonly query?: QueryParameter;
+  readonly field?: string;
+  readonly expression?: string;
 }
 
 /** A guard from the binding or from a branch's label, with the fragment and operand that it applies to. */

@@ -1,6 +1,6 @@
 import { foldName, messagesIn, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { contentOf, type ContentTest } from '../matching/content.ts';
+import { contentOf, messageContentOf, type ContentTest } from '../matching/content.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { statusFits } from '../matching/status.ts';
 
@@ -21,8 +21,7 @@ export class ArrowIndex {
     this.#requests = this.messages.flatMap((message) => {
       const { kind, match } = message;
       if (kind !== 'reply') return [{ message, content: contentOf(match) }];
-      if (match.orMessage !== undefined)
-        return [{ message, content: contentOf({ label: match.orMessage, inside: match.inside }) }];
+      if (match.orMessage !== undefined) return [{ message, content: messageContentOf(match) }];
       if ((match.label ?? match.words ?? match.when) === undefined) return [];
       const content = contentOf(asStreamMessage(match));
       return [

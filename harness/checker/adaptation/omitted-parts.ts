@@ -2,6 +2,7 @@
 import { namesRead, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { describeOmission, type Omission, type TraceEvent } from '../../trace/index.ts';
 import { contentOf } from '../matching/content.ts';
+import { frameValue, isFramed, unmetFields } from '../matching/frames.ts';
 import { perContract } from '../matching/per-contract.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 
@@ -27,7 +28,14 @@ function matters(index: ArrowIndex, event: TraceEvent, omission: Omission, reque
       (one) => touches(one) && needsLabel(one, part) && !(part === 'messages' && requested?.has(one.index) === true),
     );
   if (part === 'outcome') return index.matching(event, null, null).some(touches);
+  if (isFramed(event) && index.messages.some((one) => touches(one) && lacksOnlyFields(one, event))) return true;
   return readsMissing(index, event, part === 'request-body' ? REQUEST_BODY : RESPONSE_BODY);
+}
+
+/** Whether a stream message differs from the drawn JSON only by absent fields. */
+function lacksOnlyFields({ match: { frame } }: ContractMessage, event: TraceEvent): boolean {
+  const unmet = frame === undefined ? [] : unmetFields(frame, event);
+  return unmet.length > 0 && unmet.every(({ path }) => frameValue(event, path) === undefined);
 }
 
 const REQUEST_BODY = /^http\.request\.body\b/u;
@@ -37,7 +45,8 @@ const COOKIES = /^http\.\w+\.(?:cookie\b|header\.(?:set-cookie|cookie|authorizat
 /** Whether an arrow names an operation or a message, and not a URL or a status. */
 const needsLabel = ({ kind, match }: ContractMessage, part: string): boolean =>
   match.template === undefined &&
-  (kind !== 'reply' || (part === 'messages' && (match.label ?? match.words ?? match.when) !== undefined));
+  (kind !== 'reply' ||
+    (part === 'messages' && (match.label ?? match.words ?? match.when ?? match.frame) !== undefined));
 
 /** Whether an expression that applies to the event reads an attribute that is absent, or an object that may lack fields. */
 function readsMissing(index: ArrowIndex, event: TraceEvent, part: RegExp): boolean {

@@ -9,6 +9,7 @@ import {
 import { groupBy } from '../base/group-by.ts';
 import { errorOf } from '../matching/error-replies.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
+import { placeholderValues } from '../matching/placeholder-values.ts';
 import { TRACE_KEY } from '../slicing/slices.ts';
 import { arrowsText, messageText } from '../summary/arrow-names.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -49,6 +50,7 @@ export function reviewFindings(prepared: Prepared, findings: Findings): Findings
   noteExceptions(prepared, findings);
   if (findings.inside.length > 0) warnOfPlan(prepared);
   warnOfRepeatedWrites(prepared, findings.inside);
+  warnOfUncomparedValues(prepared, findings.inside);
   return { ...findings, instances, counted: [...(findings.counted ?? []), ...warnings.list] };
 }
 
@@ -218,6 +220,26 @@ function warnOfRepeatedWrites({ plan: { contract }, warnings }: Prepared, events
     const fix = 'if that is harmless, set `idempotent: true` for this arrow in the binding';
     warnings.add({ key, fix, isUnchecked: true }, sourced);
   }
+}
+
+/** `same: true` must not pass for lack of a value. `gaps.ts` covers spans. */
+function warnOfUncomparedValues(
+  { plan: { contract, spans }, warnings }: Prepared,
+  events: readonly MatchedEvent[],
+): void {
+  const { placeholders = [] } = contract;
+  if (spans !== null || !placeholders.some(({ isRequired }) => isRequired)) return;
+  for (const {
+    messages: [message = -1],
+    sourced,
+  } of events)
+    for (const { placeholder, forms } of placeholderValues(contract, message, sourced.event))
+      if (forms.length === 0 && placeholders[placeholder]?.isRequired === true)
+        warnings.add({
+          key: `{${placeholders[placeholder].name}} in ${messageText(contract, message)} was not compared, because the event has no value for it`,
+          fix: 'capture it in the pattern, or read it with `from`',
+          isUnchecked: true,
+        });
 }
 
 const unawaitedText = (contract: Contract, { callMessage, replyMessage }: Unawaited): string =>

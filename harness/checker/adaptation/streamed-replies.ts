@@ -1,5 +1,5 @@
 /** Lets dashed arrows stand for server-sent events and WebSocket messages. */
-import type { Contract, ContractMessage } from '../../contract/index.ts';
+import type { Contract, ContractMessage, Matcher } from '../../contract/index.ts';
 import { asStreamMessage } from './arrow-index.ts';
 import type { Observations } from './observations.ts';
 
@@ -9,11 +9,17 @@ import type { Observations } from './observations.ts';
  */
 export function findStreamedReplies({ messages }: Contract, seen: Observations): ReadonlyMap<number, number> {
   return new Map(
-    messages.flatMap(({ index, replyOf }) =>
-      replyOf !== undefined && seen.streamed.has(index) && seen.streamed.has(replyOf) ? [[index, replyOf]] : [],
+    messages.flatMap(({ index, replyOf, match }) =>
+      replyOf !== undefined && (seen.streamed.has(index) || drawsMessage(match)) && seen.streamed.has(replyOf)
+        ? [[index, replyOf]]
+        : [],
     ),
   );
 }
+
+/** Bare JSON is a message even if none was sent, unless it is a JSON-RPC response, which is the reply to its request. */
+const drawsMessage = ({ frame }: Matcher): boolean =>
+  frame?.hasName === false && !frame.fields.some(({ path }) => /^\.(?:result|error)\b/u.test(path));
 
 /** Returns the contract with these reply arrows compiled as one-way messages. */
 export function withStreamedReplies(contract: Contract, callOf: ReadonlyMap<number, number>): Contract {

@@ -1,7 +1,7 @@
 /** The tests of one contract message that need only the event itself. */
 import type { ContractMessage, Matcher } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { contentOf } from './content.ts';
+import { contentOf, messageContentOf } from './content.ts';
 import { compileSelector, testOf, type CompiledSelector } from './selectors.ts';
 import { LEADING_STATUS, namesStatusCode, readStatus } from './status.ts';
 import { requiresOnlyStatus, isOtherStatus, type ReplyInterpretation } from './statusless-replies.ts';
@@ -57,7 +57,6 @@ export function hasText({ message, content, messageContent }: CompiledMessage, e
   return !isAsReply(message, event) && (label ?? words) !== undefined && content(event) !== null;
 }
 
-const FREE: Matcher['inside'] = { kind: 'free' };
 const NOTHING_CAPTURED: Values = new Map();
 
 export function compileMessage(message: ContractMessage): CompiledMessage {
@@ -70,7 +69,7 @@ export function compileMessage(message: ContractMessage): CompiledMessage {
         : { relays: match.via.relays.map((relay) => relay.map(compileSelector)), link: match.via.link },
     content: contentOf(match),
     replyContent: replyContentOf(match),
-    messageContent: match.orMessage === undefined ? () => null : contentOf({ label: match.orMessage, inside: FREE }),
+    messageContent: messageContentOf(match),
   };
 }
 

@@ -6,12 +6,14 @@ import {
   printWords,
   readRequestLine,
   wordsMatcher,
+  type Frame,
   type Matcher,
   type RequestLine,
   type UrlTemplate,
 } from '../../contract/index.ts';
 import { conventionOf } from '../../conventions/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
+import { isFramed, unmetFields } from './frames.ts';
 import { testOf } from './selectors.ts';
 import { spanPhrasing } from './span-phrasing.ts';
 import { STATUS_ATTRIBUTES } from './status.ts';
@@ -35,13 +37,26 @@ const LABELS_CACHED_MAX = 1_000;
 /** Compiles the content part of a matcher. */
 export function contentOf(match: Matcher): ContentTest {
   const test = testOf(match.when);
-  const byText = textTest(match);
+  const byText = match.frame === undefined ? textTest(match) : frameTest(match.frame, textTest(match));
   if (test === null) return byText;
   return (event) => {
     const captures = byText(event);
     return captures !== null && test(event) ? captures : null;
   };
 }
+
+/** Drawn JSON decides for a stream message, together with the name in front of it if there is one. */
+const frameTest =
+  (frame: Frame, byText: ContentTest): ContentTest =>
+  (event) => {
+    if (!isFramed(event)) return byText(event);
+    if (unmetFields(frame, event).length > 0) return null;
+    return byText(event) ?? (frame.hasName ? null : NOTHING_CAPTURED);
+  };
+
+/** What a reply arrow asks of an event that is no reply, if it has a label. */
+export const messageContentOf = ({ orMessage, frame, inside }: Matcher): ContentTest =>
+  orMessage === undefined ? () => null : contentOf({ label: orMessage, ...(frame && { frame }), inside });
 
 function textTest(match: Matcher): ContentTest {
   const { template, words, label, also = [] } = match;

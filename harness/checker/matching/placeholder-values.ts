@@ -12,7 +12,9 @@ import {
 import type { TraceEvent } from '../../trace/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { contentOf, requestOf } from './content.ts';
+import { frameValue, isFramed } from './frames.ts';
 import { perContract } from './per-contract.ts';
+import { valueOf } from './selectors.ts';
 
 /** The value of a placeholder in one event. */
 export interface PlaceholderValue {
@@ -30,7 +32,7 @@ export interface PlaceholderValue {
 export function placeholderValues(contract: Contract, message: number, event: TraceEvent): readonly PlaceholderValue[] {
   if (contract.placeholders === undefined) return [];
   return (readersOf(contract).get(message) ?? []).flatMap(({ placeholder, read }) => {
-    const text = read(event);
+    const text = read(event) ?? (contract.placeholders?.[placeholder]?.isRequired === true ? HIDDEN : undefined);
     if (text === undefined) return [];
     const isOneOfSeveral = event.span?.standsForRepeats === true || /^M(?:GET|SET)/iu.test(event.label);
     return [{ placeholder, text, forms: isHidden(text) ? [] : formsOf(text), isOneOfSeveral }];
@@ -57,8 +59,16 @@ const readersOf = perContract(({ placeholders = [], messages }) => {
   return groupBy(readers, ({ message }) => message);
 });
 
-function readerOf(name: string, { query }: PlaceholderUse, match: Matcher): Reader {
+function readerOf(name: string, { query, field, expression }: PlaceholderUse, match: Matcher): Reader {
   const { template } = match;
+  const byExpression = expression === undefined ? undefined : valueOf(expression);
+  if (field !== undefined || byExpression !== undefined)
+    return (event) => {
+      if (field === undefined || !isFramed(event)) return byExpression?.(event) ?? undefined;
+      // An object or a list has no value to compare.
+      const text = String(frameValue(event, field) ?? '');
+      return /^(?:[[{]…[\]}]|null|)$/u.test(text) ? undefined : text;
+    };
   if (query !== undefined) return (event) => matchQuery(query, requestOf(event)?.query ?? null)?.get(name) ?? HIDDEN;
   if (template === undefined) {
     const content = contentOf(match);

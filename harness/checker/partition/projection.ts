@@ -1,6 +1,7 @@
 import { compileExpression, namesRead, type Contract } from '../../contract/index.ts';
 import type { Projection } from '../../trace/index.ts';
 import { MATCHED_ATTRIBUTES } from '../matching/content.ts';
+import { frameAttributes } from '../matching/frames.ts';
 
 const EVENT_FIELDS: readonly string[] = ['seq', 'from', 'to', 'kind', 'label', 'status', 'time'];
 
@@ -17,7 +18,8 @@ export const relayLinksOf = ({ messages }: Contract): readonly string[] => [
 export function projectionOf(contracts: readonly Contract[]): Projection {
   const parameters = contracts.flatMap((contract) => contract.parameters.flatMap(({ from }) => from ?? []));
   const identifiers = new Set([...parameters.filter(isAttributeName), ...contracts.flatMap(relayLinksOf)]);
-  const matched = new Set(MATCHED_ATTRIBUTES);
+  const frames = contracts.flatMap(({ messages }) => messages.flatMap(({ match }) => match.frame ?? []));
+  const matched = new Set([...MATCHED_ATTRIBUTES, ...frames.flatMap(frameAttributes)]);
   const prefixes: string[] = [];
   for (const expression of [...parameters.filter((from) => !isAttributeName(from)), ...conditionsIn(contracts)]) {
     const compiled = compileExpression(expression);
@@ -41,7 +43,7 @@ function conditionsIn(contracts: readonly Contract[]): ReadonlySet<string> {
   for (let node = pending.pop(); node !== undefined; node = pending.pop())
     for (const [field, value] of Object.entries(node) as [string, unknown][]) {
       if (typeof value === 'object' && value !== null) pending.push(value);
-      else if (typeof value === 'string' && (field === 'when' || field === 'only')) conditions.add(value);
+      else if (typeof value === 'string' && ['when', 'only', 'expression'].includes(field)) conditions.add(value);
     }
   return conditions;
 }

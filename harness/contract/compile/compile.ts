@@ -165,7 +165,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     messages: withDecidingCopies(withEntries(withBranchConditions(drawn), term), decisions),
     term,
     parameters: parameters.list,
-    ...sharedPlaceholders({ diagram, content, messages, term, parameters, findings }),
+    ...sharedPlaceholders({ diagram, drawn: drawing.drawn, content, messages, term, parameters, findings }),
     ...instance,
     ...entryStatusOf(content, findings),
     ...(content.unawaited === undefined || content.unawaited === 'warn' ? {} : { unawaited: content.unawaited }),

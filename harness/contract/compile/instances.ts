@@ -3,7 +3,7 @@ import type { Binding, BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 import type { Parameters } from '../patterns/placeholders.ts';
-import type { Contract } from '../types.ts';
+import type { Contract, Parameter } from '../types.ts';
 import { boundStatuses } from './bound-statuses.ts';
 
 /** A guessed parameter is the key only if there is no binding. A parameter named `traceId` takes priority over the keyword. */
@@ -21,7 +21,12 @@ export function instanceKey(
       hint: 'remove one of them',
     });
   if (instance === undefined) {
-    const last = binding === null ? parameters.guessedKey : parameters.list.findLast(({ guessed }) => !guessed);
+    // The values of a key cannot be compared, because each of them is another instance.
+    const mayBeKey = ({ name, guessed }: Parameter): boolean => {
+      const entry = binding?.content.parameters?.[name];
+      return !guessed && (typeof entry === 'string' || entry?.same !== true);
+    };
+    const last = binding === null ? parameters.guessedKey : parameters.list.findLast(mayBeKey);
     return { key: last === undefined ? [] : [last.name] };
   }
   const names = [instance].flat();

@@ -4,6 +4,7 @@ import type { MessageDetails, PartBinding, Path } from '../binding/binding.ts';
 import { namesDemanded, namesRead } from '../expressions/expression-names.ts';
 import type { Findings } from '../findings.ts';
 import { mistypedFrom, quoted, suggest } from '../patterns/names.ts';
+import { readFrame } from '../patterns/frames.ts';
 import { readPattern } from '../patterns/pattern.ts';
 import { capturesOf, matchDrawnText, Parameters, showsExample } from '../patterns/placeholders.ts';
 import { readHttpOnlyStatus, readStatusRule } from '../patterns/status-rule.ts';
@@ -101,13 +102,15 @@ function matchOf(plan: ArrowPlan, part: PartBinding | null, position: number, so
 
 function drawnMatch({ kind, arrow }: ArrowPlan, { parameters }: Pick<MessageSources, 'parameters'>): Match {
   const drawn = matchDrawnText(arrow.text, parameters);
-  if (kind !== 'reply') return drawn;
+  const frame = drawn.template === undefined ? readFrame(arrow.text) : undefined;
+  if (kind !== 'reply') return { ...drawn, ...(frame && { frame }) };
   const status = readStatusRule(arrow.text);
   const httpStatus = readHttpOnlyStatus(arrow.text);
   return {
     ...(httpStatus === undefined ? {} : { httpStatus }),
     ...(status === undefined ? {} : { status }),
     ...(drawn.label === undefined ? {} : { orMessage: drawn.label }),
+    ...(frame && { frame, orMessage: arrow.text.trim() }),
   };
 }
 
@@ -120,7 +123,10 @@ function boundMatch(plan: ArrowPlan, details: MessageDetails, path: Path, source
   const relayed = viaOf(details, sources);
   if (match !== undefined || erratum !== undefined) {
     const patternPath = sources.findings.isText(path) ? path : [...path, 'match'];
-    return { ...arrowMatch(match, [when], patternPath, sources), ...relayed };
+    const frame = erratum === undefined ? readFrame(plan.arrow.text) : undefined;
+    // `OK` for `["OK", id, true]` only names the message's type, and so does not replace its other fields.
+    const isType = frame?.fields.some(({ values }) => values?.includes(match ?? '')) === true;
+    return { ...arrowMatch(match, [when], patternPath, sources), ...relayed, ...(frame && isType && { frame }) };
   }
   const { label, words, also, orMessage, ...asked } = drawnMatch(plan, sources);
   const isProse = when !== undefined || via !== undefined;

@@ -5,7 +5,15 @@ import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 import type { Parameters } from '../patterns/placeholders.ts';
 import { parametersIn } from '../patterns/segments.ts';
-import type { Contract, ContractMessage, Node, PlaceholderUse, SharedPlaceholder } from '../types.ts';
+import type {
+  Contract,
+  ContractMessage,
+  DrawnArrow,
+  Node,
+  Parameter,
+  PlaceholderUse,
+  SharedPlaceholder,
+} from '../types.ts';
 import { childrenOf } from './entries.ts';
 
 /** Names that say what kind of value this is, but not whose. `record` numbers them within a label: `{id}`, `{id2}`. */
@@ -14,8 +22,12 @@ const GENERIC =
 
 /** Whether a placeholder with this name matches any value each time. */
 export const isGenericName = (name: string): boolean => GENERIC.test(name);
+/** In drawn JSON, a name may also be the type of a value, or stand for any content. */
+const GENERIC_IN_FRAME =
+  /^(?:string|str|number|int|integer|float|bool|boolean|any|data|payload|params|body|content|text|message|msg|event|result|error|reason|status|code|time|ts|seq|count)$/iu;
 
 interface Sources {
+  readonly drawn: readonly DrawnArrow[];
   readonly diagram: Diagram;
   readonly content: BindingContent;
   readonly messages: readonly ContractMessage[];
@@ -32,7 +44,8 @@ export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholde
       typeof one === 'string' || one.same === undefined ? [] : [[name, one.same] as const],
     ),
   );
-  const names = parameters.list.map(({ name }) => name);
+  const inFrames = sources.messages.flatMap((message) => namesInFrame(message, parameters).map(({ name }) => name));
+  const names = [...new Set([...parameters.list.map(({ name }) => name), ...inFrames])];
   for (const name of settings.keys())
     if (!names.includes(name))
       findings.atKey(['parameters', name], {
@@ -42,19 +55,41 @@ export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholde
       });
   const isRecorded = hasRecordedNames(diagram);
   // A parameter with `from` has its value in an attribute, and a label may hold another name for the same thing.
-  const compared = parameters.list.filter(
-    ({ name, example, from }) =>
-      settings.get(name) ?? (!(isRecorded && example !== undefined) && from === undefined && !isGenericName(name)),
-  );
+  const compared = names.filter((name) => {
+    const { example, from } = parameters.get(name) ?? {};
+    const isGeneric = isGenericName(name) || (inFrames.includes(name) && GENERIC_IN_FRAME.test(name));
+    return settings.get(name) ?? (!(isRecorded && example !== undefined) && from === undefined && !isGeneric);
+  });
   if (compared.length === 0) return {};
-  const uses = usesOf(sources);
-  const placeholders = compared.flatMap(({ name }) =>
-    groupByScope(
+  const required = parameters.list.filter(({ name }) => settings.get(name) === true);
+  const uses = usesOf(sources, required);
+  const placeholders = compared.flatMap((name) => {
+    const groups = groupByScope(
       name,
       uses.filter((use) => use.name === name),
-    ),
-  );
+    );
+    if (!settings.has(name)) return groups;
+    if (groups.length === 0)
+      findings.atKey(['parameters', name, 'same'], {
+        severity: 'warning',
+        code: 'BND241',
+        message: `\`same\` has no effect, because no two arrows of one run or iteration have ${quoted(name)}`,
+        hint: 'write the name on each arrow that has the value, or set `example` to the text that stands for it there',
+      });
+    return groups.map((group) => ({ ...group, isRequired: true as const }));
+  });
   return placeholders.length === 0 ? {} : { placeholders };
+}
+
+const namesInFrame = ({ match }: ContractMessage, parameters: Parameters): { name: string; field: string }[] =>
+  (match.frame?.fields ?? []).flatMap(({ name, path }) =>
+    name === undefined ? [] : { name: parameters.withExample(name)?.name ?? name, field: path },
+  );
+
+/** Whether the text of an arrow has the parameter's example, or else its name, as a word. */
+function isShown(text: string, { name, example = name }: Parameter): boolean {
+  const pieces = text.split(example);
+  return pieces.slice(1).some((after, at) => !/\w$/u.test(pieces[at] ?? '') && !/^\w/u.test(after));
 }
 
 /**
@@ -76,8 +111,8 @@ interface LocatedUse {
   readonly ancestors: readonly Ancestor[];
 }
 
-/** Every occurrence of a placeholder, from top to bottom. */
-function usesOf({ term, messages }: Sources): readonly LocatedUse[] {
+/** Every occurrence of a placeholder, from top to bottom. A `required` one also occurs where no pattern captures it. */
+function usesOf({ term, messages, drawn, parameters }: Sources, required: readonly Parameter[]): readonly LocatedUse[] {
   const uses: LocatedUse[] = [];
   const pending: { readonly node: Node; readonly ancestors: readonly Ancestor[] }[] = [{ node: term, ancestors: [] }];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
@@ -87,11 +122,23 @@ function usesOf({ term, messages }: Sources): readonly LocatedUse[] {
     const message = node.kind === 'message' ? messages[node.message] : undefined;
     if (message === undefined) continue;
     const { index, match } = message;
+    const start = uses.length;
     for (const name of new Set((match.template?.segments ?? match.words ?? []).flatMap(parametersIn)))
       uses.push({ name, use: { message: index }, ancestors });
     for (const query of match.template?.query ?? [])
       for (const name of query.pattern === undefined ? [] : parametersIn(query.pattern))
         uses.push({ name, use: { message: index, query }, ancestors });
+    const add = (name: string, field?: string): void => {
+      if (field === undefined && uses.slice(start).some((use) => use.name === name)) return;
+      const expression = parameters.get(name)?.from;
+      uses.push({
+        name,
+        use: { message: index, ...(field && { field }), ...(expression && { expression }) },
+        ancestors,
+      });
+    };
+    for (const { name, field } of namesInFrame(message, parameters)) add(name, field);
+    for (const parameter of required) if (isShown(drawn[message.drawn]?.text ?? '', parameter)) add(parameter.name);
   }
   return uses;
 }

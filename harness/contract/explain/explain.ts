@@ -8,6 +8,7 @@ import type {
   ContractMessage,
   ContractNote,
   EventPattern,
+  FrameField,
   Lifeline,
   Matcher,
   Selector,
@@ -90,7 +91,8 @@ function placeholderLines(contract: Contract): string[] {
   return (contract.placeholders ?? []).map(({ name, loop, uses }) => {
     const lines = [...new Set(uses.map(({ message }) => lineName(contract, message)))].join(', ');
     const scope = loop === null ? 'run' : `iteration of the loop in ${placeName(contract, contract.fragments?.[loop])}`;
-    return `{${clean(name)}} has one value per ${scope}: ${lines}; to allow different values, set parameters: { ${clean(name)}: { same: false } }`;
+    const where = uses.every(({ field }) => field !== undefined) ? ', in stream messages' : '';
+    return `{${clean(name)}} has one value per ${scope}${where}: ${lines}; to allow different values, set parameters: { ${clean(name)}: { same: false } }`;
   });
 }
 
@@ -200,9 +202,14 @@ function sendText(contract: Contract, { orReply }: Matcher): string {
 const endName = ({ lifelines }: Contract, end: number | null): string =>
   end === null ? '(not drawn)' : clean(lifelines[end]?.label ?? '');
 
+const fieldText = ({ path, values }: FrameField): string =>
+  `body${path}${values === undefined ? '' : ` = ${values.map((value) => JSON.stringify(value)).join(' or ')}`}`;
+
 function matcherTexts(contract: Contract, match: Matcher): string[] {
   const texts: string[] = [];
   if (match.template !== undefined) texts.push(clean(printTemplate(match.template)));
+  if (match.frame !== undefined)
+    texts.push(`as a stream message with ${clean(match.frame.fields.map(fieldText).join(' and '))}`);
   if (match.words !== undefined) texts.push(`labelled "${clean(printWords(match.words))}"`);
   if (match.label !== undefined) texts.push(`labelled "${clean(match.label)}"`);
   if (/^\W*(?:SELECT|INSERT|UPDATE|DELETE|WITH)\b.*\bJOIN \w/u.test(match.label ?? printWords(match.words ?? [])))

@@ -1,0 +1,35 @@
+/** Compares a server-sent event or a WebSocket message with the JSON that its arrow draws. */
+import type { Frame, FrameField } from '../../contract/index.ts';
+import type { Attribute, TraceEvent } from '../../trace/index.ts';
+
+const SENDER = 'stream.sender';
+const BODIES = ['http.request.body', 'http.response.body'] as const;
+
+/** Whether drawn JSON applies to the event. The reply to a call on a stream is matched like any other reply. */
+export const isFramed = ({ kind, span }: TraceEvent): boolean => span?.stream === 'message' && kind !== 'reply';
+
+/** The attributes that are read to match a frame. */
+export const frameAttributes = ({ fields }: Frame): string[] => [
+  SENDER,
+  ...fields.flatMap(({ path }) => BODIES.map((body) => body + path)),
+];
+
+/** The value at a path in a stream message. */
+export const frameValue = ({ attributes = {} }: TraceEvent, path: string): Attribute | undefined =>
+  attributes[BODIES[attributes[SENDER] === 'client' ? 0 : 1] + path];
+
+/** The drawn fields that a message lacks, or has with another value. */
+export const unmetFields = ({ fields }: Frame, event: TraceEvent): FrameField[] =>
+  fields.filter(({ path, values }) => {
+    const value = frameValue(event, path);
+    return values === undefined ? value === undefined : !values.some((drawn) => isLiteral(value, drawn));
+  });
+
+/** A null is absent from an object, and a text in a list. A replaced credential cannot be compared. */
+function isLiteral(value: Attribute | undefined, drawn: Attribute | null): boolean {
+  if (drawn === null) return value === undefined || value === 'null';
+  if (typeof value !== 'string') return value === drawn;
+  return (typeof drawn === 'string' && value.toLowerCase() === drawn.toLowerCase()) || REPLACED.test(value);
+}
+
+const REPLACED = /hashed-[\da-f]{20}|•••/u;
