@@ -16,6 +16,7 @@ export { checkLogs, POSSIBLE, problemOfLogs, type CheckLogsOptions } from './mul
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './adaptation/event-arrows.ts';
 export { isUnsuccessful, outcomeOf, type OperationOutcome } from './matching/outcome.ts';
 export { EventMatcher } from './matching/pattern.ts';
+export { SPAN_ARROW } from './adaptation/span-arrows.ts';
 export { labelTestOf } from './adaptation/label-test.ts';
 export { isFromBrowser, isPageRequest, isRedirect } from './adaptation/http-clients.ts';
 export { joinRuns } from './runs/join.ts';

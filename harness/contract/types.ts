@@ -395,6 +395,8 @@ export interface Contract {
   readonly term: Node;
   readonly parameters: readonly Parameter[];
   readonly placeholders?: readonly SharedPlaceholder[];
+  /** The diagram has the format of `record`, with its first arrow's label as the title. */
+  readonly isRecorded?: true;
   /**
    * The parameters that identify an instance, outermost first. If empty, each trace ID is an instance, or else the
    * entire trace.

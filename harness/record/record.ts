@@ -1,6 +1,7 @@
+import { planCheck, SPAN_ARROW } from '../checker/index.ts';
 import { compileContract } from '../contract/index.ts';
 import { conventionOf } from '../conventions/index.ts';
-import { printMermaid } from '../diagram/index.ts';
+import { printMermaid, type Diagram } from '../diagram/index.ts';
 import { readDocument } from '../dialects/index.ts';
 import { isHealthCheck, plural, sampleOf, verify, type CallTree, type SampleCheck } from '../scaffold/index.ts';
 import type { Trace } from '../trace/index.ts';
@@ -96,11 +97,13 @@ function draw(tree: CallTree, { label, receiver, requests }: EntryPoint, trace: 
   const tried = new Set<string>();
   for (const layout of LAYOUTS) {
     const blocks = discover(tree, requests, { hasInternal, namesIds, ...layout });
-    // If the title is the first arrow's label, `check` does not compare the values of placeholders.
+    // If the title is the first arrow's label, `check` does not compare placeholders, and may take a repeat for a second span.
     const plain = toDiagram(blocks, label);
     const strict = toDiagram(blocks, `${label} (${receiver})`);
     const hasSharedNames = compileContract(strict, []).value.placeholders !== undefined;
-    for (const text of (hasSharedNames ? [strict, plain] : [plain]).map((diagram) => printMermaid(diagram))) {
+    for (const text of (hasSharedNames || hasSpanArrows(plain, trace) ? [strict, plain] : [plain]).map((diagram) =>
+      printMermaid(diagram),
+    )) {
       if (tried.has(text)) continue;
       tried.add(text);
       const sample = checkSample(text, trace);
@@ -110,6 +113,11 @@ function draw(tree: CallTree, { label, receiver, requests }: EntryPoint, trace: 
   }
   if (best === undefined) throw new Error('The first layout is always tried.');
   return best;
+}
+
+function hasSpanArrows(diagram: Diagram, trace: Trace): boolean {
+  const { unobservable } = planCheck({ ...compileContract(diagram, []).value, isRecorded: true }, trace);
+  return [...unobservable.values()].some(({ reason }) => reason === SPAN_ARROW);
 }
 
 type Drawn = Pick<RecordedDiagram, 'text' | 'sample'>;

@@ -99,6 +99,8 @@ export const simulatedSpans = {
   publish,
   traceOf,
   sql: (query: string): Action => span('client', 'query', { 'db.system.name': 'postgresql', 'db.query.text': query }),
+  prepare: (query: string): Action =>
+    span('client', 'prepare', { 'db.system.name': 'postgresql', 'db.query.text': query }),
   redis: (query: string): Action => span('client', 'command', { 'db.system.name': 'redis', 'db.query.text': query }),
   chat: (model: string): Action =>
     span('client', `chat ${model}`, { 'gen_ai.operation.name': 'chat', 'gen_ai.request.model': model }),

@@ -4,6 +4,7 @@ import type { TraceEvent } from '../../trace/index.ts';
 import type { ScopedEvent } from '../matching/matcher.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import { doubtOf } from './omitted-parts.ts';
+import { spanArrowsOf } from './span-arrows.ts';
 import { isBareAddress, isUnreachable } from './participants.ts';
 import { isFromBrowser, isRedirect } from './http-clients.ts';
 import { isServiceRequest } from './unnamed-servers.ts';
@@ -36,7 +37,7 @@ export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
     span.isExchange === true
       ? `${span.stream ?? ''} ${span.omitted?.join() ?? ''} ${doubtOf(arrows, event) ?? ''} `
       : '';
-  return `${recorded}${key} ${address} ${exchange} ${others} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
+  return `${spanArrowsOf(arrows, event, known(from), known(to)).join()} ${recorded}${key} ${address} ${exchange} ${others} ${span.convention ?? span.protocol} ${span.gap ?? ''} ${span.startsTrace ?? ''} ${aliases.join('>')}`;
 }
 
 /** What matching reads of a span event besides the fields of the trace format. */

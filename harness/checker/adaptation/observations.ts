@@ -5,6 +5,7 @@ import type { ArrowIndex } from './arrow-index.ts';
 import { doubtOf } from './omitted-parts.ts';
 import { isFromBrowser } from './http-clients.ts';
 import { presenceOf, type Presence } from './participants.ts';
+import { spanArrowsOf } from './span-arrows.ts';
 import { resolveEnds } from './stream-ends.ts';
 import { isServiceRequest, unmappedServers, type Request } from './unnamed-servers.ts';
 
@@ -20,6 +21,8 @@ export interface Observations extends Presence {
   readonly called: ReadonlySet<number>;
   /** The senders and receivers of non-reply events that match no arrow, as `directionKey` joins their lifelines. */
   readonly unmatchedDirections: ReadonlySet<string>;
+  /** Messages that may draw a span instead of an operation. */
+  readonly spanArrows: ReadonlySet<number>;
   /** Messages that a publish matches. */
   readonly published: ReadonlySet<number>;
   /** Messages matched by a request that opens a stream, or by a one-way message on a stream. */
@@ -53,6 +56,7 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     caused: set(),
     called: set(),
     unmatchedDirections: new Set<string>(),
+    spanArrows: set(),
     published: set(),
     streamed: set(),
     brokers: set(),
@@ -80,6 +84,7 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
           : found.caused;
     // A stored result may hold a delivery that was not fitted, and stands for an arrow from the producer.
     const messages = index.matching(event, isDelivery && parent !== undefined ? null : from, to);
+    for (const message of spanArrowsOf(index, event, from, to)) found.spanArrows.add(message);
     for (const message of messages) {
       found.matched.add(message.index);
       origin.add(message.index);

@@ -3,6 +3,7 @@ import type { ContractMessage } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import type { Observations } from './observations.ts';
+import { SPAN_ARROW, surplusArrows } from './span-arrows.ts';
 import { isMapped } from './participants.ts';
 
 /** Why a message cannot be observed. */
@@ -37,8 +38,9 @@ const BROKER_PROTOCOL = 'polls and acknowledgements between a service and its br
 export function unobservableInSpans(index: ArrowIndex, seen: Observations): Map<number, Unobservable> {
   const found = new Map<number, Unobservable>();
   if (seen.instrumented.size === 0) return found;
+  for (const message of surplusArrows(index, seen.spanArrows, seen.matched)) found.set(message, { reason: SPAN_ARROW });
   for (const message of index.messages) {
-    if (seen.matched.has(message.index)) continue;
+    if (seen.matched.has(message.index) || found.has(message.index)) continue;
     const why =
       message.replyOf === undefined
         ? unlessUnmapped(ofRequest(message, index, seen), message, index, seen)

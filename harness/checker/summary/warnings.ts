@@ -1,6 +1,7 @@
 import { placeName, untiedText } from '../../contract/index.ts';
 import { hasOneDomain } from '../../trace/index.ts';
 import { neverSeen, type ArrowVerdict } from '../../verdict/index.ts';
+import { recordAgainNotes } from '../adaptation/span-arrows.ts';
 import { arrowText } from './arrow-names.ts';
 import { exceptionNotes } from '../monitor/exceptions.ts';
 import { danglingIdWarnings } from './dangling-ids.ts';
@@ -55,6 +56,7 @@ export function warningsOf(
     ...prose,
     ...untiedNotes(findings, false),
     ...staleEntryWarnings(findings),
+    ...(isFromSpans ? recordAgainNotes(contract, instances) : []),
     ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
     ...gaps,
   ];

@@ -48,7 +48,7 @@ import { lifetimesOf } from './lifetimes.ts';
 import { draftMessages, replacedArrows, withKeys } from './messages.ts';
 import { refuseBreaks, refuseDepth, refuseForeignKeys, refuseLength } from './refusals.ts';
 import { endingEvent, forbiddenEvents, switches, timedArrows, type ArrowTiming } from './rules.ts';
-import { sharedPlaceholders } from './shared-placeholders.ts';
+import { hasRecordedNames, sharedPlaceholders } from './shared-placeholders.ts';
 import { arrowTerm, diagramTerm, EMPTY, type Built, type FragmentChoices } from './term.ts';
 
 /** Options for `compileContract`. */
@@ -166,6 +166,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     term,
     parameters: parameters.list,
     ...sharedPlaceholders({ diagram, drawn: drawing.drawn, content, messages, term, parameters, findings }),
+    ...(hasRecordedNames(diagram) ? { isRecorded: true } : {}),
     ...instance,
     ...entryStatusOf(content, findings),
     ...(content.unawaited === undefined || content.unawaited === 'warn' ? {} : { unawaited: content.unawaited }),

@@ -96,7 +96,7 @@ function isShown(text: string, { name, example = name }: Parameter): boolean {
  * Whether `record` may have taken the names from the routes of different services, where one `{userId}` need not be another.
  * It declares every participant, and uses the first arrow's label as the title.
  */
-function hasRecordedNames({ title, messages: [first], participants }: Diagram): boolean {
+export function hasRecordedNames({ title, messages: [first], participants }: Diagram): boolean {
   const unnumbered = (text: string): string => text.replace(/\d+\}/gu, '}');
   if (title === undefined || first === undefined || unnumbered(title) !== unnumbered(first.text)) return false;
   return participants.every(({ at }) => at.line < first.at.line);

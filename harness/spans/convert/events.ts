@@ -38,7 +38,7 @@ const NONE: readonly string[] = [];
 const observed = ({ clock, host, tickMs }: SpanEnd, aliases = NONE): SpanEnd => ({ clock, host, tickMs, aliases });
 
 function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, message: Message): SpanEvent {
-  const { span, isHousekeeping, batch } = node;
+  const { span, isHousekeeping, hasTwin, batch } = node;
   const { from, to, kind, attributes, convention, sender, receiver } = message;
   const [label = span.name, ...labels] = new Set(message.labels);
   const event: SpanEvent['event'] = {
@@ -60,6 +60,7 @@ function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, mess
       gap,
       startsTrace: parent === undefined && span.parentSpanId === undefined,
       isHousekeeping,
+      hasTwin,
       batch,
       within,
       code: codeSiteOf([kind === 'call' ? node.senders[0]?.span : undefined, span]) ?? codeSiteOf(node.merged),

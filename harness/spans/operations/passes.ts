@@ -3,7 +3,7 @@ import type { Span } from '../span.ts';
 import { splitBatches } from './batches.ts';
 import { markHousekeeping } from './housekeeping.ts';
 import { correctLateEnds } from './late-ends.ts';
-import { mergeComponents, mergeNestedLayers, mergeSiblingLayers } from './layers.ts';
+import { markPreparedQueries, mergeComponents, mergeNestedLayers, mergeSiblingLayers } from './layers.ts';
 import { connectConsumers } from './messaging.ts';
 import { separateAttempts } from './receivers.ts';
 import { inferCalls } from './service-links.ts';
@@ -14,6 +14,7 @@ const PASSES: readonly ((tree: SpanTree) => void)[] = [
   inferCalls,
   mergeNestedLayers,
   mergeSiblingLayers,
+  markPreparedQueries,
   mergeComponents,
   separateAttempts,
   splitBatches,

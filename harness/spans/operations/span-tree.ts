@@ -27,6 +27,8 @@ export interface SpanNode {
   /** The ID of the span that this operation was split from. */
   batch: string | undefined;
   isHousekeeping: boolean;
+  /** An ignored sibling recorded the same operation. */
+  hasTwin: true | undefined;
   /** Whether an ancestor below the owner, or a linked span, was not recorded. */
   isOrphan: boolean;
   isVisited: boolean;
@@ -94,6 +96,7 @@ export function nodeOf(recorded: Span): SpanNode {
     componentNames: role === 'internal' ? convention.componentNames?.(span.attributes, span.name) : undefined,
     batch: undefined,
     isHousekeeping: false,
+    hasTwin: undefined,
     isOrphan: false,
     isVisited: false,
   };

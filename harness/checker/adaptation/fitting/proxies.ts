@@ -28,7 +28,10 @@ export const collapseProxies: FittingPass = (drawing, events) => {
     const [last, outerReply] = [forwarded.at(-1), replies.get(outer.id)];
     if (last === undefined || (outer.span.sender.aliases && last.span.receiver.aliases)) continue;
     const hasOwnCalls = nested.some(({ event }) => event.kind !== 'self' && !forwarded.some((one) => one === event));
-    const isSidecar = drawing.isSameParticipant(outer.from, outer.to) || drawing.isSameParticipant(last.from, last.to);
+    const isSidecar =
+      isMeshSidecar(drawing, outer) ||
+      drawing.isSameParticipant(outer.from, outer.to) ||
+      drawing.isSameParticipant(last.from, last.to);
     if (drawing.nameOf([outer.to]) !== undefined && (!isSidecar || hasOwnCalls)) continue;
     for (const sourced of nested) {
       const inner = forwarded.find((one) => one === sourced.event);
@@ -49,6 +52,10 @@ export const collapseProxies: FittingPass = (drawing, events) => {
     return event === undefined ? sourced : event === null ? [] : rewritten(sourced, event);
   });
 };
+
+/** A mesh names a sidecar `service.namespace`. A diagram may show it for incoming requests only. */
+const isMeshSidecar = ({ hasArrow }: Drawing, call: TraceEvent): boolean =>
+  call.to.startsWith(`${call.from}.`) && !hasArrow(call, call.from, call.to);
 
 const isUndrawnHop = ({ nameOf, isSameParticipant }: Drawing, { from, to }: TraceEvent): boolean =>
   nameOf([from]) === undefined || isSameParticipant(from, to);

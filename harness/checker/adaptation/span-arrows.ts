@@ -1,0 +1,58 @@
+/**
+ * An earlier `record` drew an arrow for every client span, also for those that are no operation of their own. A diagram in
+ * its format stays valid: such an arrow is unobservable, and the arrow for the operation itself is still checked.
+ */
+import type { Contract, ContractMessage } from '../../contract/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
+import type { InstanceVerdict } from '../../verdict/index.ts';
+import type { ArrowIndex } from './arrow-index.ts';
+
+/** The reason that the verdict gives for such an arrow. */
+export const SPAN_ARROW = 'it shows a span that is not an operation of its own (run `record` again)';
+
+/** The messages that draw one of an event's spans, and of a pair the first. Null stands for any participant. */
+export function spanArrowsOf(index: ArrowIndex, event: TraceEvent, from: string | null, to: string | null): number[] {
+  const { span, kind, label } = event;
+  if (index.contract.isRecorded !== true || span === undefined || kind !== 'call') return [];
+  // A session setting, such as `SELECT set_config(…)`, was drawn without a table.
+  if (span.isHousekeeping === true && label.startsWith('SELECT '))
+    return indexesOf(index.matching({ ...event, label: 'SELECT' }, from, to).filter(isBareSelect));
+  const matching = index.matching(event, from, to);
+  // A client span under the name of its store was drawn as a call from that store.
+  if (matching.length === 0) return indexesOf([to, '(unknown)'].flatMap((end) => index.matching(event, to, end)));
+  // A query was drawn twice in a row: prepared and then run, or once for the ORM and once for its driver.
+  const startsPair = (one: ContractMessage): boolean => matching.some((next) => next === nextRequest(index, one));
+  return span.hasTwin === true ? indexesOf(matching.filter(startsPair)) : [];
+}
+
+/** Of each pair, the surplus arrow is the preparation, or else the driver's, which may not name the collection. */
+export function surplusArrows(index: ArrowIndex, found: ReadonlySet<number>, matched: ReadonlySet<number>): number[] {
+  const surplus: number[] = [];
+  let second: ContractMessage | undefined;
+  for (const message of index.messages) {
+    // Four equal arrows are two pairs.
+    if (!found.has(message.index) || message === second) continue;
+    second = matched.has(message.index) && !isBareSelect(message) ? nextRequest(index, message) : undefined;
+    surplus.push(second === undefined || second.match.label === message.match.label ? message.index : second.index);
+  }
+  return surplus;
+}
+
+/** A preparation long before its query looks like a second query, so the arrow stays required. */
+export function recordAgainNotes({ isRecorded, drawn }: Contract, instances: readonly InstanceVerdict[]): string[] {
+  if (isRecorded !== true) return [];
+  const missing = instances.flatMap(({ violations }) => violations.filter(({ kind }) => kind === 'missing'));
+  const isDrawnTwice = [...new Set(missing.map(({ arrow }) => drawn[arrow ?? -1]?.text ?? ''))].some(
+    (label) =>
+      /^(?:SELECT|INSERT|UPDATE|DELETE) \w/u.test(label) && drawn.filter(({ text }) => text === label).length > 1,
+  );
+  return isDrawnTwice
+    ? ['an earlier release drew a prepared statement twice; if it recorded this diagram, run `record` again']
+    : [];
+}
+
+const isBareSelect = ({ match }: ContractMessage): boolean => match.label === 'SELECT';
+const indexesOf = (messages: readonly ContractMessage[]): number[] => messages.map(({ index }) => index);
+
+const nextRequest = ({ messages }: ArrowIndex, message: ContractMessage): ContractMessage | undefined =>
+  messages.find(({ index, kind }) => index > message.index && kind !== 'reply');
