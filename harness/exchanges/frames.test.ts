@@ -40,6 +40,11 @@ describe('a label that is JSON', () => {
     expect(await check(`C->>S: ["GO"]; S-->>C: ${label}`, socket(['GO'], other))).toMatch(FAIL);
   });
 
+  test('the violation names the field that differs', async () => {
+    const trace = socket(['GO'], ['OK', 7, false]);
+    expect(await check('C->>S: ["GO"]; S-->>C: ["OK", id, true]', trace)).toContain('has body.2 = false');
+  });
+
   test('a specific name has one value, and a generic one need not', async () => {
     const arrows =
       'C->>S: {"type": "subscribe", "id": subId, "data": data}; S-->>C: {"type": "next", "id": subId, "data": data}';

@@ -25,6 +25,15 @@ export const unmetFields = ({ fields }: Frame, event: TraceEvent): FrameField[] 
     return values === undefined ? value === undefined : !values.some((drawn) => isLiteral(value, drawn));
   });
 
+/** How a message differs from the drawn JSON, if it has the first literal, which is usually its type. */
+export function frameDifference(frame: Frame, event: TraceEvent): string | undefined {
+  const [unmet, type] = [unmetFields(frame, event), frame.fields.find(({ values }) => values !== undefined)];
+  if (!isFramed(event) || unmet[0] === undefined || type === undefined || unmet.includes(type)) return undefined;
+  const { path } = unmet[0];
+  const value = frameValue(event, path);
+  return value === undefined ? `no body${path}` : `body${path} = ${JSON.stringify(value)}`;
+}
+
 /** A null is absent from an object, and a text in a list. A replaced credential cannot be compared. */
 function isLiteral(value: Attribute | undefined, drawn: Attribute | null): boolean {
   if (drawn === null) return value === undefined || value === 'null';

@@ -26,6 +26,10 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
   const [name, event] = [nameArrow(drawn, arrow), quote(sourced)];
   if (match.lacksJoin)
     return { ...violation, event, mustFollow: null, expected: [arrow], text: missingJoinText(name, sourced) };
+  if (match.difference !== undefined) {
+    const text = `${name} never happened as drawn: the message in line ${sourced.line} has ${match.difference}`;
+    return { ...violation, event, mustFollow: null, expected: [arrow], text };
+  }
   if (unmet !== undefined) {
     const kind = namesRead(unmet).some((field) => field.name === 'status') ? 'wrong-status' : 'missing';
     return { ...violation, kind, event, mustFollow: null, text: unmetText(name, unmet, sourced) };

@@ -11,6 +11,7 @@ import {
   type CompiledSelector,
   type Values,
 } from '../matching/matcher.ts';
+import { frameDifference } from '../matching/frames.ts';
 import { perContract } from '../matching/per-contract.ts';
 
 /**
@@ -23,6 +24,8 @@ export interface Misdirected {
   readonly calls: readonly number[] | null;
   readonly unmet?: string;
   readonly lacksJoin?: true;
+  /** How a stream message differs from the drawn JSON. */
+  readonly difference?: string;
   readonly sourced: SourcedEvent;
   readonly values: Values;
 }
@@ -96,6 +99,9 @@ export function misdirectedEvents(contract: Contract, unmatched: readonly Source
           content(event) === null
         )
           return [{ message: message.index, calls: null, lacksJoin: true, sourced, values: new Map(parameterValues) }];
+        const difference = message.match.frame && frameDifference(message.match.frame, event);
+        if (difference !== undefined && matchesKindAndEnds(message, event, selectors))
+          return [{ message: message.index, calls: null, difference, sourced, values: new Map(parameterValues) }];
         const calls = callsWithWrongStatus(message, event, selectors);
         if (calls !== null) return [{ message: message.index, calls, sourced, values: new Map(parameterValues) }];
         if ((message.kind === 'reply') !== (event.kind === 'reply') || !isLostOrMisrouted(message, event, selectors))
