@@ -1,9 +1,16 @@
-import { planCheck, SPAN_ARROW } from '../checker/index.ts';
 import { compileContract } from '../contract/index.ts';
 import { conventionOf } from '../conventions/index.ts';
-import { printMermaid, type Diagram } from '../diagram/index.ts';
+import { printMermaid } from '../diagram/index.ts';
 import { readDocument } from '../dialects/index.ts';
-import { isHealthCheck, plural, sampleOf, verify, type CallTree, type SampleCheck } from '../scaffold/index.ts';
+import {
+  hasSpanArrows,
+  isHealthCheck,
+  plural,
+  sampleOf,
+  verify,
+  type CallTree,
+  type SampleCheck,
+} from '../scaffold/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { discover, type Request } from './discover.ts';
 import { entryPointsOf, fileNamesOf, requestsOf, type EntryPoint } from './entry-points.ts';
@@ -113,11 +120,6 @@ function draw(tree: CallTree, { label, receiver, requests }: EntryPoint, trace: 
   }
   if (best === undefined) throw new Error('The first layout is always tried.');
   return best;
-}
-
-function hasSpanArrows(diagram: Diagram, trace: Trace): boolean {
-  const { unobservable } = planCheck({ ...compileContract(diagram, []).value, isRecorded: true }, trace);
-  return [...unobservable.values()].some(({ reason }) => reason === SPAN_ARROW);
 }
 
 type Drawn = Pick<RecordedDiagram, 'text' | 'sample'>;

@@ -5,5 +5,5 @@ export { firstEvents, SAMPLE_EVENTS, sampleOf, type Sample } from './sample.ts';
 export type { CallTree } from './structure/call-tree.ts';
 export { isHealthCheck } from './structure/scoring.ts';
 export { unmatchedText, type UnmatchedOptions } from './unmatched-text.ts';
-export { arrowsReached, describeSample, verify, type SampleCheck } from './verify.ts';
+export { arrowsReached, describeSample, hasSpanArrows, verify, type SampleCheck } from './verify.ts';
 export { plural, scalar } from './yaml-text.ts';

@@ -1,4 +1,4 @@
-import { arrowsSeen, check } from '../checker/index.ts';
+import { arrowsSeen, check, planCheck, SPAN_ARROW } from '../checker/index.ts';
 import { compileContract, readBinding, type Contract } from '../contract/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import { maskData } from '../secrets/index.ts';
@@ -96,4 +96,10 @@ export function describeSample({ outcome, instances, conforming }: SampleCheck):
   if (outcome === 'vacuous') return 'the sample does not exercise this diagram';
   const result = outcome === 'violates' ? 'the sample violates the diagram' : `the check of the sample is ${outcome}`;
   return `${result} (${conforming} of ${all} conforming)`;
+}
+
+/** Whether the format of an earlier `record` would make `check` take an arrow for a second span of one operation. */
+export function hasSpanArrows(diagram: Diagram, trace: Trace): boolean {
+  const { unobservable } = planCheck({ ...compileContract(diagram, []).value, isRecorded: true }, trace);
+  return [...unobservable.values()].some(({ reason }) => reason === SPAN_ARROW);
 }

@@ -2,9 +2,8 @@
  * An earlier `record` drew an arrow for every client span, also for those that are no operation of their own. A diagram in
  * its format stays valid: such an arrow is unobservable, and the arrow for the operation itself is still checked.
  */
-import type { Contract, ContractMessage } from '../../contract/index.ts';
+import type { ContractMessage } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 
 /** The reason that the verdict gives for such an arrow. */
@@ -36,19 +35,6 @@ export function surplusArrows(index: ArrowIndex, found: ReadonlySet<number>, mat
     surplus.push(second === undefined || second.match.label === message.match.label ? message.index : second.index);
   }
   return surplus;
-}
-
-/** A preparation long before its query looks like a second query, so the arrow stays required. */
-export function recordAgainNotes({ isRecorded, drawn }: Contract, instances: readonly InstanceVerdict[]): string[] {
-  if (isRecorded !== true) return [];
-  const missing = instances.flatMap(({ violations }) => violations.filter(({ kind }) => kind === 'missing'));
-  const isDrawnTwice = [...new Set(missing.map(({ arrow }) => drawn[arrow ?? -1]?.text ?? ''))].some(
-    (label) =>
-      /^(?:SELECT|INSERT|UPDATE|DELETE) \w/u.test(label) && drawn.filter(({ text }) => text === label).length > 1,
-  );
-  return isDrawnTwice
-    ? ['an earlier release drew a prepared statement twice; if it recorded this diagram, run `record` again']
-    : [];
 }
 
 const isBareSelect = ({ match }: ContractMessage): boolean => match.label === 'SELECT';

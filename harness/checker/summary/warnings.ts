@@ -1,7 +1,7 @@
 import { placeName, untiedText } from '../../contract/index.ts';
 import { hasOneDomain } from '../../trace/index.ts';
 import { neverSeen, type ArrowVerdict } from '../../verdict/index.ts';
-import { recordAgainNotes } from '../adaptation/span-arrows.ts';
+import { recordAgainNotes } from './record-again.ts';
 import { arrowText } from './arrow-names.ts';
 import { exceptionNotes } from '../monitor/exceptions.ts';
 import { danglingIdWarnings } from './dangling-ids.ts';

@@ -129,7 +129,7 @@ describe('IDs', () => {
 
   test('that recur across arrows get a placeholder, so that a wrong one is a violation', () => {
     const { yaml, text, outcome } = bind(SOURCE, ...sampleOf('cus_81f', 'cus_92a', 'cus_07b'));
-    expect(Object.values(yaml.messages)).toEqual([
+    expect(Object.values(yaml.messages as object)).toEqual([
       'GET /customers/{customerId}',
       'SET customer:{customerId}',
       'POST /accounts/{customerId}/charges',
