@@ -84,6 +84,15 @@ describe('a label that is JSON', () => {
   });
 });
 
+test('the unmatched events leave out successful replies, and say when they are cut', async () => {
+  const requests = (...paths: string[]) =>
+    har(paths.map((path, at) => entry(at * 10, `GET /${path}`, { status: path === 'b' ? 500 : 200 })));
+  const short = await check('C->>S: GET /a; C->>S: GET /b; C->>S: GET /none', requests('a', 'b'));
+  expect(short).toMatch(/× server → Client: 500/u);
+  expect(short).not.toMatch(/: 200|other kinds/u);
+  expect(await check('C->>S: GET /none', requests('a', 'b', 'c', 'd', 'e', 'f'))).toContain('and other kinds');
+});
+
 describe('same: true', () => {
   const arrows = 'C->>S: open cart; C->>S: pay cart';
   const binding = (parameter: string) => `messages: { open: open, pay: pay }\nparameters: { ${parameter} }`;
