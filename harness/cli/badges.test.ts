@@ -59,6 +59,17 @@ test.each([
   expect(output).toContain(text);
 });
 
+test('undrawn writes do not count as a request of their own', async () => {
+  const config = join(FOLDER, 'closed.config.yaml');
+  const output = await check('tech.mmd', 'no-sync', [
+    '--trace',
+    join(FOLDER, 'extra-delete.jsonl.gz'),
+    '--config',
+    config,
+  ]);
+  expect(output).toMatch(/1 of 4 requests: .* is missing.*\n +in the trace: a message from portal to locks/u);
+});
+
 test('the recordings have no host names or machine paths', () => {
   const files = readdirSync(FOLDER).filter((file) => file.endsWith('.gz'));
   const text = files.map((file) => gunzipSync(readFileSync(join(FOLDER, file))).toString()).join('');

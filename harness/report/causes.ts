@@ -7,6 +7,7 @@ import {
   instanceTotal,
   OUTCOME_MEANING,
   OUTCOMES,
+  strayName,
 } from './summary.ts';
 
 /** Failing instances of one spec that have the same first violation, or the same reason. */
@@ -43,10 +44,12 @@ export function causesOf(spec: SpecVerdict): readonly Cause[] {
     );
 }
 
-/** `4 of 20 requests`. */
+/** `4 of 20 requests`. Messages that belong to no instance have no share. */
 export function causeShare(spec: SpecVerdict, { outcome, instances }: Cause): string {
+  if (strayName(instances[0]) !== undefined) return 'in the trace';
+  const total = instanceTotal(spec) - spec.instances.filter((one) => strayName(one) !== undefined).length;
   const bound = (spec.omitted?.[outcome] ?? 0) > 0 ? 'at least ' : '';
-  return `${bound}${instances.length} of ${counted(instanceTotal(spec), instanceNoun(spec))}`;
+  return `${bound}${instances.length} of ${counted(total, instanceNoun(spec))}`;
 }
 
 /** `4 of 20 requests: "201" sent before "UPDATE orders"`. */

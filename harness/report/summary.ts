@@ -92,7 +92,8 @@ const STRAY_NAMES: Partial<Readonly<Record<ViolationKind, string>>> = {
   'no-such-connection': 'messages between unconnected services',
 };
 
-const strayName = ({ violations: [first] }: InstanceVerdict): string | undefined =>
+/** The name of such a pseudo-instance. Undefined for a real instance. */
+export const strayName = ({ violations: [first] }: InstanceVerdict): string | undefined =>
   first === undefined ? undefined : STRAY_NAMES[first.kind];
 
 /** `2 events matched`; for a pseudo-instance, the number of events reported. */
@@ -136,8 +137,10 @@ export const instanceTotal = ({ instances, unlisted = 0, omitted = {} }: SpecVer
   Object.values(omitted).reduce((sum, count) => sum + count, instances.length + unlisted);
 
 /** An instance that is identified by its trace ID is one request. */
-export const instanceNoun = ({ instances: [first] }: SpecVerdict): string =>
-  Object.keys(first?.key ?? {}).join() === 'trace' ? 'request' : 'instance';
+export const instanceNoun = ({ instances }: SpecVerdict): string =>
+  Object.keys(instances.find((one) => strayName(one) === undefined)?.key ?? {}).join() === 'trace'
+    ? 'request'
+    : 'instance';
 
 export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
   conforms: 'conform',

@@ -782,6 +782,14 @@ test('only, closed and the order go into the contract as they are', () => {
   });
 });
 
+test.each([
+  ['writes', true],
+  ['false', false],
+])('with closed: true for the project, a binding with closed: %s gives %s', (value, closed) => {
+  const bindings = readBinding(`closed: ${value}`, 'd.bindings.yaml').value;
+  expect(compileContract(mermaid('A->>B: x')[0]!, bindings, { rules: { closed: true } }).value.closed).toBe(closed);
+});
+
 test('a contract is plain JSON', () => {
   const contract = contractOf('A->>B: PUT /{x}\nB-->>A: ok', 'parameters:\n  x: y');
   expect(JSON.parse(JSON.stringify(contract))).toEqual(contract);

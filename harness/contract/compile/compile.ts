@@ -115,8 +115,14 @@ function show(diagram: Diagram, content: BindingContent, findings: Findings): Sh
   };
 }
 
+/** A binding overrides the project's rules, except that `closed: writes`, which `bind` adds, keeps `closed: true`. */
+function withProjectRules(content: BindingContent, rules: CompileOptions['rules']): BindingContent {
+  const staysClosed = rules?.closed === true && content.closed === 'writes';
+  return { ...rules, ...content, ...(staysClosed ? { closed: true } : {}) };
+}
+
 function compile(diagram: Diagram, binding: Binding | null, options: CompileOptions, findings: Findings): Contract {
-  const said: BindingContent = { ...options.rules, ...binding?.content };
+  const said = withProjectRules(binding?.content ?? {}, options.rules);
   const content = options.errata === false ? withoutErrata(said) : said;
   const { drawing: asDrawn, bound, addresses, choices, steps } = show(diagram, content, findings);
   const order = options.order ?? content.order ?? 'lifeline';
