@@ -51,8 +51,10 @@ export function judgeFailure(call: Call, context: RuleContext): Decision {
   const { drawing } = context;
   const attempts = attemptsOf(call, context.usualTimes(call));
   const groups = [attempts, ...redoneWith(call, drawing)];
-  const repeat = groups.map((group) => repeatIn(group, drawing)).find((one) => one !== undefined);
-  if (repeat !== undefined) return repeated(repeat, drawing);
+  for (const group of groups) {
+    const repeat = repeatIn(group, drawing);
+    if (repeat !== undefined) return repeated(repeat, group[0] ?? call, drawing);
+  }
   const last = attempts.at(-1) ?? call;
   const reason = `${senderOf(call, drawing)} retried`;
   const isAnswered = attempts.length > 1 && !hasFailed(last);
@@ -201,7 +203,7 @@ function continued(call: Call, drawing: Drawing, action: string, culprit: Breach
   return { status: 'violated', kind: 'continued', reason, hint, culprit, cause: ignored(call.messages[0]) };
 }
 
-function repeated({ first, second }: Repeat, drawing: Drawing): Decision {
+function repeated({ first, second }: Repeat, retried: Call, drawing: Drawing): Decision {
   const name = nameOf(first, drawing);
   if (first.event.span?.protocol === 'messaging')
     return { status: 'warning', reason: `${name} was published twice, so its consumers must be idempotent` };
@@ -212,7 +214,7 @@ function repeated({ first, second }: Repeat, drawing: Drawing): Decision {
     kind: 'repeated-write',
     reason: `a retry made ${name} take effect twice`,
     hint: 'send one Idempotency-Key with every attempt; if repeating it is safe, set `idempotent: true` on it in the binding',
-    cause: { problem: 'repeated', arrow: first.messages[0]?.drawn ?? null },
+    cause: { problem: 'repeated-write', arrow: retried.messages[0]?.drawn ?? null },
     culprit: { call: second, isReply: false, mark: 'second write' },
   };
 }

@@ -537,7 +537,7 @@ test('services without a host name that wait for their calls have no finding', a
 
 test.each<[string, string, Handler, string[]]>([
   ['an ignored error', booked, ignoring((s) => s.call(CHARGE, { serve: book })), ['4 4 4 5 5 5']],
-  ['an unsafe retry', booked, (s) => reply(twice(() => s.ok(CHARGE, { serve: book }))), ['5 4']],
+  ['an unsafe retry', booked, (s) => reply(twice(() => s.ok(CHARGE, { serve: book }))), ['4 5']],
   ['a missing await', insert, unawaitedInsert, ['4 4 4 4']],
   ['two ignored errors', `${price}; ${reserve}`, ignoring((s) => [s.call(PRICE), s.call(RESERVE)]), ['4 4 4', '6 6 6']],
 ])('each cause is one finding, which lists its faults: %s', async (_, arrows, handler, lines) => {
