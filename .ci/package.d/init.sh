@@ -29,7 +29,7 @@ sequenceDiagram
 END
 
 npx --no asdrawn init -- npm run test:integration
-test "$(echo docs/*.yaml)" = docs/overview.bindings.yaml
+test "$(echo docs/*.yaml)" = 'docs/checkout.bindings.yaml docs/overview.bindings.yaml'
 grep 'docs/refund.mmd' asdrawn.config.yaml
 
 npx --no asdrawn check
