@@ -265,7 +265,9 @@ describe('one order at a time', () => {
     const [first, second] = [arrowOf(earlier), arrowOf(later)];
     const counts = { held: 0, broken: 0, missing: 0 };
     // What a pod does once it is through (report another status) would be a second run, which is not counted.
-    const firstRuns = inside.flatMap((trace) => check(contract, trace).instances.filter(({ run }) => run === 1));
+    const firstRuns = inside.flatMap((trace) =>
+      check(contract, trace, WITHOUT_FIXES).instances.filter(({ run }) => run === 1),
+    );
     for (const { taken, violations } of firstRuns) {
       const broken = violations.filter(({ kind }) => kind === 'out-of-order');
       // No other pair is demanded, so no other pair may be blamed.

@@ -11,6 +11,9 @@ const SEED = 20240405;
 /** Edits per log, not counting those that are no faults. */
 const EDITS = caseCount(20, 100);
 
+/** Logs of each kind. One with a single lock is one long instance, which is slow to check. */
+const LOGS = caseCount(1, 2);
+
 const isAbsent = loadLog('pobserve_lockserver/1_happy.txt') === null || loadLog('etcd_raft/example.ndjson') === null;
 const testWithLogs = isAbsent ? test.skip : test;
 const unlessAbsent = isAbsent ? ' (not tested: the logs of other projects are absent)' : '';
@@ -94,17 +97,22 @@ function tell(name: string, { caught, missed, noFaults }: Planted): void {
 }
 
 describe("a lock server's logs, written for another checker", () => {
-  testWithLogs.each([
-    ['1_happy', 1, 5],
+  const HAPPY = [
     ['5_happy', 5, 25],
-  ])(`%s conforms, with every request, grant, release and refusal inside${unlessAbsent}`, (name, locks, pairs) => {
-    const trace = readLockServerLog(linesOf(`pobserve_lockserver/${name}.txt`), name);
-    expect(judge(lockContracts, trace).map(summaryOf)).toEqual([
-      ['The life of a lock', 'conforms', locks, 20_000, 20_000],
-      ['A client and a lock', 'conforms', pairs, 20_000, 20_000],
-      ['A request and its answer', 'conforms', 10_000, 20_000, 20_000],
-    ]);
-  });
+    ['1_happy', 1, 5],
+  ] as const;
+
+  testWithLogs.each(HAPPY.slice(0, LOGS))(
+    `%s conforms, with every request, grant, release and refusal inside${unlessAbsent}`,
+    (name, locks, pairs) => {
+      const trace = readLockServerLog(linesOf(`pobserve_lockserver/${name}.txt`), name);
+      expect(judge(lockContracts, trace).map(summaryOf)).toEqual([
+        ['The life of a lock', 'conforms', locks, 20_000, 20_000],
+        ['A client and a lock', 'conforms', pairs, 20_000, 20_000],
+        ['A request and its answer', 'conforms', 10_000, 20_000, 20_000],
+      ]);
+    },
+  );
 
   /**
    * Where the error logs differ from the happy ones, apart from the times. In 1_error three answers were put in: a second
@@ -117,7 +125,7 @@ describe("a lock server's logs, written for another checker", () => {
     ['5_error', '5_happy', [52, 502], ['repeated', 'repeated']],
   ] as const;
 
-  testWithLogs.each(FAULTS)(
+  testWithLogs.each(FAULTS.slice(-LOGS))(
     `%s violates at the very lines that %s does not hold${unlessAbsent}`,
     (name, happy, ...rest) => {
       const [lines, kinds] = rest;
@@ -133,7 +141,7 @@ describe("a lock server's logs, written for another checker", () => {
     },
   );
 
-  testWithLogs.each(['1_happy', '5_happy'])(
+  testWithLogs.each(['5_happy', '1_happy'].slice(0, LOGS))(
     `of ${EDITS} single edits of %s, at least 95 % are caught${unlessAbsent}`,
     (name) => {
       // The edits are made in the first 150 transactions; each edited log is judged anew, by all three drawings.

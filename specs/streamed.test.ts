@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { check, checkStream } from '../harness/checker/index.ts';
 import { readTraceText, type Contract, type SpecVerdict } from '../harness/index.ts';
+import { caseCount } from '../harness/testing/case-count.ts';
 import { byteSourceOf, withSortedInstances } from '../harness/testing/stream-cases.ts';
 import { CREATIONS, DELETIONS, recordingText } from './testing/kubernetes-recordings.ts';
 import { loadContract, SEED_FILES } from './testing/load-specs.ts';
@@ -29,7 +30,7 @@ describe('a recording of Kubernetes that is streamed', () => {
   test('has them also when events of it are missing', async () => {
     let violations = 0;
     for (const name of ['a-deployment-create-3', 'd-pod-create', 'repeat-d3-e-pod-delete'])
-      for (const every of [7, 11, 29]) {
+      for (const every of [7, 11, 29].slice(0, caseCount(1, 3))) {
         const lines = recordingText(name).split('\n');
         const text = lines.filter((_, index) => index === 0 || index % every !== 0).join('\n');
         for (const [streamed, inMemory] of await bothWays(`${name}.ndjson`, text)) {

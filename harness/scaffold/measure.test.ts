@@ -87,8 +87,8 @@ describe('arrows that a first binding gets right without help', () => {
     ['001 complicate', 'k8s-diagram-collection/diagrams.md', 0, 23],
     ['001 simple', 'k8s-diagram-collection/diagrams.md', 1, 11],
   ] as const;
-  // The largest diagram takes most of a minute.
-  const selected = cases.filter(([name]) => isDeepRun || name !== '001 complicate');
+  // The other two take most of a minute.
+  const selected = cases.filter(([name]) => isDeepRun || name === '000');
 
   test.each(selected)('%s, against the reference system', (name, file, position, rightMin) => {
     const { diagrams, bindings } = read(file, file.replace(/\.[^.]*$/u, '.bindings.yaml'));

@@ -148,7 +148,7 @@ describe('an event that could be several arrows', () => {
   };
   const logs = (count: number, last: string): string[] => [...Array.from({ length: count }, () => 'log'), last];
   const runs = [
-    ...[1, 2, 300, 700].flatMap((count) => [logs(count, 'done'), logs(count, 'alarm')]),
+    ...[1, 2, caseCount(120, 300), caseCount(260, 700)].flatMap((count) => [logs(count, 'done'), logs(count, 'alarm')]),
     ['log'],
     ['log', 'alarm', 'log', 'done', 'log'],
     ['log', 'done', 'log', 'alarm', 'log', 'alarm', 'log'],

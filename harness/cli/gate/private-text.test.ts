@@ -52,7 +52,7 @@ test.each([
   rmSync(link, { force: true });
   symlinkSync(target, link);
   for (const { code, all } of [await run(...CHECK), await run(...CHECK, '--json')]) {
-    expect([code, all.match(/.*FAKE.*/)]).toEqual([2, null]);
+    expect([code, all.match(/FAKE.{0,80}/)]).toEqual([2, null]);
     expect(all).toContain('is a link');
   }
 });
@@ -79,7 +79,7 @@ test('application data and the secrets of the config are masked in reports and r
   writeFileSync('asdrawn.config.yaml', "version: 1\nmask: { values: ['card-\\w+'], attributes: ['^user\\.'] }");
   for (const args of [CHECK, [...CHECK, '--json'], ['merge', 'out/save-result', '--no-config', '--json']]) {
     const { code, all } = await run(...args);
-    expect([code, all.match(/.{0,80}FAKE/)]).toEqual([1, null]);
+    expect([code, all.match(/FAKE.{0,80}/)]).toEqual([1, null]);
     expect(all).toContain('SET k •••');
   }
   expect((await run(...CHECK, '--no-config')).all).toContain('card-FAKE');
