@@ -26,24 +26,16 @@ async function checkPlane(...flags: string[]) {
 }
 
 (hasPython ? describe : describe.skip)('the example control plane (needs python3 3.10 or later on PATH)', () => {
-  test.concurrent(
-    'conforms, and its trace has every event',
-    async () => {
-      expect(await checkPlane()).toEqual({
-        conformance: { code: 0, out: expect.stringContaining('5 specs: 5 conform') },
-        validation: { code: 0, out: expect.stringContaining('an event for every arrow') },
-      });
-    },
-    60_000,
-  );
+  test.concurrent('conforms, and its trace has every event', async () => {
+    expect(await checkPlane()).toEqual({
+      conformance: { code: 0, out: expect.stringContaining('5 specs: 5 conform') },
+      validation: { code: 0, out: expect.stringContaining('an event for every arrow') },
+    });
+  }, 60_000);
 
-  test.concurrent(
-    'fails when it never stops containers',
-    async () => {
-      const { conformance, validation } = await checkPlane('--never-stop-containers');
-      expect(conformance).toEqual({ code: 1, out: expect.stringMatching(/^✗ failed invariant containers-stopped/) });
-      expect(validation).toEqual({ code: 3, out: expect.stringContaining('Kubelet → Docker, call: StopContainer') });
-    },
-    60_000,
-  );
+  test.concurrent('fails when it never stops containers', async () => {
+    const { conformance, validation } = await checkPlane('--never-stop-containers');
+    expect(conformance).toEqual({ code: 1, out: expect.stringMatching(/^✗ failed invariant containers-stopped/) });
+    expect(validation).toEqual({ code: 3, out: expect.stringContaining('Kubelet → Docker, call: StopContainer') });
+  }, 60_000);
 });

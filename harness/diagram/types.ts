@@ -59,7 +59,16 @@ export interface Message {
 }
 
 export type FragmentKind =
-  'loop' | 'alt' | 'opt' | 'par' | 'par_over' | 'critical' | 'break' | 'rect' | 'group' | 'ref';
+  | 'loop'
+  | 'alt'
+  | 'opt'
+  | 'par'
+  | 'par_over'
+  | 'critical'
+  | 'break'
+  | 'rect'
+  | 'group'
+  | 'ref';
 
 /** An element of an operand or of the top level: an index into `messages` or into `fragments`. */
 export type Item = { readonly message: number } | { readonly fragment: number };

@@ -12,7 +12,8 @@ export const FAULT_KINDS: readonly FaultKind[] = ['delay', 'refuse', 'unavailabl
 
 /** What happens to a call. */
 export type FaultAction =
-  { readonly kind: 'delay'; readonly delayMs: number } | { readonly kind: Exclude<FaultKind, 'delay'> };
+  | { readonly kind: 'delay'; readonly delayMs: number }
+  | { readonly kind: Exclude<FaultKind, 'delay'> };
 
 /** Describes a call in terms that are the same in every run: it has no IDs and no ports. */
 export interface CallShape {

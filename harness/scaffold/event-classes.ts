@@ -5,7 +5,8 @@ import { wordsOf } from './words.ts';
 
 /** A piece of a path or label: as it stands, or one that varies, with the attribute that has the same value, where one has. */
 export type Piece =
-  { readonly kind: 'text'; readonly text: string } | { readonly kind: 'varies'; readonly attribute: string | null };
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'varies'; readonly attribute: string | null };
 
 /** Events between the same two participants that differ only in names and numbers. */
 export interface EventClass {

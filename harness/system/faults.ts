@@ -4,7 +4,11 @@ export type ComponentName = (typeof COMPONENTS)[number];
 
 /** A class of messages that share a latency. */
 export type Channel =
-  `${ComponentName}.${'request' | 'reply' | 'watch'}` | 'store' | 'store.watch' | 'runtime' | 'runtime.stop';
+  | `${ComponentName}.${'request' | 'reply' | 'watch'}`
+  | 'store'
+  | 'store.watch'
+  | 'runtime'
+  | 'runtime.stop';
 
 export const CHANNELS: readonly Channel[] = [
   ...COMPONENTS.flatMap((name) => [`${name}.request`, `${name}.reply`, `${name}.watch`] as const),

@@ -121,7 +121,8 @@ export interface SpanFacts {
 
 /** A part of an exchange that was not recorded in full. `label` and `outcome` may have been in the missing part of a body. */
 export type Omission =
-  `${'request-body' | 'response-body' | 'messages' | 'label' | 'outcome'}:${'cut' | 'removed'}` | 'cookies:removed';
+  | `${'request-body' | 'response-body' | 'messages' | 'label' | 'outcome'}:${'cut' | 'removed'}`
+  | 'cookies:removed';
 
 /** What a span says about the code that recorded it. Each text is one short line. */
 export interface CodeSite {

@@ -9,7 +9,8 @@ export interface Candidate {
 
 /** The chosen node, or the reasons why none fits, with the number of nodes for each. */
 export type Placement =
-  { readonly kind: 'node'; readonly node: string } | { readonly kind: 'unschedulable'; readonly message: string };
+  | { readonly kind: 'node'; readonly node: string }
+  | { readonly kind: 'unschedulable'; readonly message: string };
 
 /** A rule that a node must meet. To add a rule, add a row. */
 interface Filter {

@@ -68,7 +68,8 @@ export function createTraceEndpoint(recorder: Recorder): {
 }
 
 type Cursor =
-  { readonly ok: true; readonly after: number | undefined } | { readonly ok: false; readonly detail: string };
+  | { readonly ok: true; readonly after: number | undefined }
+  | { readonly ok: false; readonly detail: string };
 
 async function serveTrace(
   recorder: Recorder,

@@ -20,7 +20,15 @@ export type Coregion = `coregion:${string}`;
  * - `iteration`: the contract's mode, between iterations or concurrent loops that have their own participants.
  */
 export type Relation =
-  'never' | 'atomic' | 'pairwise' | 'always' | 'strict' | 'lifeline' | 'causal' | 'iteration' | Coregion;
+  | 'never'
+  | 'atomic'
+  | 'pairwise'
+  | 'always'
+  | 'strict'
+  | 'lifeline'
+  | 'causal'
+  | 'iteration'
+  | Coregion;
 
 /** Whether the relation orders no occurrences at all. */
 export function isParallel(relation: Relation): relation is 'never' | 'atomic' {

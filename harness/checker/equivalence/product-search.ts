@@ -19,7 +19,9 @@ export interface Difference {
 
 /** The outcome of `findDifference`. */
 export type SearchResult =
-  Difference | { readonly kind: 'same' } | { readonly kind: 'unknown'; readonly bound: string; readonly depth: number };
+  | Difference
+  | { readonly kind: 'same' }
+  | { readonly kind: 'unknown'; readonly bound: string; readonly depth: number };
 
 /** Searches the product automaton breadth-first for a pair of states that disagree. */
 export function findDifference(sides: AutomatonPair, granularity: Granularity, statesMax: number): SearchResult {

@@ -10,7 +10,8 @@ export interface WorkerRequest {
 }
 
 export type WorkerReply =
-  { readonly run: FuzzRun } | { readonly message: string; readonly hint: string; readonly scenario: unknown };
+  | { readonly run: FuzzRun }
+  | { readonly message: string; readonly hint: string; readonly scenario: unknown };
 
 /** Runs the scenarios that the parent process sends. Stops its system when the parent disconnects or dies. */
 export async function workerCommand(io: Io): Promise<number> {

@@ -2,7 +2,8 @@ import type { ContractMessage, Node } from '../types.ts';
 
 /** What stands around a message and is entered by its first event: guarded operands and critical fragments. */
 type Scope =
-  { readonly kind: 'guard'; readonly guard: number } | { readonly kind: 'critical'; readonly fragment: number };
+  | { readonly kind: 'guard'; readonly guard: number }
+  | { readonly kind: 'critical'; readonly fragment: number };
 
 /**
  * The messages with a copy of each for every depth at which it may be the first event of what it stands in: a message that

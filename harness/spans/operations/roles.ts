@@ -6,7 +6,15 @@ import type { Span } from '../span.ts';
 /** `receive` fetches messages and `process` handles one. `stream` is a server-sent event or WebSocket message.
  * `framework` and `ignored` spans only connect their children. */
 export type Role =
-  'client' | 'server' | 'publish' | 'receive' | 'process' | 'stream' | 'internal' | 'framework' | 'ignored';
+  | 'client'
+  | 'server'
+  | 'publish'
+  | 'receive'
+  | 'process'
+  | 'stream'
+  | 'internal'
+  | 'framework'
+  | 'ignored';
 
 const CONNECTION_SET_UP =
   /^(?:dns\.\w+|(?:tcp|tls|ipc|pg|pg-pool|redis|sql\.connector)[.-]connect|connect|(?:generic-)?pool\.acquire|sql\.conn\.reset_session|sql\.rows|result-set|generated-keys|http\.(?:getconn|dns|connect|tls|headers|send|receive)|(?:DNS lookup|socket connect|TLS client handshake|HTTP (?:wait_for_connection|connection_setup))\b.*|\w*DataSource\.getConnection)$/u;
