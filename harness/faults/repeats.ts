@@ -30,7 +30,10 @@ export function attemptsOf(call: Call, usual: number): readonly Call[] {
   if (usual <= 1) return same;
   const later = same.slice(same.indexOf(call) + 1);
   const identical = later.filter(({ event }) => event.label === call.event.label);
-  const extra = Math.max(same.length - usual, Number(effectOf(call.event) === 'read' && identical.length > 0));
+  // A read is retried up to its first answer, however many attempts fail.
+  const rereads =
+    effectOf(call.event) === 'read' ? identical.findIndex((one) => !hasFailed(one)) + 1 || identical.length : 0;
+  const extra = Math.max(same.length - usual, rereads);
   return [call, ...(identical.length > 0 ? identical : later).slice(0, extra)];
 }
 

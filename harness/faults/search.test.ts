@@ -348,6 +348,14 @@ test('a test script that throws is not a crash', async () => {
   expect([gridOf(result), result.runs.single, result.warnings]).toEqual(['hhhh', 1, []]);
 });
 
+test.each([
+  ['its last answer', (s: Service) => (s.call(PRICE), s.call(PRICE), reply(s.ok(PRICE))), 'conforms'],
+  ['no answer', (s: Service) => (s.call(PRICE), s.call(PRICE), s.call(PRICE), 201), 'violates'],
+])('a poll that fails twice in a row and depends on %s', async (_name, handler, outcome) => {
+  const contract = contractOf(`loop until ready; ${price}; end`);
+  expect((await search([contract], times(4, handler), { seed: 5 })).outcome).toBe(outcome);
+});
+
 test.each(Array.from({ length: isDeepRun ? 10 : 1 }, (_, index) => index + 2))(
   'seed %i gives the same outcomes',
   async (seed) => {
