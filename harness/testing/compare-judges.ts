@@ -5,7 +5,13 @@ import type { Outcome, SpecVerdict } from '../verdict/index.ts';
 import { describeCase } from './describe-case.ts';
 import type { JudgedCase } from './judged-case.ts';
 import { OracleLimitError } from './oracle-search.ts';
-import { areConcurrentLoopsSupported, isAllUnmatched, judgeNaively, type NaiveVerdict } from './oracle.ts';
+import {
+  areConcurrentLoopsSupported,
+  hasEarlierReplyInLoop,
+  isAllUnmatched,
+  judgeNaively,
+  type NaiveVerdict,
+} from './oracle.ts';
 import { traitsOf } from './case-traits.ts';
 
 export type Class = 'conforms' | 'viable' | 'violates';
@@ -29,6 +35,7 @@ export function compareJudges(testCase: JudgedCase): Compared {
   if (plain.some(precedesItsCall)) return { traits: ['reply before its call'], difference: null };
   // A loop can lose its only keyed message, if that is the reply to an unobservable call.
   if (!areConcurrentLoopsSupported(contract)) return { traits: ['unsupported by the oracle'], difference: null };
+  if (hasEarlierReplyInLoop(contract, plain)) return { traits: ['earlier reply in a loop'], difference: null };
   const complete = check(contract, { events, begun: true, ended: true }, { complete: true, alignment: NO_ALIGNMENT });
   if (complete.outcome === 'vacuous' && isAllUnmatched(contract, plain))
     return { traits: ['no matching event'], difference: null };

@@ -1,4 +1,4 @@
-import { childrenOf, type Contract, type ContractMessage, type Node } from '../contract/index.ts';
+import { childrenOf, repliesAfterLoops, type Contract, type ContractMessage, type Node } from '../contract/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
 import { Executions, UNOBSERVED, LATER, OracleLimitError, type Observation } from './oracle-search.ts';
 
@@ -44,6 +44,21 @@ export function judgeNaively(contract: Contract, events: readonly TraceEvent[]):
 /** Whether no event matches any arrow. */
 export const isAllUnmatched = (contract: Contract, events: readonly TraceEvent[]): boolean =>
   matchedOf(contract, events, pairReplies(events, contract.key[0])).length === 0;
+
+/**
+ * Whether a reply that is drawn after a loop is followed by another call of that loop. The checker may then ignore the
+ * reply (docs/outcomes.md), and the oracle does not model that.
+ */
+export function hasEarlierReplyInLoop(contract: Contract, events: readonly TraceEvent[]): boolean {
+  return [...repliesAfterLoops(contract).values()].some(({ call }) => {
+    const message = contract.messages[call];
+    const isCall = (event: TraceEvent): boolean => message !== undefined && matchesMessage(event, message, contract);
+    const calls = pairReplies(events, contract.key[0]);
+    return events.some(
+      (reply, at) => isCall(calls.get(reply) ?? reply) && calls.has(reply) && events.slice(at).some(isCall),
+    );
+  });
+}
 
 function matchedOf(
   contract: Contract,

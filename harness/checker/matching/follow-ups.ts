@@ -28,9 +28,9 @@ export function askAboutFollowUps(
     const parent = event.kind === 'reply' ? event.replyTo : event.parent;
     return parent === undefined ? undefined : `parent ${event.from}\0${parent}`;
   };
-  const byInstance = ({ sourced: { event }, values }: MatchedEvent): string | undefined => {
-    const instance = values.get(key.at(-1) ?? '') ?? event.traceId ?? (key.length === 0 ? '' : undefined);
-    return instance === undefined ? undefined : `instance ${event.from}\0${instance}`;
+  const byInstance = (event: MatchedEvent): string | undefined => {
+    const instance = instanceOf(key, event);
+    return instance === undefined ? undefined : `instance ${event.sourced.event.from}\0${instance}`;
   };
   for (const event of events) {
     for (let last = asked.at(-1); last !== undefined && last[0] < event.index; last = asked.at(-1)) {
@@ -47,3 +47,7 @@ export function askAboutFollowUps(
     }
   }
 }
+
+/** The key value or trace ID of an event. Undefined if the contract has a key and the event has neither. */
+export const instanceOf = (key: Contract['key'], { sourced: { event }, values }: MatchedEvent): string | undefined =>
+  values.get(key.at(-1) ?? '') ?? event.traceId ?? (key.length === 0 ? '' : undefined);

@@ -1,6 +1,6 @@
 /** A reply that is drawn after the loop of its call is the reply to the last call. */
-import { repliesAfterLoops, type Contract } from '../../contract/index.ts';
-import { askAboutFollowUps, type Question } from './follow-ups.ts';
+import { messagesIn, nodesOf, repliesAfterLoops, type Contract } from '../../contract/index.ts';
+import { askAboutFollowUps, instanceOf, type Question } from './follow-ups.ts';
 import { handlersOf } from './handled-errors.ts';
 import type { MatchedEvent } from './matcher.ts';
 import { isUnsuccessful } from './outcome.ts';
@@ -18,6 +18,7 @@ export function withoutEarlierReplies(
   const looped = loopedCallsOf(contract);
   if (looped.size === 0) return events;
   const byIndex = new Map(events.map((event) => [event.index, event]));
+  const runs = runNumbers(contract, events);
   const earlier = new Set<MatchedEvent>();
   const questions = new Map<number, Question>();
   for (const reply of events) {
@@ -30,7 +31,9 @@ export function withoutEarlierReplies(
     // In `loop each item`, no call may fail. Within an outer loop, a call after the drawn reply begins the next iteration.
     if (isAsDrawn ? loop.isRepeated : !handlersOf(contract).retried.has(contract.messages[loop.call]?.drawn ?? -1))
       continue;
-    const isSettledBy = ({ messages }: MatchedEvent): boolean => {
+    const isSettledBy = ({ messages, index }: MatchedEvent): boolean => {
+      // Without a parent, the caller's next call may be the first one of the next run.
+      if (call.sourced.event.parent === undefined && runs.get(index) !== runs.get(call.index)) return true;
       if (messages.includes(loop.call)) earlier.add(reply);
       return earlier.has(reply) || !messages.some((one) => loop.body.has(one));
     };
@@ -43,4 +46,34 @@ export function withoutEarlierReplies(
     const [messages, wrongStatus] = [others(event.messages), others(event.wrongStatus)];
     return messages.length + wrongStatus.length === 0 ? [] : { ...event, messages, wrongStatus };
   });
+}
+
+const messagesInLoops = perContract(
+  ({ term }) => new Set(nodesOf(term).flatMap((node) => (node.kind === 'loop' ? messagesIn(node) : []))),
+);
+
+/** Numbers the runs of each instance, by event index. A run starts when a request outside every loop is sent again. */
+function runNumbers(contract: Contract, events: readonly MatchedEvent[]): ReadonlyMap<number, number> {
+  const repeatable = messagesInLoops(contract);
+  const current = new Map<string | undefined, { readonly run: number; readonly sent: Set<number> }>();
+  const runs = new Map<number, number>();
+  for (const event of events) {
+    const instance = instanceOf(contract.key, event);
+    const [message, other] = event.messages;
+    const { kind, point } = event.sourced.event;
+    let state = current.get(instance) ?? { run: 0, sent: new Set<number>() };
+    if (
+      message !== undefined &&
+      other === undefined &&
+      kind !== 'reply' &&
+      point !== 'receive' &&
+      !repeatable.has(message)
+    ) {
+      if (state.sent.has(message)) state = { run: state.run + 1, sent: new Set() };
+      state.sent.add(message);
+    }
+    current.set(instance, state);
+    runs.set(event.index, state.run);
+  }
+  return runs;
 }
