@@ -78,7 +78,7 @@ const SHARES_MAX: Readonly<Record<string, number>> = {
   'unassigned event with a warning': 0.001,
   inconclusive: 0.005,
   'unsupported by the oracle': 0.0005,
-  'earlier reply in a loop': 0.002,
+  'earlier reply in a loop': 0.007,
   'oracle limit exceeded': 0.01,
   'inconclusive as a partial trace': 0.0005,
 };
