@@ -21,6 +21,7 @@ import { claimTitle, readLeftovers } from './leftovers/leftovers.ts';
 import { reportSwallowed } from './leftovers/swallowed.ts';
 import { readBars, type BarEdge } from './lifelines/bars.ts';
 import { readCrosses, type Cross } from './lifelines/crosses.ts';
+import { readHeadings } from './lifelines/headings.ts';
 import {
   claimHeadsAndFooters,
   countBefore,
@@ -219,7 +220,7 @@ function stages(canvas: Canvas, reports: Reports) {
   ].sort((a, b) => a.top - b.top || a.left - b.left);
   const notes = readNotes(canvas, noteHeads);
   claimHeadsAndFooters(canvas, skeleton);
-  const dividers = readDividers(canvas, skeleton);
+  const dividers = [...readDividers(canvas, skeleton), ...readHeadings(canvas, skeleton, reports)];
   const crosses = readCrosses(canvas, lifelines, bodyBottom);
   const states = readStates(canvas, skeleton);
   const bars = readBars(canvas, skeleton, states, reports);

@@ -59,6 +59,7 @@ export const CATALOGUE = {
   ASC152: ['info', 'let both ends of the arrow touch a lifeline'],
   ASC153: ['info', 'draw the dots on the lifelines if time passes there'],
   ASC154: ['info', 'draw the frame with all four corners'],
+  ASC155: ['info', 'for a lost message, draw a cross at the receiving end only'],
 } as const satisfies Record<string, readonly [Severity, string]>;
 
 export type Code = keyof typeof CATALOGUE;

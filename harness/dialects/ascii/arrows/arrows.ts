@@ -71,13 +71,23 @@ export function readArrows(setting: Setting): Arrow[] {
     }
     for (const shaft of joined(setting, shafts)) {
       canvas.claim(row, shaft.from, shaft.to, 'shaft');
-      arrows.push(withEnds(setting, shaft));
+      if (isInterruption(shaft))
+        setting.reports.add(
+          'ASC155',
+          shaft,
+          'this line has a cross at each end; read as an interruption, not a message',
+        );
+      else arrows.push(withEnds(setting, shaft));
     }
   }
   if (unicode) reportHyphens(setting, arrows);
   reportWaves(setting, arrows);
   return arrows;
 }
+
+/** `X--- connection lost ---X`: nobody sends or receives it. */
+const isInterruption = ({ leftHead, rightHead, inline }: Shaft): boolean =>
+  leftHead === 'cross' && rightHead === 'cross' && inline !== null;
 
 /** Dots in the middle between two lifelines say that time passes, and nothing else; a dotted shaft is longer. */
 function claimEllipsis(setting: Setting, { row, from, to }: Chunk): boolean {
@@ -119,11 +129,16 @@ export function readShaft(
 ): Shaft | null {
   if (!hasLine(canvas, chunk)) return null;
   const glyphs = canvas.rows[chunk.row]?.glyphs.slice(chunk.from, chunk.to + 1) ?? [];
+  // `(... later ...)` is a remark, not a dotted arrow with two open heads.
+  if (/^\(\.{2,3} .* \.{2,3}\)$/.test(glyphs.join(''))) return null;
   const leftHead = headAt(glyphs, 'left');
   const rightHead = headAt(glyphs, 'right');
+  // A tail mark points the same way as the head: `>--->` and `<---<`.
+  const hasLeftMark = leftHead !== null || (rightHead !== null && HEAD_RIGHT.has(glyphs[0] ?? ' '));
+  const hasRightMark = rightHead !== null || (leftHead !== null && HEAD_LEFT.has(glyphs.at(-1) ?? ' '));
   const inner = {
-    from: leftHead === null ? 0 : glyphs[1] === glyphs[0] ? 2 : 1,
-    to: glyphs.length - (rightHead === null ? 1 : glyphs.at(-2) === glyphs.at(-1) ? 3 : 2),
+    from: !hasLeftMark ? 0 : glyphs[1] === glyphs[0] ? 2 : 1,
+    to: glyphs.length - (!hasRightMark ? 1 : glyphs.at(-2) === glyphs.at(-1) ? 3 : 2),
   };
   const middle = glyphs.slice(inner.from, inner.to + 1).join('');
   // Without a head waves are a border or a break.

@@ -38,7 +38,8 @@ export function namesAbove(canvas: Canvas): PlainNames {
   if (columns.length < 2 || bodyTop < 1) return { heads: [], bodyTop: 0, doubtful: [] };
   const names = columns.map((): Chunk[] => []);
   const doubtful: Chunk[] = [];
-  for (let row = bodyTop - 1; row >= Math.max(0, bodyTop - NAME_ROWS_MAX); row--) {
+  const namesEnd = bodyTop - gapUnderNames(canvas, columns, bodyTop);
+  for (let row = namesEnd - 1; row >= Math.max(0, namesEnd - NAME_ROWS_MAX); row--) {
     const chunks = canvas.chunks(row);
     if (isTips(canvas, chunks)) {
       if (canvas.chunks(row - 1).length === 0) row--;
@@ -57,6 +58,14 @@ export function namesAbove(canvas: Canvas): PlainNames {
   }
   const heads = columns.flatMap((column, index) => headFrom(canvas, column, names[index] ?? []));
   return { heads, bodyTop, doubtful };
+}
+
+/** Returns 1 if an empty row separates the lifelines from a row with exactly one text over each. Any other text there is a title. */
+function gapUnderNames(canvas: Canvas, columns: readonly number[], bodyTop: number): 0 | 1 {
+  if (canvas.chunks(bodyTop - 1).length > 0) return 0;
+  const names = canvas.chunks(bodyTop - 2);
+  const isOverOwnLifeline = (name: Chunk, index: number): boolean => distance(name, columns[index] ?? Infinity) <= 1;
+  return names.length === columns.length && names.every(isOverOwnLifeline) ? 1 : 0;
 }
 
 /** The names of a row by the numbers of their lifelines. Of two texts over one lifeline the nearer one is the name. */

@@ -5,6 +5,7 @@ import type { Bars } from '../lifelines/bars.ts';
 import { countBefore, type Lifelines } from '../lifelines/lifelines.ts';
 import type { NoteBox } from '../lifelines/notes.ts';
 import type { Reports } from '../reports.ts';
+import { isHttpMessage } from './http-message.ts';
 import { isArrowOfSigns, reportKeyword } from './local-texts.ts';
 
 /** The text of an arrow, and the cell where it begins; rows are joined by line breaks. */
@@ -49,8 +50,9 @@ export function readLabels(given: Given, arrows: readonly Arrow[], loops: readon
   const rows = new Map<Arrow | Loop, LabelRow[]>();
   for (const loop of loops) rows.set(loop, rowsBeside(setting, loop));
   const areBelow = loops.length === 0 && standBelow(setting, arrows);
+  const labelledBelow = runsLabelledBelow(setting, arrows);
   for (const arrow of arrows) {
-    const above = areBelow ? [] : rowsAbove(setting, arrow);
+    const above = areBelow || labelledBelow.has(arrow) ? [] : rowsAbove(setting, arrow);
     if (above.length > 0) reportBetween(setting, arrow, above, rows);
     rows.set(arrow, [...above, ...rowInside(setting, arrow)]);
   }
@@ -69,6 +71,26 @@ function standBelow(setting: Setting, arrows: readonly Arrow[]): boolean {
     while (hasText(setting, arrow, row) && arrow.row - row < LABEL_ROWS_MAX) row--;
     return row === arrow.row - 1 || hasShaft(setting.canvas, row, ...span(setting, arrow));
   });
+}
+
+/** In a shorter run, the first arrow may simply have no label. */
+const RUN_MIN = 3;
+
+/** Finds runs of arrows between the same lifelines that alternate with rows of text, from an arrow at the top to a text at the bottom. */
+function runsLabelledBelow(setting: Setting, arrows: readonly Arrow[]): ReadonlySet<Arrow> {
+  const found = new Set<Arrow>();
+  for (const first of arrows) {
+    if (hasText(setting, first, first.row - 1)) continue;
+    const run: Arrow[] = [];
+    let next: Arrow | undefined = first;
+    while (next?.inline === null && hasText(setting, next, next.row + 1)) {
+      run.push(next);
+      next = setting.byRow.get(next.row + 2)?.find(({ left, right }) => left === first.left && right === first.right);
+    }
+    if (next === undefined && run.length >= RUN_MIN && !hasText(setting, first, first.row + 2 * run.length))
+      for (const arrow of run) found.add(arrow);
+  }
+  return found;
 }
 
 /** Whether a row has text for an arrow, and no other arrow. */
@@ -156,17 +178,42 @@ function span({ bars, canvas }: Setting, message: Arrow | Loop): readonly [numbe
   return [Math.min(left, message.from), Math.max(right, message.to)];
 }
 
-function rowsAbove(setting: Setting, message: Arrow | Loop): LabelRow[] {
+/** The consecutive rows of text over a message that end just above `below`, and the row above them. */
+function textAbove(setting: Setting, message: Arrow | Loop, below: number) {
   const { canvas, skeleton } = setting;
   const [from, to] = span(setting, message);
   const rows: (readonly Chunk[])[] = [];
-  let row = message.row - 1;
+  let row = below - 1;
   for (; row >= Math.max(skeleton.bodyTop, message.row - LABEL_ROWS_MAX); row--) {
     const chunks = textOf(setting, message, row);
     if (chunks.length === 0 || hasShaft(canvas, row, from, to) || isBreak(setting, message, row)) break;
     if (isStateOf(setting, message, chunks)) break;
     rows.unshift(chunks);
   }
+  return { rows, row };
+}
+
+/** The start line and headers above the empty row `gap`, if `body` is the body of an HTTP message. */
+function httpHeadAbove(setting: Setting, message: Arrow | Loop, gap: number, body: readonly (readonly Chunk[])[]) {
+  const { canvas } = setting;
+  const [from, to] = span(setting, message);
+  if ('corner' in message || canvas.text(gap, from, to).replace(/[|│]/g, '').trim() !== '') return [];
+  const { rows, row } = textAbove(setting, message, gap);
+  // Text right under another arrow may be that arrow's label, unless that one has a label already.
+  const isTaken = (upper: Arrow): boolean =>
+    upper.inline === null && !canvas.holds(row - 1, ...span(setting, upper), 'label');
+  if (hasShaft(canvas, row, from, to) && setting.byRow.get(row)?.some(isTaken) !== false) return [];
+  const linesOf = (block: typeof body): string[] =>
+    block.map((chunks) => chunks.map((chunk) => canvas.text(chunk.row, chunk.from, chunk.to)).join(' '));
+  return isHttpMessage(linesOf(rows), linesOf(body)) ? rows : [];
+}
+
+function rowsAbove(setting: Setting, message: Arrow | Loop): LabelRow[] {
+  const { canvas } = setting;
+  const [from, to] = span(setting, message);
+  const { rows, row } = textAbove(setting, message, message.row);
+  const head = httpHeadAbove(setting, message, row, rows);
+  if (head.length > 0) return [...head, ...rows].map((chunks) => claimed(setting, chunks));
   if (isRemark(canvas, rows) && hasShaft(canvas, row, from, to)) return [];
   if (goesOnUnder(setting, message, row)) return [];
   const apart = remarkRows(rows, [from, to]);

@@ -52,14 +52,18 @@ function plainNames(canvas: Canvas, { lifelines, bodyTop }: Lifelines): Chunk | 
 
 /** The texts of a row that are names: at least two, a line under each, and nothing else on the row and on the one above. */
 function namesOn(canvas: Canvas, row: number): readonly Chunk[] {
-  if (canvas.kindsOf(row - 1).some((kinds) => (kinds & KIND.blank) === 0)) return [];
-  if (!canvas.kindsOf(row + 1).some((kinds) => (kinds & KIND.vertical) !== 0)) return [];
+  if (!isEmptyRow(canvas, row - 1)) return [];
+  const aboveLines = isEmptyRow(canvas, row + 1) ? row + 1 : row;
+  if (!canvas.kindsOf(aboveLines + 1).some((kinds) => (kinds & KIND.vertical) !== 0)) return [];
   const chunks = canvas.chunks(row);
   const isName = (chunk: Chunk): boolean =>
     /^[\p{L}\p{N}][^|│<>]*$/u.test(canvas.text(row, chunk.from, chunk.to)) &&
-    hasLineUnder(canvas, row, { left: chunk.from - REACH, right: chunk.to + REACH });
+    hasLineUnder(canvas, aboveLines, { left: chunk.from - REACH, right: chunk.to + REACH });
   return chunks.length >= 2 && chunks.every(isName) ? chunks : [];
 }
+
+const isEmptyRow = (canvas: Canvas, row: number): boolean =>
+  canvas.kindsOf(row).every((kinds) => (kinds & KIND.blank) !== 0);
 
 function hasLineUnder(
   canvas: Canvas,
