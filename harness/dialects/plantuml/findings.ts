@@ -12,6 +12,7 @@ const CATALOGUE = {
   PUM108: ['warning', 'use alt for alternatives, or par for concurrent branches'],
   PUM109: ['warning', 'separate the concurrent branches with else'],
   PUM110: ['warning', 'write the reply as an arrow: B --> A: text'],
+  PUM111: ['warning', 'add !endif where the condition should stop'],
 } as const satisfies Record<string, readonly [Severity, string]>;
 
 const DIAGNOSTICS_PER_CODE_MAX = 100;

@@ -48,7 +48,16 @@ export class Preprocessor {
   /** Returns the lines of one diagram, without directives. */
   run(lines: readonly SourceLine[]): readonly SourceLine[] {
     this.#process(lines, 0);
-    for (const { opener } of this.#branches) this.#findings.add('PUM102', opener.at, 'this directive is never closed');
+    for (const { opener } of this.#branches) {
+      // PlantUML accepts an open condition.
+      if (splitDirective(opener)[0].startsWith('if'))
+        this.#findings.add(
+          'PUM111',
+          opener.at,
+          'this condition is never closed, so it applies to the rest of the diagram',
+        );
+      else this.#findings.add('PUM102', opener.at, 'this directive is never closed');
+    }
     return this.#output;
   }
 

@@ -38,6 +38,7 @@ export function elementsIn(lines: readonly string[]): readonly Block[] {
     const opening = openingAt(text, at);
     if (opening === null) continue;
     const from = at + opening.length;
+    if (opening.decode === decodeEntities && isWrapper(text, from, opening)) continue;
     const length = text.slice(from).search(opening.closes);
     if (length < 0) break;
     const startLine = placeOf(at).line;
@@ -55,6 +56,17 @@ export function elementsIn(lines: readonly string[]): readonly Block[] {
   }
   return blocks;
 }
+
+/** Whether another diagram element opens inside this one, before any diagram text. */
+function isWrapper(text: string, from: number, { closes }: Opening): boolean {
+  const start = text.slice(from, from + WRAPPER_LOOKAHEAD);
+  const [before = ''] = start.split(closes, 1);
+  const header = before.search(/sequenceDiagram|@start|->/);
+  return [...before.slice(0, header < 0 ? undefined : header).matchAll(/</g)].some(
+    ({ index }) => openingAt(text, from + index) !== null,
+  );
+}
+const WRAPPER_LOOKAHEAD = 1_000;
 
 function openingAt(text: string, offset: number): Opening | null {
   const match = (pattern: RegExp): RegExpExecArray | null => {
