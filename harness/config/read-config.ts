@@ -1,6 +1,6 @@
 import { Ajv, type DefinedError } from 'ajv';
 import { isMap, isNode, isScalar, LineCounter, parseDocument, visit, type Document } from 'yaml';
-import { editDistance, type Diagnostic, type Read } from '../diagnostics/index.ts';
+import { editDistance, explainNoBreakSpaces, type Diagnostic, type Read } from '../diagnostics/index.ts';
 import { CONFIG_SCHEMA, type Config } from './schema.ts';
 
 export type ConfigPath = readonly (string | number)[];
@@ -20,6 +20,12 @@ export interface ConfigRead extends Read<ConfigFile | null> {
 
 /** Parses and validates the text of a config file. */
 export function readConfig(text: string, file: string): ConfigRead {
+  const read = parseConfig(text, file);
+  const diagnose = (corrected: string): readonly Diagnostic[] => parseConfig(corrected, file).diagnostics;
+  return { ...read, diagnostics: explainNoBreakSpaces({ text, file, code: 'CFG101' }, read.diagnostics, diagnose) };
+}
+
+function parseConfig(text: string, file: string): ConfigRead {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, prettyErrors: false, logLevel: 'error' });
   const errorAtOffset = (offset: number, problem: Problem): Diagnostic => {
@@ -91,9 +97,21 @@ function explain(error: DefinedError): readonly [ConfigPath, Problem] {
     return [[...path, key], { code: 'CFG102', message: `unknown key "${key}"`, hint }];
   }
   const subject = path.length === 0 ? 'the config' : `"${path.join('.')}"`;
+  if (isQuotedByMistake(error))
+    return [path, { code: 'CFG103', message: `${subject} is in quotes, so it is a string`, hint: 'remove the quotes' }];
   const hint = schema.description ?? 'write a non-empty string, in quotes if it looks like a number';
   const fault = error.keyword === 'required' ? `has no "${error.params.missingProperty}"` : 'has an invalid value';
   return [path, { code: 'CFG103', message: `${subject} ${fault}`, hint }];
+}
+
+/** Whether the value is a string that spells the number or boolean that the schema asks for. */
+function isQuotedByMistake({ keyword, data, schema }: DefinedError): boolean {
+  if (typeof data !== 'string') return false;
+  const allowed: readonly unknown[] = [schema].flat();
+  if (keyword === 'enum' || keyword === 'const') return allowed.map(String).includes(data);
+  if (keyword !== 'type') return false;
+  if (/^(?:true|false)$/.test(data)) return allowed.includes('boolean');
+  return /^\d+(?:\.\d+)?$/.test(data) && (allowed.includes('number') || allowed.includes('integer'));
 }
 
 /** The offset of a key or list item, or of its nearest ancestor that has one. */

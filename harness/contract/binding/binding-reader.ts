@@ -1,4 +1,4 @@
-import type { Diagnostic, Read } from '../../diagnostics/index.ts';
+import { explainNoBreakSpaces, type Diagnostic, type Read } from '../../diagnostics/index.ts';
 import { compileExpression } from '../expressions/expression.ts';
 import { readArrowPattern } from '../patterns/event-pattern.ts';
 import { conditionError, readPattern } from '../patterns/pattern.ts';
@@ -11,6 +11,7 @@ import {
   type Path,
   type Spot,
 } from './binding.ts';
+import { correctNumberSpellings } from './number-spellings.ts';
 import { isBindingContent, schemaDiagnostics } from './schema-diagnostics.ts';
 import { readYaml } from './yaml-document.ts';
 
@@ -18,11 +19,18 @@ const DIAGNOSTICS_MAX = 50;
 
 /** Reads a binding file, which has one binding per YAML document. Invalid documents are reported and left out. */
 export function readBinding(text: string, file: string): Read<readonly Binding[]> {
+  const { value, diagnostics } = readDocuments(text, file);
+  const diagnose = (corrected: string): readonly Diagnostic[] => readDocuments(corrected, file).diagnostics;
+  return { value, diagnostics: explainNoBreakSpaces({ text, file, code: 'BND107' }, diagnostics, diagnose) };
+}
+
+function readDocuments(text: string, file: string): Read<readonly Binding[]> {
   const { documents, diagnostics } = readYaml(text, file);
   const bindings: Binding[] = [];
   const found: Diagnostic[] = [...diagnostics];
   for (const document of documents) {
     const { value, spots, at } = document;
+    correctNumberSpellings(value);
     if (isBindingContent(value)) {
       const binding: Binding = { file, at, content: value, spots };
       bindings.push(binding);

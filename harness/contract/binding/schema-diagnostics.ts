@@ -165,7 +165,8 @@ const stepHint = (pointer: string): string | undefined =>
 function typeHint(value: unknown): string {
   if (value === null || value === undefined) return 'write a value, or remove the key';
   if (typeof value === 'object') return 'quote a string that begins with { or [';
-  return 'quote the value if it is a string';
+  if (typeof value !== 'string') return 'quote the value if it is a string';
+  return /^(?:true|false)$/.test(value) ? 'remove the quotes' : 'see docs/bindings.md for the form of this value';
 }
 
 const patternHint = (pointer: string): string =>
