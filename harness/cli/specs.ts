@@ -119,12 +119,17 @@ const UNSUPPORTED: ReadonlySet<string> = new Set(['PUM103', 'PUM104']);
 
 /** A valid diagram that we cannot check does not fail the run if it is optional. It is named as not checked. */
 function excuseUnsupported(
-  { isOptional, isNamed, bindings }: Entry,
+  { isOptional, isPicture, isNamed, bindings }: Entry,
   diagnostics: readonly Diagnostic[],
 ): readonly Diagnostic[] {
-  const unsupported = diagnostics.find(({ code }) => UNSUPPORTED.has(code));
+  const unsupported = diagnostics.find(({ code, severity }) =>
+    isPicture ? severity === 'error' : UNSUPPORTED.has(code),
+  );
   if (unsupported === undefined || !isOptional || isNamed || bindings.file !== null) return diagnostics;
-  return [{ ...unsupported, severity: 'warning', message: `this diagram was not checked: ${unsupported.message}` }];
+  const code = isPicture ? 'DOC301' : unsupported.code;
+  return [
+    { ...unsupported, code, severity: 'warning', message: `this diagram was not checked: ${unsupported.message}` },
+  ];
 }
 
 /** A numbered list is a spec only if a binding is meant for it, or if the user named it and there is nothing else to check. */

@@ -1,4 +1,4 @@
-import { specNames } from '../report/index.ts';
+import { isLargeRun, specNames } from '../report/index.ts';
 import { unmatchedText } from '../scaffold/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { neverSeen, type RunVerdict } from '../verdict/index.ts';
@@ -10,6 +10,7 @@ import { traceArguments, type TraceOptions } from './trace-input.ts';
 
 /** Each suggestion searches the trace, which would dominate the check of a large docs folder. */
 const SPECS_MAX = 10;
+const SPECS_IN_SUMMARY_MAX = 3;
 
 /** Prints each spec's unmatched arrows, with candidate events and suggested binding entries. */
 export function tellUnmatched(
@@ -26,7 +27,8 @@ export function tellUnmatched(
       return unseen.size === 0 ? [] : [{ ...spec, index, unseen, conforms: verdict?.outcome === 'conforms' }];
     })
     .sort((a, b) => Number(a.conforms) - Number(b.conforms));
-  for (const { diagram, contract, index, unseen } of unmatched.slice(0, SPECS_MAX)) {
+  const limit = isLargeRun(specs) ? SPECS_IN_SUMMARY_MAX : SPECS_MAX;
+  for (const { diagram, contract, index, unseen } of unmatched.slice(0, limit)) {
     const file = contract.spec.file;
     const text = unmatchedText(diagram, contract, trace, {
       unseen,
@@ -36,8 +38,8 @@ export function tellUnmatched(
     });
     if (text !== '') io.out(`\n${text}`);
   }
-  if (unmatched[SPECS_MAX]?.conforms === false)
+  if (unmatched[limit]?.conforms === false)
     io.out(
-      `\nOnly ${SPECS_MAX} diagrams were searched for binding suggestions. For the rest, run ${io.command} init or bind.\n`,
+      `\nOnly ${limit} diagrams were searched for binding suggestions. For the rest, run ${io.command} init or bind.\n`,
     );
 }

@@ -10,3 +10,4 @@ export { causesText, specsText } from './text.ts';
 export { faultsHtml } from './faults/html.ts';
 export { faultsJunit } from './faults/junit.ts';
 export { faultsText } from './faults/text.ts';
+export { isLargeRun } from './large-run.ts';

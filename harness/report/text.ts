@@ -11,6 +11,7 @@ import {
 } from '../verdict/index.ts';
 import { alignmentWords } from './alignment-words.ts';
 import { causeLine, causesOf, type Cause } from './causes.ts';
+import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from './large-run.ts';
 import { causeHeading, notCheckedLines, scenarioCauses } from './scenario-causes.ts';
 import {
   arrowCounts,
@@ -25,6 +26,7 @@ import {
   notedArrows,
   OUTCOME_GLYPH,
   OUTCOME_MEANING,
+  OUTCOMES,
   placeName,
   resultLine,
   specHead,
@@ -77,14 +79,32 @@ export function specsText({ run, colour = false }: Pick<ReportInput, 'run' | 'co
   const paint = colour ? ansi : plain;
   const names = specNames(run.specs).map(printable);
   const nameColumns = Math.min(40, Math.max(0, ...names.map(displayWidth)));
-  return joinLines(
-    run.specs.flatMap((spec, index) => [
-      headLine(spec, padded(names[index] ?? '', nameColumns), paint),
+  const isSummary = isLargeRun(run.specs);
+  const failing = OUTCOMES.flatMap((outcome) =>
+    run.specs.filter((spec) => spec.outcome === outcome && outcome !== 'conforms' && !isUnexercised(spec)),
+  );
+  const unexplained = new Set(isSummary ? failing.slice(EXPLAINED_MAX) : []);
+  const lines = run.specs.flatMap((spec, index) => {
+    if (isSummary && isUnexercised(spec)) return [];
+    const head = headLine(spec, padded(names[index] ?? '', nameColumns), paint);
+    if (unexplained.has(spec)) return [head, ...indent(2, briefFailure(spec))];
+    return [
+      head,
       ...indent(2, [...notes(spec), ...remarks(spec), ...coverage(spec)]),
       ...indent(2, failures(spec, paint)),
       ...(spec.outcome !== 'conforms' && index < run.specs.length - 1 ? [''] : []),
-    ]),
-  );
+    ];
+  });
+  const isShortened = isSummary && (unexplained.size > 0 || run.specs.some(isUnexercised));
+  return joinLines(isShortened ? [...lines, ...unexercisedLines(run.specs, paint), '', SUMMARY_HINT] : lines);
+}
+
+const SUMMARY_HINT = 'This is a summary. For every detail, check one file, or use --html or --json.';
+
+/** The file of a failing spec and its main cause, on one line. */
+function briefFailure(spec: SpecVerdict): readonly string[] {
+  const [cause = printable(spec.reason ?? OUTCOME_MEANING[spec.outcome])] = causeLines(spec, causesOf(spec));
+  return [`${printable(spec.spec.file)}: ${cause}`];
 }
 
 function headLine(spec: SpecVerdict, name: string, paint: Paint): string {

@@ -129,6 +129,68 @@ test.each(['../outside.txt', 'link.inc'])('!include %s is read only if it is ins
   expect(await run('check ./docs/p.puml')).toMatch(/^exit 0/);
 });
 
+test('!include is also looked for in the folders above, but not outside the project', async () => {
+  write({ 'docs/a/b/p.md': '```plantuml\n!include parts/ping.iuml\n```', 'parts/ping.iuml': 'A ->> B: outside' });
+  expect(await run('check ./docs')).toMatch(/^exit 0.*PUM104.*1 spec/s);
+  write({ 'docs/parts/ping.iuml': 'A ->> B: ping' });
+  expect(await run('check ./docs --sure')).toMatch(/^exit 0.*2 specs: 2 conform/s);
+  write({ 'docs/a/b/parts/ping.iuml': 'A ->> B: ping\nB ->> A: nearest' });
+  expect(await run('check ./docs')).toMatch(/^exit 1.*nearest/s);
+});
+
+test('an aasvg figure fails a folder only if it is violated or has a binding', async () => {
+  const figure = (row: string) => `~~~ aasvg\nX              Y\n|---- z ------>|\n${row}\n|              |\n~~~\n`;
+  write({ 'docs/draft.md': figure('|              |') });
+  expect(await run('check ./docs')).toMatch(/^exit 0.*not exercised/s);
+  write({ 'docs/draft.md': figure('|--------------|') });
+  expect(await run('check ./docs')).toMatch(/^exit 0.*DOC301 warning: this diagram was not checked/s);
+  expect(await run('check ./docs --sure')).toMatch(/^exit 3/);
+  expect(await run('check ./docs/draft.md')).toMatch(/^exit 2.*ASC110/s);
+  write({ 'docs/draft.bindings.yaml': 'closed: true' });
+  expect(await run('check ./docs')).toMatch(/^exit 2.*ASC110/s);
+});
+
+test('a large folder gets a summary that names every failure and counts the rest', async () => {
+  write({ 'docs/idle.md': page('X-)Y: z').repeat(30), 'docs/bad.md': page('A-)B: ping\nB->>A: pong').repeat(7) });
+  const output = await run('check ./docs');
+  expect(output).toMatch(/^exit 1.*30 specs matched no event, in:\n {2}docs\/idle\.md \(30\).*This is a summary/s);
+  expect(output.match(/^✗ violates .*bad\.md/gm)).toHaveLength(7);
+  expect(output.match(/^ +because /gm)).toHaveLength(5);
+  expect(output).toMatch(/^✓ conforms +ok\.md/m);
+  expect(await run('check ./docs --json')).toContain('idle.md (30)');
+});
+
+test.each([
+  ['retry: "2"\nretryOn: ["503"]\nmessages: { ping: { times: "1" } }', /^exit 0/],
+  ['unordered: [[204, ping]]', /^exit 0/],
+  ['unordered: [[205, ping]]', /^exit 2(?!.*BND105).*205/s],
+  ['retry: "101"', /^exit 2.*BND105/s],
+  ['exclusive: "true"', /^exit 2.*remove the quotes/s],
+  ['messages:\n\u00a0\u00a0ping: ping', /^exit 2.*yaml:2:1 BND107 this is a no-break space \(U\+00A0\)/s],
+  ['# a\u00a0comment\nretry: x', /^exit 2(?!.*no-break).*BND105/s],
+])('the binding %j gives %s', async (binding, expected) => {
+  write({
+    'docs/ok.md': page('A->>B: GET /a\nB-->>A: 204\nA-)B: ping'),
+    'docs/ok.bindings.yaml': binding,
+    't.ndjson': [
+      { seq: 1, from: 'A', to: 'B', kind: 'call', label: 'GET /a' },
+      { seq: 2, from: 'B', to: 'A', kind: 'reply', label: '204', status: 204, replyTo: 1 },
+      { seq: 3, from: 'A', to: 'B', kind: 'async', label: 'ping' },
+    ]
+      .map((event) => `${JSON.stringify(event)}\n`)
+      .join(''),
+  });
+  expect(await run('check ./docs')).toMatch(expected);
+});
+
+test.each([
+  ['version: "1"', /^exit 2.*remove the quotes/s],
+  ['version:\u00a01', /^exit 2.*:1:9 CFG101 this is a no-break space/s],
+])('the config %j gives %s', async (config, expected) => {
+  write({ 'c.yaml': config });
+  expect(await run('check ./docs --config ./c.yaml')).toMatch(expected);
+});
+
 test('paths from a shell glob may overlap and include a how-to list', async () => {
   write({ 'docs/setup.md': '1. Clone\n1. Run' });
   expect(await run('check ./docs/ok.md ./docs/setup.md ./docs')).toBe(await run('check ./docs'));

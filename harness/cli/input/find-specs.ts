@@ -21,6 +21,8 @@ export interface FoundDiagram extends Read<Diagram> {
   readonly isNamed: boolean;
   /** Unless it has a binding, it may match no event. */
   readonly isOptional: boolean;
+  /** It is in an `aasvg` block, which may hold any kind of picture. */
+  readonly isPicture: boolean;
 }
 
 /** The result of a search. `diagnostics` has those that belong to no diagram. */
@@ -129,8 +131,9 @@ async function readSpecFile(
     NO_DIAGRAM.has(code) || (TOO_LARGE.has(code) && !mentionsDiagram(text));
   found.diagnostics.push(...diagnostics.filter((diagnostic) => isNamed || !isAboutProse(diagnostic)));
   for (const diagram of diagrams) {
-    const isOptional = REQUIRED_FILE.test(file) ? diagram.value.dialect === 'plantuml' : !isNamed;
-    found.diagrams.push({ ...diagram, isNamed, isOptional });
+    const isPicture = diagram.info?.includes('aasvg') === true;
+    const isOptional = REQUIRED_FILE.test(file) ? isPicture || diagram.value.dialect === 'plantuml' : !isNamed;
+    found.diagrams.push({ ...diagram, isNamed, isOptional, isPicture });
   }
   return diagrams.length;
 }

@@ -29,8 +29,13 @@ export interface Document {
 
 /** Each diagram of a document with its own diagnostics, and the diagnostics that belong to no diagram. */
 export interface DocumentContents {
-  readonly diagrams: readonly Read<Diagram>[];
+  readonly diagrams: readonly DocumentDiagram[];
   readonly diagnostics: readonly Diagnostic[];
+}
+
+/** A diagram with its diagnostics. `info` is the language tag of its code block, if it is in one. */
+export interface DocumentDiagram extends Read<Diagram> {
+  readonly info?: string;
 }
 
 type PageReader = (lines: readonly string[]) => Page | Refusal;

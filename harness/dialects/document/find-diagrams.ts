@@ -3,7 +3,13 @@ import { type Diagram, type TextSource, wholeFile } from '../../diagram/index.ts
 import type { IncludeResolver } from '../plantuml/index.ts';
 import { looksLikeSteps, readSteps } from '../steps/index.ts';
 import { drawingsInComments } from './comment-blocks.ts';
-import { type Dialects, type Document, DOCUMENT_LENGTH_MAX, type DocumentContents } from './document.ts';
+import {
+  type Dialects,
+  type Document,
+  DOCUMENT_LENGTH_MAX,
+  type DocumentContents,
+  type DocumentDiagram,
+} from './document.ts';
 import { baseName } from './file-types.ts';
 import { type Block, type Caption, linesOf, type Page, withoutRanges } from './markup/blocks.ts';
 import { isDiagramSource, languageOf } from './markup/languages.ts';
@@ -23,6 +29,7 @@ type Reader = (text: string, source: TextSource) => Read<Diagram> | readonly Rea
 /** A piece of a document and the dialect that reads it. */
 interface Found extends Pick<Block, 'startLine' | 'text' | 'place'> {
   readonly read: Reader;
+  readonly info?: string;
 }
 
 /** Reads each sequence diagram of a document with its dialect, in document order. */
@@ -133,12 +140,13 @@ function readerFor({ info, text }: Block, { mermaid, ascii }: Dialects): Reader 
   return isMeant ? ascii.readAscii : undefined;
 }
 
-function readAll(found: readonly Found[], file: string, captions: readonly Caption[]): readonly Read<Diagram>[] {
+function readAll(found: readonly Found[], file: string, captions: readonly Caption[]): readonly DocumentDiagram[] {
   const unique = new UniqueNames();
   let caption = -1;
-  const diagrams = found.flatMap(({ startLine, text, place, read }) => {
+  const diagrams = found.flatMap(({ startLine, text, place, read, info }) => {
     while ((captions[caption + 1]?.line ?? Infinity) < startLine) caption += 1;
-    return read(text, { file, name: captions[caption]?.text ?? baseName(file), place });
+    const reads = [read(text, { file, name: captions[caption]?.text ?? baseName(file), place })].flat();
+    return info === undefined ? reads : reads.map((one) => ({ ...one, info }));
   });
   return diagrams.map((read) => ({ ...read, value: { ...read.value, name: unique.of(read.value.name) } }));
 }

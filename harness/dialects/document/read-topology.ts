@@ -31,7 +31,7 @@ export async function addTopology(
   }
   const diagrams = contents.diagrams.map((read) => {
     const value = withTopology(read.value, topologies);
-    return { value, diagnostics: [...read.diagnostics, ...tellTopology(value)] };
+    return { ...read, value, diagnostics: [...read.diagnostics, ...tellTopology(value)] };
   });
   return { diagrams, diagnostics };
 }

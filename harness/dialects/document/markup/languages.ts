@@ -4,7 +4,7 @@ export type Language = 'mermaid' | 'plantuml' | 'ascii' | 'plain' | 'foreign' | 
 const LANGUAGES: readonly (readonly [RegExp, Language])[] = [
   [/^(?:mermaid(?:-?js)?|mmd)$/, 'mermaid'],
   [/^(?:plantuml(?:-svg|-png)?|puml|uml)$/, 'plantuml'],
-  [/^(?:ascii(?:-?art)?|art|aa|diagram|ditaa|drawing|sequence-diagram)$/, 'ascii'],
+  [/^(?:ascii(?:-?art)?|art|aa|aasvg|diagram|ditaa|drawing|sequence-diagram)$/, 'ascii'],
   [/^(?:|text|txt|plain|plaintext|none)$/, 'plain'],
   [/^(?:sequence|seqdiag|websequencediagrams|zenuml|mscgen|msc)$/, 'foreign'],
 ];
