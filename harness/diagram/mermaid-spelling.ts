@@ -10,10 +10,12 @@ const KEYWORD =
 /**
  * Free text (message, note, guard, label): `#` and `;` would end it, blanks at its ends would be trimmed, a leading
  * `wrap:` would be taken for an instruction, `%%` for a comment or directive, and `="` inside a tag is rewritten.
+ * A terminal would obey a control character or a direction override.
  */
 export function mermaidText(text: string): string {
   return text
     .replace(/[#;\n\r\uFDD0\uFDD1]|^\s+|\s+$|(?<==)"|%(?=%)|(?<=%)%/g, (found) => found.replace(/[^]/g, entity))
+    .replace(/(?!\t)[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, entity)
     .replace(/^(?=:?(?:no)?wrap:)./, entity);
 }
 

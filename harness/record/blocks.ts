@@ -1,11 +1,20 @@
+/** One pass through a part of a diagram: a request, or one iteration of a loop. */
+export interface Run {
+  readonly request: number;
+  /** For an iteration: the run that entered the loop. */
+  readonly outer?: Run;
+}
+
 /** An arrow of a recorded diagram. */
 export interface ArrowBlock {
   readonly kind: 'call' | 'reply' | 'async' | 'lost' | 'self';
   readonly from: string;
   readonly to: string;
   readonly text: string;
-  /** The requests in which it occurs. */
-  readonly requests: ReadonlySet<number>;
+  /** The innermost runs in which it occurs. */
+  readonly runs: readonly Run[];
+  /** The indexes of its events. For a reply, those of its calls. */
+  readonly calls: readonly number[];
 }
 
 /** A fragment. `background` is the work that an asynchronous message starts: the blocks below it do not wait for it. */
@@ -13,6 +22,7 @@ export interface FragmentBlock {
   readonly kind: 'alt' | 'opt' | 'par' | 'loop' | 'background';
   readonly operands: readonly Sequence[];
   readonly guard?: string;
+  readonly iterations?: readonly Run[];
 }
 
 export type Block = ArrowBlock | FragmentBlock;
@@ -24,54 +34,68 @@ export const isFragment = (block: Block): block is FragmentBlock => 'operands' i
 export const arrowsIn = (blocks: Sequence): readonly ArrowBlock[] =>
   blocks.flatMap((block) => (isFragment(block) ? block.operands.flatMap(arrowsIn) : [block]));
 
-export const requestsIn = (blocks: Sequence): ReadonlySet<number> =>
-  new Set(arrowsIn(blocks).flatMap(({ requests }) => [...requests]));
+/** The runs that pass through a sequence, without the iterations of its loops. */
+export function runsIn(blocks: Sequence): ReadonlySet<Run> {
+  const runsOf = (block: Block): readonly Run[] =>
+    isFragment(block)
+      ? (block.iterations?.flatMap(({ outer }) => outer ?? []) ?? block.operands.flat().flatMap(runsOf))
+      : block.runs;
+  return new Set(blocks.flatMap(runsOf));
+}
 
-/** Makes the mined levels read as one diagram. The result has no `background` blocks. */
-export function simplify(blocks: Sequence): Sequence {
-  const joined: Block[] = [];
-  for (const block of blocks) {
-    const both = joinChoices(joined.at(-1), block);
-    if (both === undefined) joined.push(block);
-    else joined[joined.length - 1] = both;
-  }
+export const requestsIn = (blocks: Sequence): ReadonlySet<number> =>
+  new Set([...runsIn(blocks)].map(({ request }) => request));
+
+/** Equal for sequences that draw the same, whatever their frequencies. */
+export const outlineOf = (blocks: Sequence): string =>
+  JSON.stringify(blocks, ['kind', 'from', 'to', 'text', 'guard', 'operands']);
+
+/** Allows either sequence. The arrows that both start with are drawn once. */
+export function eitherOf(usual: Sequence, other: Sequence): Sequence {
+  const differs = (block: Block, at: number): boolean => outlineOf([block]) !== outlineOf(other.slice(at, at + 1));
+  const found = usual.findIndex(differs);
+  const shared = found < 0 ? usual.length : found;
+  const operands = [usual.slice(shared), other.slice(shared)].filter(({ length }) => length > 0);
+  const head = usual.slice(0, shared);
+  return operands.length === 0 ? head : [...head, { kind: operands.length === 1 ? 'opt' : 'alt', operands }];
+}
+
+/** Labels the loops and joins plain statuses. The result has no `background` blocks. */
+export function simplify(blocks: Sequence, hasBounds: boolean): Sequence {
   return placeBackground(
-    joined.map((block) =>
-      isFragment(block) ? joinStatuses({ ...block, operands: block.operands.map(simplify) }) : block,
-    ),
+    blocks.map((block) => {
+      if (!isFragment(block)) return block;
+      const operands = block.operands.map((operand) => simplify(operand, hasBounds));
+      if (block.kind !== 'loop') return joinStatuses({ ...block, operands });
+      const bounds = hasBounds ? boundsOf(block.iterations ?? []) : 'repeated';
+      return { ...block, operands, guard: block.guard === undefined ? bounds : `${bounds}, ${block.guard}` };
+    }),
   );
 }
 
-/** Joins two `alt`s if the first decides the second, as when a gateway passes on the status of the service behind it. */
-function joinChoices(first: Block | undefined, second: Block): Block | undefined {
-  if (first?.kind !== 'alt' || second.kind !== 'alt') return undefined;
-  const later = second.operands.map((blocks) => ({ blocks, requests: requestsIn(blocks) }));
-  const operands: Sequence[] = [];
-  const used = new Set<Sequence>();
-  for (const blocks of first.operands) {
-    const own = [...requestsIn(blocks)];
-    const [next, ...others] = later.filter(({ requests }) => own.some((request) => requests.has(request)));
-    if (next === undefined || others.length > 0 || used.has(next.blocks)) return undefined;
-    used.add(next.blocks);
-    operands.push([...blocks, ...next.blocks]);
-  }
-  return { kind: 'alt', operands };
+/** A count that fewer runs share may be a coincidence. */
+const AGREEING_RUNS_MIN = 3;
+/** The checker unrolls a bounded loop. */
+const BOUND_MAX = 100;
+
+function boundsOf(iterations: readonly Run[]): string {
+  const counts = new Map<Run | undefined, number>();
+  for (const { outer } of iterations) counts.set(outer, (counts.get(outer) ?? 0) + 1);
+  const fewest = [...counts.values()].reduce((a, b) => Math.min(a, b), Infinity);
+  const agreeing = [...counts.values()].filter((count) => count === fewest).length;
+  if (fewest === 1 || fewest > BOUND_MAX || agreeing < AGREEING_RUNS_MIN) return 'at least once';
+  return agreeing === counts.size ? `${fewest} times` : `at least ${fewest} times`;
 }
 
 /** An `alt` of nothing but replies becomes one arrow: `201 or 402`. */
 function joinStatuses(block: FragmentBlock): Block {
-  const arrows = arrowsIn([block]);
-  const areStatuses = arrows.every(({ kind, text }) => kind === 'reply' && /^\d{3}$/u.test(text));
-  if (block.kind !== 'alt' || arrows[0] === undefined || arrows.length !== block.operands.length || !areStatuses)
-    return block;
-  return {
-    ...arrows[0],
-    text: arrows
-      .map(({ text }) => text)
-      .sort()
-      .join(' or '),
-    requests: requestsIn([block]),
-  };
+  const arrows = block.operands.flat().flatMap((one) => (isFragment(one) ? [] : [one]));
+  const [first] = arrows;
+  const areStatuses = arrows.every(({ kind, text }) => kind === 'reply' && /^\d{3}(?: or \d{3})*$/u.test(text));
+  const areAlone = block.operands.every(({ length }) => length === 1) && arrows.length === block.operands.length;
+  if (block.kind !== 'alt' || first === undefined || !areAlone || !areStatuses) return block;
+  const statuses = new Set(arrows.flatMap(({ text }) => text.split(' or ')));
+  return { ...first, text: [...statuses].sort().join(' or '), runs: [...runsIn(arrows)] };
 }
 
 /** Background work needs a `par` only if it shares a participant with what follows. Otherwise nothing orders the two. */

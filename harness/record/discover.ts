@@ -1,24 +1,43 @@
 import { GRPC_STATUS_NAMES } from '../conventions/index.ts';
 import { printShape, type CallTree } from '../scaffold/index.ts';
-import type { TraceEvent } from '../trace/index.ts';
-import { simplify, type ArrowBlock, type Sequence } from './blocks.ts';
+import { EXTERNAL_CALLER, type TraceEvent } from '../trace/index.ts';
+import { runsIn, simplify, type ArrowBlock, type Run, type Sequence } from './blocks.ts';
+import { joinChoices } from './dependent-choices.ts';
 import { mine, type Execution, type Log, type ProcessTree } from './inductive-miner.ts';
 
-/** One request: the events of a trace ID, or of one call tree. Both lists index `CallTree.events`. */
+/** One request: the events of a trace ID, or of one call tree. All numbers index `CallTree.events`. */
 export interface Request {
   readonly roots: readonly number[];
   readonly events: readonly number[];
+  /** The root through which it entered the system. */
+  readonly entry: number;
+  /** Further messages whose parent span is missing. */
+  readonly orphans: readonly number[];
 }
 
-export interface DiscoverOptions {
-  /** Draw self-messages. */
+/** Ways to loosen a diagram. */
+export interface Layout {
+  /** Draw all asynchronous work in parallel with the entire request, instead of below the message that starts it. */
+  readonly detachesConsumers?: boolean;
+  /** Draw calls that overlap each other without their replies and nested calls. */
+  readonly omitsParallelEffects?: boolean;
+  readonly omitsOrphans?: boolean;
+  /** Draw the calls of a handler as if they all overlapped. */
+  readonly ignoresOrder?: boolean;
+  /** Leave choices independent and loops unbounded. */
+  readonly isPlain?: boolean;
+  /** The levels of nested calls to draw. Default: all. */
+  readonly depth?: number;
+}
+
+/** The sender of a message whose parent span is missing. */
+export const UNKNOWN_CALLER = '(unknown caller)';
+
+export interface DiscoverOptions extends Layout {
+  /** Draw all self-messages, not only the tool calls. */
   readonly hasInternal: boolean;
   /** Write `{id}` instead of `*`. Without trace IDs, the checker would take such a placeholder for the instance key. */
   readonly namesIds: boolean;
-  /** Draw all asynchronous work in parallel with the entire request, instead of below the message that starts it. */
-  readonly detachesConsumers: boolean;
-  /** Draw calls that overlap each other without their replies and nested calls. */
-  readonly omitsParallelEffects: boolean;
 }
 
 interface Step extends Execution {
@@ -28,7 +47,8 @@ interface Step extends Execution {
 
 /** Mines the calls that each participant makes while it handles a message, level by level. */
 export function discover(tree: CallTree, requests: readonly Request[], options: DiscoverOptions): Sequence {
-  return simplify(new Discovery(tree, requests, options).run());
+  const blocks = new Discovery(tree, requests, options).run();
+  return options.isPlain === true ? simplify(blocks, false) : simplify(joinChoices(blocks, runsIn(blocks)), true);
 }
 
 class Discovery {
@@ -36,30 +56,65 @@ class Discovery {
   readonly #requests: readonly Request[];
   readonly #options: DiscoverOptions;
   readonly #children = new Map<number | undefined, number[]>();
-  readonly #requestOf = new Map<number, number>();
+  /** The innermost run of each event, as far as the loops around it are known. */
+  readonly #runOf = new Map<number, Run>();
+  readonly #callOf = new Map<number, number>();
+  readonly #orphans: ReadonlySet<number>;
 
   constructor(tree: CallTree, requests: readonly Request[], options: DiscoverOptions) {
     this.#tree = tree;
     this.#requests = requests;
     this.#options = options;
-    for (const [request, { events }] of requests.entries())
+    this.#orphans = new Set(requests.flatMap(({ orphans }) => orphans));
+    const depths = new Map<number | undefined, number>();
+    for (const { events, roots, orphans, entry } of requests) {
+      const run = { request: entry };
+      for (const root of [...roots, ...orphans]) this.#runOf.set(root, run);
       for (const index of events) {
-        this.#requestOf.set(index, request);
-        const kind = tree.events[index]?.kind;
-        if (kind === 'reply' || (kind === 'self' && !options.hasInternal)) continue;
+        const { kind, span } = tree.events[index] ?? {};
+        const isTool = span?.component?.names.includes('tool') === true;
+        const depth = (depths.get(tree.parents[index]) ?? -1) + 1;
+        depths.set(index, depth);
+        if (kind === 'reply' || (kind === 'self' && !options.hasInternal && !isTool)) continue;
+        if (depth > (options.depth ?? Infinity)) continue;
         const siblings = this.#children.get(tree.parents[index]) ?? [];
         this.#children.set(tree.parents[index], siblings);
         siblings.push(index);
       }
+    }
   }
 
   run(): Sequence {
+    const runs = this.#requests.map(({ entry }) => this.#runOf.get(entry));
     const main = this.#mine(this.#requests.map(({ roots }) => roots));
-    if (!this.#options.detachesConsumers) return main;
+    const orphans = this.#options.omitsOrphans === true ? [] : this.#mine(this.#requests.map((one) => one.orphans));
+    // The first arrow stays on top, so that an orphan does not start an instance.
+    const known =
+      orphans.length === 0
+        ? main
+        : [...main.slice(0, 1), ...parallel([main.slice(1), orphans].filter(({ length }) => length > 0))];
+    if (this.#options.detachesConsumers !== true) return known;
     const started = this.#requests.map(({ events }) =>
       events.flatMap((index) => (this.#startsWork(index) ? (this.#children.get(index) ?? []) : [])),
     );
-    return parallel([main, ...this.#byReceiver(started)]);
+    // Detached work is outside every loop around the message that starts it.
+    for (const [at, events] of started.entries()) for (const index of events) this.#setRun(index, runs[at]);
+    return parallel([known, ...this.#byReceiver(started)]);
+  }
+
+  #setRun(index: number, run: Run | undefined): void {
+    if (run !== undefined) this.#runOf.set(index, run);
+  }
+
+  /** Moves the steps of each iteration into a run of their own. */
+  #iterate(iterations: Log<Step>): readonly Run[] {
+    return iterations.flatMap((steps) => {
+      const outer = this.#runOf.get(steps[0]?.index ?? -1);
+      if (outer === undefined) return [];
+      const run = { request: outer.request, outer };
+      for (const { index } of steps) this.#setRun(index, run);
+      return [run];
+    });
   }
 
   /** An asynchronous message starts background work, unless it is a delivery, which is part of such work already. */
@@ -96,7 +151,9 @@ class Discovery {
     const activity = [event.from, event.to, event.kind, this.#textOf(index, false)].join('\0');
     const work = this.#isDelivery(index) ? (this.#children.get(index) ?? []) : [];
     const end = work.reduce((latest, child) => Math.max(latest, this.#endOf(child)), this.#endOf(index));
-    return [{ index, event, activity, start: event.seq, end }];
+    if (this.#options.ignoresOrder !== true) return [{ index, event, activity, start: event.seq, end }];
+    const start = event.kind === 'reply' ? 2 : 0;
+    return [{ index, event, activity, start, end: start + 1 }];
   }
 
   #endOf(index: number): number {
@@ -123,28 +180,46 @@ class Discovery {
 
   #expand(tree: ProcessTree<Step>): Sequence {
     if ('children' in tree) {
+      const loop = tree.kind === 'loop' ? { iterations: this.#iterate(tree.iterations) } : {};
       const operands = tree.children.map((child) => this.#expand(child));
-      return tree.kind === 'seq' ? operands.flat() : [{ kind: tree.kind, operands }];
+      return tree.kind === 'seq' ? operands.flat() : [{ kind: tree.kind, operands, ...loop }];
     }
-    const [first] = tree.executions;
+    const { executions } = tree;
+    const [first] = executions;
     if (first === undefined) return [];
+    const iterations = tree.kind === 'overlapping' ? this.#iterate(executions.map((step) => [step])) : undefined;
     const { kind, from, to } = first.event;
-    const requests = new Set(tree.executions.map(({ index }) => this.#requestOf.get(index) ?? -1));
-    const arrow: ArrowBlock = { kind, from, to, requests, text: this.#textOf(first.index, this.#options.namesIds) };
-    if (tree.kind !== 'overlapping') return this.#withEffects(arrow, tree.executions);
-    if (this.#options.omitsParallelEffects)
-      return [{ kind: 'loop', guard: 'concurrently (replies and nested calls omitted)', operands: [[arrow]] }];
-    return [{ kind: 'loop', guard: 'in parallel', operands: [this.#withEffects(arrow, tree.executions)] }];
+    const nameOf = (name: string, call: number): string =>
+      name === EXTERNAL_CALLER && this.#orphans.has(call) ? UNKNOWN_CALLER : name;
+    const calls = executions.map(({ index }) => this.#callOf.get(index) ?? index);
+    const arrow: ArrowBlock = {
+      kind,
+      from: nameOf(from, calls[0] ?? -1),
+      to: nameOf(to, calls[0] ?? -1),
+      text: this.#textOf(first.index, this.#options.namesIds),
+      runs: executions.flatMap(({ index }) => this.#runOf.get(index) ?? []),
+      calls,
+    };
+    if (iterations === undefined) return this.#withEffects(arrow, executions);
+    if (this.#options.omitsParallelEffects === true)
+      return [
+        { kind: 'loop', guard: 'concurrently (replies and nested calls omitted)', operands: [[arrow]], iterations },
+      ];
+    return [{ kind: 'loop', guard: 'in parallel', operands: [this.#withEffects(arrow, executions)], iterations }];
   }
 
   /** The arrow, followed by its nested calls and its reply, or by the work that it starts. */
   #withEffects(arrow: ArrowBlock, executions: readonly Step[]): Sequence {
-    const log = executions.map(({ index }) =>
-      [this.#children.get(index) ?? [], this.#tree.replies.get(index) ?? []].flat(),
-    );
+    const log = executions.map(({ index }) => {
+      const reply = this.#tree.replies.get(index);
+      if (reply !== undefined) this.#callOf.set(reply, index);
+      const effects = [this.#children.get(index) ?? [], reply ?? []].flat();
+      for (const effect of effects) this.#setRun(effect, this.#runOf.get(index));
+      return effects;
+    });
     if (!this.#startsWork(executions[0]?.index ?? -1))
       return [arrow, ...(arrow.kind === 'async' ? parallel(this.#byReceiver(log)) : this.#mine(log))];
-    return this.#options.detachesConsumers
+    return this.#options.detachesConsumers === true
       ? [arrow]
       : [arrow, { kind: 'background', operands: [parallel(this.#byReceiver(log))] }];
   }

@@ -21,15 +21,34 @@ export function requestsOf({ events, roots, parents }: CallTree): readonly Reque
     const kind = events[index]?.kind;
     if (root === index && kind !== 'reply' && (kind !== 'self' || causes.has(index))) request.roots.push(index);
   }
-  return [...requests.values()].filter((request) => request.roots.length > 0);
+  return [...requests.values()].flatMap((request) => (request.roots.length > 0 ? [withEntry(events, request)] : []));
+}
+
+/** Finds the root through which a request entered. It may have a missing parent itself, if the caller sent no spans. */
+function withEntry(events: CallTree['events'], request: Pick<Request, 'roots' | 'events'>): Request {
+  const isOrphan = (root: number): boolean => events[root]?.span?.gap === 'missing-parent';
+  const known = request.roots.filter((root) => !isOrphan(root));
+  const roots = known.length > 0 ? known : request.roots.slice(0, 1);
+  // A client span that followed a redirect is one call, and the proxy's first attempt is left without a parent.
+  const isInner = (root: number): boolean =>
+    events[root]?.span !== undefined &&
+    roots.some(
+      (other) =>
+        other > root && events[other]?.to === events[root]?.from && events[other]?.label === events[root]?.label,
+    );
+  return {
+    events: request.events,
+    roots,
+    entry: roots.find((root) => !isInner(root)) ?? -1,
+    orphans: request.roots.filter((root) => isOrphan(root) && root !== roots[0]),
+  };
 }
 
 /** Groups requests by their first message, the most frequent first. */
 export function entryPointsOf({ events, shapes }: CallTree, requests: readonly Request[]): readonly EntryPoint[] {
   const entries = new Map<string, EntryPoint>();
   for (const request of requests) {
-    const [first = -1] = request.roots;
-    const [event, shape] = [events[first], shapes[first]];
+    const [event, shape] = [events[request.entry], shapes[request.entry]];
     if (event === undefined || shape === undefined) continue;
     const key = [event.from, event.to, printShape(shape)].join('\0');
     const entry = entries.get(key) ?? {
@@ -41,6 +60,27 @@ export function entryPointsOf({ events, shapes }: CallTree, requests: readonly R
     entry.requests.push(request);
   }
   return [...entries.values()].sort((a, b) => b.requests.length - a.requests.length);
+}
+
+/** The requests of other entry points that the first arrow of this one matches, as `/users/{id}` matches `/users/me`. */
+export function alsoMatchedBy(
+  { events, shapes }: CallTree,
+  own: EntryPoint,
+  entries: readonly EntryPoint[],
+): readonly Request[] {
+  const firstOf = ({ requests }: EntryPoint): number => requests[0]?.entry ?? -1;
+  const pattern = shapes[firstOf(own)];
+  const isMatched = (other: EntryPoint): boolean => {
+    const { method, tokens = [] } = shapes[firstOf(other)] ?? {};
+    return (
+      other.receiver === own.receiver &&
+      events[firstOf(other)]?.from === events[firstOf(own)]?.from &&
+      method === pattern?.method &&
+      tokens.length === pattern?.tokens.length &&
+      pattern.tokens.every(({ text, variable }, at) => variable !== undefined || text === tokens[at]?.text)
+    );
+  };
+  return entries.flatMap((other) => (other !== own && isMatched(other) ? other.requests : []));
 }
 
 const NAME_LENGTH_MAX = 60;

@@ -16,7 +16,8 @@ export type Log<T> = readonly (readonly T[])[];
 export type ProcessTree<T> =
   /** `overlapping`: the activity runs several times at once. */
   | { readonly kind: 'activity' | 'overlapping'; readonly executions: readonly T[] }
-  | { readonly kind: 'seq' | 'par' | 'alt' | 'opt' | 'loop'; readonly children: readonly ProcessTree<T>[] };
+  | { readonly kind: 'loop'; readonly children: readonly ProcessTree<T>[]; readonly iterations: Log<T> }
+  | { readonly kind: 'seq' | 'par' | 'alt' | 'opt'; readonly children: readonly ProcessTree<T>[] };
 
 type Groups = readonly (readonly string[])[];
 type Relation = (one: string, other: string) => boolean;
@@ -25,7 +26,7 @@ type Relation = (one: string, other: string) => boolean;
 export function mine<T extends Execution>(log: Log<T>): ProcessTree<T> {
   const cases = log.filter((executions) => executions.length > 0);
   if (cases.length === 0) return { kind: 'seq', children: [] };
-  if (cases.length < log.length) return optional(mine(cases));
+  if (cases.length < log.length) return { kind: 'opt', children: [mine(cases)] };
   const activities = [...new Set(log.flat().map(({ activity }) => activity))];
   if (activities.length === 1 && log.every(({ length }) => length === 1))
     return { kind: 'activity', executions: log.flat() };
@@ -47,9 +48,6 @@ export function mine<T extends Execution>(log: Log<T>): ProcessTree<T> {
     cut('par', chains(activities, precedes)) ?? { kind: 'overlapping', executions: log.flat() }
   );
 }
-
-const optional = <T>(body: ProcessTree<T>): ProcessTree<T> =>
-  body.kind === 'loop' || body.kind === 'overlapping' ? body : { kind: 'opt', children: [body] };
 
 function project<T extends Execution>(log: Log<T>, group: readonly string[]): Log<T> {
   const members = new Set(group);
@@ -151,7 +149,7 @@ function loopCut<T extends Execution>(
       busyUntil = Math.max(busyUntil, execution.end);
     }
   }
-  return iterations.length > log.length ? { kind: 'loop', children: [mine(iterations)] } : undefined;
+  return iterations.length > log.length ? { kind: 'loop', children: [mine(iterations)], iterations } : undefined;
 }
 
 /** The fall-through: parallel chains keep some of the order. Each activity joins the first chain that it never races with. */

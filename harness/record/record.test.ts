@@ -3,14 +3,16 @@ import * as fc from 'fast-check';
 import { check } from '../checker/index.ts';
 import { compileContract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
+import { traceOfSpans } from '../spans/index.ts';
 import { caseCount, simulatedSpans } from '../testing/index.ts';
 import { createRecorder } from '../trace/index.ts';
 import { recordDiagrams } from './index.ts';
 
-const { http, internal, par, publish, redis, seq, sql, traceOf } = simulatedSpans;
+const { http, internal, par, publish, redis, seq, spansOf, sql, tool, traceOf } = simulatedSpans;
 type Action = ReturnType<typeof seq>;
 
 const [a, b, c] = [http('a GET /a'), http('b GET /b'), http('c GET /c')];
+const times = <T>(count: number, value: T): T[] => Array.from({ length: count }, () => value);
 const requests = (...bodies: Action[][]) => traceOf(bodies.map((body) => http('api POST /go', ...body)));
 
 function record(...bodies: Action[][]) {
@@ -113,34 +115,114 @@ test('a native trace is recorded without its secrets', () => {
   expect(diagrams).toMatchObject([{ sample: { outcome: 'conforms' } }]);
 });
 
-test('any set of requests conforms to the diagram recorded from it', () => {
+test('any set of requests conforms to the diagram recorded from it, also if spans are lost', () => {
   const calls = [
     a,
     b,
     c,
     http('a GET /a 404'),
     http('d PUT /d', redis('GET k')),
+    http('d PUT /d 500', b, b),
     sql('UPDATE t'),
     publish('t', { w: sql('UPDATE u') }),
   ];
-  const chain = fc.array(fc.nat(calls.length - 1), { minLength: 1, maxLength: 2 });
-  const body = fc.array(fc.array(chain, { minLength: 1, maxLength: 2 }), { maxLength: 3 });
+  const call = fc.nat(calls.length - 1).map((at) => calls[at]!);
+  const chain = fc.array(call, { minLength: 1, maxLength: 2 }).map((own) => seq(...own));
+  const step = fc.array(chain, { minLength: 1, maxLength: 2 }).map((chains) => par(...chains));
+  const request = fc
+    .tuple(fc.constantFrom(200, 200, 422), fc.array(step, { maxLength: 3 }), fc.constantFrom(1, 1, 1, 3))
+    .map(([status, steps, copies]) => times(copies, http(`api POST /go ${status}`, ...steps)));
   fc.assert(
-    fc.property(fc.array(body, { minLength: 1, maxLength: 3 }), (bodies) => {
-      record(
-        ...bodies.map((steps) =>
-          steps.map((chains) => par(...chains.map((own) => seq(...own.map((at) => calls[at]!))))),
-        ),
-      );
-    }),
-    { numRuns: caseCount(30, 1_000), seed: 5 },
+    fc.property(
+      fc.array(request, { minLength: 1, maxLength: 4 }),
+      fc.array(fc.nat(), { maxLength: 2 }),
+      (all, lost) => {
+        const spans = spansOf(all.flat());
+        const kept = spans.filter(
+          (span, at) => span.parentSpanId === undefined || !lost.some((one) => one % spans.length === at),
+        );
+        const { diagrams } = recordDiagrams(traceOfSpans(kept));
+        expect(diagrams.length).toBeGreaterThan(0);
+        expect(diagrams.filter(({ sample }) => sample.outcome !== 'conforms')).toEqual([]);
+      },
+    ),
+    { numRuns: caseCount(20, 400), seed: 5 },
   );
+});
+
+test.each<[string, number[], number, number]>([
+  ['at least once', [1, 2, 4], 6, 0],
+  ['at least once', [3], 1, 0],
+  ['at least 3 times', [3, 3, 3, 5], 6, 2],
+  ['3 times', [3, 3, 3], 3, 4],
+])('a loop is labelled "%s" after the counts %j', (label, counts, right, wrong) => {
+  for (const join of [seq, par]) {
+    const { text, outcome } = record(...counts.map((count) => [join(...times(count, a)), b]));
+    expect(text).toContain(`loop ${label}${join === par ? ', in parallel' : ''}\n`);
+    expect([right, wrong].map((count) => outcome(join(...times(count, a)), b))).toEqual(['conforms', 'violates']);
+  }
+});
+
+test('each outcome stays with its calls, also in a loop', () => {
+  const [read, write] = [sql('SELECT * FROM t'), sql('INSERT INTO t')];
+  const save = (status: number, ...body: Action[]) => http(`d POST /d ${status}`, read, ...body);
+  const [saved, refused] = [save(201, write), save(422)];
+  for (const { outcome } of [record([saved], [refused]), record([saved, refused, saved])]) {
+    const outcomes = [saved, refused, save(201), save(422, write)].map((one) => outcome(one));
+    expect(outcomes).toEqual(['conforms', 'conforms', 'violates', 'violates']);
+  }
+});
+
+test.each([402, 409])('a status inside a par decides what follows, when the caller replies %i', (refusal) => {
+  const order = (paid: number, status: number, next: Action) =>
+    http(`d POST /d ${status}`, par(http(`p POST /p ${paid}`), a), next);
+  const { outcome } = record([order(201, 201, b)], [order(402, refusal, c)]);
+  const orders = [order(201, 201, b), order(402, 201, b), order(201, refusal, c)];
+  expect(orders.map((one) => outcome(one))).toEqual(['conforms', 'violates', 'violates']);
+});
+
+test('independent choices stay independent', () => {
+  const { outline } = record([a, b, c], [b, c], [a, b], [b]);
+  expect(outline).toBe('opt a end b opt c end');
+});
+
+test('one odd request is reported, and gets a branch that loosens nothing else', () => {
+  const bodies = [...times(10, [a, b, c]), [a, c, b, b, b]];
+  const { outcome } = record(...bodies);
+  expect([outcome(a, b, c), outcome(a, b, b, c), outcome(a, c, b)]).toEqual(['conforms', 'violates', 'conforms']);
+  expect(recordDiagrams(requests(...bodies)).notes).toEqual([expect.stringContaining('unlike the other 10')]);
+  expect(recordDiagrams(requests(...times(10, [a, b, c]))).notes).toEqual([]);
+});
+
+test('a request with a missing parent is drawn as far as it is known', () => {
+  const spans = spansOf([http('api POST /go', a, http('d PUT /d', redis('GET k')))]);
+  const kept = spans.filter(({ name, kind }) => name !== 'PUT' || kind !== 'client');
+  const { diagrams, notes } = recordDiagrams(traceOfSpans(kept));
+  expect(diagrams).toMatchObject([{ sample: { outcome: 'conforms' } }]);
+  expect(diagrams[0]!.text).toMatch(/api->>a: [^]*Unknown->>d: PUT \/d[^]*GET k/);
+  expect(notes.join()).toContain('parent spans are missing in 1 request');
+});
+
+test('a diagram covers the other entry points that its first arrow matches', () => {
+  const { diagrams } = recordDiagrams(traceOf([http('x GET /users/7', a), http('x GET /users/me', b)]));
+  expect(diagrams.map(({ sample }) => sample.outcome)).toEqual(['conforms', 'conforms']);
+});
+
+test('tool calls are drawn by name', () => {
+  const { text, outcome } = record([tool('list_s3_2024'), a]);
+  expect(text).toContain('list_s3_2024');
+  expect(outcome(tool('list_s3_2024'), tool('list_s3_2024'), a)).toBe('violates');
+});
+
+test('control characters in names are written as entity codes, and still match', () => {
+  const { text } = record([http('a\u001b[2J\u202e GET /a'), tool('look\u001b[2J\u0007\u009b')]);
+  expect(text).not.toMatch(/(?!\n)[\p{Cc}\u202e]/u);
 });
 
 test('overlapping calls are drawn with their nested calls', () => {
   const nested = http('a GET /a', sql('SELECT * FROM items'));
   const { text, outcome } = record([par(nested, nested, nested)]);
-  expect(text).toContain('loop in parallel');
+  expect(text).toContain('loop at least once, in parallel');
   expect([outcome(par(nested, nested)), outcome(par(nested, a))]).toEqual(['conforms', 'violates']);
 });
 

@@ -3,7 +3,12 @@ import type { Diagram, Fragment, Item, Message, Participant } from '../diagram/i
 import { plural } from '../scaffold/index.ts';
 import { EXTERNAL_CALLER } from '../trace/index.ts';
 import { arrowsIn, isFragment, requestsIn, type FragmentBlock, type Sequence } from './blocks.ts';
+import { UNKNOWN_CALLER } from './discover.ts';
 
+const ACTORS: ReadonlyMap<string, string> = new Map([
+  [EXTERNAL_CALLER, 'Client'],
+  [UNKNOWN_CALLER, 'Unknown'],
+]);
 const at = { line: 1, column: 1 };
 const HEADS = { call: 'arrow', reply: 'arrow', self: 'arrow', async: 'open', lost: 'cross' } as const;
 
@@ -52,8 +57,8 @@ function participantsOf(blocks: Sequence): ReadonlyMap<string, Participant> {
   const names = new Set(arrowsIn(blocks).flatMap(({ from, to }) => [from, to]));
   const participants = new Map<string, Participant>();
   for (const name of names) {
-    const isExternal = name === EXTERNAL_CALLER;
-    const word = isExternal ? 'Client' : name.replace(/[^\p{L}\p{N}]+/gu, '_');
+    const isExternal = ACTORS.has(name);
+    const word = ACTORS.get(name) ?? name.replace(/[^\p{L}\p{N}]+/gu, '_');
     const base = /^\p{L}/u.test(word) && !KEYWORD.test(word) ? word : `p_${word}`;
     const others = [...names, ...[...participants.values()].map(({ id }) => id)].filter((other) => other !== name);
     let id = base;

@@ -83,13 +83,15 @@ function publish(topic: string, consumers: Readonly<Record<string, Action>> = {}
 }
 
 /** Runs each request in a trace of its own. */
-function traceOf(requests: readonly Action[]): Trace {
+function spansOf(requests: readonly Action[]): readonly Span[] {
   const spans: Span[] = [];
   let count = 0;
   const nextId = (): string => (count += 1).toString(16).padStart(16, '0');
   requests.reduce((now, request) => request({ spans, nextId, traceId: nextId().repeat(2) }, now), 1.7e12);
-  return traceOfSpans(spans);
+  return spans;
 }
+
+const traceOf = (requests: readonly Action[]): Trace => traceOfSpans(spansOf(requests));
 
 /** The actions, and `traceOf` to run them. */
 export const simulatedSpans = {
@@ -97,6 +99,7 @@ export const simulatedSpans = {
   par,
   http,
   publish,
+  spansOf,
   traceOf,
   sql: (query: string): Action => span('client', 'query', { 'db.system.name': 'postgresql', 'db.query.text': query }),
   prepare: (query: string): Action =>

@@ -1,0 +1,94 @@
+// `npm run corpus:record -- FOLDER [OUT]`: records diagrams from every span file below FOLDER, and measures what they catch
+// and what they wrongly reject. docs/record.md describes the method. OUT receives the diagrams.
+import { createReadStream, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { check } from '../harness/checker/index.ts';
+import { compileContract, type Contract } from '../harness/contract/index.ts';
+import { readDocument } from '../harness/dialects/index.ts';
+import { recordDiagrams, type RecordedDiagram } from '../harness/record/index.ts';
+import { readSpans, traceOfSpans, type Span } from '../harness/spans/index.ts';
+import { drop, repeat } from '../harness/testing/mutants/span-edits.ts';
+
+const FOLDS = 5;
+const MUTATED_REQUESTS_MAX = 10;
+
+type Request = readonly Span[];
+type Counts = Record<'diagrams' | 'accepting' | 'deleted' | 'doubled' | 'calls' | 'unseen' | 'rejected', number>;
+
+const [folder, out] = process.argv.slice(2);
+if (folder === undefined) throw new Error('Usage: npm run corpus:record -- FOLDER [OUT]');
+const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.gz'));
+if (files.length === 0) throw new Error(`${folder} has no .gz files of spans.`);
+
+const rows: Record<string, Counts> = {};
+const total: Counts = { diagrams: 0, accepting: 0, calls: 0, deleted: 0, doubled: 0, unseen: 0, rejected: 0 };
+for (const file of files.sort()) {
+  const name = join(folder, file);
+  const spans = (await readSpans({ name, read: () => createReadStream(name) })).value;
+  const ids = [...new Set(spans.map(({ traceId }) => traceId))];
+  const requests = ids.map((id) => spans.filter(({ traceId }) => traceId === id));
+  const { diagrams, notes } = recordDiagrams(traceOfSpans(spans));
+  const accepting = diagrams.filter(({ sample }) => sample.outcome === 'conforms').length;
+  const row = { diagrams: diagrams.length, accepting, ...mutate(diagrams, requests), ...holdOut(requests) };
+  rows[file] = row;
+  for (const key of Object.keys(total) as (keyof Counts)[]) total[key] += row[key];
+  for (const note of notes) console.log(`${file}: ${note}`);
+  if (out === undefined) continue;
+  mkdirSync(out, { recursive: true });
+  for (const one of diagrams) writeFileSync(join(out, `${file.replace(/\W+/gu, '-')}-${one.name}.mmd`), one.text);
+}
+console.table({ ...rows, total });
+
+function contractsOf(diagrams: readonly RecordedDiagram[]): readonly Contract[] {
+  return diagrams.flatMap(({ text }) =>
+    readDocument(text, 'recorded.mmd').value.map((one) => compileContract(one, []).value),
+  );
+}
+
+/** Deletes and doubles each nested call, drawn or not. A mutant is checked beside its original, so no service vanishes. */
+function mutate(
+  diagrams: readonly RecordedDiagram[],
+  requests: readonly Request[],
+): Pick<Counts, 'calls' | 'deleted' | 'doubled'> {
+  const counts = { calls: 0, deleted: 0, doubled: 0 };
+  const contracts = contractsOf(diagrams);
+  const stride = Math.ceil(requests.length / MUTATED_REQUESTS_MAX);
+  for (const spans of requests.filter((_, at) => at % stride === 0)) {
+    const trace = traceOfSpans(spans);
+    const passed = contracts.filter((contract) => check(contract, trace).outcome === 'conforms');
+    if (passed.length === 0) continue;
+    const original = spans.map((span) => ({ ...span, traceId: 'f'.repeat(32) }));
+    const isCaught = (mutant: Request): boolean => {
+      const both = traceOfSpans([...original, ...mutant]);
+      return passed.some((contract) => check(contract, both).outcome === 'violates');
+    };
+    const countOf = (own: Request): number => traceOfSpans(own).events.length;
+    for (const { event } of trace.events) {
+      if (event.kind === 'reply' || event.kind === 'self' || event.parent === undefined) continue;
+      const span = spans.find(({ traceId, spanId }) => event.id?.startsWith(`${traceId}-${spanId}`));
+      if (span === undefined || event.span?.isHousekeeping === true) continue;
+      const [without, twice] = [drop(spans, span), repeat(spans, span)];
+      // An edit of one layer of a call may leave the call as it was.
+      if (countOf(without) >= trace.events.length || countOf(twice) <= trace.events.length) continue;
+      counts.calls += 1;
+      counts.deleted += Number(isCaught(without));
+      counts.doubled += Number(isCaught(twice));
+    }
+  }
+  return counts;
+}
+
+/** Cross-validation. A request counts if a diagram applies to it, and is rejected unless it conforms. */
+function holdOut(requests: readonly Request[]): Pick<Counts, 'unseen' | 'rejected'> {
+  const counts = { unseen: 0, rejected: 0 };
+  for (let fold = 0; fold < FOLDS && requests.length >= FOLDS; fold += 1) {
+    const { diagrams } = recordDiagrams(traceOfSpans(requests.filter((_, at) => at % FOLDS !== fold).flat()));
+    const unseen = traceOfSpans(requests.filter((_, at) => at % FOLDS === fold).flat());
+    for (const contract of contractsOf(diagrams)) {
+      const { instances, unlisted = 0 } = check(contract, unseen);
+      counts.unseen += instances.length + unlisted;
+      counts.rejected += instances.filter(({ outcome }) => outcome !== 'conforms').length;
+    }
+  }
+  return counts;
+}
