@@ -1,5 +1,5 @@
 // `npm run corpus:record -- FOLDER [OUT]`: records diagrams from every span file below FOLDER, and measures what they catch
-// and what they wrongly reject. docs/record.md describes the method. OUT receives the diagrams.
+// and what they wrongly reject. OUT receives the diagrams.
 import { createReadStream, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { check } from '../harness/checker/index.ts';
@@ -10,7 +10,7 @@ import { readSpans, traceOfSpans, type Span } from '../harness/spans/index.ts';
 import { drop, repeat } from '../harness/testing/mutants/span-edits.ts';
 
 const FOLDS = 5;
-const MUTATED_REQUESTS_MAX = 10;
+const MUTATED_REQUESTS_MAX = 5;
 
 type Request = readonly Span[];
 type Counts = Record<'diagrams' | 'accepting' | 'deleted' | 'doubled' | 'calls' | 'unseen' | 'rejected', number>;
@@ -67,7 +67,7 @@ function mutate(
       if (event.kind === 'reply' || event.kind === 'self' || event.parent === undefined) continue;
       const span = spans.find(({ traceId, spanId }) => event.id?.startsWith(`${traceId}-${spanId}`));
       if (span === undefined || event.span?.isHousekeeping === true) continue;
-      const [without, twice] = [drop(spans, span), repeat(spans, span)];
+      const [without, twice] = [drop(spans, callerOf(spans, span)), repeat(spans, callerOf(spans, span))];
       // An edit of one layer of a call may leave the call as it was.
       if (countOf(without) >= trace.events.length || countOf(twice) <= trace.events.length) continue;
       counts.calls += 1;
@@ -76,6 +76,12 @@ function mutate(
     }
   }
   return counts;
+}
+
+/** An event is named after its server span, but a call starts at its client span. */
+function callerOf(spans: Request, span: Span): Span {
+  const parent = spans.find(({ spanId }) => spanId === span.parentSpanId);
+  return span.kind === 'server' && parent?.kind === 'client' ? parent : span;
 }
 
 /** Cross-validation. A request counts if a diagram applies to it, and is rejected unless it conforms. */

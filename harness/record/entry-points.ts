@@ -29,17 +29,18 @@ function withEntry(events: CallTree['events'], request: Pick<Request, 'roots' | 
   const isOrphan = (root: number): boolean => events[root]?.span?.gap === 'missing-parent';
   const known = request.roots.filter((root) => !isOrphan(root));
   const roots = known.length > 0 ? known : request.roots.slice(0, 1);
-  // A client span that followed a redirect is one call, and the proxy's first attempt is left without a parent.
+  // A client span that followed a redirect is one call, and the proxy's first attempt is left without a parent. It is not drawn.
   const isInner = (root: number): boolean =>
     events[root]?.span !== undefined &&
     roots.some(
       (other) =>
         other > root && events[other]?.to === events[root]?.from && events[other]?.label === events[root]?.label,
     );
+  const outer = roots.filter((root) => !isInner(root));
   return {
     events: request.events,
-    roots,
-    entry: roots.find((root) => !isInner(root)) ?? -1,
+    roots: outer,
+    entry: outer[0] ?? -1,
     orphans: request.roots.filter((root) => isOrphan(root) && root !== roots[0]),
   };
 }
