@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The README's command passes on the installed example, and fails at the right arrow with the bug on, over every transport.
-set -eu
+set -euo pipefail
 package=$(dirname "$(node -p "require.resolve('asdrawn/package.json')")")
 cp -r "$package/docs/examples/shop/." .
 mkdir docs node_modules
@@ -10,13 +10,12 @@ sdk=$(cd "$root" && node -p "require.resolve('@opentelemetry/sdk-node')")
 ln -s "${sdk%/sdk-node/*}" node_modules/@opentelemetry
 arrow=$(grep -n 'POST /charges' docs/checkout.md | cut -d: -f1)
 
+npx --no asdrawn check docs/checkout.md -- npm run test:integration | grep 'conforms .* 3 instances'
+
 for protocol in http/json http/protobuf grpc; do
   export OTEL_EXPORTER_OTLP_PROTOCOL=$protocol
-  npx --no asdrawn check docs/checkout.md -- npm run test:integration >good.txt &
   code=0
   BUG=double-charge npx --no asdrawn check docs/checkout.md --json -- npm run test:integration >bug.json || code=$?
-  wait $! || { cat good.txt; exit 1; }
-  grep 'conforms .* 3 instances' good.txt
   test "$code" -eq 1
   lines=$(node -p "
     const [{ instances, arrows }] = require('./bug.json').specs;

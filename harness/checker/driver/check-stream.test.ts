@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract, readBinding, type Contract } from '../../contract/index.ts';
 import { readDocument } from '../../dialects/index.ts';
-import { caseCount, arbitraryCase, readShorthand, SOME_PARENTS, withParents } from '../../testing/index.ts';
+import { caseCount, isDeepRun, arbitraryCase, readShorthand, SOME_PARENTS, withParents } from '../../testing/index.ts';
 import { byteSourceOf, ndjsonOf, withSortedInstances } from '../../testing/stream-cases.ts';
 import { readTraceText } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
@@ -148,7 +148,7 @@ describe('an event that could be several arrows', () => {
   };
   const logs = (count: number, last: string): string[] => [...Array.from({ length: count }, () => 'log'), last];
   const runs = [
-    ...[1, 2, caseCount(120, 300), caseCount(260, 700)].flatMap((count) => [logs(count, 'done'), logs(count, 'alarm')]),
+    ...[1, 2, 120, ...(isDeepRun ? [300, 700] : [])].flatMap((count) => [logs(count, 'done'), logs(count, 'alarm')]),
     ['log'],
     ['log', 'alarm', 'log', 'done', 'log'],
     ['log', 'done', 'log', 'alarm', 'log', 'alarm', 'log'],
