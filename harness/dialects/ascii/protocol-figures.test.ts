@@ -51,7 +51,7 @@ test.each([
   expect(read(ladder(' a', RIGHT, '', row))).toContainEqual(expect.stringMatching(/^ASC1[12]/));
 });
 
-test('names may stand one empty row above their lifelines, but a title there names nobody', () => {
+test('names may stand one empty row above their lifelines, but a title there is not a participant', () => {
   const body = ladder(' a', RIGHT).slice(1);
   expect(read([NAMES, '', ...body])).toEqual(['A>B a']);
   expect(read(['Log in', '', ...body])).toEqual(['ASC103']);

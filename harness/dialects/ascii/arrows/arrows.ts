@@ -85,7 +85,7 @@ export function readArrows(setting: Setting): Arrow[] {
   return arrows;
 }
 
-/** `X--- connection lost ---X`: nobody sends or receives it. */
+/** `X--- connection lost ---X`: an interruption, not a message. */
 const isInterruption = ({ leftHead, rightHead, inline }: Shaft): boolean =>
   leftHead === 'cross' && rightHead === 'cross' && inline !== null;
 
