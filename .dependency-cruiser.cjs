@@ -30,7 +30,7 @@ const CHECKER_LAYERS = [
   'partition',
   'results',
   'fast-path',
-  'multi-trace',
+  'separate-logs',
   'equivalence',
   'driver',
 ];

@@ -12,7 +12,7 @@ export { nearMisses, type NearMiss } from './adaptation/near-misses.ts';
 export { describeViolation, nameArrow } from './violations/messages.ts';
 export { compareContracts, type CompareOptions, type ComparedStep, type Comparison } from './equivalence/compare.ts';
 export { pairLifelines, type LifelinePairs } from './equivalence/pair-lifelines.ts';
-export { checkLogs, POSSIBLE, problemOfLogs, type CheckLogsOptions } from './multi-trace/check-logs.ts';
+export { checkLogs, POSSIBLE, problemOfLogs, type CheckLogsOptions } from './separate-logs/check-logs.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './adaptation/event-arrows.ts';
 export { isUnsuccessful, outcomeOf, type OperationOutcome } from './matching/outcome.ts';
 export { EventMatcher } from './matching/pattern.ts';

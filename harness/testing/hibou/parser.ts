@@ -1,7 +1,7 @@
 import { Deriver } from '../../checker/algebra/derivative.ts';
 import { coregion, relationsOfLifelines, type Occurrence, type Relation } from '../../checker/algebra/ordering.ts';
 import { EMPTY, TermTable, type Term } from '../../checker/algebra/terms.ts';
-import type { Interaction } from '../../checker/multi-trace/logs.ts';
+import type { Interaction } from '../../checker/separate-logs/logs.ts';
 
 /** An interaction written as text, with the names of its lifelines and actions. */
 export interface NamedInteraction extends Interaction {
