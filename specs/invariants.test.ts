@@ -264,7 +264,7 @@ describe('a system that records no replica counts and no start of a deletion', (
 });
 
 test('the manual lists every invariant', () => {
-  const page = readFileSync(join(import.meta.dirname, '../docs/fuzzing.md'), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../docs/kubernetes/fuzzing.md'), 'utf8');
   for (const [name, { requirement }] of Object.entries(INVARIANT_TABLE))
     expect(page).toMatch(new RegExp(`\`${name}\` +\\| ${requirement.replaceAll(/[+.]/g, '\\$&')}`));
 });

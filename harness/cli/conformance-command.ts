@@ -91,7 +91,9 @@ async function loadScenario(file: string): Promise<Scenario | Failure | Problem>
   const text = await readText(file);
   if (typeof text !== 'string') return text;
   const scenario = readScenario(text);
-  return typeof scenario === 'string' ? { message: `${file}: ${scenario}`, hint: 'see docs/scenarios.md' } : scenario;
+  return typeof scenario === 'string'
+    ? { message: `${file}: ${scenario}`, hint: 'see docs/kubernetes/scenarios.md' }
+    : scenario;
 }
 
 async function chooseSystem(
@@ -106,7 +108,7 @@ async function chooseSystem(
   }
   const system = await loadSystem(options.system);
   return typeof system === 'string'
-    ? { message: system, hint: 'pass a module that exports `system`; see docs/scenarios.md' }
+    ? { message: system, hint: 'pass a module that exports `system`; see docs/kubernetes/scenarios.md' }
     : system;
 }
 

@@ -20,7 +20,7 @@ export interface Io {
   readonly onReported?: () => void;
 }
 
-/** The exit code for an invalid diagram, binding, trace or command line. See docs/verdicts.md. */
+/** The exit code for an invalid diagram, binding, trace or command line. See docs/reference/verdicts.md. */
 export const EXIT_AUTHOR_ERROR = 2;
 
 /** Erases a progress line. `err` escapes all control sequences, except this one at the start of a text on a terminal. */

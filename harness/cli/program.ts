@@ -34,7 +34,7 @@ const COMMANDS = [
   addMergeCommand,
 ];
 
-/** Runs one command line; returns the exit code (docs/verdicts.md). */
+/** Runs one command line; returns the exit code (docs/reference/verdicts.md). */
 export async function runProgram(world: Io, args: readonly string[], version: string): Promise<number> {
   const run = { errors: new Array<Diagnostic>(), lastText: '', isReported: false };
   // Errors quote user text, which must not reach the terminal or a CI runner as commands.

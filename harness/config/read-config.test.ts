@@ -9,7 +9,7 @@ test('the published schema is up to date', () => {
 });
 
 test('the examples in the manual form a valid config', () => {
-  const manual = readFileSync(new URL('../../docs/configuration.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../docs/reference/configuration.md', import.meta.url), 'utf8');
   const { value, diagnostics } = readConfig(
     [...manual.matchAll(/```yaml\n([^`]*)/g)].map(([, yaml]) => yaml).join(''),
     'c',

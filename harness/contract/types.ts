@@ -5,7 +5,7 @@
 
 import type { Diagram, FragmentKind } from '../diagram/index.ts';
 
-/** The ordering mode, which decides which messages must occur in diagram order. See docs/semantics.md. */
+/** The ordering mode, which decides which messages must occur in diagram order. See docs/reference/semantics.md. */
 export type Order = 'strict' | 'lifeline' | 'causal';
 
 /** An arrow or numbered step of the diagram. `index` is its position in `Contract.drawn`. */

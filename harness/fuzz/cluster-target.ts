@@ -50,7 +50,8 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     themes.get(theme) ?? (theme === 'large' ? clusterScenarios(space, LARGE) : plainScenarios(space));
   const prepare = (value: unknown): Scenario => {
     const scenario = readScenario(JSON.stringify(value));
-    if (typeof scenario === 'string') throw new FuzzError(`invalid scenario: ${scenario}`, 'see docs/scenarios.md');
+    if (typeof scenario === 'string')
+      throw new FuzzError(`invalid scenario: ${scenario}`, 'see docs/kubernetes/scenarios.md');
     const nodes = Math.max(scenario.start.nodes, isSimulated || isExternal ? 1 : nodesNeeded(scenario));
     return { ...scenario, start: { ...scenario.start, nodes, ...options.start } };
   };

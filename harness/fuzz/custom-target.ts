@@ -72,7 +72,7 @@ function hintFor(error: unknown): string {
     return 'check whether the system hangs; --wait-timeout gives start() and play() more time';
   if (fc.PreconditionFailure.isFailure(fieldAt(error, 'cause', 'cause')))
     return 'fc.pre() is not supported in play(); use .filter() on the arbitrary';
-  return 'fix the system or its module; see docs/fuzzing.md';
+  return 'fix the system or its module; see docs/reference/fuzzing.md';
 }
 
 function generating<T>(generate: () => T): T {

@@ -45,14 +45,14 @@ export function assertSystem(system: unknown, source: string): asserts system is
   if (problem !== undefined)
     throw new FuzzError(
       `${source}: ${problem}`,
-      'export `system` as { name, scenarios, play }, or as { name, start } for a control plane; see docs/fuzzing.md',
+      'export `system` as { name, scenarios, play }, or as { name, start } for a control plane; see docs/reference/fuzzing.md',
     );
 }
 
 /** Throws `FuzzError` for invalid options, which JavaScript callers can pass. */
 export function validateOptions(options: FuzzOptions): void {
   const problem = findProblem(options, OPTIONS, '');
-  if (problem !== undefined) throw new FuzzError(`fuzz(): ${problem}`, 'see docs/fuzzing.md');
+  if (problem !== undefined) throw new FuzzError(`fuzz(): ${problem}`, 'see docs/reference/fuzzing.md');
   assertSystem(options.system, 'fuzz()');
 }
 

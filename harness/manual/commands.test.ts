@@ -53,7 +53,7 @@ test.each(examples)('the README shows the result of $script', (block) => {
 
 test('the getting-started page works from top to bottom', () => {
   let folder = project;
-  for (const block of blocksOf('docs/getting-started.md')) {
+  for (const block of blocksOf('docs/guides/getting-started.md')) {
     expectAsDocumented(block, folder);
     folder = join(folder, /^cd (.*)/m.exec(block.script)?.[1] ?? '');
   }

@@ -55,5 +55,6 @@ describe.each(PAGES)('%s', (page) => {
 
 test('the README links to every page of the manual', () => {
   const readme = readFileSync('README.md', 'utf8');
-  expect(readdirSync('docs').filter((file) => file.endsWith('.md') && !readme.includes(`(docs/${file}`))).toEqual([]);
+  const manual = PAGES.filter((page) => /^docs.(?!examples)/.test(page));
+  expect(manual.filter((page) => !readme.includes(`(${page}`))).toEqual([]);
 });

@@ -11,7 +11,7 @@ async function help(...command: string[]) {
   return `\`\`\`text\n${io.printed().trimEnd()}\n\`\`\`\n`;
 }
 
-test('docs/cli.md is the help of every command', async () => {
+test('docs/reference/cli.md is the help of every command', async () => {
   const overview = await help();
   const sections = [
     '# CLI reference\n',
@@ -21,15 +21,15 @@ test('docs/cli.md is the help of every command', async () => {
   for (const [, name] of overview.matchAll(/^ {2}(\w+) \[options\]/gm))
     sections.push(`## ${name!}\n`, await help(name!));
   const page = sections.join('\n');
-  if (process.env['REWRITE'] === '1') writeFileSync('docs/cli.md', page);
+  if (process.env['REWRITE'] === '1') writeFileSync('docs/reference/cli.md', page);
   // Help is wrapped to the width of the terminal.
-  expect(readFileSync('docs/cli.md', 'utf8').split(/\s+/)).toEqual(page.split(/\s+/));
+  expect(readFileSync('docs/reference/cli.md', 'utf8').split(/\s+/)).toEqual(page.split(/\s+/));
 });
 
-test('docs/diagnostics.md lists exactly the codes in the source', () => {
+test('docs/reference/diagnostics.md lists exactly the codes in the source', () => {
   const codesIn = (file: string) => readFileSync(file, 'utf8').match(/\b(?!SHA|RFC)[A-Z]{3}\d{3}\b/g) ?? [];
   const inSource = readdirSync('harness', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts') && !/\.test\.|testing|testdata|generated/.test(file))
     .flatMap((file) => codesIn(join('harness', file)));
-  expect([...new Set(codesIn('docs/diagnostics.md'))].sort()).toEqual([...new Set(inSource)].sort());
+  expect([...new Set(codesIn('docs/reference/diagnostics.md'))].sort()).toEqual([...new Set(inSource)].sort());
 });

@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { check, compileContract, readBinding, readDocument } from '../index.ts';
 import { readShorthand } from '../testing/index.ts';
 
-const PAGE = readFileSync('docs/semantics.md', 'utf8');
+const PAGE = readFileSync('docs/reference/semantics.md', 'utf8');
 const EXAMPLE = /```mermaid\n([^`]*)```\n\n(?:```yaml\n([^`]*)```\n\n)?```trace\n([^`]*)```/g;
 
 const cases = [...PAGE.matchAll(EXAMPLE)].flatMap(({ 1: diagram = '', 2: binding, 3: traces = '', index }) =>

@@ -24,7 +24,7 @@ export const COMPONENT_FAULTS = ['break-watch', 'expire-watch', 'lose-reply', 'r
 /** How a request can fail before it takes effect. */
 export const REQUEST_FAILURES = [500, 429, 'refused'] as const;
 
-/** A fault that occurs after `skip` opportunities have passed. See docs/scenarios.md. */
+/** A fault that occurs after `skip` opportunities have passed. See docs/kubernetes/scenarios.md. */
 export type Fault = { readonly skip: number } & (
   | { readonly fault: Exclude<(typeof COMPONENT_FAULTS)[number], 'restart'>; readonly component: ComponentName }
   | { readonly fault: 'restart'; readonly component: ComponentName; readonly ms?: number }

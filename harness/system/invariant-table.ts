@@ -7,7 +7,7 @@ export interface InvariantRow {
   readonly needs: readonly string[];
 }
 
-/** The properties of a control plane that diagrams cannot express. See docs/fuzzing.md. */
+/** The properties of a control plane that diagrams cannot express. See docs/kubernetes/fuzzing.md. */
 export const INVARIANT_TABLE = {
   'accepts-requests': { requirement: 'The API accepts every generated operation.', needs: ['a simulation'] },
   settles: { requirement: 'The system becomes idle.', needs: ['a simulation'] },

@@ -278,7 +278,7 @@ function canFollow(contract: Contract, earlier: Filled, later: Filled): boolean 
   return constraintsBetween(contract, earlier, later).every(([x, y]) => before[x] <= after[y]);
 }
 
-/** See docs/semantics.md, "Ordering". */
+/** See docs/reference/semantics.md, "Ordering". */
 function mustPrecede(
   relation: Order | 'none',
   [a, x]: readonly [ContractMessage, End],

@@ -56,7 +56,7 @@ export function scopesOf(drawn: readonly ScopedMessage[], kind: Role['kind']): R
   return found;
 }
 
-/** Under causal ordering, iterations are sequenced by lifeline (docs/semantics.md, "loop"). */
+/** Under causal ordering, iterations are sequenced by lifeline (docs/reference/semantics.md, "loop"). */
 export function relationOfIterations(order: Order): Relation {
   return order === 'causal' ? 'lifeline' : order;
 }
@@ -327,7 +327,7 @@ interface Occurrence {
   readonly end: End;
 }
 
-/** The three modes of docs/semantics.md, "Ordering". `a` is drawn before `b`. */
+/** The three modes of docs/reference/semantics.md, "Ordering". `a` is drawn before `b`. */
 function mustPrecede(relation: Relation, a: Occurrence, b: Occurrence): boolean {
   switch (relation) {
     case 'none':

@@ -47,7 +47,7 @@ export const isAllUnmatched = (contract: Contract, events: readonly TraceEvent[]
 
 /**
  * Whether a reply that is drawn after a loop is followed by another call of that loop. The checker may then ignore the
- * reply (docs/outcomes.md), and the oracle does not model that.
+ * reply (docs/reference/outcomes.md), and the oracle does not model that.
  */
 export function hasEarlierReplyInLoop(contract: Contract, events: readonly TraceEvent[]): boolean {
   return [...repliesAfterLoops(contract).values()].some(({ call }) => {

@@ -167,7 +167,7 @@ const arbitraryTrace = fc
     );
   });
 
-/** Reachability along the rules as docs/trace-format.md states them, without clocks. */
+/** Reachability along the rules as docs/reference/trace-format.md states them, without clocks. */
 function closure(events: readonly SourcedEvent[]): (earlier: number, later: number) => boolean {
   const edges = new Map<number, number[]>();
   const relate = (a: number, b: number): void => {

@@ -9,7 +9,7 @@ export const traceEventSchema = {
   $id: 'urn:asdrawn:trace-event:1',
   title: 'asdrawn trace, one line (version 1)',
   description:
-    'One line of a trace in its canonical form: an event or a marker. The reader also accepts the variations listed in docs/trace-format.md.',
+    'One line of a trace in its canonical form: an event or a marker. The reader also accepts the variations listed in docs/reference/trace-format.md.',
   type: 'object',
   if: { required: ['kind'], properties: { kind: { enum: ['begin', 'end', 'problem'] } } },
   then: { $ref: '#/definitions/marker' },

@@ -9,7 +9,7 @@ export type EventKind = 'call' | 'reply' | 'async' | 'lost' | 'self';
 /** The value of an event attribute. */
 export type Attribute = string | number | boolean;
 
-/** One message between two participants. See docs/trace-format.md. */
+/** One message between two participants. See docs/reference/trace-format.md. */
 export interface TraceEvent {
   /** Position of the send in its domain; strictly increasing along a trace of one domain. */
   readonly seq: number;

@@ -50,7 +50,7 @@ messages:
   update pod status with container id and status:
     match: PATCH /api/v1/namespaces/*/pods/{pod}/status
     when: k8s.pod.phase == "Running"
-exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
+exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
   the pod was deleted before it ran:
     after:
       - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"
@@ -146,7 +146,7 @@ messages:
   update pod status:
     match: PATCH /api/v1/namespaces/*/pods/{pod}/status
     when: k8s.pod.phase == "Running"
-exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
+exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
   the pod was deleted before it ran:
     after:
       - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"

@@ -20,7 +20,7 @@ async function main([command = '', ...flags]: readonly string[]): Promise<number
   if (!Object.hasOwn(DEFAULT_FLAGS, command)) return fail('usage: main.ts conformance|fuzz|up [asdrawn options]');
   const missing = PROGRAMS.filter((program) => findProgram(program) === undefined);
   if (missing.length > 0)
-    return fail(`not on PATH: ${missing.join(', ')}\nhint: docs/kubernetes.md shows how to install them`);
+    return fail(`not on PATH: ${missing.join(', ')}\nhint: docs/kubernetes/checking.md shows how to install them`);
   const interruption = new AbortController();
   const { signal } = interruption;
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])

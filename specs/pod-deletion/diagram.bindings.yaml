@@ -15,7 +15,7 @@ messages:
     when: has(k8s.pod.terminating) # a restart also removes a container
   delete pod: DELETE /api/v1/namespaces/*/pods/{pod}
   remove pod: DELETE /registry/pods/*/{pod}
-exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
+exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
   a write conflicted with another one:
     after: ["Etcd --> ApiServer: status == 409"]
     fail: [409]

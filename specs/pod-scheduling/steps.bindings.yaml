@@ -46,7 +46,7 @@ steps: # `inside` selects the write that the server makes while handling that re
         match: PUT /registry/pods/*/{pod}
         inside: "Kubelet -> ApiServer: PATCH"
         retry: 9
-exceptions: # correct behavior that the diagram leaves out; see docs/fuzzing.md
+exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
   the pod was deleted before it ran:
     after:
       - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"

@@ -1,5 +1,5 @@
 # Routes spans by trace ID to three `asdrawn listen` processes. Needs the contrib or k8s distribution of the Collector.
-# See ../../live-traffic.md. Tested with Collector 0.163.0.
+# See ../../reference/live-traffic.md. Tested with Collector 0.163.0.
 receivers:
   otlp:
     protocols:

@@ -1,4 +1,4 @@
-/** Names the services of a run. docs/capture.md gives the rules. */
+/** Names the services of a run. docs/reference/capture.md gives the rules. */
 import type { ProcessPart } from '../record/part.ts';
 import type { Collector, View } from './collector.ts';
 import type { Chain } from './pairing.ts';

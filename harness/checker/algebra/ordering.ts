@@ -16,7 +16,7 @@ export type Coregion = `coregion:${string}`;
  * - `atomic`: parallel, but a critical fragment that is open in one part blocks the others.
  * - `pairwise`: like `atomic`, and also enforces `ordered` pairs and lifetimes.
  * - `always`: unconditional sequencing, as between a message's send and its receipt.
- * - `strict`, `lifeline`, `causal`: the ordering modes in docs/semantics.md.
+ * - `strict`, `lifeline`, `causal`: the ordering modes in docs/reference/semantics.md.
  * - `iteration`: the contract's mode, between iterations or concurrent loops that have their own participants.
  */
 export type Relation =
@@ -71,7 +71,7 @@ export interface Relations {
 }
 
 /**
- * The relation between iterations. `causal` would let them mix freely, so `lifeline` replaces it (docs/semantics.md,
+ * The relation between iterations. `causal` would let them mix freely, so `lifeline` replaces it (docs/reference/semantics.md,
  * "loop"). `iteration` is needed only if a per-iteration lifetime orders a pair that the binding declares `unordered`.
  */
 export function betweenIterations({ order, unordered }: Contract, { lifetime }: PairConstraints): Relation {

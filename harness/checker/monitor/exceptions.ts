@@ -9,7 +9,7 @@ import { hasAnyKeyValue, hasFullKey, type Slice } from '../slicing/slices.ts';
 import { checkInstance, uncheckedVerdict } from './instance.ts';
 import { trialFacts, type TraceFacts } from './trace-facts.ts';
 
-/** Checks one instance. If it does not conform as it is, the exceptions that its events trigger apply (docs/exceptions.md). */
+/** Checks one instance. If it does not conform as it is, the exceptions that its events trigger apply (docs/reference/exceptions.md). */
 export function checkWithExceptions(machine: Machine, slice: Slice, facts: TraceFacts): InstanceVerdict[] {
   const { contract } = machine;
   if (contract.exceptions === undefined) return checkInstance(machine, slice, facts);

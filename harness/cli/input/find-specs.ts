@@ -61,7 +61,7 @@ export async function findSpecs(paths: readonly string[], options: SearchOptions
           'CLI105',
           path,
           'no file in this folder contains a sequence diagram',
-          'check the path; docs/finding-diagrams.md lists the supported formats',
+          'check the path; docs/reference/finding-diagrams.md lists the supported formats',
         ).problem,
       );
   }

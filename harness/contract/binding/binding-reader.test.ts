@@ -173,7 +173,7 @@ test('the schema is valid JSON Schema for editors too', () => {
 });
 
 describe('the guide', () => {
-  const guide = readFileSync(new URL('../../../docs/bindings.md', import.meta.url), 'utf8');
+  const guide = readFileSync(new URL('../../../docs/reference/bindings.md', import.meta.url), 'utf8');
 
   test('its examples are bindings', () => {
     const examples = [...guide.matchAll(/```yaml\n([^]*?)```/gu)].map(([, text]) => text ?? '');

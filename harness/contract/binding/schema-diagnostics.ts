@@ -72,14 +72,17 @@ function schemaMessage(error: DefinedError): Told {
     case 'not':
       return conflict(error);
     case 'minItems':
-      return form(`${where} needs ${error.params.limit} or more entries`, 'see docs/bindings.md');
+      return form(`${where} needs ${error.params.limit} or more entries`, 'see docs/reference/bindings.md');
     case 'minLength':
       return form(
         `${where} is ${error.params.limit > 1 ? 'too short' : 'empty'}`,
         'write a value; a reason needs at least three characters',
       );
     case 'minProperties':
-      return form(`${where} is an empty map`, stepHint(error.instancePath) ?? 'see docs/bindings.md for its keys');
+      return form(
+        `${where} is an empty map`,
+        stepHint(error.instancePath) ?? 'see docs/reference/bindings.md for its keys',
+      );
     case 'maxItems':
     case 'maxProperties':
       return form(
@@ -87,7 +90,7 @@ function schemaMessage(error: DefinedError): Told {
         'write one message per entry, and begin each line with "- "',
       );
     default:
-      return form(`${where} ${error.message ?? 'has the wrong form'}`, 'see docs/bindings.md');
+      return form(`${where} ${error.message ?? 'has the wrong form'}`, 'see docs/reference/bindings.md');
   }
 }
 
@@ -166,7 +169,9 @@ function typeHint(value: unknown): string {
   if (value === null || value === undefined) return 'write a value, or remove the key';
   if (typeof value === 'object') return 'quote a string that begins with { or [';
   if (typeof value !== 'string') return 'quote the value if it is a string';
-  return /^(?:true|false)$/.test(value) ? 'remove the quotes' : 'see docs/bindings.md for the form of this value';
+  return /^(?:true|false)$/.test(value)
+    ? 'remove the quotes'
+    : 'see docs/reference/bindings.md for the form of this value';
 }
 
 const patternHint = (pointer: string): string =>

@@ -109,7 +109,7 @@ function syntaxDiagnostics(errors: readonly YAMLError[], file: string, lines: Li
 
 function syntaxDiagnostic(error: YAMLError, file: string, lines: LineCounter): Diagnostic {
   const code = error.code === 'DUPLICATE_KEY' ? 'BND108' : HINTS.has(error.code) ? 'BND107' : 'BND101';
-  const hint = HINTS.get(error.code) ?? 'fix the YAML syntax; docs/bindings.md has examples';
+  const hint = HINTS.get(error.code) ?? 'fix the YAML syntax; docs/reference/bindings.md has examples';
   const place = placeAt(lines, error.pos[0]);
   return { code, severity: 'error', message: error.message, hint, file, ...place };
 }

@@ -4,7 +4,7 @@ import { quoted, suggest } from '../patterns/names.ts';
 import type { ContractException } from '../types.ts';
 import type { MessageSources } from './messages.ts';
 
-/** Compiles the `exceptions` of a binding. See docs/exceptions.md. */
+/** Compiles the `exceptions` of a binding. See docs/reference/exceptions.md. */
 export function compileExceptions(
   { exceptions = {} }: BindingContent,
   sources: MessageSources,

@@ -1,4 +1,4 @@
-/** Reads bounds and concurrency from the label of a loop. docs/semantics.md lists the phrases. */
+/** Reads bounds and concurrency from the label of a loop. docs/reference/semantics.md lists the phrases. */
 import { withoutMarkup } from './spellings.ts';
 
 /** What the label of a loop says about its iterations. */

@@ -14,7 +14,7 @@ const KINDS = 'participant|actor|boundary|control|entity|database|collections|qu
 /**
  * Drawings that say less than their source, each with its proof: `proofs/` holds a second source of the same name that says something
  * else, and its drawing, which is the same byte by byte. `answer` is what the reader makes of it: what the second source says, or an
- * error of this code. Documented in `docs/ascii.md`.
+ * error of this code. Documented in `docs/reference/ascii.md`.
  */
 const LOSSY: readonly { readonly files: RegExp; readonly answer: 'second' | Code; readonly why: string }[] = [
   {

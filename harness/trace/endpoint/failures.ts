@@ -27,7 +27,8 @@ export const badStatus = (source: string, status: number): Finding =>
     : {
         code: 'TRC203',
         message: `GET ${source} returned ${status}, not 200`,
-        hint: STATUS_HINTS.get(status) ?? "check the system's logs; docs/trace-format.md describes the endpoint",
+        hint:
+          STATUS_HINTS.get(status) ?? "check the system's logs; docs/reference/trace-format.md describes the endpoint",
       };
 
 /** The response contains something other than a trace. */
