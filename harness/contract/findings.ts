@@ -2,7 +2,7 @@ import type { Diagnostic } from '../diagnostics/index.ts';
 import type { Place } from '../diagram/index.ts';
 import { pointerOf, type Binding, type Path } from './binding/binding.ts';
 
-/** What is said of one mistake; `severity` is error unless told otherwise. */
+/** A diagnostic without its location. `severity` defaults to error. */
 interface Told {
   readonly code: string;
   readonly message: string;
@@ -12,7 +12,7 @@ interface Told {
 
 const FINDINGS_MAX = 100;
 
-/** Collects what is found while a contract is made, each at its place in the drawing or in the binding. */
+/** Collects the diagnostics of a compilation, each with its location in the diagram or binding. */
 export class Findings {
   readonly #drawing: string;
   readonly #binding: Binding | null;
@@ -27,7 +27,7 @@ export class Findings {
     return this.#found;
   }
 
-  /** Whether a text stands under this path, not a map: then the text itself is the pattern. */
+  /** Whether the entry at this path has no `match` key, as in the short form where the entry itself is the pattern. */
   isText(path: Path): boolean {
     return this.#binding?.spots.has(pointerOf([...path, 'match'])) === false;
   }
@@ -36,7 +36,7 @@ export class Findings {
     this.#add({ severity: 'error', ...told, file: at.file ?? this.#drawing, line: at.line, column: at.column });
   }
 
-  /** At the value under this path of the binding. */
+  /** Reports a diagnostic at the value with this path in the binding. */
   atValue(path: Path, told: Told): void {
     this.#inBinding(path, 'value', told);
   }

@@ -6,7 +6,7 @@ import { compileContract } from './compile/compile.ts';
 import { explainContract } from './explain/explain.ts';
 import type { Contract } from './types.ts';
 
-/** The four diagrams of the seed documents with the bindings beside them. */
+/** Compiles the diagrams of a document in specs/ with its binding file. */
 function compileSpec(path: string): readonly Contract[] {
   const read = (file: string) => readFileSync(new URL(`../../specs/${file}`, import.meta.url), 'utf8');
   const bindingFile = path.replace(/\.\w+$/u, '.bindings.yaml');
@@ -33,7 +33,7 @@ const summary = (contract: Contract | undefined) => ({
   sends: countOf(contract, 'send'),
 });
 
-describe('the seed specs compile with their bindings', () => {
+describe('the Kubernetes specs compile with their bindings', () => {
   test.each([
     // docker run is two calls; the two notifications have no reply.
     ['create-pod', createPod, { key: ['pod', 'uid'], drawn: 16, calls: 8, replies: 7, sends: 2 }],
@@ -55,12 +55,12 @@ describe('the seed specs compile with their bindings', () => {
     ]);
   });
 
-  test("the kubelet's GET has no drawn reply, the scheduler's has", () => {
+  test("the scheduler's GET has a reply arrow, but the kubelet's does not", () => {
     const gets = complicate?.messages.filter(({ match }) => match.template?.method === 'GET') ?? [];
     expect(gets.map(({ kind }) => kind)).toEqual(['call', 'call', 'send']);
   });
 
-  test('the three loops of the controllers run side by side', () => {
+  test('the three controller loops run concurrently', () => {
     const term = complicate?.term;
     const last = term?.kind === 'seq' ? term.items.at(-1) : undefined;
     expect(last?.kind === 'concurrent' && last.loops.map((loop) => loop.kind === 'loop' && loop.keyed)).toEqual([
@@ -70,7 +70,7 @@ describe('the seed specs compile with their bindings', () => {
     ]);
   });
 
-  test('the open watches stand before their first delivery', () => {
+  test('each open watch is a precondition of its first delivery', () => {
     expect(
       steps?.standing.map(({ message, before }) =>
         [message, before].map((index) => steps.messages[index ?? -1]?.drawn),
@@ -143,7 +143,7 @@ describe('a contract is explained in words', () => {
     expect(unenforced('lifeline')).toBe(0);
   });
 
-  test('text of an author cannot write to the terminal', () => {
+  test('control characters in user text do not reach the terminal', () => {
     const [diagram] = readDocument('sequenceDiagram\nA->>B: x', 'd.mmd').value;
     if (diagram === undefined) throw new Error('a diagram');
     const message = diagram.messages.map((one) => ({ ...one, text: 'a\u001b[31m\nb\u202e' }));

@@ -102,7 +102,7 @@ export type SingleStatusRule =
 
 /** The statuses that may lead to a branch, as the labels of its fragment and the replies of other branches imply. */
 export interface BranchCondition {
-  /** It does not apply to a reply that has no code of this protocol, such as that of a query. */
+  /** The statuses allowed. Not applied to a reply without a status code of this protocol, such as a database reply. */
   readonly only?: StatusRule;
   readonly except?: StatusRule;
   /** No error leads to it, apart from 404 and `NOT_FOUND`, which are often the expected result of a lookup. */
@@ -122,13 +122,13 @@ export interface Matcher {
   readonly label?: string;
   /** Other spellings that match instead of `template`, `words` or `label`, such as the label without its markup. */
   readonly also?: readonly Pick<Matcher, 'words' | 'label'>[];
-  /** What a server-sent event or a WebSocket message must hold. Other events ignore it. */
+  /** The JSON fields that a server-sent event or a WebSocket message must have. Other events ignore it. */
   readonly frame?: Frame;
   readonly when?: string;
   readonly status?: StatusRule;
   /** Required of HTTP replies only. For a cache or database, `Not Found` is a successful reply. */
   readonly httpStatus?: number;
-  /** Of a prose reply that has siblings in other branches. */
+  /** For a prose reply with alternatives in other branches: the statuses that it may have. */
   readonly branch?: BranchCondition;
   /**
    * A solid arrow may also match a reply, by its label or by a status code in the arrow's text. The reply must have

@@ -1,7 +1,7 @@
 import { childrenOf } from './compile/entries.ts';
 import type { Contract, Node } from './types.ts';
 
-/** All nodes, in drawn order, with an explicit stack. */
+/** All nodes of a term, in diagram order. */
 export function nodesOf(root: Node): Node[] {
   const nodes: Node[] = [];
   const pending: Node[] = [root];
@@ -46,7 +46,7 @@ export function mapChildren(node: Node, replace: (child: Node) => Node): Node {
   }
 }
 
-/** Does it hold loops that run side by side? */
+/** Whether the term contains concurrent loops. */
 export const holdsConcurrent = (root: Node): boolean => nodesOf(root).some(({ kind }) => kind === 'concurrent');
 
 export const lineOf = (contract: Contract, message: number): number =>
@@ -61,14 +61,14 @@ export function placeName(
   return at?.file === undefined || at.file === spec.file ? line : `${line} of ${clean(at.file)}`;
 }
 
-/** The line in which a message is drawn, by name. */
+/** The source location of a message's arrow, such as `line 18`. */
 export const lineName = (contract: Contract, message: number): string =>
   placeName(contract, contract.drawn[contract.messages[message]?.drawn ?? -1]);
 
-/** Text of an author or a file on one line; control characters would reach the terminal. */
+/** Puts untrusted text on one line, and removes control characters so that they cannot reach the terminal. */
 export const clean = (text: string): string => text.replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ').trim();
 
-/** `line 18 (bind pod)`. */
+/** Names a message by its line and label: `line 18 (bind pod)`. */
 export function nameMessage(contract: Contract, message: number): string {
   const text = contract.drawn[contract.messages[message]?.drawn ?? -1]?.text ?? '';
   return `${lineName(contract, message)} (${text.trim() === '' ? 'no text' : clean(text)})`;

@@ -126,7 +126,7 @@ function aboutEntry(proposals: readonly Proposal[]): string {
 
 const CANDIDATES_MAX = 3;
 
-/** What an open arrow could be, as lines to uncomment. */
+/** Commented-out candidate entries for an unmapped arrow. */
 function openLines({ arrow, candidates, patterns }: Proposal): readonly string[] {
   const ends = `${arrow.from} ${arrow.style === 'dashed' ? '-->' : '->'} ${arrow.to}`;
   const name = arrow.text.trim() === '' ? ends : arrow.text.trim();

@@ -8,10 +8,10 @@ import { endFits, type Candidate, type Sight } from './sight.ts';
 import { rarityIn } from './words.ts';
 
 const CANDIDATES_MAX = 12;
-/** How much each kind of evidence counts; what is not known is left out of the mean. */
+/** The weight of each kind of evidence. Unknown values are left out of the weighted mean. */
 const WEIGHTS = { content: 0.45, cause: 0.25, order: 0.2, alone: 0.1, once: 0.1 } as const;
 
-/** The classes that a message could be, likeliest first. */
+/** The event classes that a message could stand for, most likely first. */
 export function candidatesFor(message: ContractMessage, sight: Sight): readonly Candidate[] {
   const { classes } = sight;
   const direct = classes.filter((one) => couldBe(message, one, sight)).map((one) => ({ one, via: null }));
@@ -27,7 +27,7 @@ export function candidatesFor(message: ContractMessage, sight: Sight): readonly 
     .slice(0, CANDIDATES_MAX);
 }
 
-/** Kind and ends fit; an end whose name is not sure fits any name that could be meant. */
+/** Whether the kind, operation and participants fit. An uncertain participant fits any of its candidate names. */
 function couldBe(message: ContractMessage, one: EventClass, { namesakes, contract, trace }: Sight): boolean {
   if (message.kind === 'call' && one.kind !== 'call') return false;
   const [label = '', example] = [contract.drawn[message.drawn]?.text, trace.events[one.events[0] ?? -1]?.event];
@@ -58,13 +58,13 @@ function likenessOf(message: ContractMessage, one: EventClass, { sight, weightOf
     all += WEIGHTS[part];
   }
   const likeness = all === 0 ? 0 : sum / all;
-  // What another arrow takes already is hardly this one, unless both are drawn alike.
+  // Penalize events that an arrow with a different label already matches.
   return likeness * (1 - 0.5 * takenShare(message, one, sight));
 }
 
 /**
- * In which share of the calls that the arrow is drawn in such events happen; null where that is not known. An arrow that is
- * drawn outside of every call says nothing.
+ * The share of the enclosing call's events that have a nested event of this class. Null if that is unknown, or if the
+ * arrow is not nested in a call.
  */
 function causedShare({ match }: ContractMessage, { events }: EventClass, sight: Sight): number | null {
   if (match.inside.kind !== 'caller' || match.inside.call === null) return null;
@@ -74,12 +74,14 @@ function causedShare({ match }: ContractMessage, { events }: EventClass, sight: 
   );
   const causes = new Set(events.map((event) => servedCall(event, sight)));
   causes.delete(null);
-  // Without parents nothing is known; without calls, not yet.
+  // Unknown if the trace has no parents, or if the enclosing call is not mapped yet.
   if (calls.length === 0 || causes.size === 0) return null;
   return calls.filter((call) => causes.has(call)).length / calls.length;
 }
 
-/** In how many instances such an event first comes after the arrow drawn before, and before the arrow drawn after. */
+/**
+ * How often, per instance, the class first occurs between the events of the arrows above and below. Null if unknown.
+ */
 function orderShare({ drawn }: ContractMessage, { events }: EventClass, sight: Sight): number | null {
   const own = firstsOf(events, sight);
   const found = [nearestTaken(drawn, -1, sight), nearestTaken(drawn, 1, sight)];
@@ -94,7 +96,7 @@ function orderShare({ drawn }: ContractMessage, { events }: EventClass, sight: S
   return all === 0 ? null : right / all;
 }
 
-/** Where the nearest arrow above or below that has events has its first one, by instance. */
+/** The first event in each instance of the nearest matched arrow above (`step` -1) or below (1). */
 function nearestTaken(drawn: number, step: 1 | -1, sight: Sight): ReadonlyMap<string, number> | null {
   for (let arrow = drawn + step; sight.contract.drawn[arrow] !== undefined; arrow += step) {
     const events = sight.eventsOf.get(arrow);
@@ -112,10 +114,10 @@ function firstsOf(events: readonly number[], { trace, key }: Sight): ReadonlyMap
   return firsts;
 }
 
-/** Chains of parents are followed so far; a longer one is a loop. */
+/** The limit on following parents. A longer chain is assumed to be a cycle. */
 const PARENTS_MAX = 100;
 
-/** The call that the sender of an event was serving. */
+/** The call that the event's sender was handling. */
 function servedCall(index: number, { trace, byId }: Sight): number | null {
   const sender = foldName(trace.events[index]?.event.from ?? '');
   let parent: string | undefined = trace.events[index]?.event.parent;
@@ -129,7 +131,7 @@ function servedCall(index: number, { trace, byId }: Sight): number | null {
   return null;
 }
 
-/** Near 1 where each value of the instance's attribute goes with one event of the class. */
+/** Distinct key values per event: near 1 if the class occurs about once per instance. */
 function onceness({ events }: EventClass, { trace, key }: Sight): number | null {
   if (key === null) return null;
   const values = new Set(events.map((event) => trace.events[event]?.event.attributes?.[key]));

@@ -3,7 +3,7 @@ import { MASK } from '../secrets/index.ts';
 import type { Trace, TraceEvent } from '../trace/index.ts';
 import { wordsOf } from './words.ts';
 
-/** A piece of a path or label: as it stands, or one that varies, with the attribute that has the same value, where one has. */
+/** A piece of a path or label: fixed text, or a variable with the attribute that has the same value, if any. */
 export type Piece =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'varies'; readonly attribute: string | null };
@@ -13,9 +13,9 @@ export interface EventClass {
   readonly from: string;
   readonly to: string;
   readonly kind: TraceEvent['kind'];
-  /** Null: the label is no request. */
+  /** The HTTP method, or null if the events are not requests. */
   readonly method: string | null;
-  /** Of the path, or of the label between its separators (which are pieces too). */
+  /** The segments of the path, or else the words and separators of the label. */
   readonly pieces: readonly Piece[];
   /** Positions in the trace. */
   readonly events: readonly number[];
@@ -24,10 +24,12 @@ export interface EventClass {
   readonly sample: string;
 }
 
-/** Classes beyond these are left out, rarest first: more cannot be looked through. */
+/** Only this many of the most frequent classes are kept. */
 const CLASSES_MAX = 2_000;
 
-/** The calls and messages of a trace by class, most frequent first; replies are told by their calls. */
+/**
+ * Groups a trace's events into classes, most frequent first. Replies are left out, because their calls identify them.
+ */
 export function classesOf(trace: Trace): readonly EventClass[] {
   const vary = new Varying(trace);
   const classes = new Map<
@@ -65,7 +67,7 @@ function requestOf(event: TraceEvent): RequestLine | null {
   return { method, path, query: null };
 }
 
-/** What divides a label that is no request; kept, since a pattern must hold it. */
+/** Splits a label that is not a request. The separators are kept, because a pattern must contain them. */
 const SEPARATORS = /([\s/:,;()[\]{}="'`|]+)/u;
 const PIECES_MAX = 60;
 
@@ -78,17 +80,19 @@ function rawPieces(event: TraceEvent): readonly string[] {
     .slice(0, PIECES_MAX);
 }
 
-/** Numbers, UUIDs, hashes and names that end in a number or begin with a long one; versions (`v1`) are none. */
+/**
+ * Numbers, UUIDs, hashes, and names that end in a number or begin with a long one. Versions such as `v1` are excluded.
+ */
 const IDENTIFIER =
   /^(?:\d+|\d{3,}[-_][\w.-]+|[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]{14,}|(?=[^\d]*\d)[0-9a-f]{8,}|(?!v\d)[a-z][\w.]*[-_.](?=[^\d]*\d)[0-9a-z]+)$/iu;
 
 export const looksLikeIdentifier = (text: string): boolean => text.length <= 200 && IDENTIFIER.test(text);
 
-/** `k8s.pod.name`, `order_id`, `orderId`. */
+/** Attribute names that suggest an identifier: `k8s.pod.name`, `order_id`, `orderId`. */
 const NAMING_KEY = /(?:^|[._-])(?:name|id|uid|uuid|key|number)$|[a-z](?:Id|ID|Name|Key|Uuid)$/u;
-/** A place, or an attribute of another name, with so many values holds names. */
+/** A label position or attribute with this many distinct values is assumed to hold identifiers. */
 const VALUES_MAX = 8;
-/** Keys that describe the transport, not what it is about. */
+/** Attributes that describe the transport rather than the application's data. */
 const TRANSPORT = /^(?:http|url|server|client|net|network|user_agent|rpc|db|messaging|thread|code|telemetry|otel)\./u;
 
 export const isTransport = (key: string): boolean => TRANSPORT.test(key);
@@ -98,7 +102,7 @@ interface Group {
   readonly places: Map<number, Set<string>>;
 }
 
-/** Which pieces vary: asked within the events of one form between the same two participants. */
+/** Finds the variable pieces of labels, by comparing events of the same form between the same participants. */
 class Varying {
   readonly #groups = new Map<string, Group>();
 
@@ -122,7 +126,7 @@ class Varying {
       if (text.includes(MASK)) return { kind: 'varies', attribute: null };
       const attribute = this.#attributeFor(text, event, group);
       if (attribute !== null || looksLikeIdentifier(text)) return { kind: 'varies', attribute };
-      // `7-cup`: made of names.
+      // A compound such as `7-cup` varies if one of its parts does.
       const parts = text.length > 200 ? [] : text.split(/[-_.:]/u);
       if (parts.length > 1 && parts.some((part) => this.#attributeFor(part, event, group) !== null))
         return { kind: 'varies', attribute: null };
@@ -131,7 +135,7 @@ class Varying {
     });
   }
 
-  /** The attribute of this event that has this value, if it is one that names things and not always the same thing. */
+  /** The event's attribute with this value, if it looks like an identifier or varies within the group. */
   #attributeFor(text: string, event: TraceEvent, group: Group | undefined): string | null {
     for (const [key, value] of Object.entries(event.attributes ?? {})) {
       if (isTransport(key) || String(value) !== text) continue;
@@ -151,9 +155,9 @@ function groupOf(event: TraceEvent, raw: readonly string[]): string {
 function add<Key>(sets: Map<Key, Set<string>>, key: Key, value: string): void {
   const known = sets.get(key);
   if (known === undefined) sets.set(key, new Set([value]));
-  // A set that is full has said what it can say.
+  // More values would not change any decision.
   else if (known.size < 1_000) known.add(value);
 }
 
-/** Whether an attribute's name says that it names things. */
+/** Whether an attribute's name suggests an identifier. */
 export const isNamingKey = (key: string): boolean => NAMING_KEY.test(key);

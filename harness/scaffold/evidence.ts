@@ -10,7 +10,7 @@ import { wordsOf } from './words.ts';
 
 /** One shared word or name is often a coincidence. */
 const POINTS_MIN = 1.5;
-/** The share of the arrows with evidence, plus that of the participants. */
+/** The minimum sum of two shares: of the calls with similar labels, and of the participants with similar names. */
 const SHARES_MIN = 0.55;
 /** If a flow has this many calls and all of them occur, one resemblance is enough. */
 const LARGE_FLOW_CALLS = 9;

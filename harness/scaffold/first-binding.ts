@@ -141,13 +141,16 @@ function describesHappyPath(diagram: Diagram, { sample, lines }: Inferred, { tra
   return scoped !== null && verify(scoped, trace).sample.outcome === 'conforms';
 }
 
-/** If no single request conforms, a flow that explains nearly as many arrows is the likelier reading. */
+/** Prefers a flow of several requests if it scores higher, or nearly as high when no single request conforms. */
 function isBetterFlow(flow: Inferred, byStructure: Inferred, hasExchanges: boolean): boolean {
   const lead = qualityOf(flow) - qualityOf(byStructure);
   return lead > 0 || (lead === 0 && hasExchanges) || (lead >= -1 && byStructure.sample.conforming === 0);
 }
 
-/** Structure decides where the sample has it. Words also find relayed messages and nested keys, so they win if they do better. */
+/**
+ * Infers a binding with the method that fits best. The call structure is preferred if the sample has one. Matching by
+ * words can also find relayed messages and nested keys, so it wins if it scores higher.
+ */
 export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): Inferred {
   const byStructure = inferFromStructure(diagram, sample, searchWidth);
   const isSettled = byStructure?.sample.outcome === 'conforms' && byStructure.open.length === 0;

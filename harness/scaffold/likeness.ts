@@ -2,13 +2,13 @@ import type { Contract, ContractMessage, UrlTemplate } from '../contract/index.t
 import type { EventClass } from './event-classes.ts';
 import { likenessOfWords, wordsOf } from './words.ts';
 
-/** A request inside a drawn text is compared as a request, not as words. */
+/** A request inside a label is compared as a request, not as words. */
 const REQUEST_IN_TEXT = /\b[A-Z]{3,7}\s+\/\S*/gu;
 
 export const drawnWords = (contract: Contract, message: ContractMessage): readonly string[] =>
   wordsOf((contract.drawn[message.drawn]?.text ?? '').replace(REQUEST_IN_TEXT, ' '));
 
-/** How like a drawn message and a class of events are by what they say, whoever says it: 0 to 1. */
+/** The similarity, from 0 to 1, of a message's label and an event class, ignoring participants. */
 export function likenessOfContent(
   contract: Contract,
   message: ContractMessage,
@@ -19,11 +19,13 @@ export function likenessOfContent(
   const { template } = message.match;
   if (template === undefined) return words;
   const request = likenessOfRequest(template, one);
-  // A drawn path says exactly what is meant, unless the drawing is wrong: then its words still may be right.
+  // A drawn path is the best evidence. But if the path is wrong, the label's other words may still be right.
   return Math.max(request, 0.5 * request + 0.5 * words);
 }
 
-/** Method, and segments in common in their order; a placeholder is like whatever varies. */
+/**
+ * The similarity of a template and an event class, by method and aligned segments. A placeholder matches any variable.
+ */
 export function likenessOfRequest(template: UrlTemplate, { method, pieces }: EventClass): number {
   if (method === null) return 0;
   const aligned = alignedSegments(template, pieces);
@@ -41,7 +43,7 @@ export interface Aligned {
 
 const SEGMENTS_MAX = 60;
 
-/** The alignment of drawn and traced segments that is worth most, by the textbook's table. */
+/** The best alignment of drawn and traced segments, by dynamic programming. */
 export function alignedSegments({ segments }: UrlTemplate, pieces: EventClass['pieces']): readonly Aligned[] {
   const [rows, columns] = [Math.min(segments.length, SEGMENTS_MAX), Math.min(pieces.length, SEGMENTS_MAX)];
   const worth = (row: number, column: number): number => {
@@ -49,7 +51,7 @@ export function alignedSegments({ segments }: UrlTemplate, pieces: EventClass['p
     if (drawn === undefined || traced === undefined) return 0;
     if (drawn.kind === 'text' && traced.kind === 'text') return drawn.text === traced.text ? 1 : 0;
     if (drawn.kind !== 'text' && traced.kind === 'varies') return 1;
-    // A drawn name may be an example of what varies; what varies in the drawing may be constant in one trace.
+    // Partial credit: drawn text may be an example of a variable, and a placeholder may be constant in one trace.
     return drawn.kind === 'text' ? 0.6 : 0.4;
   };
   const best: number[][] = Array.from({ length: rows + 1 }, () => Array.from({ length: columns + 1 }, () => 0));

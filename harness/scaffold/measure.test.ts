@@ -11,9 +11,8 @@ import { readTraceText, type Trace } from '../trace/index.ts';
 import { firstBinding } from './index.ts';
 
 /**
- * How good are the guesses? The seed drawings are bound by hand, and their systems leave traces: an arrow is right if the first
- * binding takes, within the scope of the binding by hand (`only`), just the events that this takes for it; it covers
- * it if it takes at least those.
+ * Measures inferred bindings against the handwritten ones in specs/. An arrow is right if both bindings match the same
+ * events for it, within the handwritten binding's `only`. It is covered if the inferred binding matches at least those.
  */
 const SPECS = join(import.meta.dirname, '../../specs');
 const TIMEOUT_MS = 60_000;
@@ -101,7 +100,7 @@ describe('arrows that a first binding gets right without help', () => {
     expect(right).toBeGreaterThanOrEqual(rightMin);
   });
 
-  test('000, against a system in which every name is another', () => {
+  test('000, against a system in which all names differ', () => {
     const { diagrams, bindings } = read('create-pod/diagram.txt', 'create-pod/other-names.bindings.yaml');
     const trace = readTraceText(
       readFileSync(join(SPECS, 'create-pod/traces/other-names.ndjson'), 'utf8'),

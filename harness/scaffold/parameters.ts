@@ -10,38 +10,38 @@ export interface GuessedParameter {
   readonly attribute: string;
   /** CEL for that attribute. */
   readonly from: string;
-  /** Its drawn text, where the drawing shows an example of it. */
+  /** The text that stands for it in the diagram, if any. */
   readonly example: string | null;
   readonly values: number;
 }
 
 export interface GuessedParameters {
-  /** Outer before inner. */
+  /** Outermost first. */
   readonly parameters: readonly GuessedParameter[];
-  /** Names of parameters that name one instance, outer before inner; empty: none is sure. */
+  /** The parameters that identify an instance, outermost first. Empty if there is no good candidate. */
   readonly instance: readonly string[];
-  /** Other attributes that could name an instance. */
+  /** Other attributes that could be the instance key. */
   readonly others: readonly string[];
 }
 
-/** Requests less alike than this do not tell what their segments are. */
+/** The minimum similarity at which the segments of two requests are compared. */
 const ALIGNED = 0.6;
-/** An attribute names instances if, in each class, it has nearly as many values as there are events. */
+/** The minimum ratio of distinct values to events, averaged over classes, for an attribute to be the instance key. */
 const ONCE_PER_VALUE = 0.45;
-/** One that only a single kind of message shows names instances if nearly each such event has another value. */
+/** The higher ratio that is required of an attribute that only one class of events has. */
 const ALWAYS_ANOTHER = 0.9;
 const OTHERS_MAX = 3;
 const KEYS_MAX = 200;
 
 /**
- * Guesses parameters: drawn placeholders and drawn example names by the attribute that varies in their place; and, as the name
- * of an instance, the attribute of which each value goes through many kinds of messages, each about once.
+ * Guesses the parameters. A placeholder or example value in a label gets the attribute that varies in its position. The
+ * instance key is the attribute whose values each occur about once in many classes of events.
  */
 export function guessParameters(contract: Contract, classes: readonly EventClass[], trace: Trace): GuessedParameters {
   const facts = factsOf(classes, trace);
   const examples = examplesIn(contract, classes);
   const through = [...facts.values()].filter(({ share, spread }) => share >= ONCE_PER_VALUE && spread >= 2);
-  // It is enough that the first request shows whose it is: other events go where they can be taken.
+  // It is enough that the first request has the key, because the checker can correlate the other events.
   const first = [...facts.values()].filter(({ key, share }) => share >= ALWAYS_ANOTHER && isNamingKey(key));
   const ranked = (through.length > 0 ? through : first).sort(byScore);
   const best = ranked.find(({ key }) => [...examples.values()].includes(key)) ?? ranked[0];
@@ -70,7 +70,7 @@ export function guessParameters(contract: Contract, classes: readonly EventClass
   return { parameters, instance: instance.map(({ name }) => name), others: others.map(({ key }) => key) };
 }
 
-/** A path names no instance, nor does a bare number whose key does not say so. */
+/** Whether an attribute could be the instance key. Paths cannot, and numbers need a name that suggests an ID. */
 const couldName = (key: string, value: string | number | boolean): boolean =>
   !isTransport(key) &&
   (typeof value === 'string' ? !value.includes('/') : typeof value === 'number' && isNamingKey(key));
@@ -78,7 +78,7 @@ const couldName = (key: string, value: string | number | boolean): boolean =>
 interface KeyFacts {
   readonly key: string;
   readonly values: number;
-  /** Mean over the classes that carry it: values ÷ events. */
+  /** Distinct values per event, averaged over the classes that have the attribute. */
   readonly share: number;
   /** Mean number of classes in which one value is seen. */
   readonly spread: number;
@@ -113,14 +113,17 @@ function factsOf(classes: readonly EventClass[], trace: Trace): ReadonlyMap<stri
   return new Map(facts.map((fact) => [fact.key, fact]));
 }
 
-/** By how much of the trace it divides, and how evenly; names before numbers of unknown meaning. */
+/**
+ * Ranks keys by how many classes have them and how unique their values are, preferring keys that look like names or
+ * IDs.
+ */
 function byScore(a: KeyFacts, b: KeyFacts): number {
   const score = ({ key, share, reach }: KeyFacts): number =>
     share * reach * (/name$/iu.test(key) ? 1.1 : isNamingKey(key) ? 1 : 0.85);
   return score(b) - score(a) || a.key.length - b.key.length;
 }
 
-/** Drawn texts that stand for what varies, each with the attribute that varies in its place. */
+/** Maps each example value in a label to the attribute that varies in its position. */
 function examplesIn(contract: Contract, classes: readonly EventClass[]): ReadonlyMap<string, string> {
   const votes = new Map<string, Map<string, number>>();
   const constants = new Set(
@@ -133,7 +136,7 @@ function examplesIn(contract: Contract, classes: readonly EventClass[]): Readonl
       const likeness = likenessOfRequest(template, one);
       if (likeness < ALIGNED) continue;
       for (const [example, attribute] of namedPlaces(template, one, contract)) {
-        // What stands in the trace just as drawn is no example of anything.
+        // Text that is constant in the trace is not an example value.
         if (constants.has(example)) continue;
         const own = votes.get(example) ?? new Map<string, number>();
         votes.set(example, own.set(attribute, (own.get(attribute) ?? 0) + likeness));
@@ -166,7 +169,7 @@ function namedPlaces(template: UrlTemplate, { pieces }: EventClass, contract: Co
 const exampleOf = (contract: Contract, parameter: string): string | undefined =>
   contract.parameters.find(({ name }) => name === parameter)?.example;
 
-/** Whether each value of one goes with one value of the other: the pod with its replica set. */
+/** Whether each value of `inner` occurs with only one value of `outer`, as a pod does with its replica set. */
 function determines(inner: GuessedParameter, outer: GuessedParameter, trace: Trace): boolean {
   const owners = new Map<string, string>();
   for (const { event } of trace.events) {
@@ -178,7 +181,7 @@ function determines(inner: GuessedParameter, outer: GuessedParameter, trace: Tra
   return owners.size > 0;
 }
 
-/** CEL that finds the attribute in an event; null where the language has no way to write it. */
+/** A CEL expression that reads the attribute, or null if CEL cannot express its name. */
 export function expressionFor(key: string, events: readonly TraceEvent[]): string | null {
   const dot = key.indexOf('.');
   const forms = dot < 0 ? [key] : [key, `${key.slice(0, dot)}[${JSON.stringify(key.slice(dot + 1))}]`];

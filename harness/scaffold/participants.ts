@@ -4,32 +4,33 @@ import type { EventClass } from './event-classes.ts';
 import { likenessOfContent } from './likeness.ts';
 import { wordsOf } from './words.ts';
 
-/** How a drawn participant is probably called in the trace. */
+/** The probable name of a participant in the trace. */
 export interface Namesake {
   readonly lifeline: number;
-  /** The traced name; null: none is sure. */
+  /** The traced name, or null if it is uncertain. */
   readonly name: string | null;
-  /** How it was found: `same`: by its own name, nothing to say; the others are guesses. */
+  /** How the name was found. `same` means that the names are equal, and the other values are guesses. */
   readonly why: 'same' | 'alike' | 'messages' | 'traffic' | 'unsure';
-  /** Names that could be meant, likeliest first, where none is sure. */
+  /** If the name is uncertain, the candidates, most likely first. */
   readonly others: readonly string[];
 }
 
-/** A name is sure from here on, and only with such a lead over the next. */
+/** A name is accepted if it has at least this score, and this lead over the next candidate. */
 const SURE = 0.45;
 const LEAD = 0.12;
 const OTHERS_MAX = 4;
-/** Names and lifelines beyond these are not weighed against each other. */
+/** At most this many names and lifelines are compared. */
 const NAMES_MAX = 200;
 
 /**
- * Names each drawn participant: by its own name, else by likeness of names, by messages with like contents at its ends, and by who
- * talks to whom; the surest first, since each one that is known makes its partners easier to tell.
+ * Finds the traced name of each participant: by equal name, or else by similar names, similar messages and
+ * communication partners. The most certain match is fixed first, because each known name helps to identify its
+ * partners.
  */
 export function namesakesOf(contract: Contract, classes: readonly EventClass[], trace: Trace): readonly Namesake[] {
   const names = [
     ...new Map(
-      // Who only answers is in no class.
+      // A participant that only replies is in no event class.
       [...classes, ...trace.events.flatMap(({ event }) => (event.kind === 'reply' ? [event] : []))].flatMap(
         ({ from, to }) =>
           [
@@ -117,7 +118,7 @@ function rank(contract: Contract, { lifeline, free, votes, classes, found }: Evi
   return { lifeline, choices: choices.sort((a, b) => b.score - a.score) };
 }
 
-/** 0 to 1: words in common, one name within the other, or its initials. */
+/** The similarity of two names, from 0 to 1: by shared words, by one containing the other, or by initials. */
 export function likenessOfNames(one: string, other: string): number {
   const [a, b] = [foldName(one), foldName(other)];
   if (a === b) return 1;
@@ -137,10 +138,10 @@ export function likenessOfNames(one: string, other: string): number {
   return 0;
 }
 
-/** For each lifeline, how much of what is drawn at it is like events at each traced name. */
+/** For each lifeline and traced name, how well the lifeline's messages resemble that name's events. */
 type Votes = ReadonlyMap<number, ReadonlyMap<string, number>>;
 
-/** Contents less alike than this say nothing of who exchanged them. */
+/** The minimum similarity at which a label is evidence about its participants. */
 const TELLING = 0.5;
 
 function votesOf(contract: Contract, classes: readonly EventClass[]): Votes {
@@ -166,7 +167,7 @@ function votesOf(contract: Contract, classes: readonly EventClass[]): Votes {
   return votes;
 }
 
-/** The classes whose contents are most like a message; if several between different participants are, they share its vote. */
+/** The classes most similar to a message. If several tie, they share its score. */
 function likest(
   contract: Contract,
   message: ContractMessage,
@@ -180,7 +181,7 @@ function likest(
   return top.map(({ one, score }) => ({ one, score: score / top.length }));
 }
 
-/** What passes at a participant, by direction, whether it is answered, and the partner where that is known; each with its partners. */
+/** A participant's partners, grouped by direction, kind of message, and the partner's traced name if that is known. */
 type Relations = ReadonlyMap<string, ReadonlySet<string>>;
 
 function relate(relations: Map<string, Set<string>>, key: string, partner: string): void {
@@ -213,7 +214,7 @@ function tracedRelations(classes: readonly EventClass[], name: string, isKnown: 
   return relations;
 }
 
-/** One message to somebody tells little of who sent it; one to a partner that is known, or several, tell enough. */
+/** The strength of this evidence, from 0 to 1. An unknown partner counts half as much as a known one. */
 function weightOf(drawn: Relations): number {
   const weights = [...drawn].map(([relation, partners]) => (relation.endsWith('somebody') ? 0.5 : 1) * partners.size);
   return Math.min(
@@ -222,7 +223,7 @@ function weightOf(drawn: Relations): number {
   );
 }
 
-/** Relations in common ÷ all; partners that are not known yet count by their number only. */
+/** The weighted Jaccard index of two sets of relations. Unknown partners are compared only by their number. */
 function overlap(drawn: Relations, traced: Relations): number {
   let [common, all] = [0, 0];
   for (const key of new Set([...drawn.keys(), ...traced.keys()])) {

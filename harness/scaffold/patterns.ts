@@ -1,13 +1,10 @@
 import { readPattern } from '../contract/index.ts';
 import type { EventClass, Piece } from './event-classes.ts';
 
-/** The parameter, by the attribute that has its value. */
+/** Looks up the parameter that reads an attribute. */
 export type ParameterOf = (attribute: string) => string | undefined;
 
-/**
- * A pattern of the binding language that matches the events of a class, and of no other class between the same two
- * participants.
- */
+/** A binding pattern that matches the events of a class, and those of no rival class between the same participants. */
 export function patternOf(one: EventClass, rivals: readonly EventClass[], parameterOf: ParameterOf): string {
   if (one.method !== null) return `${one.method} /${one.pieces.map((piece) => segment(piece, parameterOf)).join('/')}`;
   if (one.pieces.every(({ kind }) => kind === 'text')) return exactPattern(one.sample);
@@ -18,14 +15,14 @@ export function patternOf(one: EventClass, rivals: readonly EventClass[], parame
     : `label.matches(${JSON.stringify(`^${one.pieces.map(expression).join('')}$`)})`;
 }
 
-/** A class in one line for people: what varies is `*`. */
+/** Prints a class on one line, with `*` for each variable piece. */
 export const textOf = ({ method, pieces }: EventClass): string => {
   const texts = pieces.map((piece) => (piece.kind === 'text' ? piece.text : '*'));
   return method === null ? texts.join('') : `${method} /${texts.join('/')}`;
 };
 
 function segment(piece: Piece, parameterOf: ParameterOf): string {
-  // A brace or a star in a path is no pattern: any segment fits there.
+  // A pattern cannot express a literal brace or star, so use a wildcard.
   if (piece.kind === 'text') return /[*{}]/u.test(piece.text) ? '*' : piece.text;
   const parameter = piece.attribute === null ? undefined : parameterOf(piece.attribute);
   return parameter === undefined ? '*' : `{${parameter}}`;

@@ -4,16 +4,16 @@ import { classesOf, type EventClass } from './event-classes.ts';
 import { fanOutTargets } from './fan-out.ts';
 import { likenessOfNames } from './participants.ts';
 
-/** Traced names that are one drawn participant (`worker-1`, `worker-2`), by the first of them, which speaks for all. */
+/** Groups of traced names that are one participant (`worker-1`, `worker-2`), keyed by the first name of each group. */
 export type Pools = ReadonlyMap<string, readonly string[]>;
 
-/** Names beyond these are not compared. */
+/** At most this many names are compared. */
 const NAMES_MAX = 1_000;
 const ALIKE = 0.5;
 
 /**
- * The names that a binding lists for one participant; and names that differ in a number or an id alone, where nothing is drawn for
- * one of them by itself and they exchange messages of one form.
+ * Finds the pools: names that a binding lists for one participant, and names that differ only in a number or ID, are
+ * not drawn individually, and exchange messages of the same form.
  */
 export function poolsOf(contract: Contract, trace: Trace): Pools {
   const { lifelines } = contract;
@@ -30,7 +30,7 @@ export function poolsOf(contract: Contract, trace: Trace): Pools {
     const stem = stemOf(name);
     if (stem.length >= 2 && stem !== name) byStem.set(foldName(stem), [...(byStem.get(foldName(stem)) ?? []), name]);
   }
-  // Two that are drawn may well be two of them.
+  // If two lifelines resemble the stem, they may be two individual members.
   const isDrawnOnce = (stem: string): boolean =>
     lifelines.filter(({ label }) => likenessOfNames(label, stem) >= ALIKE).length < 2;
   const alike = [...byStem].flatMap(([stem, own]) => (own.length > 1 && isDrawnOnce(stem) ? [own] : []));
@@ -41,7 +41,7 @@ export function poolsOf(contract: Contract, trace: Trace): Pools {
   return new Map(pools.flatMap((own) => (own[0] === undefined ? [] : [[own[0], own] as const])));
 }
 
-/** The trace as if one of each pool had sent and received all that the pool did. */
+/** Renames every member of a pool to the pool's first name. */
 export function withPools(trace: Trace, pools: Pools): Trace {
   if (pools.size === 0) return trace;
   const speakers = new Map([...pools].flatMap(([first, own]) => own.map((name) => [name, first] as const)));
@@ -64,13 +64,13 @@ function namesIn({ events }: Trace): readonly string[] {
   return [...names];
 }
 
-/** `worker` of `worker-2`, `worker2` and `worker-7f9c6-x2x4z`. */
+/** Strips an instance suffix: `worker-2`, `worker2` and `worker-7f9c6-x2x4z` all become `worker`. */
 function stemOf(name: string): string {
   const stem = name.replace(/(?:[-_.:](?=[^-_.:]*\d)[0-9a-z]+)+$/iu, '');
   return stem === name ? name.replace(/\d+$/u, '') : stem;
 }
 
-/** Does each exchange something that the first one does, too? */
+/** Whether each name shares at least one form of message with the first. */
 function doTheSame([first = '', ...others]: readonly string[], classes: readonly EventClass[]): boolean {
   const formsOf = (name: string): readonly string[] =>
     classes.flatMap(({ from, to, kind, method, pieces }) => {

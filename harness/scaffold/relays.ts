@@ -2,15 +2,15 @@ import { foldName, type ContractMessage } from '../contract/index.ts';
 import { endFits, type Candidate, type Sight } from './sight.ts';
 import type { EventClass } from './event-classes.ts';
 
-/** A last hop counts as relayed if so much of it has an earlier hop with an equal attribute. */
+/** The share of a last hop's events that must have an earlier hop with an equal attribute. */
 const RELAYED_SHARE = 0.8;
-/** An attribute that links hops has many values: it is not the same for all. */
+/** The minimum ratio of distinct values to events for a link attribute. This rules out constants. */
 const VALUES_SHARE = 0.2;
 const KEYS_MAX = 50;
 
 /**
- * Last hops of what could be relayed: nothing passes between the two ends themselves, but the sender tells somebody, who tells the
- * receiver, and both hops carry an equal attribute (a revision, a message id).
+ * Finds the possible last hops of a relayed message: the sender sends to a relay, which sends to the receiver, and both
+ * hops have an equal attribute, such as a revision or a message ID.
  */
 export function relayedClasses(message: ContractMessage, sight: Sight): readonly Omit<Candidate, 'likeness'>[] {
   const { classes, namesakes } = sight;

@@ -15,7 +15,9 @@ function drawn(...lines: string[]): Diagram {
   return diagram;
 }
 
-/** `from > to kind label`, with attributes after `|`; a reply answers the latest open call the other way. */
+/**
+ * Builds a trace from lines `from > to kind label | attributes`. A reply belongs to the latest open call to its sender.
+ */
 function traced(...lines: string[]): Trace {
   const open: { readonly id: string; readonly from: string; readonly to: string }[] = [];
   const events = lines.map((line, index) => {
@@ -61,7 +63,7 @@ function verdictWith(diagram: Diagram, trace: Trace, text: string): string {
 const unseenIn = (contract: Contract, trace: Trace): ReadonlySet<number> =>
   new Set(neverSeen(check(contract, trace)).map(({ index }) => index));
 
-/** What a check ends with. */
+/** The hints that `check` prints at the end. */
 function hints(diagram: Diagram, trace: Trace): string {
   const contract = compileContract(diagram, []).value;
   const unseen = unseenIn(contract, trace);
@@ -93,7 +95,7 @@ describe('the login of the README, in a system with other names', () => {
     expect(verdictWith(LOGIN, LOGIN_ELSEWHERE, text)).toBe('conforms');
   });
 
-  test('a check without a binding ends with what to write', () => {
+  test('a check without a binding ends with suggested entries', () => {
     const contract = compileContract(LOGIN, []).value;
     const text = unmatchedText(LOGIN, contract, LOGIN_ELSEWHERE, {
       unseen: unseenIn(contract, LOGIN_ELSEWHERE),
@@ -107,7 +109,7 @@ describe('the login of the README, in a system with other names', () => {
     expect(text).toMatch(/add to login.bindings.yaml, or run: asdrawn bind\n {2}participants:/);
   });
 
-  test('a check in which every arrow is matched says nothing', () => {
+  test('a check in which every arrow is matched prints no hints', () => {
     const read = readBinding(bound(LOGIN, LOGIN_ELSEWHERE), 'first.bindings.yaml');
     const contract = compileContract(LOGIN, read.value).value;
     expect(
@@ -120,7 +122,7 @@ describe('the login of the README, in a system with other names', () => {
   });
 });
 
-describe('an arrow that is blamed for being missing', () => {
+describe('an arrow that is reported as missing', () => {
   const ORDER = drawn('U->>A: start', 'A->>B: create order', 'B-->>A: 201', 'A-->>U: 200');
 
   test.each<[string, string, string]>([
@@ -128,7 +130,7 @@ describe('an arrow that is blamed for being missing', () => {
     ['kind', 'A > B async create order', 'A → B  create order  is similar (its kind differs: async)'],
     ['receiver', 'A > Bee call create order', 'A → Bee  create order  is similar (its receiver differs)'],
     ['sender', 'Ay > B call create order', 'Ay → B  create order  is similar (its sender differs)'],
-  ])('is told of the event that is it but for its %s', (_, event, expected) => {
+  ])('gets a hint about an event that differs only in its %s', (_, event, expected) => {
     const trace = traced('U > A call start', event, 'A > U reply 200');
     const verdict = check(compileContract(ORDER, []).value, trace);
     expect(verdict).toMatchObject({ outcome: 'violates', arrows: { 1: { status: 'violates', events: 0 } } });
@@ -137,7 +139,7 @@ describe('an arrow that is blamed for being missing', () => {
     expect(hints(ORDER, trace)).toContain(`    trace.ndjson:3  ${expected}\n`);
   });
 
-  test('is told of no event that differs in more than one thing, nor of one that another arrow takes', () => {
+  test('gets no hint about an event that differs in several ways, or that another arrow consumes', () => {
     const text = hints(
       drawn('U->>A: start', 'A->>B: create order', 'A->>B: create orders', 'A-->>U: 200'),
       traced('U > A call start', 'C > D call create order', 'A > B call create orders', 'A > U reply 200'),
@@ -145,14 +147,14 @@ describe('an arrow that is blamed for being missing', () => {
     expect(text).not.toContain('is similar');
   });
 
-  test('is no hint where the event that came is told of as the arrow itself', () => {
+  test('gets no hint if the violation already names that event', () => {
     const diagram = drawn('A->>B: one', 'B->>C: two', 'C->>D: three');
     const trace = traced('A > B async one', 'B > C async two', 'B > C async two', 'C > D async three');
     expect(neverSeen(check(compileContract(diagram, []).value, trace))).toEqual([]);
   });
 });
 
-describe('an event that an arrow takes', () => {
+describe('an event that an arrow consumes', () => {
   const SHOP = drawn(
     'A->>B: start',
     'loop items',
@@ -165,7 +167,7 @@ describe('an event that an arrow takes', () => {
   );
 
   test.each([
-    ['as they are called', 'A', 'B'],
+    ['under their drawn names', 'A', 'B'],
     ['under other names', 'client', 'shop B'],
   ])('is proposed for no other arrow, participants %s', (_, a, b) => {
     const trace = traced(
@@ -177,11 +179,11 @@ describe('an event that an arrow takes', () => {
     expect(hints(SHOP, trace)).not.toMatch(/queue item.*\n.*reserve item/);
   });
 
-  test('is no news of a run in which another branch was taken', () => {
+  test('gives no hint for a run that took another branch', () => {
     expect(hints(SHOP, traced('A > B call start', 'B > B self reserve item', 'B > A async done'))).toBe('');
   });
 
-  test('leaves the others of its class to be proposed', () => {
+  test('does not prevent other events of its class from being proposed', () => {
     const trace = traced(
       'A > B call start',
       'B > B self reserve item',
@@ -193,7 +195,7 @@ describe('an event that an arrow takes', () => {
 });
 
 describe('participants', () => {
-  test('who only answers is in the trace all the same', () => {
+  test('a participant that only replies is still found in the trace', () => {
     const text = bound(
       drawn('Shop->>Payment: pay', 'Payment-->>Shop: OK', 'Shop->>Stock: reserve'),
       traced('Payment > Shop reply fine', 'Shop > Stock async reserve'),
@@ -201,7 +203,7 @@ describe('participants', () => {
     expect(text).not.toContain('Payment: not found in the trace');
   });
 
-  test('of whom the trace shows nothing alike are told in comments, never guessed', () => {
+  test('that resemble nothing in the trace are listed in comments, not guessed', () => {
     const text = bound(
       drawn('Alice->>Bob: hello'),
       traced('x1 > y1 async boot', 'z1 > w1 async halt', 'w1 > x1 async go'),
@@ -210,7 +212,7 @@ describe('participants', () => {
     expect(text).toMatch(/# participants:\n {2}# Alice: /);
   });
 
-  test('that share a word with a traced name are taken for it', () => {
+  test('that share a word with a traced name are mapped to it', () => {
     const trace = traced('mobile-app > orders-service call create', 'orders-service > mobile-app reply ok');
     expect(bound(drawn('App->>Order Service: create order'), trace)).toMatch(/Order Service: orders-service/);
   });
@@ -233,13 +235,13 @@ describe('parameters', () => {
     ]),
   );
 
-  test('a drawn placeholder is found by the attribute that varies in its place, and names the instance', () => {
+  test('a placeholder gets the attribute that varies in its position, and becomes the instance key', () => {
     expect(entries(bound(diagram, trace))).toMatch(
       /^parameters:\n {2}order:\n {4}example: .*\n {4}from: order\.id\ninstance: order/,
     );
   });
 
-  test('an attribute that only the first request shows names the instance of all that it led to', () => {
+  test('an attribute that only the first request has is the key of everything that it causes', () => {
     const diagram = drawn('Web->>Shop: buy', 'Shop->>Bank: charge', 'Bank-->>Shop: ok', 'Shop-->>Web: done');
     const trace = traced(
       ...['7', '8', '9'].flatMap((order) => [
@@ -252,7 +254,7 @@ describe('parameters', () => {
     expect(entries(bound(diagram, trace))).toContain('parameters:\n  order: order.id\ninstance: order');
   });
 
-  test('of runs that go on beside each other are asked for where nothing tells them apart, and of no others', () => {
+  test('are requested only if runs overlap and nothing distinguishes them', () => {
     const order = drawn('Web-)Shop: order', 'Shop-)Mail: note');
     const [first, last] = ['Web > Shop async order', 'Shop > Mail async note'];
     const mixed = firstBinding(order, traced(first, first, last, last));
@@ -263,13 +265,13 @@ describe('parameters', () => {
     expect(firstBinding(order, told).areRunsMixed).toBe(false);
   });
 
-  test('an attribute that is the same for all names no instance', () => {
+  test('a constant attribute is not an instance key', () => {
     expect(bound(diagram, trace)).not.toMatch(/region/);
   });
 });
 
 describe('arrows', () => {
-  test('drawn alike but in different calls are told apart by the call they happen in', () => {
+  test('with equal labels are distinguished by the calls that they are nested in', () => {
     const diagram = drawn(
       'A->>S: create',
       'S->>D: write',
@@ -301,18 +303,18 @@ describe('arrows', () => {
     expect(verdictWith(diagram, trace, text)).toBe('conforms');
   });
 
-  test('that several kinds of events fit are left to the reader, with each as a line to uncomment', () => {
+  test('that fit several classes of events get a commented entry for each', () => {
     const text = bound(drawn('A->>B: sync'), traced('A > B async pull', 'A > B async push'));
     expect(entries(text)).toBe('');
     expect(text).toMatch(/# line 2, A -> B: uncomment the correct entry\n {2}# sync: (pull|push) # 1 ×/);
   });
 
-  test('between which nothing passes are said to be absent or unobservable', () => {
+  test('whose participants exchange no events are suggested as absent or unobservable', () => {
     const text = bound(drawn('A->>B: p', 'B->>C: think'), traced('A > B async p', 'C > A async q'));
     expect(text).toMatch(/# line 3, B -> C: no unmatched event between these participants/);
   });
 
-  test('of a list of steps are proposed in comments; each step is unobservable until it is bound, so it cannot be green', () => {
+  test('of a list of steps are proposed in comments, and each step is unobservable until it is bound, so it cannot pass', () => {
     const [diagram] = readDocument(
       '# How\n\n1. The client creates an order at the shop.\n2. Then it rests.\n',
       'steps.md',
@@ -325,7 +327,7 @@ describe('arrows', () => {
   });
 });
 
-/** Texts that YAML, CEL, addresses and paths could trip over. */
+/** Strings that need escaping in YAML, CEL, addresses or paths. */
 const awkward = fc.oneof(
   {
     weight: 3,
@@ -414,8 +416,8 @@ const arbitraryTrace: fc.Arbitrary<Trace> = fc
     ...{ begun: true, ended: true },
   }));
 
-describe('whatever is drawn and traced', () => {
-  test('what is written is read and compiled without an error of its own', () => {
+describe('for any diagram and trace', () => {
+  test('the generated binding parses and compiles without errors', () => {
     fc.assert(
       fc.property(arbitraryDiagram, arbitraryTrace, fc.boolean(), (diagram, trace, isOneOfSeveral) => {
         const { text } = firstBinding(diagram, trace, { isOneOfSeveral });
@@ -431,7 +433,7 @@ describe('whatever is drawn and traced', () => {
     );
   });
 
-  test('no text of a drawing or a trace reaches the terminal with control characters', () => {
+  test('control characters in a diagram or trace never reach the terminal', () => {
     const trace = traced('A > B call x\u001b[31m/1', 'B > A reply ok');
     const diagram = drawn('A->>B: \u001b[2Jask');
     const contract = compileContract(diagram, []).value;
@@ -442,7 +444,7 @@ describe('whatever is drawn and traced', () => {
   });
 });
 
-test('an event that one arrow takes is proposed for no other, of another branch either', () => {
+test('an event that one arrow consumes is not proposed for another, even in a different branch', () => {
   const diagram = drawn(
     'Shop->>Bank: charge',
     'alt paid',
@@ -455,7 +457,7 @@ test('an event that one arrow takes is proposed for no other, of another branch 
   expect(entries(bound(diagram, trace))).toBe('messages:\n  payment accepted: PaymentAccepted');
 });
 
-describe('an event that is as drawn, but does not serve what it is drawn to serve', () => {
+describe('an event that matches its arrow, but is not nested in the drawn call', () => {
   const diagram = drawn('A->>B: go', 'B->>C: x', 'B-->>A: done');
   const contract = compileContract(diagram, []).value;
   const tell = (trace: Trace): string =>
@@ -465,7 +467,7 @@ describe('an event that is as drawn, but does not serve what it is drawn to serv
       command: 'bind',
     });
 
-  test('is told with what it is drawn to serve, which comes first', () => {
+  test('gets a hint that names that call, which is listed first', () => {
     const lines = tell(traced('z > b call other', 'b > c call x')).split('\n');
     expect(lines.slice(1, 5)).toEqual([
       '  line 2  A -> B: go',
@@ -475,14 +477,14 @@ describe('an event that is as drawn, but does not serve what it is drawn to serv
     ]);
   });
 
-  test('also where that was seen', () => {
+  test('also if that call was matched', () => {
     expect(tell(traced('a > b call go', 'z > b call other', 'b > c call x'))).toContain(
       'trace.ndjson:4  b → c  x  matches, but is not nested in line 2 "go", according to its `parent`',
     );
   });
 });
 
-describe('a participant that is several in the trace', () => {
+describe('a participant with several names in the trace', () => {
   const SHOP = drawn('Shop-)Worker: job', 'Worker->>Stock: pick', 'Stock-->>Worker: OK', 'Shop->>Stock: release');
   const run = (order: number, worker: string): readonly string[] => [
     `shop > ${worker} async do job | order.id=${order}`,
@@ -493,7 +495,7 @@ describe('a participant that is several in the trace', () => {
   ];
   const trace = traced(...run(11, 'worker-1'), ...run(12, 'worker-2'), ...run(13, 'worker-1'));
 
-  test('is bound to all of them, and what varies in their requests is no name', () => {
+  test('is bound to all of them, and the variable parts of their requests become wildcards', () => {
     const text = bound(SHOP, trace);
     expect(text).toContain('  Worker: [worker-1, worker-2] # ');
     expect(text).toContain('  job: do job # line 2: 3 events\n');
@@ -501,19 +503,19 @@ describe('a participant that is several in the trace', () => {
     expect(text).not.toContain('-cup');
   });
 
-  test('and is one in what a check ends with, where the binding lists them', () => {
+  test('counts as one participant in hints, if the binding lists its names', () => {
     const read = readBinding('participants: { Worker: [worker-2, worker-1] }', 'first.bindings.yaml');
     const contract = compileContract(SHOP, read.value).value;
     const options = { unseen: unseenIn(contract, trace), bindingFile: 'f', command: 'c' };
     expect(unmatchedText(SHOP, contract, trace, options)).toContain('3 × shop → worker-1, worker-2  async  do job');
   });
 
-  test('but not where each is drawn', () => {
+  test('but not if each is drawn separately', () => {
     const both = drawn('Shop-)Worker A: job', 'Shop-)Worker B: job');
     expect(bound(both, trace)).not.toContain('[worker-1, worker-2]');
   });
 
-  test('nor where they do different things', () => {
+  test('nor if they exchange different messages', () => {
     const others = traced(
       'shop > db-1 call write',
       'db-1 > shop reply 200',

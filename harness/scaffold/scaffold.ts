@@ -20,40 +20,40 @@ import { poolsOf, withPools, type Pools } from './pools.ts';
 import type { Candidate, Sight } from './sight.ts';
 import { likenessOfWords, rarityIn, wordsOf } from './words.ts';
 
-/** An arrow that no event of the trace matched by itself, and what it could be. */
+/** An arrow that matched no event as drawn, with its candidates. */
 export interface Proposal {
   readonly arrow: DrawnArrow;
   /** Likeliest first. */
   readonly candidates: readonly Candidate[];
   /** A pattern of the binding language for each candidate. */
   readonly patterns: readonly string[];
-  /** Whether the first candidate is likely enough to be written as it stands. */
+  /** Whether the first candidate is likely enough to be written as an entry, instead of a comment. */
   readonly isSure: boolean;
 }
 
-/** What a first binding says. */
+/** The contents of a binding that was inferred from words. */
 export interface Scaffold {
-  /** Without any binding, or with the given one. */
+  /** Compiled with the existing binding, if there is one. */
   readonly contract: Contract;
   readonly namesakes: readonly Namesake[];
-  /** Of a participant that has several traced names, the namesake and the candidates have the first one. */
+  /** If a participant has several traced names, `namesakes` and the candidates use the first. */
   readonly pools: Pools;
   readonly parameters: GuessedParameters;
   readonly proposals: readonly Proposal[];
-  /** Arrows that are matched by now, by what is drawn and what is proposed. */
+  /** The arrows that match an event, as drawn or with the proposed entries. */
   readonly matched: readonly number[];
-  /** Runs go on beside each other, and nothing tells whose an event is. */
+  /** Runs overlap, and nothing identifies the run of an event. */
   readonly areRunsMixed?: boolean;
 }
 
-/** Likely enough to be written without asking; the lead is over the next one. */
+/** The similarity, and the lead over the next candidate, at which a candidate is accepted. */
 const SURE = { likeness: 0.5, lead: 0.06 };
-/** So far ahead of all others, less likeness will do. */
+/** With a large lead, a lower similarity is enough. */
 const SURE_BY_LEAD = { likeness: 0.4, lead: 0.2 };
-/** Each round may make the next arrows plain: what happens inside of a call can be told when the call is known. */
+/** Inference runs in rounds, because mapping a call helps to identify the arrows nested in it. */
 const ROUNDS_MAX = 6;
 
-/** Proposes a first binding for a diagram from nothing but a trace. */
+/** Proposes a binding for a diagram from a sample trace. */
 export function scaffold(diagram: Diagram, sample: Trace): Scaffold {
   const contract = compileContract(diagram, []).value;
   const pools = poolsOf(contract, sample);
@@ -83,7 +83,7 @@ export function scaffold(diagram: Diagram, sample: Trace): Scaffold {
   return { contract, namesakes, pools, parameters, proposals, matched, areRunsMixed };
 }
 
-/** Does a further run begin before the one before it is over? Trace ids tell runs apart. */
+/** Whether some run begins before the previous one ends, and no trace IDs separate them. */
 function areMixed({ eventsOf, trace }: Sight, matched: readonly number[]): boolean {
   const [begun = [], over = []] = [matched[0], matched.at(-1)].map((arrow) => eventsOf.get(arrow ?? -1));
   const isNext = begun.some((event, run) => run > 0 && event < (over[run - 1] ?? 0));
@@ -91,8 +91,8 @@ function areMixed({ eventsOf, trace }: Sight, matched: readonly number[]): boole
 }
 
 /**
- * What the arrows of a bound contract that no event matched could be. The binding is taken as it is, but for participants that it
- * traces as what is not there: an arrow that matches under their right names needs nothing of its own.
+ * Proposes candidates for the unmatched arrows of a contract that has a binding. Participant names that the trace lacks
+ * are corrected first, so an arrow that matches with the corrected names gets no proposal.
  */
 export function proposeFor(contract: Contract, sample: Trace): Scaffold {
   const pools = poolsOf(contract, sample);
@@ -113,7 +113,7 @@ export function proposeFor(contract: Contract, sample: Trace): Scaffold {
   return { contract, namesakes, pools, parameters, proposals, matched };
 }
 
-/** Participants that no event names, traced as those that seem to be them. */
+/** Replaces the traced names that no event has with their guessed names. */
 function withNamesakes(contract: Contract, namesakes: readonly Namesake[]): Contract {
   const names = new Map(
     namesakes.flatMap(({ lifeline, name, why }) =>
@@ -159,7 +159,7 @@ function sightOf(contract: Contract, { trace, classes, namesakes, key }: Known):
 
 const isMatched = (arrow: number, { eventsOf }: Sight): boolean => eventsOf.has(arrow);
 
-/** Of these classes the events that no arrow takes: one that is as another arrow is drawn, or bound, is that arrow. */
+/** Removes from the classes all events that an arrow already matches. */
 function freeClasses(classes: readonly EventClass[], { taken }: Sight): readonly EventClass[] {
   return classes.flatMap((one) => {
     const events = one.events.filter((event) => (taken[event] ?? []).length === 0);
@@ -168,7 +168,7 @@ function freeClasses(classes: readonly EventClass[], { taken }: Sight): readonly
   });
 }
 
-/** Replies are told by their calls, and what a binding takes out needs no event. */
+/** Proposals for the unmatched arrows. Replies need none, because their calls identify them. */
 function proposalsFor(sight: Sight, parameters: GuessedParameters): readonly Proposal[] {
   const { contract } = sight;
   const proposals = new Map<number, Proposal>();
@@ -202,8 +202,8 @@ const areEndsSure = ({ from, to }: ContractMessage, { namesakes }: Sight): boole
   [from, to].every((end) => end === null || (namesakes.get(end)?.name ?? null) !== null);
 
 /**
- * Events that one arrow takes are no other's: the likest has them, and an arrow of another text is left open; of two that are
- * equally like them, both.
+ * Resolves conflicts between arrows with different labels that want the same events. The more similar arrow gets them,
+ * and the other becomes uncertain. In a tie, both become uncertain.
  */
 function withoutClaimed(open: readonly Proposal[], decided: readonly Proposal[]): readonly Proposal[] {
   const claims = new Map<number, Proposal>();
@@ -233,7 +233,7 @@ interface Said {
   readonly proposals: readonly Proposal[];
 }
 
-/** A binding that says only what is sure. */
+/** A binding with only the confident guesses. */
 export function contentOf(contract: Contract, { namesakes, parameters, proposals }: Said): BindingContent {
   const participants = namesakes
     .filter(({ name, why }) => name !== null && why !== 'same')
@@ -250,7 +250,7 @@ export function contentOf(contract: Contract, { namesakes, parameters, proposals
   };
 }
 
-/** Keys come from drawings and traces: `__proto__` is only ever a key. */
+/** Builds a record without a prototype, because keys come from user input and may be `__proto__`. */
 function fromPairs<Value>(pairs: readonly (readonly [string, Value])[]): Record<string, Value> {
   const record = Object.create(null) as Record<string, Value>;
   for (const [key, value] of pairs) record[key] = value;
@@ -272,14 +272,14 @@ export interface Relayed {
 
 type EntryValue = string | Relayed;
 
-/** One entry of `messages`, and the arrows it speaks for. */
+/** One entry under `messages`, and the arrows that it covers. */
 export interface Entry {
   readonly address: string;
   readonly entry: EntryValue | readonly EntryValue[];
   readonly proposals: readonly Proposal[];
 }
 
-/** The attribute that links the hops of a relay where a binding names none. */
+/** The default `link` attribute of a relayed message. */
 const DEFAULT_LINK = 'etcd.revision';
 
 function entryOf({ candidates, patterns }: Proposal): EntryValue {
@@ -291,7 +291,10 @@ function entryOf({ candidates, patterns }: Proposal): EntryValue {
   return relayed;
 }
 
-/** The entries for what is sure. Arrows that one address finds share an entry, or have a list with one for each. */
+/**
+ * The entries for the confident proposals. Arrows with the same address share an entry, or get a list with one item
+ * each.
+ */
 export function entriesOf(contract: Contract, proposals: readonly Proposal[]): readonly Entry[] {
   const sure = new Map(proposals.filter(({ isSure }) => isSure).map((proposal) => [proposal.arrow.index, proposal]));
   const entries: Entry[] = [];
@@ -305,7 +308,7 @@ export function entriesOf(contract: Contract, proposals: readonly Proposal[]): r
     const values = own.map(entryOf);
     const areAlike = new Set(values.map((value) => JSON.stringify(value))).size === 1;
     const first = values[0];
-    // One entry for all of one text also speaks for those that are matched without; so all must be known to be alike.
+    // An entry applies to every arrow with its address, so write it only if all of them have a confident proposal.
     if (areAlike && first !== undefined && own.length === arrows.length)
       entries.push({ address, entry: first, proposals: own });
     else if (own.length === arrows.length) entries.push({ address, entry: values, proposals: own });
@@ -313,7 +316,7 @@ export function entriesOf(contract: Contract, proposals: readonly Proposal[]): r
   return entries;
 }
 
-/** The shortest address that finds this arrow and those that are drawn just like it; null: none does. */
+/** The shortest address that selects this arrow and only its identical copies. Null if there is none. */
 export function addressOf(
   { drawn }: Contract,
   arrow: DrawnArrow,
@@ -324,7 +327,7 @@ export function addressOf(
     from === arrow.from && to === arrow.to && style === arrow.style;
   const ends = `${arrow.from} ${arrow.style === 'dashed' ? '-->' : '->'} ${arrow.to}`;
   if (text === '') {
-    // An address of ends speaks for labelled arrows as well.
+    // `From -> To` also selects labelled arrows, so it works only if there are none.
     const between = indexesOf(hasEnds);
     return {
       address: between.length === indexesOf((other) => hasEnds(other) && other.text.trim() === '').length ? ends : null,
@@ -337,7 +340,7 @@ export function addressOf(
   return { address: `${ends}: ${arrow.text.trim()}`, arrows: between };
 }
 
-/** A step of a numbered list, and the events that its words are most like. */
+/** A step of a numbered list, and the event classes most similar to its words. */
 export interface StepProposal {
   readonly step: Step;
   readonly candidates: readonly EventClass[];
@@ -345,10 +348,10 @@ export interface StepProposal {
 }
 
 const STEP_CANDIDATES_MAX = 3;
-/** A step is a whole sentence, of which the words of a message are a small part. */
+/** The threshold is low, because a step is a sentence, and only a few of its words describe the message. */
 const STEP_LIKENESS = 0.34;
 
-/** Prose has no arrows: events whose words, and whose two ends, a step mentions. */
+/** For each step, proposes the event classes whose label and participants its text mentions. */
 export function proposeSteps(diagram: Diagram, trace: Trace): readonly StepProposal[] {
   const classes = classesOf(trace);
   const weightOf = rarityIn(classes.map(({ words }) => words));

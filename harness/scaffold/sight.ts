@@ -6,29 +6,29 @@ import type { Namesake } from './participants.ts';
 /** Events that an arrow could stand for. */
 export interface Candidate {
   readonly one: EventClass;
-  /** 0 to 1. */
+  /** The similarity, from 0 to 1. */
   readonly likeness: number;
-  /** The participant that passes it on, and the attribute that is equal on both hops. */
+  /** For a relayed message: the relay, and the attribute that is equal on both hops. */
   readonly via: { readonly relay: string; readonly link: string } | null;
 }
 
-/** What is known of a trace, seen by one contract. */
+/** A trace, indexed by how one contract matches it. */
 export interface Sight {
   readonly contract: Contract;
   readonly trace: Trace;
   readonly classes: readonly EventClass[];
   readonly namesakes: ReadonlyMap<number, Namesake>;
-  /** For each event the drawn arrows that it can be taken for already. */
+  /** For each event, the arrows that already match it. */
   readonly taken: readonly (readonly number[])[];
-  /** The same by arrow; arrows without any event are left out. */
+  /** The events of each arrow. Arrows without events have no entry. */
   readonly eventsOf: ReadonlyMap<number, readonly number[]>;
-  /** Events by id, to find what caused what. */
+  /** Event positions by ID, for following parents. */
   readonly byId: ReadonlyMap<string, number>;
-  /** The attribute that names an instance, where one is known. */
+  /** The attribute that identifies an instance, if known. */
   readonly key: string | null;
 }
 
-/** An end whose name is not sure fits any name that could be meant. */
+/** Whether a traced name fits a lifeline. An uncertain lifeline fits any of its candidate names. */
 export function endFits(end: number | null, name: string, namesakes: ReadonlyMap<number, Namesake>): boolean {
   if (end === null) return true;
   const namesake = namesakes.get(end);

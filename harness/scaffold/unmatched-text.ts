@@ -121,7 +121,7 @@ const newBindingLines = (body: readonly string[], { bindingFile, command }: Unma
     ? [`to create a binding from a correct run: ${command}`]
     : [`add to ${bindingFile}, or run: ${command}`, ...body.map((line) => `  ${line}`)];
 
-/** Arrows that need no line of their own: with participants and parameters named, they match as they are drawn. */
+/** The arrows that need no entry, because they match as drawn once participants and parameters are named. */
 function solvedArrows({ messages, drawn }: Contract, made: Scaffold, unseen: ReadonlySet<number>): DrawnArrow[] {
   const calls = new Set(messages.flatMap((message) => (message.kind === 'reply' ? [] : [message.drawn])));
   const proposed = new Set(made.proposals.map(({ arrow }) => arrow.index));
@@ -152,7 +152,7 @@ function servesLine({ drawn }: Contract, miss: NearMiss, unseen: ReadonlySet<num
 
 function pasteLines(made: Scaffold, isBound: boolean, options: UnmatchedOptions): readonly string[] {
   const entries = entriesOf(made.contract, made.proposals);
-  // What the binding says already is not said again; a participant is named only where its name is wrong.
+  // Suggest only the participants whose names are wrong, so as not to repeat the existing binding.
   const wrong = made.namesakes.filter(({ name, why }) => name !== null && name !== EXTERNAL_CALLER && why !== 'same');
   const body = bodyLines(isBound ? { ...made, parameters: NONE, namesakes: wrong } : made, entries, []);
   const rest = wrong.length > 0 ? ', replacing its entries for these participants' : '';

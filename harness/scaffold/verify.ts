@@ -98,7 +98,10 @@ export function describeSample({ outcome, instances, conforming }: SampleCheck):
   return `${result} (${conforming} of ${all} conforming)`;
 }
 
-/** Whether the format of an earlier `record` would make `check` take an arrow for a second span of one operation. */
+/**
+ * Whether `check` would treat an arrow as a second span of one operation, as in diagrams from older versions of
+ * `record`.
+ */
 export function hasSpanArrows(diagram: Diagram, trace: Trace): boolean {
   const { unobservable } = planCheck({ ...compileContract(diagram, []).value, isRecorded: true }, trace);
   return [...unobservable.values()].some(({ reason }) => reason === SPAN_ARROW);

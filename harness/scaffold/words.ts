@@ -1,17 +1,15 @@
-/**
- * Words of drawings and of traces, brought so far that they can be compared: `PersistPods` and `persist pod` are the same two words.
- */
+/** Normalizes the words of labels for comparison: `PersistPods` and `persist pod` have the same two words. */
 
-/** Longer texts are compared by their beginning: likeness is a courtesy, not worth a second of work. */
+/** Only the beginning of a long text is compared, to keep the comparison cheap. */
 const TEXT_MAX = 300;
 const WORDS_MAX = 40;
 
-/** Words that say nothing of what a message is. */
+/** Stop words, which do not help to identify a message. */
 const EMPTY_WORDS: ReadonlySet<string> = new Set(
   'a an the of to for from in on at by with and or is it its this that http https api apis v1 v2 v3 all'.split(' '),
 );
 
-/** Verbs that people draw for what systems call by another name; the first is the family's name. */
+/** Groups of synonymous verbs. The first item is the name of the group. */
 const FAMILIES: readonly (readonly string[])[] = [
   ['+create', 'create', 'post', 'insert', 'add', 'submit', 'new', 'register', 'added'],
   ['+write', 'write', 'put', 'persist', 'store', 'save', 'update', 'patch', 'set', 'upsert', 'modify'],
@@ -37,7 +35,10 @@ const FAMILIES: readonly (readonly string[])[] = [
 ];
 const FAMILY_OF = new Map(FAMILIES.flatMap(([name = '', ...members]) => members.map((word) => [stem(word), name])));
 
-/** The words of a text, in order, each once: punctuation and camel case divide, a divided word counts as a whole as well, endings are cut off. */
+/**
+ * The distinct stemmed words of a text, in order. It is split at punctuation and camel case, and a camel-case word also
+ * counts in full.
+ */
 export function wordsOf(text: string): readonly string[] {
   const words = text
     .slice(0, TEXT_MAX)
@@ -55,7 +56,7 @@ export function wordsOf(text: string): readonly string[] {
   return [...new Set(words)].slice(0, WORDS_MAX);
 }
 
-/** `pods`, `binding`, `created` without their endings; short words stay. */
+/** Removes a common suffix, as in `pods`, `binding` and `created`. Short words are unchanged. */
 function stem(word: string): string {
   for (const ending of ['ing', 'ed', 'es', 's', 'e'])
     if (word.length >= ending.length + 3 && word.endsWith(ending) && !word.endsWith('ss'))
@@ -63,10 +64,10 @@ function stem(word: string): string {
   return word;
 }
 
-/** What a match by family is worth, against one by word. */
+/** The score of a synonym, relative to an exact word. */
 const FAMILY_WORTH = 0.6;
 
-/** How much of `wanted` is found in `given`, from 0 to 1; `weightOf` says how much a word tells. */
+/** The weighted share of the `wanted` words that occur in `given`, from 0 to 1. */
 export function likenessOfWords(
   wanted: readonly string[],
   given: readonly string[],
@@ -85,10 +86,10 @@ export function likenessOfWords(
   return all === 0 ? 0 : found / all;
 }
 
-/** A word that stands in none of them is the drawing's own, and tells them apart as little as one that stands in all. */
+/** The low weight of a word that occurs in no list, and so cannot distinguish the lists. */
 const FOREIGN = 0.25;
 
-/** A weight by rarity in these word lists. */
+/** Weights words by their rarity in these lists (inverse document frequency). */
 export function rarityIn(lists: readonly (readonly string[])[]): (word: string) => number {
   const counts = new Map<string, number>();
   for (const list of lists) for (const word of list) counts.set(word, (counts.get(word) ?? 0) + 1);

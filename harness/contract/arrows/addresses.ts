@@ -2,16 +2,16 @@ import { beginsAtWord, foldLabel, foldName } from '../patterns/names.ts';
 import type { Lifeline } from '../types.ts';
 import type { Arrow, Drawing } from './drawing.ts';
 
-/** What an address of the binding stands for. A higher `rank` is more specific and wins where two name one arrow. */
+/** The arrows that an address in a binding selects. If two addresses select the same arrow, the higher `rank` wins. */
 export interface Addressed {
   readonly arrows: readonly number[];
   readonly rank: number;
 }
 
-/** `From -> To`, `From --> To`, with or without `: text`; heads do not count. */
+/** Matches `From -> To` or `From --> To`, with an optional `: text`. The style of arrowhead is ignored. */
 const ARROW_FORM = /^(.+?)\s(-->>?|->>?|-x|-\))\s+([^:]+?)\s*(?::\s*(.*))?$/su;
 
-/** Finds arrows by address. Texts are folded once, since every entry of a binding is looked up among all of them. */
+/** Finds arrows by address. Labels are normalized once, because every binding entry is compared with all of them. */
 export class Addresses {
   readonly #drawing: Drawing;
   readonly #labels: readonly string[];
@@ -21,7 +21,7 @@ export class Addresses {
     this.#labels = drawing.arrows.map((arrow) => foldLabel(arrow.text));
   }
 
-  /** The whole text first, else an arrow form, else the beginning of a text up to the end of a word. Null: nothing drawn. */
+  /** Tries the full label, then `From -> To`, then the label's first words, then `line N`. Null if nothing matches. */
   find(address: string): Addressed | null {
     const folded = foldLabel(address);
     const exact = this.#where((index) => this.#labels[index] === folded);
@@ -66,7 +66,7 @@ export class Addresses {
     return lifeline !== null && lifelineNamed([this.#drawing.lifelines[lifeline]], name) === 0;
   }
 
-  /** What could have been written: for suggestions. */
+  /** Valid addresses, to suggest after a typo. */
   get all(): readonly string[] {
     const { arrows, lifelines } = this.#drawing;
     return [
@@ -81,7 +81,7 @@ const printEnds = ({ from, to, line }: Arrow, lifelines: readonly Lifeline[]): s
 const nameOf = (lifeline: number | null, lifelines: readonly Lifeline[]): string =>
   lifeline === null ? '?' : (lifelines[lifeline]?.label ?? '?');
 
-/** The position of the participant of this name, by id or label; -1 if none is. */
+/** The index of the lifeline with this ID or label, or -1. */
 export function lifelineNamed(lifelines: readonly (Lifeline | undefined)[], name: string): number {
   const folded = foldName(name);
   const byId = lifelines.findIndex((lifeline) => lifeline !== undefined && foldName(lifeline.id) === folded);

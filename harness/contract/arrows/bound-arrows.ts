@@ -10,17 +10,17 @@ import { quoted, suggest } from '../patterns/names.ts';
 import type { Addresses } from './addresses.ts';
 import type { Drawing } from './drawing.ts';
 
-/** What the binding says of one arrow, and where. */
+/** The binding entry of one arrow, and its path in the binding. */
 export interface Bound {
   readonly details: MessageDetails;
   readonly path: Path;
 }
 
-/** A pattern alone is short for `match`. */
+/** Expands the short form of an entry: a plain string means `{ match: string }`. */
 export const detailsOf = (message: MessageBinding): MessageDetails =>
   typeof message === 'string' ? { match: message } : message;
 
-/** The entries of `messages` by arrow. The most specific entry speaks for an arrow; two equally specific ones are an error. */
+/** Maps each arrow to its `messages` entry. The most specific entry wins, and a tie is an error. */
 export function boundArrows(
   messages: BindingContent['messages'],
   drawing: Drawing,

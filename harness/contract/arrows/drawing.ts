@@ -2,27 +2,27 @@ import type { Diagram, Message, Place } from '../../diagram/index.ts';
 import { foldName, onOneLine } from '../patterns/names.ts';
 import type { DrawnArrow, DrawnFragment, Lifeline } from '../types.ts';
 
-/** One arrow to compile: drawn, or written in a step of the binding. */
+/** An arrow to compile, from the diagram or from a step of the binding. */
 export interface Arrow {
-  /** Position in `Drawing.arrows`, which is in drawn order. */
+  /** Index into `Drawing.arrows`, which is in diagram order. */
   readonly index: number;
   /** Index into `Drawing.drawn`. */
   readonly drawn: number;
-  /** Lifelines; null is a found or lost end. */
+  /** Lifeline indexes. Null for the missing end of a found or lost message. */
   readonly from: number | null;
   readonly to: number | null;
   readonly text: string;
   readonly line: 'solid' | 'dashed';
   /** Drawn with a head that expects no reply: `-x`, `-)`. */
   readonly isOneWay: boolean;
-  /** Drawn with a cross: it is owed that it is sent, not that it arrives. */
+  /** Drawn with a cross: the message must be sent, but need not arrive. */
   readonly mayBeLost: boolean;
-  /** The innermost operand around it; null at the top level. */
+  /** The innermost enclosing operand, or null at the top level. */
   readonly within: Enclosure | null;
   readonly at: Place;
 }
 
-/** An operand, and the one around its fragment. */
+/** An operand of a fragment, linked to the operand that encloses that fragment. */
 export interface Enclosure {
   readonly fragment: number;
   readonly operand: number;
@@ -30,13 +30,13 @@ export interface Enclosure {
   readonly depth: number;
 }
 
-/** The tree of a diagram, flat, in drawn order: what a walk through it meets. */
+/** One step of a depth-first walk through a diagram. */
 export type Visit =
   | { readonly kind: 'arrow'; readonly arrow: number }
   | { readonly kind: 'open' | 'close'; readonly fragment: number }
   | { readonly kind: 'operand'; readonly fragment: number; readonly operand: number };
 
-/** What a contract is made of, before the binding says how it shows up. */
+/** A flattened diagram, before the binding is applied. */
 export interface Drawing {
   readonly lifelines: readonly Lifeline[];
   readonly drawn: readonly DrawnArrow[];
@@ -50,7 +50,7 @@ const lifelineOf = (id: string, label: string): Lifeline => ({
   traced: foldName(id) === foldName(label) ? [{ name: label }] : [{ name: id }, { name: label }],
 });
 
-/** Flattens a diagram of messages. */
+/** Flattens a sequence diagram. */
 export function drawingOf(diagram: Diagram): Drawing {
   const lifelines = diagram.participants.map(({ id, label, kind }): Lifeline => ({
     ...lifelineOf(id, onOneLine(label === '' ? id : label)),
@@ -88,7 +88,7 @@ export function drawingOf(diagram: Diagram): Drawing {
   };
 }
 
-/** The fragments of a diagram with their places, and where each stands. */
+/** Lists a diagram's fragments with their source locations and enclosing operands. */
 export function drawnFragments({ file, fragments }: Diagram): DrawnFragment[] {
   const outer = new Map<number, NonNullable<DrawnFragment['outer']>>();
   for (const [fragment, { operands }] of fragments.entries())
@@ -111,7 +111,7 @@ export function drawnFragments({ file, fragments }: Diagram): DrawnFragment[] {
 
 const isOneWay = ({ head }: Message): boolean => head === 'cross' || head === 'open';
 
-/** With an explicit stack, so deep nesting costs no stack. */
+/** Uses an explicit stack, so deep nesting cannot overflow the call stack. */
 function walk(diagram: Diagram): { readonly visits: Visit[]; readonly enclosures: ReadonlyMap<number, Enclosure> } {
   const visits: Visit[] = [];
   const enclosures = new Map<number, Enclosure>();

@@ -6,7 +6,7 @@ import { readDocument } from '../../dialects/index.ts';
 import { caseCount, readShorthand } from '../../testing/index.ts';
 import { compileContract, explainContract, inlineReferences, readBinding } from '../index.ts';
 
-/** A Mermaid drawing, in which an empty `opt ref NAME` stands for what other notations draw as a reference. */
+/** Parses a Mermaid diagram. Mermaid has no `ref`, so an empty `opt ref NAME` is turned into one. */
 function draw(file: string, text: string, change: Partial<Diagram> = {}): Diagram {
   const [diagram] = readDocument(`sequenceDiagram\n${text}\n`, file).value;
   if (diagram === undefined) throw new Error(`nothing is drawn in ${text}`);
@@ -31,14 +31,14 @@ const textsOf = ({ messages }: Diagram): string[] =>
   messages.map(({ from, text, to }) => `${from ?? ''}>${to ?? ''} ${text}`);
 
 describe('a reference', () => {
-  test('to a drawing that is given stands for what that draws', () => {
+  test('to a known diagram is replaced by its messages', () => {
     const whole = inline(OPEN, OPEN, LOGIN);
     expect(textsOf(whole)).toEqual(['User>Web open', 'Web>Auth who', 'Auth>Web you', 'Web>User page']);
     expect(whole.participants.map(({ id }) => id)).toEqual(['User', 'Web', 'Auth']);
     expect(whole.fragments).toMatchObject([{ kind: 'ref', inlined: { name: 'log-in.mmd', file: 'docs/log-in.mmd' } }]);
   });
 
-  test('keeps who overtakes whom there', () => {
+  test('keeps the overtaking messages of the included diagram', () => {
     const [first, second] = LOGIN.messages;
     if (first === undefined || second === undefined) throw new Error('two messages are drawn');
     const crossing = { ...LOGIN, messages: [{ ...first, received: { after: 1, nth: 0 } }, second] };
@@ -54,7 +54,7 @@ describe('a reference', () => {
     });
   });
 
-  test('leaves every arrow at its own place, whatever file that is in', () => {
+  test('keeps the file and line of every arrow', () => {
     const { drawn } = compileContract(inline(OPEN, LOGIN), []).value;
     expect(drawn.map(({ file, line }) => `${file}:${line}`)).toEqual([
       'docs/open.mmd:2',
@@ -67,17 +67,17 @@ describe('a reference', () => {
   test.each<[string, Partial<Diagram>]>([
     ['the heading', { name: 'Log In', file: 'a.md' }],
     ['the title', { title: 'log_in', name: 'x', file: 'a.md' }],
-    ['the file, if it holds no other drawing', { name: 'x', file: 'deep/down/LogIn.txt' }],
-  ])('finds its drawing by %s', (_, change) => {
+    ['the file name, if the file has only one diagram', { name: 'x', file: 'deep/down/LogIn.txt' }],
+  ])('finds its diagram by %s', (_, change) => {
     expect(inline(OPEN, draw('a.mmd', 'Web->>Auth: who', change)).messages).toHaveLength(3);
   });
 
-  test('does not take a file of several drawings for one of them', () => {
+  test('does not match the name of a file with several diagrams', () => {
     const two = ['One', 'Two'].map((name) => draw('log-in.md', 'Web->>Auth: who', { name }));
     expect(inline(OPEN, ...two).messages).toHaveLength(2);
   });
 
-  test('to a name that nobody draws stays a gap, and the verdict says so', () => {
+  test('to an unknown name stays a gap, and the verdict says so', () => {
     expect(codesOf(OPEN, OPEN)).toEqual([]);
     const contract = compileContract(inline(OPEN, OPEN), []).value;
     const verdict = check(contract, readShorthand('User -> Web open call=1\nWeb -> User page reply=1'), {
@@ -87,7 +87,7 @@ describe('a reference', () => {
     expect(verdict.remarks).toContain('line 3 refers to "Log in", which could not be resolved and was not checked');
   });
 
-  test('that is put in is no gap: what is missing of it violates, at its own place', () => {
+  test('that is inlined is checked: a missing message is a violation at its own location', () => {
     const contract = compileContract(inline(OPEN, LOGIN), []).value;
     const verdict = check(contract, readShorthand('User -> Web open call=1\nWeb -> User page reply=1'), {
       complete: true,
@@ -97,27 +97,27 @@ describe('a reference', () => {
     expect(verdict.remarks.join()).not.toMatch(/not checked/);
   });
 
-  test('is explained, and its arrows are told with their file', () => {
+  test('appears in the explanation, with the file of each arrow', () => {
     const explained = explainContract(compileContract(inline(OPEN, LOGIN), []).value);
     expect(explained).toContain('line 3 refers to Log in: log-in.mmd (docs/log-in.mmd) is included, 2 arrows');
     expect(explained).toContain('line 4 of docs/log-in.mmd  who');
   });
 
-  test('is bound by the binding of the drawing that it stands in', () => {
+  test('uses the binding of the outer diagram', () => {
     const binding = readBinding('messages:\n  "Web -> Auth: who": { absent: not built }\n', 'open.bindings.yaml').value;
     const compiled = compileContract(inline(OPEN, LOGIN), binding);
     expect(compiled.diagnostics).toEqual([]);
     expect(compiled.value.messages).toHaveLength(2);
   });
 
-  test('keeps two participants apart that are short for different things', () => {
+  test('does not merge participants that share an ID but have different labels', () => {
     const outer = draw('a.mmd', 'participant A as Api\nU->>A: open\nopt ref b\nend');
     const whole = inline(outer, draw('b.mmd', 'participant A as Auth\nparticipant Z as API\nZ->>A: who'));
     expect(whole.participants.map(({ id, label }) => `${id}=${label}`)).toEqual(['A=Api', 'U=U', 'Auth=Auth']);
     expect(textsOf(whole)).toEqual(['U>A open', 'A>Auth who']);
   });
 
-  test('carries notes, activations and lifetimes to where its messages went', () => {
+  test('moves notes, activations and lifetimes along with its messages', () => {
     const inner = draw('b.mmd', 'A->>+B: in\nnote over B: thinking\ncreate participant C\nB->>C: make\nB-->>-A: out');
     const whole = inline(draw('a.mmd', 'A->>B: before\nopt ref b\nend\nA->>B: after'), inner);
     expect(whole.notes).toMatchObject([{ text: 'thinking', before: 2 }]);
@@ -130,13 +130,13 @@ describe('a reference', () => {
   });
 });
 
-describe('what cannot be put in is told where it stands:', () => {
-  test('a drawing that refers to itself', () => {
+describe('a reference that cannot be inlined is reported at its location:', () => {
+  test('a diagram that refers to itself', () => {
     const loop = draw('a.mmd', 'A->>B: x\nopt ref a\nend');
     expect(codesOf(loop, loop)).toEqual(['CON111 error a.mmd:3']);
   });
 
-  test('a circle of drawings, at the reference that closes it', () => {
+  test('a cycle of diagrams, at the reference that closes it', () => {
     const [a, b] = [draw('a.mmd', 'opt ref b\nend'), draw('b.mmd', 'A->>B: x\nopt ref a\nend')];
     expect(codesOf(a, a, b)).toEqual(['CON111 error b.mmd:3']);
     expect(inlineReferences(a, [a, b]).diagnostics[0]?.message).toBe(
@@ -144,13 +144,13 @@ describe('what cannot be put in is told where it stands:', () => {
     );
   });
 
-  test('two drawings of one name, unless one stands in the same file', () => {
+  test('two diagrams with one name, unless one is in the same file', () => {
     const two = ['x/log-in.mmd', 'y/log-in.mmd'].map((file) => draw(file, 'Web->>Auth: who'));
     expect(codesOf(OPEN, ...two)).toEqual(['CON110 warning docs/open.mmd:3']);
     expect(codesOf(OPEN, ...two, draw('docs/open.mmd', 'Web->>Auth: who', { name: 'Log in' }))).toEqual([]);
   });
 
-  test('one file that is given twice is one drawing', () => {
+  test('a file that is given twice counts once', () => {
     expect(codesOf(OPEN, LOGIN, { ...LOGIN })).toEqual([]);
   });
 
@@ -161,7 +161,7 @@ describe('what cannot be put in is told where it stands:', () => {
       expect(codesOf(OPEN, { ...steps, name: 'log in' })).toEqual(['CON113 warning docs/open.mmd:3']);
   });
 
-  test('drawings that double at every step', () => {
+  test('diagrams that double in size at every level', () => {
     const library = Array.from({ length: 40 }, (_, level) =>
       draw(`d${level}.mmd`, `A->>B: m${level}\n${`opt ref d${level + 1}\nend\n`.repeat(2)}`),
     );
@@ -171,7 +171,7 @@ describe('what cannot be put in is told where it stands:', () => {
     expect(value.messages.length).toBeLessThan(10_100);
   });
 
-  test('drawings that lead deeper than anybody reads', () => {
+  test('references beyond the depth limit', () => {
     const library = Array.from({ length: 200 }, (_, level) =>
       draw(`d${level}.mmd`, `A->>B: x\nopt ref d${level + 1}\nend`),
     );
@@ -180,7 +180,7 @@ describe('what cannot be put in is told where it stands:', () => {
   });
 });
 
-describe('a drawing with references', () => {
+describe('a diagram with references', () => {
   interface Drawn {
     readonly from: string;
     readonly to: string;
@@ -202,12 +202,12 @@ describe('a drawing with references', () => {
     order: fc.constantFrom('strict' as const, 'lifeline' as const, 'causal' as const),
   });
 
-  test('has the verdicts of the drawing written out, for any trace', () => {
+  test('gives the same verdict as the expanded diagram, for any trace', () => {
     fc.assert(
       fc.property(anyCase, ({ before, inside, after, around, events, order }) => {
         const wrapped = (lines: readonly string[]): string[] =>
           around === '' ? [...lines] : [around, ...lines, 'end'];
-        // The participants are named first, so that both drawings have them in one order.
+        // Declare the participants first, so that both diagrams list them in the same order.
         const head = ['participant A', 'participant B', 'participant C', ...before.map(drawnOf)];
         const inner = wrapped(inside.map(drawnOf));
         const outer = [...head, ...wrapped(['opt ref inner', 'end']), ...after.map(drawnOf)].join('\n');

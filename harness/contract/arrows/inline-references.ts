@@ -3,7 +3,7 @@ import type { Activation, Diagram, Fragment, Item, Message, Note, Participant, P
 import { Findings } from '../findings.ts';
 import { foldName, quoted } from '../patterns/names.ts';
 
-/** Messages and fragments that references bring into one drawing, and how deep references may lead. */
+/** Limits on the number of inlined messages and fragments, and on the depth of references. */
 const INLINED_MAX = 10_000;
 const DEPTH_MAX = 50;
 
@@ -18,14 +18,14 @@ export function inlineReferences(diagram: Diagram, library: readonly Diagram[]):
   return { value, diagnostics: findings.diagnostics };
 }
 
-/** A reference in which something is drawn stands for nothing else. */
+/** Only an empty `ref` with a name is a reference. One that contains arrows is an ordinary frame. */
 const isReference = ({ kind, operands }: Fragment): boolean =>
   kind === 'ref' && operands.every(({ items }) => items.length === 0) && (operands[0]?.guard ?? '').trim() !== '';
 
-/** A drawing on its way into another: under which ids its participants go, and where its messages went. */
+/** A diagram being inlined, with maps from its participant IDs and message indexes to those of the result. */
 interface Copy {
   readonly diagram: Diagram;
-  /** The drawings that led here, itself last. */
+  /** The chain of references from the root diagram to this one. */
   readonly chain: readonly Diagram[];
   readonly ids: ReadonlyMap<string, string>;
   readonly messages: Map<number, number>;
@@ -45,7 +45,7 @@ class Inliner {
   readonly #notes: Note[] = [];
   readonly #activations: Activation[] = [];
   readonly #pending: Task[] = [];
-  /** Created or destroyed by more than one of the drawings: of those nothing is demanded. */
+  /** Participants that more than one diagram creates or destroys. Their lifetimes are not checked. */
   readonly #reborn = new Set<string>();
   #inlined = 0;
   #isFull = false;
@@ -121,12 +121,12 @@ class Inliner {
       this.#copy({ diagram: target, chain: [...copy.chain, target], ids, messages: new Map() }, first.items);
       return;
     }
-    // The first operand is on top of the stack.
+    // Push in reverse, so that the first operand is processed first.
     for (const [operand, { items }] of [...fragment.operands.entries()].reverse())
       this.#copyItems(copy, items, operands[operand]?.items ?? []);
   }
 
-  /** The drawing that a reference stands for; null: none, or none that can be put in. */
+  /** The diagram that a reference names. Null if there is none, or if it cannot be inlined. */
   #targetOf({ diagram, chain }: Copy, { operands }: Fragment, at: Place): Diagram | null {
     const text = operands[0]?.guard ?? '';
     const called = this.#named.get(foldName(text)) ?? [];
@@ -185,7 +185,7 @@ class Inliner {
     if (chain.length > 1) this.#inlined++;
   }
 
-  /** Under which ids the participants of a drawing go in this one; those that are new are added. */
+  /** Maps the participant IDs of `target` to those of the result, adding new participants. */
   #joined(target: Diagram): ReadonlyMap<string, string> {
     const ids = new Map<string, string>();
     for (const participant of target.participants) {
@@ -210,7 +210,7 @@ class Inliner {
     return free;
   }
 
-  /** Once all its messages are in: what stands beside them. */
+  /** Copies a diagram's notes, activations and lifetimes, once all its messages have been copied. */
   #finish(copy: Copy): void {
     const { diagram, messages } = copy;
     const before = (index: number): number => messages.get(index) ?? this.#messages.length;
@@ -247,7 +247,7 @@ class Inliner {
         };
   }
 
-  /** In the drawing's own file a place needs no file. */
+  /** Adds the file name to a location, unless it is in the root diagram's file. */
   #placeOf({ diagram }: Copy, at: Place): Place {
     return this.#placeIn(diagram, at);
   }
@@ -259,13 +259,13 @@ class Inliner {
 
 const idOf = ({ ids }: Copy, id: string | null): string | null => (id === null ? null : (ids.get(id) ?? id));
 
-/** Nothing is put in between the two ends of a message: no fragment stands there. */
+/** Shifts the position of a late receipt. No fragment, and so no reference, can lie between a send and its receipt. */
 const arrivalAt = (received: Message['received'], shift: number): Pick<Message, 'received'> =>
   received === undefined ? {} : { received: { ...received, after: received.after + shift } };
 
 const withoutLifetime = ({ id, label, kind, at }: Participant): Participant => ({ id, label, kind, at });
 
-/** By what readers see; an id that both use says nothing where it is only short for something (`A as Api`, `A as Auth`). */
+/** Compares participants by label. A shared ID is not enough, because it may be an alias: `A as Api`, `A as Auth`. */
 function isSame(one: Participant, other: Participant): boolean {
   const label = foldName(labelOf(other));
   return (
@@ -275,9 +275,9 @@ function isSame(one: Participant, other: Participant): boolean {
 
 const labelOf = ({ id, label }: Participant): string => (label === '' ? id : label);
 
-/** The drawings by what a reference may call them: name, the same without an extension, title; or file, where that holds no other. */
+/** Indexes diagrams by name (with and without extension), by title, and by file name if the file has only one. */
 function byNames(library: readonly Diagram[]): ReadonlyMap<string, readonly Diagram[]> {
-  // A file may be given twice, by itself and in its folder.
+  // A file may be listed twice: directly, and through its folder.
   const drawings = [...new Map(library.map((one) => [nameInAll(one), one])).values()];
   const inFile = new Map<string, number>();
   for (const { file } of drawings) inFile.set(file, (inFile.get(file) ?? 0) + 1);

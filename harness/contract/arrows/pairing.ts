@@ -1,49 +1,51 @@
 import type { FragmentKind } from '../../diagram/index.ts';
 import type { Arrow, Visit } from './drawing.ts';
 
-/** Which drawn reply answers which drawn call, and which call is being served when an arrow is sent; by arrow index. */
+/** The call of each reply, and the call that each arrow is nested in. Keys and values are arrow indexes. */
 export interface Pairing {
-  /** Reply to call. A dashed arrow that is missing here answers nothing: an ordinary message. */
+  /** Maps a reply to its call. A dashed arrow without an entry is an ordinary message. */
   readonly callOf: ReadonlyMap<number, number>;
-  /** The answered call that is drawn open to the sender of an arrow; missing: none, or not the same one on every path. */
+  /**
+   * Maps an arrow to the call that its sender is handling. No entry if there is none, or if it differs between paths.
+   */
   readonly servedCallOf: ReadonlyMap<number, number>;
   /** Replies that belong to different calls on different paths. They are missing from `callOf`, and are not checked. */
   readonly ambiguous: readonly number[];
-  /** Some pair of participants has more paths than are followed. */
+  /** Some pair of participants exceeded the limit on paths. */
   readonly isTooBranched: boolean;
 }
 
-/** How a fragment passes control, as far as pairing needs it. */
+/** The control flow of a fragment, as far as pairing needs it. */
 export interface FragmentForm {
   readonly kind: FragmentKind;
-  /** It may be passed by without taking any operand. */
+  /** All its operands may be skipped. */
   readonly isSkippable: boolean;
 }
 
-/** Open calls of one pair of participants on one path; the latest first. */
+/** A stack of the open calls between two participants on one path, with the latest on top. */
 interface Open {
   readonly call: number;
   readonly below: Stack;
 }
 type Stack = Open | null;
-/** The different stacks that paths to this point have left, by ordered pair of participants. */
+/** For each caller and callee, the distinct stacks of all paths that lead to this point. */
 type State = Map<string, readonly Stack[]>;
 
 const PATHS_MAX = 64;
 const EMPTY: readonly Stack[] = [null];
 
-/** The arrows of a drawing, and how its fragments pass control. */
+/** The input of a `Follower`: a diagram's arrows and the control flow of its fragments. */
 interface Followed {
   readonly arrows: readonly Arrow[];
   readonly formOf: (fragment: number) => FragmentForm;
-  /** Where arrows overtake each other: those that are received after this one is sent, and before the next one is. */
+  /** For overtaking messages: maps an arrow to those received between its send and the next send. */
   readonly arrivals: ReadonlyMap<number, readonly number[]>;
 }
 
 /**
- * Per path: an operand begins with the calls that are open where its fragment begins, and never sees a sibling's. Pairs of
- * participants are followed one by one, which loses nothing (a reply looks only at calls in the opposite direction) and keeps
- * five unrelated options from being thirty-two paths.
+ * Pairs replies with calls on each path through the diagram. An operand starts with the calls that are open at its
+ * fragment, and never sees those of a sibling. Each pair of participants is tracked separately. That is exact, since a
+ * reply looks only at calls in the opposite direction, and it keeps five unrelated `opt`s from becoming 32 paths.
  */
 export function pairReplies(
   arrows: readonly Arrow[],
@@ -55,7 +57,7 @@ export function pairReplies(
   const opens = (arrow: Arrow): boolean => arrow.line === 'solid' && !arrow.isOneWay;
   const first = new Follower(followed, opens).follow(visits);
   const answered = new Set(first.callOf.values());
-  // A call without a drawn reply is never over, so it does not count as being served: the second walk leaves it out.
+  // A call without a reply arrow would stay open forever, so nesting is computed in a second walk that ignores it.
   const second = new Follower(followed, (arrow) => answered.has(arrow.index)).follow(visits);
   return { ...first, servedCallOf: second.servedCallOf };
 }
@@ -64,7 +66,7 @@ interface Frame {
   readonly entry: State;
   readonly exits: State[];
   readonly form: FragmentForm;
-  /** Of a critical fragment: how things stand after each arrow of its body; an option may follow any of them. */
+  /** For a `critical` fragment: the state after each arrow of its body, since an option may follow any of them. */
   readonly begun: State[];
 }
 
@@ -121,7 +123,7 @@ class Follower {
     const served = this.#served(arrow.from);
     if (served !== null) this.#servedCallOf.set(index, served);
     if (arrow.line === 'dashed') this.#answer(arrow);
-    // Nobody answers, or serves, what was not received.
+    // A call is open only once it has been received.
     for (const received of this.#arrivals.get(index) ?? [index]) this.#open(received);
     for (const frame of this.#frames)
       if (frame.form.kind === 'critical' && frame.exits.length === 0 && frame.begun.length < PATHS_MAX)
@@ -140,7 +142,9 @@ class Follower {
     );
   }
 
-  /** The latest call to this lifeline that is open on every path; null where paths differ: then nothing is demanded. */
+  /**
+   * The latest call to this lifeline that is open on every path. Null if the paths differ: then no nesting is required.
+   */
   #served(lifeline: number | null): number | null {
     if (lifeline === null) return null;
     let latest = -1;
@@ -186,7 +190,7 @@ class Follower {
     frame.exits.push(this.#state);
     const { kind, isSkippable } = frame.form;
     if (kind === 'break') {
-      // Nothing that is drawn after it here follows it.
+      // The arrows below a `break` run only if it was not taken.
       this.#state = frame.entry;
       return;
     }
@@ -210,7 +214,7 @@ class Follower {
     return after;
   }
 
-  /** All operands have run: what one of them has answered is answered, what any has opened is open. */
+  /** Merges the operands of a `par`: a call is closed if any operand replied to it, and open if any opened it. */
   #afterAll({ entry, exits }: Frame): State {
     const after: State = new Map();
     for (const key of new Set(exits.flatMap((exit) => [...exit.keys()]))) {
@@ -231,7 +235,10 @@ class Follower {
     return after;
   }
 
-  /** Stacks are told apart only as deep as replies can still reach: twenty unanswered options are no twenty choices. */
+  /**
+   * Removes duplicate stacks. Only the calls that a later reply can reach are compared, so twenty optional calls
+   * without replies do not multiply the paths.
+   */
   #distinct(key: string, stacks: readonly Stack[]): readonly Stack[] {
     const depth = this.#repliesLeft(key);
     const byCalls = new Map<string, Stack>();
@@ -244,7 +251,7 @@ class Follower {
     return [...byCalls.values()].slice(0, PATHS_MAX);
   }
 
-  /** How many replies are drawn further down, for calls of this pair. */
+  /** The number of replies to this pair's calls below the current arrow. */
   #repliesLeft(key: string): number {
     return this.#repliesTo.get(key)?.filter((index) => index > this.#at).length ?? 0;
   }
@@ -266,7 +273,7 @@ const pairKey = (from: number | null, to: number | null): string => `${from ?? '
 
 const isTransparent = (kind: FragmentKind): boolean => kind === 'rect' || kind === 'group' || kind === 'ref';
 
-/** The latest first, no more than `limit`. */
+/** At most `limit` calls of the stack, latest first. */
 function callsOf(stack: Stack, limit: number): number[] {
   const calls: number[] = [];
   for (let open = stack; open !== null && calls.length < limit; open = open.below) calls.push(open.call);

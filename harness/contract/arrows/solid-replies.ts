@@ -1,13 +1,14 @@
 import type { Diagram } from '../../diagram/index.ts';
 import type { Arrow, Enclosure } from './drawing.ts';
 
-/** More open calls of one pair than these are not looked at, and fewer are named: the latest are meant. */
+/** Limits on how many of a pair's latest open calls are examined, and on how many are returned. */
 const LOOKED_AT_MAX = 64;
 const CALLS_MAX = 8;
 
 /**
- * Of solid arrows the calls that each may be the reply to, as people draw replies who have one kind of arrow: calls the other way that
- * are drawn above it, on a path that leads to it, and that no dashed arrow answers. The latest call comes first.
+ * For each solid arrow, the calls that it could be the reply to, latest first. Some authors draw replies as solid
+ * arrows. A candidate goes in the opposite direction, is above the arrow on a path that leads to it, and has no dashed
+ * reply.
  */
 export function answerableCalls(
   arrows: readonly Arrow[],
@@ -35,7 +36,10 @@ export function answerableCalls(
   return answerable;
 }
 
-/** An operand never sees what a sibling opened, but for an option what its critical fragment began; nothing follows a break. */
+/**
+ * Whether a path leads from the call to the reply. None leads out of a `break` or into a sibling operand, except from
+ * the body of a `critical` to its options.
+ */
 function isOnPath(call: Enclosure | null, reply: Enclosure | null, kindOf: (fragment: number) => string): boolean {
   const operands = new Map<number, number>();
   for (let around = reply; around !== null; around = around.outer) operands.set(around.fragment, around.operand);

@@ -14,15 +14,15 @@ import type { DrawnArrow, Node } from '../types.ts';
 import { detailsOf, type Bound } from './bound-arrows.ts';
 import { Lifelines, type Arrow, type Drawing } from './drawing.ts';
 
-/** One step as its binding shows it. */
+/** A numbered step, with the arrows and settings from its binding entry. */
 export interface ShownStep {
   readonly drawn: number;
   /** Its messages, by arrow index. */
   readonly arrows: readonly number[];
   readonly omitted: { readonly kind: 'absent' | 'unobservable'; readonly reason: string } | null;
-  /** The reason why it holds from before the run. */
+  /** If the step is a precondition, the reason that the binding gives. */
   readonly standing: string | null;
-  /** The step beside which it happens, by position; its own where it stands alone. */
+  /** The index of the step that this one is concurrent with (`while`), or else its own index. */
   readonly beside: number;
 }
 
@@ -32,7 +32,7 @@ export interface ShownSteps {
   readonly steps: readonly ShownStep[];
 }
 
-/** A list of steps has no arrows of its own: the binding writes them, step by step. */
+/** Builds the arrows of a list of steps from the binding, since the list itself has none. */
 export function showSteps(diagram: Diagram, content: BindingContent | null, findings: Findings): ShownSteps {
   const entries = entriesByNumber(diagram, content, findings);
   const lifelines = new Lifelines();
@@ -49,7 +49,7 @@ export function showSteps(diagram: Diagram, content: BindingContent | null, find
     for (const [position, entry] of shown.entries())
       for (const [text, bindingOf] of Object.entries(entry)) {
         const message = detailsOf(bindingOf);
-        // Its pattern is its text, so that another step can name it: `Scheduler -> ApiServer: POST`.
+        // Use the pattern as the label, so that another step can refer to it: `Scheduler -> ApiServer: POST`.
         arrows.push(arrowOf(text, { index: arrows.length, drawn, at: step.at, text: message.match ?? '' }, lifelines));
         bound.set(arrows.length - 1, { details: message, path: [...shownPath, position, text] });
       }
@@ -92,7 +92,7 @@ function entriesByNumber(
         hint: suggest(String(number), numbers.map(String), 'steps'),
       });
   const unbound = diagram.steps.filter(({ number }) => !entries.has(number));
-  // Without any binding one sentence says it all.
+  // If the binding has no `steps` at all, one diagnostic is enough.
   for (const { number, text, at } of content?.steps === undefined ? unbound.slice(0, 1) : unbound)
     findings.inDrawing(at, {
       code: 'CON106',
@@ -167,10 +167,10 @@ function drawnSteps(diagram: Diagram, arrows: readonly Arrow[], lifelines: Lifel
   });
 }
 
-/** No fragment is drawn around steps that happen beside each other. */
+/** The fragment index of a `par` of concurrent steps, which has no fragment in the diagram. */
 export const NOT_DRAWN = -1;
 
-/** Steps in sequence; those that happen beside an earlier one stand with it. Standing steps are no part of the run. */
+/** The term of a list of steps: a sequence in which concurrent steps form a `par`. Preconditions are left out. */
 export function stepsTerm(steps: readonly ShownStep[], termOf: (arrow: number) => Built): Node {
   const groups = new Map<number, Built[]>();
   for (const { beside, arrows, standing } of steps) {

@@ -16,12 +16,12 @@ test('the published schema is the schema in code', () => {
   expect(readFileSync(url, 'utf8')).toBe(text);
 });
 
-test('what a step lacks is told as that', () => {
+test('a step with a missing part gets a specific diagnostic', () => {
   const [told] = readBinding('steps:\n  1:\n    - A --> B\n', 'b.yaml').diagnostics;
   expect(told?.hint).toContain('add a colon and a pattern, for replies too');
 });
 
-describe('a mistake is told at its place', () => {
+describe('a mistake is reported at its location', () => {
   test.each([
     ['ordr: causal', '1:1 BND103 unknown key "ordr"'],
     ['messages:\n  a: { mach: x }', '2:8 BND103 unknown key "mach"'],
@@ -87,7 +87,7 @@ describe('a mistake is told at its place', () => {
   });
 });
 
-describe('the traps of YAML have a hint', () => {
+describe('common YAML mistakes get a hint', () => {
   test.each([
     ['only: !has(x.y)', '1:7 BND107 Unresolved tag: !has(x.y)', /begins with !/],
     ['messages:\n  a: *x', '2:6 BND107 there is no anchor &x', /begins with \*/],
@@ -113,16 +113,16 @@ test.each([
   ['retry: -1', '1:8 BND105'],
   ['loops: { l: { each: 3 } }', '1:21 BND105'],
   ['messages: { a: { lost: true, retry: 1 } }', '1:30 BND106 "lost" and "retry" cannot be used together'],
-])('a rule of the wrong form is told at its place: %j', (text, expected) => {
+])('a malformed rule is reported at its location: %j', (text, expected) => {
   expect(told(text)).toEqual([expect.stringContaining(expected)]);
 });
 
-test('what is broken beyond YAML is told once', () => {
+test('a YAML syntax error is reported once', () => {
   expect(told('a: "b\nc: d')).toEqual(expect.arrayContaining([expect.stringMatching(/BND10[17]/)]));
   expect(told('%YAML x\n---\na: 1')).toEqual([expect.stringMatching(/BND101/)]);
 });
 
-describe('a hostile file is refused within its bounds', () => {
+describe('a hostile file is rejected by the size limits', () => {
   test.each([
     ['long', `a: ${'x'.repeat(200_000)}`, 'longer than'],
     ['nested by brackets', '['.repeat(50_000), 'nested too deeply'],
@@ -145,7 +145,7 @@ describe('a hostile file is refused within its bounds', () => {
   });
 });
 
-test('a key of the author is only a key', () => {
+test('a user-chosen key never affects the prototype', () => {
   const { value } = readBinding('messages:\n  __proto__: x\n  constructor: y', 'b.yaml');
   expect(Object.entries(value[0]?.content.messages ?? {})).toEqual([
     ['__proto__', 'x'],
@@ -154,7 +154,7 @@ test('a key of the author is only a key', () => {
   expect(Object.getPrototypeOf({})).toBe(Object.prototype);
 });
 
-test('each document is a binding, and one that is broken does not take the others along', () => {
+test('each document is a binding, and an invalid one does not affect the others', () => {
   const { value, diagnostics } = readBinding('diagram: one\n---\n---\noops: 1\n---\ndiagram: two\n', 'b.yaml');
   expect(value.map(({ content, at }) => [content.diagram, at.line])).toEqual([
     ['one', 1],
@@ -184,7 +184,7 @@ describe('the guide', () => {
   test('it has a row for every key', () => {
     const { properties, definitions } = BINDING_SCHEMA;
     const keys = [...Object.keys(properties), ...Object.keys(definitions.message.properties)];
-    // `link` is told beside `via`.
+    // `link` is documented in the row of `via`.
     for (const key of keys.filter((one) => one !== 'link'))
       expect(guide).toMatch(new RegExp(`^\\| \`${key}[:\`]`, 'mu'));
   });

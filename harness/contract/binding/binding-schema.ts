@@ -1,9 +1,9 @@
 import { EXCEPTIONS_SCHEMA } from './exceptions-schema.ts';
 
 /**
- * The binding language as data. The same keys carry their description to editors (specs/binding.schema.json is this schema)
- * and their form to the reader. Keywords of one type do not touch values of another, so alternatives need no `oneOf`, whose
- * errors name every branch but not the mistake.
+ * The JSON Schema of a binding. It validates bindings and, as specs/binding.schema.json, documents them in editors. A
+ * keyword for one type ignores values of other types, so alternatives need no `oneOf`, whose errors list every branch
+ * instead of the mistake.
  */
 
 const cel = {
@@ -28,7 +28,7 @@ const address = {
   description: 'An arrow: its label, the first words of its label, From -> To, From --> To, or From -> To: label.',
 } as const;
 
-/** Keys that cannot stand beside another one. `dependencies` touch maps only, so a text in the same place is not asked. */
+/** Forbids these keys. Used under `dependencies`, which apply only to maps, so the string form is unaffected. */
 const excludes = (others: readonly string[]) => ({ not: { anyOf: others.map((other) => ({ required: [other] })) } });
 
 const WAYS_TO_SHOW = ['match', 'when', 'fold', 'via', 'link', 'inside', 'times', 'erratum', 'lost', 'retry'] as const;
@@ -139,7 +139,7 @@ const STEP_CONFLICTS = {
   },
 };
 
-/** `From -> To` as steps write a message: the arrow says what kind it is. */
+/** The `From -> To` key of a message in a step. The arrow style gives the kind of message. */
 const STEP_ARROW = String.raw`^\s*\S.*?\s(->|->>|-->|-->>|-x|-\))\s+\S`;
 
 export const PARAMETER_NAME = String.raw`^[A-Za-z_][A-Za-z0-9_.-]*$`;

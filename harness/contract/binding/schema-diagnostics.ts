@@ -7,7 +7,7 @@ import type { YamlDocument } from './yaml-document.ts';
 
 export const isBindingContent = (value: unknown): value is BindingContent => bindingValidator()(value);
 
-/** What is wrong with the value that `isBindingContent` has just refused, with the place of each mistake. */
+/** Diagnostics for the value that `isBindingContent` has just rejected, each at the location of its mistake. */
 export function schemaDiagnostics(document: YamlDocument, file: string): Diagnostic[] {
   const { errors } = bindingValidator();
   const seen = new Set<string>();
@@ -20,7 +20,7 @@ export function schemaDiagnostics(document: YamlDocument, file: string): Diagnos
     });
 }
 
-/** A wrong name is told once, by its `propertyNames`, not also by the pattern inside; so with alternatives. */
+/** Drops redundant errors: the `pattern` error inside a `propertyNames` error, and those inside an `anyOf`. */
 const isWorthTelling = (error: ErrorObject): error is DefinedError =>
   !(error.keyword === 'pattern' && error.propertyName !== undefined) && !error.schemaPath.includes('/anyOf/');
 
@@ -28,7 +28,7 @@ interface Told {
   readonly code: string;
   readonly message: string;
   readonly hint: string;
-  /** The key below the value at the error's place that it is about. */
+  /** Set if the error is about one key of the map at the error's path. */
   readonly key?: string;
 }
 
@@ -105,10 +105,10 @@ const withoutSelector = (where: string, key: string): [string, string] => [
   'give both `is` (the traced name) and `when` (the condition that selects this participant)',
 ];
 
-/** Maps whose keys an author chooses, and which may be numbers. */
+/** Maps with user-chosen keys. A number under one of them is a key, not a list index. */
 const OF_OWN_KEYS = new Set(['participants', 'parameters', 'messages', 'steps', 'loops', 'guards', 'within', 'forbid']);
 
-/** How an author would call what a pointer leads to: `"ordered", entry 1`; the schema bounds how deep that is. */
+/** Describes a JSON pointer for the user, such as `"ordered", entry 1`. */
 function nameOf(pointer: string): string {
   if (pointer === '') return 'the binding';
   const parts = pointer.slice(1).split('/');
@@ -155,11 +155,11 @@ function kindOf(value: unknown): string {
   return typeof value === 'object' ? 'a map' : typeof value === 'string' ? quoted(value) : JSON.stringify(value);
 }
 
-/** A map of a binding has no prototype, so it has no text either. */
+/** Formats a value for a message. Maps in a binding have no prototype, so `String` would throw on them. */
 const shown = (value: unknown): string =>
   typeof value === 'object' && value !== null ? kindOf(value) : quoted(String(value));
 
-/** Two ends alone do not say what a message of a step looks like. */
+/** The hint for a message in a step that has `From -> To` but no pattern. */
 const stepHint = (pointer: string): string | undefined =>
   /^\/steps\/[^/]+\/\d+/u.test(pointer)
     ? 'add a colon and a pattern, for replies too: a quoted label, a request, or a condition such as kind == "reply"'
@@ -194,7 +194,7 @@ function wrongName(name: string, pointer: string): Told {
   );
 }
 
-/** Which key forbids stands in the path of the schema, which one it meets in the data. */
+/** Reports two keys that exclude each other. One is in the error's schema path, and the other is found in the data. */
 function conflict(error: DefinedError): Told {
   const one = /dependencies\/([^/]+)\/not$/u.exec(error.schemaPath)?.[1] ?? '';
   const forbidden = JSON.stringify(error.schema);

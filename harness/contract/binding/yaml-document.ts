@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../diagnostics/index.ts';
 import type { Place } from '../../diagram/index.ts';
 import { pointerOf, type Path, type Spot } from './binding.ts';
 
-/** One document of a YAML file as plain data, and where everything stands. */
+/** One YAML document as plain data, with the source location of each value. */
 export interface YamlDocument {
   readonly value: unknown;
   readonly at: Place;
@@ -13,14 +13,14 @@ export interface YamlDocument {
 
 const LENGTH_MAX = 128 * 1024;
 const DOCUMENTS_MAX = 100;
-/** Also what aliases may expand to: `&a [*a, *a]` has no end. */
+/** Counted after expanding aliases, because `&a [*a, *a]` expands forever. */
 const NODES_MAX = 5_000;
 const DEPTH_MAX = 20;
-/** Finding what an alias means costs a walk through the document. */
+/** Resolving an alias walks the whole document, so their number is limited. */
 const ALIASES_MAX = 100;
 const DIAGNOSTICS_MAX = 50;
 
-/** Reads all documents of a YAML text. An empty document is none. */
+/** Reads all documents of a YAML text, skipping empty ones. */
 export function readYaml(
   text: string,
   file: string,
@@ -56,7 +56,7 @@ const TOO_DEEP = {
   hint: 'remove the extra nesting; a binding needs about five levels',
 } as const;
 
-/** The parser keeps its own stack; the composer recurses over nesting, so what is too deep must not reach it. */
+/** Returns null if the nesting is too deep. That is checked before composing, because the composer is recursive. */
 function parseDocuments(text: string, lines: LineCounter): readonly Document.Parsed[] | null {
   const tokens = [...new Parser(lines.addNewLine).parse(text)];
   if (isDeeperThan(DEPTH_MAX, tokens)) return null;
@@ -83,7 +83,7 @@ function placeAt(lines: LineCounter, offset: number): Place {
   return { line: Math.max(line, 1), column: Math.max(col, 1) };
 }
 
-/** The traps of YAML, by the parser's code: what the author most likely meant. */
+/** Hints for common YAML mistakes, by the parser's error code. */
 const HINTS: ReadonlyMap<string, string> = new Map([
   ['BAD_ALIAS', 'a value that begins with * is an alias in YAML: put it in quotes'],
   ['TAG_RESOLVE_FAILED', 'a value that begins with ! is a tag in YAML: put it in quotes, "!has(…)"'],
@@ -97,7 +97,7 @@ const HINTS: ReadonlyMap<string, string> = new Map([
   ['DUPLICATE_KEY', 'if a label occurs several times, write a list with one entry per occurrence'],
 ]);
 
-/** The first of a line: the others are usually its consequences. */
+/** Reports only the first error on each line, because the others usually follow from it. */
 function syntaxDiagnostics(errors: readonly YAMLError[], file: string, lines: LineCounter): readonly Diagnostic[] {
   const byLine = new Map<number, Diagnostic>();
   for (const error of errors) {
@@ -128,7 +128,7 @@ interface Pending {
   readonly parent: Parent;
 }
 
-/** With an explicit stack, so nesting costs no stack; with bounds, so aliases cannot blow it up. */
+/** Converts a document to plain data. It uses an explicit stack and limits, to survive deep nesting and alias bombs. */
 function toPlain(document: Document.Parsed, file: string, lines: LineCounter): Plain {
   const spots = new Map<string, Spot>();
   const root: unknown[] = [];
@@ -179,7 +179,7 @@ function childrenOf(node: unknown, path: Path, parent: Parent, lines: LineCounte
 const isNode = (node: unknown): node is Node => isScalar(node) || isMap(node) || isSeq(node) || isAlias(node);
 
 function containerOf(node: unknown): Parent | null {
-  // No prototype: a key of the author (`__proto__`) is only ever a key.
+  // No prototype, so that `__proto__` is an ordinary key.
   if (isMap(node)) return Object.create(null) as Record<string, unknown>;
   return isSeq(node) ? [] : null;
 }
@@ -201,7 +201,7 @@ function spotOf(node: Node, key: Place | null, lines: LineCounter): Spot {
   const value = placeAt(lines, start);
   if (!isScalar(node) || typeof node.value !== 'string') return { key, value, lead: null };
   const quote = node.type === 'QUOTE_SINGLE' || node.type === 'QUOTE_DOUBLE' ? 1 : 0;
-  // Equal lengths: nothing was escaped or folded.
+  // If the lengths are equal, nothing was escaped or folded.
   const isVerbatim = end - start === node.value.length + 2 * quote && !node.value.includes('\n');
   return { key, value, lead: isVerbatim && (quote === 1 || node.type === 'PLAIN') ? quote : null };
 }

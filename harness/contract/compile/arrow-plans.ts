@@ -7,22 +7,22 @@ import { quoted } from '../patterns/names.ts';
 import type { ContractMessage } from '../types.ts';
 import type { Bounds } from './term.ts';
 
-/** What becomes of an arrow: its messages, or the reason why it has none. */
+/** How an arrow is compiled: its messages, or the reason why it has none. */
 export interface ArrowPlan {
   readonly arrow: Arrow;
   readonly bound: Bound | null;
   readonly kind: 'call' | 'reply' | 'send';
-  /** The arrow that this reply answers. */
+  /** For a reply, the arrow of its call. */
   readonly replyOf: number | null;
   readonly omitted: { readonly kind: 'absent' | 'unobservable'; readonly reason: string } | null;
-  /** Its messages in the contract: `count` of them from `first` on. */
+  /** The arrow's messages in the contract are the `count` messages starting at index `first`. */
   readonly first: number;
   readonly count: number;
   readonly times: Bounds | null;
   readonly retry: NonNullable<ContractMessage['retry']> | null;
 }
 
-/** After these statuses a client is told, or used, to try again. */
+/** The statuses after which clients usually retry. */
 const RETRY_ON: readonly number[] = [409, 429, 502, 503, 504];
 
 /** The note on a reply that cannot be paired with one call. */
@@ -37,7 +37,7 @@ const TIMES = {
   '0+': { min: 0, max: null },
 } as const;
 
-/** Decides kinds, omissions and numbers of messages, in drawn order. */
+/** Decides each arrow's kind, whether it is omitted, and how many messages it has. */
 export function planArrows(
   drawing: Drawing,
   bound: ReadonlyMap<number, Bound>,
@@ -91,7 +91,7 @@ function omissionOf(entry: Bound | null, call: ArrowPlan | null, findings: Findi
   return { kind, reason: `its call is ${kind}: ${reason}` };
 }
 
-/** Only what asks for an answer is tried again; what the binding says of one arrow goes before what it says of all. */
+/** Only calls can be retried. An arrow's own `retry` overrides the binding's top-level setting. */
 function retryOf(
   arrow: Arrow,
   entry: Bound | null,

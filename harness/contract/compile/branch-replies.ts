@@ -20,7 +20,7 @@ import type {
 
 export type Drawn = Pick<Contract, 'messages' | 'drawn' | 'fragments'>;
 
-/** A reply, and what its label and that of its branch say. */
+/** A reply, with the statuses named by its label or by the label of its branch. */
 interface Reply {
   readonly message: ContractMessage;
   /** The innermost operand that may not happen, or undefined at the top level. */
@@ -33,10 +33,10 @@ interface Reply {
   readonly only: StatusRule | undefined;
 }
 
-/** More replies to one call are not compared with each other. */
+/** At most this many replies to one call are compared with each other. */
 const SIBLINGS_MAX = 50;
 const SUCCESS_WORD = /\b(?:accepted|approved|authori[sz]ed|succe\w+|ok|valid|created|granted|confirmed|paid|found)\b/iu;
-/** These words name no error, but neither the happy path. */
+/** Words that suggest something other than success, without naming an error. */
 export const SETBACK =
   /\b(?:no|not|non|out|or|else|otherwise|expired|locked|blocked|insufficient|limit\w*|throttl\w*|too|busy|unknown|duplicate|already|exists?|retry|wrong|miss|empty|pending|challenge|required?|down|unreachable)\b|[/|]/iu;
 const ANY_OUTCOME = /^\W*(?:(?:the|an?|http|returns?)\s+)*(?:response|reply|result|answer|status|outcome)?\W*$/iu;
@@ -102,7 +102,7 @@ function replyOf({ messages, drawn }: Drawn, message: ContractMessage, around: E
   const { status, httpStatus } = message.match;
   const own = rulesIn(httpStatus === undefined ? status : { kind: 'exact', status: httpStatus });
   const operand = around?.operand;
-  // A label speaks of the reply that begins its branch.
+  // A branch label applies only to a reply that begins the branch.
   const label = around?.isLoop === false && operand?.arrows[0] === message.drawn ? operand.text : '';
   const text = `${drawn[message.drawn]?.text ?? ''}\n${label}`;
   const read = own.length === 0 ? readBranchStatus(label) : undefined;
@@ -111,7 +111,7 @@ function replyOf({ messages, drawn }: Drawn, message: ContractMessage, around: E
     (other) =>
       other.kind === 'reply' &&
       other !== message &&
-      // The label may also speak of a later reply in the branch, or of one that its sender got before.
+      // The label may instead refer to a later reply in the branch, or to one that the sender received earlier.
       (operand?.arrows.includes(other.drawn) === true || (other.drawn < message.drawn && other.to === message.from)) &&
       mayHaveStatus(other, read.rule),
   );
@@ -150,7 +150,7 @@ function conditionOf(reply: Reply, replies: readonly Reply[]): BranchCondition |
 /** `NOT_FOUND`, which HTTP 404 satisfies too. */
 export const NOT_FOUND_RULES: readonly SingleStatusRule[] = [{ kind: 'exact', status: 5 }];
 
-/** Its words say so, or every other reply to its call is an error. */
+/** Whether a prose reply means success: its words say so, or every other reply to its call is an error. */
 function standsForSuccess({ text, named }: Reply, siblings: readonly Reply[]): boolean {
   if (named.length > 0) return !named.some(isErrorRule);
   if (mentionsError(text) || SETBACK.test(text)) return false;

@@ -40,7 +40,7 @@ function contractOf(lines: string, binding?: string, order?: Order): Contract {
 
 const nameOf = ({ lifelines }: Contract, end: number | null) => (end === null ? '' : (lifelines[end]?.label ?? '?'));
 
-/** `A->B call`, `B-->A reply of 0`: who sends what to whom, as which kind. */
+/** Prints each message's participants and kind: `A->B call`, `B-->A reply of 0`. */
 const kinds = (contract: Contract) =>
   contract.messages.map(({ from, to, kind, replyOf }) => {
     const shaft = kind === 'reply' ? '-->' : '->';
@@ -91,7 +91,7 @@ function term(node: Node): string {
   }
 }
 
-describe('a dashed arrow answers the latest call in the opposite direction that is open on its path', () => {
+describe('a dashed arrow is the reply to the latest open call in the opposite direction on its path', () => {
   test.each([
     [
       'nested calls',
@@ -101,29 +101,29 @@ describe('a dashed arrow answers the latest call in the opposite direction that 
     ['the latest of two', 'A->>B: x\nA->>B: y\nB-->>A: ok', ['A->B send', 'A->B call', 'B-->A reply of 1']],
     ['none is open', 'A->>B: x\nB-->>C: y', ['A->B send', 'B->C send']],
     ['answered once', 'A->>B: x\nB-->>A: y\nB-->>A: z', ['A->B call', 'B-->A reply of 0', 'B->A send']],
-    ['one-way arrows expect nothing', 'A-xB: x\nA-)B: y\nB-->>A: z', ['A->B send', 'A->B send', 'B->A send']],
+    ['one-way arrows have no reply', 'A-xB: x\nA-)B: y\nB-->>A: z', ['A->B send', 'A->B send', 'B->A send']],
     ['arrows without heads', 'A->B: x\nB-->A: y', ['A->B call', 'B-->A reply of 0']],
     ['a self call', 'A->>A: x\nA-->>A: y', ['A->A call', 'A-->A reply of 0']],
     [
-      'each branch for itself',
+      'each branch separately',
       'A->>B: x\nalt a\nB-->>A: 1\nelse b\nB-->>A: 2\nend',
       ['A->B call', 'B-->A reply of 0', 'B-->A reply of 0'],
     ],
-    ['no call of a sibling', 'alt a\nA->>B: x\nelse b\nB-->>A: y\nend', ['A->B send', 'B->A send']],
-    ['no call of a sibling beside', 'par a\nA->>B: x\nand b\nB-->>A: y\nend', ['A->B send', 'B->A send']],
+    ['not a call in a sibling branch', 'alt a\nA->>B: x\nelse b\nB-->>A: y\nend', ['A->B send', 'B->A send']],
+    ['not a call in a parallel operand', 'par a\nA->>B: x\nand b\nB-->>A: y\nend', ['A->B send', 'B->A send']],
     ['a call left open by an option', 'opt a\nA->>B: x\nend\nB-->>A: y', ['A->B call', 'B-->A reply of 0']],
     [
-      'a call answered in all branches is over',
+      'a call with a reply in every branch is closed',
       'A->>B: x\nalt a\nB-->>A: 1\nelse b\nB-->>A: 2\nend\nB-->>A: 3',
       ['A->B call', 'B-->A reply of 0', 'B-->A reply of 0', 'B->A send'],
     ],
     [
-      'a call answered in one branch may be open',
+      'a call with a reply in only one branch may still be open',
       'A->>B: x\nalt a\nB-->>A: 1\nelse b\nB->>C: y\nend\nB-->>A: 3',
       ['A->B call', 'B-->A reply of 0', 'B->C send', 'B-->A reply of 0'],
     ],
     [
-      'a call answered in one parallel operand is over',
+      'a call with a reply in one parallel operand is closed',
       'A->>B: x\npar a\nB-->>A: 1\nand b\nB->>C: y\nend\nB-->>A: 3',
       ['A->B call', 'B-->A reply of 0', 'B->C send', 'B->A send'],
     ],
@@ -132,18 +132,18 @@ describe('a dashed arrow answers the latest call in the opposite direction that 
       'A->>B: x\nrect rgb(0,0,0)\nB-->>A: 1\nend\nB-->>A: 2',
       ['A->B call', 'B-->A reply of 0', 'B->A send'],
     ],
-    ['a loop of answers', 'A->>B: x\nloop l\nB-->>A: 1\nend', ['A->B call', 'B-->A reply of 0']],
+    ['a loop of replies', 'A->>B: x\nloop l\nB-->>A: 1\nend', ['A->B call', 'B-->A reply of 0']],
   ])('%s', (_, lines, expected) => {
     expect(kinds(contractOf(lines))).toEqual(expected);
   });
 
-  test('a reply that answers different calls on different paths is left unchecked, with a warning', () => {
+  test('a reply that belongs to different calls on different paths is left unchecked, with a warning', () => {
     expect(compile('alt a\nA->>B: x\nelse b\nA->>B: y\nend\nB-->>A: z').told).toEqual([
       expect.stringMatching(/^d 7:1 CON105 this reply belongs to different calls on different paths/),
     ]);
   });
 
-  test('options in a row are followed, pair by pair, until there are too many paths', () => {
+  test('consecutive opts are tracked per pair of participants, up to the limit on paths', () => {
     const options = (pairs: string[]) => pairs.map((pair) => `opt o\n${pair}: x\nend`).join('\n');
     const times = (count: number, pair: (index: number) => string) =>
       Array.from({ length: count }, (_, index) => pair(index));
@@ -155,7 +155,7 @@ describe('a dashed arrow answers the latest call in the opposite direction that 
   });
 });
 
-describe('a message belongs to the answered call that is drawn open to its sender', () => {
+describe('a message is nested in the open call to its sender, if that call has a reply arrow', () => {
   test.each([
     [
       'the write of a request',
@@ -169,7 +169,7 @@ describe('a message belongs to the answered call that is drawn open to its sende
     ],
     ['a call without a drawn reply is not open', 'A->>B: x\nB->>C: w', ['any', 'any']],
     [
-      'a call that may be over demands nothing',
+      'a call that may be closed requires no nesting',
       'A->>B: x\nopt o\nB-->>A: 1\nend\nB->>C: w\nB-->>A: 2',
       ['any', 'free', 'any', 'free'],
     ],
@@ -194,12 +194,12 @@ describe('a message belongs to the answered call that is drawn open to its sende
     ['messages:\n  z: { inside: nothing }', '2:16 BND121 the diagram has no arrow "nothing"'],
     ['messages:\n  z: { inside: z }', '2:16 BND125 "z" is this arrow itself'],
     ['messages:\n  z: { inside: y }\n  y: { absent: never sent }', '2:16 BND125 "y" is absent'],
-  ])('a cause that cannot be is told: %j', (binding, diagnostic) => {
+  ])('an impossible cause is reported: %j', (binding, diagnostic) => {
     expect(compile(CALLS, binding).told).toEqual([diagnostic]);
   });
 });
 
-describe('what is drawn says how it is matched', () => {
+describe('the label of an arrow determines its matcher', () => {
   test.each([
     ['A->>B: create Pod', ['"create Pod"']],
     ['A->>B: Create Pod (POST /api/v1/namespaces/default/pods)', ['POST /api/v1/namespaces/default/pods']],
@@ -217,7 +217,7 @@ describe('what is drawn says how it is matched', () => {
     expect(matches(contractOf(lines))).toEqual(expected);
   });
 
-  test('guessed parameters are the key only where no binding says what is', () => {
+  test('a guessed parameter is the key only without a binding', () => {
     const lines = 'A->>B: PUT /pods/my-pod-xxx';
     expect(contractOf(lines)).toMatchObject({
       key: ['my-pod'],
@@ -227,7 +227,7 @@ describe('what is drawn says how it is matched', () => {
   });
 });
 
-describe('a binding says how a message shows up', () => {
+describe('a binding sets how a message is matched', () => {
   const TEXT = 'A->>B: write (PUT /pods/my-pod-xxx)\nB-->>A: 200 OK';
   const POD = 'parameters:\n  pod: { example: my-pod-xxx, from: k8s.pod.name }\n';
   test.each([
@@ -236,7 +236,7 @@ describe('a binding says how a message shows up', () => {
     ['a label', 'messages:\n  write: StoreWrite', ['"StoreWrite"', '{"kind":"exact","status":200}']],
     ['an expression', 'messages:\n  write: status == 1', ['status == 1', '{"kind":"exact","status":200}']],
     [
-      'a condition is asked as well',
+      'a condition is added to the drawn request',
       'messages:\n  write: { when: a == 1 }',
       ['PUT /pods/{pod} & a == 1', '{"kind":"exact","status":200}'],
     ],
@@ -246,7 +246,7 @@ describe('a binding says how a message shows up', () => {
       ['(b == 2) && (a == 1)', '{"kind":"exact","status":200}'],
     ],
     [
-      'an erratum replaces all that is drawn',
+      'an erratum replaces the whole label',
       'messages:\n  write: { erratum: wrong, when: a == 1 }\n  200 OK: { when: status == 201, erratum: wrong }',
       ['a == 1', 'status == 201'],
     ],
@@ -256,7 +256,7 @@ describe('a binding says how a message shows up', () => {
       ['PUT /pods/{pod}', 'a == 1 & {"kind":"exact","status":200}'],
     ],
     [
-      'a fold is one after the other',
+      'a fold is a sequence of messages',
       'messages:\n  write: { fold: [One, { match: "PUT /two/{pod}", when: c }], when: d }',
       ['"One" & d', 'PUT /two/{pod} & (c) && (d)', '{"kind":"exact","status":200}'],
     ],
@@ -264,20 +264,20 @@ describe('a binding says how a message shows up', () => {
     expect(matches(contractOf(TEXT, POD + binding))).toEqual(expected);
   });
 
-  test('prose is not matched word for word beside a condition', () => {
+  test('a condition replaces a prose label', () => {
     expect(matches(contractOf('A-)B: Notify change', 'messages:\n  Notify change: { via: C, when: a == 1 }'))).toEqual([
       'a == 1',
     ]);
   });
 
-  test('the reply of a fold answers its last part', () => {
+  test('the reply to a fold belongs to its last part', () => {
     const contract = contractOf('A->>B: run\nB->>C: x\nB-->>A: ok', 'messages:\n  run: { fold: [One, Two] }');
     expect(kinds(contract)).toEqual(['A->B call', 'A->B call', 'B->C send', 'B-->A reply of 1']);
     expect(insides(contract)).toEqual(['any', 'any', 1, 'free']);
     expect(term(contract.term)).toBe('0 1 2 3');
   });
 
-  test('a relayed message names its relays as the trace does', () => {
+  test('a relayed message uses the traced names of its relays', () => {
     const contract = contractOf(
       'participant H as Api Server\nA-)B: x\nH->>A: y',
       'participants:\n  Api Server: hub\nmessages:\n  x: { via: [api-server, other], link: rev }',
@@ -309,7 +309,7 @@ describe('a binding says how a message shows up', () => {
   });
 });
 
-describe('an address finds what is drawn', () => {
+describe('an address selects arrows', () => {
   const LINES = 'A->>B: Get Pod (GET /pods/x)\nC->>B: get  pod (GET /pods/y)\nB-->>A: ok\nB->>C: getter\nB-->>C: a: b';
   test.each([
     ['Get Pod', [0, 1]],
@@ -327,7 +327,7 @@ describe('an address finds what is drawn', () => {
     );
   });
 
-  test('the more specific of two entries speaks for an arrow', () => {
+  test('the more specific of two entries wins', () => {
     const binding = 'messages:\n  B -> C: Ends\n  w: Text\n  "B -> C: w": Both';
     expect(matches(contractOf('A->>B: w\nB->>C: w\nB->>C: v', binding))).toEqual(['"Text"', '"Both"', '"Ends"']);
   });
@@ -382,12 +382,12 @@ describe('an address finds what is drawn', () => {
     ],
     ['messages:\n  B --> A: { retry: 2 }', '2:21 BND137 retry can be used only on a call'],
     ['forbid: { x: "A -> B: GET /{y}" }', '1:14 BND123 "y" is not a declared parameter'],
-  ])('what it cannot mean is told at its place: %j', (binding, diagnostic) => {
+  ])('an invalid address is reported at its location: %j', (binding, diagnostic) => {
     const { told } = compile(LINES.replace('x)', 'z)').replace('/z)', '/x)'), binding);
     expect(told).toContain(diagnostic);
   });
 
-  test('a suggestion goes with it', () => {
+  test('the diagnostic has a suggestion', () => {
     const [diagram] = mermaid('participant Scheduler\nA->>Scheduler: bind pod');
     if (diagram === undefined) throw new Error('no diagram');
     const { value } = readBinding('participants:\n  Sheduler: x\nmessages:\n  bnid pod: y', 'b');
@@ -430,11 +430,11 @@ describe('the term follows the fragments', () => {
     ['alt a\nA->>B: x\nelse b\nA->>B: y\nend', 'guards: { b: status > 0 }', 'alt(0 | if0(1))'],
     ['alt a\nA->>B: x\nelse b\nA->>B: y\nend', 'guards: { a: has(x), b: has(y) }', 'alt?(if0(0) | if1(1))'],
     ['loop a\nA->>B: x\nend', 'guards: { a: has(x) }', 'loop0..(if0(0))'],
-  ])('what is entered keeps its place: %j with %j is %s', (lines, binding, expected) => {
+  ])('guards and critical fragments stay in the term: %j with %j is %s', (lines, binding, expected) => {
     expect(term(contractOf(lines, binding).term)).toBe(expected);
   });
 
-  test('a message has a copy for every depth at which it may enter something', () => {
+  test('a message has one entry copy for each enclosing guard or critical fragment', () => {
     const { messages } = contractOf('critical c\nA->>B: x\nopt o\nA->>B: y\nend\nend', 'guards: { o: has(x) }');
     expect(messages.map(({ entry }) => entry)).toEqual([
       undefined,
@@ -448,18 +448,18 @@ describe('the term follows the fragments', () => {
   test.each([
     ['break b\nA->>B: x\nend', ['d 3:1 CON101 this break is in a concurrent loop, which never ends']],
     ['loop inner\nbreak b\nA->>B: x\nend\nend', []],
-  ])('a loop that runs for ever is not ended by a break: %j', (inside, told) => {
+  ])('a break cannot end a concurrent loop: %j', (inside, told) => {
     const lines = `loop one\n${inside}\nend\nloop two\nA->>B: y\nend`;
     expect(compile(lines, 'concurrent: [one, two]').told).toEqual(told);
   });
 
-  test('a drawing is nested to a bounded depth', () => {
+  test('the nesting depth of a diagram is limited', () => {
     const nested = (depth: number) => `${'loop l\n'.repeat(depth)}A->>B: x\n${'end\n'.repeat(depth)}`;
     expect(compile(nested(100)).told).toEqual([]);
     expect(compile(nested(101)).told).toEqual([expect.stringContaining('CON103')]);
   });
 
-  test('a drawing has a bounded number of arrows', () => {
+  test('the number of arrows in a diagram is limited', () => {
     const long = (arrows: number) => 'A->>B: x\n'.repeat(arrows);
     expect(compile(long(10_000)).told).toEqual([]);
     expect(compile(long(10_002)).told).toEqual([
@@ -472,7 +472,7 @@ describe('the term follows the fragments', () => {
     expect(contractOf(lines).lifetimes).toEqual([{ lifeline: 2, created: 1, destroyed: 2, renewed: false }]);
   });
 
-  test('a drawing without a message says so', () => {
+  test('a diagram without messages gets a warning', () => {
     expect(compile('participant A\nparticipant B\nA->>B: x', 'messages:\n  x: { absent: never sent }').told).toEqual([
       'd 2:13 CON107 "d.mmd" has no messages to check',
     ]);
@@ -480,11 +480,11 @@ describe('the term follows the fragments', () => {
   });
 });
 
-describe('concurrent loops of which none shows whose an iteration is', () => {
+describe('concurrent loops that do not carry the instance key', () => {
   const lines = ['a', 'b'].map((text, at) => `loop ${text}\nA->>B: ${at === 0 ? 'make' : 'place'}\nend\n`).join('');
   const key = 'instance: order\nparameters: {order: order.id}\nconcurrent: [a, b]\n';
 
-  test('are warned of', () => {
+  test('get a warning', () => {
     expect(compile(lines, key).told).toEqual([
       '3:13 BND143 no loop here has a message that is known to carry "order", so no order between the loops is checked',
     ]);
@@ -501,7 +501,7 @@ describe('concurrent loops of which none shows whose an iteration is', () => {
     expect([told, contract.messages.map(({ keyed }) => keyed)]).toEqual([[], [true, true]]);
   });
 
-  test('but not by what may hold without it', () => {
+  test('but not a condition that can be true without the key', () => {
     const { contract } = compile(
       lines,
       `${key}messages: {make: {when: "!has(order.id)"}, place: {when: has(order.id) || true}}`,
@@ -510,7 +510,7 @@ describe('concurrent loops of which none shows whose an iteration is', () => {
   });
 });
 
-test('a bound on a concurrent loop is warned of', () => {
+test('a bound on a concurrent loop gets a warning', () => {
   const lines = 'loop a\nA->>B: make {k}\nend\nloop b\nA->>B: place {k}\nend\n';
   const key = 'instance: k\nparameters: {k: k}\nmessages: {make: "make {k}", place: "place {k}"}\nconcurrent: [a, b]\n';
   const warned = (loops: string): readonly string[] => compile(lines, `${key}loops: ${loops}`).told;
@@ -521,7 +521,7 @@ test('a bound on a concurrent loop is warned of', () => {
   expect(warned('{b: 0+}')).toEqual([]);
 });
 
-describe('concurrent loops become one node where the first stands', () => {
+describe('concurrent loops become one node at the position of the first', () => {
   const loop = (guard: string, text: string) => `loop ${guard}\nA->>B: ${text}\nend\n`;
   test('siblings', () => {
     const lines = `A->>B: x\n${loop('Watch a', '1')}${loop('Watch b', '2')}${loop('Watch c', '3')}A->>B: y`;
@@ -556,17 +556,17 @@ describe('concurrent loops become one node where the first stands', () => {
   });
 });
 
-describe('the key names an instance', () => {
+describe('the instance key', () => {
   const LINES = 'A->>B: x\nB->>C: PUT /pods/my-pod\nC-->>B: ok\nB-->>A: ok';
   test.each([
     ['the last one declared', 'parameters:\n  a: x\n  b: y', ['b']],
-    ['what the binding says', 'instance: [a, b]\nparameters:\n  b: y\n  a: x', ['a', 'b']],
+    ['the one that the binding names', 'instance: [a, b]\nparameters:\n  b: y\n  a: x', ['a', 'b']],
     ['none', 'order: strict', []],
   ])('%s', (_, binding, key) => {
     expect(contractOf(LINES, binding).key).toEqual(key);
   });
 
-  test('a message carries it by example, by pattern, or as the reply of one that does', () => {
+  test('a message carries it through an example, a pattern, or its call', () => {
     const keyed = (binding: string) => contractOf(LINES, binding).messages.map((message) => message.keyed);
     expect(keyed('parameters:\n  pod: { example: my-pod }')).toEqual([false, true, true, false]);
     expect(keyed('parameters:\n  pod: k8s.pod.name\nmessages:\n  x: POST /pods/{pod}')).toEqual([
@@ -579,8 +579,8 @@ describe('the key names an instance', () => {
   });
 });
 
-describe('what a system never sends, or a trace cannot show', () => {
-  test('an absent call takes its reply along, and says so', () => {
+describe('absent and unobservable messages', () => {
+  test('the reply to an absent call is absent too, with a note', () => {
     const contract = contractOf('A->>B: x\nB-->>A: ok\nA->>B: y', 'messages:\n  x: { absent: reads its cache }');
     expect(kinds(contract)).toEqual(['A->B send']);
     expect(contract.notes).toEqual([
@@ -598,14 +598,14 @@ describe('what a system never sends, or a trace cannot show', () => {
     ).bridged;
   test.each<[string, string, Order, readonly (readonly [number, number])[], string[]]>([
     ['a shared participant', CHAIN, 'lifeline', [[0, 1]], ['h']],
-    ['what was learnt', CHAIN, 'causal', [[0, 1]], ['h']],
+    ['a causal dependency', CHAIN, 'causal', [[0, 1]], ['h']],
     ['strict orders it anyway', CHAIN, 'strict', [], ['h']],
-    ['nothing was learnt', 'A->>B: e\nC->>B: h\nC->>D: f', 'causal', [], ['h']],
+    ['no causal dependency', 'A->>B: e\nC->>B: h\nC->>D: f', 'causal', [], ['h']],
     ['through two', 'A->>B: e\nB->>C: h\nC->>D: i\nD->>E: f', 'lifeline', [[0, 1]], ['h', 'i']],
     ['an option may leave it out', 'A->>B: e\nopt o\nB->>C: h\nend\nC->>D: f', 'lifeline', [], ['h']],
     ['both in the option', 'A->>B: e\nopt o\nB->>C: h\nC->>D: f\nend', 'lifeline', [[0, 1]], ['h']],
     [
-      'an option around two hidden ones',
+      'an option around two unobservable messages',
       'A->>B: e\nopt o\nB->>C: h\nC->>D: i\nend\nD->>E: f',
       'lifeline',
       [],
@@ -614,20 +614,20 @@ describe('what a system never sends, or a trace cannot show', () => {
     ['another branch', 'alt a\nA->>B: e\nelse b\nB->>C: h\nend\nC->>D: f', 'lifeline', [], ['h']],
     ['beside it', 'par a\nA->>B: e\nand b\nB->>C: h\nend\nC->>D: f', 'lifeline', [], ['h']],
     ['ordered anyway', 'A->>B: e\nB->>C: h\nC->>A: f', 'lifeline', [], ['h']],
-  ])('the order through it stays: %s', (_, lines, order, expected, hidden) => {
+  ])('the order that an unobservable message implies is kept: %s', (_, lines, order, expected, hidden) => {
     expect(bridged(lines, order, hidden)).toEqual(expected);
   });
 
   test.each([
     ['the two themselves', '[e, f]', []],
-    ['the hidden one and what is before it', '[e, h]', []],
+    ['the unobservable message and the one before it', '[e, h]', []],
     ['something else', '[e, g]', [[0, 1]]],
-  ])('what is not promised is not kept through it: %s', (_, pair, expected) => {
+  ])('an unordered pair is not ordered through an unobservable message: %s', (_, pair, expected) => {
     const hidden = 'messages:\n  h: { unobservable: one process }\n';
     expect(contractOf(`${CHAIN}\nD->>A: g`, `unordered: [${pair}]\n${hidden}`, 'lifeline').bridged).toEqual(expected);
   });
 
-  test('an erratum and what is not promised are told, in drawn order', () => {
+  test('errata and unordered entries become notes, in diagram order', () => {
     const contract = contractOf(
       'A->>B: a\nB->>C: b\nB->>D: c\nB->>C: b',
       'unordered: [[a, b, c]]\nmessages:\n  c: { match: other, erratum: drawn wrong }',
@@ -646,7 +646,7 @@ describe('what a system never sends, or a trace cannot show', () => {
 
 const CHAIN = 'A->>B: a\nB->>C: b\nC->>D: c\nE->>F: e';
 
-describe('what contradicts the drawing is told', () => {
+describe('an entry that contradicts the diagram is reported', () => {
   const reversed = (what: string): string =>
     `1:11 BND142 "${what}": the second message always comes before the first, so this limit has no effect`;
   const never = (column: number, [one, other]: readonly [string, string]): string =>
@@ -675,7 +675,7 @@ describe('what contradicts the drawing is told', () => {
     expect(compile(lines, binding).told).toEqual(told);
   });
 
-  test('only as far as the order goes', () => {
+  test('only if the ordering mode orders the pair', () => {
     const lines = 'A->>B: a\nA->>C: b';
     expect(compile(lines, 'ordered: [[b, a]]').told).toHaveLength(1);
     expect(compile(lines, 'ordered: [[b, a]]', 'causal').told).toEqual([]);
@@ -683,7 +683,7 @@ describe('what contradicts the drawing is told', () => {
   });
 });
 
-test('what is not promised may reach into the next iteration of a loop', () => {
+test('an unordered entry may refer to the next iteration of a loop', () => {
   const lines = 'A->>B: a\nloop l\nB->>C: b\nC->>D: c\nend';
   expect(contractOf(lines, 'unordered: [[c, b]]').unordered).toEqual([[2, 1]]);
   expect(compile(lines, 'unordered: [[c, a]]').told).toEqual([
@@ -691,7 +691,7 @@ test('what is not promised may reach into the next iteration of a loop', () => {
   ]);
 });
 
-describe('steps are what their binding shows', () => {
+describe('steps get their messages from the binding', () => {
   const BOUND = `
 steps:
   1:
@@ -701,7 +701,7 @@ steps:
   3: { while: 1, show: [Api -x Worker: told] }
   4: { standing: asked before, show: [Worker -> Api: { match: GET /pods?watch, inside: false }] }
 `;
-  test('in their order, side by side, and from before the run', () => {
+  test('in sequence, concurrently, or as preconditions', () => {
     const contract = contractOf(STEPS, BOUND);
     expect(kinds(contract)).toEqual(['User->Api send', 'Api->Store send', 'Api->Worker send', 'Worker->Api send']);
     expect(contract.drawn.map(({ style, line, from, to, text }) => [style, line, from, to, text])).toEqual([
@@ -719,7 +719,7 @@ steps:
     ]);
   });
 
-  test('a standing message comes before the first message of the next step that has one', () => {
+  test('a precondition comes before the first message of the next step that has one', () => {
     const contract = contractOf(
       STEPS,
       'steps:\n  1: { standing: asked before, show: [W -> A: GET /x] }\n  2: { unobservable: inside }\n  3: [A -x W: told]\n  4: { absent: not done }',
@@ -745,7 +745,7 @@ steps:
     ],
     [`${BOUND}messages:\n  x: y`, ['9:1 BND133 a list of steps has no messages']],
     [`${BOUND}participants:\n  Kube: y`, ['10:3 BND120 the diagram has no participant "Kube"']],
-  ])('a step that cannot be judged is told: %#', (binding, expected) => {
+  ])('a step that cannot be checked is reported: %#', (binding, expected) => {
     expect(compile(STEPS, binding).told).toEqual(expected);
   });
 });
@@ -812,7 +812,7 @@ describe('messages that overtake each other', () => {
   const bound = (diagram: Diagram, text: string) =>
     compileContract(diagram, readBinding(text, 'drawing.bindings.yaml').value);
 
-  test('are one sequence with the receipts that come late', () => {
+  test('become one sequence with late receipts', () => {
     expect(compileContract(drawnWith([[0, 2]]), []).value.term).toEqual({
       kind: 'seq',
       items: [0, 1, 2].map((message) => ({ kind: 'message', message })),
@@ -820,19 +820,19 @@ describe('messages that overtake each other', () => {
     });
   });
 
-  test('are told where no message can be received', () => {
+  test('are reported if the receipt is at an impossible position', () => {
     const { diagnostics } = compileContract(drawnWith([[1, 0]]), []);
     expect(diagnostics).toMatchObject([
       { code: 'CON114', line: 3, message: '"two": it is received before it is sent' },
     ]);
   });
 
-  test('leave out what the contract does not hold, with both its ends', () => {
+  test('lose both ends of a message that the binding omits', () => {
     const { value } = bound(drawnWith([[0, 1]]), 'messages: { two: { absent: never sent } }');
     expect(value.term).toEqual({ kind: 'seq', items: [0, 1].map((message) => ({ kind: 'message', message })) });
   });
 
-  test('may be folded where they overtake, not where they are overtaken', () => {
+  test('allow fold on the overtaking arrow, but not on the overtaken one', () => {
     const fold = (text: string) => `messages: { ${text}: { fold: [one part, another part] } }`;
     expect(bound(drawnWith([[0, 1]]), fold('one')).diagnostics).toMatchObject([{ code: 'BND138' }]);
     const { value, diagnostics } = bound(drawnWith([[0, 1]]), fold('two'));
@@ -842,7 +842,7 @@ describe('messages that overtake each other', () => {
     });
   });
 
-  test('are let go at both ends by one entry', () => {
+  test('are unordered at both ends by one entry', () => {
     expect(bound(drawnWith([[0, 1]]), 'unordered: [[one, two]]').value.unordered).toEqual([
       [0, 1],
       [1, 0],
@@ -853,7 +853,7 @@ describe('messages that overtake each other', () => {
     ]);
   });
 
-  test('may not be promised to be over when they are drawn as on their way', () => {
+  test('cannot be listed under ordered while one is still in flight', () => {
     expect(bound(drawnWith([[0, 1]]), 'ordered: [[one, two]]').diagnostics).toMatchObject([{ code: 'BND139' }]);
   });
 
@@ -862,7 +862,7 @@ describe('messages that overtake each other', () => {
     expect(explained).toContain('line 3 overtakes line 2: it is sent later and received earlier');
   });
 
-  test('are answered only once they were received', () => {
+  test('get a reply only after they are received', () => {
     const text = 'A->>B: ask\nB-->>A: early\nB-->>A: late';
     expect(
       compileContract(drawnWith([[0, 1]], text), []).value.messages.map(({ kind, replyOf }) => [kind, replyOf]),

@@ -247,7 +247,7 @@ function withoutErrata(content: BindingContent): BindingContent {
 const inMessages =
   (plans: readonly ArrowPlan[]) =>
   ({ from, to, ...rest }: ArrowTiming): Timing => {
-    // A folded arrow begins with its first part and is over with its last.
+    // A folded arrow begins with its first part and ends with its last.
     const first = from.flatMap((arrow) => plans[arrow] ?? []).filter(({ count }) => count > 0);
     const last = to.flatMap((arrow) => plans[arrow] ?? []).filter(({ count }) => count > 0);
     return { ...rest, from: first.map((plan) => plan.first), to: last.map((plan) => plan.first + plan.count - 1) };

@@ -1,6 +1,6 @@
 /**
- * Ties fragments to the reply above them, by what their labels say or by guards that test that reply. The reply gets
- * an entry copy for each way through these fragments, and the checker follows the way of the copy that an event matches.
+ * Ties fragments to the reply above them, using their labels or guards that test that reply. The reply gets an entry
+ * copy for each path through these fragments, and the checker follows the path of the copy that an event matches.
  */
 import { namesRead } from '../expressions/expression-names.ts';
 import type { Findings } from '../findings.ts';
@@ -24,7 +24,7 @@ type Compiled = Drawn & { readonly term: Node; readonly guards: readonly Guard[]
 /** A reply gets at most this many copies. Further fragments are not tied to it. */
 const WAYS_MAX = 64;
 
-/** The guards that each reply must satisfy on each way through the fragments that it decides. */
+/** The guards that each reply must satisfy on each path through the fragments that it decides. */
 export interface Decisions {
   readonly term: Node;
   readonly guards: readonly Guard[];
@@ -32,7 +32,7 @@ export interface Decisions {
   readonly untied: readonly UntiedFragment[];
 }
 
-/** Finds the fragments that a reply decides. Their guards move from the term to the ways of that reply. */
+/** Finds the fragments that a reply decides, and moves their guards from the term to that reply's paths. */
 export function findDecisions(contract: Compiled, findings: Findings): Decisions {
   const guards = [...contract.guards];
   const ways = new Map<number, readonly (readonly number[])[]>();
@@ -93,7 +93,7 @@ export function findDecisions(contract: Compiled, findings: Findings): Decisions
 /** The `reply` of a guard from the binding, until that reply is found. */
 export const UNRESOLVED = -1;
 
-/** The entry copies of the deciding replies, numbered after `messages`. */
+/** Appends the entry copies of the replies that decide a fragment. */
 export function withDecidingCopies(
   messages: readonly ContractMessage[],
   { ways }: Decisions,
@@ -110,7 +110,7 @@ export function withDecidingCopies(
 
 const isChoice = (node: Node): node is Choice => node.kind === 'alt' || node.kind === 'opt' || node.kind === 'break';
 
-/** An operand with its guard, or the way around the fragment. */
+/** An operand with its guard, or the case in which the fragment is skipped. */
 interface Case extends Branch {
   readonly guard: Guard;
 }
@@ -164,11 +164,14 @@ const single = <Item>(items: readonly Item[]): Item | undefined => (items.length
 
 const isReply = ({ kind }: ContractMessage): boolean => kind === 'reply';
 
-/** Of the replies in a `par`, the only one, or else the only one that has several statuses. */
+/** Picks the deciding reply in a `par`: the only reply, or else the only one that lists several statuses. */
 const decidingReply = (replies: readonly ContractMessage[]): ContractMessage | undefined =>
   single(replies) ?? single(replies.filter(({ match }) => match.status?.kind === 'anyOf'));
 
-/** Only a reply has a status. So if a branch that reads it begins with something else, the guards mean the reply above. */
+/**
+ * Only replies have a status. So if a guard reads `status` and its branch begins with a request, it tests the reply
+ * above.
+ */
 function byGuards(contract: Compiled, site: Site, bound: readonly Guard[]): Guard[] {
   const { cases } = site;
   const isNamed = (message: ContractMessage): boolean => bound.every(({ of }) => of?.includes(message.drawn) ?? true);
@@ -215,7 +218,8 @@ const listsAny = ({ match: { status } }: ContractMessage, statuses: Statuses): b
   status?.kind === 'anyOf' && statuses.some((one) => one !== undefined && overlaps(status, one.rule));
 
 function byStatuses(cases: readonly Case[], subject: ContractMessage, statuses: Statuses): Guard[] {
-  // In `alt 404`, the status may also be the one that the branch itself replies with. Then only errors are followed.
+  // In `alt 404`, the status may be the one that the branch itself replies with. Then only error statuses select a
+  // branch.
   const isCertain = statuses.map(
     (status, at) =>
       status !== undefined &&
@@ -253,7 +257,10 @@ const allowedBy = ({ rule, also = [] }: BranchStatus): StatusRule =>
 
 const isReplyLike = ({ kind, match }: ContractMessage): boolean => kind === 'reply' || match.orReply !== undefined;
 
-/** A prose reply, or a call without a reply arrow, whose span has the status too. Its caller must begin each branch. */
+/**
+ * Whether a message without a drawn status can decide the branches: it is a prose reply, or a call without a reply
+ * arrow (whose span has the status), and its caller begins each branch.
+ */
 function isUndecided(subject: ContractMessage, cases: readonly Case[]): boolean {
   if (subject.kind === 'call' || (subject.kind === 'reply' && !isProse(subject))) return false;
   return beginsEachBranch(subject.kind === 'reply' ? subject.to : subject.from, cases);
@@ -262,7 +269,10 @@ function isUndecided(subject: ContractMessage, cases: readonly Case[]): boolean 
 const beginsEachBranch = (caller: number | null, cases: readonly Case[]): boolean =>
   cases.every(({ messages: [first] }) => first === undefined || first.from === caller);
 
-/** The reply that seems to decide the fragment, if `guards` leave several of its results open to several branches. */
+/**
+ * Finds the reply that appears to decide the fragment, if `guards` still let several of its results take several
+ * branches.
+ */
 function untiedAt(contract: Compiled, site: Site, guards: readonly Guard[]): UntiedFragment[] {
   const { choice, cases, above } = site;
   const replies = nearest(site, (message) => isReply(message) && beginsEachBranch(message.to, cases));

@@ -1,13 +1,13 @@
 import type { ContractMessage, Node } from '../types.ts';
 
-/** What stands around a message and is entered by its first event: guarded operands and critical fragments. */
+/** A guarded operand or critical fragment around a message. Its first event enters it. */
 type Scope =
   | { readonly kind: 'guard'; readonly guard: number }
   | { readonly kind: 'critical'; readonly fragment: number };
 
 /**
- * The messages with a copy of each for every depth at which it may be the first event of what it stands in: a message that
- * enters an operand has entered all operands inside of it, down to its own place.
+ * Appends an entry copy of each message for every enclosing scope of which it may be the first event. A message that
+ * enters one scope also enters all scopes between that one and itself.
  */
 export function withEntries(messages: readonly ContractMessage[], term: Node): readonly ContractMessage[] {
   const scopes = scopesOf(term);
@@ -33,7 +33,7 @@ function entryOf(of: number, scopes: readonly Scope[]): NonNullable<ContractMess
   };
 }
 
-/** By message, outer before inner. */
+/** The scopes around each message, outermost first. */
 function scopesOf(root: Node): ReadonlyMap<number, readonly Scope[]> {
   const found = new Map<number, readonly Scope[]>();
   const pending: { readonly node: Node; readonly scopes: readonly Scope[] }[] = [{ node: root, scopes: [] }];
@@ -52,7 +52,7 @@ function scopeOf(node: Node): Scope | null {
   return node.kind === 'critical' ? { kind: 'critical', fragment: node.fragment } : null;
 }
 
-/** What stands directly in a node, in drawn order. */
+/** The direct children of a node, in diagram order. */
 export function childrenOf(node: Node): readonly Node[] {
   switch (node.kind) {
     case 'message':

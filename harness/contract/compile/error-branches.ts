@@ -16,9 +16,9 @@ import { messagesIn, nodesOf } from '../walk-term.ts';
 export interface ErrorBranches {
   /** By arrow: the branches around it, the innermost first. */
   readonly around: ReadonlyMap<number, readonly DrawnOperand[]>;
-  /** By arrow: those that stand for an error. */
+  /** By arrow: the enclosing branches that handle an error. */
   readonly branches: ReadonlyMap<number, readonly DrawnOperand[]>;
-  /** The error branches that stand only for a refusal, such as `403` or `not found`. */
+  /** The error branches for a declined request, such as `403` or `not found`, rather than a failed service. */
   readonly refusals: ReadonlySet<DrawnOperand>;
   /** The arrows in loops that retry or poll. */
   readonly retried: ReadonlySet<number>;
@@ -87,8 +87,8 @@ function isErrorBranch({ kind, operands }: DrawnFragment, operand: DrawnOperand)
 }
 
 /**
- * The calls that a loop repeats until they succeed, each with the messages of that loop. In an outer loop, a further call may
- * begin the next iteration, so such a loop is left out. So is a loop whose `break` draws when it ends.
+ * The calls that a loop repeats until they succeed, each with the messages of that loop. Nested loops are left out,
+ * because a further call may begin the next outer iteration. So are loops with a `break`, which says when they end.
  */
 export function retriedCalls({ term, messages, fragments }: Contract): ReadonlyMap<number, ReadonlySet<number>> {
   const loops = nodesOf(term).flatMap((node) =>

@@ -8,7 +8,7 @@ import type { Guard } from '../types.ts';
 import { UNRESOLVED } from './decisions.ts';
 import type { Bounds, FragmentChoices } from './term.ts';
 
-/** What the binding says of loops and alternatives, by fragment. */
+/** Compiles the binding's settings for loops, alternatives and guards. */
 export function chooseFragments(
   diagram: Diagram,
   content: BindingContent,
@@ -115,7 +115,7 @@ function withLoopLabels(
   return all;
 }
 
-/** Bound guards, each for every operand that has its text. */
+/** The binding's guards, with one copy for each operand that has the guard's label. */
 function guardsOf(
   diagram: Diagram,
   content: BindingContent,
@@ -149,10 +149,10 @@ function guardsOf(
   });
 }
 
-/** Nothing is decided where these begin. */
+/** Fragments that involve no choice, and so cannot have a guard. */
 const UNGUARDED: ReadonlySet<string> = new Set(['rect', 'group', 'ref']);
 
-/** By the text of an operand: the whole of it first, else its beginning up to the end of a word. */
+/** Finds fragments by an operand's full label, or else by its first words. */
 function fragmentsNamed(diagram: Diagram, kind: Fragment['kind'], address: string): readonly number[] {
   const folded = foldLabel(address);
   const named = (fits: (guard: string) => boolean): number[] =>
@@ -163,7 +163,7 @@ function fragmentsNamed(diagram: Diagram, kind: Fragment['kind'], address: strin
   return exact.length > 0 ? exact : named((guard) => beginsAtWord(guard, folded));
 }
 
-/** `3`, `1..5`, `1..`, `1+`. */
+/** Parses `3`, `1..5`, `1..` or `1+`. Null if the maximum is below the minimum. */
 function readBounds(text: string): Bounds | null {
   const [, least = '', range, most] = /^(\d+)(\.\.(\d*)|\+)?$/u.exec(text) ?? [];
   const min = Number(least);

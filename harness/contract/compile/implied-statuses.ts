@@ -12,7 +12,7 @@ import { readStatusRule } from '../patterns/status-rule.ts';
 import type { ContractMessage, SingleStatusRule } from '../types.ts';
 import { isProse, NOT_FOUND, NOT_FOUND_RULES, SETBACK, type Drawn } from './branch-replies.ts';
 
-/** An operand of a fragment, or the way around it. */
+/** An operand of a fragment, or the case in which the fragment is skipped. */
 export interface Branch {
   readonly text: string;
   readonly messages: readonly ContractMessage[];
@@ -37,7 +37,9 @@ export function impliedStatuses(contract: Drawn, reply: ContractMessage, below: 
   return isProse(reply) && below.isEitherOr ? byErrorWords(below.branches) : [];
 }
 
-/** An error leads to the one branch that describes an error. A successful reply may too, because its body may refuse. */
+/**
+ * An error status leads to the branch whose label describes an error. A success may too, since its body may report one.
+ */
 function byErrorWords(branches: readonly Branch[]): (BranchStatus | undefined)[] {
   if (!branches.some(({ text }) => !mentionsError(text) && !SETBACK.test(text.replace(/^(?:else|otherwise)$/iu, ''))))
     return [];
@@ -49,7 +51,10 @@ function byErrorWords(branches: readonly Branch[]): (BranchStatus | undefined)[]
   });
 }
 
-/** A listed error belongs to the one branch that replies with it, or else to the one of two branches that stands for it. */
+/**
+ * Assigns each listed error to the only branch that replies with it, or else to the one of two whose label describes
+ * it.
+ */
 function byListedErrors(reply: ContractMessage, { branches, isEitherOr, later }: Below): (BranchStatus | undefined)[] {
   const statusesIn = (messages: readonly ContractMessage[]): SingleStatusRule[] =>
     messages.flatMap(({ kind, from, match }) => (kind === 'reply' && from === reply.to ? rulesIn(match.status) : []));
@@ -77,7 +82,10 @@ function byListedErrors(reply: ContractMessage, { branches, isEitherOr, later }:
   });
 }
 
-/** After `200 or 404`, the branch `name taken` replies with an error but is for the 200. So a 404 needs words of its own. */
+/**
+ * Whether a branch handles this error. A 404 needs a label such as `not found`: after `200 or 404`, the branch `name
+ * taken` replies with an error but handles the 200.
+ */
 function standsFor(error: SingleStatusRule, text: string, replies: readonly SingleStatusRule[]): boolean {
   if (error.kind === 'exact' && [404, 5].includes(error.status)) return NOT_FOUND.test(text) && describesError(text);
   if (isServerError(error)) return replies.some(isServerError) || (describesError(text) && !describesRefusal(text));

@@ -21,7 +21,7 @@ export function instanceKey(
       hint: 'remove one of them',
     });
   if (instance === undefined) {
-    // The values of a key cannot be compared, because each of them is another instance.
+    // A parameter with `same: true` cannot be the key, because a different value would just be another instance.
     const mayBeKey = ({ name, guessed }: Parameter): boolean => {
       const entry = binding?.content.parameters?.[name];
       return !guessed && (typeof entry === 'string' || entry?.same !== true);

@@ -2,7 +2,7 @@ import type { Diagram } from '../../diagram/index.ts';
 import type { Lifetime } from '../types.ts';
 import type { ArrowPlan } from './arrow-plans.ts';
 
-/** Participants that are created or destroyed by an arrow; an arrow without a message leaves no trace of it. */
+/** The lifetimes of participants that an arrow creates or destroys. Arrows that the binding omits do not count. */
 export function lifetimesOf(diagram: Diagram, plans: readonly ArrowPlan[]): readonly Lifetime[] {
   const loopsAround = (arrow: number | undefined): number[] => {
     const loops: number[] = [];

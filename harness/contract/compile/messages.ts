@@ -13,7 +13,7 @@ import type { ArrowPlan } from './arrow-plans.ts';
 import { withBoundStatus } from './bound-statuses.ts';
 import { preferSpecific } from './overlaps.ts';
 
-/** Where the messages of a contract are made from. */
+/** The inputs for compiling a contract's messages. */
 export interface MessageSources {
   readonly plans: readonly ArrowPlan[];
   readonly lifelines: readonly Lifeline[];
@@ -29,10 +29,10 @@ export interface MessageSources {
 type Draft = Omit<ContractMessage, 'keyed'>;
 type Match = Omit<Matcher, 'inside'>;
 
-/** The attribute that is equal on every hop of a relayed message, where the binding names none. */
+/** The default `link`: the attribute that has the same value on every hop of a relayed message. */
 const LINK = 'etcd.revision';
 
-/** The alphabet, without knowing yet which parameter is the key: the drawing's own placeholders are found on the way. */
+/** Compiles the messages except for `keyed`. The key is chosen later, because this step discovers the placeholders. */
 export function draftMessages(sources: MessageSources): readonly Draft[] {
   const drafts = sources.plans.flatMap((plan) => (plan.omitted === null ? draftsOf(plan, sources) : []));
   const bound = new Set(sources.plans.flatMap(({ arrow, bound: entry }) => (entry === null ? [] : [arrow.drawn])));
@@ -65,8 +65,8 @@ function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
 }
 
 /**
- * A solid arrow back may be drawn for a reply. Where the binding says by what to know the message, it must speak of labels, of
- * `kind` or of `status`: other conditions were written for messages, and replies often show the same attributes.
+ * Lets a solid arrow back to a caller also match the reply. A matcher from the binding must test the label, `kind` or
+ * `status` for that. Other conditions were written for requests, and replies often have the same attributes.
  */
 function withReply(match: Match, { kind, arrow, bound }: ArrowPlan, sources: MessageSources): Match {
   const { match: pattern, when, fold, via, lost, erratum } = bound?.details ?? {};
@@ -87,7 +87,7 @@ const receiptOf = ({ arrow, bound }: ArrowPlan): Pick<ContractMessage, 'receipt'
   return arrow.mayBeLost ? { receipt: 'free' } : {};
 };
 
-/** The message that stands for the arrow as a whole: of a fold the last, whose reply is the drawn one. */
+/** The message that represents an arrow. For a fold it is the last part, to which the drawn reply belongs. */
 const lastMessage = (plan: ArrowPlan | undefined): number | undefined =>
   plan === undefined || plan.count === 0 ? undefined : plan.first + plan.count - 1;
 
@@ -115,8 +115,8 @@ function drawnMatch({ kind, arrow }: ArrowPlan, { parameters }: Pick<MessageSour
 }
 
 /**
- * A pattern replaces what is drawn, an erratum all of it. `when` alone is asked as well: of a request that is drawn, of the
- * status that a reply promises; prose is then only prose.
+ * Builds a matcher from a binding entry. `match` or `erratum` replaces the drawn label. `when` alone is added to a
+ * drawn request or status, but replaces a prose label.
  */
 function boundMatch(plan: ArrowPlan, details: MessageDetails, path: Path, sources: MessageSources): Match {
   const { match, when, via, erratum } = details;
@@ -151,10 +151,10 @@ const arrowMatch: typeof patternMatch = (match, conditions, path, sources) => {
   return patternMatch(match, conditions, path, sources);
 };
 
-/** What reading a pattern needs. */
+/** The inputs for compiling a pattern. */
 export type PatternSources = Pick<MessageSources, 'parameters' | 'findings'>;
 
-/** A pattern, and conditions that must hold as well. */
+/** Compiles a pattern and additional conditions into a matcher. */
 export function patternMatch(
   match: string | undefined,
   conditions: readonly (string | undefined)[],
@@ -196,7 +196,7 @@ function viaOf({ via, link }: MessageDetails, { lifelines }: MessageSources): Pi
 function insideOf(plan: ArrowPlan, sources: MessageSources): Matcher['inside'] {
   const { inside, via } = plan.bound?.details ?? {};
   if (typeof inside === 'string') return insideMessage(plan, inside, sources);
-  // A reply is tied by its call, a relayed message by its hops.
+  // A reply is already linked to its call, and a relayed message to its hops.
   if (inside === false || plan.kind === 'reply' || via !== undefined) return { kind: 'free' };
   const served = sources.pairing.servedCallOf.get(plan.arrow.index);
   return { kind: 'caller', call: served === undefined ? null : (lastMessage(sources.plans[served]) ?? null) };
@@ -228,8 +228,8 @@ function insideMessage(plan: ArrowPlan, address: string, sources: MessageSources
 }
 
 /**
- * Whether the sender does it while serving that call: then the nearest call counts, not every earlier cause. Steps draw no
- * replies, so there any two-way arrow is a call.
+ * Whether the arrow is sent while its sender handles `cause`. Then `cause` must be the nearest call, not just an
+ * ancestor. Steps have no reply arrows, so there every solid arrow that is not one-way counts as a call.
  */
 const isServedBy = (plan: ArrowPlan, cause: ArrowPlan | undefined, { drawn }: MessageSources): boolean =>
   cause !== undefined &&
@@ -238,9 +238,11 @@ const isServedBy = (plan: ArrowPlan, cause: ArrowPlan | undefined, { drawn }: Me
   (cause.kind === 'call' ||
     (drawn[cause.arrow.drawn]?.style === 'step' && cause.arrow.line === 'solid' && !cause.arrow.isOneWay));
 
-/** How the arrows are drawn that the binding takes out or replaces; one that says nothing of its own would match too much. */
+/**
+ * The original matchers of arrows marked `absent` or `erratum`. Empty matchers are left out, as they match too much.
+ */
 export function replacedArrows({ plans, parameters }: MessageSources): readonly Replaced[] {
-  // Placeholders that only these texts suggest are no parameters of the contract.
+  // Use a copy, so that placeholders in these labels do not become parameters of the contract.
   const own = { parameters: new Parameters(parameters.list) };
   return plans.flatMap((plan): Replaced[] => {
     const { absent, erratum } = plan.bound?.details ?? {};
@@ -253,12 +255,12 @@ export function replacedArrows({ plans, parameters }: MessageSources): readonly 
   });
 }
 
-/** Is it true only of events that have the value: does one of its parts ask for that, or compare it? */
+/** Whether the condition can be true only for events that have the attribute `from`. */
 function asksFor(when: string | undefined, from: string | undefined): boolean {
   return when !== undefined && from !== undefined && namesDemanded(when).includes(from);
 }
 
-/** Which messages carry the last key parameter: by pattern, by `when`, by drawn text, or as the reply of one that does. */
+/** Marks the messages that carry the last key parameter: through a pattern, `when`, the drawn label, or their call. */
 export function withKeys(
   drafts: readonly Draft[],
   key: string | undefined,

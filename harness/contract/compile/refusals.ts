@@ -3,12 +3,12 @@ import type { Drawing } from '../arrows/drawing.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 
-/** Deeper drawings are refused: nobody reads them, and everything downstream would have to care. */
+/** Deeper diagrams are rejected, so that later stages need not handle them. */
 const NESTING_MAX = 100;
-/** The order of arrows is a matter of pairs: a hundred thousand arrows would need more memory than there is. */
+/** Ordering is computed per pair of arrows, so 100,000 arrows would exhaust memory. */
 const ARROWS_MAX = 10_000;
 
-/** Keys that say something of drawings only, or of steps only. */
+/** Reports binding keys for sequence diagrams that are used on a list of steps, and the reverse. */
 export function refuseForeignKeys(diagram: Diagram, content: BindingContent, findings: Findings): void {
   const isSteps = diagram.dialect === 'steps';
   const foreign = isSteps
@@ -25,7 +25,7 @@ export function refuseForeignKeys(diagram: Diagram, content: BindingContent, fin
       });
 }
 
-/** A loop that runs for ever side by side with others has no end that a break could bring. */
+/** Reports a `break` in a concurrent loop, which never ends. */
 export function refuseBreaks(diagram: Diagram, concurrent: ReadonlySet<number>, findings: Findings): void {
   const pending: { readonly items: readonly Item[]; readonly isEndless: boolean }[] = [
     { items: diagram.items, isEndless: false },
@@ -46,7 +46,7 @@ export function refuseBreaks(diagram: Diagram, concurrent: ReadonlySet<number>, 
     }
 }
 
-/** Drawings that are nested beyond all use. */
+/** Reports a diagram that is nested too deeply. */
 export function refuseDepth(drawing: Drawing, findings: Findings): void {
   const deep = drawing.arrows.find(({ within }) => (within?.depth ?? 0) > NESTING_MAX);
   if (deep !== undefined)
@@ -57,7 +57,7 @@ export function refuseDepth(drawing: Drawing, findings: Findings): void {
     });
 }
 
-/** Drawings that are longer than all use. */
+/** Reports a diagram with too many arrows. */
 export function refuseLength({ arrows }: Drawing, findings: Findings): void {
   const beyond = arrows[ARROWS_MAX];
   if (beyond !== undefined)

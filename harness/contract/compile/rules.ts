@@ -9,7 +9,7 @@ import { quoted, suggest } from '../patterns/names.ts';
 import type { Contract, EventPattern, Forbidden, Lifeline, Timing } from '../types.ts';
 import type { PatternSources } from './messages.ts';
 
-/** A bound on time between arrows, before it is said in messages. */
+/** A time limit between arrows, before arrow indexes are converted to message indexes. */
 export interface ArrowTiming extends Omit<Timing, 'from' | 'to'> {
   readonly from: readonly number[];
   readonly to: readonly number[];
@@ -22,10 +22,10 @@ const UNITS: ReadonlyMap<string, number> = new Map([
   ['h', 3_600_000],
 ]);
 
-/** More pairs are not compared with the drawing. */
+/** An entry with more pairs of arrows is not checked against the diagram's order. */
 const PAIRS_MAX = 100;
 
-/** `"a .. b": 30s`: the entries of `within`, by arrows. */
+/** Compiles the entries of `within`, such as `"a .. b": 30s`. */
 export function timedArrows(
   content: BindingContent,
   drawing: Drawing,
@@ -67,7 +67,7 @@ function millisecondsOf(duration: string): number {
   return Number(number) * (UNITS.get(unit) ?? 1);
 }
 
-/** Does every `from` stand in one loop with every `to`? Then each iteration has its own time. */
+/** Whether every `from` arrow shares a loop with every `to` arrow. Then the limit applies to each iteration. */
 function shareLoop({ from, to }: Pick<ArrowTiming, 'from' | 'to'>, drawing: Drawing, diagram: Diagram): boolean {
   const loopsAround = (arrow: number): number[] => {
     const found: number[] = [];
@@ -99,7 +99,7 @@ export function endingEvent(
   return content.ends === undefined ? {} : { ends: eventPattern(content.ends, ['ends'], lifelines, sources) };
 }
 
-/** What the binding says in one word, where it is not the default. */
+/** The binding's `runs`, `errors` and `exclusive` settings, where they differ from the default. */
 export function switches(content: BindingContent): Pick<Contract, 'runs' | 'errors' | 'exclusive'> {
   return {
     ...(content.runs === 'once' ? { runs: content.runs } : {}),

@@ -16,7 +16,7 @@ import type {
 } from '../types.ts';
 import { childrenOf } from './entries.ts';
 
-/** Names that say what kind of value this is, but not whose. `record` numbers them within a label: `{id}`, `{id2}`. */
+/** Names that give the kind of a value, but not the entity it belongs to. `record` numbers them: `{id}`, `{id2}`. */
 const GENERIC =
   /^(?:[a-z]|id|uuid|guid|pk|key|name|slug|path|type|value|param|token|hash|version|timestamp|page|cursor|offset|limit)\d*$/iu;
 

@@ -2,7 +2,7 @@ import type { Diagram } from '../../diagram/index.ts';
 import type { Visit } from '../arrows/drawing.ts';
 import type { ContractMessage, Guard, Node } from '../types.ts';
 
-/** How often a message or loop may come. */
+/** How many times a message or loop may occur. */
 export interface Bounds {
   readonly required?: true;
   readonly parallel?: true;
@@ -10,18 +10,18 @@ export interface Bounds {
   readonly max: number | null;
 }
 
-/** What the binding says of the fragments of a diagram, by fragment index. */
+/** The binding's settings for a diagram's fragments, by fragment index. */
 export interface FragmentChoices {
   readonly bounds: ReadonlyMap<number, Bounds>;
   readonly optional: ReadonlySet<number>;
-  /** Loops that run side by side. */
+  /** Loops that run concurrently. */
   readonly concurrent: ReadonlySet<number>;
-  /** The parameter whose values have iterations of their own, by loop. */
+  /** By loop: the `each` parameter, whose values iterate separately. */
   readonly each: ReadonlyMap<number, string>;
   readonly guards: readonly Guard[];
 }
 
-/** A node with what its parent needs to know: whether some message in it carries the last key parameter. */
+/** A node, and whether any message in it carries the last key parameter. */
 export interface Built {
   readonly node: Node;
   readonly keyed: boolean;
@@ -35,7 +35,7 @@ export function sequence(items: readonly Built[]): Built {
   return { node: { kind: 'seq', items: items.map(({ node }) => node) }, keyed: items.some(({ keyed }) => keyed) };
 }
 
-/** The messages of one arrow, one after the other, as often as its binding says. */
+/** The term of one arrow: its messages in sequence, repeated according to `times`. */
 export function arrowTerm(messages: readonly ContractMessage[], times: Bounds | null): Built {
   const body = sequence(messages.map(({ index, keyed }) => ({ node: { kind: 'message', message: index }, keyed })));
   return times === null ? body : loopOf(body, times, null);
@@ -49,11 +49,11 @@ const loopOf = (body: Built, bounds: Bounds, fragment: number | null): Built => 
 interface Frame {
   readonly fragment: number;
   readonly operands: Built[];
-  /** What stands so far where the fragment will stand. */
+  /** The items that precede the fragment in its enclosing operand. */
   readonly before: Built[];
 }
 
-/** A concurrent group while its loops are being found. */
+/** The concurrent loops collected so far. */
 interface Group {
   readonly loops: readonly Node[];
   readonly built: Built;
@@ -64,7 +64,10 @@ const groupOf = (loops: readonly Node[], keyed: boolean): Group => ({
   built: { node: { kind: 'concurrent', loops }, keyed },
 });
 
-/** Builds the interaction term with an explicit stack. Loops of the group that do not stand side by side are handed back. */
+/**
+ * Builds the interaction term with an explicit stack. `strays` lists concurrent loops that are not adjacent to the
+ * rest.
+ */
 export function diagramTerm(
   diagram: Diagram,
   visits: readonly Visit[],
@@ -116,7 +119,7 @@ const isEmpty = ({ node }: Built): boolean => node.kind === 'seq' && node.items.
 
 function fragmentTerm(diagram: Diagram, { fragment, operands: built }: Frame, choices: FragmentChoices): Built {
   const kind = diagram.fragments[fragment]?.kind ?? 'group';
-  // All that stood in it is absent: nothing is left that could be chosen or repeated.
+  // The binding omits all of the fragment's arrows, so nothing is left to choose or repeat.
   if (built.every(isEmpty)) return EMPTY;
   const guarded = built.map((operand, index) => guardedTerm(operand, fragment, index, choices.guards));
   const operands = guarded.map((operand) => operand.built);
@@ -125,7 +128,7 @@ function fragmentTerm(diagram: Diagram, { fragment, operands: built }: Frame, ch
   const nodes = operands.map(({ node }) => node);
   switch (kind) {
     case 'alt': {
-      // Where every branch has a bound guard, none may be true.
+      // If every branch has a guard, all guards may be false, and then the `alt` is skipped.
       const mayBeNone = nodes.length < 2 || guarded.every(({ hasGuard }) => hasGuard);
       const optional = mayBeNone || choices.optional.has(fragment);
       return { node: { kind: 'alt', operands: nodes, optional, fragment, keyed }, keyed };

@@ -4,7 +4,7 @@ import { readBinding } from '../binding/binding-reader.ts';
 import { compileContract } from '../compile/compile.ts';
 import { explainContract } from './explain.ts';
 
-/** The section of messages, of each arrow only its text. */
+/** The messages section of the explanation, with each arrow reduced to its label. */
 function structure(lines: readonly string[], binding = ''): readonly string[] {
   const [diagram] = readDocument(`sequenceDiagram\n${lines.join('\n')}\n`, 'drawing.mmd').value;
   if (diagram === undefined) throw new Error('nothing is drawn');
@@ -21,29 +21,29 @@ function structure(lines: readonly string[], binding = ''): readonly string[] {
 
 test.each([
   [
-    'alternatives, the empty ones too',
+    'alternatives, including empty ones',
     ['A->>B: a', 'alt x', 'else y', 'A->>B: b', 'else z', 'A->>B: c', 'else', 'end', 'A->>B: d'],
     '',
     ['a', 'either (alt x):', '  nothing', 'or (else y):', '  b', 'or (else z):', '  c', 'or (else):', '  nothing', 'd'],
   ],
   [
-    'that none of them may be taken',
+    'that all alternatives may be skipped',
     ['alt x', 'A->>B: a', 'else y', 'A->>B: b', 'end'],
     'optional: [x]',
     ['either (alt x):', '  a', 'or (else y):', '  b', 'or none of these'],
   ],
-  ['what may be left out', ['opt x', 'A->>B: a', 'end'], '', ['may be left out (opt x):', '  a']],
+  ['optional fragments', ['opt x', 'A->>B: a', 'end'], '', ['may be left out (opt x):', '  a']],
   ['a single alternative', ['alt x', 'A->>B: a', 'end'], '', ['may be left out (alt x):', '  a']],
   ['loops', ['loop x', 'A->>B: a', 'end'], '', ['zero or more times (loop x):', '  a']],
   ['bounds of loops', ['loop x', 'A->>B: a', 'end'], 'loops: { x: 2..3 }', ['2 to 3 times (loop x):', '  a']],
   [
-    'loops that have iterations of their own for each value',
+    'loops that iterate separately for each value',
     ['loop x', 'A->>B: a', 'end'],
     'parameters: { pod: pod.name }\nloops: { x: { each: pod, times: 1+ } }',
     ['for each pod separately, one or more times (loop x):', '  a'],
   ],
   [
-    'loops beside each other',
+    'concurrent loops',
     ['loop x', 'A->>B: a', 'end', 'loop y', 'C->>D: b', 'end'],
     'concurrent: [x, y]',
     [
@@ -54,7 +54,7 @@ test.each([
     ],
   ],
   [
-    'what has no order',
+    'par and critical fragments',
     ['par x', 'A->>B: a', 'and y', 'A->>C: b', 'end'],
     '',
     ['concurrently (par x):', '  a', 'and concurrently (and y):', '  b'],
@@ -66,13 +66,13 @@ test.each([
     ['without interruption (critical x):', '  a', 'or, after a part of it (option y):', '  b'],
   ],
   [
-    'what ends the rest',
+    'a break fragment',
     ['loop x', 'A->>B: a', 'break y', 'A->>B: b', 'end', 'end'],
     '',
     ['zero or more times (loop x):', '  a', '  optionally, ending the enclosing fragment (break y):', '    b'],
   ],
   [
-    'fragments that end together, and others that begin where they end',
+    'nested fragments that end together, and the fragments that follow',
     [
       'alt x',
       'loop y',
@@ -102,13 +102,13 @@ test.each([
       '  c',
     ],
   ],
-  ['nothing of frames that mean nothing', ['rect red', 'A->>B: a', 'end'], '', ['a']],
-  ['how often one message may come', ['A->>B: a'], 'messages: { a: { times: 1+ } }', ['a, one or more times']],
+  ['no heading for frames that do not affect order', ['rect red', 'A->>B: a', 'end'], '', ['a']],
+  ['how many times a message may occur', ['A->>B: a'], 'messages: { a: { times: 1+ } }', ['a, one or more times']],
 ])('an explanation shows %s', (_, lines, binding, wanted) => {
   expect(structure(lines, binding)).toEqual(wanted);
 });
 
-test('deep nesting is shown without a stack, and not indented for ever', () => {
+test('deep nesting does not overflow the stack, and indentation is limited', () => {
   const lines = [...Array.from({ length: 90 }, () => 'opt x'), 'A->>B: a', ...Array.from({ length: 90 }, () => 'end')];
   const shown = structure(lines);
   expect(shown).toHaveLength(91);

@@ -1,21 +1,21 @@
 import type { Contract, DrawnFragment, Node } from '../types.ts';
 import { clean, messagesIn, nodesOf } from '../walk-term.ts';
 
-/** Where an arrow stands: an operand of a fragment. */
+/** An operand of a fragment. */
 interface Position {
   readonly fragment: number;
   readonly operand: number;
 }
 
-/** Fragments that choose, repeat or order nothing: their content stands where they stand. */
+/** Fragments that do not affect order. Their contents are printed without a heading. */
 const PLAIN: ReadonlySet<string> = new Set(['rect', 'group', 'ref']);
-/** Deeper fragments are indented no further: their lines would be mostly blanks. */
+/** The maximum indentation depth. Deeper lines would be mostly spaces. */
 const INDENTED_MAX = 20;
 const NOTHING = 'nothing';
 
 /**
- * The lines of every drawn arrow, in drawn order, indented under what the fragments around it say of them: which are alternatives,
- * which repeat, which may be left out, which are in no order.
+ * Prints every arrow in diagram order, indented under headings that explain the enclosing fragments: which are
+ * alternatives, which repeat, which are optional and which are concurrent.
  */
 export function structuredLines(contract: Contract, linesOf: (drawn: number) => readonly string[]): string[] {
   const { fragments = [] } = contract;
@@ -30,7 +30,7 @@ export function structuredLines(contract: Contract, linesOf: (drawn: number) => 
   const add = (depth: number, ...texts: readonly string[]): void => {
     for (const text of texts) lines.push(`${'  '.repeat(Math.min(depth, INDENTED_MAX))}${text}`);
   };
-  /** The operands of one fragment from `first` on, up to and without `end`: nothing is drawn in them. */
+  /** Prints the empty operands of a fragment, from `first` up to but excluding `end`. */
   const passBy = (fragment: number, first: number, end: number, depth: number): void => {
     for (let operand = first; operand < end; operand += 1) {
       add(depth, `${heads.head({ fragment, operand })}:`);
@@ -66,7 +66,7 @@ export function structuredLines(contract: Contract, linesOf: (drawn: number) => 
   return lines;
 }
 
-/** How many operands two places have in common, from outside. */
+/** The length of the common prefix of two paths. */
 function sharedDepth(one: readonly Position[], other: readonly Position[]): number {
   const different = one.findIndex(
     ({ fragment, operand }, depth) => other[depth]?.fragment !== fragment || other[depth].operand !== operand,
@@ -74,7 +74,7 @@ function sharedDepth(one: readonly Position[], other: readonly Position[]): numb
   return different < 0 ? one.length : different;
 }
 
-/** The operands around an arrow that say something, outer before inner. */
+/** The operands around an arrow that get a heading, outermost first. */
 function pathTo(place: Position | undefined, fragments: readonly DrawnFragment[]): readonly Position[] {
   const path: Position[] = [];
   for (let at: Position | null = place ?? null; at !== null; at = fragments[at.fragment]?.outer ?? null)
@@ -83,9 +83,9 @@ function pathTo(place: Position | undefined, fragments: readonly DrawnFragment[]
 }
 
 interface Heads {
-  /** What stands over an operand. */
+  /** The heading of an operand. */
   readonly head: (at: Position) => string;
-  /** What stands after the last operand. */
+  /** The lines that follow a fragment's last operand. */
   readonly tail: (fragment: number) => readonly string[];
 }
 
@@ -114,7 +114,7 @@ function headsOf({ term, fragments = [] }: Contract): Heads {
   };
 }
 
-/** What a drawing calls further operands. */
+/** The Mermaid keyword that starts each operand after the first. */
 const NEXT_KEYWORDS: ReadonlyMap<string, string> = new Map([
   ['alt', 'else'],
   ['par', 'and'],
@@ -172,7 +172,7 @@ function timesText(min: number, max: number | null): string {
   return min === 0 && max === 1 ? 'once or never' : `${min} to ${max} times`;
 }
 
-/** By message, how often the binding lets it come (`times`); messages that come once are left out. */
+/** Describes the `times` setting of each message that has one. */
 export function repetitions({ term }: Contract): ReadonlyMap<number, string> {
   return new Map(
     nodesOf(term).flatMap((node) =>

@@ -113,7 +113,7 @@ function drawnLines(contract: Contract): string[] {
   });
 }
 
-/** What the binding and the drawing say beside the order. */
+/** Describes the rules other than ordering, such as guards, time limits and forbidden messages. */
 function ruleLines(contract: Contract): string[] {
   const { guards = [], timings = [], forbidden = [], lifetimes = [], gaps = [], inlined = [], lifelines } = contract;
   const linesOf = (messages: readonly number[]): string =>
@@ -261,7 +261,7 @@ function orderLines(contract: Contract): string[] {
   ];
 }
 
-/** Who overtakes whom, and what that asks of a trace. */
+/** Describes the messages that overtake each other, and the trace fields needed to check them. */
 function overtakingLines(contract: Contract): string[] {
   const lines = overtakenPairs(contract).map(([one, other, isOvertaken]) => {
     const [first, second] = [lineName(contract, one), lineName(contract, other)];

@@ -4,7 +4,7 @@ import { capturesOf } from '../patterns/placeholders.ts';
 import type { Contract, ContractMessage, Node, Parameter } from '../types.ts';
 import { clean, lineName, lineOf, messagesIn, nameMessage, nodesOf, placeName } from '../walk-term.ts';
 
-/** Sentences of one kind that are told; of the rest, the number. */
+/** The maximum number of sentences in a section. The rest are only counted. */
 const TOLD_MAX = 20;
 
 const told = (sentences: readonly string[]): readonly string[] =>
@@ -12,7 +12,7 @@ const told = (sentences: readonly string[]): readonly string[] =>
     ? sentences
     : [...sentences.slice(0, TOLD_MAX), `and ${sentences.length - TOLD_MAX} more like these`];
 
-/** Drawn neighbours that people read as ordered, and that neither the order nor the binding orders. */
+/** Describes adjacent arrows that look ordered, but that neither the ordering mode nor the binding orders. */
 export function unorderedNeighbours(contract: Contract): readonly string[] {
   const declared = new Set([...contract.unordered, ...contract.bridged, ...(contract.ordered ?? [])].map(pairKey));
   const pairs = neighbours(contract.term).filter(([one, other]) => {
@@ -26,10 +26,10 @@ export function unorderedNeighbours(contract: Contract): readonly string[] {
 
 const pairKey = ([one, other]: readonly [number, number]): string => `${one} ${other}`;
 
-/** What begins or ends a part of a drawing: of a choice, that of each branch. Longer lists are cut: a drawing has few branches. */
+/** The limit on the first or last messages collected for a node. An `alt` has one per branch. */
 const EDGES_MAX = 16;
 
-/** Messages drawn one directly after the other; beside a choice, each of its branches is a neighbour. */
+/** Pairs of adjacent messages. A message next to an `alt` is paired with each branch. */
 function neighbours(root: Node): readonly (readonly [number, number])[] {
   return nodesOf(root).flatMap((node) => {
     if (node.kind !== 'seq') return [];
@@ -56,8 +56,8 @@ function edgesOf(root: Node, side: 'first' | 'last'): readonly number[] {
 }
 
 /**
- * Branches of a choice that begin alike for somebody who does not choose: it cannot tell, from the first message that it sends
- * or receives, which one was taken (non-local choice; Ben-Abdallah & Leue, TACAS 1997).
+ * Describes branches that start with the same message for a participant that does not choose between them. That
+ * participant cannot tell from the message which branch was taken (non-local choice; Ben-Abdallah & Leue, TACAS 1997).
  */
 export function indistinctBranches(contract: Contract): readonly string[] {
   const sentences = nodesOf(contract.term).flatMap((node) => {
@@ -78,14 +78,14 @@ export function indistinctBranches(contract: Contract): readonly string[] {
 interface First {
   readonly message: number;
   readonly isSent: boolean;
-  /** Equal for messages that nobody can tell apart when they come. */
+  /** A key that is equal for indistinguishable messages. */
   readonly looks: string;
 }
 
 interface Branch {
   /** The lifeline that sends the first message, and so chooses. */
   readonly chooser: number | null;
-  /** By lifeline, the first message at it. */
+  /** The first message that each lifeline sends or receives. */
   readonly firsts: ReadonlyMap<number, First>;
 }
 
@@ -99,7 +99,7 @@ function beginningsOf(contract: Contract, operand: Node): Branch {
   return { chooser: messages[0]?.from ?? null, firsts };
 }
 
-/** Where a message stands in the drawing (`inside`) is not seen when it comes. */
+/** Leaves out `inside`, because a receiver cannot see where a message is in the diagram. */
 function looksOf({ from, to, kind, match }: ContractMessage): string {
   const { template, words, label, when, status, via } = match;
   return JSON.stringify([from, to, kind === 'reply', template, words, label, when, status, via]);
@@ -115,11 +115,11 @@ function groupBy(branches: readonly Branch[], lifeline: number): readonly (reado
 }
 
 /**
- * Loops in which somebody may begin iteration after iteration while another has not finished the first: no message of the loop,
- * directly or over others, makes the one wait for the other (process divergence; Ben-Abdallah & Leue, TACAS 1997).
+ * Describes loops in which one participant may run any number of iterations ahead of another, because no chain of
+ * messages in the loop makes it wait (process divergence; Ben-Abdallah & Leue, TACAS 1997).
  */
 export function runawayLoops(contract: Contract): readonly string[] {
-  // In a strict order nobody begins before all have finished.
+  // Under strict ordering, an iteration starts only after the previous one has finished.
   if (contract.order === 'strict') return [];
   const sentences = nodesOf(contract.term).flatMap((node) => {
     if (node.kind !== 'loop' || node.max !== null || node.fragment === null) return [];
@@ -135,7 +135,7 @@ export function runawayLoops(contract: Contract): readonly string[] {
   return told(sentences);
 }
 
-/** Of lifelines that take part, those that need not wait for some others, with these. */
+/** Each lifeline that can run ahead, with the lifelines that it never waits for. */
 function aheadOf(messages: readonly ContractMessage[]): readonly (readonly [number, readonly number[]])[] {
   const senders = new Map<number, Set<number>>();
   const taking = new Set<number>();
@@ -180,8 +180,8 @@ export function guessedPlaceholders(contract: Contract): readonly string[] {
 }
 
 /**
- * Loops that make one thing after the other, each with a value of a parameter that names no instance, and whose iterations the
- * drawing puts in sequence: a request without the value, and something that has it.
+ * Suggests `each` for sequential loops that seem to create one object per iteration. Such a loop has a POST without
+ * some non-key parameter, and another message with it.
  */
 export function loopsForEach(contract: Contract): readonly string[] {
   const inner = contract.parameters.filter(({ name }) => !contract.key.includes(name));
@@ -195,7 +195,7 @@ export function loopsForEach(contract: Contract): readonly string[] {
       );
       if (created === undefined || !messages.some((message) => shows(contract, message, parameter))) continue;
       const name = clean(parameter.name);
-      // Of loops within loops the innermost is the one that makes it; it comes last.
+      // The innermost of nested loops is visited last, so its sentence wins.
       sentences.set(
         created.index,
         `${lineName(contract, created.index)}: each iteration of this loop seems to create another ${name}; if iterations may overlap, add under loops, each: ${name}`,
@@ -212,7 +212,7 @@ function shows({ drawn }: Contract, { drawn: arrow, match }: ContractMessage, { 
 
 const NAMED_MAX = 6;
 
-/** `a, b and c`; of long lists the number of what is left out. */
+/** Formats `a, b and c`. A long list ends with a count of the rest. */
 function listed(texts: readonly string[]): string {
   const unique = [...new Set(texts)];
   if (unique.length > NAMED_MAX)

@@ -1,7 +1,7 @@
-/** What an attribute of an event can hold. */
+/** The value of an event attribute. */
 export type ExpressionValue = string | number | boolean;
 
-/** What an expression sees of one event; every trace event has this shape. */
+/** The event fields that an expression can read. Every trace event has this shape. */
 export interface ExpressionScope {
   readonly seq: number;
   readonly from: string;

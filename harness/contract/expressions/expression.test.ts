@@ -31,7 +31,7 @@ function compiled(cel: string) {
   return result;
 }
 
-describe('an expression is true exactly where all it needs is there', () => {
+describe('an expression is true only if the attributes that it needs are present', () => {
   test.each([
     ['status == 201', true],
     ['status == 201u && status >= 200.5', true],
@@ -108,7 +108,7 @@ test.each(
     ['('.repeat(3_000), 100],
     ['a'.repeat(5_000), 0],
   ].map(([cel, offset]) => ({ title: String(cel).slice(0, 30), cel: String(cel), offset })),
-)('$title is refused with its place', ({ cel, offset }) => {
+)('$title is rejected with its position', ({ cel, offset }) => {
   const result = compileExpression(cel);
   expect(result).toMatchObject({ error: expect.any(String), offset });
 });
@@ -153,7 +153,7 @@ test('only the rare parts are left to the library', () => {
   expect(compiled('kind == "call" && size(label) > 3').isSlow).toBe(true);
 });
 
-test('a text or a number is no condition', () => {
+test('a string or a number is not a condition', () => {
   expect(compiled('"call"').isCondition).toBe(false);
   expect(compiled('1 + 1').isCondition).toBe(false);
   expect(compiled('ready').isCondition).toBe(true);
@@ -220,7 +220,7 @@ const scope: fc.Arbitrary<ExpressionScope> = fc.record({
 
 const library = new Environment({ unlistedVariablesAreDyn: true, homogeneousAggregateLiterals: false });
 
-/** What the library says; undefined where it refuses or throws. */
+/** The CEL library's result, or undefined if it rejects the expression or throws. */
 function byLibrary(cel: string, event: ExpressionScope): unknown {
   try {
     const value: unknown = library.parse(cel)({
@@ -250,6 +250,6 @@ test('wherever the library gives a value, the closure gives the same', () => {
     }),
     { numRuns: RUNS },
   );
-  // The property is worth something only if most expressions have a value.
+  // The comparison is meaningful only if most expressions have a value.
   expect(compared).toBeGreaterThan(RUNS / 2);
 });

@@ -10,8 +10,8 @@ const matches = (pattern: string, text: string): boolean => {
 };
 
 /**
- * Patterns of all kinds that are supported, over few letters, so that they match often; of few levels, since the engine
- * that they are compared with backtracks.
+ * Generates all supported kinds of pattern. The alphabet is small so that they often match, and nesting is shallow
+ * because the reference engine backtracks.
  */
 const pattern: fc.Arbitrary<string> = fc.letrec<{ choice: string; sequence: string; atom: string }>((tie) => ({
   choice: fc.array(tie('sequence'), { minLength: 1, maxLength: 3 }).map((parts) => parts.join('|')),
@@ -66,7 +66,7 @@ const isJavaScript = (text: string): boolean => {
   }
 };
 
-test('a pattern means what it means to JavaScript', () => {
+test('a pattern matches the same strings as in JavaScript', () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '-', ' ', '\n', '{', ']', '1'), maxLength: 5 });
   fc.assert(
     fc.property(pattern.filter(isJavaScript), fc.array(text, { minLength: 1, maxLength: 8 }), (source, texts) => {
@@ -92,7 +92,7 @@ test.each([
   expect(matches(source, `${unit.repeat(20_000)}\n!`)).toBe(false);
 });
 
-describe('what only backtracking can match is refused:', () => {
+describe('a pattern that needs backtracking is rejected:', () => {
   test.each([
     ['(a)\\1', /back references/],
     ['(?<x>a)\\k<x>', /back references/],

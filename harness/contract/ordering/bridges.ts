@@ -8,18 +8,18 @@ import { mustPrecede, type Ordered } from './order.ts';
 export interface FragmentFacts {
   readonly fragments: Diagram['fragments'];
   readonly concurrent: ReadonlySet<number>;
-  /** By arrow, those drawn later that are sent before it is received. */
+  /** Maps an arrow to the later arrows that are sent before it is received. */
   readonly overtaken: ReadonlyMap<number, ReadonlySet<number>>;
-  /** By arrow, those drawn later that it is not promised to precede. */
+  /** Maps an arrow to the later arrows that it need not precede. */
   readonly unordered: ReadonlyMap<number, ReadonlySet<number>>;
 }
 
 const STEPS_MAX = 1_000_000;
 
 /**
- * Pairs of arrows that stay ordered through an unobservable one between them, where nothing orders them directly. Hidden
- * arrows are taken out one after the other, each time joining what had to precede it with what it had to precede. Null: too
- * many to be worked out. What the binding calls unordered is not ordered through others either.
+ * Finds the pairs of arrows that are ordered only through an unobservable arrow between them. Unobservable arrows are
+ * removed one at a time, linking each one's predecessors to its successors. Pairs that the binding declares `unordered`
+ * are never linked. Returns null if the step limit is exceeded.
  */
 export function bridgedArrows(
   plans: readonly ArrowPlan[],
@@ -53,7 +53,7 @@ export function bridgedArrows(
     .sort((one, other) => one[0] - other[0] || one[1] - other[1]);
 }
 
-/** The relation on drawn arrows, composition included. */
+/** The must-precede relation on arrows, taking their fragments into account. */
 class ArrowRelation {
   readonly #arrows: readonly Arrow[];
   readonly #ordered: readonly Ordered[];
@@ -77,10 +77,10 @@ class ArrowRelation {
     const [one, other] = [this.#ordered[earlier], this.#ordered[later]];
     if (one === undefined || other === undefined) return false;
     if (this.#isUnordered(earlier, later)) return false;
-    // Not over when the later one begins: only their ends are ordered.
+    // The earlier message is still in flight when the later one is sent, so only their individual ends are ordered.
     if (this.#facts.overtaken.get(earlier)?.has(later) === true) return false;
     const composition = this.#composition(earlier, later);
-    // What was sent before the call was received is no part of answering it.
+    // A message sent before the call was received is not part of handling it, so the reply need not wait for it.
     const isApart = this.#facts.overtaken.get(other.replyOf ?? -1)?.has(earlier) === true;
     const order = composition === 'pipeline' ? 'causal' : this.#order;
     return composition !== 'unordered' && mustPrecede(order, one, isApart ? { ...other, kind: 'send' } : other);
@@ -91,7 +91,9 @@ class ArrowRelation {
     return !this.#isUnordered(earlier, later) && this.#surelyLiesBetween(earlier, hidden, later);
   }
 
-  /** Every fragment that may leave out the hidden arrow must hold one of the two as well: then it happened if both did. */
+  /**
+   * Whether the hidden arrow occurs whenever the other two do: every optional fragment around it contains one of them.
+   */
   #surelyLiesBetween(earlier: number, hidden: number, later: number): boolean {
     const around = new Set([...this.#enclosures(earlier), ...this.#enclosures(later)].map(({ fragment }) => fragment));
     return this.#enclosures(hidden).every(({ fragment }) => around.has(fragment) || !this.#mayBeLeftOut(fragment));
@@ -128,6 +130,6 @@ class ArrowRelation {
   }
 }
 
-/** Operands that exclude each other, or that run beside each other. */
+/** Whether the fragment's operands are mutually exclusive or concurrent. */
 const isApart = (kind: FragmentKind): boolean =>
   kind === 'alt' || kind === 'par' || kind === 'par_over' || kind === 'critical';

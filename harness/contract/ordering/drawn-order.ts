@@ -11,15 +11,15 @@ interface DrawnFacts {
   /** See `precedence`. */
   readonly mayPrecede: (arrow: number, other: number) => boolean;
   readonly overtaken: ReadonlyMap<number, ReadonlySet<number>>;
-  /** By arrow, those that need not wait for it though they are drawn after it. */
+  /** Each arrow with the later arrows that need not wait for it. */
   readonly unordered: readonly { readonly arrow: number; readonly others: readonly number[] }[];
   readonly concurrent: ReadonlySet<number>;
 }
 
-/** Arrows between two others that are looked at, to find whether these hang together over them. */
+/** The limit on intermediate arrows in the search for a transitive order. */
 const BETWEEN_MAX = 10_000;
 
-/** What the drawing itself demands of two arrows, wherever both happen: for mistakes of a binding that contradicts it. */
+/** The order that the diagram requires of two arrows when both occur. Used to report bindings that contradict it. */
 export class DrawnOrder {
   readonly #facts: DrawnFacts;
 
@@ -27,7 +27,7 @@ export class DrawnOrder {
     this.#facts = facts;
   }
 
-  /** Is `earlier` over before `later` begins, or at least on one lifeline, and never the other way round? */
+  /** Whether `earlier` must directly precede `later`, at least on one lifeline, and can never follow it. */
   demands(earlier: number, later: number): boolean {
     const { diagram, plans, order, mayPrecede, overtaken, unordered, concurrent } = this.#facts;
     const [first, second] = [plans[earlier], plans[later]];
@@ -43,7 +43,7 @@ export class DrawnOrder {
     );
   }
 
-  /** The same, over arrows between the two that happen whenever both do: what comes after on one lifeline, on the next, and so on. */
+  /** Like `demands`, but transitive: follows lifelines through intermediate arrows that occur whenever both do. */
   demandsOverOthers(earlier: number, later: number): boolean {
     const { plans, order, unordered } = this.#facts;
     if (this.demands(earlier, later)) return true;
@@ -96,20 +96,20 @@ const operandsOf = (within: Enclosure | null): ReadonlyMap<number, number> => {
   return operands;
 };
 
-/** In no two operands of one fragment, of which one is taken, or which run beside each other. */
+/** False if the two are in different operands of one fragment, which makes them alternatives or concurrent. */
 function areTogether(one: Enclosure | null, other: Enclosure | null): boolean {
   const operands = operandsOf(other);
   return [...operandsOf(one)].every(([fragment, operand]) => (operands.get(fragment) ?? operand) === operand);
 }
 
-/** Does one stand in a loop that runs for ever beside others, where the other does not? */
+/** Whether some concurrent loop contains one of the two but not the other. */
 function isBeside(one: Enclosure | null, other: Enclosure | null, concurrent: ReadonlySet<number>): boolean {
   if (concurrent.size === 0) return false;
   const [a, b] = [operandsOf(one), operandsOf(other)];
   return [...concurrent].some((loop) => a.has(loop) !== b.has(loop));
 }
 
-/** Does whatever stands in `inner` stand in `outer` as well? */
+/** Whether `outer` is `inner` or encloses it. */
 function isAround(outer: Enclosure | null, inner: Enclosure | null): boolean {
   const operands = operandsOf(inner);
   return [...operandsOf(outer)].every(([fragment, operand]) => operands.get(fragment) === operand);

@@ -1,6 +1,6 @@
 import type { Order } from '../types.ts';
 
-/** What the orders look at; every contract message has it. `index` grows in drawn order. */
+/** The fields of a message that ordering depends on. `index` increases in diagram order. */
 export interface Ordered {
   readonly index: number;
   readonly from: number | null;
@@ -10,8 +10,8 @@ export interface Ordered {
 }
 
 /**
- * Whether `earlier`, drawn before `later`, must precede it: the relation of the three orders on whole messages. Composition
- * (a sibling branch, a parallel operand) is not its business.
+ * Whether `earlier`, drawn above `later`, must precede it under this ordering mode. The caller handles fragments, such
+ * as sibling branches and parallel operands.
  */
 export function mustPrecede(order: Order, earlier: Ordered, later: Ordered): boolean {
   switch (order) {
@@ -31,7 +31,7 @@ const isLearnt = (earlier: Ordered, later: Ordered): boolean => earlier.to !== n
 const isChannel = (earlier: Ordered, later: Ordered): boolean =>
   earlier.from !== null && earlier.from === later.from && earlier.to !== null && earlier.to === later.to;
 
-/** A reply also waits for the calls that its sender made since it was called; for its own call it waits as a receipt. */
+/** A reply also waits for the calls that its sender made while handling the request. `isLearnt` covers the request. */
 const isOwedBeforeReply = (earlier: Ordered, later: Ordered): boolean =>
   later.kind === 'reply' &&
   later.replyOf !== undefined &&

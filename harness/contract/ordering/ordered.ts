@@ -6,15 +6,15 @@ import type { DrawnOrder } from './drawn-order.ts';
 
 interface DrawnOvertaking {
   readonly addresses: Addresses;
-  /** By arrow, those that are drawn later and sent before it is received. */
+  /** Maps an arrow to the later arrows that are sent before it is received. */
   readonly overtaken: ReadonlyMap<number, ReadonlySet<number>>;
   readonly drawnOrder: DrawnOrder;
 }
 
-/** More pairs are not compared with the drawing. */
+/** An entry with more pairs of arrows is not checked against the diagram's order. */
 const PAIRS_MAX = 1_000;
 
-/** `[a, b, c]`: pairs of arrows, the earlier first, whose order is promised though the drawing does not demand it. */
+/** Compiles the binding's `ordered` lists into pairs of arrows, with the earlier arrow first. */
 export function orderedArrows(
   content: BindingContent,
   { addresses, overtaken, drawnOrder }: DrawnOvertaking,

@@ -6,7 +6,7 @@ import { quoted } from '../patterns/names.ts';
 import type { Contract, LateReceipt, Node } from '../types.ts';
 import { messagesIn, nodesOf } from '../walk-term.ts';
 
-/** Tells where a drawing says of a message that it is received where no message can be, and where a binding makes several of it. */
+/** Reports receipts drawn at an impossible position, and overtaken arrows that use `fold` or `times`. */
 export function refuseOvertaking(diagram: Diagram, plans: readonly ArrowPlan[], findings: Findings): void {
   for (const { message, text } of checkOvertaking(diagram))
     findings.inDrawing(diagram.messages[message]?.at ?? { line: 1, column: 1 }, {
@@ -25,7 +25,7 @@ export function refuseOvertaking(diagram: Diagram, plans: readonly ArrowPlan[], 
   }
 }
 
-/** By arrow, those that are drawn later and sent before it is received. */
+/** Maps an arrow to the later arrows that are sent before it is received. */
 export function overtakenArrows(diagram: Diagram): ReadonlyMap<number, ReadonlySet<number>> {
   const overtaken = new Map<number, ReadonlySet<number>>();
   for (const { ends } of overtakings(diagram)) {
@@ -48,8 +48,8 @@ function lateArrows(diagram: Diagram): readonly number[] {
 }
 
 /**
- * The term of each arrow, where those that overtake each other are one sequence with late receipts: the first of them stands for
- * all. What the contract does not hold (absent, unobservable) is left out with both its ends.
+ * Wraps `termOf` so that a group of overtaking arrows becomes one sequence with late receipts, returned for the group's
+ * first arrow. Absent and unobservable arrows lose both their ends.
  */
 export function withOvertaking(
   diagram: Diagram,
@@ -77,7 +77,7 @@ function groupTerm(ends: readonly DrawnEnd[], plans: readonly ArrowPlan[], termO
   const late: LateReceipt[] = [];
   ends.forEach(({ message, end }, at) => {
     if (end === 'sending') parts.push(termOf(message));
-    // What is refused (several messages, or repeated) is received where it is sent.
+    // An arrow with `fold` or `times`, which `refuseOvertaking` reports, gets no late receipt.
     else if (isLate(ends, at) && parts.length > 0 && plans[message]?.count === 1 && plans[message].times === null)
       late.push({ message: plans[message].first, after: parts.length - 1 });
   });
@@ -87,8 +87,8 @@ function groupTerm(ends: readonly DrawnEnd[], plans: readonly ArrowPlan[], termO
 }
 
 /**
- * Contract messages of which the second is drawn later, and sent before the first is received; and whether it is received before
- * that too: then it overtakes.
+ * Pairs of messages in which the second is sent while the first is in flight. The boolean says whether the second is
+ * also received first, and so overtakes.
  */
 export function overtakenPairs({ term }: Pick<Contract, 'term'>): readonly (readonly [number, number, boolean])[] {
   return nodesOf(term).flatMap((node) => (node.kind === 'seq' && node.late !== undefined ? pairsIn(node) : []));
@@ -107,7 +107,7 @@ function pairsIn({ items, late = [] }: Extract<Node, { kind: 'seq' }>): (readonl
   });
 }
 
-/** Contract messages that are not received right where they are sent. */
+/** The messages whose receipt is drawn later than their send. */
 export function lateMessages({ term }: Pick<Contract, 'term'>): ReadonlySet<number> {
   return new Set(
     nodesOf(term).flatMap((node) => (node.kind === 'seq' ? (node.late ?? []).map(({ message }) => message) : [])),

@@ -6,7 +6,7 @@ import type { ArrowPlan } from '../compile/arrow-plans.ts';
 import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 
-/** An arrow, and those after it before which it is drawn without being promised. */
+/** An arrow, and the later arrows that it need not precede. */
 export interface Unordered {
   readonly arrow: number;
   readonly others: readonly number[];
@@ -21,8 +21,8 @@ interface DrawnOrder {
 }
 
 /**
- * Drawn earlier, or in one loop: there an arrow of one iteration comes before every arrow of the next; or received earlier, where
- * arrows overtake each other.
+ * Returns a test for whether one arrow can come before another: it is drawn above it, overtakes it, or shares a loop
+ * with it. In a loop, any arrow precedes those of the next iteration.
  */
 export function precedence(
   diagram: Diagram,
@@ -42,7 +42,7 @@ export function precedence(
   };
 }
 
-/** `[a, b, c]`: the drawing puts a before b and c, and nobody promises it. */
+/** Compiles the binding's `unordered` lists. `[a, b, c]` means that a need not precede b or c. */
 export function unorderedArrows(
   content: BindingContent,
   { addresses, plans, mayPrecede }: DrawnOrder,

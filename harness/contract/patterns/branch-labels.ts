@@ -46,7 +46,7 @@ export interface BranchStatus {
 
 const PHRASES = [...REASON_PHRASES.keys()].join('|');
 const CODE = String.raw`[1-5](?:\d\d|xx)\b`;
-/** Conditions often hold other numbers, as in `total > 500` and `100 or more items`, so a status needs a sign. */
+/** Conditions often contain other numbers, as in `total > 500` and `100 or more items`, so a status needs context. */
 const HAS_STATUS = new RegExp(
   [
     String.raw`^(?:(?:on|if|when)\s+)?${CODE}(?:$|\s*[:(,/|-]\s*(?!\d{3}\s+[a-z]+s\b)|\s+or\s+(?!more|less|fewer)|\s+(?!or\b)\p{L}*[^s\s]\b)`,

@@ -13,7 +13,7 @@ export interface ArrowPattern {
 
 const ARROW = /^\s*(\S[^:]*?)\s(-->>|-->|->>|->|-x|-\))\s+(\S[^:]*?)\s*:\s*/u;
 
-/** Splits a text of `forbid` or `ends`; an arrow stands before the first colon, where no expression has one. */
+/** Splits a `forbid` or `ends` entry into arrow and pattern. No CEL expression has an arrow before its first colon. */
 export function readArrowPattern(text: string): ArrowPattern {
   const [head, from, shaft, to] = ARROW.exec(text) ?? [];
   if (head === undefined || from === undefined || to === undefined) return { ends: null, pattern: text, offset: 0 };
@@ -21,7 +21,9 @@ export function readArrowPattern(text: string): ArrowPattern {
   return { ends, pattern: text.slice(head.length), offset: head.length };
 }
 
-/** An event that is no drawn message; participants that are not drawn are called as the trace calls them. */
+/**
+ * Compiles a pattern for an event outside the diagram's arrows. Participants not in the diagram use their traced names.
+ */
 export function eventPattern(
   binding: EventBinding,
   path: Path,

@@ -4,7 +4,7 @@ import { matchSegment, printSegment, readSegment } from './segments.ts';
 
 const wordsOf = (text: string): string[] => onOneLine(text).trim().split(/\s+/u);
 
-/** A text of a binding as words, `start {pod}`: each `{name}` is one word that is the parameter's value; null: there is none. */
+/** Splits a pattern such as `start {pod}` into words. Null if it has no placeholder or wildcard. */
 export function readWords(text: string): readonly TemplateSegment[] | null {
   const words = wordsOf(text).map(readSegment);
   return words.some(({ kind }) => kind !== 'text') ? words : null;
@@ -13,7 +13,7 @@ export function readWords(text: string): readonly TemplateSegment[] | null {
 /** The words in a binding's syntax. */
 export const printWords = (words: readonly TemplateSegment[]): string => words.map(printSegment).join(' ');
 
-/** Asks labels for these words, case folded: what they hold for each parameter, or null. */
+/** Returns a case-insensitive matcher for these words. It gives the captured parameter values, or null for no match. */
 export function wordsMatcher(words: readonly TemplateSegment[]): (label: string) => ReadonlyMap<string, string> | null {
   const wanted = words.map((word) => (word.kind === 'text' ? foldLabel(word.text) : null));
   return (label) => {

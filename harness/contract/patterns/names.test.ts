@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { editDistance } from '../../diagnostics/index.ts';
 import { beginsAtWord, closest, foldLabel, foldName, quoted } from './names.ts';
 
-test('names of participants differ by letters only', () => {
+test('participant names are compared without case, spaces or separators', () => {
   expect(new Set(['API Server', 'api-server', 'ApiServer', 'api_server'].map(foldName)).size).toBe(1);
   expect(foldName('Api Server 2')).not.toBe(foldName('ApiServer'));
 });
@@ -11,7 +11,7 @@ test('labels are compared without case and by words', () => {
   expect(foldLabel('  Get Pod\tdetails   (GET /x) ')).toBe('get pod details (get /x)');
 });
 
-test.each(['<br>', '<br/>', '<BR />', '<br  />'])('the end of a drawn line, %s, is a blank', (end) => {
+test.each(['<br>', '<br/>', '<BR />', '<br  />'])('a line break, %s, counts as a space', (end) => {
   expect(foldLabel(`Get${end}Pod`)).toBe('get pod');
   expect(foldName(`API${end}Server`)).toBe('apiserver');
   expect(quoted(`Get${end}Pod`)).toBe('"Get Pod"');
@@ -38,7 +38,7 @@ test.each([
   expect(editDistance(from, to)).toBe(edits);
 });
 
-test('the nearest candidate is suggested, and none that is far', () => {
+test('the nearest candidate is suggested, unless it is too different', () => {
   expect(closest('Sheduler', ['Kubelet', 'Scheduler'])).toBe('Scheduler');
   expect(closest('create Pdo', ['write', 'create Pod (POST /api/v1/namespaces/default/pods)'])).toMatch(/^create Pod/);
   expect(closest('zzz', ['Kubelet', 'Scheduler'])).toBeUndefined();

@@ -1,9 +1,9 @@
 import { editDistance } from '../../diagnostics/index.ts';
 
-/** Where a line of a drawn text ends, by itself or by a `<br/>`, is a blank to whoever compares texts. */
+/** Replaces line breaks and `<br/>` with spaces. */
 export const onOneLine = (text: string): string => text.replace(/<br\s*\/?>|\r?\n/giu, ' ');
 
-/** Names of participants are equal when they differ only in case, blanks, `-` and `_`: `API Server` = `api-server`. */
+/** Normalizes a participant name by ignoring case, spaces, `-` and `_`: `API Server` equals `api-server`. */
 export function foldName(name: string): string {
   let folded = foldedNames.get(name);
   if (folded === undefined) {
@@ -16,11 +16,11 @@ export function foldName(name: string): string {
   return folded;
 }
 
-/** A trace has few names and many events. */
+/** Cached, because a trace has few names and many events. */
 const foldedNames = new Map<string, string>();
 const NAMES_CACHED_MAX = 1_000;
 
-/** Labels are equal when they differ only in case and in how their words are spaced. */
+/** Normalizes a label for comparison, ignoring case and differences in whitespace. */
 export const foldLabel = (label: string): string =>
   onOneLine(label.normalize('NFKC'))
     .replace(/[\u200b\u2060\u00ad]/gu, '')
@@ -30,14 +30,17 @@ export const foldLabel = (label: string): string =>
 
 const WORD = /[\p{L}\p{N}_]/u;
 
-/** Whether `label` begins with `prefix` and a word ends there: `Watch Pods with` begins no `Watch Pods without`. Both folded. */
+/**
+ * Whether `label` starts with the whole words of `prefix`: `Watch Pods with` is not a prefix of `Watch Pods without`.
+ * Both must be normalized.
+ */
 export function beginsAtWord(label: string, prefix: string): boolean {
   if (prefix === '' || !label.startsWith(prefix)) return false;
   const next = label.charAt(prefix.length);
   return next === '' || !WORD.test(next) || !WORD.test(prefix.charAt(prefix.length - 1));
 }
 
-/** Longer texts are not compared letter by letter: a suggestion is a courtesy, not worth a second of work. */
+/** Only this many characters are compared, to keep suggestions cheap. */
 const COMPARED_MAX = 80;
 
 /** The candidate that was probably meant, or undefined where none is close. */
@@ -69,7 +72,7 @@ export function suggest(name: string, candidates: readonly string[], what: strin
   return `${what}: ${listed}${candidates.length > 8 ? ', …' : ''}`;
 }
 
-/** Text of an author as messages quote it: one line, of bounded length. */
+/** Quotes user text for a message, on one line and truncated. */
 export function quoted(text: string): string {
   const line = onOneLine(text).trim().replace(/\s+/gu, ' ');
   return `"${line.length > 60 ? `${line.slice(0, 57)}…` : line}"`;

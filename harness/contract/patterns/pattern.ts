@@ -3,7 +3,7 @@ import type { TemplateSegment, UrlTemplate } from '../types.ts';
 import { readWords } from './label-words.ts';
 import { readTemplate } from './template.ts';
 
-/** What a pattern of a binding means: a request, the words of a label, an exact label, or a condition. */
+/** A parsed pattern from a binding: a request, a label with placeholders, an exact label, or a condition. */
 export type Pattern =
   | { readonly kind: 'template'; readonly template: UrlTemplate }
   | { readonly kind: 'words'; readonly words: readonly TemplateSegment[] }
@@ -16,7 +16,7 @@ const LABEL = /^(?!\w+\s+\/)[\p{L}\p{N}_ .:/*#@$-]+$/u;
 const PLACEHOLDER = /^[^"'=]*\{[A-Za-z_][\w.-]*\}|(?:^|\s)\{[A-Za-z_][\w.-]*\}(?:\s|$)/u;
 const CONSTANT = /^\s*(true|false|null)\s*$/u;
 
-/** Reads a pattern; one that is none of these says what is wrong with it, read as an expression. */
+/** Parses a pattern. If it is invalid, the result has the error from parsing it as CEL. */
 export function readPattern(text: string): Pattern {
   const template = readTemplate(text);
   if (template !== null) return 'error' in template ? { kind: 'wrong', ...template } : { kind: 'template', template };
@@ -30,7 +30,7 @@ export function readPattern(text: string): Pattern {
   return words === null ? { kind: 'wrong', ...error } : { kind: 'words', words };
 }
 
-/** Why a text is no condition, or null. */
+/** The reason why the text is not a valid CEL condition, or null. */
 export function conditionError(cel: string): { readonly error: string; readonly offset: number } | null {
   const compiled = compileExpression(cel);
   if ('error' in compiled) return compiled;

@@ -4,7 +4,7 @@ import { parametersIn, splitSegment } from './segments.ts';
 import { otherSpellings } from './spellings.ts';
 import { anyValue, decoded, printTemplate, queryOf, segmentsOf } from './template.ts';
 
-/** Parameters by name: those that the binding declares, then those that the drawing's own texts suggest. */
+/** Parameters by name: those declared in the binding, then those guessed from placeholders in labels. */
 export class Parameters {
   readonly #byName = new Map<string, Parameter>();
   /** Parameters that fill a word or path segment somewhere, not just a part of one. */
@@ -36,7 +36,7 @@ export class Parameters {
     return this.list.find(({ example }) => example === text);
   }
 
-  /** The parameter that a drawn word or path segment stands for, guessed where it has the looks of a placeholder. */
+  /** The parameter that a word or path segment stands for. Guesses a new one if the word looks like a placeholder. */
   of(word: string): Parameter | undefined {
     const parameter = this.ofPart(word);
     if (parameter !== undefined) this.#standalone.add(parameter.name);
@@ -62,12 +62,12 @@ const BRACKETED =
 const EMBEDDED =
   /(\$?\{\{[A-Za-z_][\w.-]*\}\}|\$?\{[A-Za-z_][\w.-]*\}|(?<![\p{L}<])<[A-Za-z_][\w.-]*>|(?<=[:./-])\*(?!\*)|(?<=\/):[A-Za-z_]\w*|(?<=[:-])(?:\.{3}|…)$)/u;
 const ELLIPSIS = /^(?:\.{3}|…|\*\*)$/u;
-/** `my-pod-xxx`, `my-pod-x…`, `podxxx`: the name is what stands before. */
+/** `my-pod-xxx`, `my-pod-x…` and `podxxx`. The parameter's name is the part before the x's. */
 const CROSSED = /^([A-Za-z_](?:[\w.-]*[\w.])??)(?:[-_]x+(?:…|\.\.\.)|[-_]x{2,}|x{3,})$/iu;
-/** `xxxxxxxx`, `…`: anything, without a name. */
+/** Unnamed wildcards: `xxxxxxxx` and `…`. */
 const ANYTHING = /^(?:x{3,}|…|\.\.\.)$/iu;
 
-/** A longer word is no name of anything; the bound also keeps the expressions above cheap. */
+/** A longer word is not a placeholder. The limit also keeps the regular expressions above cheap. */
 const NAME_MAX = 100;
 
 function guessedName(word: string): string | undefined {
@@ -77,7 +77,7 @@ function guessedName(word: string): string | undefined {
   return name === undefined || ANYTHING.test(word) ? undefined : name.trim().replace(/\s+/gu, '-');
 }
 
-/** How a drawn text is matched where no pattern is bound: as a request if it holds one, else word for word. */
+/** The matcher of an arrow without a pattern in the binding: the request in its label, if any, or else its words. */
 export function matchDrawnText(
   text: string,
   parameters: Parameters,
@@ -151,7 +151,7 @@ function segmentOf(segment: string, parameters: Parameters): TemplateSegment {
   return read.kind === 'text' ? { kind: 'text', text: decoded(segment).normalize() } : read;
 }
 
-/** Whether a drawn text shows one value of the parameter. */
+/** Whether a label contains the parameter's example value. */
 export const showsExample = (text: string, parameter: Parameter): boolean =>
   parameter.example !== undefined && text.includes(parameter.example);
 

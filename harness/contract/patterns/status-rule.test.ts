@@ -85,6 +85,6 @@ test.each([
   ['404, error', exact(404)],
   ['order /orders/404 failed (500)', exact(500)],
   ['200 OK or not', exact(200)],
-])('the text %j promises the right status', (text, rule) => {
+])('the label %j requires the right status', (text, rule) => {
   expect(readStatusRule(text)).toEqual(rule);
 });

@@ -2,7 +2,7 @@ import type { SingleStatusRule, StatusRule } from '../types.ts';
 import { plainLabel } from './spellings.ts';
 import { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './status-names.ts';
 
-/** Words that promise a status, whole and in any case. Others (`running`, `return pod object`) promise nothing. */
+/** Whole words that imply a status, in any case. Other labels, such as `running` or `return pod object`, imply none. */
 const SUCCESS =
   /(?<![\p{L}\p{N}_])(ok|okay|success|successful|succeeded|ack|acknowledge|acknowledged|acknowledgement)(?![\p{L}\p{N}_])/iu;
 const ERROR = /(?<![\p{L}\p{N}_])(error|errors|failed|failure|fails)(?![\p{L}\p{N}_])/iu;
@@ -27,7 +27,10 @@ const FIELD_VALUE = new RegExp(
 );
 const GRPC_CODES = new Map([...GRPC_ERRORS].map(([code, { name }]) => [name.replaceAll('_', ''), code]));
 
-/** A number counts as a status only where statuses stand: first, in parentheses, after "status", before a reason phrase, last. */
+/**
+ * A number is a status only in certain positions: first, last, in parentheses, after "status" or before a reason
+ * phrase.
+ */
 const STATUS_PLACES: readonly RegExp[] = [
   // `200 approved` and `404 no such user` name a status, `200 rows` counts things.
   new RegExp(String.raw`^\s*${STATUS}(?!\s+\p{Ll}*[^s\s]s(?![\p{L}\p{N}_]))`, 'u'),
@@ -43,18 +46,23 @@ const STATUS_PLACES: readonly RegExp[] = [
   ),
 ];
 
-/** `4xx`, wherever it stands; not `non-2xx`, `no 5xx`. */
+/** A status class such as `4xx`, anywhere in the label, unless it is negated: `non-2xx`, `no 5xx`. */
 const CLASS = /(?<![\p{L}\p{N}_.:#-]|(?:no|not|without|except)\s+)([1-5])[xX]{2}(?![\p{L}\p{N}_.%])/gu;
-/** The slash of `200/404` and of `401 Unauthorized/403 Forbidden`; that of `HTTP/1.1` and `/orders/404` parts nothing. */
+/**
+ * A slash between alternatives, as in `200/404` or `401 Unauthorized/403 Forbidden`, but not `HTTP/1.1` or
+ * `/orders/404`.
+ */
 const SLASH = String.raw`(?<=[1-5](?:\d\d|xx)(?:\s+\p{L}+){0,4})\s*\/\s*(?=[1-5](?:\d\d|xx)(?![\p{L}\p{N}_.%]))`;
 const CHOICES = new RegExp(String.raw`\s+or\s+|\s+\/\s+|\s*\|\s*|${SLASH}`, 'iu');
 const LISTED = /\s*[,;]\s*/u;
-/** An alternative that is nothing but a word: `200 or error`. */
+/** An alternative that is a single outcome word, such as `error` in `200 or error`. */
 const WORD_ALONE = /^\s*(?:an?\s+|any\s+)?(ok|okay|success|error|failed|failure)\s*[.!]?\s*$/iu;
-/** What stands further behind in a long text is prose. */
+/** Alternatives are looked for only in this many characters at the start of a label. */
 const CHOICES_WITHIN = 500;
 
-/** What a reply's text says of its status, or undefined where it names none. Any of several that it names will do. */
+/**
+ * The status that a reply's label requires, or undefined if it names none. If it names several, any of them matches.
+ */
 export function readStatusRule(label: string): StatusRule | undefined {
   const text = plainLabel(label).replace(FIELD_VALUE, '');
   const numbers = numbersIn(text);
@@ -71,7 +79,10 @@ export function readHttpOnlyStatus(label: string): number | undefined {
   return phrase === undefined ? undefined : statusOfPhrase(phrase);
 }
 
-/** Numbers and classes; and words that stand beside them as alternatives of their own. None: the text has no number. */
+/**
+ * The status codes and classes in a label, and any outcome words listed as alternatives. Empty if it has no code or
+ * class.
+ */
 function numbersIn(text: string): SingleStatusRule[] {
   const first = numberIn(text);
   const classes = [...text.matchAll(CLASS)].map(([, hundreds]): SingleStatusRule => ({

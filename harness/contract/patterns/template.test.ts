@@ -9,7 +9,7 @@ function template(pattern: string): UrlTemplate {
   return read;
 }
 
-describe('a template matches a request of its form and captures what it names', () => {
+describe('a template matches a request and captures its parameters', () => {
   test.each([
     ['PUT /registry/pods/*/{pod}', 'PUT /registry/pods/default/web-1', { pod: 'web-1' }],
     ['PUT /registry/pods/*/{pod}', 'PUT /registry/pods/default/web-1/', { pod: 'web-1' }],
@@ -50,7 +50,7 @@ test.each([
   ['GET /pods/{pod', 10],
   ['GET /pods/{pod}}.json', 10],
   ['GET /pods/{two words}', undefined],
-])('%s is no template', (pattern, offset) => {
+])('%s is not a template', (pattern, offset) => {
   const read = readTemplate(pattern);
   if (offset === undefined) expect(read).toBeNull();
   else expect(read).toMatchObject({ error: expect.stringContaining('malformed placeholder'), offset });
@@ -66,7 +66,7 @@ test.each([
   ['[POST] /pods', 'POST', '/pods', null],
   ['POST request to /pods', 'POST', '/pods', null],
   ['then GET /pods.', 'GET', '/pods', null],
-])('the request is found in the drawn text %s', (text, method, path, query) => {
+])('the request is found in the label %s', (text, method, path, query) => {
   expect(findRequest(text)).toEqual({ method, path, query });
 });
 

@@ -10,7 +10,7 @@ export const segmentsOf = (path: string): string[] => {
   return segments;
 };
 
-/** The parameters of a raw query, decoded; null: drawn without a value. */
+/** Decodes the parameters of a raw query. The value is null for a key without `=`. */
 export const queryOf = (query: string | null): UrlTemplate['query'] =>
   (query ?? '')
     .split('&')
@@ -21,13 +21,13 @@ export const queryOf = (query: string | null): UrlTemplate['query'] =>
       return { key: decodedQuery(part.slice(0, equals)), value: decodedQuery(part.slice(equals + 1)) };
     });
 
-/** What is wrong with a template, and where in its text. */
+/** An error in a template, with its offset in the text. */
 export interface TemplateError {
   readonly error: string;
   readonly offset: number;
 }
 
-/** Reads `METHOD /path` with `*` and `{name}`; null where the text has not that form. */
+/** Parses `METHOD /path` with `*` and `{name}`. Null if the text is not a request. */
 export function readTemplate(pattern: string): UrlTemplate | TemplateError | null {
   const request = readRequestLine(pattern);
   if (request === null) return null;
@@ -51,8 +51,8 @@ export const anyValue = (key: string, pattern: TemplateSegment): QueryParameter 
   parametersIn(pattern).length === 0 ? { key, value: null } : { key, value: null, pattern };
 
 /**
- * Whether a request is of this form: its captures by parameter, or null. One trailing slash does not count, percent
- * escapes are decoded, query parameters that are not drawn are free. `query` is the raw text after `?`.
+ * Matches a request against a template, and returns the captured parameters or null. A trailing slash and extra query
+ * parameters are ignored, and percent escapes are decoded. `query` is the raw text after `?`.
  */
 export function matchTemplate(
   template: UrlTemplate,
@@ -105,7 +105,10 @@ function hasQuery(wanted: UrlTemplate['query'], query: string | null): boolean {
   );
 }
 
-/** The captures in the value of a query parameter, or null if the raw query lacks, repeats or hides it, or has another form. */
+/**
+ * The captures in the value of a query parameter. Null if the parameter is missing, repeated, redacted or does not
+ * match.
+ */
 export function matchQuery({ key, pattern }: QueryParameter, query: string | null): ReadonlyMap<string, string> | null {
   if (pattern === undefined) return null;
   const [given, ...others] = queryOf(query).filter((one) => one.key === key);
@@ -135,7 +138,7 @@ export function decoded(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
-    // Not an escape after all: a raw percent sign in a store key.
+    // Not a valid escape, such as a literal percent sign in a store key.
     return text;
   }
 }

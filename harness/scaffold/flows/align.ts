@@ -43,7 +43,7 @@ const WEIGHTS = {
   labelWord: 1,
   contentWord: 0.4,
   enclosingServer: 1,
-  /** The browser sent the request by itself, so it is hardly what a label describes. */
+  /** The browser sent the request automatically, so a label is unlikely to describe it. */
   followsRedirect: -1,
   unexpectedFailure: -0.4,
   sharedClient: -2,
@@ -125,7 +125,7 @@ class Search {
     return item < latest ? WEIGHTS.reversedOrder : WEIGHTS.skippedItem * (item - latest);
   }
 
-  /** The alignment with the names that this reading implies, or undefined if they contradict earlier ones. */
+  /** Adds the participant names that this choice implies. Undefined if they contradict earlier ones. */
   #withEnds(alignment: Alignment, arrow: Arrow, item: Item, kind: Choice['kind']): Alignment | undefined {
     const { from, to } = arrow;
     const { event, redirectedBy, reply } = item;
@@ -146,7 +146,7 @@ class Search {
       : this.#named(received, from, redirectedBy);
   }
 
-  /** Two arrows that name different requests cannot both be a respelling of one. */
+  /** Two arrows that name different requests cannot both be another spelling of the same request. */
   #isOtherRequest({ choices }: Alignment, arrow: Arrow, { node, event }: Item): boolean {
     if (arrow.template === undefined || arrow.matchesAsDrawn(event)) return false;
     return choices.some(

@@ -13,7 +13,7 @@ export interface FlowEntry {
   readonly arrow: Arrow;
   readonly choice: Choice;
   readonly details: EntryDetails;
-  /** The request that it stands for in the first run of its variant. */
+  /** The request that the arrow stands for, in the first run of its variant. */
   readonly item?: Item | undefined;
 }
 
@@ -91,7 +91,7 @@ function contentDetails(context: Context, arrow: Arrow, choice: Extract<Choice, 
   return { match: pattern, ...condition, ...erratum };
 }
 
-/** Whether the label is the request's own, so that a second one is a repetition. */
+/** Whether the label matches the request as drawn, so that a second request is a repetition. */
 const isNamed = (arrow: Arrow, { event }: Item): boolean => arrow.matchesAsDrawn(event);
 
 /** The keys that make the compiler pair calls and replies as the alignment does. */

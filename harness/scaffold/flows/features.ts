@@ -1,4 +1,4 @@
-/** The content of a request or message, as words to compare with a label and as conditions that tell it from others. */
+/** Extracts the content of a request or message: words to compare with a label, and conditions that identify it. */
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import { expressionFor } from '../parameters.ts';
 import { wordsOf } from '../words.ts';

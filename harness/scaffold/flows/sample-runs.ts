@@ -35,7 +35,9 @@ export interface Division {
 
 type Trace = RequestSummary & { readonly node: CallNode; readonly events: readonly number[] };
 
-/** The plausible divisions. Without a diagram, a repeated request may be a second run or a step of the first. */
+/**
+ * The plausible ways to divide the sample into runs. A repeated request may start a second run or continue the first.
+ */
 export function divisionsOf(tree: CallTree): Division[] {
   const traces = tracesOf(tree);
   const counts = [...countBy(traces.map(({ node }) => node)).values()];
@@ -84,7 +86,7 @@ function divide(tree: CallTree, traces: readonly Trace[], runCount: number): Div
   const steps = new Map(
     [...countBy(traces.map(({ node }) => node))].map(([node, count], first) => {
       const max = Math.ceil(count / runCount);
-      // A request that most runs lack, such as a discovery at start-up, is no step.
+      // A request that most runs lack, such as discovery at start-up, is not a step of the flow.
       return [node, count * 2 < runCount ? [] : [{ first, last: max > 1 ? Infinity : first, max }]] as const;
     }),
   );
@@ -143,6 +145,6 @@ function itemsOf({ events, nodeOf, replies }: CallTree, traces: readonly Trace[]
   });
 }
 
-/** Tells the clients of a recording apart, as far as their requests do. */
+/** Identifies a client by its name and user agent. */
 export const clientOf = ({ from, attributes }: TraceEvent): string =>
   `${from} ${String(attributes?.['user_agent.original'] ?? '')}`;

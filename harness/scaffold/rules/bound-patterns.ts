@@ -18,7 +18,7 @@ export interface BoundPattern {
 /** The events of some arrows in each conforming run. */
 export type Runs = readonly (readonly TraceEvent[])[];
 
-/** A narrower pattern, and what the sample shows. */
+/** A narrower pattern, and the evidence for it in the sample. */
 export interface Rewrite {
   readonly text: string;
   readonly reason: string;
@@ -73,7 +73,7 @@ export const printDocument = (document: Document): readonly string[] =>
 
 interface PatternNode {
   readonly node: Scalar;
-  /** The node that has the comment of its line. */
+  /** The YAML node that holds the line's comment. */
   readonly entry: Node;
   readonly arrows: number[];
 }

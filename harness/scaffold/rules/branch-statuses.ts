@@ -114,7 +114,7 @@ const byOperand = (contract: Contract, fragment: number, replies: readonly Reply
     return replies.filter(({ run }) => arrows.some((arrow) => arrow in run.taken));
   });
 
-/** For each fragment with a choice, one arrow's replies by the way that their runs took through it. */
+/** For each `alt`, `opt` or `break`, one arrow's replies grouped by the branch that their runs took. */
 const byBranch = (contract: Contract, replies: readonly Reply[]): readonly (readonly (readonly Reply[])[])[] =>
   (contract.fragments ?? []).flatMap(({ kind }, fragment) => {
     if (kind !== 'alt' && kind !== 'opt' && kind !== 'break') return [];
@@ -160,7 +160,7 @@ function rulesFor(own: readonly Reply[], rivals: readonly Reply[], isAnyError: b
   return [...new Set(rules)].sort();
 }
 
-/** The same as a CEL condition on HTTP statuses. */
+/** Like `rulesFor`, but as a CEL condition on HTTP statuses. */
 function conditionFor(own: readonly Reply[], rivals: readonly Reply[]): string | undefined {
   const statuses = [...new Set(own.map(({ status = 0 }) => status))].sort((a, b) => a - b);
   if (statuses.some((status) => status < 100) || rivals.length === 0) return undefined;

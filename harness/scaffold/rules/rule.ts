@@ -1,4 +1,4 @@
-/** What the rules for a new binding have in common. */
+/** Types and helpers for the rules that make an inferred binding stricter. */
 import type { Contract } from '../../contract/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import type { Sample } from '../sample.ts';
@@ -10,7 +10,7 @@ export interface Observed {
   readonly contract: Contract;
   readonly verdict: SpecVerdict;
   readonly sample: Sample;
-  /** Checks the sample with other lines. Null if they are invalid, or fail a further run. */
+  /** Checks the sample with a changed binding. Null if it is invalid, or makes another run fail. */
   readonly tryLines: (lines: readonly string[]) => Inferred | null;
 }
 
@@ -20,5 +20,5 @@ export type Rule = (lines: readonly string[], observed: Observed) => readonly st
 /** Marks a line that only the sample supports. */
 export const REVIEW = 'REVIEW';
 
-/** A comment with that mark. */
+/** A YAML comment with the `REVIEW` mark. */
 export const review = (reason: string): string => comment(`${REVIEW}: ${reason}`);

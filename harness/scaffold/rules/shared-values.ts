@@ -62,7 +62,7 @@ function wildcardSlots(pattern: BoundPattern): readonly Slot[] {
   const drawn = [...label.matchAll(/[{<]([A-Za-z]\w*)[}>]/gu)].map(([, name = '']) => name);
   const tokens = labelShapes(runs.flat().slice(0, 1))[0]?.tokens ?? [];
   return wildcards.map(({ offset, values }) => {
-    // The label does not say which of two equal values it means.
+    // If two wildcards have equal values, the label does not say which one it names.
     const hasTwin = wildcards.some((other) => other.offset !== offset && other.values.join() === values.join());
     const routed = tokens.find((token) => values.some((own) => own.includes(token.text)))?.variable;
     const [, word = ''] = /[ /:.]([A-Za-z]+)[/:.=]$/u.exec(text.slice(0, offset)) ?? [];

@@ -38,7 +38,7 @@ describe('statuses', () => {
       Shop-->>User: Sorry
     end`;
 
-  test('that separate branches are kept, as widely as possible', () => {
+  test('that distinguish branches are required, as broadly as possible', () => {
     const { yaml, text, outcome } = bind(BRANCHES, paid, paid, declined);
     expect(yaml.messages).toMatchObject({
       Receipt: { status: 'OK' },
@@ -51,7 +51,7 @@ describe('statuses', () => {
       expect(outcome(bug)).toBe('violates');
   });
 
-  test('of a branch that the sample lacks stay open, and so do errors', () => {
+  test('of a branch that the sample lacks stay unrestricted, and so do errors', () => {
     const { text, yaml, outcome } = bind(BRANCHES, paid, paid, paid);
     expect([yaml.errors, outcome(declined)]).toEqual([undefined, 'conforms']);
     expect(text).toContain('# errors: violate');
@@ -143,7 +143,7 @@ describe('IDs', () => {
   test.each([
     ['1', '2', '3'],
     ['1001', '1002', '1003'],
-  ])('from counters in step (%s) are tied only by their names', (...ids) => {
+  ])('from counters that advance together (%s) are linked only by their names', (...ids) => {
     const { outcome } = bind(SOURCE, ...sampleOf(...ids));
     expect([outcome(visit('4', '4', '5')), outcome(visit('4', '5', '4'))]).toEqual(['conforms', 'violates']);
   });

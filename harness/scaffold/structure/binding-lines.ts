@@ -33,7 +33,7 @@ export const draftLines = (
   ),
 ];
 
-/** Only its order or branch chose this entry over its alternatives. */
+/** Whether only its order or branch favored this entry over the alternatives. */
 export const isOrderOnly = ({ choice, alternatives }: ArrowEntry): boolean =>
   choice.kind === 'message' && alternatives.length > 0;
 

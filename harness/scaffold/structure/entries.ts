@@ -53,7 +53,7 @@ function messageDetails({ arrows }: MappingProblem, { choices }: Mapping, arrow:
   if (choices.some((other) => other.kind === 'reply' && other.call === at))
     return isDrawnAsCall(arrow) ? {} : { call: true };
   const opposite = arrows.slice(0, at).findLastIndex(({ from, to }) => from === arrow.to && to === arrow.from);
-  // A delivery is no reply to the unobservable poll above it.
+  // A delivery is not the reply to the unobservable poll above it.
   return arrow.drawn.style === 'dashed' && choices[opposite]?.kind === 'none' ? { reply: false } : {};
 }
 

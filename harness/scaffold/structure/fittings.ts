@@ -34,7 +34,7 @@ export function fittingsOf(contract: Contract, all: readonly SourcedEvent[]): (r
     .flatMap((fitted) => (fitted.some(isAnyTool) ? [fitted.map(withoutToolName), fitted] : [fitted]));
 }
 
-/** `Sends a GraphQL operation` is about every operation, whichever the sample has. */
+/** A label such as `Sends a GraphQL operation` matches every operation, not only the one in the sample. */
 const ANY_OPERATION = /\b(?:graphql|the|an?|each) (?:operation|query|request)\W*$/iu;
 
 function withoutOperationName(event: TraceEvent): TraceEvent {

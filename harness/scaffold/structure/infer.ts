@@ -84,7 +84,10 @@ function verified(diagram: Diagram, problem: MappingProblem, draft: Draft, trace
   };
 }
 
-/** Two signs must show that the sample is this flow: the first label, the other labels, few undrawn calls, a large exact fit. */
+/**
+ * Whether only the shape fits. Otherwise there must be two of these signs that the sample shows this flow: a matching
+ * first label, other matching labels, few undrawn calls, or a large exact fit.
+ */
 function isShapeOnly(problem: MappingProblem, { mapping, entries }: Draft): boolean {
   const labels = problem.arrows.flatMap((arrow, at) => {
     const choice = mapping.choices[at];

@@ -20,7 +20,7 @@ export interface LabelSimilarity {
   readonly words: number;
 }
 
-/** In prose these are ordinary verbs: "put stock back" is no PUT request. */
+/** In prose these are ordinary verbs: "put stock back" is not a PUT request. */
 const PROTOCOL_VERBS: ReadonlySet<string> = new Set(wordsOf('get put post set send'));
 
 /** Compares a label with a node. Its rivals are the other nodes between the same participants under the same parent. */
@@ -93,21 +93,24 @@ const READ_OPERATION = /^(?:SELECT|GET|HEAD|MGET|HGET(?:ALL)?|HMGET|EXISTS|SMEMB
 const WRITE_OPERATION =
   /^(?:INSERT|UPDATE|DELETE|MERGE|PUT|PATCH|SET(?:EX|NX)?|HSET|DEL|UNLINK|INCR(?:BY)?|DECR(?:BY)?|insert|update|delete)\b/u;
 
-/** By the first word. `Find or create the user` may be either. */
+/** Classifies a label as a read or a write by its first word. `Find or create the user` may be either. */
 export function accessOfLabel(label: string): Access {
   const text = label.replace(/\p{Lu}/u, (first, at: number) => (at === 0 ? first.toLowerCase() : first));
   if (/\b(?:and|or)\b|[a-z](?:And|Or)[A-Z]|[&+/]/u.test(text)) return undefined;
   return READ_VERB.test(text) ? 'read' : WRITE_VERB.test(text) ? 'write' : undefined;
 }
 
-/** By the SQL verb, cache command, HTTP method or RPC method. `POST` may be either. */
+/**
+ * Classifies a node as a read or a write by its SQL verb, cache command, HTTP method or RPC method. `POST` may be
+ * either.
+ */
 export function accessOfNode({ text, shape }: CallNode): Access {
   if (READ_OPERATION.test(text)) return 'read';
   if (WRITE_OPERATION.test(text)) return 'write';
   return shape.method === null ? accessOfLabel(text.slice(text.lastIndexOf('/') + 1)) : undefined;
 }
 
-/** `reserv` and `reservation`, `decrement` and `decrby`. */
+/** Whether two words share a long prefix, like `reserv` and `reservation`, or `decrement` and `decrby`. */
 function haveSameStem(one: string, other: string): boolean {
   const length = Math.max(4, Math.min(one.length, other.length) - 2);
   return one.slice(0, length) === other.slice(0, length);

@@ -3,9 +3,9 @@ import { isDrawnAsCall, type Arrow } from './arrows.ts';
 import { isComponent, isFrontTier, roleOf } from './name-similarity.ts';
 import type { Mapping, MappingProblem } from './problem.ts';
 
-/** `save(order)` and `repo.save()`. */
+/** Labels that look like a method call: `save(order)`, `repo.save()`. */
 const METHOD_CALL = /^(?:await |new )?[\w.]+\(.*\)/u;
-/** `PricingService`, but not `Pricing Service`. */
+/** Names that look like a class: `PricingService`, but not `Pricing Service`. */
 const CLASS_NAME = /^(?:\p{Lu}[\p{Ll}\d]+){2,}$/u;
 /** A lifeline that is this similar to another traced name is probably that participant. */
 const SIMILAR_NAME = 0.6;
@@ -17,8 +17,8 @@ export function shareProcess({ processes }: MappingProblem, { names }: Mapping, 
 }
 
 /**
- * How the arrow's receiver can be part of its sender's process. `named`: its name or the label suggests that. `possible`:
- * only its own calls can show that, because otherwise a skipped call to another service would be excused.
+ * The evidence that the arrow's receiver is part of its sender's process. `named`: its name or the label suggests it.
+ * `possible`: its own calls must confirm it, since otherwise a skipped call to another service would be excused.
  */
 export function layerEvidence(problem: MappingProblem, mapping: Mapping, arrow: Arrow): 'named' | 'possible' | 'none' {
   const { from, to } = arrow;
@@ -38,7 +38,7 @@ export function layerEvidence(problem: MappingProblem, mapping: Mapping, arrow: 
   return ((isLayered && isCode) || role === 'tool') && !isElsewhere ? 'named' : 'possible';
 }
 
-/** Whether every layer that its name does not suggest has a message of its own, or calls a layer that has one. */
+/** Whether every layer that was inferred from position alone has a mapped message, or calls a layer that has one. */
 export function hasProvenLayers({ arrows }: MappingProblem, { choices }: Mapping): boolean {
   const proven = new Set<number>();
   for (const [at, { from, to }] of [...arrows.entries()].reverse()) {

@@ -66,7 +66,9 @@ export const hasName = ({ traced }: Lifeline, name: string): boolean =>
 const withoutSuffix = (name: string): string => spaced(name).replace(/(?<=.) ?(?:service|svc|server|api|tool)$/u, '');
 const isCaller = (role: Role | undefined): boolean => role === 'person' || role === 'client';
 
-/** From 0 to 1. `Orders DB` is closer to `postgresql` than to `orders`. */
+/**
+ * The similarity of a lifeline and a traced name, from 0 to 1. `Orders DB` is closer to `postgresql` than to `orders`.
+ */
 export function nameSimilarity(lifeline: Lifeline, name: string): number {
   if (hasName(lifeline, name)) return 1;
   const [drawn, traced] = [roleOf(lifeline.label), roleOf(name)];

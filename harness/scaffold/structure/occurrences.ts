@@ -11,9 +11,9 @@ export interface Occurrences {
 
 /** How two sets of events relate in the sample. Each number is a share from 0 to 1. */
 export interface Comparison {
-  /** Of the runs with both: those in which the second comes first. */
+  /** Among the runs that have both sets, the share in which the second comes first. */
   readonly reversed: number;
-  /** Of the runs with the first: those without the second. */
+  /** Among the runs that have the first set, the share without the second. */
   readonly firstAlone: number;
   readonly secondAlone: number;
   /** False if the trace does not link their requests, so only their order is known. */

@@ -131,7 +131,7 @@ export class MappingProblem {
     return this.#nameSimilarities[lifeline]?.get(name) ?? 0;
   }
 
-  /** The similarity, less the amount by which the lifeline or the name has a better partner. */
+  /** The name similarity, reduced if the lifeline or the name has a better match elsewhere. */
   nameScore(lifeline: number, name: string): number {
     return cached(this.#nameScores, `${lifeline} ${name}`, () => {
       const ofName = this.#nameSimilarities.map((row) => row.get(name) ?? 0);

@@ -58,7 +58,7 @@ describe('layers of one process', () => {
     expect(bind(LAYERED, post(insert))).toMatchObject({ open: [8], outcome: 'violates' });
   });
 
-  test('are found by their calls if their names say nothing', () => {
+  test('are found by their calls if their names give no clue', () => {
     const { yaml, outcome } = bind(
       'actor Ann\nAnn->>Front: Write a note\nFront->>Core: Handle it\nCore->>DB: Keep the note\nCore->>Front: Fine\nFront->>Ann: Done',
       post(insert),
@@ -164,7 +164,7 @@ describe('agents', () => {
     ['labels', 'Tools: Check the weather', 'Tools: Book a hotel'],
     ['participants', 'Weather Tool: First', 'Hotel Tool: Second'],
     ['a self-message and a participant', 'Agent: Get the weather', 'Booking: Second'],
-  ])('tools that %s name are checked in order', (_, first, second) => {
+  ])('tools named by %s are checked in order', (_, first, second) => {
     const source = `User->>Agent: Ask\nAgent->>LLM: Think\nAgent->>${first}\nAgent->>LLM: Think\nAgent->>${second}\nAgent->>LLM: Think`;
     const { matched, outcome, result } = bind(source, turn(weather, hotel));
     expect([matched, outcome]).toEqual([6, 'conforms']);

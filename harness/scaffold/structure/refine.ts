@@ -39,7 +39,7 @@ export function refine(diagram: Diagram, problem: MappingProblem, draft: Draft, 
   return { ...draft, entries: (broad ?? 0) >= (narrow ?? 0) && broad !== 0 ? broader : narrowed };
 }
 
-/** A dashed arrow reads as a reply, but a broker's delivery is no reply to the publish above it. */
+/** A dashed arrow is normally a reply, but a broker's delivery is not the reply to the publish above it. */
 function withoutFalsePairs(entries: readonly ArrowEntry[], { messages }: Contract): readonly ArrowEntry[] {
   return entries.map((entry) => {
     const { arrow, choice, details } = entry;
@@ -52,7 +52,9 @@ function withoutFalsePairs(entries: readonly ArrowEntry[], { messages }: Contrac
   });
 }
 
-/** An arrow drawn during a call must be its child. A separate request, or work for another drawn arrow, is not. */
+/**
+ * Adds `inside: false` to an arrow that is drawn during a call, but is a separate request or belongs to another call.
+ */
 function withoutFalseNesting(entries: readonly ArrowEntry[], { messages }: Contract): readonly ArrowEntry[] {
   return entries.map((entry) => {
     const { arrow, choice, details } = entry;

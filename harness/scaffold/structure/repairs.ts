@@ -10,7 +10,9 @@ import { withRepeats } from './repeats.ts';
 /** Each repair returns the draft itself if it does not apply. */
 type Repair = (problem: MappingProblem, draft: Draft) => Draft;
 
-/** Tried in this order while the sample does not conform. The first follows from counts, and the others must help. */
+/**
+ * Tried in this order while the sample does not conform. The first is always kept, and the others only if they help.
+ */
 const REPAIRS: readonly Repair[] = [allowRepeats, allowLateRepeats, dropInternalSteps];
 
 /** Checks the sample with the draft, and returns the result of the best repaired draft. */

@@ -7,7 +7,10 @@ import type { ArrowEntry } from './entries.ts';
 import { accessOfNode } from './label-similarity.ts';
 import type { MappingProblem } from './problem.ts';
 
-/** `Create tickets` and `Notify each subscriber`, but not `Saves the address`. */
+/**
+ * Matches labels that describe several calls: `Create tickets` and `Notify each subscriber`, but not `Saves the
+ * address`.
+ */
 const PLURAL = /\s(?:\w{2,}[^\Wsui]s|each|every|all)\b/iu;
 const STATEMENT_KEYS = ['db.query.text', 'db.statement'];
 const PHRASE_WORDS_MAX = 3;

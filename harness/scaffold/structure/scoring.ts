@@ -18,7 +18,9 @@ export const WEIGHTS = {
   unnamedLayer: -1.1,
   /** A name such as `Validator` is mapped to another process that it does not resemble. */
   remoteComponent: -3,
-  /** A proxy takes a lifeline that is not named like one. This outweighs its extra call and replies. */
+  /**
+   * A proxy is mapped to a lifeline that is not named like a proxy. This penalty outweighs its extra call and replies.
+   */
   undrawnProxy: -8,
   /** A person's first arrow is the entry request, unless it goes to a user interface or a proxy. */
   actorEntry: 1,
@@ -61,7 +63,7 @@ const HEALTH_CHECK =
 
 export const isHealthCheck = (label: string): boolean => HEALTH_CHECK.test(label);
 
-/** The evidence that depends only on the arrow and the node. */
+/** The part of the score that depends only on the arrow and the node. */
 export function ownScore(problem: MappingProblem, arrow: Arrow, node: CallNode): number {
   const { isExact, isDistinctive, access, sharesWord, words } = problem.labelSimilarity(arrow, node);
   const repeats = node.parent !== null && problem.statistics.repetitionsOf(node).length > 1;

@@ -80,7 +80,7 @@ const LOCAL: Option = { choice: { kind: 'local', seen: null, needsProof: false }
 function newLayerOptions({ problem, mapping, arrow }: Step): readonly Option[] {
   const evidence = layerEvidence(problem, mapping, arrow);
   if (evidence === 'none') return [];
-  // In a branch that the sample lacks, a layer is still a better explanation than none.
+  // In a branch that the sample lacks, treating the arrow as a call to a layer is better than leaving it unmapped.
   if (evidence === 'named') return [{ ...LOCAL, gain: WEIGHTS.namedLayer }];
   return [{ choice: { kind: 'local', seen: null, needsProof: true }, gain: WEIGHTS.unnamedLayer }];
 }
@@ -160,8 +160,9 @@ function timesUsed({ problem, mapping, arrow, relations }: Step, node: CallNode)
 }
 
 /**
- * Two branches may make the same call: "mark as paid" and "mark as failed" are both `UPDATE orders`. But the sample may also
- * never take the second branch. So unless the label names the call, this pays only if other arrows of the branch have events.
+ * The score for mapping two branches to the same call: "mark as paid" and "mark as failed" are both `UPDATE orders`.
+ * But the sample may simply never take the second branch. So unless the label names the call, sharing wins only if
+ * other arrows of the branch have events.
  */
 function sharedScore({ problem, mapping, arrow }: Step, node: CallNode): number {
   const isRepeatedLabel = mapping.choices.some(

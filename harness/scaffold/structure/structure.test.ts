@@ -27,7 +27,7 @@ describe('order', () => {
   const DIAGRAM = 'User->>API: Buy\nAPI->>DB: Save draft\nAPI->>DB: Finalize\nAPI-->>User: Done';
   const [insert, update] = [sql('INSERT INTO orders'), sql('UPDATE orders')];
 
-  test('decides between calls that the words do not, and is marked', () => {
+  test('decides between calls that the words cannot distinguish, and is marked', () => {
     const { yaml, text, orderOnly, outcome } = bind(
       DIAGRAM,
       runs(() => http('api POST /purchases', insert, update)),

@@ -71,7 +71,10 @@ const COMPLETION = /\b(?:done|complete\w*|commit|delete|remove|finished)\b/iu;
 const isBroker = ({ problem, mapping }: Unmapped, lifeline: number): boolean =>
   problem.brokers.has(mapping.names.get(lifeline) ?? '');
 
-/** The arrow answers an asynchronous message. A consumer's arrow to its broker may also be a publish that was skipped. */
+/**
+ * The reason for an arrow that acknowledges an async message. A consumer's arrow to its broker may instead be a skipped
+ * publish.
+ */
 function acknowledgement(unmapped: Unmapped): string | undefined {
   const { from, to, drawn } = unmapped.arrow;
   const isNamed = ACKNOWLEDGEMENT.test(drawn.text);
