@@ -57,7 +57,7 @@ function makeFifo(temporaryFolder: string, read: (socket: Socket) => void): Name
   };
   try {
     execFileSync('mkfifo', [path], { stdio: 'pipe' });
-    // Being a writer too, this end sees no end of file between two of the command's processes.
+    // Open for writing too, so that there is no end of file between two of the command's processes.
     read(new Socket({ fd: openSync(path, constants.O_RDWR | constants.O_NONBLOCK), writable: false }));
   } catch (error) {
     remove();

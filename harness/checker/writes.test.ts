@@ -142,7 +142,7 @@ describe('a retry', () => {
     expect(outcomes).toEqual(['missing']);
   });
 
-  test.each([5, 0.3, 0.01])('after a lost reply is judged by its writes, with %s ms between spans', async (stepMs) => {
+  test.each([5, 0.3, 0.01])('after a lost reply is checked by its writes, with %s ms between spans', async (stepMs) => {
     const [both, none] = [[CHARGE, INSERT], []];
     const roots = [retried(both, none, 'lost'), retried(none, both, 'lost'), retried(both, both, 'lost')];
     expect((await verdictOf(DIAGRAM, 'retry: 1', roots, stepMs)).outcomes).toEqual([

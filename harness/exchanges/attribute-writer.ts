@@ -125,7 +125,10 @@ export class AttributeWriter {
     return true;
   }
 
-  /** An object or a list is a marker, from which CEL rebuilds it. Undefined for a text that is too long. */
+  /**
+   * The attribute value of a field. An object or a list becomes a marker, from which CEL rebuilds it. Undefined for a
+   * text that is too long.
+   */
   #attributeOf({ path, name, value, secretParent }: Field, isForm: boolean): Attribute | undefined {
     const { credentials } = this;
     if (typeof value === 'boolean') return value;

@@ -125,9 +125,9 @@ describe('other input', () => {
       har([two[0], { ...two[1], startedDateTime: 'noon' }]),
       /x\.har:30:1 SPN401.*entry 2 has no valid "startedDateTime"/u,
     ],
-    ['has an entry that is no object', har([two[0], 7]), /SPN401/u],
+    ['has an entry that is not an object', har([two[0], 7]), /SPN401/u],
     ['has no entries', har([]), /SPN406.*no request/u],
-    ['has entries that are no list', '{"log":{"version":"1.2","entries":{}}}', /SPN401.*"entries"/u],
+    ['has entries that are not a list', '{"log":{"version":"1.2","entries":{}}}', /SPN401.*"entries"/u],
   ])('a file that %s gets a located error', async (_, text, message) => {
     expect(await check(text)).toEqual({ code: 2, output: expect.stringMatching(message) });
   });

@@ -16,7 +16,9 @@ const NO_VALUE = /^(?:\[?REDACTED\]?|[*?]*|\{\w{1,40}\})$/u;
 export const isHashed = (text: string): boolean =>
   text === MASK || (text.length === HASH_PREFIX.length + HASH_DIGITS && text.startsWith(HASH_PREFIX));
 
-/** A word, such as the password `password`, also occurs where it is no credential. */
+/**
+ * Whether a credential is unusual enough to search for. A plain word, such as `password`, also occurs in ordinary text.
+ */
 const isDistinctive = (text: string): boolean =>
   text.length >= 8
     ? !/^[A-Za-z][a-z]{0,11}$/u.test(text)

@@ -24,7 +24,7 @@ export function transportOf(exchange: Exchange, url: URL, writer: AttributeWrite
   const messages = inOrder(isPoll ? polledPackets(exchange) : messagesOf(exchange, stream), startMs);
   const loss = stream === undefined ? undefined : response?.body?.loss;
   markOmitted(http, 'messages', loss);
-  // A stream is answered when it opens, so that it is no open call while its messages arrive.
+  // A stream's request ends when the stream opens, so that it is not an open call while its messages arrive.
   if (stream !== undefined && response !== undefined)
     http.endMs = Math.max(
       startMs,

@@ -38,7 +38,7 @@ describe('webhooks of a Go server', () => {
     );
   const omitted = ['--trace', join(TRIALS, 'uploads/bug-no-precreate.jsonl.gz')];
 
-  test('an omitted call to a receiver with another name is no pass, and the verdict says what to bind', async () => {
+  test('an omitted call to a receiver with another name does not pass, and the verdict says what to bind', async () => {
     const { code, output } = await run('check', hookOnly('Backend'), ...omitted);
     expect(output).toMatch(/Backend may have been recorded as central.*participants: \{ "Backend": /);
     expect(code).toBe(3);
@@ -48,7 +48,7 @@ describe('webhooks of a Go server', () => {
     expect(await run('check', hookOnly('Postgres'), ...omitted)).toMatchObject({ code: 0 });
   });
 
-  test('a receiver that the binding names, and that got no request at all, is no pass', async () => {
+  test('a receiver that the binding names, and that got no request at all, does not pass', async () => {
     const binding = ['--binding', file('idle.yaml', 'participants: { Backend: billing }')];
     const { code, output } = await run('check', hookOnly('Backend'), ...omitted, ...binding);
     expect(output).toMatch(/no request to the receiver was recorded/);

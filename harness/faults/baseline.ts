@@ -13,9 +13,12 @@ import type { FaultRun } from './types.ts';
 export interface Baseline {
   readonly drawing: Drawing;
   readonly verdict: SpecVerdict;
-  /** Only in instances that conform or are inconclusive. A delay may decide an order that the spans leave open. */
+  /**
+   * The calls that can be faulted, in conforming or inconclusive instances. A delay may reveal an order that spans
+   * leave open.
+   */
   readonly sites: readonly Site[];
-  /** Why a call has no site. */
+  /** Explains why a call cannot be faulted. */
   readonly whyNoSite: (message: ContractMessage) => string;
 }
 

@@ -1,4 +1,4 @@
-/** The table of drawn calls against faults: what is still to try, and what each fault has shown. */
+/** The table of drawn calls by fault kind: which combinations remain to be tried, and the result of each. */
 import type { ContractMessage } from '../contract/index.ts';
 import type { FaultKind } from '../inject/index.ts';
 import type { Drawing } from './drawing.ts';
@@ -7,7 +7,7 @@ import type { CallArrow, CellStatus, FaultCell, FaultTable } from './types.ts';
 
 export const FAULT_KINDS: readonly FaultKind[] = ['delay', 'refuse', 'unavailable', 'lose-reply'];
 const BY_SEVERITY: readonly CellStatus[] = ['not-reached', 'inconclusive', 'held', 'warning', 'violated'];
-/** A fault that gives no result this often is given up. */
+/** A fault is abandoned after this many attempts without a result. */
 const MISSES_MAX = 2;
 
 export interface Cell {

@@ -58,7 +58,7 @@ export class CallTree {
     const key = `${event.traceId ?? ''} ${event.from}`;
     const siblings = parent?.children ?? roots.get(key) ?? [];
     if (parent === undefined) roots.set(key, siblings);
-    // Of two arrows with one label, an earlier call has used the first.
+    // If two arrows have the same label, prefer the one that no earlier call has used.
     const unused = messages.filter((one) => !siblings.some((sibling) => sibling.messages[0] === one));
     const likeliest = [...new Set([...unused, ...messages.toReversed()])];
     const call: Call = { event, parent, siblings, children: [], messages: likeliest, replyMessages: [] };
@@ -103,7 +103,7 @@ export function isUnsuccessful(call: Call): boolean {
   return (outcomeOf(call.reply ?? call.event) ?? 'success') !== 'success';
 }
 
-/** Whether the call ended with an error other than a refusal. A timeout may be reported as 408. */
+/** Whether the call failed, as opposed to being declined with a 4xx. A timeout may be reported as 408. */
 export const hasFailed = (call: Call): boolean =>
   isUnsuccessful(call) &&
   ((call.fault ?? 'delay') !== 'delay' ||

@@ -20,11 +20,11 @@ const CHOICES = ['alt', 'opt', 'break', 'critical'];
 
 export class Drawing {
   readonly contract: Contract;
-  /** Without `entryStatus`, which would hide the very requests that a fault made fail. */
+  /** The contract without `entryStatus`, which would exclude the requests that a fault made fail. */
   readonly unscoped: Contract;
   /** The messages that can occur, in diagram order. */
   readonly messages: readonly ContractMessage[];
-  /** The calls that a fault can strike. */
+  /** The calls that can be faulted. */
   readonly calls: readonly ContractMessage[];
   readonly #branches: readonly Branch[];
   /** By arrow: the branches around it, innermost first. */
@@ -51,7 +51,7 @@ export class Drawing {
     this.calls = this.#findCalls();
   }
 
-  /** A person's action is left out, and so is the request that the whole diagram handles. */
+  /** Leaves out the actions of people, and the entry request that the whole diagram handles. */
   #findCalls(): readonly ContractMessage[] {
     const requests = this.messages.filter(
       (one) => one.kind !== 'reply' && one.from !== one.to && one.from !== null && !this.#isSolidReply(one),
@@ -68,7 +68,7 @@ export class Drawing {
     return this.contract.lifelines[lifeline ?? -1]?.label ?? '';
   }
 
-  /** `"POST /charges" (line 14)`. */
+  /** Names an arrow in a message: `"POST /charges" (line 14)`. */
   quote(message: ContractMessage): string {
     const arrow = this.contract.drawn[message.drawn];
     return `"${arrow?.text ?? ''}" (line ${arrow?.line ?? 0})`;
@@ -120,7 +120,7 @@ export class Drawing {
     );
   }
 
-  /** Whether this reply arrow stands for a failure of its call. A refusal such as 404 is an answer, not a failure. */
+  /** Whether this reply arrow stands for a failure of its call. A declined request, such as 404, is not a failure. */
   isFailureReply(reply: ContractMessage): boolean {
     const { status, httpStatus } = reply.match;
     if (status !== undefined) return status.kind === 'error' ? this.#namesFailure(reply) : namesFailureStatus(status);

@@ -13,7 +13,7 @@ export type Violated = Judgement & { readonly decision: Breach };
 
 export const isViolated = (judgement: Judgement): judgement is Violated => judgement.decision.status === 'violated';
 
-/** A violation in one run, with the faults that the run injected and the judgements of all of them. */
+/** A violation in one run, with the faults that the run injected and the result of each. */
 export interface Sighting {
   readonly violated: Violated;
   readonly shots: readonly Shot[];
@@ -23,7 +23,7 @@ export interface Sighting {
 /** A longer request is cut to the steps around its first fault. */
 const STEPS_MAX = 60;
 
-/** `seen` holds every sighting of the same cause. */
+/** Builds a finding. `seen` holds every occurrence of a violation with the same cause. */
 export function findingOf(
   { violated, shots, judgements }: Sighting,
   isConfirmed: boolean,
@@ -97,7 +97,7 @@ function stepsOf(
   return steps.slice(first, first + STEPS_MAX).map((step) => ({ ...step, timeMs: Math.round(step.timeMs - startMs) }));
 }
 
-/** A trace keeps only the order of causes. Clocks round and may differ, so no step moves before one that led to it. */
+/** Sorts steps by time, but never before a step that caused them, because clocks round and may differ. */
 function inTimeOrder(recorded: readonly { readonly step: FaultStep; readonly call: Call }[]): FaultStep[] {
   const placed: { step: FaultStep; call: Call }[] = [];
   for (const { step, call } of recorded) {

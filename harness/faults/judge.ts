@@ -1,4 +1,4 @@
-/** Judges one run with faults against one diagram. It is pure. */
+/** Checks one run with faults against one diagram. This module is pure. */
 import { check } from '../checker/index.ts';
 import type { Crash } from '../inject/index.ts';
 import type { SpanEnd, Trace } from '../trace/index.ts';
@@ -25,7 +25,10 @@ export interface JudgedRun {
   readonly judgements: readonly Judgement[];
 }
 
-/** `sites` are those of the run without faults. A fault that another one may have disturbed gets no judgement. */
+/**
+ * Decides the result of each fault in a run. `sites` come from the run without faults. A fault that another may have
+ * affected gets no result.
+ */
 export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites: readonly Site[]): JudgedRun {
   const tree = new CallTree(drawing.unscoped, trace, injection.calls);
   if (tree.calls.some(({ parent, messages }) => !parent && messages.some((one) => drawing.calls.includes(one))))
@@ -87,7 +90,10 @@ function onOneClock(trace: Trace, { calls }: CallTree): Trace {
   return { ...trace, events };
 }
 
-/** The strike's instance, with only the messages that overtook its delayed call. Other orders are not the delay's doing. */
+/**
+ * The faulted instance, keeping only the violations of messages that overtook the delayed call. The delay did not cause
+ * the others.
+ */
 function overtakingIn(deviations: readonly Deviation[], strike: Strike, drawing: Drawing): Deviation | undefined {
   const deviation = deviations.find((one) => includes(one, strike));
   if (deviation === undefined || strike.call?.fault !== 'delay') return undefined;
@@ -112,7 +118,10 @@ function isDisturbed(
   );
 }
 
-/** A request may fail because an earlier one did: a circuit breaker opened, or the test lacks what it meant to create. */
+/**
+ * Checks a request that had no fault. It may fail because an earlier one did: a circuit breaker opened, or the test
+ * lacks data that it meant to create.
+ */
 function judgeBystander(deviation: Deviation, drawing: Drawing, hasFailures: boolean): Judgement[] {
   const {
     outcome,
@@ -128,7 +137,7 @@ function judgeBystander(deviation: Deviation, drawing: Drawing, hasFailures: boo
   return [{ drawing, strike: undefined, decision, calls }];
 }
 
-/** A crash loses spans and fails later requests, so only the fault that came last before it is judged. */
+/** A crash loses spans and fails later requests, so only the last fault before it gets a result. */
 function judgeCrash(
   crash: Crash,
   all: readonly Injected[],

@@ -4,20 +4,20 @@ import type { RequestPlan } from '../inject/index.ts';
 import type { Cell } from './board.ts';
 import { callKey, requestKey, shotsAt, type Shot, type Site } from './sites.ts';
 
-/** A cell and the site at which a run tries it. */
+/** A call and fault kind to try, and the request in which to try it. */
 export interface Aim {
   readonly cell: Cell;
   readonly site: Site;
 }
 
-/** More than most clients retry. */
+/** How many attempts of a call are failed in order to exhaust its retries. Most clients make fewer. */
 const ATTEMPTS_MAX = 5;
 /** The delays of one run add up to at most this. */
 const DELAYS_MAX_MS = 20_000;
 
 /**
- * Gives as many open cells as possible a request each. Many tests stop at their first failed assertion, so the delays go to
- * the earliest requests and the failures to the latest, and every run has a failure.
+ * Assigns a request to as many untried cells as possible. Many tests stop at their first failed assertion, so delays go
+ * to the earliest requests and failures to the latest. Every run has a failure.
  */
 export function aimAt(open: readonly Cell[], seed: number): readonly Aim[] {
   // A call with a drawn error branch comes first, because its failure may lead to calls that no test makes.
@@ -33,13 +33,16 @@ export function aimAt(open: readonly Cell[], seed: number): readonly Aim[] {
     const free = usableSites(cell).filter(({ slot }) => !aims.has(slot));
     const ordered = cell.kind === 'delay' ? free : free.toSorted((a, b) => b.slot - a.slot);
     const site = ordered[cell.misses % ordered.length];
-    // Two diagrams may draw one call. Its fault is judged against both.
+    // Two diagrams may draw the same call. Its fault is checked against both.
     if (site !== undefined && !isPlanned(cell)) aims.set(site.slot, { cell, site });
   }
   return [...aims.values()].sort((a, b) => a.site.slot - b.site.slot);
 }
 
-/** The sites at which the fault shows most. In an inconclusive request, a delay decides only a call that was overlapped. */
+/**
+ * The sites at which the fault is most informative. In an inconclusive request, a delay helps only on an overlapped
+ * call.
+ */
 function usableSites({ sites, kind }: Cell): readonly Site[] {
   const worth = ({ isInSuccess, isUndecided = false, isOverlapped }: Site): number =>
     Number(!isUndecided) + 2 * Number(kind === 'delay' ? isUndecided && isOverlapped : isInSuccess);

@@ -22,8 +22,8 @@ function isSameCall(one: Call, other: Call): boolean {
 export const timesMade = (call: Call): number => call.siblings.filter((one) => isSameCall(call, one)).length;
 
 /**
- * The attempts of a failed call, in order. If the request makes the call `usual` times without faults, as in a loop, a later
- * one is a retry only if it is one too many, or if it repeats a read.
+ * The attempts of a failed call, in order. If the request makes the call `usual` times without faults, as in a loop, a
+ * later call is a retry only if it exceeds that number, or if it repeats a read.
  */
 export function attemptsOf(call: Call, usual: number): readonly Call[] {
   const same = call.siblings.filter((one) => isSameCall(call, one));
@@ -86,11 +86,11 @@ export function tookEffect(call: Call): boolean {
   return after !== undefined && /^COMMIT/iu.test(after.event.label) && !isUnsuccessful(after);
 }
 
-/** Whether the call's name says that it takes something back. */
+/** Whether the call's label suggests that it undoes a write. */
 export const isUndoing = ({ event, messages: [message] }: Call, drawing?: Drawing): boolean =>
   isUndo(event) || isUndo({ label: drawing?.contract.drawn[message?.drawn ?? -1]?.text ?? '' });
 
-/** Whether the caller took the first write back before it made the second. */
+/** Whether the caller undid the first write before it made the second. */
 const isUndone = (first: Call, second: Call): boolean =>
   laterSiblings(first).some(
     (one) => one.event.seq < second.event.seq && one.event.to === first.event.to && isUndoing(one) && tookEffect(one),

@@ -31,7 +31,7 @@ export interface Breach {
   readonly culprit?: { readonly call: Call; readonly isReply: boolean; readonly mark: string } | undefined;
 }
 
-/** The cause of a caller's going on without the result of a call, whether that is late or a failure. */
+/** The cause for a caller that continued without a call's result, whether that was late or a failure. */
 export const ignored = (call: ContractMessage | undefined): Breach['cause'] => ({
   problem: 'ignored',
   arrow: call?.drawn ?? null,
@@ -43,7 +43,7 @@ export interface RuleContext {
   readonly usualTimes: (call: Call) => number;
 }
 
-/** These may record a failure as well as a success. */
+/** Writes that may record a failure as well as a success. */
 const BOOKKEEPING = /^(?:UPDATE|PATCH)\b|\b(?:audit|log|metric|telemetry)/iu;
 
 /** Decides whether the system handled the failure of this call correctly. */
@@ -70,7 +70,7 @@ export function judgeFailure(call: Call, context: RuleContext): Decision {
   return judgeCaller(call, context);
 }
 
-/** The call has failed for good. */
+/** Checks how the caller behaved after the call's last attempt failed. */
 function judgeCaller(call: Call, context: RuleContext): Decision {
   const { drawing } = context;
   const { parent, messages } = call;
@@ -133,7 +133,7 @@ function isCacheAccess(call: Call, drawing: Drawing): boolean {
   );
 }
 
-/** Whether the caller's reply is drawn after this call, so that it vouches for the call's result. */
+/** Whether the caller's reply is drawn after this call, and so implies that the call succeeded. */
 export function isAwaited({ messages: [message], event }: Call, parent: Call, drawing: Drawing): boolean {
   const replies = parent.messages.flatMap((one) => drawing.repliesTo(one));
   if (message === undefined || replies.length === 0) return event.seq < (parent.reply?.seq ?? Infinity);
@@ -184,7 +184,7 @@ function wentOn(call: Call, drawing: Drawing): Decision | undefined {
   return continued(call, drawing, action, { call: next, isReply: false, mark: 'sent anyway' });
 }
 
-/** If the diagram draws the very status that the call returned, its branch is required. */
+/** If the diagram has a branch for exactly the status that the call returned, that branch is required. */
 function skippedBranch(call: Call, drawing: Drawing): Decision | undefined {
   const [message] = call.messages;
   const reply = call.replyMessages.find(({ match }) => namesFailureStatus(match.status));
@@ -219,7 +219,7 @@ function repeated({ first, second }: Repeat, retried: Call, drawing: Drawing): D
   };
 }
 
-/** The request has ended with a failure. Warns of a write that it leaves behind. */
+/** The decision for a request that ended with a failure. It warns about a write that was not undone. */
 function stopped(request: Call, drawing: Drawing, reason: string): Decision {
   const calls = subtreeOf(request).slice(1);
   const effective = calls.filter((one) => effectOf(one.event) !== 'read' && tookEffect(one));

@@ -414,7 +414,7 @@ test('a bug that needs two faults keeps both, and no other', async () => {
   );
 });
 
-test('a crash is no finding and no pass, and the faults that it cut off get another run', async () => {
+test('a crash is neither a finding nor a pass, and the faults that it prevented get another run', async () => {
   const result = await search(
     [contractOf(`${price}; ${charge}`)],
     times(4, (s) => (s.ok(PRICE) ? reply(s.ok(CHARGE)) : s.crash())),
@@ -562,10 +562,10 @@ test('the steps of a finding are in the order of time', async () => {
   expect([moments.length, moments]).toEqual([10, moments.toSorted((a, b) => a - b)]);
 });
 
-test("a fault that strikes the statement of a fixture says nothing about the service's call", async () => {
+test("a fault that hits a fixture's statement gives no result for the service's call", async () => {
   const baselines = readBaseline([contractOf(insert)], simulateRun(times(1, inOrder(INSERT)), []));
   const play: SearchOptions['play'] = (plans) => {
-    // A TCP proxy takes the fixture's statement for the shop's, which is equal.
+    // A TCP proxy mistakes the fixture's statement for the shop's identical one.
     const { trace, injection } = simulateRun(times(1, inOrder(INSERT)), plans);
     const events = trace.events.flatMap(({ event: { parent, ...event }, ...rest }) => {
       const [from, to] = [event.from, event.to].map((name) => name.replace('shop', 'fixture'));

@@ -49,7 +49,7 @@ export async function searchFaults(options: SearchOptions): Promise<FaultResult>
   return search.result(await search.shrinkAll());
 }
 
-/** One run, judged against every diagram. `shots` are the faults that were injected. */
+/** One run, checked against every diagram. `shots` are the faults that were injected. */
 interface Played {
   readonly run: FaultRun;
   readonly shots: readonly Shot[];
@@ -61,7 +61,7 @@ class Search {
   readonly #options: SearchOptions;
   readonly #board: Board;
   readonly #runs = { saved: 0, single: 0, combined: 0, shrinking: 0 };
-  /** By cause. */
+  /** The violations seen so far, by cause. */
   readonly #sightings = new Map<string, readonly [Sighting, ...Sighting[]]>();
   readonly #warnings = new Set<string>();
   /** The cells whose call was retried with success. */
@@ -109,7 +109,7 @@ class Search {
       this.#warnings.add(`${untried} single faults were not tried; raise --runs or --time`);
   }
 
-  /** A violation would hide behind its own faults in most combinations, so they wait until it is fixed. */
+  /** Tries combinations of faults, but only while no violation is known, since it would mask most of them. */
   async tryCombinations(): Promise<void> {
     let retried: readonly Cell[] = [...this.#retried];
     while (this.#sightings.size === 0 && this.#injected > 0 && this.#mayRun(this.#runs.combined < COMBINED_RUNS)) {

@@ -11,7 +11,10 @@ export function signatureOf({ drawing, decision: { cause } }: Violated): string 
   return JSON.stringify([file, name, cause.problem, cause.arrow]);
 }
 
-/** Of the sightings of one cause, the clearest has its fault on the arrow to fix. A missing wait explains an ignored error too. */
+/**
+ * Picks the clearest occurrence of one cause: the one whose fault is on the arrow to fix. A missing wait is preferred,
+ * because it also explains an ignored error.
+ */
 export function clearest(first: Sighting, ...others: readonly Sighting[]): Sighting {
   const clarity = ({ violated: { strike, decision } }: Sighting): number =>
     strike === undefined
@@ -41,7 +44,7 @@ export async function shrink(seen: Sighting, attempt: Attempt): Promise<{ sighti
   return { sighting: best, isConfirmed: true };
 }
 
-/** For a request without a fault both are empty, which tests whether it needs any. */
+/** The violation's own fault, and all faults of its request. Both are empty for a request without a fault. */
 function ownShots({ violated: { strike }, shots, judgements }: Sighting): Record<'fault' | 'request', readonly Shot[]> {
   if (strike === undefined) return { fault: [], request: [] };
   const keys = judgements.flatMap((one) =>

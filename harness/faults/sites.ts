@@ -13,7 +13,7 @@ import {
 import type { Drawing } from './drawing.ts';
 import { timesMade } from './repeats.ts';
 
-/** One drawn call of one request. */
+/** A place to inject a fault: one drawn call of one request. */
 export interface Site extends Place {
   readonly drawing: Drawing;
   readonly message: ContractMessage;
@@ -25,7 +25,7 @@ export interface Site extends Place {
   readonly delayMs: number;
   /** How often its request made the call. */
   readonly times: number;
-  /** The request ended in success. In any other, an ignored error cannot be told from a reported one. */
+  /** The request succeeded. Otherwise an ignored error could not be distinguished from a reported one. */
   readonly isInSuccess: boolean;
   /** Its caller sent a later message before the call returned. */
   readonly isOverlapped: boolean;
@@ -33,11 +33,11 @@ export interface Site extends Place {
 
 /** The request of a site. */
 export interface Place {
-  /** Its position in the run. Calls of one trace have the same. */
+  /** The request's position in the run. Calls in one trace share it. */
   readonly slot: number;
   /** The faults that make the request reach the call, if it is in an error branch. */
   readonly setup: readonly Shot[];
-  /** It is inconclusive without faults. */
+  /** The request is inconclusive even without faults. */
   readonly isUndecided?: boolean;
 }
 
@@ -105,5 +105,5 @@ export const requestKey = ({ entry, ordinal }: RequestTarget): string => `${ordi
 export const shapeKey = (request: RequestTarget, { service, protocol, label }: Fault['call']): string =>
   JSON.stringify([requestKey(request), service, protocol, label]);
 
-/** Equal for two shots that strike the same call. */
+/** Equal for two faults that target the same call. */
 export const callKey = ({ request, fault: { call } }: Shot): string => `${shapeKey(request, call)} ${call.occurrence}`;

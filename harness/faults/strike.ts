@@ -1,4 +1,6 @@
-/** Judges one injected fault: by the rule for failures, or else by the diagram as usual. */
+/**
+ * Decides the result of one injected fault: by the rule for failed calls, or else by the usual check of the diagram.
+ */
 import type { ContractMessage } from '../contract/index.ts';
 import type { FaultResult } from '../inject/index.ts';
 import type { InstanceVerdict, Violation } from '../verdict/index.ts';
@@ -27,7 +29,7 @@ import type { Shot, Site } from './sites.ts';
 
 export type Injected = Extract<FaultResult, { status: 'injected' }>;
 
-/** A fault that struck a drawn call. `call` is undefined if no span recorded it. */
+/** A fault that was injected into a drawn call. `call` is undefined if no span recorded it. */
 export interface Strike extends Shot {
   readonly message: ContractMessage;
   readonly call: Call | undefined;
@@ -40,7 +42,7 @@ export interface Deviation {
   readonly calls: ReadonlySet<Call>;
 }
 
-/** What is known about a strike's request. */
+/** The evidence about a faulted request. */
 export interface Evidence {
   readonly drawing: Drawing;
   /** The result of `judgeIfFailed`. */
@@ -56,7 +58,7 @@ const NO_SPANS = 'the request never finished, or its spans were lost';
 const ENDED_EARLY = 'the tests ended before the work that follows this call';
 const AWAIT_HINT = 'await the call; if the order does not matter, draw the calls in a `par` or as async arrows';
 
-/** Finds the call that a fault struck, and marks it in the tree. `usual` is the same call in the run without faults. */
+/** Finds the call that a fault hit, and marks it in the tree. `usual` is the same call in the run without faults. */
 export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undefined): Strike[] {
   const { fault, at, isAbsorbed } = injected;
   const call = tree.locate(at);
@@ -98,7 +100,10 @@ export function judgeIfFailed({ call, message }: Strike, context: RuleContext): 
   return { ...decision, reason: `after a timeout, ${decision.reason}` };
 }
 
-/** Whether the rule for failures has the last word. After a retry that succeeded, the diagram does. */
+/**
+ * Whether the rule for failed calls is decisive. After a successful retry, the usual check of the diagram decides
+ * instead.
+ */
 export const isSettled = (decision: Decision | undefined): boolean =>
   decision !== undefined && (decision.status === 'violated' || decision.superseded === undefined);
 
@@ -123,10 +128,13 @@ export function judgeStrike(strike: Strike, evidence: Evidence): StrikeDecision 
     : { status: 'held', reason: 'the client library retried' };
 }
 
-/** The reason for an instance's outcome, without its places in a trace that the report does not show. */
+/** The reason for an instance's outcome, without trace locations, because the report does not show that trace. */
 export const whyUndecided = ({ reason = NO_SPANS }: InstanceVerdict): string => reason.replace(/ in <\w+>:\d+/gu, '');
 
-/** A call has no span if its process stopped while the call was held back. A request that had its reply by then did not wait. */
+/**
+ * Decides a fault whose call has no span, because its process stopped during the delay. If the request had replied by
+ * then, it did not wait for the call.
+ */
 function judgeUnrecorded(
   { call, message, fault }: Strike,
   { drawing, deviation, isExcused }: Evidence,
@@ -144,7 +152,7 @@ function judgeUnrecorded(
   return { status: 'violated', kind: 'violation', reason, hint: AWAIT_HINT, cause: ignored(message) };
 }
 
-/** Whether no reply to the tests waits for the call, so that they may end before its consequences. */
+/** Whether the call runs in the background, so that the tests may end before its effects. */
 const isInBackground = (call: Call, drawing: Drawing): boolean =>
   [call, ...ancestorsOf(call)].some(
     (one) =>
@@ -169,7 +177,7 @@ function isRelevant({ arrow, mustFollow }: Violation, call: Call, { drawing, fai
   return (isOvertaken || !isExcused) && !(mayBeSkipped(call, drawing) && (isOvertaken || own.includes(arrow)));
 }
 
-/** Names the missing wait, if that is what the violation shows. */
+/** Builds the decision for a violation after a delay, naming the missing wait if that is the cause. */
 function overtaken(violation: Violation, call: Call, deviation: Deviation, drawing: Drawing): Decision {
   const decision = violated(violation, deviation, AWAIT_HINT);
   const early = drawing.messages.find(({ drawn }) => drawn === violation.arrow);
@@ -180,7 +188,7 @@ function overtaken(violation: Violation, call: Call, deviation: Deviation, drawi
   return { ...decision, reason, cause: ignored(message) };
 }
 
-/** A solid arrow without a reply does not make the caller wait, so `check` only warns, and so does this. */
+/** Only warns, as `check` does, because a solid arrow without a reply does not require the caller to wait. */
 function judgeOpenCall(call: Call, message: ContractMessage, drawing: Drawing): Decision {
   const { parent } = call;
   const isOpen =

@@ -25,7 +25,7 @@ export interface FaultCell {
   readonly fault: FaultKind;
   readonly status: CellStatus;
   readonly reason: string;
-  /** The number of requests that were judged. */
+  /** The number of requests in which this fault got a result. */
   readonly requests: number;
 }
 

@@ -7,7 +7,7 @@ export interface AssignedCall {
   readonly record: CallRecord;
   readonly request: RequestTarget;
   readonly call: CallTarget;
-  /** The fault that the plan has for this call, even if the call cannot have it. */
+  /** The planned fault for this call, even if it cannot be injected. */
   readonly fault: Fault | undefined;
 }
 

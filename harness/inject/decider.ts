@@ -5,7 +5,7 @@ import { whyOffLimits, type Peer } from './guard.ts';
 import { Ledger, type CallRecord, type LedgerRecord, type Settings } from './ledger.ts';
 import type { FaultAction } from './types.ts';
 
-/** Taken now, because tests may replace the clock. */
+/** Saved now, because tests may replace the clock. */
 const { now } = Date;
 
 /** A fault to inject now. */

@@ -11,7 +11,7 @@ export interface HttpHead {
   readonly headers: Readonly<Record<string, unknown>>;
 }
 
-/** It is JSON, so that a caller that ignores the status is not saved by a parse error. */
+/** Valid JSON, so that a parse error does not stop a caller that ignores the status. */
 export const UNAVAILABLE_BODY = '{"error":"Service Unavailable","injectedBy":"asdrawn"}';
 
 const OTLP_PATH = /\/v1\/(?:traces|metrics|logs)$|^\/opentelemetry\.proto\./u;

@@ -3,7 +3,7 @@ import { isCache, labelsOf, recognize, type Attributes } from '../conventions/in
 import type { CallShape } from './types.ts';
 
 const LABEL_LENGTH_MAX = 200;
-/** Anything with a digit, apart from a version such as `v1`; an address; or a long or hexadecimal word. */
+/** An ID: anything with a digit (except a version such as `v1`), an email address, or a long or hexadecimal word. */
 const ID = /^(?!v\d{1,2}$).*[\d@%]|^[a-f]{6,}$|^.{20,}$/iu;
 
 const withoutIds = (text: string): string =>

@@ -71,7 +71,7 @@ export type FaultResult =
       readonly status: 'injected';
       readonly fault: Fault;
       readonly at: ObservedCall;
-      /** The fault should have failed the call, but its span succeeded: the client library retried it unseen. */
+      /** The fault should have failed the call, but its span succeeded: the client library retried it internally. */
       readonly isAbsorbed: boolean;
       /** Other traces that the fault may have delayed or failed, because they shared its connection. */
       readonly touchedTraceIds: readonly string[];

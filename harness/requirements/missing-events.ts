@@ -157,7 +157,7 @@ function conditionTests(conditions: readonly (string | undefined)[]): readonly T
 const attributeList = (names: readonly string[]): string =>
   `the attribute${names.length === 1 ? '' : 's'} ${names.join(', ')}`;
 
-/** What remains once an event matches by itself: its relation to other events, and its status. */
+/** Explains an event that matches in isolation, but fails on its relation to other events or its status. */
 function contextProblem(contract: Contract, required: RequiredEvent): string {
   const { message, cause } = required;
   const { via } = message.match;

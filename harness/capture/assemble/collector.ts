@@ -39,7 +39,7 @@ export interface View {
 export class Collector {
   readonly views = new Map<string, View>();
   readonly servers = new Map<string, ServerPart>();
-  /** By process ID. A later process with the same ID replaces an earlier one. */
+  /** The Node processes by ID. A later process with the same ID replaces an earlier one. */
   readonly processes = new Map<number, ProcessPart>();
   /** The limit was reached, and later parts were dropped. */
   isFull = false;

@@ -81,7 +81,7 @@ function callerEnd(witness: View, last: View): number {
   return Math.max(witness.response.timeMs, sentMs);
 }
 
-/** A caller that cancels the body of a response has still had its answer. */
+/** The exchange's error. A caller that only cancels the body has received its response, so that is not an error. */
 function errorOf({ response, end }: View): string | undefined {
   if (response === undefined) return end?.error ?? UNFINISHED;
   return end?.error === 'AbortError' ? undefined : end?.error;
@@ -99,14 +99,16 @@ async function streamsOf(chain: Chain, { status, headers }: ResponsePart, bytesM
   ];
 }
 
-/** A proxy may have replaced the server's reply. */
+/**
+ * The response body, from the views that have the caller's status, since a proxy may have replaced the server's reply.
+ */
 const replyFlow = (chain: Chain, { status }: ResponsePart): Flow =>
   longestFlow(
     chain.filter(({ response }) => response?.status === status),
     'server',
   );
 
-/** Either end may stop reading early. */
+/** The longest recording of one direction, since either end may stop reading early. */
 const longestFlow = (views: readonly View[], from: Sender): Flow =>
   views.map(({ flows }) => flows[from]).reduce((longest, flow) => (sizeOf(flow) > sizeOf(longest) ? flow : longest));
 

@@ -41,7 +41,8 @@ export function nameServices(chains: readonly Chain[], collector: Collector): Na
       const cause = collector.views.get(request.cause ?? '');
       if (cause !== undefined) return nameOfServer(cause);
       const script = processes.get(process);
-      // A test plays whichever client the diagram draws, even if its process has the name of the service under test.
+      // A test process gets no name, because it acts as the diagram's client, even if it is named like the service
+      // under test.
       if (receivers.at(-1)?.process === process) return undefined;
       if (request.service !== undefined) return request.service;
       return script?.isTest === true || drivers.has(process) ? undefined : script?.name;
@@ -69,7 +70,7 @@ function nameProcesses(processes: ReadonlySet<ProcessPart>): ReadonlyMap<Process
       const isRole = rivals.some(({ file, word }) => file === script.file && word !== script.word);
       const isTaken = rivals.some(({ file, ownName }) => file !== script.file && ownName === script.ownName);
       const own = isTaken ? `${script.name}-${files.indexOf(script.file) + 1}` : script.ownName;
-      // Beside provider.js, app.js is one service of the package and not the whole.
+      // Next to another service such as provider.js, app.js is one service and does not get the package's name.
       const isApp =
         script.ownName === 'app' && services.some(({ root, file }) => root === script.root && file !== script.file);
       const name = (isRole ? script.word : undefined) ?? (files.length > 1 || isApp ? own : script.name);
@@ -91,7 +92,7 @@ function findServers(views: readonly View[], { servers: parts }: Collector): rea
   return [...servers.values()].sort((a, b) => a.startMs - b.startMs);
 }
 
-/** A process that serves nothing, but starts a server, is a test in all but name. */
+/** Finds the processes that serve nothing but start a server. They are treated as tests. */
 function findDrivers(serving: readonly ProcessPart[], { processes }: Collector): ReadonlySet<ProcessPart> {
   const parents = serving.flatMap(({ parentPid }) => processes.get(parentPid) ?? []);
   return new Set(parents.filter((parent) => !serving.includes(parent)));
@@ -114,7 +115,7 @@ function nameServers(servers: readonly Server[], process: Script | undefined): R
   });
   const names = new Map<string, string>();
   for (const [name = 'server', group] of preferred) {
-    // A server that starts after another has served its last request is that service again, as in `beforeEach`.
+    // A server that starts after another has served its last request is a restart of that service, as in `beforeEach`.
     const busyUntil: number[] = [];
     for (const { id, startMs, endMs } of group) {
       const free = busyUntil.findIndex((timeMs) => timeMs < startMs);

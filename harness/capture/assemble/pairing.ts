@@ -23,7 +23,7 @@ export function pairViews(views: Iterable<View>): readonly Chain[] {
   const sorted = [...views].sort((a, b) => a.request.timeMs - b.request.timeMs);
   const receiverOf = new Map<View, View>();
   pair(sorted, byConnection, receiverOf);
-  // A proxy both receives and sends, so it would take an equal request from another client for its own.
+  // Proxies are left out: one both receives and sends, so it could be paired with an equal request from another client.
   pair(
     sorted.filter(({ request }) => request.role !== 'proxy'),
     byContent,

@@ -27,7 +27,7 @@ export interface Script {
   readonly isTest: boolean;
   /** Its package if it is the package's entry point, or else its file or folder. */
   readonly name: string;
-  /** Tells it from other scripts with the same name. */
+  /** Distinguishes it from other scripts with the same name. */
   readonly ownName: string;
 }
 

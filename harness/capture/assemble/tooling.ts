@@ -1,4 +1,4 @@
-/** Recognizes the traffic of tools, which is no part of the application. */
+/** Recognizes the traffic of development tools, which is not part of the application. */
 import { headerOf } from '../record/part.ts';
 import type { View } from './collector.ts';
 

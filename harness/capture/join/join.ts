@@ -80,7 +80,7 @@ export function joinSpans(captured: readonly Captured[], own: OwnSpans, options:
   };
 }
 
-/** The command's own links and names are kept, and ours fill their gaps. */
+/** Assigns each exchange its IDs and service names. Those from the command's own spans take priority. */
 function place(twins: ReadonlyMap<Captured, Twins>, { traceIds }: OwnSpans): readonly Placed[] {
   const ownNames = new Map<string | undefined, string>();
   for (const [{ exchange }, { client, server }] of twins) {

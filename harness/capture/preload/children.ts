@@ -5,7 +5,7 @@ import { withPreload } from '../node-options.ts';
 import { SETTINGS_VARIABLE } from '../record/packets.ts';
 import { before } from '../record/wrap.ts';
 
-/** For a child with an environment of its own, as in `fork(file, { env: { PORT } })`. */
+/** Adds the preload to children that are given their own environment, as in `fork(file, { env: { PORT } })`. */
 export function followChildren(settings: string): void {
   // Every asynchronous way to start a process ends in this method.
   before(childProcess.ChildProcess.prototype, 'spawn', (_, [options]) => {
@@ -19,7 +19,10 @@ export function followChildren(settings: string): void {
   });
 }
 
-/** For a package script that replaces the options, such as `NODE_OPTIONS=--experimental-vm-modules jest`. See node.sh. */
+/**
+ * Keeps the preload in a package script that replaces the options, such as `NODE_OPTIONS=--experimental-vm-modules
+ * jest`. See node.sh.
+ */
 export function followScripts({ env, platform }: NodeJS.Process): void {
   if (platform === 'win32' || env['PATH'] === undefined) return;
   env['ASDRAWN_CAPTURE_OPTION'] = withPreload(undefined, __filename);

@@ -12,7 +12,7 @@ import { observeUndici } from './undici.ts';
 
 /** A nested run of another copy of asdrawn loads a second preload. */
 const LOADED = Symbol.for('asdrawn.capture');
-/** Their requests go to a registry, and are no part of the application. */
+/** Package managers are not recorded, because their requests go to a registry. */
 const PACKAGE_MANAGER = /(?:^|[\\/])(?:npm|npx|pnpm|pnpx|yarn|yarnpkg|corepack)(?:-cli|-[\d.]+)?(?:\.[cm]?js)?$/;
 
 function start(settings: string): void {

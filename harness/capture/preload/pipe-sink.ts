@@ -3,7 +3,7 @@ import { packetWriter } from '../record/packets.ts';
 import type { Sink } from '../record/part.ts';
 import { newId } from '../record/recording.ts';
 
-// The bundle would look this up at each call, and find a test's mock.
+// Saved now, because the bundle would otherwise look it up on each call and could find a test's mock.
 const write = writeSync;
 
 /**

@@ -4,10 +4,10 @@ import { headerOf, isStream, type RawHeaders, type RequestPart, type Sender, typ
 
 /** Each direction of an event stream or a WebSocket may be this many times as long as a body. */
 export const STREAM_LIMIT_FACTOR = 16;
-/** No pattern looks into these, and a browser test loads megabytes of them. */
+/** The bodies of static assets are not recorded: no pattern reads them, and a browser test loads megabytes of them. */
 const ASSET_TYPE = /^(?:image|audio|video|font)\/|^text\/css|^\w+\/(?:javascript|wasm)\b/i;
 
-// Tests replace these with fakes after the preload has run.
+// Saved now, because tests may replace these with fakes after the preload has run.
 const nanoseconds = process.hrtime.bigint.bind(process.hrtime);
 const { random } = Math;
 

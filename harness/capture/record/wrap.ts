@@ -52,7 +52,10 @@ export function after<T extends object>(
   });
 }
 
-/** Tests pass mocks that lack parts of Node's API. Those must not make the application fail. */
+/**
+ * Runs `observe` and ignores its errors. Tests pass mocks that lack parts of Node's API, which must not break the
+ * application.
+ */
 export function safely<T>(observe: () => T): T | undefined {
   try {
     return observe();

@@ -44,7 +44,7 @@ export interface SearchBudget {
   statesLeft: number;
 }
 
-/** An alignment with more edits would not help anyone. */
+/** The search gives up beyond this many edits, since a longer fix would not be useful. */
 export const EDITS_MAX = 1_000;
 
 /** The part of a run's history that decides whether a shared event is ignored or restarts the run, as in `Run`. */

@@ -13,7 +13,7 @@ const ORDER_KINDS: ReadonlySet<Violation['kind']> = new Set([
   'wrong-participant',
 ]);
 
-/** An alignment sees one merged attempt, so it knows nothing of what a retry repeated. */
+/** Excludes violations about retries, because the alignment sees the attempts merged into one call. */
 const isAboutOrder = ({ kind, text }: Violation): boolean => ORDER_KINDS.has(kind) && !/ was retried\b/u.test(text);
 
 /**
@@ -28,7 +28,7 @@ export function explainByAlignment(
   alignment: Alignment,
   arrows: readonly DrawnArrow[],
 ): InstanceVerdict {
-  // A forbidden event outside any run lacks no arrows.
+  // If the only violation is a forbidden event outside any run, no arrows are missing.
   if (verdict.events === 0 && verdict.violations.every(({ kind }) => kind === 'forbidden')) return verdict;
   const aligned = { ...verdict, alignment };
   if (alignment.kind !== 'found' || !hasOnlyMissing(alignment)) return aligned;

@@ -13,7 +13,9 @@ const SHARED_MIN = 64;
 /** The iterations of concurrent loops that the instances of one outer key share. */
 export class Background {
   readonly #contract: Contract;
-  /** The shared events that every instance needs: those outside the loops, and those that a rule or an exception is about. */
+  /**
+   * The shared events that every instance needs: those outside the loops, and those that match a rule or an exception.
+   */
   readonly #needed: readonly MatchedEvent[];
   /** The other iterations, by the ID of each of their events. */
   readonly #iterations = new Map<string | undefined, readonly MatchedEvent[]>();
@@ -39,7 +41,10 @@ export class Background {
     this.#iterations.delete(undefined);
   }
 
-  /** The instance without the iterations that have nothing to do with it, and a function that counts them in its verdict. */
+  /**
+   * Returns the slice without the shared iterations that are unrelated to it, and a function that adds their counts
+   * back to its verdict.
+   */
   reduce(
     slice: Slice,
   ): { readonly slice: Slice; readonly restore: (verdict: InstanceVerdict) => InstanceVerdict } | null {

@@ -1,6 +1,6 @@
 /**
- * Coverage that no single instance has. One sync of a ReplicaSet may create several pods or none, but each pod is created
- * once.
+ * Computes coverage that spans instances. One sync of a ReplicaSet may create several pods or none, but each pod is
+ * created once.
  */
 import { messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';

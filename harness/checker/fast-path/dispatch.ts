@@ -136,7 +136,7 @@ export class Dispatcher {
 
   #create(key: Key, step: Step): Instance {
     const [part, other] = partsOf(key).flatMap((one) => this.instances.get(one) ?? []);
-    // The order between the events of two unrelated prefixes was not recorded.
+    // If the key extends two unrelated prefixes, their relative order is unknown, so the full checker must decide.
     if (other !== undefined && other.key !== 0) this.isUndecided = true;
     const beginsAlone = part?.key === 0 && !part.run.allows(step) && this.#canBegin(step);
     const prefix = beginsAlone ? undefined : part;
@@ -198,7 +198,7 @@ export class Dispatcher {
 
   /** Returns false if the event is left over. */
   #share(group: Group, prefix: Instance, step: Step): boolean {
-    // Only a consumed step takes memory, so looking at an instance counts for less.
+    // Visiting an instance is charged at a fraction of a step, because only consumed steps use memory.
     this.#stepsLeft -= group.active.size / 50;
     this.isUndecided ||= this.#stepsLeft < 0 || this.#storedSteps > STORED_MAX.steps;
     const assignee = this.#assignee(group, step);

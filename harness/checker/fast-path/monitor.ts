@@ -87,7 +87,7 @@ export function monitor(
   const { reused, leftovers, isUndecided, hasSkipped } = dispatcher;
   const rejected = instances.filter(({ rejectedAt, run }) => rejectedAt !== NO_EVENT || !dfa.accepts(run.state));
   const isUncorrelated = machine.contract.key.length > 0 && dispatcher.instances.has(0);
-  // Events whose parent is missing are kept apart from other instances, unless the check is clean without that.
+  // Events with a missing parent need the full checker, unless nothing was reused, left over or rejected.
   const isClean = reused.size + leftovers.length + rejected.length === 0;
   if (isUndecided || (isUncorrelated && !isClean && hasOrphan(matched, keys))) return null;
   const deferred = new Set([...rejected, ...instancesNear(leftovers, instances)]);
@@ -152,7 +152,7 @@ function dispatchAll(setup: MonitorSetup, matched: MatchedPartition, dispatcher:
   receiveUntil(Infinity);
 }
 
-/** Returns a test, to be called in trace order, for the faults that the DFA's states do not show. */
+/** Returns a test for the faults that the DFA's states cannot detect. Call it on events in trace order. */
 function suspicionTest(
   { machine: { contract }, context }: MonitorSetup,
   { answered }: MatchedPartition,

@@ -23,7 +23,7 @@ interface Memo {
   readonly hops: number | null;
 }
 
-/** Events matched for the memo in all. Long causal chains never repeat a lineage, and reach this limit quickly. */
+/** The limit on events matched to fill the memo. Long causal chains never repeat a lineage, and reach it quickly. */
 const MEMO_EVENTS_MAX = 50_000;
 /** A JavaScript Map holds at most 2^24 entries. */
 const LINK_DISTANCE_MAX = 8_000_000;

@@ -1,4 +1,4 @@
-/** Where messages stand relative to each other in a contract's term. */
+/** Computes the relative positions of messages in a contract's term. */
 import { childrenOf, type Contract, type Node } from '../../contract/index.ts';
 import { perContract } from './per-contract.ts';
 

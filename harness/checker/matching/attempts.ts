@@ -20,9 +20,9 @@ const isLastingWrite = (operation: Operation): boolean =>
   eventOf(operation).write !== 'undone' &&
   effectOf(eventOf(operation)) === 'write';
 
-/** Records which events the merged calls leave out, and which writes were repeated. */
+/** Merges attempts, and records which events were dropped and which writes were repeated. */
 export class AttemptMerger {
-  /** By the index of each event that is left out: the call that stands for it. */
+  /** Maps the index of each dropped event to the call that replaces it. */
   readonly replaced = new Map<number, MatchedEvent>();
   /** The indexes of the calls that a later attempt resumed, or may resume. */
   readonly resumed = new Set<number>();
@@ -59,7 +59,10 @@ export class AttemptMerger {
     }
   }
 
-  /** In a loop, an equal label may be the next item. It is the same item if it ends in an ID, or if other items differ. */
+  /**
+   * Whether a repeated write is certainly for the same item. In a loop, an equal label may be the next item, unless the
+   * label ends in an ID or other items have different labels.
+   */
   #isIdentified(write: Operation, earlier: Operation, later: Operation): boolean {
     if (!this.#isInLoop(write, earlier)) return true;
     const { template, words } = this.contract.messages[write.arrows[0] ?? -1]?.match ?? {};
@@ -80,7 +83,10 @@ export class AttemptMerger {
     });
   }
 
-  /** Keeps the earlier call with what it achieved, and adds what is new in the later attempt. */
+  /**
+   * Merges a retry that continues the earlier attempt: keeps that attempt's completed work, and adds the retry's new
+   * work.
+   */
   #resume(earlier: Operation, later: Operation): Operation {
     const writes = this.#writesThatCount(earlier, later);
     const pairs = this.#pairs(earlier, later);
@@ -112,7 +118,9 @@ export class AttemptMerger {
     return earlier;
   }
 
-  /** The writes of an attempt, what led to them, and the calls that followed up to the failure. */
+  /**
+   * The operations of the earlier attempt to keep: its writes, the steps before them, and the calls up to the failure.
+   */
   #achieved(earlier: Operation, later: Operation, { writes, isSettled, restart }: Progress): Set<Operation> {
     const lastWrite = writes.at(-1)?.event.index ?? -1;
     const unfinished = earlier.children.findLast(({ arrows }) => arrows[0] === restart?.arrows[0])?.event.index ?? -1;
@@ -137,7 +145,7 @@ export class AttemptMerger {
     return isLastingWrite(operation) || this.#writesOf(operation).length > 0;
   }
 
-  /** The nested operations that had an effect, except the call's own error handling and what that undid. */
+  /** The nested operations that had an effect, except the call's own error handling and the writes that it undid. */
   #writesOf(call: Operation): Operation[] {
     if (call.children.length === 0) return [];
     const successes = this.contract.messages.flatMap(({ index, replyOf = -1, entry, match: { status } }) =>
@@ -153,7 +161,10 @@ export class AttemptMerger {
     );
   }
 
-  /** A later attempt may succeed on a branch without the write, such as "already paid", if it writes nothing else there. */
+  /**
+   * The earlier attempt's writes that must be kept. One is dropped if the retry succeeds on another branch, such as
+   * "already paid", and writes nothing there.
+   */
   #writesThatCount(earlier: Operation, later: Operation): Operation[] {
     const others = this.#writesOf(later);
     return this.#writesOf(earlier).filter(
@@ -193,7 +204,10 @@ export class AttemptMerger {
     return pairs;
   }
 
-  /** Outside a loop the arrow is enough, so a write with a new ID is a repetition too. */
+  /**
+   * A key that is equal for repetitions of an operation. Outside a loop the arrow is enough, so a write with a new ID
+   * counts as a repetition too.
+   */
   #identityOf(child: Operation, call: Operation): string {
     const { arrows, event } = child;
     if (!this.#isInLoop(child, call))

@@ -54,7 +54,7 @@ const frameTest =
     return byText(event) ?? (frame.hasName ? null : NOTHING_CAPTURED);
   };
 
-/** What a reply arrow asks of an event that is no reply, if it has a label. */
+/** The test that a reply arrow applies to a non-reply event. Without a label, it matches none. */
 export const messageContentOf = ({ orMessage, frame, inside }: Matcher): ContentTest =>
   orMessage === undefined ? () => null : contentOf({ label: orMessage, ...(frame && { frame }), inside });
 
@@ -105,7 +105,7 @@ function requestTest(template: UrlTemplate, text: string): ContentTest {
     match({ method: template.method, path: label.slice(template.method.length + 1), query: null }) !== null;
   return (event) => {
     if (event.span?.convention !== undefined && namesOtherOperation(text, event)) return null;
-    // `GET /{code}` does not draw the request for `/favicon.ico`.
+    // A generic path such as `GET /{code}` does not match housekeeping requests such as `/favicon.ico`.
     if (isGeneric && event.span?.isExchange === true && event.span.isHousekeeping === true) return null;
     const captures = match(requestOf(event));
     if (captures !== null) return captures;

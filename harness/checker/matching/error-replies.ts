@@ -106,11 +106,11 @@ function unsentMessage(contract: Contract, sourced: SourcedEvent, index: number)
 export const isHiddenError = (event: TraceEvent): boolean =>
   errorOf(event) !== null && Math.floor((statusOf(event) ?? 0) / 100) === 2;
 
-/** These stand for the status of a failed one-way message. */
+/** Pseudo-statuses for a one-way message that could not be sent, or whose consumer failed. */
 export const NOT_SENT = -2;
 const CONSUMER_FAILED = -3;
 
-/** Stands for the status of a failure that has no code, such as a timeout. */
+/** The pseudo-status of a failure that has no code, such as a timeout. */
 export const NO_CODE = -1;
 
 /** The status of an error reply, or null for any other event. */
@@ -125,8 +125,8 @@ export function lacksReplyArrow({ messages, drawn }: Contract, message: number):
 }
 
 /**
- * Reply arrows that accept any status, and whose label does not suggest an error as `not found` does. For an error that is
- * hidden under HTTP 200, an arrow with that code says nothing either.
+ * Reply arrows that accept any status, and whose label does not suggest an error as `not found` does. With `isHidden`,
+ * for an error sent under HTTP 200, arrows that name a success status are included too.
  */
 export const anyStatusReplies = (contract: Contract, isHidden = false): ReadonlySet<number> =>
   openReplies(contract)[isHidden ? 'hidden' : 'any'];

@@ -5,16 +5,17 @@ import type { MatchedEvent } from './matcher.ts';
 /** The most replies of one caller that wait for its next message. */
 const WAITING_MAX = 100;
 
-/** A reply or failed message after which its caller goes on. */
+/** A pending check of what a caller does after a reply or a failed message. */
 export interface Question {
   readonly call: MatchedEvent;
-  /** Gets each later message of the caller, until it returns true. */
+  /** Called with each later message of the caller, until it returns true. */
   readonly isSettledBy: (next: MatchedEvent) => boolean;
 }
 
 /**
- * Asks each question, by event index, about the messages that the caller sends afterwards for the same request: in the same
- * enclosing call, or else with the same key or trace ID. If nothing identifies the request, it is not asked.
+ * Passes to each question the later messages of its caller in the same request: in the same enclosing call, or else
+ * with the same key or trace ID. `questions` is keyed by event index. A question is skipped if nothing identifies its
+ * request.
  */
 export function askAboutFollowUps(
   { key }: Contract,

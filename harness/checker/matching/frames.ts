@@ -34,7 +34,10 @@ export function frameDifference(frame: Frame, event: TraceEvent): string | undef
   return value === undefined ? `no body${path}` : `body${path} = ${JSON.stringify(value)}`;
 }
 
-/** A null is absent from an object, and a text in a list. A replaced credential cannot be compared. */
+/**
+ * Whether a value equals a drawn literal. A null is omitted in an object and stored as `"null"` in a list. A replaced
+ * credential matches any literal.
+ */
 function isLiteral(value: Attribute | undefined, drawn: Attribute | null): boolean {
   if (drawn === null) return value === undefined || value === 'null';
   if (typeof value !== 'string') return value === drawn;

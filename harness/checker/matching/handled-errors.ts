@@ -41,8 +41,9 @@ export const hasHandlers = (contract: Contract): boolean =>
   handlersOf(contract).branches.size + handlersOf(contract).retried.size + errorReplies(contract).size > 0;
 
 /**
- * The failures after which the caller's next message enters an error branch, tries again in a retry loop, or is a drawn error
- * reply. A consumer's failure is handled if any of its messages enters an error branch. An outage is not handled as a refusal.
+ * The failures after which the caller's next message enters an error branch, retries in a retry loop, or is a drawn
+ * error reply. A consumer's failure is handled if any of its messages enters an error branch. A branch for a declined
+ * request does not handle an outage.
  */
 export function handledFailures(
   contract: Contract,
@@ -104,7 +105,10 @@ export function handledFailures(
   return handled;
 }
 
-/** A 5xx or no response. An error without a code, or under HTTP 200, may be a refusal, such as a duplicate key. */
+/**
+ * Whether the event is a 5xx or had no response. An error without a code, or under HTTP 200, may instead be a declined
+ * request, such as a duplicate key.
+ */
 function isOutage(event: TraceEvent): boolean {
   const outcome = outcomeOf(event);
   return (

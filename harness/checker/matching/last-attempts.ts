@@ -9,7 +9,7 @@ import { perContract } from './per-contract.ts';
 /** By reply message: its call, if that is in a loop above it. */
 export const loopedCallsOf = perContract(repliesAfterLoops);
 
-/** Takes such arrows away from the replies to earlier calls, and drops the replies that then match no arrow. */
+/** Stops the replies to earlier calls from matching such an arrow, and drops those that then match none. */
 export function withoutEarlierReplies(
   contract: Contract,
   events: readonly MatchedEvent[],

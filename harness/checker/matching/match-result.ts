@@ -23,7 +23,7 @@ export interface MatchResult {
 export interface ScopedEvent extends TraceEvent {
   /** It is part of a request that the diagram does not describe. */
   readonly isOutOfScope?: boolean;
-  /** The spans show that this write was taken back, or that repeating it is harmless. */
+  /** The spans show that this write was rolled back, or that repeating it is harmless. */
   readonly write?: 'undone' | 'repeatable';
   /** The participants as the span recorded them, if they were renamed or left out. */
   readonly recorded?: { readonly from: string; readonly to: string };

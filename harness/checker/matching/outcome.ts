@@ -30,7 +30,10 @@ export function outcomeOf(event: TraceEvent): OperationOutcome | undefined {
 /** Whether the event records a refusal, a failure or no response. */
 export const isUnsuccessful = (event: TraceEvent): boolean => (outcomeOf(event) ?? 'success') !== 'success';
 
-/** What the review of errors reads of a span event, besides its status. Empty if there is nothing to review. */
+/**
+ * A cache key for the span fields, other than the status, that error checking reads. Empty if the span has none of
+ * them.
+ */
 export function spanOutcomeKeyOf({ kind, span }: TraceEvent): string {
   if (span === undefined || (kind !== 'lost' && (span.noResponse ?? span.isMiss ?? span.failures) === undefined))
     return '';

@@ -34,7 +34,8 @@ export function markRetriesAfterSuccess(
     if (call === undefined || reply === undefined || body === undefined || others.length > 0) continue;
     if (effectOf(call.sourced.event) !== 'write' || !isFinal(contract, reply, byIndex.get(index))) continue;
     if (!separatesRuns(contract, call.sourced.event, message, body)) continue;
-    // The next attempt may begin with other steps. After a later request or an error branch, the cause may be another one.
+    // Steps drawn above the call may start the next attempt. After a later step or an error branch, the retry may have
+    // another cause.
     const leadsToAttempt = (one: number): boolean => {
       const { from, to, drawn = -1 } = contract.messages[one] ?? {};
       return body.has(one) && (one < message || from === to) && !handlersOf(contract).branches.has(drawn);

@@ -107,7 +107,7 @@ export function leadsToBranch({ only, except, isSuccess }: BranchCondition, even
   if (isSuccess === true && status.failed && compareGrpc(GRPC_NOT_FOUND, status) !== 'fits') return false;
   if (except !== undefined && compareStatus(except, status) === 'fits') return false;
   if (only === undefined || compareStatus(only, status) !== 'differs') return true;
-  // After a query or an RPC, `alt 404` speaks of another reply.
+  // A reply of another protocol cannot be compared: after a query or an RPC, `alt 404` refers to some other reply.
   const isGrpcRule = rulesIn(only).some((rule) => rule.kind === 'exact' && isGrpcCode(rule.status));
   const isComparable = status.grpc === undefined ? status.http !== undefined : isGrpcRule;
   return !isComparable && (!status.failed || status.grpc !== undefined || canAgree(only, { kind: 'error' }));

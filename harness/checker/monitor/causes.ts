@@ -15,7 +15,9 @@ export interface Consumed {
   readonly arrow: number;
 }
 
-/** Rewrites a violation without a text, if the events of its run show the cause. It may add one before it. */
+/**
+ * Gives a violation a text that names its cause, if the run's events show one. May put a second violation before it.
+ */
 export function withCause(contract: Contract, violation: Violation, consumed: () => readonly Consumed[]): Violation[] {
   const { kind, event, text } = violation;
   if (text !== '' || event === null) return [violation];
@@ -36,7 +38,7 @@ function operandsAround({ fragments = [] }: Contract, arrow: number | null | und
   return around;
 }
 
-/** The arrow and the expected one lie on different ways through a fragment that a status decided. */
+/** Describes a violation whose arrow is in a different branch than the one that an earlier reply's status selected. */
 function otherBranchText(contract: Contract, violation: Violation, earlier: readonly Consumed[]): string | undefined {
   const { drawn, messages, guards = [], fragments = [] } = contract;
   const [taken, expected] = [
@@ -62,7 +64,7 @@ function otherBranchText(contract: Contract, violation: Violation, earlier: read
   return `${nameArrow(drawn, violation.arrow)} is not possible here: ${why}${expectedText(violation, drawn)}`;
 }
 
-/** The diagram does repeat an arrow in a loop, so the fault is that a later arrow has ended that loop. */
+/** Describes an arrow that repeats after a later arrow has already ended its loop. */
 function endedLoopText(contract: Contract, { arrow }: Violation, earlier: readonly Consumed[]): string | undefined {
   const { drawn, fragments = [] } = contract;
   const loop = [...operandsAround(contract, arrow).keys()].findLast((one) => fragments[one]?.kind === 'loop');

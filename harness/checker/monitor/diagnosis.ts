@@ -26,7 +26,7 @@ export function diagnoseRun(context: InstanceContext, run: Run, isComplete: bool
     return neverCame ? { ...violation, kind: 'missing', arrow: mustFollow, mustFollow: arrow } : violation;
   });
   const endsEarly = isComplete && !run.accepts && !run.isSurplus && (run.hasStarted || violations.length === 0);
-  // A consumer fails at the end of its work, so what it did or left out comes first.
+  // Sorts a consumer's failure last, because it is recorded at the end of the consumer's work.
   const isConsumerFailure = ({ kind, event }: Violation): number =>
     Number(kind === 'wrong-status' && event?.kind === 'async');
   return [

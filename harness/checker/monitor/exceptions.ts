@@ -21,7 +21,7 @@ export function checkWithExceptions(machine: Machine, slice: Slice, facts: Trace
 
   const reduced = { ...plain, events: plain.events.filter(({ index }) => !excused.has(index)) };
   for (const index of excused) facts.accounted?.add(index);
-  // No exception excuses a call that was made and not answered.
+  // No exception excuses a call that got no reply.
   const unanswered = unansweredCalls(contract, reduced);
   const omitting = [...triggered].filter(({ omit }) => omit.length > 0);
   const relaxed = withOptionalMessages(

@@ -10,7 +10,10 @@ import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../summary/undr
 import type { ResultBuilder } from './result-builder.ts';
 import { plainEvent } from './tabulate.ts';
 
-/** Kinds of unmatched events that are kept for being frequent, and as many again for having a new kind of label. */
+/**
+ * How many of the most frequent kinds of unmatched event are kept. As many again are kept for having a new kind of
+ * label.
+ */
 const UNMATCHED_MAX = 1_000;
 const DANGLING_MAX = 10_000;
 

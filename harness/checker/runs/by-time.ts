@@ -30,7 +30,8 @@ export function attachByTime(runs: readonly Group[], parts: readonly Group[], an
       // A failed request probably ended a run of its own.
       const isFailed = ({ requests }: Group): boolean => requests.some((request) => request.isFailed);
       let pending = candidates.filter((part) => !isFailed(part));
-      // A server may log the end of a request after its client has sent the next one.
+      // Retry with start times only, because a server may log the end of a request after its client has sent the next
+      // one.
       for (const endsOf of [REAL_ENDS, STARTS])
         for (let before = Infinity; pending.length > 0 && pending.length < before;)
           [before, pending] = [pending.length, fillWindows(runs, pending, { step, endsOf })];
@@ -50,7 +51,10 @@ const STARTS: Round['endsOf'] = ({ startMs }) => startMs;
 /** For each run, this many parts are tried. */
 const CANDIDATES_MAX = 64;
 
-/** Gives each run that has room for the step one part. Serving the earliest deadline first leaves out the fewest runs. */
+/**
+ * Assigns one part to each run that can still take the step. Earliest deadline first leaves the fewest runs without
+ * one.
+ */
 function fillWindows(runs: readonly Group[], parts: readonly Group[], round: Round): Group[] {
   const { step, endsOf } = round;
   const free = parts

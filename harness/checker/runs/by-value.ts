@@ -69,8 +69,9 @@ export function groupWith(request: RequestSummary): Group {
 }
 
 /**
- * A stale cookie connects the end of one run to the start of the next, and a small number may be a coincidence. A value of
- * undrawn requests cannot be seen to be shared until those requests have found their runs.
+ * Ranks a value's reliability for joining, with 0 as the best. A stale cookie links the end of one run to the start of
+ * the next, and a small number may be a coincidence. For a value that only undrawn requests have, sharing cannot be
+ * detected until those requests have joined their runs.
  */
 function rankOf({ value, requests }: Link): number {
   if (value.isAmbient) return 3;
@@ -102,7 +103,10 @@ function linksOf(requests: readonly RequestSummary[]): Link[] {
   );
 }
 
-/** One step too many is a fault of one run. Several steps too many, or all that are not in a loop, are several runs. */
+/**
+ * Whether the value is shared by several runs. If joining would exceed the maximum of one step, that is a fault of one
+ * run. If it would exceed that of several steps, or of all steps outside loops, these are separate runs.
+ */
 function isShared({ value, isConstant }: Link, groups: readonly Group[], start: number): boolean {
   const counts = new Map<Step, number>();
   const newlyExceeded = new Set<Step>();

@@ -57,7 +57,10 @@ function commonestStep(groups: readonly Group[]): Step | undefined {
   )[0]?.[0];
 }
 
-/** Whether a part sends a value of its own where such requests send their run's. Assigning it by time would hide a wrong ID. */
+/**
+ * Returns a test for whether a part sends a different value in a field that joins runs. Assigning such a part by time
+ * would hide a wrong ID.
+ */
 function otherValueTest(runs: readonly Group[]): (part: Group) => boolean {
   const joining = new Map<Step, Set<string>>();
   for (const { requests, issuer, value } of runs.flatMap(({ links }) => links))

@@ -1,7 +1,7 @@
 /** The input and the result of joining requests into runs. */
 import type { EchoedValue } from './values.ts';
 
-/** What joining needs to know about one trace: a request and its effects. */
+/** The summary of one trace (a request and its effects) that is used for joining. */
 export interface RequestSummary {
   readonly traceId: string;
   readonly startMs: number;

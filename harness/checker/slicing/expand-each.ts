@@ -116,7 +116,8 @@ class Expansion {
     const { messages, fragments } = within(body);
     const seen = this.#isUnseen ? 0 : this.#valuesOf(parameter, messages).length;
     if (seen === 0) return { kind: 'loop', body: this.expand(body, names, values), min, max, fragment, keyed };
-    // An event that also matches an arrow outside the loop has an iteration, but may not use it.
+    // An event that also matches an arrow outside the loop has an iteration number but may not need it, so allow spare
+    // copies.
     const outside = new Set(
       this.#events.flatMap((event) => (event.values.has(parameter) ? candidatesOfEvent(event) : [])),
     );

@@ -141,7 +141,7 @@ function traffic({ unmatched, tally }: Findings): UnmatchedTraffic[] {
   const rows = new Map<string, UnmatchedTraffic>();
   for (const sourced of unmatched) {
     const { from, to, label, kind, span } = sourced.event;
-    // Every span has a reply, and a successful one says nothing that its call does not.
+    // Every span has a reply, and a successful one adds no information to its call.
     if (kind === 'reply' && span !== undefined && !isUnsuccessful(sourced.event)) continue;
     const key = JSON.stringify([from, to, label]);
     const count = tally?.countOf(sourced) ?? 1;

@@ -3,7 +3,7 @@ import { messagesIn, nodesOf, type Contract, type Node } from '../../contract/in
 import { groupBy } from '../base/group-by.ts';
 import { perContract } from '../matching/per-contract.ts';
 
-/** What coverage cannot measure. The checker credits the events of identical branches to the first one. */
+/** The branches that coverage cannot distinguish. The checker attributes their events to the first one. */
 export interface IdenticalBranches {
   /** `FRAGMENT OPERAND` for each such branch. */
   readonly operands: ReadonlySet<string>;

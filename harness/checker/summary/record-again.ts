@@ -1,7 +1,10 @@
 import type { Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 
-/** A preparation long before its query looks like a second query, so its arrow in a diagram from an earlier `record` stays required. */
+/**
+ * Suggests running `record` again if a missing SQL statement is drawn twice. Older versions drew a prepared statement
+ * as two arrows, and a preparation long before its query cannot be distinguished from a second query.
+ */
 export function recordAgainNotes({ isRecorded, drawn }: Contract, instances: readonly InstanceVerdict[]): string[] {
   if (isRecorded !== true) return [];
   const missing = instances.flatMap(({ violations }) => violations.filter(({ kind }) => kind === 'missing'));

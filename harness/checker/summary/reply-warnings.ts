@@ -54,7 +54,10 @@ export function statuslessReplyCount({ contract, trace, inside }: Findings): num
     .filter(({ event }) => readStatus(event) === undefined).length;
 }
 
-/** Notes errors that the diagram does not mention: those that `--sure` counts, or else the lookups that found nothing. */
+/**
+ * Notes on errors that the diagram does not mention. With `isCounted`, those that `--sure` counts; otherwise the
+ * lookups that found nothing.
+ */
 export function errorReplyNotes({ contract, failed }: Findings, isCounted: boolean): string[] {
   const nameOf = (drawn: number): string => arrowText(contract, contract.drawn[drawn]);
   const listed = [...failed].filter(([drawn, all]) => isCounted !== all.every((one) => isMiss(contract, drawn, one)));

@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
 import type { Decider } from '../decider.ts';
 import { httpLabel } from '../shapes.ts';
 
-/** It is not imported, because that would bundle the capture's proxy into this preload. */
+/** Duplicated, because importing it would bundle the capture's proxy into this preload. */
 export const CAPTURE_VARIABLE = 'ASDRAWN_CAPTURE';
 
 interface Announcement {

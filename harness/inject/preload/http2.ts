@@ -1,6 +1,6 @@
 /**
  * Faults for gRPC and other HTTP/2 requests. Their connection is shared, and Node writes to it from native code. So a
- * faulted request gets a connection of its own, to a server in memory that answers it or passes it on.
+ * faulted request gets its own connection to an in-memory server, which replies to it or forwards it.
  */
 import http2, {
   type ClientHttp2Session,
@@ -17,7 +17,7 @@ import type { ProcessState } from './process-state.ts';
 import { networkError } from './socket-hook.ts';
 
 const { connect, constants } = http2;
-/** It is in Node 20.17, but not in that version's type declarations. */
+/** `duplexPair` is in Node 20.17, but not in that version's type declarations. */
 const { duplexPair } = stream as unknown as { duplexPair: () => [Duplex, Duplex] };
 const GRPC_UNAVAILABLE = { 'grpc-status': '14', 'grpc-message': 'injected by asdrawn' };
 const ignore = (): void => undefined;

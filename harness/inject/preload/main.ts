@@ -11,7 +11,7 @@ import { sendCalls } from './tcp.ts';
 const decider = openDecider();
 if (decider !== undefined) {
   const state = new ProcessState(decider);
-  // A body may quote a statement or a span ID, as the exporter's does.
+  // Writes to these sockets are never treated as other calls, although an HTTP body may quote a statement or a span ID.
   const httpSockets = new WeakSet<Socket>();
   onWrite((write) => {
     const head = headOf(write);

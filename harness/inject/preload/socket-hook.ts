@@ -1,5 +1,5 @@
 /**
- * Intercepts the writes of outgoing connections, and does the faults to them. This is below every client library and its
+ * Intercepts the writes of outgoing connections, and injects faults there. This is below every client library and its
  * instrumentation, so a client span includes the fault, and above TLS, so the bytes are readable.
  */
 import { Socket } from 'node:net';

@@ -87,7 +87,7 @@ class Connection {
     }
   }
 
-  /** Also does the fault `unavailable`, which only changes the bytes. */
+  /** Decides the fault for these bytes. Also injects `unavailable`, which only needs to change them. */
   #decide(bytes: Buffer): Decision | undefined {
     const { client, decider, service, host } = this.#ends;
     const known = recognizeCall(bytes);

@@ -113,7 +113,10 @@ function executionsOf(scope: Scope, loop: Loop, letters: readonly Letter[]): Ite
   return groupBy(stepsOf(scope, letters), ({ root }) => executions.get(root)).values();
 }
 
-/** The messages that the loop's driver cannot send while the loop runs, and the calls that it handles by running the loop. */
+/**
+ * The messages that separate executions of a loop: those that its driver cannot send while the loop runs, and the calls
+ * that it handles by running the loop.
+ */
 function separatorsOf({ contract, messages, driver }: Scope, loop: Loop): ReadonlySet<number> {
   const concurrent = nodesOf(contract.term).flatMap((node) => {
     if (node.kind !== 'par' && node.kind !== 'concurrent') return [];

@@ -59,13 +59,13 @@ export interface Step {
   readonly end: End;
   /** The index of its outermost cause within the scope, or its own. */
   readonly root: number;
-  /** The messages that it may be, each with the values that it then has. */
+  /** The messages that the event may match, each with the placeholder values that it would have. */
   readonly readings: readonly { readonly message: number; readonly values: readonly PlaceholderValue[] }[];
 }
 
 /** How to read the events of a scope. */
 export interface StepOptions {
-  /** The messages of the scope's contract that an event may be. */
+  /** The messages of the scope's contract that an event may match. */
   readonly candidatesOf?: (event: MatchedEvent) => readonly number[];
   readonly hasValues?: (event: MatchedEvent) => boolean;
 }

@@ -21,7 +21,7 @@ export interface Conflict {
   readonly later: Occurrence;
 }
 
-/** The best division that was found. */
+/** The best division of the events into iterations that was found. */
 export interface Division {
   /** For each iteration, the roots of its events. */
   readonly iterations: readonly (readonly number[])[];
@@ -132,7 +132,8 @@ class Search {
     const chosen = allowsFaults ? [...exact, ...this.#likeliestConflicts(moves)] : exact;
     const successors = chosen.flatMap((move) => this.#apply(state, step, move) ?? []);
     if (successors.length > 0 || !allowsFaults) return successors;
-    // The event does not fit. It still belongs to the iteration of its cause or of its values, and these count there.
+    // The event does not fit the body. Assign it to the iteration of its cause or its values, so that its values are
+    // compared.
     const [misfit, [reading]] = [{ ...state, misfits: state.misfits + 1 }, step.readings];
     if ((isLinked && own < 0) || reading === undefined) return [misfit];
     const sharesValue = ({ values }: Iteration): boolean =>
@@ -142,7 +143,10 @@ class Search {
     return [this.#apply(misfit, step, moveOf(at, iteration, iteration.term, step, reading)) ?? misfit];
   }
 
-  /** A wrong value replaced one that the other events have less often. */
+  /**
+   * The two likeliest conflicts: those whose expected value is rarest, since a wrong value replaces one of its
+   * occurrences.
+   */
   #likeliestConflicts(moves: readonly Move[]): readonly Move[] {
     const frequency = ({ conflicts }: Move): number => this.#frequencies.get(conflicts[0]?.earlier.value.forms[0]) ?? 0;
     return moves

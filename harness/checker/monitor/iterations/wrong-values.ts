@@ -64,7 +64,8 @@ function conflictsIn(scope: Scope, steps: readonly Step[], isFinished: boolean):
   if (values.every(({ placeholder, forms }) => anyValue.get(placeholder) === forms[0])) return [];
   const { conflicts, followsBody, isTruncated } = divide(scope, steps, isFinished);
   if (followsBody && !isTruncated) return conflicts;
-  // The run may follow an exception or another order that the search does not model. Then only what needs no search counts.
+  // The run may follow an exception or an order that the search does not model. Then report only the conflicts that
+  // hold in every division.
   const proven = conflicts.filter(
     ({ earlier: { step: one }, later: { step: other } }) =>
       (scope.repeats === 'never' || one.root === other.root) && one.readings.length + other.readings.length === 2,
