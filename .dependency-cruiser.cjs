@@ -101,6 +101,7 @@ module.exports = {
     mayOnlyUse('scaffold', 'contract', 'conventions', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics'),
     mayOnlyUse('requirements', 'contract', 'trace', 'checker'),
     mayOnlyUse('record', 'scaffold', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
+    mayOnlyUse('update', 'checker', 'contract', 'diagnostics', 'diagram', 'dialects', 'trace', 'verdict'),
     mayOnlyUse('exchanges', 'conventions', 'spans', 'trace'),
     mayOnlyUse('spans', 'conventions', 'exchanges', 'trace', 'diagnostics'),
     mayOnlyUse('receiver', 'spans'),

@@ -1,4 +1,4 @@
-export { check, checkWithoutHints } from './driver/check.ts';
+export { check, checkWithoutHints, checkWithUnmatched } from './driver/check.ts';
 export { checkStream, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
 export { createBatchChecker, type BatchChecker } from './driver/contract-checker.ts';
 export type { CheckOptions, PartitionOptions, Progress } from './driver/options.ts';
@@ -22,3 +22,4 @@ export { isFromBrowser, isPageRequest, isRedirect } from './adaptation/http-clie
 export { joinRuns } from './runs/join.ts';
 export type { RequestSummary } from './runs/types.ts';
 export { valuesOf } from './runs/values.ts';
+export { isUndrawnWrite, undrawnWriteOf } from './summary/undrawn-writes.ts';

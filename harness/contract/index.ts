@@ -30,6 +30,7 @@ export { readRequestLine } from './patterns/request-line.ts';
 export { isGenericName } from './compile/shared-placeholders.ts';
 export { capturesOf } from './patterns/placeholders.ts';
 export { plainLabel } from './patterns/spellings.ts';
-export { GRPC_ERRORS, statusOfPhrase } from './patterns/status-names.ts';
+export { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './patterns/status-names.ts';
 export { ExpressionErrors, isTypeMismatch } from './expressions/expression-errors.ts';
 export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';
+export { addressesOf, type Addresses } from './arrows/addresses.ts';

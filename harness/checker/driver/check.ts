@@ -23,6 +23,16 @@ export function checkWithoutHints(contract: Contract, trace: Trace, options: Che
   return assemble(findingsOf(contract, trace, options), { hints: false });
 }
 
+/** Like `checkWithoutHints`, with the events between the diagram's participants that match no arrow. */
+export function checkWithUnmatched(
+  contract: Contract,
+  trace: Trace,
+  options: CheckOptions,
+): { readonly verdict: SpecVerdict; readonly unmatched: Trace['events'] } {
+  const findings = findingsOf(contract, trace, options);
+  return { verdict: assemble(findings, { hints: false }), unmatched: findings.unmatched };
+}
+
 function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Findings {
   const plan = planCheck(contract, trace);
   const prepared = prepareEvents(plan, trace.events, options.orderStatesMax);

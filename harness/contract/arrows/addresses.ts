@@ -1,6 +1,7 @@
+import type { Diagram } from '../../diagram/index.ts';
 import { beginsAtWord, foldLabel, foldName } from '../patterns/names.ts';
 import type { Lifeline } from '../types.ts';
-import type { Arrow, Drawing } from './drawing.ts';
+import { drawingOf, type Arrow, type Drawing } from './drawing.ts';
 
 /** The arrows that an address in a binding selects. If two addresses select the same arrow, the higher `rank` wins. */
 export interface Addressed {
@@ -74,6 +75,9 @@ export class Addresses {
     ];
   }
 }
+
+/** Looks up the arrows of a diagram by the keys of a binding. */
+export const addressesOf = (diagram: Diagram): Addresses => new Addresses(drawingOf(diagram));
 
 const printEnds = ({ from, to, line }: Arrow, lifelines: readonly Lifeline[]): string =>
   `${nameOf(from, lifelines)} ${line === 'dashed' ? '-->' : '->'} ${nameOf(to, lifelines)}`;
