@@ -4,7 +4,7 @@ import { mkdtemp, open, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { measure, printRatio } from '../otlp/measure.ts';
+import { expectVerdict, measure } from '../otlp/measure.ts';
 
 const PARSE = "JSON.parse(require('node:fs').readFileSync(process.argv[1], 'utf8'))";
 const SPEC = 'sequenceDiagram\nBrowser->>Shop: mutation Order\nShop-->>Browser: OK\n';
@@ -55,7 +55,12 @@ try {
     const visits = await writeArchive(file, entries, megabytes * 1e6);
     const baseline = await measure(['-e', PARSE, file]).usage;
     const checked = await measure(['dist/asdrawn.js', 'check', spec, '--trace', file]).usage;
-    printRatio(`${megabytes} MB, ${title}, ${visits * entries.length} entries`, visits, checked, baseline);
+    if (baseline.exitCode !== 0) throw new Error(`the baseline failed:\n${baseline.output}`);
+    expectVerdict(checked, { requests: visits, violating: 0 });
+    const ratio = (checked.cpuSeconds / baseline.cpuSeconds).toFixed(2);
+    console.log(
+      `${megabytes} MB, ${title}, ${visits * entries.length} entries: CPU ratio ${ratio}, peak memory ${checked.peakMb} MB`,
+    );
   }
 } finally {
   await rm(folder, { recursive: true });

@@ -1,41 +1,51 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
+import { join } from 'node:path';
 
 export interface Usage {
   readonly cpuSeconds: number;
   readonly peakMb: number;
+  readonly exitCode: number | null;
   readonly output: string;
 }
 
-const REPORT_USAGE = `data:text/javascript,process.on('exit', () => {
-  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
-  console.error('usage', userCPUTime + systemCPUTime, maxRSS);
-})`;
-
-/** Runs Node with these arguments, and measures the entire process. It must exit with 0. */
+/** Runs Node with these arguments, and measures the entire process. */
 export function measure(args: readonly string[]): {
   readonly child: ChildProcessWithoutNullStreams;
   readonly usage: Promise<Usage>;
 } {
-  const child = spawn(process.execPath, ['--import', REPORT_USAGE, ...args]);
+  const preload = ['--require', join(import.meta.dirname, 'report-usage.cjs')];
+  const child = spawn(process.execPath, [...preload, ...args], { stdio: ['pipe', 'pipe', 'pipe', 'pipe'] });
   return { child, usage: usageOf(child) };
 }
 
 async function usageOf(child: ChildProcessWithoutNullStreams): Promise<Usage> {
-  let output = '';
+  let [output, report] = ['', ''];
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
+  child.stdio[3]?.on('data', (chunk: Buffer) => (report += chunk.toString()));
   await once(child, 'close');
-  if (child.exitCode !== 0) throw new Error(`exit code ${String(child.exitCode)}:\n${output.slice(-4000)}`);
-  const [, microseconds, kibibytes] = /usage (\d+) (\d+)/.exec(output) ?? [];
-  return { cpuSeconds: Number(microseconds) / 1e6, peakMb: Math.round(Number(kibibytes) / 1024), output };
+  if (report === '') throw new Error(`the process crashed:\n${output.slice(-4000)}`);
+  const [microseconds = NaN, kibibytes = NaN] = report.split(' ').map(Number);
+  const peakMb = Math.round((kibibytes * 1024) / 1e6);
+  return { cpuSeconds: microseconds / 1e6, peakMb, exitCode: child.exitCode, output };
 }
 
-/** Prints one line, after making sure that every checkout was checked. */
-export function printRatio(title: string, checkouts: number, subject: Usage, baseline: Usage): void {
-  if (!subject.output.includes(` ${checkouts} instances`))
-    throw new Error(`expected ${checkouts} instances:\n${subject.output}`);
-  const times = `${subject.cpuSeconds.toFixed(1)} s / ${baseline.cpuSeconds.toFixed(1)} s`;
-  console.log(
-    `${title}: CPU ${times} = ${(subject.cpuSeconds / baseline.cpuSeconds).toFixed(2)}, peak memory ${subject.peakMb} MiB`,
+interface Expected {
+  readonly requests: number;
+  readonly violating: number;
+  /** The diagrams that match nothing. */
+  readonly vacuous?: number;
+}
+
+/** Throws unless the run checked all requests, and found exactly the violating ones. */
+export function expectVerdict(usage: Usage, { requests, violating, vacuous = 0 }: Expected): Usage {
+  const output = usage.output.replace(/(?<=\d),(?=\d{3})/gu, '');
+  const counts = violating === 0 ? '(?! \\()' : ` \\(${violating} violates?, ${requests - violating} conforms?\\)`;
+  const isExpected = new RegExp(` ${requests} (?:instances|requests)${counts}`, 'u').test(output);
+  const exitCode = violating > 0 ? 1 : vacuous > 0 ? 4 : 0;
+  if (isExpected && usage.exitCode === exitCode && (vacuous === 0 || output.includes(` ${vacuous} vacuous`)))
+    return usage;
+  throw new Error(
+    `expected ${requests} requests, ${violating} violating; exit code ${String(usage.exitCode)}:\n${output.slice(-6000)}`,
   );
 }

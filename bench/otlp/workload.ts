@@ -1,25 +1,115 @@
-import { createWriteStream } from 'node:fs';
-import { pipeline } from 'node:stream/promises';
-import { recordedRequests, recordedSpans, recordingPath } from '../../harness/testing/otlp.ts';
+/** Scales recordings up. Copies are patched in place, because rewriting gigabytes of text takes longer than checking them. */
+import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { toOtlpProtobuf } from '../../harness/testing/otlp.ts';
+import type { Recording, System } from './systems.ts';
 
-const RECORDING = 'shop/good-300';
-export const SHOP_SPEC = recordingPath('shop/technical.mmd');
-export const CHECKOUTS_PER_COPY = 300;
-export const SPANS_PER_COPY = recordedSpans(RECORDING).length;
+export type Encoding = 'json' | 'protobuf';
 
-/** The OTLP/JSON requests of the shop recording, repeated with new trace IDs, order IDs and times. */
-export function* shopRequests(copies: number): Generator<string> {
-  const requests = recordedRequests(RECORDING);
-  for (let copy = 0; copy < copies; copy++)
-    for (const request of requests)
-      yield request
-        .replace(/"traceId":"\w{6}/g, `"traceId":"${copy.toString(16).padStart(6, '0')}`)
-        .replace(/\/(?:orders|reservations)\/\d+/g, (path) => `${path}${copy}`)
-        .replace(/UnixNano":"(\d{10})/g, (_, seconds: string) => `UnixNano":"${Number(seconds) + copy * 600}`);
+/** A sequence of recordings, each of which is written with its own IDs and times. */
+export interface Workload {
+  readonly copies: readonly Recording[];
+  readonly requests: number;
+  readonly violating: number;
 }
 
-export async function writeShopFile(file: string, copies: number): Promise<void> {
-  await pipeline(function* () {
-    for (const request of shopRequests(copies)) yield `${request}\n`;
-  }, createWriteStream(file));
+/** About `size` requests, of which about `violatingShare` violate the diagram, evenly spread. */
+export function planWorkload({ correct, short = correct, bugs }: System, size: number, violatingShare = 0): Workload {
+  const copies: Recording[] = [];
+  let [requests, violating, bugCopies] = [0, 0, 0];
+  while (size - requests > short.requests / 2) {
+    const bug = violating < (requests + 1) * violatingShare ? bugs[bugCopies++ % bugs.length] : undefined;
+    const copy = bug ?? (size - requests < correct.requests ? short : correct);
+    copies.push(copy);
+    requests += copy.requests;
+    violating += copy.violating;
+  }
+  return { copies, requests, violating };
+}
+
+/** Writes a workload as the Collector's file exporter does: JSON lines, or protobuf messages with a length prefix. */
+export async function writeWorkload(path: string, workload: Workload, encoding: Encoding): Promise<void> {
+  const file = openSync(path, 'w');
+  try {
+    for await (const requests of copiesOf(workload, encoding))
+      writeFileSync(file, Buffer.concat(requests.flatMap((request) => framed(request, encoding))));
+  } finally {
+    closeSync(file);
+  }
+}
+
+function framed(request: Buffer, encoding: Encoding): Buffer[] {
+  if (encoding === 'json') return [request, Buffer.from('\n')];
+  const length = Buffer.alloc(4);
+  length.writeUInt32BE(request.length);
+  return [length, request];
+}
+
+/** Yields the export requests of each copy. The buffers are valid until the next copy. */
+export async function* copiesOf({ copies }: Workload, encoding: Encoding): AsyncGenerator<readonly Buffer[]> {
+  const templates = new Map<Recording, readonly Template[]>();
+  for (const [index, recording] of copies.entries()) {
+    const requests =
+      templates.get(recording) ??
+      (await Promise.all(markedRequests(recording).map(encoding === 'json' ? jsonTemplate : protobufTemplate)));
+    templates.set(recording, requests);
+    yield requests.map((template) => template(index + 1));
+  }
+}
+
+/** Returns one export request with the IDs and times of a copy. */
+type Template = (copy: number) => Buffer;
+
+/** Replaces the start of each trace and span ID. */
+const ID_MARK = 'c0ffeec0';
+/** Follows each number in a URL path. */
+const PATH_MARK = '@#@#@';
+const SECONDS_PER_COPY = 600;
+
+const markedRequests = ({ file }: Recording): string[] =>
+  gunzipSync(readFileSync(file))
+    .toString()
+    .replace(/("(?:traceId|spanId|parentSpanId)":")[0-9a-f]{8}/gu, `$1${ID_MARK}`)
+    .replace(/\/(?:orders|reservations|events|shipments)\/\d+/gu, `$&${PATH_MARK}`)
+    .trim()
+    .split('\n');
+
+/** An odd factor gives each copy a different prefix, in no particular order. */
+const idPrefix = (copy: number): number => Math.imul(copy, 0x9e3779b1) >>> 0;
+const pathSuffix = (copy: number): string => String(copy).padStart(PATH_MARK.length, '0');
+
+function jsonTemplate(text: string): Promise<Template> {
+  const bytes = Buffer.from(text);
+  const [ids, paths] = [offsetsOf(bytes, ID_MARK), offsetsOf(bytes, PATH_MARK)];
+  const times = [...bytes.toString('latin1').matchAll(/(?<=UnixNano":")\d{10}/gu)];
+  return Promise.resolve((copy) => {
+    const prefix = idPrefix(copy).toString(16).padStart(ID_MARK.length, '0');
+    for (const at of ids) bytes.write(prefix, at, 'latin1');
+    for (const at of paths) bytes.write(pathSuffix(copy), at, 'latin1');
+    for (const time of times) bytes.write(String(Number(time[0]) + copy * SECONDS_PER_COPY), time.index, 'latin1');
+    return bytes;
+  });
+}
+
+async function protobufTemplate(text: string): Promise<Template> {
+  const bytes = await toOtlpProtobuf(text);
+  const [ids, paths] = [offsetsOf(bytes, Buffer.from(ID_MARK, 'hex')), offsetsOf(bytes, PATH_MARK)];
+  const times = [...new Set(text.match(/(?<=UnixNano":")\d+/gu))].map(BigInt).flatMap((time) => {
+    const encoded = Buffer.alloc(8);
+    encoded.writeBigUInt64LE(time);
+    return offsetsOf(bytes, encoded).map((at) => ({ at, time }));
+  });
+  return (copy) => {
+    const shift = BigInt(copy * SECONDS_PER_COPY) * 1_000_000_000n;
+    for (const at of ids) bytes.writeUInt32BE(idPrefix(copy), at);
+    for (const at of paths) bytes.write(pathSuffix(copy), at, 'latin1');
+    for (const { at, time } of times) bytes.writeBigUInt64LE(time + shift, at);
+    return bytes;
+  };
+}
+
+function offsetsOf(bytes: Buffer, mark: Buffer | string): number[] {
+  const offsets: number[] = [];
+  for (let at = bytes.indexOf(mark); at >= 0; at = bytes.indexOf(mark, at + mark.length)) offsets.push(at);
+  return offsets;
 }

@@ -9,7 +9,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
 import type { RunVerdict } from '../../harness/verdict/index.ts';
-import { SHOP_SPEC } from '../otlp/workload.ts';
+import { SHOP_SPEC } from '../otlp/systems.ts';
 import { folder, post, startListener, startServer, verdictOf, waitFor, type Listener } from './processes.ts';
 import { asOneRequest, shopCopy } from './traffic.ts';
 

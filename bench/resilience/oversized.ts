@@ -7,7 +7,7 @@ import { connect } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { recordedSpans, toOtlpJson, toOtlpProtobuf } from '../../harness/testing/otlp.ts';
 import { OVERSIZED } from '../../harness/testing/oversized.ts';
-import { SHOP_SPEC } from '../otlp/workload.ts';
+import { SHOP_SPEC } from '../otlp/systems.ts';
 import { post, startListener, startServer } from './processes.ts';
 
 const HEAP = '--max-old-space-size=256';

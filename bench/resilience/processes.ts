@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RunVerdict } from '../../harness/verdict/index.ts';
-import { SHOP_SPEC } from '../otlp/workload.ts';
+import { SHOP_SPEC } from '../otlp/systems.ts';
 
 const CLI = 'dist/asdrawn.js';
 const WAIT_MS = 120_000;
