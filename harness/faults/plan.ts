@@ -77,7 +77,7 @@ export function combination(sites: readonly Site[], seed: number): readonly Shot
   const request = (slot: number): fc.Arbitrary<Shot[][]> =>
     fc.array(fc.oneof(...usable.filter((site) => site.slot === slot).map(shots)), { minLength: 1, maxLength: 3 });
   const [requests = []] = fc.sample(fc.noBias(fc.tuple(...slots.map(request))), { seed, numRuns: 1 });
-  // Tests that stop at a failure would otherwise never get past the first request.
+  // Start the failures at a varying request, or tests that stop at a failure would never get past the first.
   const firstFailing = Math.abs(seed) % Math.max(1, slots.length);
   let delayMs = 0;
   return requests.flatMap((calls, index) =>

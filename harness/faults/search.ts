@@ -131,7 +131,7 @@ class Search {
         const played = this.#runs.shrinking < shrinkRunsMax ? await this.#play('shrinking', shots) : undefined;
         return played && sightingsIn(played);
       });
-      // The faults of a combination may need each other.
+      // Other faults are listed only without combinations, whose faults may cause the violation only together.
       findings.push(findingOf(sighting, isConfirmed, this.#runs.combined === 0 ? seen : []));
     }
     if (shrinkRunsMax > 0 && this.#runs.shrinking >= shrinkRunsMax)

@@ -10,7 +10,7 @@ const targetOf = ({ request }: View): string => `${request.method} ${request.url
 
 const byConnection: KeyOf = (view, ports) => (ports === undefined ? undefined : `${ports} ${targetOf(view)}`);
 
-/** A Unix socket has no ports, and a TCP relay changes them. Both leave the request as it is. */
+/** Pairs views by the request's content, for Unix sockets, which have no ports, and TCP relays, which change them. */
 const byContent: KeyOf = (view) => {
   const body = Buffer.concat(view.flows.client.chunks.map(({ bytes }) => bytes)).toString('latin1', 0, 1024);
   const head = (view.sent?.headers ?? view.request.headers).join('\n');

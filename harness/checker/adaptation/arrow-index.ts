@@ -71,7 +71,7 @@ export class ArrowIndex {
   }
 }
 
-/** What a reply arrow asks of a stream message, which has a label and no status. */
+/** The matcher of a reply arrow, adapted to a stream message, which has a label and no status. */
 export function asStreamMessage(reply: Matcher): Matcher {
   const match = { ...reply, ...(reply.orMessage !== undefined && { label: reply.orMessage }) };
   delete match.status;

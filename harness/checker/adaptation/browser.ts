@@ -38,7 +38,10 @@ export function fitBrowser({ plan }: Batch, drafts: readonly Draft[]): readonly 
   return drafts.flatMap((draft) => (edits.has(draft) ? (edits.get(draft) ?? []) : [draft]));
 }
 
-/** A request that was attributed to a server is the client's, unless it may be one that the server made itself. */
+/**
+ * Groups the requests that start a trace by client. One that was attributed to a server counts as the client's, unless
+ * the server may have made it itself.
+ */
 function visitsByClient(index: ArrowIndex, drafts: readonly Draft[], isServer: (name: string) => boolean): Visit[][] {
   const replies = new Map(drafts.flatMap((draft) => (draft.event.kind === 'reply' ? [[draft.cause, draft]] : [])));
   const calls = drafts.filter(
@@ -60,7 +63,10 @@ function visitsByClient(index: ArrowIndex, drafts: readonly Draft[], isServer: (
   });
 }
 
-/** The previous request must have gone to that server. A browser also follows forms and scripts in a page. */
+/**
+ * Confirms each assumed redirect: the previous request must have gone to that server. A browser also follows forms and
+ * scripts in a page.
+ */
 function confirmRedirects(visits: readonly Visit[]): void {
   for (const [at, visit] of visits.entries()) {
     const { call, reply, client, isRedirected } = visit;
@@ -86,7 +92,7 @@ interface Position {
 }
 
 /**
- * A drawn request that was redirected may be answered later: by the first response of its server that has the drawn status
+ * Moves the reply of a redirected request to a later response: the first from the same server that has the drawn status
  * and follows the steps drawn above the reply.
  */
 function deferReply(index: ArrowIndex, { visits, at, drafts }: Position, edits: Edits): void {
@@ -143,7 +149,10 @@ function showPages(index: ArrowIndex, visits: readonly Visit[], edits: Edits, st
   }
 }
 
-/** A browser that makes no drawn request of its own has no name yet. */
+/**
+ * The name of a page's receiver. A browser that made no drawn request has no name yet, so it gets that of the arrow's
+ * actor.
+ */
 function receiverOf(index: ArrowIndex, page: TraceEvent, client: string): string {
   if (index.lifelinesNamed(client).length > 0) return client;
   const [arrow] = index.matching(page, page.from, null).filter(({ from, to }) => from !== to);
@@ -151,7 +160,10 @@ function receiverOf(index: ArrowIndex, page: TraceEvent, client: string): string
   return receiver?.isActor === true ? (receiver.traced.at(-1)?.name ?? client) : client;
 }
 
-/** Without a binding entry, such an arrow is any HTML page with the status that it names. */
+/**
+ * The prose arrows that a page matches. Without a binding entry, they match any HTML page with the status that they
+ * name.
+ */
 function proseArrowsFor(index: ArrowIndex, page: TraceEvent, reply: TraceEvent): ContractMessage[] {
   const { bound = [], drawn } = index.contract;
   if (!isPageRequest(page) || isRedirect(reply)) return [];

@@ -1,4 +1,4 @@
-/** Leads from a result to the code: the exceptions that spans recorded, and their `code.*` locations. */
+/** Links a result to source code: the exceptions that spans recorded, and their `code.*` locations. */
 import type { Contract } from '../../contract/index.ts';
 import type { CodeSite, SourcedEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
@@ -48,7 +48,7 @@ export function mostTelling(events: readonly SourcedEvent[]): CodeSite[] {
   return kept;
 }
 
-/** The code of the violating event. For a missing message, that of the latest span of its sender. */
+/** The code location of the violating event or, for a missing message, of its sender's latest span. */
 function siteOfViolation(
   { messages }: Contract,
   { violations: [first], expected }: InstanceVerdict,

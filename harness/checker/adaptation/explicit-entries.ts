@@ -28,7 +28,7 @@ export function applyExplicitEntries(batch: Batch, presence: Presence, drafts: r
     }
     const isUnnamed = event.span.receiver.aliases !== undefined && index.lifelinesNamed(event.to).length === 0;
     const peer = isUnnamed ? assumed.get(peerKeyOf(draft)) : undefined;
-    // A peer that its drawn calls identified receives the undrawn writes and the forbidden calls too.
+    // Once its drawn calls have identified a peer, its undrawn writes and forbidden calls get that name too.
     if (peer !== undefined && (effectOf(event) === 'write' || isForbiddenAt(index, draft, peer))) event.to = peer;
     else if (isUnnamed && entry !== undefined) noteOtherPeer(batch, presence, draft);
     applyForbidden(batch, presence, draft);
@@ -44,7 +44,7 @@ const isNamedBy = (selectors: readonly Selector[], names: readonly string[]): bo
 const isForbiddenAt = ({ contract }: ArrowIndex, { event }: Draft, peer: string): boolean =>
   forbiddenOf(contract).some(({ to, content }) => isNamedBy(to, [peer]) && content(event) !== null);
 
-/** The lifeline that these selectors stand for, if nothing in the spans is known to be it. */
+/** The lifeline that these selectors stand for, if no span was recorded by it or names it. */
 function unseenLifeline(contract: Contract, presence: Presence, selectors: readonly Selector[]): number | undefined {
   const [lifeline] = arrowIndexOf(contract).lifelinesNamed(selectors[0]?.name ?? '');
   return lifeline === undefined || presence.instrumented.has(lifeline) || presence.named.has(lifeline)
@@ -52,7 +52,10 @@ function unseenLifeline(contract: Contract, presence: Presence, selectors: reado
     : lifeline;
 }
 
-/** A request from outside comes from the participant without spans that a rule names. A peer's name is not guessed. */
+/**
+ * Applies `forbid` rules that name a participant without spans. A request from outside is assumed to come from that
+ * participant. An unnamed receiver is never assumed to be it.
+ */
 function applyForbidden({ plan: { contract }, warnings }: Batch, presence: Presence, draft: Draft): void {
   const { event } = draft;
   const { sender, receiver, gap } = event.span;
@@ -88,11 +91,11 @@ function noteOtherPeer({ plan: { contract }, warnings, gaps }: Batch, presence: 
   if (mapped === undefined) return;
   const key = `${mappingText(contract, mapped)}, but a call like its arrow went to ${event.to}`;
   warnings.add({ key, fix: 'if that is the same participant, list both names', isUnchecked: false }, draft);
-  // An address does not say who listens there.
+  // A bare address does not identify the receiver, so a violation in this trace is unreliable.
   if (isBareAddress(event) && !gaps.has(event.traceId)) gaps.set(event.traceId, key);
 }
 
-/** A request without a caller's span is attributed to its drawn sender, whatever name the binding gives that. */
+/** Notes that a caller's mapping was not checked: a request without a caller's span counts as its drawn sender's. */
 function noteUnusedCaller({ plan: { contract }, warnings }: Batch, presence: Presence, draft: Draft): void {
   const { event, messages } = draft;
   const caller = messages[0]?.from ?? -1;

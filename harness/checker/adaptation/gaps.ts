@@ -118,7 +118,7 @@ function noteHiddenQuery({ plan, warnings }: Batch, { event, messages: [message]
   });
 }
 
-/** Names the proxies that a checked call passed through, and callers whose order rests on other clocks. */
+/** Warns that a drawn `JOIN` was not checked, because the span lacks the full statement. */
 function noteHiddenJoins({ plan: { contract }, warnings }: Batch, { event, messages: [message] }: Draft): void {
   if (message === undefined || !event.span.labels.includes(UNKNOWN_JOINS)) return;
   const { label, words = [] } = message.match;

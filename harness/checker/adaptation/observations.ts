@@ -21,7 +21,7 @@ export interface Observations extends Presence {
   readonly called: ReadonlySet<number>;
   /** The senders and receivers of non-reply events that match no arrow, as `directionKey` joins their lifelines. */
   readonly unmatchedDirections: ReadonlySet<string>;
-  /** Messages that may draw a span instead of an operation. */
+  /** Messages whose arrow may stand for a span that is not an operation of its own (see span-arrows.ts). */
   readonly spanArrows: ReadonlySet<number>;
   /** Messages that a publish matches. */
   readonly published: ReadonlySet<number>;

@@ -7,8 +7,8 @@ import { perContract } from '../matching/per-contract.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 
 /**
- * Why the missing part of a request or stream message could change the verdict, if it could. `requested` has the messages
- * that ordinary requests match, which a missing stream therefore does not hold.
+ * Why the missing part of a request or stream message could change the verdict, if it could. `requested` lists the
+ * messages that ordinary requests match, which therefore cannot be in a missing stream.
  */
 export function doubtOf(index: ArrowIndex, event: TraceEvent, requested?: ReadonlySet<number>): string | undefined {
   const { span, kind } = event;

@@ -1,4 +1,6 @@
-/** What the spans of matched calls add to a pass: a call that may have been cancelled, and the exception of one that failed. */
+/**
+ * Reviews the spans of matched calls for a call that may have been cancelled, and for the exception of a failed one.
+ */
 import { codeSiteText } from '../../verdict/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { messageText } from '../summary/arrow-names.ts';

@@ -176,7 +176,7 @@ const isFromUnknownCaller = ({ span }: TraceEvent): boolean =>
 const isUnknown = ({ contract }: ArrowIndex, { instrumented, named }: Presence, lifeline: number): boolean =>
   !instrumented.has(lifeline) && !named.has(lifeline) && contract.lifelines[lifeline]?.isActor !== true;
 
-/** Whether the arrow says which events it stands for. */
+/** Whether the message has a label, request or condition to match. */
 export const hasContent = ({ match }: ContractMessage): boolean =>
   (match.template ?? match.words ?? match.label ?? match.when) !== undefined;
 

@@ -66,7 +66,7 @@ function markUndone(tree: Tree, sent: readonly Draft[]): void {
     if (isAborted) for (const write of open) write.event.write = 'undone';
     if (isAborted || control === 'BEGIN' || control === 'COMMIT') open = [];
     if (effectOf(event) === 'read' || !hasSucceeded(tree, draft)) continue;
-    // A drawn `release` on the normal path need not concern the write before it.
+    // Only an undrawn call counts as an undo by its name. A drawn `release` may be unrelated to the write before it.
     const undone = isDeletion(event)
       ? open.findLast((write) => !isDeletion(write.event) && hasSameTarget(write, draft))
       : open.findLast(() => messages.length === 0 && isUndo(event));
@@ -84,12 +84,12 @@ function hasSameTarget(write: Draft, deletion: Draft): boolean {
   return written !== undefined && (deleted === written || deleted.startsWith(`${written}/`));
 }
 
-/** Judges a drawn write that an earlier attempt made too, by its idempotency key and by what its receiver wrote. */
+/** Checks a drawn write that an earlier attempt made too, by its idempotency key and by what its receiver wrote. */
 function compare({ plan, warnings }: Batch, tree: Tree, earlier: Draft | undefined, later: Draft): void {
   const { event, messages } = later;
   if (earlier === undefined || event.write !== undefined || messages.some(({ idempotent }) => idempotent)) return;
   const before = writesBelow(tree, earlier);
-  // The checker compares drawn writes.
+  // If the receiver's own writes are drawn, the checker compares those instead.
   if (before.some((one) => one.messages.length > 0)) return;
   const keys = new Set(before.map(operationKeyOf));
   const again = writesBelow(tree, later).filter((one) => keys.has(operationKeyOf(one)) && !one.event.write);

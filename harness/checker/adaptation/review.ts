@@ -222,7 +222,7 @@ function warnOfRepeatedWrites({ plan: { contract }, warnings }: Prepared, events
   }
 }
 
-/** `same: true` must not pass for lack of a value. `gaps.ts` covers spans. */
+/** Warns if an event lacks the value of a `same: true` placeholder. `gaps.ts` does the same for spans. */
 function warnOfUncomparedValues(
   { plan: { contract, spans }, warnings }: Prepared,
   events: readonly MatchedEvent[],

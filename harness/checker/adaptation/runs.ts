@@ -140,8 +140,8 @@ const GUESSED_RUN =
   'no value connects some requests to this run, and other runs overlap it (record one run at a time, or use a HAR file or --capture)';
 
 /**
- * Marks the runs whose violations may come from a wrong join. One request per run is assigned by time without error, but
- * several are not. If requests were left over, their value may be in a part that the recording lacks.
+ * Marks the runs whose violations may come from a wrong join. Assigning one request per run by time is safe, but
+ * several are not. If requests were left over, their joining value may be in a part that was not recorded.
  */
 export function noteUncertainRuns({ gaps }: Batch, runs: readonly RunDrafts[]): void {
   for (const { name, hasLeftovers, guessed, traces } of runs) {

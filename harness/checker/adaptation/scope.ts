@@ -95,7 +95,7 @@ function exclude(draft: Draft): void {
   draft.messages = [];
 }
 
-/** The same for events in the trace format, where a trace is in or out of scope as a unit. */
+/** Like `scopeSpans`, for events in the trace format, where a whole trace is either in or out of scope. */
 export function scopeTraces(batch: Batch, events: readonly SourcedEvent[]): readonly SourcedEvent[] {
   const traces = groupBy(events, ({ event }) => event.traceId);
   const excluded = new Set(

@@ -1,6 +1,6 @@
 /**
- * An earlier `record` drew an arrow for every client span, also for those that are no operation of their own. A diagram in
- * its format stays valid: such an arrow is unobservable, and the arrow for the operation itself is still checked.
+ * Older versions of `record` drew an arrow for every client span, even one that is not an operation of its own. Such
+ * diagrams stay valid: that arrow is unobservable, and the arrow for the operation itself is still checked.
  */
 import type { ContractMessage } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
@@ -9,7 +9,10 @@ import type { ArrowIndex } from './arrow-index.ts';
 /** The reason that the verdict gives for such an arrow. */
 export const SPAN_ARROW = 'it shows a span that is not an operation of its own (run `record` again)';
 
-/** The messages that draw one of an event's spans, and of a pair the first. Null stands for any participant. */
+/**
+ * The messages whose arrows stand for an extra span of this event. For a pair of arrows, the first. Null stands for any
+ * participant.
+ */
 export function spanArrowsOf(index: ArrowIndex, event: TraceEvent, from: string | null, to: string | null): number[] {
   const { span, kind, label } = event;
   if (index.contract.isRecorded !== true || span === undefined || kind !== 'call') return [];
@@ -24,7 +27,10 @@ export function spanArrowsOf(index: ArrowIndex, event: TraceEvent, from: string 
   return span.hasTwin === true ? indexesOf(matching.filter(startsPair)) : [];
 }
 
-/** Of each pair, the surplus arrow is the preparation, or else the driver's, which may not name the collection. */
+/**
+ * The redundant arrow of each pair: the statement's preparation, or else the driver's call, which may not name the
+ * collection.
+ */
 export function surplusArrows(index: ArrowIndex, found: ReadonlySet<number>, matched: ReadonlySet<number>): number[] {
   const surplus: number[] = [];
   let second: ContractMessage | undefined;

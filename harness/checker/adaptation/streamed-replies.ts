@@ -17,7 +17,10 @@ export function findStreamedReplies({ messages }: Contract, seen: Observations):
   );
 }
 
-/** Bare JSON is a message even if none was sent, unless it is a JSON-RPC response, which is the reply to its request. */
+/**
+ * Whether the label is bare JSON, which always means a stream message, except for a JSON-RPC response, which is a
+ * reply.
+ */
 const drawsMessage = ({ frame }: Matcher): boolean =>
   frame?.hasName === false && !frame.fields.some(({ path }) => /^\.(?:result|error)\b/u.test(path));
 

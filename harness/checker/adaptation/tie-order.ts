@@ -18,7 +18,10 @@ const TIE_STATES_MAX = 50_000;
 const STATES_PER_END = 25;
 
 const isParallel = (node: Node): boolean => node.kind === 'loop' && node.parallel === true;
-/** The order of the arrows suits all iterations of a parallel loop at once, so only other loops need a search. */
+/**
+ * The messages of sequential loops. Only their ties need a search, because diagram order suits every iteration of a
+ * parallel loop.
+ */
 const repeatable = perContract(
   ({ term }) =>
     new Set(nodesOf(term).flatMap((node) => (node.kind === 'loop' && !isParallel(node) ? messagesIn(node) : []))),

@@ -68,7 +68,7 @@ export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
   return isChanged;
 }
 
-/** A tick is never this short, so times that differ by it keep their order without passing any other. */
+/** Shorter than any clock tick, so shifting a time by it breaks a tie without passing another event. */
 const EPSILON_MS = 0.0005;
 
 /** Concurrent calls of one loop arrow may arrive in any order. Moves their receipts into the order of their sends. */

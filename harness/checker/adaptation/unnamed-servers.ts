@@ -51,7 +51,10 @@ export function isServiceRequest(event: TraceEvent): boolean {
   return isRequest && span.isHousekeeping !== true && !isFromBrowser(event);
 }
 
-/** The servers without a lifeline, and their possible callers. An unknown caller is no lifeline whose calls carry its name. */
+/**
+ * The servers without a lifeline, and their possible callers. An unknown caller may be any lifeline that is not a named
+ * caller.
+ */
 export function unmappedServers(index: ArrowIndex, requests: readonly Request[]): Map<string, Set<number>> {
   const known = new Set(requests.flatMap(({ caller }) => index.lifelinesNamed(caller)));
   const others = [...index.contract.lifelines.keys()].filter((lifeline) => !known.has(lifeline));

@@ -165,7 +165,10 @@ function isHumanAction({ from, to, match, drawn }: ContractMessage, index: Arrow
   return !mayBeReply || !requests.some((one) => one.to === from && one.kind === 'send');
 }
 
-/** Neither end recorded spans. In front of the first service that is normal, and behind it a service is silent. */
+/**
+ * Explains an arrow of which neither end recorded spans. Before the first traced service that is normal. After it, a
+ * service failed to send its spans.
+ */
 function withoutObserver({ from, to, match }: ContractMessage, index: ArrowIndex, seen: Observations): Unobservable {
   const labelOf = (lifeline: number | null): string => index.contract.lifelines[lifeline ?? -1]?.label ?? '';
   const first = index.messages.findIndex((one) => seen.instrumented.has(one.from) || seen.instrumented.has(one.to));

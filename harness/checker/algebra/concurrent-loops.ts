@@ -45,8 +45,8 @@ export class ConcurrentLoops {
   /**
    * conc(A, B, C) = A0* ; (A1 ; (A* || conc(B, C)))?
    *
-   * A1 is an iteration with a keyed message of this instance, and A0 is the unkeyed part of any other iteration. Here
-   * `;` is causal in every ordering mode. Plain parallel loops would let the scheduler act on a pod before it is
+   * A1 is an iteration with a keyed message of this instance. A0 is any other iteration, without its keyed messages.
+   * Here `;` is causal in every ordering mode. Plain parallel loops would let the scheduler act on a pod before it is
    * created. Waiting for a complete iteration of A would reject correct systems, in which B starts while A finishes.
    */
   build(loops: readonly Node[]): Term {
@@ -74,8 +74,8 @@ export class ConcurrentLoops {
   }
 
   /**
-   * Projects a node onto its unkeyed messages, which is how an iteration for another instance appears. A notification
-   * need not lead to a keyed call, so the messages that depend on such a call are optional as a group.
+   * Projects a node onto its messages without the key, which is how an iteration for another instance appears. A
+   * notification need not lead to a keyed call, so the messages that depend on such a call are optional as a group.
    */
   #unkeyedRuns(node: Node): Term {
     return getOrCompute(this.#unkeyedCache, node, () => {

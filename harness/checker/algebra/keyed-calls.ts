@@ -8,7 +8,7 @@ export interface Segment {
   readonly last: number;
 }
 
-/** Finds the unkeyed messages that depend on a keyed call, because they are nested in it or reply to it. */
+/** Finds the messages without the key that depend on a keyed call, because they are nested in it or reply to it. */
 export class KeyedCalls {
   readonly #contract: Contract;
   readonly #calls = new Map<Node, ReadonlySet<number | null>>();
@@ -17,7 +17,7 @@ export class KeyedCalls {
     this.#contract = contract;
   }
 
-  /** The keyed call that all unkeyed messages in the node depend on, or null. */
+  /** The keyed call that all of the node's messages without the key depend on, or null. */
   callOf(node: Node): number | null {
     const [call = null, ...others] = this.#callsIn(node);
     return others.length > 0 ? null : call;
@@ -36,7 +36,9 @@ export class KeyedCalls {
     return segments;
   }
 
-  /** The keyed calls that the node's unkeyed messages depend on. Null represents messages that depend on none. */
+  /**
+   * The keyed calls that the node's messages without the key depend on. Null represents messages that depend on none.
+   */
   #callsIn(node: Node): ReadonlySet<number | null> {
     return getOrCompute(this.#calls, node, () => this.#findCalls(node));
   }

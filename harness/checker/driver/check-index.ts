@@ -47,7 +47,7 @@ export function checkIndex(checker: PartitionChecker, cache: VariantCache): Part
     const isLarge = dependent.events.length > Math.min(FULL_CHECK_EVENTS, checker.eventsMax);
     if (isLarge && areAnonymousRuns(input.plan.contract, all)) return null;
     const isTooLarge = dependent.events.length > checker.eventsMax;
-    // An open order is already reported as inconclusive.
+    // An undecided order is already reported as inconclusive.
     return isTooLarge && all.some(({ needsOrder }) => needsOrder) && !all.some(({ isUncorrelated }) => isUncorrelated)
       ? null
       : dependent;

@@ -26,30 +26,33 @@ describe('a streamed verdict', () => {
   test.each([
     ['as they are', fc.constant([])],
     ['some of which have their key from a parent', SOME_PARENTS],
-  ])(`is that of the in-memory checker, on ${CASES} cases of seed ${SEED}, their events %s`, async (_what, parents) => {
-    let [same, failing] = [0, 0];
-    await fc.assert(
-      fc.asyncProperty(arbitraryCase(), fc.boolean(), parents, async ({ contract, events }, begun, picks) => {
-        const text = ndjsonOf({ events: withParents(events, picks), begun, ended: true });
-        if (events.length === 0) return;
-        const { diagnostics } = readTraceText(text, SOURCE);
-        // A mutation can put a reply before its call, which both readers reject.
-        if (diagnostics.some(({ severity }) => severity === 'error')) {
-          expect(await checkStream([contract], byteSourceOf(text))).toMatchObject({
-            verdicts: [],
-            summary: { diagnostics },
-          });
-          return;
-        }
-        const verdict = await streamed(contract, text);
-        expect(verdict).toEqual(inMemory(contract, text));
-        if (verdict.outcome === 'conforms') same++;
-        else failing++;
-      }),
-      { seed: SEED, numRuns: CASES },
-    );
-    expect(Math.min(same, failing)).toBeGreaterThan(CASES / 10);
-  });
+  ])(
+    `equals that of the in-memory checker, on ${CASES} cases of seed ${SEED}, their events %s`,
+    async (_what, parents) => {
+      let [same, failing] = [0, 0];
+      await fc.assert(
+        fc.asyncProperty(arbitraryCase(), fc.boolean(), parents, async ({ contract, events }, begun, picks) => {
+          const text = ndjsonOf({ events: withParents(events, picks), begun, ended: true });
+          if (events.length === 0) return;
+          const { diagnostics } = readTraceText(text, SOURCE);
+          // A mutation can put a reply before its call, which both readers reject.
+          if (diagnostics.some(({ severity }) => severity === 'error')) {
+            expect(await checkStream([contract], byteSourceOf(text))).toMatchObject({
+              verdicts: [],
+              summary: { diagnostics },
+            });
+            return;
+          }
+          const verdict = await streamed(contract, text);
+          expect(verdict).toEqual(inMemory(contract, text));
+          if (verdict.outcome === 'conforms') same++;
+          else failing++;
+        }),
+        { seed: SEED, numRuns: CASES },
+      );
+      expect(Math.min(same, failing)).toBeGreaterThan(CASES / 10);
+    },
+  );
 });
 
 describe('a trace whose first events have no links', () => {
@@ -99,7 +102,7 @@ describe('a trace whose first events have no links', () => {
   });
 });
 
-describe('an event of several instances that follows one that is over', () => {
+describe('a shared event that follows a finished instance', () => {
   const [diagram] = readDocument(
     'sequenceDiagram\nUser->>Api: deploy\nApi->>Node: run\nNode->>Api: done\n',
     'deploy.mmd',
@@ -155,14 +158,14 @@ describe('an event that could be several arrows', () => {
   ];
 
   test.each(Object.entries(diagrams))(
-    'counts for the one that the in-memory checker finds: %s',
+    'counts for the same arrow as in the in-memory checker: %s',
     async (_name, text) => {
       const [diagram] = readDocument(`sequenceDiagram\n${text}\n`, 'alike.mmd').value;
       if (diagram === undefined) throw new Error('the test diagram did not parse');
       const binding = readBinding('parameters:\n  job: job\n', 'alike.bindings.yaml').value;
       const contract = compileContract(diagram, binding).value;
       const to = text.includes('A->>C') ? 'C' : 'B';
-      // All instances at once, one event of each in turn.
+      // Interleave all instances, one event of each in turn.
       const rows = Array.from({ length: 701 }, (_, step) =>
         runs.flatMap((run, job) => (run[step] === undefined ? [] : [{ label: run[step], job }])),
       ).flat();
@@ -192,7 +195,7 @@ describe('an event that could be several arrows', () => {
   );
 });
 
-test('a call answered with another status than the solid arrow back names is a wrong status, with its reply', async () => {
+test('a reply with another status than its solid reply arrow names is a wrong-status violation that quotes the reply', async () => {
   const [diagram] = readDocument('sequenceDiagram\nA->>B: put\nB->>A: 201\n', 'solid.mmd').value;
   if (diagram === undefined) throw new Error('the test diagram did not parse');
   const contract = compileContract(

@@ -70,8 +70,8 @@ export function dependencyDetector(): (dependencies: Dependencies) => boolean {
 }
 
 /**
- * Whether the uncorrelated events are complete runs beside conforming instances, such as requests that are rejected before
- * they get a key. No instance needs their events then.
+ * Whether the uncorrelated events form complete runs of their own while all instances conform, such as requests that
+ * are rejected before they get a key. No instance needs those events then.
  */
 export const areAnonymousRuns = (contract: Contract, all: readonly Dependencies[]): boolean =>
   contract.runs !== 'once' &&

@@ -28,7 +28,10 @@ interface Probe {
 /** After this many tries without a new segment, each further try doubles the length, up to `RETRIED_EVENTS_MAX`. */
 const ADJACENT_TRIES = 32;
 const RETRIED_EVENTS_MAX = 5_000;
-/** The events that go through the full checker: a fixed allowance, and more for each event passed. It keeps time linear. */
+/**
+ * The budget of events for the full checker: a fixed allowance, plus some for each event passed. It keeps the time
+ * linear.
+ */
 const WORK = { initial: 50_000, perEvent: 10 };
 const SIGNATURE_NUMBERS_MAX = 8_000_000;
 
@@ -140,7 +143,7 @@ class Segmenter {
     this.#work += events.length;
     const { instances, reason, ignored = [] } = this.#checker.check(events, UNALIGNED);
     const { parameter } = this.#points;
-    // Without a keyed run beside them, uncorrelated events would count as an instance of their own.
+    // Require a keyed run, because uncorrelated events alone would count as an instance of their own.
     const hasRun = instances.some(({ key }) => parameter === undefined || parameter in key);
     return {
       isFaultless: reason === null && hasRun && instances.every(isFaultless),

@@ -16,7 +16,10 @@ import { summarize, type Checked, type Variant, type VariantCache } from './vari
 
 /** Larger partitions go to the DFA or are cut into segments first, because the full checker needs a few kilobytes per event. */
 export const FULL_CHECK_EVENTS = 50_000;
-/** After this many events in new variants, these go to the DFA first too. For fewer, building it does not pay. */
+/**
+ * After this many events in new variants, further variants go to the DFA first. For fewer, building the DFA costs more
+ * than it saves.
+ */
 const FULL_CHECK_VARIANT_EVENTS = 600;
 
 /** One pass over the partitions of an index. It chooses how to check each, and accumulates the result. */

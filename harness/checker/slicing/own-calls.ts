@@ -37,8 +37,8 @@ function isOwnCall(slice: Slice, messages: readonly number[]): boolean {
 }
 
 /**
- * The unkeyed calls in concurrent loops that always contain a keyed message. Each entry lists the call, its replies and
- * its other unkeyed nested messages.
+ * The calls in concurrent loops that lack the key but always contain a keyed message. Each entry lists the call, its
+ * replies and its other nested messages without the key.
  */
 export const callsWithKeyedWork = perContract(({ term, messages }): readonly (readonly number[])[] => {
   const calls = nodesOf(term)

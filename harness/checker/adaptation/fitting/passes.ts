@@ -21,7 +21,7 @@ export function fitEvents(drawing: Drawing, events: readonly SourcedEvent[]): re
   return PASSES.reduce<readonly FittedEvent[]>((fitted, pass) => pass(drawing, fitted), events);
 }
 
-/** The drawing of a compiled contract. */
+/** The `Drawing` of a compiled contract. */
 export const drawingOf = perContract((contract: Contract): Drawing => {
   const index = arrowIndexOf(contract);
   return {
