@@ -61,15 +61,15 @@ const NESTED = diagram({
   items: [{ message: 0 }, { fragment: 0 }],
 });
 
-describe('walking', () => {
-  test('enters, divides and leaves fragments in drawn order', () => {
+describe('walking a diagram', () => {
+  test('enters and leaves fragments and operands in diagram order', () => {
     const steps = [...walkDiagram(NESTED)].map((event) => `${event.kind} ${event.index}`);
     expect(steps.join(', ')).toBe(
       'message 0, enter 0, operand 0, message 1, enter 1, operand 0, message 2, operand 1, message 3, leave 1, leave 0',
     );
   });
 
-  test('gives every message the path that encloses it', () => {
+  test('gives each message the path of its enclosing operands', () => {
     const paths = [...walkMessages(NESTED)].map(({ inside }) =>
       pathOf(inside).map(({ fragment, operand }) => [fragment, operand]),
     );
@@ -88,7 +88,7 @@ describe('walking', () => {
   });
 });
 
-describe('comparing', () => {
+describe('comparing diagrams', () => {
   const ab = diagram({ messages: [message('A', 'B', 'go'), message('B', 'A', 'ok', { line: 'dashed' })] });
 
   test.each<[string, Diagram, ReadonlyMap<string, string> | undefined, readonly string[]]>([
@@ -134,7 +134,7 @@ describe('comparing', () => {
     expect(describeDifference(ab, other, names)).toEqual(expected);
   });
 
-  test('texts count if asked', () => {
+  test('compares texts if the option is set', () => {
     const other = diagram({ messages: [message('A', 'B', 'went'), message('B', 'A', 'ok', { line: 'dashed' })] });
     expect(describeDifference(ab, other, undefined, { texts: 'compare' })).toEqual([
       'd.mmd:3:5 and d.mmd:3:5: A -> B "go" against A -> B "went"',
@@ -143,7 +143,7 @@ describe('comparing', () => {
 });
 
 describe('printing as Mermaid', () => {
-  test('shows everything of a diagram in its place', () => {
+  test('prints every element of a diagram in order', () => {
     const printed = printMermaid({
       ...NESTED,
       title: 'All of it',
@@ -180,7 +180,7 @@ describe('printing as Mermaid', () => {
     );
   });
 
-  test('says a note or bar at a participant that is not created yet where it is created', () => {
+  test('moves a note or activation down to where its participant is created', () => {
     const early = diagram({
       participants: NESTED.participants.map((one) => (one.id === 'C' ? { ...one, createdBy: 1 } : one)),
       messages: [message('A', 'B', 'x'), message('A', 'C', 'new'), message('C', 'B', 'y')],
@@ -216,7 +216,7 @@ describe('printing as Mermaid', () => {
     expect(marksMoved(early).map((mark) => ('on' in mark ? 'bar' : mark.text))).toEqual(['early', 'outside', 'bar']);
   });
 
-  test('says both directions of one arrow as one arrow', () => {
+  test('prints a bidirectional arrow as one arrow', () => {
     const both = diagram({
       messages: [message('A', 'B', 'sync'), message('B', 'A', 'sync')],
       fragments: [fragment('par', ['', [{ message: 0 }]], ['', [{ message: 1 }]])],
@@ -225,7 +225,7 @@ describe('printing as Mermaid', () => {
     expect(printMermaid(both)).toContain('    A<<->>B: sync\n');
   });
 
-  test('keeps found and lost messages and drawn groups, in what Mermaid has for them', () => {
+  test('prints found and lost messages and groups as their closest Mermaid equivalents', () => {
     const drawn = diagram({
       messages: [message(null, 'A', 'found'), message('A', null, 'lost')],
       fragments: [fragment('group', ['mine', [{ message: 1 }]])],
@@ -237,7 +237,7 @@ describe('printing as Mermaid', () => {
   });
 });
 
-test('the source of a whole file leaves places as they are', () => {
+test('the source of a whole file maps each position to itself', () => {
   expect(wholeFile('a.mmd', 'a').place(2, 7)).toEqual({ line: 2, column: 7 });
 });
 
@@ -273,7 +273,7 @@ describe('messages that overtake each other', () => {
     expect(groups(...messages)).toEqual(expected);
   });
 
-  test('the order of ends is said by the messages alone, and back', () => {
+  test('the order of sends and receipts converts to `received` fields and back', () => {
     const ends = overtakings({
       messages: [message('A', 'B', 'x', late(2)), message('A', 'B', 'y', late(1)), message('A', 'B')],
     })[0]!.ends;
@@ -318,7 +318,7 @@ describe('messages that overtake each other', () => {
     ]);
   });
 
-  test('two drawings that differ in who overtakes whom differ', () => {
+  test('two diagrams differ if different messages overtake each other', () => {
     const one = diagram({ messages: [message('A', 'B', 'x', late(1)), message('A', 'B')] });
     const other = diagram({ messages: [message('A', 'B'), message('A', 'B')] });
     expect(describeDifference(one, other)).toHaveLength(1);

@@ -1,20 +1,20 @@
 import type { Diagram, Place } from './types.ts';
 import { type DiagramEvent, walkDiagram } from './walk.ts';
 
-/** What counts as a difference beside structure, ends and line style, which always count. */
+/** Optional parts of a comparison. Structure, senders, receivers and line styles are always compared. */
 export interface DifferenceOptions {
-  /** Whether messages and guards must read the same. Default `ignore`. */
+  /** Whether the texts of messages and guards must be equal. The default is `ignore`. */
   readonly texts?: 'compare' | 'ignore';
 }
 
-/** A comparison stops here: after this many, the two are different drawings and more lines help nobody. */
+/** A comparison stops after this many differences, because a longer list would not help the reader. */
 const DIFFERENCES_MAX = 20;
 
 /**
- * How the order-relevant content of two diagrams differs, one sentence per difference; empty if it does not.
+ * Describes how the messages and fragments of two diagrams differ, in one sentence per difference.
  *
- * Participants may be called differently: `names` gives for an id of `a` its id in `b`; where it says nothing, the
- * first message that shows a participant pairs it with the one at that end in `b`, for good, one to one.
+ * Participants may have different names: `names` maps an id in `a` to its id in `b`. Any other participant is paired,
+ * one to one, with the participant at the same end of its first message in `b`.
  */
 export function describeDifference(
   a: Diagram,
@@ -38,13 +38,13 @@ export function describeDifference(
     }
     const found = eventDifferences(one.value, other.value, pairs, options);
     differences.push(...found.map((text) => `${placed(a, one.value)} and ${placed(b, other.value)}: ${text}`));
-    // Once the shapes part, everything below would differ too.
+    // Once the structures diverge, everything below would differ too.
     if (one.value.kind !== other.value.kind) break;
   }
   return differences.slice(0, DIFFERENCES_MAX);
 }
 
-/** A one-to-one renaming that grows as participants are met. */
+/** A one-to-one mapping between the participants of two diagrams, extended as new participants appear. */
 class Pairing {
   readonly #forth: Map<string, string>;
   readonly #back: Map<string, string>;
@@ -54,7 +54,7 @@ class Pairing {
     this.#back = new Map([...names].map(([one, other]) => [other, one]));
   }
 
-  /** Whether the two may be the same participant; if so, they are from now on. */
+  /** Whether the two ids can be the same participant. If both are new, pairs them. */
   agrees(one: string | null, other: string | null): boolean {
     if (one === null || other === null) return one === other;
     const known = this.#forth.get(one);
@@ -89,7 +89,7 @@ function eventDifferences(
   return one.kind === other.kind ? [] : unequal;
 }
 
-/** Where a message is received, seen from where it is sent. */
+/** The position of a message's receipt relative to its send, as a string for comparison. */
 function arrivalOf({ message: { received }, index }: Extract<DiagramEvent, { kind: 'message' }>): string {
   return received === undefined ? '' : `${received.after - index} ${received.nth}`;
 }

@@ -1,16 +1,16 @@
 import type { Participant } from './types.ts';
 
-/** A character as Mermaid's entity code, which means it literally wherever it stands. */
+/** Encodes a character as a Mermaid entity code, which has no special meaning in any context. */
 const entity = (character: string): string => `#${character.codePointAt(0) ?? 0};`;
 
-/** Words that Mermaid takes for a keyword where a name begins. */
+/** Words that Mermaid reads as a keyword at the start of a name. */
 const KEYWORD =
   /^(?:participant|actor|create|destroy|activate|deactivate|note|over|left of|right of|loop|rect|opt|alt|else|par|par_over|and|critical|option|break|box|end|links|link|properties|details|title|accTitle|accDescr|sequenceDiagram|autonumber|off)(?!\w)/i;
 
 /**
- * Free text (message, note, guard, label): `#` and `;` would end it, blanks at its ends would be trimmed, a leading
- * `wrap:` would be taken for an instruction, `%%` for a comment or directive, and `="` inside a tag is rewritten.
- * A terminal would obey a control character or a direction override.
+ * Escapes the text of a message, note, guard or label. Mermaid would end the text at `#` or `;`, trim spaces, read a
+ * leading `wrap:` as an instruction and `%%` as a comment, and rewrite `="` inside a tag. Control characters and
+ * direction overrides are escaped because a terminal would interpret them.
  */
 export function mermaidText(text: string): string {
   return text
@@ -19,12 +19,15 @@ export function mermaidText(text: string): string {
     .replace(/^(?=:?(?:no)?wrap:)./, entity);
 }
 
-/** One character of a name that stands for itself at every position; a single dash does before a letter other than x. */
+/**
+ * A character that needs no escaping in a name. A single dash inside a word is safe unless `x` follows (`-x` is an
+ * arrow).
+ */
 const SAFE = /[\p{L}\p{N}_.= ]|(?<=[\p{L}\p{N}_])-(?=[\p{L}\p{N}_])(?!x)/giu;
 
 /**
- * A participant's name, one spelling for declaration and use. Blanks are kept unless Mermaid would then lose the label (it reads
- * `participant API Server as X` as one long name) or trim them.
+ * Escapes a participant's name, in the same way for its declaration and its uses. Spaces are kept unless Mermaid would
+ * trim them or lose the label: it reads `participant API Server as X` as one long name.
  */
 export function mermaidName({ id, label, kind }: Pick<Participant, 'id' | 'label' | 'kind'>): string {
   const typed = kind !== 'participant' && kind !== 'actor';
@@ -32,13 +35,13 @@ export function mermaidName({ id, label, kind }: Pick<Participant, 'id' | 'label
   const safe = new Set<number>();
   for (const match of id.matchAll(SAFE)) {
     const plain = !(glued && match[0] === ' ') && !(typed && /[-=]/.test(match[0]));
-    // A letter outside the basic plane is two code units, both safe.
+    // A letter outside the Basic Multilingual Plane has two code units. Both are safe.
     if (plain) for (let unit = 0; unit < match[0].length; unit += 1) safe.add(match.index + unit);
   }
   if (KEYWORD.test(id) || /^\d+(?:\.\d+)?\s/.test(id)) safe.delete(0);
   let name = '';
   let unit = 0;
-  // By code point: half of a surrogate pair is nothing that a browser could show.
+  // Iterate by code point, because a browser cannot display half of a surrogate pair.
   for (const character of id) {
     name += safe.has(unit) ? character : entity(character);
     unit += character.length;
@@ -46,9 +49,12 @@ export function mermaidName({ id, label, kind }: Pick<Participant, 'id' | 'label
   return name;
 }
 
-/** Mermaid drops a `;` from lines that look like its flow chart's `style a: #…;`, which would break an entity code. */
+/**
+ * Escapes `style` and `classDef`. Mermaid drops a `;` from any line that resembles a flowchart's `style a: #…;`, which
+ * would break an entity code.
+ */
 export function protectLine(line: string): string {
   if (!/style|classDef/.test(line) || !line.includes('#')) return line;
-  // No keyword ends where these are split: `linkstyle` must not become `links` and an entity.
+  // The split must not leave a keyword behind: `linkstyle` must not become `links` plus an entity code.
   return line.replaceAll('style', `st${entity('y')}le`).replaceAll('classDef', `class${entity('D')}ef`);
 }

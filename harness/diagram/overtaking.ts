@@ -1,14 +1,14 @@
 import type { Diagram, Item, Message } from './types.ts';
 
-/** One end of a message, by the message's index. */
+/** The send or the receipt of a message. `message` is an index into `Diagram.messages`. */
 export interface DrawnEnd {
   readonly message: number;
   readonly end: 'sending' | 'receipt';
 }
 
 /**
- * Messages that are drawn one after the other in one operand, of which some are on their way while others are sent or
- * received: from `first` to `last`, by index; `ends` are all their ends, from top to bottom.
+ * Consecutive messages of one operand, from index `first` to `last`, some of which are in flight while others are sent
+ * or received. `ends` lists their sends and receipts from top to bottom.
  */
 export interface Overtaking {
   readonly first: number;
@@ -22,7 +22,7 @@ export interface OvertakingFinding {
   readonly text: string;
 }
 
-/** Every group of messages whose ends do not simply alternate, in drawn order. */
+/** Finds the groups of messages in which some receipt does not directly follow its send, in diagram order. */
 export function overtakings({ messages }: Pick<Diagram, 'messages'>): readonly Overtaking[] {
   const found: Overtaking[] = [];
   for (let first = 0; first < messages.length; first++) {
@@ -47,13 +47,15 @@ export function arrivals(diagram: Pick<Diagram, 'messages'>): ReadonlyMap<number
   return found;
 }
 
-/** Is the end at that place of the list a receipt that does not stand right below its sending? */
+/** Whether `ends[at]` is a receipt that does not directly follow its own send. */
 export function isLate(ends: readonly DrawnEnd[], at: number): boolean {
   const [above, here] = [ends[at - 1], ends[at]];
   return here?.end === 'receipt' && (above?.end !== 'sending' || above.message !== here.message);
 }
 
-/** The last message whose sending stands above the receipt of `first`, or of another one of the group. */
+/**
+ * The last message of the group that starts at `first`: the last one sent while any message of the group is in flight.
+ */
 function lastOf(messages: readonly Message[], first: number): number {
   let last = first;
   for (let index = first; index <= last; index++)
@@ -66,7 +68,7 @@ function endsOf(messages: readonly Message[], first: number, last: number): read
   for (let message = first; message <= last; message++) {
     const received = messages[message]?.received;
     if (received === undefined) continue;
-    // What would arrive before it is sent, or beyond the drawing, arrives where it is sent.
+    // Treat a receipt before the send, or past the end of the diagram, as directly following the send.
     const after = received.after >= message && received.after <= last ? received.after : message;
     const here = waiting.get(after);
     if (here === undefined) waiting.set(after, [{ message, nth: received.nth }]);
@@ -82,7 +84,7 @@ function endsOf(messages: readonly Message[], first: number, last: number): read
   return ends;
 }
 
-/** The fields `received` that say this order of ends; `ends` holds all ends of messages that stand one after the other. */
+/** Computes the `received` fields for this order of sends and receipts. `ends` must cover consecutive messages. */
 export function receivedFrom(ends: readonly DrawnEnd[]): ReadonlyMap<number, NonNullable<Message['received']>> {
   const found = new Map<number, NonNullable<Message['received']>>();
   let after = ends[0]?.message ?? 0;
@@ -121,7 +123,7 @@ export function checkOvertaking(diagram: Diagram): readonly OvertakingFinding[] 
   });
 }
 
-/** By message, a number for the run of messages it stands in: one after the other in one operand, with no fragment between. */
+/** Maps each message to the number of its run: consecutive messages in one operand, with no fragment between them. */
 function runsOf({ items, fragments }: Diagram): ReadonlyMap<number, number> {
   const runs = new Map<number, number>();
   let run = 0;
@@ -131,7 +133,7 @@ function runsOf({ items, fragments }: Diagram): ReadonlyMap<number, number> {
     let above = -1;
     for (const item of list) {
       if ('message' in item) {
-        // Messages whose indices do not follow each other have something between them.
+        // A gap in the indices means that something else lies between the two messages.
         if (above >= 0 && item.message !== above + 1) run++;
         above = item.message;
         runs.set(item.message, run);

@@ -1,4 +1,4 @@
-/** Every kind a participant may have; `ParticipantKind` is one of these. */
+/** All participant shapes. `ParticipantKind` is derived from this list. */
 export const PARTICIPANT_KINDS = [
   'participant',
   'actor',

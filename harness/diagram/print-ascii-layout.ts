@@ -2,10 +2,10 @@ import { isLate, overtakings } from './overtaking.ts';
 import type { Diagram, Head, Line, Message, Note } from './types.ts';
 import { walkDiagram } from './walk.ts';
 
-/** A text as columns: one entry each, '' for the second column of a wide character. */
+/** Splits a text into terminal columns. The second column of a wide character is the empty string. */
 export type CellsOf = (text: string) => readonly string[];
 
-/** A text row by row, as it can be drawn: without blanks at the ends, without control characters. */
+/** Splits a text into trimmed lines, with control characters replaced by spaces. */
 export function rowsOf(text: string): readonly string[] {
   const rows = text.split(/\r\n|\n|\r/).map((row) => row.replace(/\p{Cc}/gu, ' ').trim());
   return rows.length === 1 && rows[0] === '' ? [] : rows;
@@ -13,7 +13,7 @@ export function rowsOf(text: string): readonly string[] {
 
 export const oneLine = (text: string): string => rowsOf(text).join(' ').replace(/\s+/g, ' ').trim();
 
-/** How participants are called in a drawing, which knows one name only: by label, with the id where two share one. */
+/** The name to print for each participant: its label, followed by its id if two participants share the label. */
 export function drawnNames(diagram: Diagram): readonly string[] {
   const labels = diagram.participants.map(({ id, label }) => oneLine(label) || oneLine(id) || '?');
   const used = new Set<string>();
@@ -27,29 +27,29 @@ export function drawnNames(diagram: Diagram): readonly string[] {
   });
 }
 
-/** Where everything stands that does not depend on the row. */
+/** The horizontal layout of a diagram, which is the same for all rows. */
 export interface Layout {
   readonly names: readonly string[];
-  /** The rows inside each head. */
+  /** The lines of text in each participant's box. */
   readonly heads: readonly (readonly string[])[];
   readonly columns: readonly number[];
-  /** Columns of a head to the left and to the right of its lifeline. */
+  /** How many columns each participant's box extends to the left (`before`) and right (`after`) of its lifeline. */
   readonly before: readonly number[];
   readonly after: readonly number[];
-  /** The most bars that are open at once, per lifeline. */
+  /** The maximum number of nested activation bars on each lifeline. */
   readonly bars: readonly number[];
-  /** Of messages that may be overtaken, by index, the column in which their line goes down. */
+  /** For each overtaken message, by index: the column of the vertical part of its line. */
   readonly turns: ReadonlyMap<number, number>;
   readonly width: number;
 }
 
-/** Blanks between a lifeline, or its bars, and a text. */
+/** Spaces between a text and a lifeline or its activation bars. */
 export const TEXT_GAP = 2;
-/** Columns from a lifeline to the corner of a loop. */
+/** Columns from a lifeline to the corner of a self-message. */
 export const LOOP_REACH = 4;
 export const FRAME_STEP = 2;
 
-/** Finds the columns: every gap is as wide as the widest thing that stands in it. */
+/** Computes the column of each lifeline. Each gap between lifelines is as wide as its widest content. */
 export function layOut(diagram: Diagram, cellsOf: CellsOf): Layout {
   const { participants } = diagram;
   const names = drawnNames(diagram);
@@ -88,12 +88,12 @@ export function layOut(diagram: Diagram, cellsOf: CellsOf): Layout {
   return { names, heads, columns, before, after, bars, turns, width };
 }
 
-/** Columns between two lines that go down beside each other. */
+/** The distance between the vertical lines of two overtaken messages, in columns. */
 const TURN_STEP = 2;
 
 /**
- * How far to the left of its right lifeline the line of each message that may be overtaken goes down: clear of that one's head and
- * bar, and each of those that are on their way at once in a column of its own.
+ * Places the vertical line of each overtaken message, as an offset to the left of its right lifeline. The line clears
+ * that participant's box and activation bar, and messages in flight at the same time get separate columns.
  */
 function turnsOf(
   diagram: Diagram,
@@ -133,7 +133,7 @@ function barsOf({ participants, activations }: Diagram): number[] {
   return participants.map(({ id }) => most.get(id) ?? 0);
 }
 
-/** How deep frames stand in each other, and the longest text in one of their borders. */
+/** The maximum nesting depth of frames, and the width of the longest frame title. */
 function framesOf(diagram: Diagram, cellsOf: CellsOf): { readonly depth: number; readonly title: number } {
   let [depth, deepest, title] = [0, 0, 0];
   for (const event of walkDiagram(diagram)) {
@@ -171,7 +171,10 @@ function needOfTexts(diagram: Diagram, sizes: Sizes, need: (gap: number, width: 
   }
 }
 
-/** The lifelines an arrow runs between, and the gap its label stands in; an end outside is -1, or one past the last. */
+/**
+ * The lifelines that an arrow connects, and the gap that holds its label. An end outside the diagram has index -1 on
+ * the left, or the number of participants on the right.
+ */
 export interface Ends {
   readonly left: number;
   readonly right: number;
@@ -183,11 +186,11 @@ export function endsOf({ from, to }: Message, indexOf: ReadonlyMap<string, numbe
   const tail = from === null ? -1 : (indexOf.get(from) ?? -1);
   const tip = to === null ? indexOf.size : (indexOf.get(to) ?? indexOf.size);
   const [left, right] = [Math.min(tail, tip), Math.max(tail, tip)];
-  // What comes from outside has its label right before its lifeline.
+  // The label of a found message goes directly to the left of its receiver's lifeline.
   return { left, right, gap: from === null ? right : left + 1, isLeftwards: tip < tail };
 }
 
-/** The first and the last lifeline that a note is about. */
+/** The indices of the first and last lifeline that a note covers. */
 export function spanOf(
   { participants }: Note,
   indexOf: ReadonlyMap<string, number>,
@@ -196,7 +199,7 @@ export function spanOf(
   return { first: Math.min(...indices, indexOf.size), last: Math.max(...indices, 0) };
 }
 
-/** The tips of arrows that point to the right; those to the left mirror them. Without a head a tee at the tail says who sends. */
+/** The arrowhead characters for each direction. An arrow without a head marks its sender with a T-junction instead. */
 export const TIPS: Readonly<Record<Head, readonly [right: string, left: string]>> = {
   arrow: ['►', '◄'],
   none: ['', ''],

@@ -17,14 +17,16 @@ import { arrivals } from './overtaking.ts';
 import type { Activation, Diagram, Fragment, Message, Note, Operand } from './types.ts';
 import { walkDiagram } from './walk.ts';
 
-/** Larger drawings are not made: nobody looks at them, and nothing reads them. */
+/** Larger diagrams are not printed: they would be unreadable, and the ASCII reader would reject them. */
 const COLUMNS_MAX = 4_000;
 const LINES_MAX = 10_000;
 
 /**
- * A diagram as a drawing in Unicode characters, which reads back as the same diagram apart from places and ids; null if it would be
- * too large. `cellsOf` says how wide its characters are shown. What a drawing cannot say is left out: empty notes, rows of
- * nothing inside a text, bars that close without having been opened.
+ * Prints a diagram with Unicode box-drawing characters, or returns null if it is too large. `cellsOf` measures
+ * character widths.
+ *
+ * The output reads back as the same diagram, apart from source positions and ids. Empty notes, blank lines inside a
+ * text, and deactivations without an activation are omitted.
  */
 export function printAscii(diagram: Diagram, cellsOf: CellsOf): string | null {
   const layout = layOut(diagram, cellsOf);
@@ -32,7 +34,7 @@ export function printAscii(diagram: Diagram, cellsOf: CellsOf): string | null {
   return new Drawing(diagram, layout, cellsOf).draw();
 }
 
-/** A row while it is drawn: one glyph a column. */
+/** A row under construction, with one character per column. */
 type Cells = string[];
 
 class Drawing {
@@ -44,12 +46,14 @@ class Drawing {
   readonly #alive: boolean[];
   readonly #bars: number[];
   readonly #destroyed = new Map<number, number[]>();
-  /** Of messages that are sent while others are on their way, by index, what is received before the next one is sent. */
+  /**
+   * For messages that overtake each other: maps a message index to the messages received between its send and the next.
+   */
   readonly #arriving: ReadonlyMap<number, readonly number[]>;
-  /** Messages that are on their way. */
+  /** The messages in flight at the current row. */
   readonly #flying = new Set<number>();
   #depth = 0;
-  /** The message that comes next, and how many borders of fragments were drawn since the one above. */
+  /** The index of the next message, and the number of fragment borders printed since the previous one. */
   #next = 0;
   #borders = 0;
   #notesDone = 0;
@@ -87,7 +91,7 @@ class Drawing {
 
   // ------------------------------------------------------------------------------------------------------------ rows
 
-  /** A row with what goes on through it: the sides of frames, lifelines and bars. */
+  /** A new row with only the vertical lines: frame sides, lifelines, activation bars and messages in flight. */
   #base(): Cells {
     const cells = Array<string>(this.#layout.width).fill(' ');
     for (let depth = 0; depth < this.#depth; depth++) {
@@ -116,7 +120,7 @@ class Drawing {
     this.#cellsOf(text).forEach((glyph, offset) => (cells[column + offset] = glyph));
   }
 
-  /** The columns that a lifeline takes, its bars included. */
+  /** The first and last column that a lifeline occupies, including its activation bars. */
   #extent(index: number): readonly [number, number] {
     const column = this.#layout.columns[index] ?? (index < 0 ? -1 : this.#layout.width);
     const depth = this.#bars[index] ?? 0;
@@ -137,7 +141,7 @@ class Drawing {
     }
   }
 
-  /** One row of a head; row 0 is its upper border. */
+  /** Draws one row of a participant's box. Row 0 is the top border. */
   #headRow(cells: Cells, index: number, row: number): void {
     const { heads, columns, before, after } = this.#layout;
     const rows = heads[index] ?? [];
@@ -176,7 +180,7 @@ class Drawing {
     return this.#diagram.participants[participant]?.id;
   }
 
-  /** The row on which a message is sent that may be overtaken: its line turns down. */
+  /** Draws the send of an overtaken message: a horizontal line that turns downwards. */
   #departure({ line }: Message, index: number, { left, right, isLeftwards }: Ends): void {
     const cells = this.#base();
     const turn = this.#layout.turns.get(index) ?? 0;
@@ -187,7 +191,7 @@ class Drawing {
     this.#flying.add(index);
   }
 
-  /** The rows on which it is received: its label, and the rest of its line. */
+  /** Draws the receipt of an overtaken message: its label and the rest of its line. */
   #arrival(index: number): void {
     const message = this.#diagram.messages[index];
     if (message === undefined) return;
@@ -203,7 +207,7 @@ class Drawing {
     const created = this.#diagram.participants[target]?.createdBy === index ? target : -1;
     const rows = rowsOf(message.text);
     const label = ends.gap === 0 ? FRAME_STEP * this.#depth + TEXT_GAP + 1 : this.#extent(ends.gap - 1)[1] + TEXT_GAP;
-    // The head of a participant that is created by an arrow from the right stands before the label.
+    // If an arrow from the right creates a participant, the label starts after the new participant's box.
     const start =
       created === ends.gap - 1 && created >= 0 ? (columns[created] ?? 0) + (after[created] ?? 0) + TEXT_GAP : label;
     const height = (heads[created]?.length ?? 0) + 2;
@@ -231,7 +235,7 @@ class Drawing {
     if (created >= 0) this.#alive[created] = true;
   }
 
-  /** `turn`: the column in which the line of a message that was overtaken comes down. */
+  /** Draws the horizontal line of an arrow. For an overtaken message, `turn` is the column of its vertical line. */
   #shaft(
     cells: Cells,
     { line, head }: Message,
@@ -292,12 +296,12 @@ class Drawing {
 
   // -------------------------------------------------------------------------------------------------- notes and bars
 
-  /** Notes and bars that stand before a message, wherever that is nested. */
+  /** Draws the remaining notes and activations that precede a message, at any nesting depth. */
   #before(index: number): void {
     this.#marks(() => true, index);
   }
 
-  /** A border of a fragment comes next: what stands above it is drawn first. */
+  /** Draws the notes and activations above the next fragment border, and counts that border. */
   #passBorder(): void {
     this.#marks(({ before, borders }) => before < this.#next || (borders ?? 0) <= this.#borders, this.#next);
     this.#borders++;

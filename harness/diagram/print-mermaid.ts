@@ -2,7 +2,7 @@ import { mermaidName, mermaidText, protectLine } from './mermaid-spelling.ts';
 import type { Activation, Diagram, Fragment, FragmentKind, Head, Line, Message, Note, Participant } from './types.ts';
 import { walkDiagram } from './walk.ts';
 
-/** `half-top` and its kin have no entry without a line: the table is complete by type. */
+/** Mermaid's spelling of each combination of arrowhead and line style. */
 const ARROWS: Readonly<Record<Head, Readonly<Record<Line, string>>>> = {
   arrow: { solid: '->>', dashed: '-->>' },
   none: { solid: '->', dashed: '-->' },
@@ -14,7 +14,10 @@ const ARROWS: Readonly<Record<Head, Readonly<Record<Line, string>>>> = {
   'stick-bottom': { solid: '-//', dashed: '--//' },
 };
 
-/** How a fragment opens and how its compartments part; Mermaid has no `group` and no `ref`, `rect` orders nothing either. */
+/**
+ * The keywords that open and divide each kind of fragment. Mermaid has no `group` or `ref`, so they become `rect`,
+ * which does not affect order either.
+ */
 const BLOCKS: Readonly<Record<FragmentKind, { readonly open: string; readonly divider: string | null }>> = {
   loop: { open: 'loop', divider: null },
   alt: { open: 'alt', divider: 'else' },
@@ -28,20 +31,21 @@ const BLOCKS: Readonly<Record<FragmentKind, { readonly open: string; readonly di
   ref: { open: 'rect', divider: null },
 };
 
-/** The lifelines that stand for found and lost ends, which Mermaid cannot draw. */
+/** The participants that represent the outside end of found and lost messages, which Mermaid cannot draw. */
 const OUTSIDE = { from: 'found', to: 'lost' } as const;
 
 /**
- * A diagram as Mermaid text. Reading it back gives the same diagram apart from places, with four exceptions that Mermaid cannot
- * say: `group` and `ref` become `rect`, found and lost ends get a lifeline, and what is `marksMoved` stands further down.
+ * Prints a diagram as Mermaid. The output reads back as the same diagram, apart from source positions and what Mermaid
+ * cannot express: `group` and `ref` become `rect`, found and lost messages get an extra lifeline, and the notes and
+ * activations listed by `marksMoved` move down.
  */
 export function printMermaid(diagram: Diagram): string {
   return new Printer(diagram).print();
 }
 
 /**
- * Notes and bars at participants that are not created yet: to Mermaid they would be the creation, and what creates them an
- * error. `printMermaid` writes them where the participant is created.
+ * The notes and activations that precede the creation of their participant. Mermaid would create the participant at the
+ * first of them and reject the real `create`, so `printMermaid` moves them down to the creation.
  */
 export function marksMoved(diagram: Diagram): readonly (Note | Activation)[] {
   const printer = new Printer(diagram);
@@ -56,12 +60,12 @@ class Printer {
   readonly #names = new Map<string, string>();
   readonly #createdBy = new Map<string, number>();
   readonly #destroyedBy = new Map<number, string[]>();
-  /** Marks that wait for a participant to be created. */
+  /** Notes and activations that are held back until their participant is created. */
   #held: (Note | Activation)[] = [];
-  /** Indices of messages before which something else must be said. */
+  /** Indices of the messages that have a note, activation, `create` or `destroy` directly before them. */
   readonly #preceded = new Set<number>();
   #depth = 0;
-  /** The message that comes next, and how many borders of fragments were printed since the one above. */
+  /** The index of the next message, and the number of fragment borders printed since the previous one. */
   #next = 0;
   #borders = 0;
   #notesDone = 0;
@@ -112,7 +116,9 @@ class Printer {
     return this.#names.get(id) ?? mermaidName({ id, label: id, kind: 'participant' });
   }
 
-  /** Declares participants up to the next one that a message creates: order of declaration is order of columns. */
+  /**
+   * Declares participants up to the next one that a message creates, because declaration order determines column order.
+   */
   #declare(): void {
     const { participants } = this.#diagram;
     for (; this.#participantsDone < participants.length; this.#participantsDone += 1) {
@@ -129,7 +135,7 @@ class Printer {
     return `${keyword} ${name}${type}${label === id ? '' : ` as ${mermaidText(label)}`}`;
   }
 
-  /** What stands before a message, wherever that is nested. */
+  /** Prints the `create`, notes, activations and `destroy` that precede a message, at any nesting depth. */
   #before(index: number): void {
     const { participants } = this.#diagram;
     const created = participants[this.#participantsDone];
@@ -143,14 +149,14 @@ class Printer {
     for (const id of this.#destroyedBy.get(index) ?? []) this.#line(`destroy ${this.#name(id, 'from')}`);
   }
 
-  /** A border of a fragment comes next: what stands above it is said first. */
+  /** Prints the notes and activations above the next fragment border, and counts that border. */
   #passBorder(): void {
     const next = this.#next;
     this.#marks(({ before, borders }) => before < next || (borders ?? 0) <= this.#borders, next, next - 1);
     this.#borders += 1;
   }
 
-  /** `born`: the last message so far that may have created participants. */
+  /** Prints the notes and activations that are due. Participants created after message `born` do not exist yet. */
   #marks(isDue: (mark: Note | Activation) => boolean, index: number, born: number): void {
     const { notes, activations } = this.#diagram;
     const mark = (one: Note | Activation): void => {
@@ -173,7 +179,7 @@ class Printer {
     }
   }
 
-  /** Do all exist at whom it stands, once the message `born` is drawn? */
+  /** Whether all participants of a note or activation exist once message `born` has been printed. */
   #isBorn(mark: Note | Activation, born: number): boolean {
     const ids = 'on' in mark ? [mark.participant] : mark.participants;
     return ids.every((id) => (this.#createdBy.get(id) ?? -1) <= born);
@@ -223,11 +229,14 @@ class Printer {
     const both = this.#bothWays(fragment);
     if (both === null) return;
     this.#bothMessages(both.message, both.index);
-    // The two operands, their messages, and the end are said by the one arrow.
+    // Skip both operands, their messages and the end of the fragment: the one arrow covers them.
     for (let skipped = 0; skipped < 5; skipped += 1) events.next();
   }
 
-  /** `<<->>` reads as two messages in either order: a `par` of two mirrored messages at one place. */
+  /**
+   * Recognizes the fragment that `<<->>` is parsed into: a `par` of two opposite messages with the same source
+   * position.
+   */
   #bothWays(fragment: Fragment): { readonly message: Message; readonly index: number } | null {
     const [one, other, third] = fragment.operands;
     if (fragment.kind !== 'par' || one === undefined || other === undefined || third !== undefined) return null;
@@ -257,7 +266,7 @@ class Printer {
     this.#line(
       `${this.#name(from, 'from')}${line === 'solid' ? '<<->>' : '<<-->>'}${this.#name(to, 'to')}: ${mermaidText(text)}`,
     );
-    // The end of what this arrow says is a border.
+    // The end of the implicit `par` counts as one fragment border.
     this.#passMessage(index + 1, 1);
   }
 

@@ -1,18 +1,18 @@
 import type { Place } from './types.ts';
 
 /**
- * Where a dialect's text comes from. `place` maps a 1-based position in the given text to the original file: a fence inside
- * a list or a quote shifts columns, differently per line, so a dialect never computes a place by itself.
+ * The origin of the text that a dialect parses. `place` maps a 1-based position in that text to the original file.
+ * Dialects must always use it, because a code block inside a list or quote shifts each line by a different amount.
  */
 export interface TextSource {
   /** The path as the user gave it. */
   readonly file: string;
-  /** What the diagram is called, see `Diagram.name`. */
+  /** The name of the diagram. See `Diagram.name`. */
   readonly name: string;
   readonly place: (line: number, column: number) => Place;
 }
 
-/** The source of a text that is a whole file: every position stays as it is. */
+/** The source for a text that is an entire file, so that each position maps to itself. */
 export const wholeFile = (file: string, name: string): TextSource => ({
   file,
   name,

@@ -31,7 +31,7 @@ const PARTICIPANTS = [
   ['User', 'User'],
 ] as const;
 
-test('a message between services that are not connected is found, in either direction; others are not', () => {
+test('only messages between unconnected services are reported, in either direction', () => {
   const drawn = diagram(PARTICIPANTS, [
     message('ApiServer', 'E'),
     message('E', 'ApiServer'),
@@ -47,12 +47,12 @@ test('a message between services that are not connected is found, in either dire
   expect(checkTopology(drawn)).toEqual([]);
 });
 
-test('a participant that is no service is told once, and its messages are not looked up', () => {
+test('a participant that is not a service is reported once, and its messages are not checked', () => {
   const drawn = diagram(PARTICIPANTS, [message('User', 'E'), message('E', 'User')]);
   expect(checkTopology({ ...drawn, topology })).toEqual([{ kind: 'no-such-service', participant: 'User' }]);
 });
 
-test('the connected pairs are those that the topology allows, and all with a participant that it does not know', () => {
+test('the connected pairs are those in the topology, plus every pair with an unknown participant', () => {
   const drawn = diagram(PARTICIPANTS, []);
   expect(connectedParticipants(drawn)).toBeNull();
   expect(connectedParticipants({ ...drawn, topology })).toEqual([

@@ -1,18 +1,18 @@
 import type { Diagram, Participant, Topology } from './types.ts';
 
-/** How a diagram and the topology of its document disagree. */
+/** A disagreement between a diagram and the topology of its document. */
 export type TopologyFinding =
-  /** `message` indexes `Diagram.messages`: its ends are services that nothing connects. */
+  /** A message between two services that are not connected. `message` indexes `Diagram.messages`. */
   | { readonly kind: 'no-such-connection'; readonly message: number; readonly from: string; readonly to: string }
-  /** Takes part in messages, but is no service of the topology, which then says nothing of it. */
+  /** A participant that sends or receives messages but is not in the topology, so its connections cannot be checked. */
   | { readonly kind: 'no-such-service'; readonly participant: string };
 
-/** Names are compared without case, blanks and punctuation, as a reader does. */
+/** Normalizes a name for comparison, ignoring case, spaces and punctuation. */
 const fold = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 
 /**
- * Finds the messages and participants that a diagram's topology does not allow, in order; empty without a topology. A participant is the service
- * that has its id or label as id or label. Self-messages and messages from or to the outside need no connection.
+ * Finds the messages and participants that a diagram's topology does not allow, in order. A participant matches a
+ * service by id or label. Self-messages and found or lost messages need no connection.
  */
 export function checkTopology(diagram: Diagram): readonly TopologyFinding[] {
   const { topology, participants, messages } = diagram;
@@ -37,8 +37,8 @@ export function checkTopology(diagram: Diagram): readonly TopologyFinding[] {
 }
 
 /**
- * The pairs of participants that a topology connects, as ids, each pair once; null if there is no topology. Pairs with a
- * participant that is no service are among them: the topology does not forbid what it does not know.
+ * The pairs of participant ids that the topology connects, each pair once, or null if there is no topology. A
+ * participant that is not in the topology counts as connected to all others.
  */
 export function connectedParticipants(diagram: Diagram): readonly (readonly [string, string])[] | null {
   const { topology, participants } = diagram;
@@ -58,7 +58,7 @@ export function connectedParticipants(diagram: Diagram): readonly (readonly [str
 
 function servicesOf(participants: readonly Participant[], { services }: Topology): ReadonlyMap<string, string> {
   const byName = new Map<string, string>();
-  // An id counts before a label: two services may be shown under one label.
+  // Ids take precedence over labels, because two services may share a label.
   for (const { id, label } of services) if (!byName.has(fold(label))) byName.set(fold(label), id);
   for (const { id } of services) byName.set(fold(id), id);
   const found = new Map<string, string>();

@@ -37,7 +37,7 @@ export type Head = 'arrow' | 'none' | 'cross' | 'open' | 'half-top' | 'half-bott
 
 /** The point of receipt of a message that is in flight while others are sent or received. */
 export interface Received {
-  /** Index of the last message whose sending is drawn above this receipt: the message itself, or one drawn later. */
+  /** The index of the last message sent above this receipt: the message itself or a later one. */
   readonly after: number;
   /** The 0-based position among receipts with the same `after`, from top to bottom. */
   readonly nth: number;

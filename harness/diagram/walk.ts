@@ -1,6 +1,6 @@
 import type { Diagram, Fragment, Item, Message, Operand } from './types.ts';
 
-/** The operand that something stands in, and what that operand itself stands in; null is the top level. */
+/** The operand that contains an element, linked to the operand that contains its fragment. Null is the top level. */
 export interface Enclosing {
   /** Index into `Diagram.fragments`. */
   readonly fragment: number;
@@ -9,7 +9,7 @@ export interface Enclosing {
   readonly outer: Enclosing | null;
 }
 
-/** One step of reading a diagram from top to bottom. `inside` is where it stands. */
+/** One step of a top-to-bottom walk through a diagram. `inside` is the enclosing operand. */
 export type DiagramEvent =
   | { readonly kind: 'message'; readonly message: Message; readonly index: number; readonly inside: Enclosing | null }
   | { readonly kind: 'enter'; readonly fragment: Fragment; readonly index: number; readonly inside: Enclosing | null }
@@ -25,8 +25,8 @@ interface Level {
 }
 
 /**
- * Reads a diagram from top to bottom: fragments are entered, each of their operands announced, and left.
- * The stack is explicit, since nothing bounds how deep an author nests.
+ * Walks a diagram from top to bottom, yielding each message and the start, operands and end of each fragment. It uses
+ * an explicit stack, so deep nesting cannot overflow the call stack.
  */
 export function* walkDiagram(diagram: Diagram): Generator<DiagramEvent, void, undefined> {
   const levels: Level[] = [{ items: diagram.items, next: 0, inside: null, open: null }];
@@ -71,7 +71,7 @@ function* nextOperand(level: Level, levels: Level[]): Generator<DiagramEvent, vo
   yield { kind: 'operand', operand, index: following, inside: level.inside };
 }
 
-/** A message with its index and the innermost operand that it stands in. */
+/** A message with its index and its innermost enclosing operand. */
 export interface PlacedMessage {
   readonly message: Message;
   readonly index: number;

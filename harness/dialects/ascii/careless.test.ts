@@ -1,4 +1,4 @@
-/** What people and their assistants draw without care: read as anybody would read it, or told; all drawings our own. */
+/** Sloppy hand-drawn and generated diagrams. Each must be read as a person would read it, or get a diagnostic. */
 import { describe, expect, test } from '@jest/globals';
 import { printAscii } from '../../diagram/index.ts';
 import { cellsOf } from './index.ts';
@@ -329,7 +329,7 @@ const CASES: readonly Case[] = [
   },
 ];
 
-describe('what is drawn without care', () => {
+describe('sloppy diagrams', () => {
   test.each(CASES)('$what', ({ text, participants, arrows: drawn, notes, title, said: codes }) => {
     const { value } = read(text);
     expect(value.participants.map(({ label }) => label).join('|')).toBe(participants ?? 'A|B');
@@ -341,7 +341,7 @@ describe('what is drawn without care', () => {
   });
 });
 
-describe('frames that are drawn without care', () => {
+describe('sloppy frames', () => {
   test.each([
     {
       what: 'lifelines as its sides',
@@ -377,7 +377,7 @@ describe('frames that are drawn without care', () => {
     ['[else]', ''],
     ['[else bad]', 'bad'],
     ['else', ''],
-  ])('begin a compartment where "%s" stands alone on a row', (word, guard) => {
+  ])('start a new operand where "%s" is alone on a row', (word, guard) => {
     const frame = [
       ...['   A           B', '   |           |', '+-- alt [ok] -------+', '|  | x         |    |'],
       ...['|  |---------->|    |', `| ${word.padEnd(18)}|`, '|  | y         |    |', '|  |<----------|    |'],
@@ -390,7 +390,7 @@ describe('frames that are drawn without care', () => {
   test.each([
     ['left', ' -- opt [x] ------+', 'ASC154 this frame has no upper left corner'],
     ['right', '+-- opt [x] ------', 'ASC130 this frame has no upper right corner, between A and B'],
-  ])('are told once without their upper %s corner', (_, border, expected) => {
+  ])('get one diagnostic if their upper %s corner is missing', (_, border, expected) => {
     const frame = [
       ...['   A           B', '   |           |', border, '|  | x         |  |', '|  |---------->|  |'],
       ...['+-----------------+', '   |           |'],
@@ -398,7 +398,7 @@ describe('frames that are drawn without care', () => {
     expect(read(frame).diagnostics.map(({ code, message }) => `${code} ${message}`)).toEqual([expected]);
   });
 
-  test('have no compartments of their own for a keyword and a guard between two lines', () => {
+  test('do not get an extra operand for a keyword and guard between two lines', () => {
     const text = [
       ...['┌─────┐        ┌─────┐', '│ App │        │ Api │', '└──┬──┘        └──┬──┘', '   │              │'],
       ...['┌──┴──────────────┴──┐', '│ alt: success       │', '├──┬──────────────┬──┤', '   │ token        │'],
@@ -459,7 +459,7 @@ describe('a reference', () => {
     expect(said(around(...rows))).toEqual([]);
   });
 
-  test('is drawn among boxes, and names nobody', () => {
+  test('is not mistaken for a participant box', () => {
     const text = [
       '┌──────┐     ┌──────┐     ┌──────┐',
       '│ User │     │ Shop │     │ Bank │',
@@ -475,7 +475,7 @@ describe('a reference', () => {
     expect(read(text).value.participants.map(({ id }) => id)).toEqual(['User', 'Shop', 'Bank']);
   });
 
-  test('is read back as it is printed', () => {
+  test('reads back the same after printing', () => {
     const text = around(
       '  |        +-- ref ---+     |',
       '  |        | Pay      |     |',
@@ -484,7 +484,7 @@ describe('a reference', () => {
     expect(treeOf(read(printAscii(read(text).value, cellsOf) ?? '').value)).toEqual(PAY);
   });
 
-  test('holds no arrows: a frame that does is a fragment of that name', () => {
+  test('has no arrows: a ref frame with arrows is an ordinary fragment', () => {
     const rows = [
       '  |  +-- ref ---------------------+',
       '  |  |         |            |     |',
@@ -504,7 +504,7 @@ describe('a reference', () => {
     expect(arrowsOf(read(text).value)).toHaveLength(3);
   });
 
-  test('says no more than its word: a note that begins with it is a note', () => {
+  test('needs the keyword on its own: a note that starts with "ref" is a note', () => {
     const rows = [
       '  |        +-----------+    |',
       '  |        | ref: RFC  |    |',
@@ -515,7 +515,7 @@ describe('a reference', () => {
   });
 });
 
-describe('a head further down without a tee', () => {
+describe('a box further down without a lifeline junction', () => {
   const NEW = [
     '  |               +---+',
     '  |---new-------->| B |',
@@ -547,7 +547,7 @@ describe('a head further down without a tee', () => {
     expect(said(rows.join('\n'))).toEqual([]);
   });
 
-  test('is a note where no arrow leads to it', () => {
+  test('is a note if no arrow points to it', () => {
     const rows = [
       '+---+           +---+',
       '| A |           | C |',

@@ -1,4 +1,6 @@
-/** Frames that people draw around lifelines: read as what they are, or refused; never taken for notes that hold arrows. */
+/**
+ * Hand-drawn frames around lifelines must be read as frames or rejected, never read as notes that hide their arrows.
+ */
 import { describe, expect, test } from '@jest/globals';
 import { arrowsOf, isRefused, read, treeOf } from './what-is-read.ts';
 
@@ -180,7 +182,7 @@ describe('a frame drawn around lifelines is a fragment', () => {
     expect(treeOf(value)).toEqual(PAID);
   });
 
-  test('also right below the heads, and as the last thing drawn', () => {
+  test('also directly below the headers, and at the end of the diagram', () => {
     const text = `${HEAD.split('\n').slice(0, 4).join('\n')}${FRAMES[0]!.text}`;
     const { value, diagnostics } = read(text);
     expect(diagnostics).toEqual([]);
@@ -256,13 +258,13 @@ describe('an arrow in a box is never lost', () => {
     const { value, diagnostics } = read(`${HEAD.trimEnd()}${text}${TAIL}`);
     const errors = diagnostics.filter(({ severity }) => severity === 'error');
     const arrows = arrowsOf(value).filter((arrow) => arrow.startsWith('Shop -> Bank'));
-    // Read or refused: one of the two.
+    // The arrow must be either read or reported as an error.
     expect(arrows.length === 1 || errors.length > 0).toBe(true);
     if (code !== '')
       expect(errors.map((error) => `${error.code} ${error.line}:${error.column}`)).toContain(`${code} ${at}`);
   });
 
-  test('a note that only speaks of arrows is a note', () => {
+  test('a note that only mentions arrows is a note', () => {
     const text = box('  | the bank answers --> later, or never   |', '  | a -> b                                 |');
     const { value, diagnostics } = read(`${HEAD.trimEnd()}${text}${TAIL}`);
     expect(diagnostics).toEqual([]);
@@ -270,7 +272,7 @@ describe('an arrow in a box is never lost', () => {
     expect(value.messages).toHaveLength(2);
   });
 
-  test('two diagrams in one text are refused where the second one begins', () => {
+  test('two diagrams in one text give an error where the second one begins', () => {
     const one = `${HEAD.trimEnd()}${TAIL}\n`;
     const footers = HEAD.split('\n').slice(1, 4).join('\n');
     const errors = read(`${one}${footers}\n\n${one.replace(/^\n/, '')}`).diagnostics.filter(
@@ -280,7 +282,7 @@ describe('an arrow in a box is never lost', () => {
   });
 });
 
-describe('a frame by hand under plain names is read, its left border under the first letter of one', () => {
+describe('a hand-drawn frame under plain names is read, even with its left border under the first letter of a name', () => {
   const above = [
     '   Browser           Gateway',
     '      |                 |',
@@ -402,7 +404,7 @@ describe('a frame by hand under plain names is read, its left border under the f
     expect(treeOf(value)).toEqual([0, tree, value.messages.length - 1]);
   });
 
-  test('a line outside of every frame is a lifeline, though a corner hangs on it', () => {
+  test('a line that extends beyond every frame is a lifeline, even if a corner is attached to it', () => {
     const rows = opt('   +--- opt [new] ----------+', '   +------------------------+');
     const longer = below.map((row) => row.padEnd(28) + '|');
     const { diagnostics } = read([...above, ...rows, ...longer].join('\n'));
@@ -439,7 +441,7 @@ describe('a frame right under plain names', () => {
     ['without a keyword', FRAME.with(0, FRAME[0]?.replace('alt [accepted]', '--------------') ?? '')],
     ['without an end', FRAME.slice(0, -1)],
     ['around no lifeline', FRAME.map((row) => row.replace(/(?<=.)[|](?=.)/g, ' ').replace('<---------------', ''))],
-  ])('is refused %s', (_, frame) => {
+  ])('is rejected %s', (_, frame) => {
     expect(isRefused(drawn(frame))).toBe(true);
   });
 });

@@ -1,4 +1,4 @@
-/** Edits of known effect on real drawings: each is read as a change, refused, or remarked at its row; none goes by unseen. */
+/** Applies edits to real diagrams. Each edit must change the result or cause a diagnostic on its row. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
@@ -9,7 +9,7 @@ import { caseCount } from '../../testing/case-count.ts';
 const FIXTURES = new URL('testdata/plantuml/', import.meta.url);
 const RUNS = Number(process.env['ASCII_RUNS'] ?? caseCount(30, 300));
 
-/** Everything that is read and said, except where. */
+/** The diagram and diagnostics of a text, without positions. */
 function told(text: string): string {
   const { value, diagnostics } = read(text);
   const bare = JSON.stringify(value, (key, part: unknown) => (key === 'at' ? undefined : part));
@@ -22,7 +22,7 @@ interface Drawing {
   readonly diagram: Diagram;
 }
 
-/** Real drawings without an error; at least 200 of them. */
+/** The real diagrams that have no errors. */
 const DRAWINGS: readonly Drawing[] = readdirSync(FIXTURES)
   .filter((file) => /\.u?txt$/.test(file))
   .flatMap((file) => {
@@ -44,7 +44,7 @@ const cells = (drawing: Drawing, isSite: (row: readonly string[], column: number
     row.flatMap((_, column) => (isSite(row, column, index) ? [{ row: index, column }] : [])),
   );
 
-/** Tips of arrows: a head beside a shaft, on a row on which a message is. */
+/** Finds arrowheads: a head next to a line, on a row that has a message. */
 function tips(drawing: Drawing): Site[] {
   const text = drawing.rows.map((row) => row.join(''));
   const isNote = (row: readonly string[]): boolean => /[║!╔|_]\S*.*(?:text|note)|--->.*\||[\\]/.test(row.join(''));
@@ -63,7 +63,7 @@ const EDITS: Readonly<Record<string, Edit>> = {
   'a head is erased': (drawing) => tips(drawing).map((site) => ({ site, glyphs: ' ' })),
   'the end of an arrow is moved away from its lifeline': (drawing) =>
     (endsNowhere(drawing) ? [] : tips(drawing)).flatMap(({ row, column }) => {
-      // The head moves six columns into its own shaft, which must be long enough.
+      // Move the arrowhead six columns back along its line, if the line is long enough.
       const isRight = at(drawing, row, column) === '>';
       const shaft = Array.from({ length: 9 }, (_, index) =>
         at(drawing, row, isRight ? column - 1 - index : column + 1 + index),
@@ -84,17 +84,17 @@ const EDITS: Readonly<Record<string, Edit>> = {
     drawing.diagram.messages.flatMap(({ text, at: { line, column } }) => {
       const row = drawing.rows[line - 1]?.join('') ?? '';
       const letter = row[column - 1] ?? '';
-      // Only rows on which a UTF-16 unit is a cell.
+      // Edit only rows in which each cell is one UTF-16 code unit.
       const isPlain = Array.from(row).length === row.length && text.startsWith(letter);
       return isPlain && /[a-y]/.test(letter) ? [{ site: { row: line - 1, column: column - 1 }, glyphs: 'z' }] : [];
     }),
 };
 
-/** An arrow that ends nowhere may end anywhere. */
+/** Found and lost messages have no fixed end, so moving that end changes nothing. */
 const endsNowhere = ({ diagram }: Drawing): boolean =>
   diagram.messages.some(({ from, to }) => from === null || to === null);
 
-/** The columns of participants: where a head's lower border, or the row under it, shows a line. */
+/** Whether a column is a lifeline, going by the bottom border of a header or the row below it. */
 const isLifeline = ({ diagram, rows }: Drawing, column: number): boolean =>
   diagram.participants.some(({ at: { line, column: start }, label }) => {
     const middle = start - 1 + label.length / 2;
@@ -112,8 +112,8 @@ function edited({ rows }: Drawing, { row, column }: Site, glyphs: string): strin
 
 const whole = ({ rows }: Drawing): string => rows.map((row) => row.join('')).join('\n');
 
-describe('an edit of a real drawing never goes by unseen', () => {
-  test('there are at least 200 real drawings', () => {
+describe('an edit of a real diagram is always noticed', () => {
+  test('there are at least 200 real diagrams', () => {
     expect(DRAWINGS.length).toBeGreaterThanOrEqual(200);
   });
 
@@ -135,7 +135,7 @@ describe('an edit of a real drawing never goes by unseen', () => {
       const rows = drawing.rows.map((row) => row.join('').trimEnd());
       const width = Math.max(...rows.map((row) => row.length));
       const cut = rows.map((row) => row.slice(0, width - 1)).join('\n');
-      // The ends of a divider say nothing.
+      // Shortening a divider does not change its meaning.
       const lost = rows.map((row) => row[width - 1] ?? '').join('');
       return told(cut) === told(whole(drawing)) && /[^═=]/.test(lost) && !endsNowhere(drawing) ? [drawing.file] : [];
     });
@@ -143,11 +143,11 @@ describe('an edit of a real drawing never goes by unseen', () => {
   });
 });
 
-describe('one cell that is missing', () => {
+describe('one missing cell', () => {
   const DRAWN = new Set(Array.from("|-+<>.,'`!_~=/\\│─┐┘└┌├┤┬┴┼║═╔╗╚╝╟╠╣╪╤╧►◄"));
-  /** Every so many cells of all drawings, one after the other. */
+  /** Erase every nth cell, counting across all diagrams. */
   const STRIDE = caseCount(307, 61);
-  /** Most errors of one cause. */
+  /** The number of errors that one cause should not exceed. */
   const FEW = 2;
   const SHARE_MAX = 0.06;
 
@@ -160,7 +160,7 @@ describe('one cell that is missing', () => {
       return { drawing, text: rows.map((glyphs) => glyphs.join('')).join('\n') };
     });
 
-  test(`is seldom told more than ${FEW} times`, () => {
+  test(`rarely causes more than ${FEW} errors`, () => {
     const counts = erased.map(
       ({ text }) => read(text).diagnostics.filter(({ severity }) => severity === 'error').length,
     );
@@ -168,7 +168,7 @@ describe('one cell that is missing', () => {
     expect(counts.filter((count) => count > FEW).length / counts.length).toBeLessThan(SHARE_MAX);
   });
 
-  test('is a hole in a frame only where all else is read as without it', () => {
+  test('is reported as a hole in a frame only if the rest is read unchanged', () => {
     const bare = ({ messages, fragments }: Diagram): string =>
       JSON.stringify([
         messages.map(({ from, to, text }) => [from, to, text]),
@@ -183,10 +183,10 @@ describe('one cell that is missing', () => {
   });
 });
 
-describe('noise in a drawing', () => {
+describe('noise in a diagram', () => {
   const NOISE = fc.constantFrom(...Array.from(" │|─-><┌┐└┘├┤+.'`╔╗║╚!~_X#*/\\[](){}=×►◄客\u0301\t🚀"));
 
-  test('never makes the reader throw, and every finding has a place in the text', () => {
+  test('never makes the reader throw, and every diagnostic has a position in the text', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...DRAWINGS),

@@ -1,4 +1,7 @@
-/** Drawings of other families than PlantUML's, all our own: what each family does differently is said above its drawing. */
+/**
+ * Diagrams in the styles of tools other than PlantUML, written for these tests. Each case says what is special about
+ * its style.
+ */
 import { describe, expect, test } from '@jest/globals';
 import type { Diagram } from '../../diagram/index.ts';
 import { read, treeOf } from './what-is-read.ts';
@@ -9,13 +12,13 @@ interface Case {
   readonly participants: string;
   readonly arrows: readonly string[];
   readonly tree?: unknown;
-  /** Where each message is received; missing: where it is sent, all of them. */
+  /** The `received` field of each message. If omitted, every receipt directly follows its send. */
   readonly received?: readonly unknown[];
-  /** Codes of what is said about it; nothing here is refused. */
+  /** The expected diagnostic codes. None of them is an error. */
   readonly said?: readonly string[];
 }
 
-/** As in other tests, with the head where it is no plain one. */
+/** Formats the messages, including the arrowhead if it is not the default. */
 const arrowsOf = (diagram: Diagram): string[] =>
   diagram.messages.map(
     ({ from, to, text, line, head }) =>
@@ -561,7 +564,7 @@ interface Family {
   readonly said?: readonly string[];
 }
 
-/** What people draw by hand between two or three participants, kind by kind. */
+/** Hand-drawn diagrams with two or three participants, one for each style. */
 const BY_HAND: readonly Family[] = [
   {
     family: 'labels right under their arrows, throughout',
@@ -731,7 +734,7 @@ const IN_COMMENTS: readonly (readonly [string, (row: string) => string, string, 
   ['Python', (row) => `    ${row}`, '    """\n', '\n    """'],
 ];
 
-describe('drawings of other families', () => {
+describe('diagrams in other styles', () => {
   test.each(CASES)('$family', ({ text, participants, arrows, tree, received, said }) => {
     const { value, diagnostics } = read(text);
     expect(value.participants.map(({ label }) => label).join('|')).toBe(participants);
@@ -756,7 +759,7 @@ describe('drawings of other families', () => {
     expect(diagnostics).toEqual([]);
   });
 
-  test('places count UTF-16 code units of the original line, not columns', () => {
+  test('positions count UTF-16 code units of the original line, not columns', () => {
     const text =
       '    客户           网关\n     │             │\n     │ 🚀 开始 x   │\n     │────────────>│\n     │             │\n     │ 好          │\n     │<────────────│\n';
     const { value } = read(text);
@@ -772,15 +775,15 @@ describe('drawings of other families', () => {
   });
 });
 
-describe('one cell that is missing in a drawing of any family', () => {
+describe('one missing cell in a diagram of any style', () => {
   const DRAWN = new Set(Array.from("|-+<>.,'`_=/│─┐┘└┌├┤┬┴┼═╌►◄╭╮╰╯▶◀"));
-  /** Every so many cells of all drawings, one after the other. */
+  /** Erase every nth cell, counting across all diagrams. */
   const STRIDE = 5;
-  /** Most errors of one cause, and how seldom there are more. */
+  /** The number of errors that one cause should not exceed, and the fraction of cases that may exceed it. */
   const FEW = 2;
   const SHARE_MAX = 0.015;
 
-  test(`is seldom told more than ${FEW} times`, () => {
+  test(`rarely causes more than ${FEW} errors`, () => {
     const erased = CASES.flatMap(({ text }) => {
       const rows = text.split('\n').map((row) => Array.from(row));
       return rows.flatMap((row, index) =>

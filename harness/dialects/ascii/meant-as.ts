@@ -6,8 +6,8 @@ import { Reports } from './reports.ts';
 import { readTextColumns } from './text-columns.ts';
 
 /**
- * Whether a text is meant as a drawn sequence diagram, even if nobody is named in it: two lines that run down, and a shaft with a
- * head that ends at one of them. Such a text deserves to be told what is wrong with it.
+ * Whether a text resembles a sequence diagram, even without names: it has two vertical lines and an arrow that ends at
+ * one of them. Such a text is parsed, so that its author gets specific errors.
  */
 export function seemsDrawn(text: string): boolean {
   const cells = toCells(text);
@@ -27,10 +27,10 @@ export function seemsDrawn(text: string): boolean {
 }
 
 const DASHES = new Set('-─━═');
-/** So many make a shaft. */
+/** The minimum number of dashes in an arrow's line. */
 const DASHES_MIN = 3;
 
-/** The shafts of a row that have a head, each with the head or the heads; dashes may have single blanks between them. */
+/** The column ranges of the arrows on a row, including their heads. Dashes may be separated by single spaces. */
 function headedShafts(canvas: Canvas, row: number): readonly { readonly from: number; readonly to: number }[] {
   const found: { from: number; to: number }[] = [];
   const kinds = canvas.kindsOf(row);
@@ -49,20 +49,20 @@ function headedShafts(canvas: Canvas, row: number): readonly { readonly from: nu
   return found;
 }
 
-/** The column of a head right beside the end of a shaft, or a blank away. */
+/** The column of an arrowhead directly next to the end of a line, or one space away. */
 function headBeside(canvas: Canvas, row: number, end: number, step: 1 | -1, heads: string): number | null {
   const isTip = (column: number): boolean => canvas.at(row, column) !== '' && heads.includes(canvas.at(row, column));
   if (isTip(end + step)) return end + step;
   return canvas.isBlank(row, end + step) && isTip(end + 2 * step) ? end + 2 * step : null;
 }
 
-/** Arrows that a drawing has at least, where nobody says that it is one. */
+/** The minimum number of arrows for an untagged text to count as a diagram. */
 const ARROWS_MIN = 2;
 
 /**
- * Whether a text that nobody calls a drawing is clearly meant as a sequence diagram: arrows from one line that runs down to the
- * next, or, where names stand over the lines, between them. Other drawings have lines and arrows too: tables, trees and boxes have
- * no arrows from line to line, and in flow charts the lines end in tips.
+ * Whether an untagged text is clearly a sequence diagram: its arrows connect adjacent vertical lines, or lie between
+ * named ones. This rules out tables, trees and boxes, which have no such arrows, and flowcharts, whose vertical lines
+ * end in arrowheads.
  */
 export function isClearlyDrawn(text: string): boolean {
   const cells = toCells(text);
@@ -74,12 +74,12 @@ export function isClearlyDrawn(text: string): boolean {
   return touching >= ARROWS_MIN || (near >= ARROWS_MIN && namedColumns(canvas, columns) >= 2);
 }
 
-/** A line from one lifeline to the next without any tip, perhaps with a label in it. */
+/** A line from one lifeline to the next without an arrowhead, possibly with an inline label. */
 const HEADLESS = /^ ?[-─━═]{2,}(?![-─━═])(?:[^<>►◄▶◀→←]*[-─━═]{2})? ?$/u;
 
 /**
- * Whether a text draws what would clearly be a sequence diagram if its arrows had heads: names, lifelines, and lines between them.
- * Where all gaps of a row are filled, the lines may as well rule a table, unless there is text in them.
+ * Whether a text would clearly be a sequence diagram if its lines had arrowheads. A row of lines without text across
+ * every gap does not count, because it could be a table's rule.
  */
 export function lacksHeads(text: string): boolean {
   const cells = toCells(text);
@@ -102,7 +102,7 @@ export function lacksHeads(text: string): boolean {
   return found >= ARROWS_MIN;
 }
 
-/** `v` or `^`, alone where a line that runs down would go on. */
+/** Whether a vertical line ends in an arrowhead such as `v` or `^`, as in a flowchart. */
 function hasTips(canvas: Canvas): boolean {
   for (let row = 0; row < canvas.height; row++) {
     const glyphs = canvas.rows[row]?.glyphs ?? [];
@@ -116,11 +116,11 @@ function hasTips(canvas: Canvas): boolean {
   return false;
 }
 
-/** The end of a shaft of two cells or more and its head, on the right side of a gap. */
+/** Matches an arrow that points at the right side of a gap. `LEFT_END` does the same for a reversed gap. */
 const RIGHT_END = /[-─━═]{2}[>►▶→] {0,2}$/u;
 const LEFT_END = /[-─━═]{2}[<◄◀←] {0,2}$/u;
 
-/** Whether an arrow reaches from one side of a gap to the other: all that stands there is its shaft, or its label is written into it. */
+/** Whether an arrow spans the whole gap between two lifelines, with nothing else in it but an inline label. */
 function touches(gap: string, end: RegExp): boolean {
   const match = end.exec(gap);
   if (match === null) return false;
@@ -132,10 +132,13 @@ function touches(gap: string, end: RegExp): boolean {
 
 const reversed = (text: string): string => Array.from(text).reverse().join('');
 const NEAR = /(?<![-─━═<])[-─━═]{2,}[>►▶→]|[<◄◀←][-─━═]{2,}(?![-─━═>])/u;
-/** Wider gaps are none. */
+/** Wider gaps between lifelines are ignored. */
 const GAP_MAX = 400;
 
-/** How many gaps between two neighbouring lines hold an arrow that touches both, and how many hold one at all. */
+/**
+ * Counts the gaps between adjacent lines in which an arrow touches both lines (`touching`), and those with any arrow
+ * (`near`).
+ */
 function arrowsBetween(
   canvas: Canvas,
   columns: readonly number[],
@@ -155,10 +158,10 @@ function arrowsBetween(
   return { touching, near };
 }
 
-/** Rows between a name and its line. */
+/** The maximum number of rows between a name and its lifeline. */
 const NAME_ROWS_MAX = 3;
 
-/** How many lines have a letter over them, a little to the side at most. */
+/** Counts the vertical lines that have a letter or digit above them, at most two columns to the side. */
 function namedColumns(canvas: Canvas, columns: readonly number[]): number {
   return columns.filter((column) => {
     let top = 0;

@@ -6,8 +6,8 @@ import type { Lifeline } from './lifelines/lifelines.ts';
 import type { Reports } from './reports.ts';
 
 /**
- * A message and the rows it was read from. Messages that may come in any order stand one after the other: the first says how
- * many there are (`together`), the others that they belong to it (0); null for all else.
+ * A message and the rows that it was read from. Unordered messages are listed consecutively: `together` is the size of
+ * the group on the first, and 0 on the others. It is null for an ordered message.
  */
 export interface DrawnMessage {
   readonly from: Lifeline | null;
@@ -16,22 +16,22 @@ export interface DrawnMessage {
   readonly line: Line;
   readonly head: Head;
   readonly at: Place;
-  /** The row by which it stands among others: that of its sending, of messages that come in any order that of the shaft. */
+  /** The row that determines its order: the row of its send or, for unordered messages, of its arrowhead. */
   readonly row: number;
   /** The first row of the label above its shaft. */
   readonly labelTop: number;
   readonly sentRow: number;
   readonly receivedRow: number;
   readonly together: number | null;
-  /** Where it is received, if others are drawn between its two ends. */
+  /** The position of its receipt, if other messages are sent or received while it is in flight. */
   readonly received: Received | null;
 }
 
 type Drawn = Arrow | Loop;
 
 /**
- * All messages in the order of time: by row; several on one row by the way they point. `borders`: the rows on which frames
- * begin, part and end, ascending.
+ * Sorts the messages by row, and those on one row by their direction. `borders` lists the rows of all frame borders and
+ * separators, in ascending order.
  */
 export function orderMessages(
   drawn: readonly Drawn[],
@@ -53,7 +53,10 @@ export function orderMessages(
   return withOvertaken(messages, borders, reports);
 }
 
-/** A chain `A─>B─>C` is ordered along its heads. Arrows that share a lifeline and are no chain have no order, so they are refused. */
+/**
+ * Orders the arrows of one row. A chain such as `A─>B─>C` follows its direction. Other arrows that share a lifeline
+ * have no defined order, which is an error.
+ */
 function inRow(row: readonly Drawn[], reports: Reports): readonly Drawn[] {
   if (row.length < 2) return row;
   const sorted = row.toSorted((a, b) => a.from - b.from);
@@ -105,8 +108,8 @@ function toMessages(drawn: Drawn, label: Label | undefined, reports: Reports): D
 }
 
 /**
- * A message that is overtaken on its way has two places, and others stand between them. They are put in the order in which they
- * are sent; what is drawn of their order otherwise, that one knows.
+ * Sorts each group of messages that overtake each other by their sends, and records the order of receipts in
+ * `received`.
  */
 function withOvertaken(
   messages: readonly DrawnMessage[],
@@ -124,7 +127,9 @@ function withOvertaken(
   return result;
 }
 
-/** The first message that is received while that one, or one that is received while that one is on its way, is on its way. */
+/**
+ * The first message of the group that ends at `last`: all messages that overlap it in time, directly or transitively.
+ */
 function firstOnTheWay(messages: readonly DrawnMessage[], last: number): number {
   let first = last;
   for (let index = last; index >= first; index--) {
@@ -134,7 +139,7 @@ function firstOnTheWay(messages: readonly DrawnMessage[], last: number): number 
   return first;
 }
 
-/** Null where a frame begins or ends between the ends, or something has no order of its own. */
+/** Orders one group. Returns null if a frame border crosses the group, or if it contains a bidirectional arrow. */
 function overtaking(group: readonly DrawnMessage[], first: number, borders: readonly number[]): DrawnMessage[] | null {
   const top = Math.min(...group.map(({ sentRow }) => sentRow));
   const bottom = group.at(-1)?.receivedRow ?? top;
@@ -143,7 +148,7 @@ function overtaking(group: readonly DrawnMessage[], first: number, borders: read
   const sent = group.toSorted((a, b) => a.sentRow - b.sentRow);
   const ends = sent
     .flatMap((message, index): (DrawnEnd & { readonly row: number; readonly order: number })[] => [
-      // On one row what goes straight comes before what turns down there.
+      // On one row, a horizontal arrow comes before the send of a delayed message.
       {
         message: first + index,
         end: 'sending',

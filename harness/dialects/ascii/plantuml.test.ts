@@ -1,6 +1,7 @@
 /**
- * PlantUML's text output against its source. Each fixture is a source of our own, `NAME.puml`, and what PlantUML drew from it:
- * `.txt` and `.utxt` (1.2023.1), `.v2020.*` (1.2020.02), `.v2026_1.*` (1.2026.1). The reader below is as small as the sources allow.
+ * Compares PlantUML's text output with its source. Each fixture is a `NAME.puml` with its renderings: `.txt` and
+ * `.utxt` (1.2023.1), `.v2020.*` (1.2020.02) and `.v2026_1.*` (1.2026.1). The source parser below supports only what
+ * the fixtures use.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
@@ -12,9 +13,8 @@ const FIXTURES = new URL('testdata/plantuml/', import.meta.url);
 const KINDS = 'participant|actor|boundary|control|entity|database|collections|queue';
 
 /**
- * Drawings that say less than their source, each with its proof: `proofs/` holds a second source of the same name that says something
- * else, and its drawing, which is the same byte by byte. `answer` is what the reader makes of it: what the second source says, or an
- * error of this code. Documented in `docs/reference/ascii.md`.
+ * Renderings that lose information. As proof, `proofs/` has a different source of the same name with a byte-identical
+ * rendering. `answer` is the expected result: the second source's diagram, or an error with this code.
  */
 const LOSSY: readonly { readonly files: RegExp; readonly answer: 'second' | Code; readonly why: string }[] = [
   {
@@ -41,8 +41,8 @@ const LOSSY: readonly { readonly files: RegExp; readonly answer: 'second' | Code
 ];
 
 /**
- * Drawings that are not read as their source says, without such a proof: PlantUML draws nothing else that way, but people do.
- * They are read as a person's drawing; what the reader makes of them is written down here.
+ * Renderings that are read differently from their source, without such a proof. PlantUML draws nothing else this way,
+ * but people do, and the reader follows their meaning. `arrows` is the expected result.
  */
 const UNPROVEN: readonly { readonly files: RegExp; readonly why: string; readonly arrows: readonly string[] }[] = [
   {
@@ -58,15 +58,15 @@ const UNPROVEN: readonly { readonly files: RegExp; readonly why: string; readonl
   },
 ];
 
-/** Drawings that are read as their source says, and refused all the same, with this code. */
+/** Renderings that match their source but are still rejected, with this code. */
 const REFUSED: readonly { readonly files: RegExp; readonly code: Code; readonly why: string }[] = [
   { files: /^nomessages\./, code: 'ASC104', why: 'no message at all' },
   { files: /^same_names\.(?!v2026_8)/, code: 'ASC105', why: 'two participants with one name' },
 ];
 
 /**
- * What is not compared, since it is not drawn: pairs of sources in `constructs/` that differ in nothing else, and whose drawings are
- * the same byte by byte.
+ * Features that PlantUML does not render, so they are not compared. For each, `constructs/` has two sources that differ
+ * only in that feature and have byte-identical renderings.
  */
 const NOT_DRAWN: Readonly<Record<string, string>> = {
   heads: '`->`, `->>`, `->x`, `->o` and half arrows',
@@ -95,23 +95,26 @@ interface Source {
 type Compartment = [guard: string, ...items: Node[]];
 type Node = number | readonly [kind: string, ...operands: readonly Compartment[]];
 
-/** Every other kind looks like a participant, or like one another. */
+/** The kinds with a distinct icon. All others look like a plain participant or like each other. */
 const DRAWN_KINDS: ReadonlySet<string> = new Set(['actor', 'database', 'boundary']);
 
 const kindsOf = (names: readonly string[], kinds: ReadonlyMap<string, string>): string[] =>
   names.map((name) => `${name}: ${kinds.get(name) ?? 'participant'}`).toSorted();
 
-/** What 1.2026.8 draws instead of what the source says: codes for names, no numbers, one head of two. */
+/** PlantUML 1.2026.8 shows ids instead of labels, no automatic numbers, and only one head of a bidirectional arrow. */
 const isCompact = (file: string): boolean => file.includes('.v2026_8.');
 
-/** Automatic numbers: `1.1.2` counts in its last place, a format shows them in a run of `0` or `#`. */
+/**
+ * Implements `autonumber`: `1.1.2` increments its last part, and a format shows the number in place of a run of `0` or
+ * `#`.
+ */
 class Numbers {
   #running = false;
   #places: number[] = [1];
   #step = 1;
   #format = '';
 
-  /** What stands behind `autonumber`. */
+  /** Applies the arguments of an `autonumber` statement. */
   command(text: string): void {
     const [, word, start, step, format] =
       /^(stop|resume|inc A)?(?: ?([\d.]+))?(?: (\d+))?(?: ?"(.*)")?$/.exec(text.trim()) ?? [];
@@ -237,7 +240,7 @@ function readSource(text: string, compact = false): Source {
   return { title, participants, kinds: kindsOf(participants, kinds), messages, tree: root.slice(1), notes };
 }
 
-/** A diagram in the shape of `readSource`. */
+/** Converts a diagram to the format that `readSource` returns. */
 function shape(diagram: Diagram): Source {
   const node = (item: Item): Node => {
     if ('message' in item) return item.message;
@@ -285,11 +288,11 @@ const arrowsOf = (file: string): string[] =>
 const excluded = [...LOSSY, ...UNPROVEN];
 const exact = drawings.filter(({ file }) => !excluded.some(({ files }) => files.test(file)));
 
-/** Of the drawings, those that must be read exactly. A change that loses one shows here, not only in the one test. */
+/** The number of renderings that must be read exactly, so that excluding one is noticed. */
 const EXACT = 518;
 
-describe('PlantUML text output says what its source says', () => {
-  test(`${exact.length} of ${drawings.length} drawings are compared; the others are on a list`, () => {
+describe('PlantUML text output is read as the diagram in its source', () => {
+  test(`${exact.length} of ${drawings.length} renderings are compared, and the others are listed as exceptions`, () => {
     expect(exact).toHaveLength(EXACT);
   });
 
@@ -302,12 +305,12 @@ describe('PlantUML text output says what its source says', () => {
   });
 });
 
-describe('a drawing counts as one that has lost something only where another source is drawn the same', () => {
+describe('a rendering counts as lossy only if a different source renders identically', () => {
   const lossy = LOSSY.flatMap((row) =>
     drawings.filter(({ file }) => row.files.test(file)).map((drawing) => ({ ...row, ...drawing })),
   );
 
-  test('every row of the lists names drawings, and no drawing is on two of them', () => {
+  test('every exception matches a rendering, and no rendering matches two', () => {
     for (const { files } of [...excluded, ...REFUSED]) {
       const named = drawings.filter(({ file }) => files.test(file));
       expect([files, named.length]).not.toEqual([files, 0]);
@@ -317,7 +320,7 @@ describe('a drawing counts as one that has lost something only where another sou
     }
   });
 
-  test('every proof belongs to a drawing on the list, and every such drawing has one', () => {
+  test('every proof belongs to a lossy rendering, and every lossy rendering has a proof', () => {
     const proofs = readdirSync(new URL('proofs/', FIXTURES)).filter((file) => !file.endsWith('.puml'));
     expect(proofs.toSorted()).toEqual(lossy.map(({ file }) => file).toSorted());
   });
@@ -336,7 +339,7 @@ describe('a drawing counts as one that has lost something only where another sou
 
   const constructs = readdirSync(new URL('constructs/', FIXTURES));
 
-  test.each(Object.entries(NOT_DRAWN))('%s: not drawn is %s', (name) => {
+  test.each(Object.entries(NOT_DRAWN))('%s: the rendering omits %s', (name) => {
     expect(textOf(`constructs/${name}.one.puml`)).not.toBe(textOf(`constructs/${name}.other.puml`));
     const pairs = constructs.filter((file) => file.startsWith(`${name}.one.`) && !file.endsWith('.puml'));
     expect(pairs.length).toBeGreaterThanOrEqual(2);
@@ -358,7 +361,7 @@ describe('a drawing counts as one that has lost something only where another sou
   });
 });
 
-describe('where the reader had to choose, it says so', () => {
+describe('ambiguous renderings get a diagnostic', () => {
   const codesOf = (file: string): string[] => readText(file).diagnostics.map(({ code }) => code);
 
   test.each(['create_kinds.utxt', 'create_kinds.txt'])('%s draws a cross over a label', (file) => {
@@ -366,7 +369,7 @@ describe('where the reader had to choose, it says so', () => {
     expect(diagnostics.map(({ code, line }) => [code, line])).toContainEqual(['ASC124', 28]);
   });
 
-  test.each(['lost_found.utxt', 'lost_found.v2026_1.txt'])('%s has arrows that end in the void', (file) => {
+  test.each(['lost_found.utxt', 'lost_found.v2026_1.txt'])('%s has arrows that end at no lifeline', (file) => {
     expect(codesOf(file).filter((code) => code === 'ASC116')).toHaveLength(3);
     expect(codesOf(file)).toContain('ASC118');
   });

@@ -47,7 +47,7 @@ test.each([
   ['two tails and no head', `>${'-'.repeat(28)}<`],
   ['a corner that hangs from nothing', HOOK],
   ['a labelled line without a head', '--------- a message ----------'],
-])('refuses %s', (_, row) => {
+])('rejects %s', (_, row) => {
   expect(read(ladder(' a', RIGHT, '', row))).toContainEqual(expect.stringMatching(/^ASC1[12]/));
 });
 

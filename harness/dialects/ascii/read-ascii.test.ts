@@ -32,10 +32,10 @@ const SEED_ARROWS = [
   'API Server --> Kubelet',
 ];
 
-describe('the drawing of a pod being created', () => {
+describe('the pod creation diagram', () => {
   const { value, diagnostics } = read(SEED);
 
-  test('has exactly six participants; the icon of the actor is none', () => {
+  test('has exactly six participants, and the actor icon is not read as a box', () => {
     expect(value.participants.map(({ id, kind }) => [id, kind])).toEqual([
       ['Dev', 'actor'],
       ['API Server', 'participant'],
@@ -52,11 +52,11 @@ describe('the drawing of a pod being created', () => {
     expect(value.messages.every(({ head }) => head === 'arrow')).toBe(true);
   });
 
-  test('says that its first row has lost its indent, and nothing else', () => {
+  test('gets only one diagnostic, for the lost indentation of its first row', () => {
     expect(diagnostics).toMatchObject([{ code: 'ASC101', severity: 'info', line: 1, column: 1 }]);
   });
 
-  test('places each message at the first cell of its label, else of its shaft', () => {
+  test('locates each message at the start of its label, or else of its line', () => {
     const lines = SEED.split('\n');
     const at = (index: number): string => {
       const { line, column } = value.messages[index]!.at;
@@ -91,7 +91,7 @@ describe('the drawing of a pod being created', () => {
     ]);
   });
 
-  test('reads the same with the first row in its place, in any indent, and in a comment', () => {
+  test('is read the same with the first row restored, at any indentation, and in a comment', () => {
     const whole = `      ${SEED}`;
     expect(arrowsOf(read(whole).value)).toEqual(SEED_ARROWS);
     expect(read(whole).diagnostics).toEqual([]);
@@ -116,7 +116,7 @@ interface Edit {
 
 const SHAFT = /<?[─] ?(?:[─] ?)+>?/gu;
 
-/** Every shaft of the seed with where it stands; rows above and below the messages hold boxes. */
+/** Every arrow line of the pod diagram, with its position. The rows above and below the messages contain boxes. */
 function shafts(): { row: number; from: number; text: string }[] {
   return SEED.split('\n').flatMap((line, row) =>
     row < 7 || row > 53
@@ -132,7 +132,7 @@ function edited(row: number, from: number, replacement: string): string {
   return lines.join('\n');
 }
 
-/** The columns of the seed's lifelines, from left to right. */
+/** The columns of the pod diagram's lifelines, from left to right. */
 const COLUMNS = [7, 25, 44, 63, 83, 101];
 
 function edits(): Edit[] {
@@ -180,7 +180,7 @@ function edits(): Edit[] {
   });
 }
 
-/** The same arrow with one end at the lifeline before or after the one it is at. */
+/** An edit that moves one end of an arrow to the previous or next lifeline. */
 function moved(row: number, from: number, text: string, end: number, step: -1 | 1): Edit | null {
   const to = from + text.length - 1;
   const isLeft = end === from;
@@ -205,10 +205,10 @@ function moved(row: number, from: number, text: string, end: number, step: -1 | 
   };
 }
 
-describe('an edit of the seed is read as a change, or refused', () => {
+describe('an edit of the pod diagram changes the result or is rejected', () => {
   const all = edits();
 
-  test(`${all.length} edits, at least 150, none of them without an effect on the text`, () => {
+  test(`there are ${all.length} edits, at least 150, and each changes the text`, () => {
     expect(all.length).toBeGreaterThanOrEqual(150);
     expect(all.filter(({ text }) => text === SEED)).toEqual([]);
   });
@@ -218,14 +218,14 @@ describe('an edit of the seed is read as a change, or refused', () => {
     expect({ isRefused: isRefused(text), same }).not.toEqual({ isRefused: false, same: true });
   });
 
-  test('turning an arrow round turns its message round, and nothing else', () => {
+  test('reversing an arrow reverses its message and nothing else', () => {
     const [first] = all.filter(({ name }) => name.endsWith('turned round'));
     expect(arrowsOf(read(first!.text).value)).toEqual(['API Server -> Dev: create Pod', ...SEED_ARROWS.slice(1)]);
     expect(isRefused(first!.text)).toBe(false);
   });
 });
 
-// ------------------------------------------------------------------------------------------------------------ refusals
+// ---------------------------------------------------------------------------------------------------------- errors
 
 const HEADS = ['┌─┐          ┌─┐          ┌─┐', '│A│          │B│          │C│', '└┬┘          └┬┘          └┬┘'];
 const body = (...rows: string[]): string => drawing(...HEADS, ...rows);
@@ -428,7 +428,7 @@ const REFUSALS: readonly Refusal[] = [
   },
 ];
 
-describe('what cannot be read is refused at its row', () => {
+describe('unreadable input gets an error on its row', () => {
   test.each(REFUSALS)('$code: $why', ({ code, text, at }) => {
     expect(said(text)).toContain(`${code} ${at}`);
     expect(isRefused(text)).toBe(true);
@@ -438,7 +438,7 @@ describe('what cannot be read is refused at its row', () => {
     expect(said('x\n'.repeat(LINES_MAX + 1))).toEqual([`ASC100 ${LINES_MAX}:1`]);
     expect(said(`x\n${'y'.repeat(COLUMNS_MAX + 1)}`)).toEqual(['ASC100 2:1']);
     expect(said('x'.repeat(CHARACTERS_MAX + 1))).toEqual(['ASC100 1:1']);
-    // A tab is as wide as it is drawn.
+    // A tab counts with its expanded width.
     expect(said(`x\n${'\t'.repeat(COLUMNS_MAX / 8 + 1)}`)).toEqual(['ASC100 2:1']);
     expect(said('\ty'.repeat(400).concat('\n').repeat(700))).toEqual(['ASC100 1:1']);
   });
@@ -446,7 +446,7 @@ describe('what cannot be read is refused at its row', () => {
   test.each([
     ['\u0000', '0000'],
     ['\u202e', '202E'],
-  ])('characters that nobody sees are told once, at their place: %j', (sign, code) => {
+  ])('invisible characters are reported once, at their position: %j', (sign, code) => {
     const drawn = [' A      B', ` |  a${sign}b  |`, ' |----->|', ` |  ${sign}x  |`, ' |<-----|'].join('\n');
     const { diagnostics } = readAscii(drawn, wholeFile('d.txt', 'd'));
     const hidden = diagnostics.filter(({ code: found }) => found === 'ASC151');
@@ -455,7 +455,7 @@ describe('what cannot be read is refused at its row', () => {
     ]);
   });
 
-  test('more participants or messages than anybody draws are refused', () => {
+  test('too many participants or messages are rejected', () => {
     const lanes = (count: number, cell: string, rows: number): string => {
       const names = Array.from({ length: count }, (_, index) => `A${index}`.padEnd(cell.length)).join('');
       return [names, ...Array.from({ length: rows }, () => cell.repeat(count))].join('\n');
@@ -495,7 +495,7 @@ describe('what cannot be read is refused at its row', () => {
   });
 });
 
-test('a text is meant as a drawing if an arrow ends at one of two lines that run down', () => {
+test('a text resembles a diagram if an arrow ends at one of two vertical lines', () => {
   const unnamed = drawing('  |          |', '  |--------->|', '  |          |', '  |<---------|', '  |          |');
   expect(seemsDrawn(unnamed)).toBe(true);
   expect(said(unnamed)[0]).toMatch(/^ASC10[36] 1:/);
@@ -503,7 +503,7 @@ test('a text is meant as a drawing if an arrow ends at one of two lines that run
   expect(seemsDrawn('just --> text\n| and | bars')).toBe(false);
 });
 
-describe('what is doubtful is read, and said', () => {
+describe('ambiguous input is read, with a diagnostic', () => {
   const NOTICES: readonly Refusal[] = [
     {
       code: 'ASC128',
@@ -606,7 +606,7 @@ describe('what is doubtful is read, and said', () => {
 describe('any text', () => {
   const piece = fc.constantFrom(...Array.from('─│┌┐└┘├┤┬┴┼═║╔╗╚╝╪╤╧╟╠╣<>-|+.,`\'!_~/\\X"[] ABé中🚀\t\n\n\n     '));
 
-  test('of random cells never throws, and is never read without a word', () => {
+  test('of random cells never throws, and never gives an empty result without a diagnostic', () => {
     fc.assert(
       fc.property(fc.array(piece, { maxLength: 400 }), (pieces) => {
         const text = pieces.join('');
@@ -618,7 +618,7 @@ describe('any text', () => {
     );
   });
 
-  test('with noise sprinkled over the seed never throws, and every place is inside the text', () => {
+  test('made by adding noise to the pod diagram never throws, and every position is inside the text', () => {
     const lines = SEED.split('\n');
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(SEED.length), piece), { minLength: 1, maxLength: 30 }), (noise) => {
@@ -642,7 +642,7 @@ describe('any text', () => {
 });
 
 describe('looksLikeAscii', () => {
-  test('knows drawn diagrams, also damaged ones', () => {
+  test('recognizes diagrams, including damaged ones', () => {
     expect(looksLikeAscii(SEED)).toBe(true);
     expect(looksLikeAscii(body(...PLAIN, ' │            │            │', ' │──────>     │            │'))).toBe(true);
   });
@@ -653,12 +653,12 @@ describe('looksLikeAscii', () => {
     ['a tree', '├── src\n│   ├── a.ts\n│   └── b.ts\n└── test'],
     ['code', 'const f = (a) => a - 1;\nif (a --> 0 || b <- 1) { return; }'],
     ['a single box', '┌───┐\n│ A │──>\n└───┘'],
-  ])('does not take %s for one', (_, text) => {
+  ])('does not mistake %s for a diagram', (_, text) => {
     expect(looksLikeAscii(text)).toBe(false);
   });
 });
 
-describe('the margin of a drawing', () => {
+describe('the margin of a diagram', () => {
   const beside = (...marks: readonly string[]): string =>
     [
       (marks[0] ?? '').padEnd(10) + 'App              Shop',
@@ -678,7 +678,7 @@ describe('the margin of a drawing', () => {
     ['instants', ['', 't0', '', 't=3', '', 'T+12ms']],
     ['times and steps', ['', '00:01', '1.', '', '', '2.']],
     ['a header over it', ['Time', '00:01', '', '', '', '00:02']],
-  ])('may hold %s, which are not read, and said so', (_, marks) => {
+  ])('may contain %s, which are ignored with a diagnostic', (_, marks) => {
     const text = beside(...marks);
     expect(arrowsOf(read(text).value)).toEqual(BOTH);
     expect(read(text).value.participants.map(({ label }) => label)).toEqual(['App', 'Shop']);
@@ -691,11 +691,11 @@ describe('the margin of a drawing', () => {
     ['words among the times', ['', '00:01', '', 'deploy', '', '00:02']],
     ['something like a time', ['', '00:01:', '', '7 up', '', '12:345']],
     ['a header over nothing', ['Time', '', '', '', '', '']],
-  ])('with %s is refused', (_, marks) => {
+  ])('with %s is rejected', (_, marks) => {
     expect(isRefused(beside(...marks))).toBe(true);
   });
 
-  test('takes no label of a message from outside', () => {
+  test('does not absorb the label of a found message', () => {
     const text = [
       '          App              Shop',
       '   12ms    |                |',
@@ -734,19 +734,19 @@ describe('dots on a lifeline', () => {
   test.each([
     ['one on each', ['    .                .', '    .                .']],
     ['three on each', ['   ...              ...']],
-  ])('are the lifelines where time passes: %s', (_, rows) => {
+  ])('are part of the lifeline if they show a delay: %s', (_, rows) => {
     expect(read(under(...rows)).value.notes).toEqual([]);
     expect(read(under(...rows)).diagnostics).toEqual([]);
     expect(arrowsOf(read(under(...rows)).value)).toEqual(BOTH);
   });
 });
 
-describe('a text that is asked about first', () => {
+describe('a text that was first tested with looksLikeAscii', () => {
   test.each([
     ['a drawing', SEED],
     ['a damaged one', body(...PLAIN, ' │            │            │', ' │──────>     │            │')],
     ['no drawing', 'A calls B --> and B answers.\n\n| a | b |\n|---|---|\n| 1 | 2 |'],
-  ])('is read as if nobody had asked: %s', (_, text) => {
+  ])('is read the same as without the test: %s', (_, text) => {
     looksLikeAscii('something else, --> so that nothing is known of it');
     const alone = read(text);
     for (const ask of [looksLikeAscii, seemsDrawn, looksLikeAscii]) {
@@ -756,7 +756,7 @@ describe('a text that is asked about first', () => {
     }
   });
 
-  test('has its places in the file it is read from', () => {
+  test('has positions in the file that it is read from', () => {
     const text = body(...PLAIN, ' │            │            │', ' │──────>     │            │');
     looksLikeAscii(text);
     const { diagnostics } = readAscii(text, {
@@ -769,7 +769,7 @@ describe('a text that is asked about first', () => {
   });
 });
 
-describe('the title of a drawing', () => {
+describe('the title of a diagram', () => {
   const plain = ['  App       Shop', '   |          |', '   |--------->|', '   |          |'].join('\n');
 
   test.each([
@@ -787,7 +787,7 @@ describe('the title of a drawing', () => {
   });
 });
 
-describe('what follows from an error is not told beside it', () => {
+describe('follow-on errors are suppressed', () => {
   const errorsIn = (...rows: string[]): string[] =>
     readAscii(rows.join('\n'), wholeFile('d.txt', 'd'))
       .diagnostics.filter(({ severity }) => severity === 'error')
@@ -881,7 +881,7 @@ describe('what follows from an error is not told beside it', () => {
     expect(errorsIn(...rows)).toEqual(expected);
   });
 
-  test('but what has another cause is', () => {
+  test('but errors with another cause are reported', () => {
     const broken = LADDER.with(6, '    |-- lost    |            |').map((row) => row.replace('pay ----', 'pay x---'));
     expect(errorsIn(...broken, '    |----      |            |').length).toBeGreaterThan(1);
     expect(errorsIn(...OPEN.with(9, '  ║   │<────────     │    ║'))).toEqual(['ASC130 4:3', 'ASC112 10:8']);

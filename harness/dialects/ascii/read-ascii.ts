@@ -40,10 +40,10 @@ import { readTextColumns, type ColumnDrawing } from './text-columns.ts';
 import { buildTree } from './tree.ts';
 
 /**
- * Reads a sequence diagram that is drawn with characters. Stages: cells, boxes, lifelines, frames, arrows, labels,
- * leftovers; each claims the cells it can explain, and what is left over is reported.
+ * Reads a sequence diagram drawn in ASCII or Unicode art. The stages are cells, boxes, lifelines, frames, arrows,
+ * labels and leftovers. Each claims the cells that it recognizes, and the rest are reported.
  *
- * A message's place is the first cell of its label where it has one, else the first cell of its shaft.
+ * A message's position is the first cell of its label, or else of its line.
  */
 export function readAscii(text: string, source: TextSource): Read<Diagram> {
   const cells = toCells(text);
@@ -67,7 +67,10 @@ export function readAscii(text: string, source: TextSource): Read<Diagram> {
   return { value: readDrawing(scan, source), diagnostics: scan.reports.inOrder() };
 }
 
-/** A drawing up to the labels, which are all that `looksLikeAscii` needs. Reading goes on from there, and uses it up. */
+/**
+ * A diagram parsed as far as its labels, which is all that `looksLikeAscii` needs. `readAscii` can continue from it
+ * once.
+ */
 interface Scan {
   readonly text: string;
   readonly canvas: Canvas;
@@ -94,7 +97,7 @@ function scanOf(text: string, { canvas, firstRow, firstRowShift }: Cells): Scan 
   return { text, canvas, reports, drawing, labels: readOnce };
 }
 
-/** What was looked at last, if it was taken for a drawing: it is read next, if at all. */
+/** The scan of the last text that `looksLikeAscii` accepted, which is usually read next. */
 let looked: Scan | null = null;
 
 function takeScan(text: string): Scan | null {
@@ -103,7 +106,9 @@ function takeScan(text: string): Scan | null {
   return scan?.text === text ? scan : null;
 }
 
-/** Control characters, and signs that turn the direction of what follows: nobody sees them, and columns are not where they seem. */
+/**
+ * Control characters and direction overrides. They are invisible, and make columns differ from what the author sees.
+ */
 const HIDDEN = /(?![\t\n\f\r])[\p{Cc}\u202a-\u202e\u2066-\u2069]/u;
 
 function reportHidden(text: string, canvas: Canvas, reports: Reports): void {
@@ -120,14 +125,14 @@ function reportHidden(text: string, canvas: Canvas, reports: Reports): void {
 
 const ARROW_LIKE = /[-─━═╌┄┈.·_—–‐‑‒−⎯┅╍] ?[>►▶▷→⟶⇒▸➡×xX)]|[<◄◀◁←⟵⇐◂⬅×xX(] ?[-─━═╌┄┈.·_—–‐‑‒−⎯┅╍]|([→⟶⇒⟹➔←⟵⇐⟸])\1/u;
 
-/** Whether a text is a drawn sequence diagram, well drawn or not: at least two participants, and something like an arrow. */
+/** Whether a text is an ASCII sequence diagram, possibly with errors: it has at least two participants and an arrow. */
 export function looksLikeAscii(text: string): boolean {
   if (!ARROW_LIKE.test(text)) return false;
   const cells = toCells(text);
   if ('tooLarge' in cells) return false;
   const scan = scanOf(text, cells);
   const isDrawing = isSequence(scan);
-  // Columns of text are read as a whole, so that nothing is left to go on from.
+  // A diagram of text columns is read in one step, so its scan cannot be reused.
   const isKept = isDrawing && scan.drawing !== null && scan.canvas.cells <= REMEMBERED_MAX;
   looked = isKept ? scan : null;
   return isDrawing;
@@ -147,13 +152,18 @@ function isSequence({ canvas, reports, drawing, labels }: Scan): boolean {
 const LINE_DOWN = KIND.vertical | KIND.tee | KIND.stem;
 const LINE_WORK = LINE_DOWN | KIND.horizontal;
 
-/** Nothing but a caption may be left of tall boxes: pictures of architectures are drawn much like them. */
+/** The fraction of unrecognized cells allowed with tall boxes. It is low because architecture diagrams look similar. */
 const CAPTION_SHARE_MAX = 0.1;
 
-/** Other drawings (architectures, state machines, plots) leave most of their cells unexplained; damaged diagrams few. */
+/**
+ * The fraction of unrecognized cells allowed otherwise. Architectures, state machines and plots have far more than a
+ * damaged sequence diagram.
+ */
 const STRANGE_SHARE_MAX = 0.3;
 
-/** How much of a drawing nothing explains; what is written above and below it, without a line in it, is no part of it. */
+/**
+ * The fraction of non-blank cells that are unclaimed. Rows of plain text above and below the diagram are not counted.
+ */
 function strangeShare(canvas: Canvas, { top, bottom } = { top: 0, bottom: Infinity }): number {
   let ink = 0;
   let strange = 0;
@@ -169,7 +179,7 @@ function strangeShare(canvas: Canvas, { top, bottom } = { top: 0, bottom: Infini
   return ink === 0 ? 1 : strange / ink;
 }
 
-/** Whether PlantUML wrote an error message where a drawing was asked for. */
+/** Whether a text is the error message that PlantUML outputs in place of a diagram. */
 export function isErrorPage(text: string): boolean {
   if (!/PlantUML|plantuml|\[From .* \(line \d+\) \]/.test(text)) return false;
   const cells = toCells(text);
@@ -188,7 +198,7 @@ function toolError(canvas: Canvas): { row: number; from: number; to: number } | 
   return null;
 }
 
-/** Everything up to the labels: who takes part, and what is drawn between them. */
+/** Runs all stages before the labels, to find the participants and the elements between them. */
 function stages(canvas: Canvas, reports: Reports) {
   const tall = readTallBoxes(canvas, reports);
   if (tall !== null) return { ...tall, areBoxes: true, columns: new Set<number>(), frames: [], crosses: [], loops: [] };
@@ -211,7 +221,7 @@ function stages(canvas: Canvas, reports: Reports) {
     reports.add('ASC142', chunk, 'this text is above one name only; read as a part of that name');
   for (const lifeline of lifelines) claimHead(canvas, lifeline);
   claimGroups(canvas, boxes, reports);
-  // Frames come first: a box around lifelines must never be taken for a note, which would swallow the arrows in it.
+  // Frames come first, so that a box around lifelines is never read as a note, which would hide the arrows in it.
   const frames = [
     ...readCompactFrames(canvas, columns, reports),
     ...readFrames(canvas, columns, reports),
@@ -225,7 +235,7 @@ function stages(canvas: Canvas, reports: Reports) {
   const states = readStates(canvas, skeleton);
   const bars = readBars(canvas, skeleton, states, reports);
   const setting = { canvas, skeleton, bars, reports };
-  // What goes down between the two ends of one message is no lifeline.
+  // Read delayed messages first, so that their vertical lines are not reported as unnamed lifelines.
   const crossings = readCrossings({ ...setting, notes });
   reportBrokenHeads(canvas, skeleton, reports);
   reportNameless(canvas, skeleton, reports);
@@ -250,7 +260,7 @@ function stages(canvas: Canvas, reports: Reports) {
   };
 }
 
-/** A head with double lines looks like a note. */
+/** Whether a note covers a participant's name. A header with double lines looks like a note. */
 const holdsName = ({ top, bottom, left, right }: NoteBox, { nameRow, nameColumn }: Head): boolean =>
   top <= nameRow && nameRow <= bottom && left <= nameColumn && nameColumn <= right;
 
@@ -279,13 +289,14 @@ function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, sourc
   claimTimes(canvas, skeleton, bars, reports);
   const delays = readDelays(canvas, drawing.columns, skeleton.bodyTop, skeleton.bodyBottom);
   const locals = readLocalTexts({ canvas, skeleton, bars, reports });
-  // Heads right above their footers, as PlantUML draws who has nothing to say, leave pieces that say no more than that.
+  // Without messages, PlantUML draws the footers directly below the headers. The leftover pieces are not worth
+  // reporting.
   const isEmpty = arrows.length + loops.length === 0 && skeleton.bodyTop >= skeleton.bodyBottom;
   const title = isEmpty ? null : readLeftovers(canvas, skeleton, bars, reports);
   reportSwallowed(canvas, skeleton, reports);
   const borders = bordersOf(frames);
   const messages = orderMessages([...arrows, ...loops], labels.of, borders, reports);
-  // Where an arrow was refused, its own error says more.
+  // An invalid arrow already has a more specific error.
   if (messages.length === 0 && arrows.length + loops.length === 0 && !reports.has('ASC111') && !reports.has('ASC106'))
     reports.add('ASC104', firstInk(canvas), 'no arrows: this diagram has no messages');
   reportNames(skeleton.lifelines, reports);
@@ -305,7 +316,7 @@ function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, sourc
   };
 }
 
-/** A drawing without lifelines: two columns of text, and arrows between them. */
+/** Builds a diagram that has no lifelines: two columns of text with arrows between them. */
 function ofColumns(
   canvas: Canvas,
   { lifelines, messages, notes }: ColumnDrawing,
@@ -406,8 +417,8 @@ function participantsOf(
 }
 
 /**
- * PlantUML draws the cross one message above the one that destroys, so the last message of the lifeline is meant,
- * wherever the cross stands. More than one message below it says that the drawing was not made that way.
+ * The index of the message that destroys a participant: its last message, because PlantUML draws the cross one message
+ * too early. Reports a cross that has more than one message below it.
  */
 function lastMessage({ lifeline, row }: Cross, messages: readonly DrawnMessage[], reports: Reports): number {
   const touching = messages.map((message) => lastRowAt(message, lifeline));
@@ -420,13 +431,16 @@ function lastMessage({ lifeline, row }: Cross, messages: readonly DrawnMessage[]
   return last < 0 ? -1 : touching.lastIndexOf(last);
 }
 
-/** The last row on which a message touches the lifeline; -1: none. */
+/** The last row on which a message touches the lifeline, or -1. */
 const lastRowAt = ({ from, to, sentRow, receivedRow }: DrawnMessage, lifeline: Lifeline): number =>
   to === lifeline ? receivedRow : from === lifeline ? sentRow : -1;
 
 // ------------------------------------------------------------------------------------------------ notes and activations
 
-/** How many of some things in ascending order there are below a limit; there may be as many notes as messages. */
+/**
+ * Counts the leading elements that satisfy `isBelow`. It uses binary search, because there can be as many notes as
+ * messages.
+ */
 function countWhile<T>(sorted: readonly T[], isBelow: (one: T) => boolean): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {
@@ -447,11 +461,13 @@ const bordersOf = (frames: readonly Frame[]): readonly number[] =>
     .flatMap(({ top, bottom, operands }) => [top, ...operands.slice(1).map(({ row }) => row), bottom])
     .sort((a, b) => a - b);
 
-/** What stands on a row, before a message: how many borders are above it, up to the message above. */
+/**
+ * The position of a note or activation on `row`: the next message, and the number of borders since the previous one.
+ */
 function positionAt(before: number, row: number, messages: readonly DrawnMessage[], rows: readonly number[]): Position {
   const above = messages[before - 1];
   const drawn = countWhile(rows, (one) => one < row) - countWhile(rows, (one) => one <= (above?.row ?? -1));
-  // Messages that come in any order are operands, which end below the last of them.
+  // Unordered messages form an implicit `par`, whose end counts as a border.
   const borders = Math.max(0, drawn) + (above === undefined || above.together === null ? 0 : 1);
   return borders === 0 ? { before } : { before, borders };
 }
@@ -478,7 +494,10 @@ function toNote(
   };
 }
 
-/** A bar opens on the label row of the message that activates, so that one is over; it closes on the arrow's row or the next. */
+/**
+ * A bar starts on the label row of the message that activates it, so it follows that message. It ends on an arrow's row
+ * or the next.
+ */
 function toActivation(
   { lifeline, row, on }: BarEdge,
   messages: readonly DrawnMessage[],

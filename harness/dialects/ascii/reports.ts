@@ -2,7 +2,7 @@ import type { Diagnostic, Severity } from '../../diagnostics/index.ts';
 import { wholeFile, type Place, type TextSource } from '../../diagram/index.ts';
 import type { Canvas } from './cells/canvas.ts';
 
-/** Every diagnostic of this dialect: how bad it is, and what to do about it. Codes are never reused. */
+/** The severity and hint of each diagnostic code of this dialect. Codes are never reused. */
 export const CATALOGUE = {
   ASC100: ['error', 'split the diagram into several, or use a Mermaid diagram'],
   ASC101: ['info', 'indent the first row like the rows below it to be safe'],
@@ -75,10 +75,10 @@ interface Finding extends Omit<Diagnostic, 'file' | 'line' | 'column' | 'endColu
   readonly cells: Cells;
 }
 
-/** More findings than this say nothing new; the last one says that there are more. */
+/** The limit on diagnostics. The last one says that there are more. */
 const REPORTS_MAX = 200;
 
-/** A box at the foot of a lifeline is as high, a border of a frame above it counted. */
+/** The height of a footer box, including a frame border above it. */
 const FOOTER_ROWS = 4;
 
 interface Named {
@@ -86,27 +86,29 @@ interface Named {
   readonly column: number;
 }
 
-/** A lifeline that nobody is named for, and that is told already. */
+/** An unnamed lifeline that has already been reported. */
 interface Nameless {
   readonly column: number;
   readonly top: number;
   readonly bottom: number;
-  /** How wide the box at its foot may be. */
+  /** The columns that its footer box may occupy. */
   readonly left: number;
   readonly right: number;
 }
 
 const SHAFTS: ReadonlySet<Code> = new Set<Code>(['ASC110', 'ASC111', 'ASC112']);
-/** The last dash of a line with gaps may stand a blank away, and a bar be as wide. */
+/** How far an arrow may end from its lifeline, allowing for a gap in a dashed line or an activation bar. */
 const BESIDE_MAX = 2;
 
-/** The columns of the named lifelines on both sides of one without a name: what is drawn between them may be at that one. */
+/**
+ * The columns of the named lifelines around an unnamed one. Anything between them may belong to the unnamed lifeline.
+ */
 interface Gap {
   readonly from: number;
   readonly to: number;
 }
 
-/** What cannot be read because nobody is named at one of its ends. */
+/** The errors that an unnamed lifeline can cause as a side effect. */
 const FOLLOWING: ReadonlySet<Code> = new Set<Code>([
   'ASC110',
   'ASC111',
@@ -120,7 +122,7 @@ const FOLLOWING: ReadonlySet<Code> = new Set<Code>([
   'ASC126',
 ]);
 
-/** By bisection: the lifelines are sorted, and there may be as many reports as cells. */
+/** Finds the lifeline nearest to a column by binary search, because there can be as many diagnostics as cells. */
 function nearestTo(lifelines: readonly Named[], column: number): Named | undefined {
   let [low, high] = [0, lifelines.length - 1];
   while (low < high) {
@@ -133,7 +135,7 @@ function nearestTo(lifelines: readonly Named[], column: number): Named | undefin
   return column - before.column < after.column - column ? before : after;
 }
 
-/** Collects what the author is told, with places in the original file. */
+/** Collects the diagnostics of one diagram, with positions in the original file. */
 export class Reports {
   readonly #canvas: Canvas;
   #source: TextSource;
@@ -146,7 +148,7 @@ export class Reports {
     this.#source = source;
   }
 
-  /** Where the drawing stands; places are looked up last, so that a text may be looked at before anybody says. */
+  /** Sets the source. Positions are resolved last, so a text can be scanned before its source is known. */
   knowSource(source: TextSource): void {
     this.#source = source;
   }
@@ -155,7 +157,7 @@ export class Reports {
     return this.#found.some(({ severity }) => severity === 'error');
   }
 
-  /** Whether nothing more will be told, so that nobody needs to find out what it would be. */
+  /** Whether the limit on diagnostics is reached, so that callers can stop looking for more. */
   get isFull(): boolean {
     return this.#found.length > REPORTS_MAX;
   }
@@ -164,12 +166,12 @@ export class Reports {
     return this.#found.some((found) => found.code === code);
   }
 
-  /** From now on errors name the lifelines that are nearest to their cells. */
+  /** Sets the lifelines, so that later errors can name the nearest ones. */
   knowLifelines(lifelines: readonly Named[]): void {
     this.#lifelines = lifelines;
   }
 
-  /** From now on what ends at this lifeline, and the box at its foot, is not told: the missing name is its cause. */
+  /** Registers an unnamed lifeline, to suppress later errors about its arrows and its footer. */
   knowNameless(nameless: Nameless): void {
     const { column } = nameless;
     const from = this.#lifelines.findLast((one) => one.column < column)?.column ?? -Infinity;
@@ -177,12 +179,12 @@ export class Reports {
     this.#nameless.push({ ...nameless, gap: { from, to } });
   }
 
-  /** Whether something fails only because of a lifeline without a name, which is an error itself. */
+  /** Whether an error is only a consequence of an unnamed lifeline, which has its own error. */
   #follows(code: Code, { row, from, to }: Cells): boolean {
     if (!FOLLOWING.has(code)) return false;
     return this.#nameless.some(({ column, top, bottom, left, right, gap }) => {
       if (row > bottom) return row <= bottom + FOOTER_ROWS && from <= right && to >= left;
-      // A shaft at a lifeline with a name, that ends before this one, is wrong by itself.
+      // An arrow that starts at a named lifeline and stops short of this one is a separate error.
       const isAtOther = SHAFTS.has(code) && (from - gap.from <= BESIDE_MAX || gap.to - to <= BESIDE_MAX);
       if (row < top || from >= gap.to || to <= gap.from) return false;
       return !isAtOther || (from <= column + BESIDE_MAX && to >= column - BESIDE_MAX);
@@ -209,7 +211,7 @@ export class Reports {
     return { ...found, file: this.#source.file, line, column, ...endColumn };
   }
 
-  /** `, between Shop and Bank`: rows of a wide drawing look alike, so the author is told where to look. */
+  /** A suffix such as `, between Shop and Bank`, which helps to find the error in a wide diagram. */
   #near(code: Code, from: number, to: number): string {
     if (CATALOGUE[code][0] !== 'error' || code < 'ASC110' || this.#lifelines.length === 0) return '';
     const first = nearestTo(this.#lifelines, from)?.label ?? '';
@@ -217,14 +219,14 @@ export class Reports {
     return first === last ? `, at ${first}` : `, between ${first} and ${last}`;
   }
 
-  /** The place of a cell in the original file. */
+  /** The position of a cell in the original file. */
   placeOf(row: number, column: number): Place {
     const offsets = this.#canvas.rows[row]?.offsets ?? [];
     const offset = offsets[Math.min(Math.max(column, 0), offsets.length - 1)] ?? 0;
     return this.#source.place(row + 1, offset + 1);
   }
 
-  /** In the order of the text. */
+  /** All diagnostics, sorted by position. */
   inOrder(): readonly Diagnostic[] {
     const placed = this.#found.map((found) => this.#placed(found));
     return placed.sort((a, b) => a.line - b.line || a.column - b.column);

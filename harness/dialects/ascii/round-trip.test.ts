@@ -91,7 +91,7 @@ interface Plan {
     readonly shape: number;
     readonly kind: FragmentKind;
     readonly guard: string;
-    /** By how many ends of other messages it is received later. */
+    /** The number of other sends and receipts between this message's send and its receipt. */
     readonly delay: number;
   }[];
   readonly notes: readonly {
@@ -106,7 +106,7 @@ interface Plan {
     readonly at: number;
     readonly from: number;
     readonly length: number;
-    /** How far into the borders of fragments there it begins and ends. */
+    /** How many fragment borders precede its start and its end. */
     readonly border: number;
     readonly lastBorder: number;
   }[];
@@ -153,7 +153,10 @@ const plan: fc.Arbitrary<Plan> = fc.record({
   title: fc.option(phrase),
 });
 
-/** A plan as a diagram that a drawing can say: every index is brought into its range, every lifetime is made to fit. */
+/**
+ * Converts a random plan to a diagram that ASCII art can express, by bringing indices into range and adjusting
+ * lifetimes.
+ */
 function diagramOf({ labels, kinds, steps, notes, bars, ends, title }: Plan): Diagram {
   const count = labels.length;
   const messages: Message[] = [];
@@ -180,7 +183,7 @@ function diagramOf({ labels, kinds, steps, notes, bars, ends, title }: Plan): Di
     const [source, target] = [labels[from % count] ?? '', labels[to % count] ?? ''];
     here().push({ message: messages.length });
     messages.push({
-      // Without a head, an arrow that comes from outside or goes there does not say which.
+      // A found or lost message needs an arrowhead to show its direction.
       from: shape === 3 && head !== 'none' ? null : source,
       to: shape === 4 && head !== 'none' ? null : target,
       text: label,
@@ -220,7 +223,7 @@ function diagramOf({ labels, kinds, steps, notes, bars, ends, title }: Plan): Di
   return { ...plain, notes: notesOf(labels, borders, notes), activations: barsOf(labels, borders, bars, lifetimes) };
 }
 
-/** All ends from top to bottom: of messages that stand one after the other, some are received late. */
+/** All sends and receipts from top to bottom, with some receipts delayed past later messages. */
 function endsOf(
   messages: readonly Message[],
   delays: readonly number[],
@@ -247,7 +250,7 @@ function endsOf(
       const at = drawn.findIndex((end) => end.message === index && end.end === 'receipt');
       const [next, behind] = [drawn[at + 1], drawn[at + 2]];
       if (next === undefined || runs.get(next.message) !== runs.get(index)) return;
-      // What cannot be late is passed as a whole.
+      // If a message cannot be delayed, move past its send and receipt together.
       const step =
         next.end === 'sending' && behind?.message === next.message && !mayBeLate(messages[next.message]!) ? 2 : 1;
       drawn.splice(at + step, 0, ...drawn.splice(at, 1));
@@ -278,7 +281,7 @@ function positionAt(counts: readonly number[], before: number, border: number): 
 
 const inOrder = (a: Position, b: Position): number => a.before - b.before || (a.borders ?? 0) - (b.borders ?? 0);
 
-/** Creation by the first message of a participant, if it is one to it; destruction by its last one. */
+/** Lets a participant be created by its first message, if it receives that one, and destroyed by its last. */
 function lifetimesOf(
   labels: readonly string[],
   messages: readonly Message[],
@@ -294,7 +297,7 @@ function lifetimesOf(
     );
     const [first, last] = [touching[0]?.message ?? -1, touching.at(-1)?.message ?? -1];
     const creates = messages[first];
-    // At least one head stands above everything.
+    // At least one participant must exist from the start.
     const isFirst = [...lifetimes.values()].every(({ createdBy }) => createdBy === undefined);
     if (isCreated && isFirst && creates?.to === label && creates.from !== label && creates.from !== null)
       lifetimes.set(label, { createdBy: first });
@@ -340,7 +343,10 @@ function barsOf(
     .sort((a, b) => inOrder(a, b) || Number(b.on) - Number(a.on));
 }
 
-/** What a drawing keeps: no places, ids by label, a note by its first and last participant. */
+/**
+ * Reduces a diagram to what ASCII art preserves: no positions, labels as ids, and only a note's first and last
+ * participant.
+ */
 function comparable(diagram: Diagram): unknown {
   const { title, participants, messages, fragments, items, notes, activations } = diagram;
   const kept = { title, participants, messages, tree: treeOf(fragments, items), notes, activations };

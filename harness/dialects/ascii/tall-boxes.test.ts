@@ -32,7 +32,7 @@ const EARLY = `
 `;
 
 describe('participants drawn as tall boxes', () => {
-  test('may stand one below the other, with labels in the shafts', () => {
+  test('may be stacked vertically, with inline labels', () => {
     expect(arrows(STACKED)).toEqual([
       'Guest -> Door Keeper: (1) may I?',
       'Door Keeper -> Guest: (2) here is a key',
@@ -60,13 +60,13 @@ describe('participants drawn as tall boxes', () => {
     expect(said(text)).toContain('ASC143 10:6');
   });
 
-  test('are known as drawings in a document', () => {
+  test('are recognized as diagrams in a document', () => {
     expect(looksLikeAscii(STACKED)).toBe(true);
     expect(looksLikeAscii(EARLY)).toBe(true);
   });
 });
 
-describe('boxes with arrows between them that are no sequence', () => {
+describe('boxes with arrows between them that are not a sequence diagram', () => {
   const CONNECTED = `
 +--------+        +--------+
 |        |------->| Store  |
@@ -76,12 +76,12 @@ describe('boxes with arrows between them that are no sequence', () => {
 +--------+        +--------+
 `;
 
-  test('are not taken for one in a document: nobody answers, or nothing is said', () => {
+  test('are not recognized in a document if they have no replies or no labels', () => {
     expect(looksLikeAscii(CONNECTED)).toBe(false);
     expect(looksLikeAscii(STACKED.replace('(4)-- welcome', '-------------'))).toBe(false);
   });
 
-  test('are heads where lifelines go down from them', () => {
+  test('are headers if lifelines descend from them', () => {
     const heads = `
 ┌──────┐ ask ┌──────┐
 │ User │────>│ Shop │
@@ -96,7 +96,7 @@ describe('boxes with arrows between them that are no sequence', () => {
   });
 });
 
-describe('a drawing with tall boxes is refused', () => {
+describe('a diagram with tall boxes is rejected', () => {
   interface Refusal {
     readonly why: string;
     readonly text: string;
@@ -135,7 +135,7 @@ describe('a drawing with tall boxes is refused', () => {
     },
   ];
 
-  test('where no box has a name: told once a box, and not once an arrow', () => {
+  test('if no box has a name, with one error per box rather than per arrow', () => {
     const nameless = `
 +-----+     +-----+
 |     |---->|     |

@@ -8,7 +8,7 @@ import type { Lifeline, Lifelines } from './lifelines/lifelines.ts';
 import type { NoteBox } from './lifelines/notes.ts';
 import type { Reports } from './reports.ts';
 
-/** A drawing whose participants are tall boxes; their sides are what lifelines are elsewhere. */
+/** A diagram whose participants are tall boxes. The sides of the boxes serve as lifelines. */
 export interface TallDrawing {
   readonly skeleton: Lifelines;
   readonly bars: Bars;
@@ -16,12 +16,12 @@ export interface TallDrawing {
   readonly notes: readonly NoteBox[];
 }
 
-/** Two arrows, there and back, are often a flow chart or a picture of an architecture. */
+/** The minimum number of arrows. Two, one in each direction, are common in flowcharts and architecture diagrams. */
 const DIALOGUE_MIN = 3;
 
 /**
- * Whether boxes with arrows between them are meant as a sequence, and not as a picture of who is connected to whom: every arrow
- * says something, and whoever is spoken to answers.
+ * Whether boxes and arrows show a sequence rather than an architecture: every arrow has a label, and an arrow in the
+ * opposite direction exists.
  */
 export function isDialogue(arrows: readonly Arrow[], labels: ReadonlyMap<unknown, Label>): boolean {
   const sent = new Set(arrows.flatMap(waysOf));
@@ -48,7 +48,7 @@ interface TallBox {
   readonly isOpen: boolean;
 }
 
-/** A shaft in the gap between two boxes that stand side by side on its row; null where it does not reach a box. */
+/** An arrow between two boxes that are side by side on its row. An end is null if it does not reach a box. */
 interface Link {
   readonly left: TallBox | null;
   readonly right: TallBox | null;
@@ -57,17 +57,17 @@ interface Link {
 
 const ROWS_MAX = 400;
 const WIDTH_MIN = 4;
-/** In ASCII a `+` inside a border may be a corner or a tee; this many are tried. */
+/** In ASCII, a `+` in a border can be a corner or a junction. At most this many are tried as the corner. */
 const CORNERS_MAX = 8;
-/** More boxes than this are another drawing. */
+/** A picture with more boxes is not read as a sequence diagram. */
 const BOXES_MAX = 60;
-/** Blanks between an arrow and the side of a box. */
+/** The maximum number of spaces between an arrow and the side of a box. */
 const REACH = 1;
 
 /**
- * Reads participants that are drawn as tall boxes, with the arrows from side to side, top to bottom, as the RFC of OAuth does:
- * `|        |--(A)- request ->|  Shop  |`. Boxes may begin further down and end earlier than others. Null where the boxes are
- * the heads of lifelines, or have no two arrows between them that stand one below the other.
+ * Reads participants drawn as tall boxes with arrows between their sides, as in the OAuth RFC: `|        |--(A)-
+ * request ->|  Shop  |`. Boxes may start and end on different rows. Returns null if the boxes are the headers of
+ * lifelines, or if no box has arrows on two rows.
  */
 export function readTallBoxes(canvas: Canvas, reports: Reports): TallDrawing | null {
   const boxes = tallBoxes(canvas);
@@ -80,7 +80,7 @@ export function readTallBoxes(canvas: Canvas, reports: Reports): TallDrawing | n
   const lifelines = named.map(({ lifeline }) => lifeline);
   const extents = new Map(named.map(({ box, lifeline }) => [lifeline, box]));
   const lifelineOf = new Map<TallBox | null, Lifeline>(named.map(({ box, lifeline }) => [box, lifeline]));
-  // A box without a name is told once; what stands in it, and its sides, are no errors of their own.
+  // Also claim unnamed boxes, so that their sides and contents cause no further errors.
   for (const box of boxes) if (links.some(({ left, right }) => left === box || right === box)) claimBox(canvas, box);
   const top = Math.min(...boxes.map((box) => box.top));
   const bottom = Math.max(...boxes.map((box) => box.bottom));
@@ -98,7 +98,7 @@ export function readTallBoxes(canvas: Canvas, reports: Reports): TallDrawing | n
   };
 }
 
-/** Two arrows at one box, one below the other; no lifelines under the boxes, and few arrows elsewhere. */
+/** Whether some box has arrows on two rows, the boxes do not all have lifelines, and few arrows are elsewhere. */
 function isConversation(canvas: Canvas, links: readonly Link[]): boolean {
   const rows = new Map<TallBox, Set<number>>();
   const whole = links.filter(({ left, right, shaft }) => left !== null && right !== null && hasHead(shaft));
@@ -150,7 +150,7 @@ function toArrow(
   const [from, to] = [lifelines.get(left) ?? null, lifelines.get(right) ?? null];
   canvas.claim(shaft.row, shaft.from, shaft.to, 'shaft');
   const isWhole = from !== null && to !== null;
-  // Between two boxes only a name is missing, which is told of the box.
+  // If both ends reach a box, only a name can be missing, and that is reported at the box.
   if (left === null || right === null)
     reports.add('ASC112', shaft, 'both ends of this arrow should touch a box that has a name');
   else if (!hasHead(shaft)) reports.add('ASC110', shaft, 'this arrow has no head, so its direction is unknown');
@@ -159,7 +159,7 @@ function toArrow(
 
 // ---------------------------------------------------------------------------------------------------------------- boxes
 
-/** All boxes that hold no other box, from left to right. */
+/** All boxes that contain no other box, from left to right. */
 function tallBoxes(canvas: Canvas): TallBox[] {
   const boxes: TallBox[] = [];
   const last = lastInk(canvas);
@@ -217,7 +217,7 @@ function isBorderRow(canvas: Canvas, row: number, left: number, right: number): 
   return true;
 }
 
-/** The last row with ink; a box that reaches it was cut there. */
+/** The last non-blank row. A box that is still open there was truncated. */
 function lastInk(canvas: Canvas): number {
   let row = canvas.height - 1;
   while (row > 0 && canvas.rows[row]?.glyphs.every((glyph) => glyph === ' ') === true) row--;
@@ -238,7 +238,7 @@ interface Named {
   readonly notes: readonly NoteBox[];
 }
 
-/** The first rows of text in a box are its name; others below them, a free row between, are notes. */
+/** Reads the first block of text in a box as its name. Later blocks, after a blank row, are notes. */
 function nameOf(canvas: Canvas, box: TallBox, links: readonly Link[], reports: Reports): Named | null {
   const [name, ...others] = textsIn(canvas, box);
   const isLinked = links.some(({ left, right }) => left === box || right === box);

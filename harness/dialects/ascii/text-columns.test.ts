@@ -34,7 +34,7 @@ const STUBS = `
 `;
 
 describe('two columns of text with arrows in the gutter', () => {
-  test('a flight is all rows of one column since the last arrow; brackets beside it say nothing', () => {
+  test('a flight is all rows of one column since the last arrow, and brackets beside it are ignored', () => {
     expect(arrows(FLIGHTS)).toEqual([
       'Phone -> Tower: Hello / + name* / + a_very_long_way_to_say_who / + keys',
       'Tower -> Phone: Hello / + name* / {Done}',
@@ -46,7 +46,7 @@ describe('two columns of text with arrows in the gutter', () => {
     expect(read(FLIGHTS).value.items.length).toBe(4);
   });
 
-  test('a message is placed at the first row of its flight', () => {
+  test('a message is located at the first row of its flight', () => {
     expect(read(FLIGHTS).value.messages.map(({ at }) => at.line)).toEqual([4, 8, 11, 12, 12]);
   });
 
@@ -71,7 +71,7 @@ describe('two columns of text with arrows in the gutter', () => {
     ]);
   });
 
-  test('names may be underlined, and a title may stand above them', () => {
+  test('names may be underlined, and may have a title above them', () => {
     const text = FLIGHTS.replace('Tower\n', 'Tower\n      =====                                       =====').replace(
       /^/,
       'A call\n',
@@ -80,13 +80,13 @@ describe('two columns of text with arrows in the gutter', () => {
     expect(read(text).value.title).toBe('A call');
   });
 
-  test('are known as drawings in a document', () => {
+  test('are recognized as diagrams in a document', () => {
     expect(looksLikeAscii(FLIGHTS)).toBe(true);
     expect(looksLikeAscii(STUBS)).toBe(true);
   });
 });
 
-describe('two columns of text are refused', () => {
+describe('two columns of text are rejected', () => {
   interface Refusal {
     readonly why: string;
     readonly text: string;
@@ -137,6 +137,6 @@ test.each([
   ['one arrow', 'Client                  Server\n\nhello        -------->\n'],
   ['prose', 'this leads to            that\n\na --> b and c --> d, which is e\n'],
   ['a table of arrows', 'old                      new\nfoo  -->  bar  -->  baz  --> qux\nx    -->  y\n'],
-])('%s is no such drawing', (_, text) => {
+])('%s is not a diagram of text columns', (_, text) => {
   expect(looksLikeAscii(text)).toBe(false);
 });

@@ -7,14 +7,14 @@ import type { NoteBox } from './lifelines/notes.ts';
 import type { DrawnMessage } from './messages.ts';
 import type { Reports } from './reports.ts';
 
-/** What a drawing without lifelines says: two names over two columns of text, arrows in the gutter between them. */
+/** A diagram without lifelines: two names above two columns of text, with arrows in the gutter between them. */
 export interface ColumnDrawing {
   readonly lifelines: readonly [Lifeline, Lifeline];
   readonly messages: readonly DrawnMessage[];
   readonly notes: readonly NoteBox[];
 }
 
-/** An arrow that stands free on its row, or the dots of one that has not arrived. */
+/** A free-standing arrow, or the `...` of a message that is still in flight. */
 interface Token {
   readonly from: number;
   readonly to: number;
@@ -36,21 +36,21 @@ interface Setting {
 }
 
 const HEADER_ROWS_MAX = 8;
-/** Blanks between the two names. */
+/** The minimum number of spaces between the two names. */
 const GUTTER_MIN = 8;
 const ARROWS_MIN = 2;
 /** How far a column of text may begin from the name above it. */
 const SLACK = 2;
 
 /**
- * Reads drawings without lifelines, as the RFCs of TLS and TCP have them. A flight is some rows of one column, with the arrow
- * in the gutter on the last of them; or the label stands between two stubs that point the same way, states on both sides:
+ * Reads diagrams without lifelines, as in the TLS and TCP RFCs. A message is either a flight (rows of one column, with
+ * an arrow in the gutter on the last row), or a label between two short arrows with states on both sides:
  *
  *     Client                     Server          Peer A                        Peer B
  *     hello                                      SENT  --> <SEQ=1><SYN>  -->  RECEIVED
  *     + key           -------->
  *
- * Null where there are not two names and two such arrows.
+ * Returns null unless there are two names and at least two such arrows.
  */
 export function readTextColumns(canvas: Canvas, reports: Reports): ColumnDrawing | null {
   const header = headerOf(canvas);
@@ -72,7 +72,7 @@ export function readTextColumns(canvas: Canvas, reports: Reports): ColumnDrawing
     gutter,
     lastArrow: Math.max(...tokens.keys()),
   };
-  // A shaft that reaches over a name is no gutter: another drawing.
+  // If an arrow extends past a name, there is no gutter, and this is another kind of picture.
   if (gutter.from <= left.from || gutter.to >= right.to) return null;
   reports.knowLifelines(setting.lifelines);
   for (const { row, from, to } of header) canvas.claim(row, from, to, 'head');
@@ -84,7 +84,7 @@ export function readTextColumns(canvas: Canvas, reports: Reports): ColumnDrawing
   return { lifelines: setting.lifelines, ...read };
 }
 
-/** The two names: the first row of two texts with a gutter between them, and nothing drawn. */
+/** Finds the two names: the first row with two texts, if they are far apart and contain no lines. */
 function headerOf(canvas: Canvas): readonly [Chunk, Chunk] | null {
   let seen = 0;
   for (let row = 0; row < canvas.height && seen < HEADER_ROWS_MAX; row++) {
@@ -109,7 +109,7 @@ function claimUnderlines(canvas: Canvas, row: number): void {
     if (/^[-=~─═]{3,}$/.test(canvas.text(row, from, to))) canvas.claim(row, from, to, 'head');
 }
 
-/** Brackets beside the columns, `^ | v`, and what is written beside them: they sort the texts, and send nothing. */
+/** Claims the `^ | v` brackets beside the columns, and their captions. They only group the texts. */
 function claimBrackets({ canvas, reports, lifelines: [left, right], lastArrow }: Setting): void {
   const claimRun = (top: number, column: number): void => {
     let row = top + 1;
@@ -136,7 +136,7 @@ const isArrow = ({ leftHead, rightHead }: Token): boolean => leftHead || rightHe
 function tokensByRow(canvas: Canvas, top: number): ReadonlyMap<number, readonly Token[]> {
   const found = new Map<number, readonly Token[]>();
   for (let row = top; row < canvas.height; row++) {
-    // One character for each cell, so that places in the text are places in the row.
+    // Use one character per cell, so that string offsets correspond to columns.
     const cells = (canvas.rows[row]?.glyphs ?? []).map((glyph) => glyph.slice(0, 1) || ' ').join('');
     const tokens = [...cells.matchAll(TOKEN)].flatMap((match): Token[] => {
       const { dots, left, shaft = '', right } = match.groups ?? {};
@@ -207,9 +207,9 @@ function readFlights(setting: Setting): DrawnMessage[] {
 
 const togetherOf = (index: number, count: number): number | null => (count < 2 ? null : index === 0 ? count : 0);
 
-/** The column a text stands in: on one side of the gutter; on the left it begins under its name, or was written to something else. */
+/** The side of the gutter that a text is on, or null if neither. Text on the left must start below the left name. */
 function columnOf({ canvas, lifelines: [left], gutter }: Setting, { row, from, to }: Chunk): Side | null {
-  // A piece of a shaft that has its label in it.
+  // This is a piece of an arrow with an inline label.
   if (/^[-─=]{2,}|[-─=]{2,}$/.test(canvas.text(row, from, to))) return null;
   if (from > gutter.to) return 1;
   return to < gutter.to && from >= left.head.left - SLACK && from <= left.head.right + SLACK ? 0 : null;
@@ -272,13 +272,15 @@ function betweenStubs(setting: Setting, row: number, tokens: readonly Token[]): 
 const isNumber = ({ canvas, lifelines }: Setting, { row, from, to }: Chunk): boolean =>
   /^\d+[.)]$/.test(canvas.text(row, from, to)) && to < lifelines[0].head.left;
 
-/** A text under one of the names. */
+/** Whether a text is below one of the two names. */
 const isState = ({ lifelines }: Setting, { from, to }: Chunk): boolean =>
   lifelines.some(({ head }) => from <= head.right + SLACK && to >= head.left - SLACK);
 
 // ------------------------------------------------------------------------------------------------------------ leftovers
 
-/** Texts in a column that no arrow carries are errors; below the last arrow only while they stand in one column. */
+/**
+ * Reports text that belongs to no arrow. Below the last arrow, text that spans the gutter is prose and not an error.
+ */
 function reportLeftovers(setting: Setting): void {
   const { canvas, reports, gutter, lastArrow } = setting;
   for (let row = setting.lifelines[0].head.bottom + 1; row < canvas.height; row++) {

@@ -19,7 +19,7 @@ const KINDS: ReadonlyMap<string, FragmentKind> = new Map([
   ['REF', 'ref'],
 ]);
 
-/** A fragment while it is being filled. */
+/** A fragment under construction. */
 interface OpenFragment {
   readonly kind: FragmentKind;
   readonly frame: Frame;
@@ -32,7 +32,7 @@ interface OpenFragment {
   }[];
 }
 
-/** Puts messages into frames by their rows: a frame holds everything that happens between its borders. */
+/** Nests messages in frames by row: a frame contains everything between its top and bottom border. */
 export function buildTree(frames: readonly Frame[], messages: readonly DrawnMessage[], reports: Reports): Tree {
   const fragments: Fragment[] = [];
   const items: Item[] = [];
@@ -78,7 +78,7 @@ export function buildTree(frames: readonly Frame[], messages: readonly DrawnMess
   return { fragments, items };
 }
 
-/** The operand that a row belongs to: the last that begins on it or above, else the first. */
+/** The operand that contains a row: the last one that starts on or above it, or else the first. */
 function operandAt<T extends { readonly row: number }>(operands: readonly T[], row: number): T {
   let [low, high] = [0, operands.length - 1];
   while (low < high) {
@@ -91,7 +91,7 @@ function operandAt<T extends { readonly row: number }>(operands: readonly T[], r
   return found;
 }
 
-/** Messages that may come in any order: both of an arrow with two heads, or some that overtake each other. */
+/** A `par` for unordered messages: both directions of a bidirectional arrow, or messages that overtake each other. */
 const anyOrder = ({ at }: DrawnMessage, index: number, count: number): Fragment => ({
   kind: 'par',
   at,
@@ -108,7 +108,7 @@ function opened(frame: Frame, index: number): OpenFragment {
     index,
     operands: frame.operands.map((operand, position) => ({
       ...operand,
-      // A group shows its own name where the others show their keyword.
+      // A group has its name where other frames have their keyword.
       guard: isNamedGroup && position === 0 ? [frame.keyword, operand.guard].filter(Boolean).join(' ') : operand.guard,
       items: [],
     })),

@@ -1,30 +1,32 @@
-/** For the tests of this room: a drawing as it is read, in words that are quickly compared. */
+/** Test helpers that read an ASCII diagram and summarize the result in forms that are easy to compare. */
 import type { Diagram, Item } from '../../diagram/index.ts';
 import { wholeFile } from '../../diagram/index.ts';
 import { readAscii } from './read-ascii.ts';
 
-/** Reads a text that is a file of its own. */
+/** Reads a text as a whole file. */
 export const read = (text: string): ReturnType<typeof readAscii> =>
   readAscii(text, wholeFile('drawing.txt', 'drawing'));
 
-/** The messages of a diagram, `A -> B: text`, dashed ones with `-->`; `*` is outside, rows of a text are parted by ` / `. */
+/**
+ * Formats each message as `A -> B: text`, with `-->` if dashed, `*` for the outside, and ` / ` between lines of text.
+ */
 export const arrowsOf = ({ messages }: Pick<Diagram, 'messages'>): string[] =>
   messages.map(
     ({ from, to, text, line }) =>
       `${from ?? '*'} ${line === 'solid' ? '->' : '-->'} ${to ?? '*'}${text === '' ? '' : `: ${text.replaceAll('\n', ' / ')}`}`,
   );
 
-/** The messages that are read in a text. */
+/** Reads a text and formats its messages. */
 export const arrows = (text: string): string[] => arrowsOf(read(text).value);
 
-/** All that is said about a text, `ASC120 5:7`. */
+/** The diagnostics of a text, each formatted like `ASC120 5:7`. */
 export const said = (text: string): string[] =>
   read(text).diagnostics.map(({ code, line, column }) => `${code} ${line}:${column}`);
 
-/** Whether an error is among what is said about a text. */
+/** Whether reading a text gives an error. */
 export const isRefused = (text: string): boolean => read(text).diagnostics.some(({ severity }) => severity === 'error');
 
-/** The messages of a diagram by their numbers, those in fragments as `[kind, [guard, …], …]`. */
+/** The tree of a diagram: messages as their indices, and fragments as `[kind, [guard, …], …]`. */
 export function treeOf({ fragments, items }: Pick<Diagram, 'fragments' | 'items'>): unknown {
   const node = (item: Item): unknown => {
     if ('message' in item) return item.message;

@@ -1,12 +1,12 @@
 import type * as Ascii from '../ascii/index.ts';
 import { type Block, verbatimBlock } from './markup/blocks.ts';
 
-/** A drawing has names, two rows of lines and an arrow at least. */
+/** The shortest ASCII diagram has a row of names, two rows of lifelines and an arrow. */
 const LINES_MIN = 4;
 
 /**
- * The drawings in a source file: comment lines one after the other, all with one sign, that look like a drawing or are clearly
- * meant as one. None where the whole text is a comment, which is then read as it stands.
+ * Finds ASCII diagrams in the comments of a source file: consecutive lines with the same comment marker that look like
+ * a diagram. Returns none if the whole text is a comment, because the caller then reads it as one diagram.
  */
 export function drawingsInComments(lines: readonly string[], ascii: typeof Ascii): readonly Block[] {
   const signAt = (index: number): string | null => ascii.commentSignOf(lines[index] ?? '');

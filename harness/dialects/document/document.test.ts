@@ -21,7 +21,7 @@ const told = (text: string, file: string): readonly string[] =>
 
 const SEQUENCE = 'sequenceDiagram\nA->>B: x';
 
-describe('the seed documents', () => {
+describe('the Kubernetes documents', () => {
   const COLLECTION = 'specs/k8s-diagram-collection/diagrams.md';
   const CREATE_POD = 'specs/create-pod/diagram.txt';
   const SCHEDULING = 'specs/pod-scheduling/steps.md';
@@ -37,22 +37,22 @@ describe('the seed documents', () => {
     expect(simple?.file).toBe(COLLECTION);
   });
 
-  test('the text drawing is one diagram called after its file', () => {
+  test('the ASCII file is one diagram, named after the file', () => {
     expect(summary(spec(CREATE_POD), CREATE_POD)).toEqual(['diagram.txt: ascii, 16']);
   });
 
-  test('the prose is twelve steps', () => {
+  test('the numbered list has twelve steps', () => {
     expect(summary(spec(SCHEDULING), SCHEDULING)).toEqual(['steps.md: steps, 12']);
   });
 
-  test('the text drawing and the simple diagram have the same 16 messages, apart from names and texts', () => {
+  test('the ASCII diagram and the simple diagram have the same 16 messages, apart from names and texts', () => {
     const [drawn] = readDocument(spec(CREATE_POD), CREATE_POD).value;
     const simple = readDocument(spec(COLLECTION), COLLECTION).value[1];
     expect(describeDifference(drawn!, simple!)).toEqual([]);
     expect([drawn?.messages.length, simple?.messages.length]).toEqual([16, 16]);
   });
 
-  test('the two diagrams of the collection differ, and the difference is placed', () => {
+  test('the two diagrams of the collection differ, and the difference has a location', () => {
     const [complicated, simple] = readDocument(spec(COLLECTION), COLLECTION).value;
     expect(describeDifference(complicated!, simple!)[0]).toMatch(/diagrams\.md:\d+:\d+ and .*diagrams\.md:\d+:\d+: /);
   });
@@ -111,13 +111,13 @@ describe('diagrams in a Markdown document', () => {
     ['Hugo', `# H\n\n{{< mermaid >}}\n${SEQUENCE}\n{{< /mermaid >}}\n\nprose\n`],
     ['Hugo, with parameters', `# H\n\n{{<mermaid align="left">}}\n${SEQUENCE}\n{{</mermaid>}}\n`],
     ['Hugo, with Markdown inside', `# H\n\n{{% mermaid %}}\n${SEQUENCE}\n{{% /mermaid %}}\n`],
-  ])('a block of %s is a fence', (_, text) => {
+  ])('a %s block is read like a fenced block', (_, text) => {
     expect(summary(text, 'd.md')).toEqual(['H: mermaid, 1']);
     expect(told(text, 'd.md')).toEqual([]);
     expect(readDocument(text, 'd.md').value[0]?.messages[0]?.at).toEqual({ line: 5, column: 1 });
   });
 
-  test('a block that is shown in a fence, or never closed, is none', () => {
+  test('a block that is quoted inside a fence, or never closed, is not read as a block', () => {
     const shown = `\`\`\`text\n:::mermaid\n${SEQUENCE}\n:::\n\`\`\`\n${fence(SEQUENCE)}`;
     expect(summary(shown, 'd.md')).toEqual(['d.md: mermaid, 1']);
     expect(summary(`:::mermaid\n${SEQUENCE}\n`, 'd.md')).toEqual(['d.md: mermaid, 1']);
@@ -132,12 +132,12 @@ describe('diagrams in a Markdown document', () => {
     ['in a quote in a list', '- > ```mermaid\n  > sequenceDiagram\n  >   A->>B: x\n  > ```', '3:7'],
     ['indented itself', '  ```mermaid\n  sequenceDiagram\nA->>B: x\n  ```', '3:1'],
     ['with CRLF', '# H\r\n\r\n```mermaid\r\nsequenceDiagram\r\n\tA->>B: x\r\n```\r\n', '5:2'],
-  ])('a message in a fence %s has its place in the document', (_, text, place) => {
+  ])('a message in a fence %s has its position in the document', (_, text, place) => {
     const [diagram] = readDocument(text, 'd.md').value;
     expect(diagram?.messages.map(({ at }) => `${at.line}:${at.column}`)).toEqual([place]);
   });
 
-  test('errors in any of them have their place in the document, and the others are read', () => {
+  test('errors have their position in the document, and the other diagrams are still read', () => {
     const text = `# One\n\n> ${fence('sequenceDiagram\nA->>: x').trimEnd().replaceAll('\n', '\n> ')}\n\n# Two\n\n${SEQUENCE}\nA->>B\n`;
     expect(told(text, 'd.md')).toEqual(['5:3 MER104', '12:1 MER106']);
     expect(summary(text, 'd.md')).toEqual(['One: mermaid, 0', 'Two: mermaid, 1']);
@@ -179,14 +179,14 @@ describe('files of other kinds', () => {
     ['a ladder in a fence', 'd.md', `\`\`\`\n${LADDER}\n\`\`\`\n`, 'lifelines: draw |'],
     ['arrows in words', 'd.txt', WORDED, 'A->>B: x'],
     ['prose with a dash', 'd.md', 'Just prose - of some: kind.\n\n---\n\nMore --- prose.\n', 'draw one in'],
-  ])('%s is told what it lacks', (_, file, text, part) => {
+  ])('%s gets a hint about what is missing', (_, file, text, part) => {
     const [{ code, hint } = {}] = readDocument(text, file).diagnostics;
     expect(code).toBe('DOC101');
     expect(hint).toContain(part);
   });
 });
 
-describe('drawings in comments and in pages', () => {
+describe('ASCII diagrams in comments and in paginated text', () => {
   const ROWS = ['Client       Server', '  |            |', '  |-- hello -->|', '  |<-- hi -----|', '  |            |'];
   const commented = (sign: string): string => ROWS.map((row) => `${sign} ${row}`).join('\n');
 
@@ -195,24 +195,24 @@ describe('drawings in comments and in pages', () => {
     ['*', `/**\n * Says hello.\n */\n/*\n${commented(' *')}\n */\nint main() { return 0; }`, '7:10'],
     ['#', `import os\n\n${commented('#')}\ndef shake():\n    pass`, '5:9'],
     ['--', `select 1;\n${commented('--')}\nselect 2;`, '4:10'],
-  ])('behind %s in a source file', (_, text, place) => {
+  ])('after %s in a source file', (_, text, place) => {
     expect(told(text, 'source.go')).toEqual([]);
     const [diagram] = readDocument(text, 'source.go').value;
     expect(diagram?.messages.map(({ text: label }) => label)).toEqual(['hello', 'hi']);
     expect(diagram?.messages.map(({ at }) => `${at.line}:${at.column}`)[0]).toBe(place);
   });
 
-  test('two of them in one file have a name each, and code between them is none', () => {
+  test('two diagrams in one file get separate names, and the code between them is ignored', () => {
     const text = `${commented('//')}\nfunc a() { return 1 - -> 2 }\n${commented('//')}\n`;
     expect(summary(text, 'a.go')).toEqual(['a.go: ascii, 2', 'a.go (2): ascii, 2']);
   });
 
-  test('what is wrong in one is told at its place in the file', () => {
+  test('an error in a diagram is reported at its position in the file', () => {
     const text = `int x;\n${commented('//').replace('-- hello -->', '-- hello -- ')}\nint y;\n`;
     expect(told(text, 'a.c')).toContain('4:7 ASC110');
   });
 
-  test('comments and code without a drawing are none', () => {
+  test('comments and code without a diagram give DOC101', () => {
     expect(told('// a --> b\n// | x | y |\n// | 1 | 2 |\n// | 3 | 4 |\nint x;\n', 'a.c')).toEqual(['1:1 DOC101']);
   });
 
@@ -238,7 +238,7 @@ describe('drawings in comments and in pages', () => {
     expect(hasErrors(diagnostics)).toBe(false);
   });
 
-  test('an arrow that a page break has cut is told at its place', () => {
+  test('a broken arrow after a page break is reported at its position', () => {
     expect(told(pages('').replace('<-- hi -----|', ' -- hi -----|'), 'rfc.txt')).toContain('15:10 ASC110');
   });
 });
@@ -246,7 +246,7 @@ describe('drawings in comments and in pages', () => {
 describe('an error page of PlantUML', () => {
   const PAGE = '[From a.puml (line 3) ]\n\n@startuml\nA -> B : m\npart\n^^^^^\n Syntax Error?\n';
 
-  test('is called one in a file and in a fence for drawings, and is none of our business elsewhere', () => {
+  test('is reported in a file or a diagram fence, and ignored elsewhere', () => {
     expect(told(PAGE, 'a.utxt')).toEqual(['1:1 ASC102']);
     expect(told(fence(PAGE, 'ascii'), 'd.md')).toEqual(['2:1 ASC102']);
     expect(told(`${fence(PAGE, 'text')}\n${fence(SEQUENCE)}`, 'd.md')).toEqual([]);
@@ -260,7 +260,7 @@ test.each([
     ' App  Shop  Bank\n|----|-----|----|\n| 1  | 2   | 3  |\n|----|-----|----|\n| 1  | 2   | 3  |',
   ],
   ['a tree', 'root\n|-- a\n|   |-- b\n|   |-- c\n|-- d'],
-])('%s is no drawing without heads', (_, text) => {
+])('%s is not mistaken for a diagram without arrowheads', (_, text) => {
   expect(told(`${fence(text, '')}\n${fence(SEQUENCE)}`, 'd.md')).toEqual([]);
 });
 
@@ -288,7 +288,7 @@ describe('fences that are not read', () => {
     ['a shaft without a head', fence(HALF, ''), '4:4 ASC112', 'error'],
     ['arrows without heads', `# H\n\n${fence(HEADLESS, 'text')}`, '3:1 DOC110', 'warning'],
     ['lines without names that are called a diagram', fence(NAMELESS, 'diagram'), '2:3 ASC103', 'error'],
-  ])('%s is told at its place, beside a diagram that is read', (_, text, expected, severity) => {
+  ])('%s is reported at its position, and the other diagram is still read', (_, text, expected, severity) => {
     const both = `${text}\n${fence(SEQUENCE)}`;
     expect(told(both, 'd.md')).toContain(expected);
     const { value, diagnostics } = readDocument(both, 'd.md');
@@ -315,12 +315,12 @@ describe('fences that are not read', () => {
     ['code', 'if (a) {\n  b = c => d; // |--->|\n}'],
     ['a class diagram', 'class A\nA <|-- B'],
     ['a diff', '- a --> b\n+ a ---> b\n| c\n| d'],
-  ])('%s in a plain fence is passed over', (_, text) => {
+  ])('%s in a plain fence is skipped', (_, text) => {
     for (const info of ['', 'text', 'js', 'console', 'plain'])
       expect(told(`${fence(text, info)}\n${fence(SEQUENCE)}`, 'd.md')).toEqual([]);
   });
 
-  test('a flow chart beside a sequence is passed over', () => {
+  test('a flowchart next to a sequence diagram is skipped', () => {
     expect(
       told(`${fence('graph TD\nA-->B')}\n${fence('@startuml\nclass A\n@enduml', 'puml')}\n${fence(SEQUENCE)}`, 'd.md'),
     ).toEqual([]);
@@ -332,7 +332,7 @@ test.each([
   ['d.md', '# H\n\n:::mermaid\npie title x\n:::\n', 'pie'],
   ['d.mmd', '---\ntitle: T\n---\n%% c\nflowchart LR\nA-->B\n', 'flowchart'],
   ['d.txt', 'stateDiagram-v2\n[*] --> A\n', 'stateDiagram-v2'],
-])('%s: another kind of diagram is no error', (file, text, kind) => {
+])('%s: another kind of diagram is not an error', (file, text, kind) => {
   const { value, diagnostics } = readDocument(text, file);
   expect(value).toEqual([]);
   expect(diagnostics).toMatchObject([{ code: 'DOC106', severity: 'info' }]);
@@ -340,7 +340,7 @@ test.each([
 });
 
 describe('hostile documents', () => {
-  test('no text makes the front door throw', () => {
+  test('readDocument does not throw on any text', () => {
     const pieces = fc.constantFrom(
       '```',
       '```mermaid\n',
@@ -377,17 +377,17 @@ describe('hostile documents', () => {
     );
   });
 
-  test('deep nesting is refused at its line, a row of dashes is not', () => {
+  test('deep nesting is rejected at its line, but a row of dashes is accepted', () => {
     expect(told(`# H\n${'>'.repeat(5_000)} \`\`\`mermaid\n`, 'd.md')).toEqual(['2:1 DOC104']);
     expect(told(`\n\n${'- '.repeat(5_000)}x`, 'd.md')).toEqual(['3:1 DOC104']);
     expect(told(`${'- '.repeat(5_000)}\n\n${fence(SEQUENCE)}`, 'd.md')).toEqual([]);
   });
 
-  test('a stretch of Markdown that would take minutes is refused at its line', () => {
+  test('Markdown that would take minutes to parse is rejected at its line', () => {
     expect(told(`# H\n\n${'a line\n'.repeat(50_000)}\`\`\`\n`, 'd.md')).toEqual(['1:1 DOC105']);
   });
 
-  test('prose without a fence costs nothing, however long', () => {
+  test('long prose without a fence is skipped, not rejected', () => {
     expect(summary(`${'a line\n'.repeat(500_000)}\n${fence(SEQUENCE)}`, 'd.md')).toEqual(['d.md: mermaid, 1']);
   });
 
@@ -397,7 +397,7 @@ describe('hostile documents', () => {
   });
 });
 
-/** Pieces that begin, end or only seem to begin what a fence may stand in. */
+/** Snippets that open, close or only resemble a block that can contain a fence. */
 const BLOCKS = [
   '```\n',
   '```mermaid\n',
@@ -420,12 +420,13 @@ const BLOCKS = [
   'long\n\n',
 ];
 
-test('cutting a document into stretches finds the fences and headings of the whole', () => {
+test('parsing a document in pieces finds the same fences and headings as parsing it whole', () => {
   const document = fc.array(fc.constantFrom(...BLOCKS), { minLength: 1, maxLength: 60 }).map((parts) => parts.join(''));
   fc.assert(
     fc.property(document, (text) => {
       const lines = linesOf(text);
-      // A fence that its list ended keeps what blank lines of its stretch follow; nobody reads them.
+      // A fence ended by its list keeps trailing blank lines that depend on the split. They have no meaning, so ignore
+      // them.
       const flat = (parts: ReturnType<typeof partsOfMarkdown>): unknown =>
         JSON.parse(
           JSON.stringify(parts, (key, value: unknown) =>

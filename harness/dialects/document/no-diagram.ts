@@ -47,22 +47,22 @@ export const noDiagram = (text: string, file: string): Diagnostic =>
       'draw one in a ```mermaid fence that begins with sequenceDiagram, in a ```plantuml fence, or as ASCII art in a plain fence',
   );
 
-/** `A -> B: x`, perhaps behind a comment sign or the sign of a list. */
+/** An arrow written as text, such as `A -> B: x`, possibly after a comment or list marker. */
 const WORDED_ARROW = /^\W{0,12}[\p{L}\p{N}_][^:<>|]{0,60}?(?:-{1,2}>|=>|→)[^:<>|\n]{1,60}:[^:\n]/mu;
-/** A row of a ladder: a shaft with a head, and text in it at most; it stands apart from the left margin or is long. */
+/** A line that contains only a horizontal arrow, possibly with a label inside it. */
 const RUNG = /^\s*(?:[─-]{3,}[^|│]*[>►▶]|[<◄◀][^|│]*[─-]{3,})\s*$/;
 const RUNGS_MIN = 2;
 const COLUMNS_MIN = 3;
 const ROW_LENGTH_MAX = 400;
 
-/** What is missing in a text that is nearly a diagram; null where nothing is known of it. */
+/** A hint for a text that is almost a diagram, or null if no known mistake is recognized. */
 function hintFor(text: string): string | null {
   if (WORDED_ARROW.test(text))
     return 'arrows as text (`A -> B: x`) are not read: write them in a ```mermaid fence that begins with sequenceDiagram, as A->>B: x';
   return hasLadder(text) ? 'more than two columns need lifelines: draw | under each name, from row to row' : null;
 }
 
-/** Whether names stand side by side over arrows, and no lifelines run down. */
+/** Whether the text has a row of at least three names above arrows, but no lifelines. */
 function hasLadder(text: string): boolean {
   let above = '';
   let names = 0;

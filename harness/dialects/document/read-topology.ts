@@ -26,7 +26,7 @@ export async function addTopology(
     if (languageOf(info) !== 'mermaid' || !mermaid.looksLikeArchitecture(text)) continue;
     const read = await mermaid.readArchitecture(text, { file, name: file, place });
     diagnostics.push(...read.diagnostics);
-    // An architecture that cannot be read forbids nothing.
+    // An architecture diagram that cannot be parsed imposes no constraints.
     if (read.value.services.length > 0) topologies.push({ line: startLine, topology: read.value });
   }
   const diagrams = contents.diagrams.map((read) => {
@@ -39,7 +39,7 @@ export async function addTopology(
 function withTopology(diagram: Diagram, topologies: readonly PlacedTopology[]): Diagram {
   const line = diagram.messages[0]?.at.line ?? diagram.participants[0]?.at.line ?? 1;
   const nearest = topologies.findLast((placed) => placed.line < line) ?? topologies[0];
-  // Steps have no participants whose connections could be looked up.
+  // A numbered list has no participants to check.
   if (nearest === undefined || diagram.dialect === 'steps') return diagram;
   return { ...diagram, topology: nearest.topology };
 }

@@ -23,8 +23,8 @@ const read = async (text: string, file = 'd.md') => {
   return { value, told };
 };
 
-describe('a document that draws its architecture', () => {
-  test('gives every diagram the topology, and nothing is told where they agree', async () => {
+describe('a document with an architecture diagram', () => {
+  test('gives every diagram the topology, and reports nothing if they agree', async () => {
     const { value, told } = await read(`${fence(ARCHITECTURE)}\n${fence(GOOD)}`);
     expect(told).toEqual([]);
     expect(value[0]?.topology?.services.map(({ id, at }) => `${id} ${at.line}:${at.column}`)).toEqual([
@@ -50,7 +50,7 @@ describe('a document that draws its architecture', () => {
     ]);
   });
 
-  test('may draw it below, in a list, in Azure’s blocks, and more than once: the nearest above counts', async () => {
+  test('finds it below the diagram, in a list or in an Azure block, and prefers the nearest one above', async () => {
     const other = 'architecture-beta\nservice a(server)[A]\nservice b(server)[B]';
     const text = `${fence(ARCHITECTURE)}\n${fence(GOOD)}\n:::mermaid\n${other}\n:::\n\n${fence('sequenceDiagram\nA->>B: x')}`;
     expect((await read(text)).told).toEqual(['27:1 error MER180 the architecture does not connect "A" and "B"']);
@@ -75,7 +75,7 @@ describe('a document that draws its architecture', () => {
     ]);
   });
 
-  test('is told what is wrong in it, at its place', async () => {
+  test('reports an error in the architecture diagram at its position', async () => {
     const broken = 'architecture-beta\nservice a(server)[A]\na:L - R:b';
     expect((await read(`# H\n\n${fence(broken)}\n${fence(GOOD)}`)).told).toEqual([
       expect.stringMatching(/^6:7 error MER182 this architecture cannot be read: Expecting/),
@@ -86,7 +86,7 @@ describe('a document that draws its architecture', () => {
     ]);
   });
 
-  test('is read as before where it draws none, or no sequence', async () => {
+  test('is read normally if it lacks an architecture diagram or a sequence diagram', async () => {
     for (const text of [
       fence(GOOD),
       'An architecture in prose.\n',

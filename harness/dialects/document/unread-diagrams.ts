@@ -45,7 +45,7 @@ export function overlookedDiagrams(lines: readonly string[], file: string): read
 /** The file that a block includes instead of containing a diagram. */
 export const includedFile = ({ text }: Block): string | undefined => INCLUDE.exec(text)?.[1];
 
-/** Explains why a block that promises a diagram was not read. */
+/** Explains why a block that is tagged as a diagram was not read. */
 export function unreadBlock(block: Block, file: string, { mermaid, ascii }: Dialects): readonly Diagnostic[] {
   const { info, text, startLine } = block;
   const report = (code: string, severity: Severity, message: string, hint: string): readonly Diagnostic[] => [

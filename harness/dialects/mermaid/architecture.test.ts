@@ -7,7 +7,7 @@ const told = async (text: string): Promise<readonly string[]> =>
     ({ line, column, code, message }) => `${line}:${column} ${code} ${message}`,
   );
 
-test('a drawing too large to look at is refused', async () => {
+test('an oversized architecture diagram is rejected', async () => {
   expect(await told(`architecture-beta\n${'%% long\n'.repeat(40_000)}`)).toEqual([
     '1:1 MER182 this diagram has 320018 characters; at most 262144 are read',
   ]);
@@ -17,7 +17,7 @@ test('a drawing too large to look at is refused', async () => {
   ]);
 });
 
-test('a group drawn inside itself is no endless one', async () => {
+test('a group that contains itself does not cause an infinite loop', async () => {
   const text =
     'architecture-beta\ngroup g(cloud)[G] in h\ngroup h(cloud)[H] in g\nservice a(server)[A] in g\nservice b(server)[B]\na{group}:R -- L:b';
   const { value, diagnostics } = await readArchitecture(text, wholeFile('a.mmd', 'a'));

@@ -2,26 +2,30 @@ import type { Diagnostic, Read } from '../../diagnostics/index.ts';
 import type { TextSource, Topology } from '../../diagram/index.ts';
 import { otherKindOf } from './other-kinds.ts';
 
-/** A larger drawing is refused: nobody looks at it, and its groups could connect all with all. */
+/** Larger diagrams are rejected, because edges between groups can create a quadratic number of connections. */
 const SERVICES_MAX = 1_000;
 const LENGTH_MAX = 256 * 1024;
 
 type Architecture = Awaited<ReturnType<typeof parseArchitecture>>;
 type Edge = Architecture['edges'][number];
 
-/** Whether a text is meant as Mermaid's drawing of services and their connections. */
+/** Whether a text is a Mermaid architecture diagram. */
 export const looksLikeArchitecture = (text: string): boolean =>
   text.includes('architecture') && otherKindOf(text)?.startsWith('architecture') === true;
 
-/** Mermaid's own parser, loaded where it is needed: it takes longer to start than everything else together. */
+/**
+ * Parses with Mermaid's own parser. It is imported lazily, because it takes longer to load than the rest of the
+ * program.
+ */
 async function parseArchitecture(text: string) {
   const { parse } = await import('@mermaid-js/parser');
   return parse('architecture', text);
 }
 
 /**
- * Reads an `architecture-beta` drawing as a topology. An edge connects two services, in both directions: replies go back, so its
- * arrow heads say nothing here. An edge from a group (`{group}`) connects all services in it, and a junction all that meet there.
+ * Reads an `architecture-beta` diagram as a topology. An edge connects two services in both directions, whatever its
+ * arrowheads, because replies travel back. An edge from a group (`{group}`) connects every service in the group, and a
+ * junction connects all services that meet at it.
  */
 export async function readArchitecture(text: string, source: TextSource): Promise<Read<Topology>> {
   const nothing: Topology = { services: [], connections: [] };
@@ -53,7 +57,9 @@ export async function readArchitecture(text: string, source: TextSource): Promis
   return topologyOf(drawn, source);
 }
 
-/** The parser throws its list of mistakes; anything else that it throws is one mistake without a place. */
+/**
+ * Converts the syntax errors that the parser throws to diagnostics. Any other exception becomes one error at the start.
+ */
 function mistakesIn(
   error: unknown,
   refuse: (message: string, hint: string, line?: number, column?: number) => Diagnostic,
@@ -88,7 +94,7 @@ function errorsOf(error: unknown): readonly Mistake[] {
   ];
   return all.slice(0, MISTAKES_MAX).map(({ message, line, column }) => ({
     message: (message.split('\n', 1)[0] ?? '').slice(0, 200),
-    // The end of the text has no place.
+    // The end-of-input token has no position.
     line: Number.isInteger(line) ? (line ?? 1) : 1,
     column: Number.isInteger(column) ? (column ?? 1) : 1,
   }));
@@ -122,7 +128,7 @@ function topologyOf(drawn: Architecture, source: TextSource): Read<Topology> {
   return { value: { services, connections }, diagnostics };
 }
 
-/** Everything that can be an end of an edge, and for groups the services in them at any depth. */
+/** Maps each service and junction to itself, and each group to the services that it contains at any depth. */
 function membersOf({ groups, services, junctions }: Architecture): ReadonlyMap<string, readonly string[]> {
   const members = new Map<string, string[]>();
   const parents = new Map(groups.map((group) => [group.id, group.in] as const));
@@ -130,7 +136,7 @@ function membersOf({ groups, services, junctions }: Architecture): ReadonlyMap<s
   for (const service of services) {
     members.set(service.id, [service.id]);
     const seen = new Set<string>();
-    // A group may be drawn inside itself by mistake.
+    // A group may contain itself by mistake, so stop at a cycle.
     for (
       let group: string | undefined = service.in;
       group !== undefined && !seen.has(group);
@@ -145,7 +151,7 @@ function membersOf({ groups, services, junctions }: Architecture): ReadonlyMap<s
 
 type Links = readonly (readonly (readonly string[])[])[];
 
-/** Pairs of services: linked directly, or through junctions only. */
+/** The pairs of services that are linked directly or only through junctions. */
 function connectionsOf(links: Links, junctions: ReadonlySet<string>): Topology['connections'] {
   const neighbours = new Map<string, Set<string>>();
   const join = (one: string, other: string): void => {

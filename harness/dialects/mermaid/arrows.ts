@@ -1,6 +1,8 @@
 import type { Head, Line } from '../../diagram/index.ts';
 
-/** What one arrow token means. A reversed arrow has its head at the left name: the message goes from right to left. */
+/**
+ * The meaning of an arrow token. A `backward` arrow points left, so the message goes from the right name to the left.
+ */
 export interface Arrow {
   readonly line: Line;
   readonly head: Head;
@@ -9,7 +11,7 @@ export interface Arrow {
 
 const arrow = (line: Line, head: Head, direction: Arrow['direction'] = 'forward'): Arrow => ({ line, head, direction });
 
-/** Every arrow that Mermaid has, in lower case; nothing else is one. */
+/** All of Mermaid's arrows, in lower case. */
 const ARROWS: ReadonlyMap<string, Arrow> = new Map([
   ['->>', arrow('solid', 'arrow')],
   ['-->>', arrow('dashed', 'arrow')],
@@ -39,14 +41,14 @@ const ARROWS: ReadonlyMap<string, Arrow> = new Map([
   ['\\\\--', arrow('dashed', 'stick-bottom', 'backward')],
 ]);
 
-/** The arrow that a token of the lexer spells. */
+/** Looks up the arrow for the text of an arrow token. */
 export function arrowOf(image: string): Arrow {
   const found = ARROWS.get(image.toLowerCase());
   if (found === undefined) throw new Error(`the lexer took ${image} for an arrow, but the table of arrows has none`);
   return found;
 }
 
-/** How an arrow with this line and head is spelled from left to right. */
+/** The left-to-right spelling of an arrow with this line style and head. */
 export function forwardSpelling({ line, head }: Arrow): string {
   for (const [spelled, other] of ARROWS) {
     if (other.line === line && other.head === head && other.direction === 'forward') return spelled;
@@ -54,7 +56,7 @@ export function forwardSpelling({ line, head }: Arrow): string {
   throw new Error(`no arrow goes forward with the line ${line} and the head ${head}, but the table has all of them`);
 }
 
-/** One pattern for all of them, longer ones first: `->>` must not be read as `->` and a stray `>`. */
+/** Matches any arrow, longest first, so that `->>` is not read as `->` and a stray `>`. */
 export const ARROW_PATTERN = new RegExp(
   [...ARROWS.keys()]
     .sort((one, other) => other.length - one.length)

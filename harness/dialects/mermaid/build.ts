@@ -17,7 +17,7 @@ import { excerpt, type Findings } from './findings.ts';
 import { readMetadata } from './metadata.ts';
 import type { Divider, Spelled, Statement } from './statements.ts';
 
-/** What a participant still may become while the text is read. */
+/** A participant that can still be modified while the text is parsed. */
 type Drafted = { -readonly [Key in keyof Participant]: Participant[Key] };
 
 interface DraftedOperand {
@@ -32,12 +32,12 @@ interface DraftedFragment {
   readonly operands: DraftedOperand[];
 }
 
-/** A block that waits for its `end`; `fragment` is null for a box, which holds participants only. */
+/** A block whose `end` has not been read yet. `fragment` is null for a `box`, which only groups participants. */
 interface OpenBlock {
   readonly word: FragmentKind | 'box';
   readonly offset: number;
   readonly fragment: DraftedFragment | null;
-  /** `end loop` ends one block and opens another on the same line. */
+  /** Whether it opens on the same line as an `end`: Mermaid reads `end loop` as an end followed by a new loop. */
   readonly afterEnd: boolean;
 }
 
@@ -51,12 +51,12 @@ const DIVIDED: ReadonlyMap<string, Divider> = new Map<string, Divider>([
 ]);
 const DIVIDES: Readonly<Record<Divider, string>> = { else: 'alt', and: 'par', option: 'critical' };
 
-/** Deeper nesting is refused: nobody draws it, and every level costs those who read the diagram. */
+/** Deeper nesting is rejected. No real diagram needs it, and each level slows down later stages. */
 export const NESTING_MAX = 20_000;
 
 const withArticle = (word: string): string => `${/^[aeio]/.test(word) ? 'an' : 'a'} ${word}`;
 
-/** What a reader sees of a text: `wrap:` is an instruction, blanks at the ends don't show, entity codes are decoded. */
+/** The text that Mermaid displays: trimmed, without a `wrap:` prefix, and with entity codes decoded. */
 const shownText = (text: string): string =>
   decodeEntities(
     text
@@ -66,8 +66,8 @@ const shownText = (text: string): string =>
   );
 
 /**
- * Makes a diagram of statements, in one pass and with an explicit stack of open blocks. It keeps Mermaid's own state (who exists, whose
- * bar is open, who waits to be created) and so refuses what Mermaid refuses beyond its grammar.
+ * Builds a diagram from statements in one pass, with an explicit stack of open blocks. It tracks the same state as
+ * Mermaid (participants, open activations, pending `create` and `destroy`), so it reports the same semantic errors.
  */
 export class DiagramBuilder {
   readonly #findings: Findings;
@@ -79,10 +79,10 @@ export class DiagramBuilder {
   readonly #items: Item[] = [];
   readonly #notes: Note[] = [];
   readonly #activations: Activation[] = [];
-  /** Borders of fragments since the last message. */
+  /** The number of fragment borders since the last message. */
   #borders = 0;
   readonly #open: OpenBlock[] = [];
-  /** Per participant its open bars, each with how many were opened before it anywhere. */
+  /** The open activations of each participant, as sequence numbers counted across all participants. */
   readonly #bars = new Map<string, number[]>();
   #barsOpened = 0;
   readonly #boxOf = new Map<string, number>();
@@ -91,7 +91,7 @@ export class DiagramBuilder {
   #title: string | undefined;
   #created: Spelled | null = null;
   #destroyed: Spelled | null = null;
-  /** Who has a `destroy` since the last message. */
+  /** The participants named in a `destroy` since the last message. */
   readonly #destroyedNext = new Set<string>();
   /** The line of the last `end`, to explain `end loop`. */
   #endedOnLine = 0;
@@ -102,7 +102,7 @@ export class DiagramBuilder {
     this.#title = title;
   }
 
-  /** Takes the next statement. */
+  /** Applies the next statement. */
   add(statement: Statement): void {
     if (this.#open.at(-1)?.word === 'box' && !this.#fitsBox(statement)) return;
     switch (statement.kind) {
@@ -151,7 +151,7 @@ export class DiagramBuilder {
     }
   }
 
-  /** The diagram, after the last statement. */
+  /** Reports unclosed blocks and returns the finished diagram. */
   finish(name: string, file: string): Diagram {
     for (const block of this.#open) {
       if (this.#findings.enough || this.#tooDeep) break;
@@ -172,17 +172,17 @@ export class DiagramBuilder {
     };
   }
 
-  /** Whether blocks are nested too deeply to read on. */
+  /** Whether the nesting limit was reached, so that parsing must stop. */
   get tooDeep(): boolean {
     return this.#tooDeep;
   }
 
-  /** Who is known by which id and label, for warnings. */
+  /** The participants so far, by id. */
   get participants(): ReadonlyMap<string, Participant> {
     return this.#participants;
   }
 
-  /** How and where each of them is named first, in that order. */
+  /** The first mention of each participant, in order of appearance. */
   get firstNames(): ReadonlyMap<string, Spelled> {
     return this.#firstNames;
   }
@@ -196,7 +196,7 @@ export class DiagramBuilder {
       message: 'a box can contain only participant declarations',
       hint: 'close the box with end before the first message, note or block',
     });
-    // The block's own end is still to come and must find it.
+    // Open the block anyway, so that its `end` does not close the box.
     if (statement.kind === 'open') this.#openBlock(statement);
     return false;
   }
@@ -230,7 +230,7 @@ export class DiagramBuilder {
     }
     const { label, kind } = this.#described(statement, id);
     const drafted = known ?? this.#create(id, name, kind ?? 'participant', label ?? id);
-    // Mermaid takes a second declaration seriously only if it brings a label.
+    // Mermaid ignores a second declaration unless it has a label.
     if (known !== undefined && label !== null) {
       drafted.label = label;
       drafted.kind = kind ?? 'participant';
@@ -264,7 +264,7 @@ export class DiagramBuilder {
       });
     }
     const kind = type === undefined ? keyword : isParticipantKind(type) ? type : 'participant';
-    // What stands behind `as` counts, unless it only repeats the name.
+    // The label after `as` takes precedence over `alias`, unless it only repeats the name.
     const useAlias = alias !== undefined && alias !== '' && (own === null || own === id);
     return { label: useAlias ? decodeEntities(alias) : own, kind };
   }
@@ -308,7 +308,7 @@ export class DiagramBuilder {
     const back: Message = { ...there, from: right, to: left };
     if (direction === 'both') this.#bothWays(there, back);
     else this.#put({ message: this.#messages.push(direction === 'forward' ? there : back) - 1 });
-    // What stands for an arrow both ways ends below it.
+    // A bidirectional arrow becomes a `par`, whose end counts as one border.
     this.#borders = direction === 'both' ? 1 : 0;
     if (statement.bar === '+') this.#bar(right, true, statement.offset);
     if (statement.bar === '-') this.#endSenderBar(left, right, statement.offset);
@@ -323,7 +323,7 @@ export class DiagramBuilder {
     });
   }
 
-  /** One message each way, in either order: which is what `par` means. */
+  /** Adds a bidirectional arrow as a `par` of two opposite messages. */
   #bothWays(there: Message, back: Message): void {
     const operands = [there, back].map((message) => {
       const index = this.#messages.push(message) - 1;
@@ -338,7 +338,10 @@ export class DiagramBuilder {
     delete this.#participants.get(id)?.destroyedBy;
   }
 
-  /** The first message after `create` must go to the created one, the first after `destroy` touch the destroyed one. */
+  /**
+   * Checks that the first message after `create` goes to the new participant, and that the first after `destroy`
+   * involves the destroyed one.
+   */
   #settleLife(offset: number, left: string, right: string): void {
     const index = this.#messages.length;
     if (this.#created !== null) {
@@ -353,7 +356,7 @@ export class DiagramBuilder {
     } else {
       this.#warnAfterDestruction(offset, left, right);
     }
-    // Mermaid notes each destruction where it stands, also below a create that is settled first.
+    // Mermaid records every `destroy`, even when a pending `create` took precedence above.
     for (const id of this.#destroyedNext) {
       const destroyed = this.#participants.get(id);
       if ((id === left || id === right) && destroyed !== undefined) destroyed.destroyedBy = index;
@@ -391,7 +394,7 @@ export class DiagramBuilder {
     });
   }
 
-  /** Where between the messages something stands. */
+  /** The current position among the messages and fragment borders. */
   #here(): { readonly before: number; readonly borders?: number } {
     const before = this.#messages.length;
     return this.#borders === 0 ? { before } : { before, borders: this.#borders };
@@ -415,7 +418,10 @@ export class DiagramBuilder {
     this.#activations.push({ participant, on, ...this.#here() });
   }
 
-  /** `A->>-B` ends the activation of A, which surprises whoever just activated B. */
+  /**
+   * Handles `A->>-B`, which ends the activation of A. Warns if B was activated more recently, since B was probably
+   * meant.
+   */
   #endSenderBar(sender: string, receiver: string, offset: number): void {
     const own = this.#bars.get(sender)?.at(-1);
     const other = this.#bars.get(receiver)?.at(-1);

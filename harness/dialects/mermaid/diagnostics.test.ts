@@ -7,7 +7,7 @@ const diagnose = (text: string): readonly string[] =>
     ({ line, column, code, severity, message }) => `${line}:${column} ${severity} ${code} ${message}`,
   );
 
-/** Text below the header, and what it must be told: all of it, from top to bottom. Line 1 is the header. */
+/** Each row is the text after the header (line 1) and all its expected diagnostics, in order. */
 const ERRORS: readonly (readonly [text: string, ...told: string[]])[] = [
   ['A->>B: x\nsequenceDiagram', '3:1 error MER101 a second sequenceDiagram begins inside the first'],
   ['A->>B: a text\n  that goes on', '3:3 error MER102 this is not a sequence diagram statement: "that goes on"'],
@@ -63,24 +63,24 @@ const ERRORS: readonly (readonly [text: string, ...told: string[]])[] = [
   ['A->>B: x\ndeactivate B', '3:1 error MER122 "B" has no open activation to end here'],
 ];
 
-describe('what Mermaid refuses is told in the author’s words, at its place', () => {
+describe('text that Mermaid rejects gets an error that quotes it, at its position', () => {
   test.each(ERRORS)('%j', (text, ...told) => {
     expect(diagnose(`sequenceDiagram\n${text}\n`)).toEqual(told);
   });
 });
 
-test('a text without the header is told so', () => {
+test('a missing header is reported', () => {
   expect(diagnose('graph TD\nA-->B')).toEqual([
     '1:1 error MER101 a sequence diagram begins with "sequenceDiagram", not with "graph"',
   ]);
   expect(diagnose('')).toEqual(['1:1 error MER101 there is no diagram here']);
 });
 
-test('front matter that is not valid YAML is told at its place', () => {
+test('front matter that is not valid YAML is reported at its position', () => {
   expect(diagnose('---\ntitle: [a\n---\nsequenceDiagram\nA->>B: x')[0]).toMatch(/^2:10 error MER123 the front matter/);
 });
 
-test('all errors of a text come at once, and what is right beside them is read', () => {
+test('all errors are reported at once, and the valid statements are still read', () => {
   const { value, diagnostics } = readMermaid(
     'sequenceDiagram\nA->>: x\nA->>B: kept\nelse\nloop z\nB=>A: y\nparticipant\nC->>A: kept too\nend\nend',
     wholeFile('d.mmd', 'd'),
@@ -95,7 +95,7 @@ test('all errors of a text come at once, and what is right beside them is read',
   expect(value.messages.map(({ text }) => text)).toEqual(['kept', 'kept too']);
 });
 
-test('places are those of the original text below front matter, directives and comments, with any line ends', () => {
+test('positions refer to the original text, whatever its front matter, directives, comments and line endings', () => {
   const text = [
     '---',
     'title: Named above',
@@ -121,20 +121,20 @@ test('places are those of the original text below front matter, directives and c
   }
 });
 
-test('a text of nothing but errors is not read to its end, and says so', () => {
+test('parsing stops after too many errors, and says so', () => {
   const told = diagnose(`sequenceDiagram\n${'no statement\n'.repeat(10_000)}`);
   expect(told).toHaveLength(201);
   expect(told.at(-1)).toMatch(/^202:1 error MER124 too many errors/);
 });
 
-test('blocks nested too deeply end the reading, and only that is told', () => {
+test('blocks nested too deeply stop the parsing, with a single error', () => {
   const told = diagnose(`sequenceDiagram\n${'opt z\n'.repeat(20_002)}A->>: x`);
   expect(told).toEqual([
     '20002:1 error MER125 blocks are nested 20000 deep here, so the rest of the diagram is not read',
   ]);
 });
 
-test('places go through the source: a fence in a list shifts them', () => {
+test('positions are mapped through the source, as for a fence in a list', () => {
   const shifted = {
     file: 'doc.md',
     name: 'd',

@@ -1,6 +1,6 @@
 import { ENTITY_END, ENTITY_START } from './prepare.ts';
 
-/** Latin-1 from U+00A0 on, in order: the names of HTML 4. */
+/** The HTML 4 entity names of the Latin-1 characters, in order from U+00A0. */
 const LATIN_1 =
   'nbsp iexcl cent pound curren yen brvbar sect uml copy ordf laquo not shy reg macr deg plusmn sup2 sup3 acute micro para middot cedil sup1 ordm raquo frac14 frac12 frac34 iquest Agrave Aacute Acirc Atilde Auml Aring AElig Ccedil Egrave Eacute Ecirc Euml Igrave Iacute Icirc Iuml ETH Ntilde Ograve Oacute Ocirc Otilde Ouml times Oslash Ugrave Uacute Ucirc Uuml Yacute THORN szlig agrave aacute acirc atilde auml aring aelig ccedil egrave eacute ecirc euml igrave iacute icirc iuml eth ntilde ograve oacute ocirc otilde ouml divide oslash ugrave uacute ucirc uuml yacute thorn yuml'.split(
     ' ',
@@ -66,7 +66,7 @@ const NAMED: ReadonlyMap<string, string> = new Map([
 
 const MARKED = new RegExp(`${ENTITY_START}(\\w+)${ENTITY_END}`, 'g');
 
-/** What a reader sees: `#35;` is `#`, `#quot;` is `"`. A code that nobody knows stays as it was typed. */
+/** Decodes entity codes: `#35;` becomes `#`, and `#quot;` becomes `"`. Unknown codes are left unchanged. */
 export const decodeEntities = (text: string): string =>
   text.includes(ENTITY_START) ? text.replace(MARKED, (_, code: string) => decodeOne(code) ?? `#${code};`) : text;
 

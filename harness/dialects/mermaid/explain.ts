@@ -4,7 +4,7 @@ import type { StatementTokens } from './grammar.ts';
 import type { Token } from './lexer.ts';
 import * as t from './tokens.ts';
 
-/** What is wrong with a statement that the grammar refused at `at`, in its author's words. */
+/** Explains the syntax error in a statement that the grammar rejected at token `at`, quoting the author's text. */
 export function explain(text: string, statement: StatementTokens, at: Token): Finding {
   const tokens = statement.tokens.filter((token) => !tokenMatcher(token, t.StatementEnd));
   const first = tokens[0] ?? at;
@@ -33,7 +33,7 @@ export function explain(text: string, statement: StatementTokens, at: Token): Fi
 
 interface Context {
   readonly text: string;
-  /** Without the end of the statement. */
+  /** The statement's tokens, without its terminator. */
   readonly tokens: readonly Token[];
   readonly at: Token;
   readonly from: number;
@@ -123,7 +123,7 @@ function explainAutonumber({ tokens, from, shown }: Context): Finding | undefine
   };
 }
 
-/** There is an arrow, so a message is meant. */
+/** Explains a statement that contains an arrow, and so was meant to be a message. */
 function explainArrow(context: Context): Finding | undefined {
   const { tokens, from, shown } = context;
   const index = tokens.findIndex((token) => is(token, t.ArrowToken));
@@ -238,18 +238,18 @@ const unknownArrow = (offset: number, spelled: string): Finding => ({
   hint: 'use ->> or -->>, -> or -->, -x or --x, -) or --), <<->> or <<-->>',
 });
 
-/** `A:B->>C: x`: the colon ended the name and began the text. */
+/** Explains `A:B->>C: x`, where the first colon ends the name and starts the text. */
 function explainColon({ tokens }: Context): Finding | undefined {
   const [first, second] = tokens;
   if (!is(first, t.Name) || second === undefined || !is(second, t.Text)) return undefined;
   return /--?(?:>>?|[x)])/i.test(second.image.slice(0, 1_000)) ? badCharacter({ ...second, image: ':' }) : undefined;
 }
 
-/** What looks like an arrow, but is none. */
+/** Explains something that looks like an arrow but is not valid in Mermaid, such as `=>`. */
 function explainUnknownArrow({ tokens, from, text }: Context): Finding | undefined {
   const last = tokens.at(-1);
   if (last === undefined) return undefined;
-  // Only the beginning is searched: a row of dashes as long as the file would be searched from each of them.
+  // Search only the beginning, because the pattern takes quadratic time on a long row of dashes.
   const beginning = text.slice(from, Math.min(endOf(last), from + 1_000)).split(':', 1)[0] ?? '';
   const found = /<{1,2}\s?[-=~.]+>*|[-=~.]+\s?[>*o|\\/(]+|\(-|-{2,}/.exec(beginning);
   return found === null ? undefined : unknownArrow(from + found.index, found[0]);

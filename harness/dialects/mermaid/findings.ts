@@ -3,20 +3,23 @@ import type { Place, TextSource } from '../../diagram/index.ts';
 import { decodeEntities } from './entities.ts';
 import type { Prepared } from './prepare.ts';
 
-/** What one diagnostic says; `offset` is of the prepared text, or a place in the text as given, for what was cut from it. */
+/**
+ * The content of a diagnostic. `offset` is an offset in the prepared text or, for text that preparation removed, a
+ * position in the original text.
+ */
 export interface Finding {
   readonly code: string;
   readonly offset: number | Place;
   readonly message: string;
   readonly hint: string;
-  /** How much of the line is meant, where that is known. */
+  /** The number of characters to underline, if known. */
   readonly length?: number;
 }
 
-/** Nobody reads more; a file of another kind under a Mermaid name would yield one per line. */
+/** The limit on diagnostics. A file in another format would otherwise produce one for every line. */
 const FINDINGS_MAX = 200;
 
-/** Collects what there is to say about one text, with places in the original file. */
+/** Collects the diagnostics of one text, with positions in the original file. */
 export class Findings {
   readonly #prepared: Prepared;
   readonly #source: TextSource;
@@ -28,33 +31,33 @@ export class Findings {
     this.#source = source;
   }
 
-  /** Mermaid refuses the text because of this. */
+  /** Reports something that Mermaid rejects. */
   error(finding: Finding): void {
     this.#add('error', finding);
   }
 
-  /** Mermaid accepts the text, but not as its author seems to mean it. */
+  /** Reports something that Mermaid accepts, but probably not with the meaning that the author intended. */
   warning(finding: Finding): void {
     this.#add('warning', finding);
   }
 
-  /** Mermaid reads the text as it seems to be meant, and yet the author may want to look at it. */
+  /** Reports something that is probably intended, but may be worth a look. */
   info(finding: Finding): void {
     this.#add('info', finding);
   }
 
-  /** Whether there are so many errors that nobody would read more. */
+  /** Whether the limit on errors has been reached. */
   get enough(): boolean {
     return this.#errors >= FINDINGS_MAX;
   }
 
-  /** Everything found, from top to bottom. */
+  /** All diagnostics, sorted by position. */
   all(): readonly Diagnostic[] {
     return [...this.#found].sort((one, other) => one.line - other.line || one.column - other.column);
   }
 
   #add(severity: Severity, { code, offset, message, hint, length }: Finding): void {
-    // Errors are never crowded out by warnings: they decide whether the value may be used.
+    // Only warnings are dropped at the limit, because errors decide whether the diagram can be used.
     if (severity === 'error') this.#errors += 1;
     else if (this.#found.length >= FINDINGS_MAX) return;
     const at = typeof offset === 'number' ? this.#prepared.place(offset) : offset;
@@ -62,7 +65,7 @@ export class Findings {
     this.#found.push({
       code,
       severity,
-      // Pieces of the prepared text still hold the marks of entity codes.
+      // Excerpts of the prepared text still contain entity markers.
       message: decodeEntities(message),
       hint: decodeEntities(hint),
       file: this.#source.file,
@@ -72,7 +75,7 @@ export class Findings {
   }
 }
 
-/** A piece of the author's text for a message: one line, not too long. */
+/** Shortens the author's text for a diagnostic, to its first line and at most 80 characters. */
 export function excerpt(text: string): string {
   const line = text.trim().split('\n', 1)[0] ?? '';
   return line.length > 80 ? `${line.slice(0, 77)}...` : line;

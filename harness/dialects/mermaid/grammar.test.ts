@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { StatementParser } from './grammar.ts';
 
-test('one token says what follows, everywhere in the grammar, and Chevrotain finds no other mistake in it', () => {
+test("the grammar is LL(1) and passes Chevrotain's validation", () => {
   expect(() => new StatementParser({ validate: true })).not.toThrow();
 });

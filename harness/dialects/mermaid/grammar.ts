@@ -5,7 +5,7 @@ import { type Token, tokenOf } from './lexer.ts';
 import type { Divider, Spelled, Statement } from './statements.ts';
 import * as t from './tokens.ts';
 
-/** The tokens of one statement; `afterSemicolon`: it follows another one on its line. */
+/** The tokens of one statement. `afterSemicolon` is true if it follows another statement on the same line. */
 export interface StatementTokens {
   readonly tokens: readonly Token[];
   readonly afterSemicolon: boolean;
@@ -28,14 +28,14 @@ const DIVIDERS: readonly (readonly [TokenType, Divider])[] = [
   [t.Option, 'option'],
 ];
 
-/** Statements that are one token with a text in it. */
+/** Statements that consist of a single token, which includes their text. */
 const SINGLE_TEXTS: readonly (readonly [TokenType, 'title' | 'accessibility' | 'stray'])[] = [
   [t.Title, 'title'],
   [t.Accessibility, 'accessibility'],
   [t.Stray, 'stray'],
 ];
 
-/** Statements that end with themselves and need no line end. The number counts their tokens. */
+/** Statements that need no terminator, with their number of tokens. */
 const SELF_ENDING: ReadonlyMap<TokenType, number> = new Map([
   [t.Header, 1] as const,
   ...SINGLE_TEXTS.map(([type]) => [type, 1] as const),
@@ -43,8 +43,8 @@ const SELF_ENDING: ReadonlyMap<TokenType, number> = new Map([
 ]);
 
 /**
- * Cuts the tokens into statements, so that an error in one leaves the others readable. Mermaid's own parser stops at the first error.
- * `end A->>B: x` is two statements, and `end->>B: x` is one, in which a name is a keyword.
+ * Splits tokens into statements, so that an error in one does not affect the others (Mermaid stops at the first error).
+ * `end A->>B: x` is two statements. `end->>B: x` is one, which uses a keyword as a name.
  */
 export function* cutStatements(tokens: Iterable<Token>, length: number): Generator<StatementTokens, void, undefined> {
   let current: Token[] = [];
@@ -68,7 +68,7 @@ export function* cutStatements(tokens: Iterable<Token>, length: number): Generat
     yield { tokens: current, afterSemicolon };
     return;
   }
-  // Mermaid lets the end of the text end a statement whose line end was swallowed by a blank.
+  // Mermaid accepts the end of the text as a terminator if trailing whitespace consumed the last newline.
   yield { tokens: [...current, tokenOf(t.StatementEnd, '', length)], afterSemicolon };
 }
 
@@ -80,17 +80,17 @@ type Alternatives<T> = { readonly ALT: () => T }[];
 type Participant = Extract<Statement, { readonly kind: 'participant' }>;
 
 /**
- * Reads one statement. The next token alone always says what follows. Blocks are not nested here: nesting is unbounded, and a rule per
- * level would recurse. Alternatives that a message meets are made once, since making them costs more than choosing one.
+ * An LL(1) parser for one statement. The builder handles nesting, because a recursive rule could overflow the stack.
+ * The alternatives used for messages are built once, since building them costs more than choosing between them.
  */
 export class StatementParser extends EmbeddedActionsParser {
-  /** `validate`: whether Chevrotain looks for mistakes in the grammar, which a test asks for once, and no reader must wait for. */
+  /** `validate` turns on Chevrotain's grammar checks. They are slow, so only a test uses them. */
   constructor({ validate }: { readonly validate: boolean }) {
     super([...t.VOCABULARY], { recoveryEnabled: false, maxLookahead: 1, skipValidations: !validate });
     this.performSelfAnalysis();
   }
 
-  /** A statement, with nothing behind it; null if the tokens make none. */
+  /** Parses exactly one statement. Returns null on a syntax error. */
   readonly statement = this.RULE(
     'statement',
     (): Statement | null => {
@@ -151,7 +151,7 @@ export class StatementParser extends EmbeddedActionsParser {
     const to = this.CONSUME1(t.Name);
     const text = this.CONSUME(t.Text);
     this.CONSUME(t.StatementEnd);
-    // While Chevrotain learns the grammar, tokens are placeholders.
+    // ACTION skips this while Chevrotain records the grammar with placeholder tokens.
     return this.ACTION(() => ({
       kind: 'message',
       offset: from.startOffset,
@@ -164,7 +164,7 @@ export class StatementParser extends EmbeddedActionsParser {
     }));
   });
 
-  /** The arrow of a message. Mermaid has no rule for a bar beside a central connection. */
+  /** The arrow of a message. Mermaid does not allow `+` or `-` together with a central connection, `()`. */
   readonly #arrows: Alternatives<{ circle: Token | null; arrow: Token; bar: '+' | '-' | null }> = [
     {
       ALT: () => {
@@ -304,13 +304,13 @@ export class StatementParser extends EmbeddedActionsParser {
   ];
 }
 
-/** Made for the first statement: a document without Mermaid need not wait for it. */
+/** Created on first use, so that documents without Mermaid do not pay for it. */
 let parser: StatementParser | undefined;
 
-/** The statement that the tokens make, or the token at which they make none. */
+/** Parses the tokens of one statement, or returns the token at which parsing failed. */
 export function parseStatement(tokens: readonly Token[]): Statement | { readonly kind: 'unread'; readonly at: Token } {
   parser ??= new StatementParser({ validate: false });
-  // A copy: the parser marks the end of its input by tokens of its own behind it.
+  // Pass a copy, because the parser appends its own end-of-input tokens.
   parser.input = [...tokens];
   const statement = parser.statement();
   if (statement !== null) return statement;

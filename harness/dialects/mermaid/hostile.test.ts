@@ -2,10 +2,10 @@ import { describe, expect, test } from '@jest/globals';
 import { printMermaid, wholeFile } from '../../diagram/index.ts';
 import { readMermaid } from './index.ts';
 
-/** One mebibyte and a little: what nobody draws, but somebody sends. */
+/** Repeats a piece of text until it fills at least 1 MiB. */
 const fill = (piece: string): string => piece.repeat(Math.ceil((1024 * 1024) / piece.length));
 
-/** A text below the header, and what it comes to: messages, fragments, errors. An error is a clear limit, too. */
+/** Each row is the text after the header, with its expected number of messages and errors. */
 const HOSTILE: readonly (readonly [name: string, body: string, messages: number, errors: number | 'some'])[] = [
   ['opening parentheses', fill('('), 0, 0],
   ['one line of letters', fill('a'), 0, 1],
@@ -55,14 +55,14 @@ describe('a hostile text of a megabyte is read or rejected', () => {
     expect(found).toBeLessThanOrEqual(201);
   });
 
-  test('front matter that never ends, and a header that never comes', () => {
+  test('unclosed front matter and a missing header', () => {
     for (const text of [`---\n${fill('a: b\n')}`, fill('---\n'), fill('%%{init\n'), fill('%%\n'), fill('\u0000')]) {
       const { diagnostics } = read(text);
       expect(diagnostics[0]?.code).toMatch(/^MER1(?:01|23)$/);
     }
   });
 
-  test('what is nested twenty thousand deep is printed, too', () => {
+  test('a diagram nested 20,000 levels deep can also be printed', () => {
     const depth = 20_000;
     const nested = `sequenceDiagram\n${'alt x\n'.repeat(depth)}A->>B: x\n${'end\n'.repeat(depth)}`;
     const { value } = readMermaid(nested, wholeFile('h.mmd', 'h'));

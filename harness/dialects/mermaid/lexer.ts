@@ -1,9 +1,9 @@
 import type { IToken, TokenType } from 'chevrotain';
 
-/** A piece of the prepared text: what Chevrotain's parser looks at, and nothing more. */
+/** A token of the prepared text, with only the fields that Chevrotain's parser reads. */
 export type Token = Readonly<Pick<IToken, 'image' | 'startOffset' | 'tokenType' | 'tokenTypeIdx'>>;
 
-/** A token of a type, as Chevrotain's parser takes it. Its own `createTokenInstance` fills six more fields, at every token. */
+/** Creates a token for Chevrotain's parser. This is cheaper than `createTokenInstance`, which fills six more fields. */
 export function tokenOf(tokenType: TokenType, image: string, startOffset: number): Token {
   const { tokenTypeIdx } = tokenType;
   if (tokenTypeIdx === undefined)
@@ -11,22 +11,22 @@ export function tokenOf(tokenType: TokenType, image: string, startOffset: number
   return { image, startOffset, tokenType, tokenTypeIdx };
 }
 
-/** Finds where a token that begins at `offset` ends, or -1; it may be empty only where it ends its mode. */
+/** Returns the end of the token that starts at `offset`, or -1. Only a rule that ends its mode may match empty text. */
 export type Match = (text: string, offset: number) => number;
 
-/** One rule of a mode: what it matches, what becomes of the match, and which mode comes next. */
+/** A lexer rule: what it matches, whether the match is emitted, and which mode follows. */
 export interface Rule<Mode extends string> {
   readonly type: TokenType;
   readonly match: Match;
-  /** The characters that it can begin with, in lower case; null: any. Only makes it faster. */
+  /** The characters that a match can start with, in lower case, or null for any. This is only an optimization. */
   readonly starts: string | null;
   readonly fate: 'token' | 'comment' | 'skipped';
-  /** Whether the mode ends here, and which one begins then. */
+  /** Whether the rule leaves the current mode, and which mode it enters. */
   readonly pop: boolean;
   readonly push: Mode | null;
 }
 
-/** What a regular expression with the flag `y` matches. */
+/** Creates a `Match` from a sticky (`y`) regular expression. */
 export function matching(pattern: RegExp): Match {
   return (text, offset) => {
     pattern.lastIndex = offset;
@@ -34,15 +34,15 @@ export function matching(pattern: RegExp): Match {
   };
 }
 
-/** A comment, with the token before it: the end of a text that a comment cuts off looks like any other. */
+/** A comment and the token before it, which shows whether the comment cut a message's text short. */
 export interface Comment extends Token {
   readonly after: Token | null;
 }
 
-/** Characters up to here have a list of rules each; all beyond share one. */
+/** Each ASCII character has its own list of rules. All other characters share one list. */
 const CODES = 128;
 
-/** The rules that can match at a character, in order: most of sixty begin with one letter only. */
+/** Indexes the rules by first character, keeping their order. Most rules can start with only one letter. */
 function rulesByCode<Mode extends string>(rules: readonly Rule<Mode>[]): readonly (readonly Rule<Mode>[])[] {
   return Array.from({ length: CODES + 1 }, (_, code) => {
     const character = code === CODES ? '' : String.fromCharCode(code).toLowerCase();
@@ -51,8 +51,8 @@ function rulesByCode<Mode extends string>(rules: readonly Rule<Mode>[]): readonl
 }
 
 /**
- * A lexer with modes; Chevrotain's own tries every pattern of a mode at every token, and took ten times as long as its parser. Here
- * the characters that a rule can begin with are known, and the first rule that matches wins, not the longest.
+ * A lexer with modes, in which the first matching rule wins rather than the longest. It tries only the rules that can
+ * start with the current character. Chevrotain's lexer tries them all, and took ten times as long as its parser.
  */
 export class Lexer<Mode extends string> {
   readonly #rules: ReadonlyMap<Mode, readonly (readonly Rule<Mode>[])[]>;
@@ -63,7 +63,7 @@ export class Lexer<Mode extends string> {
     this.#first = first;
   }
 
-  /** Cuts a text into tokens, comments aside; every mode must have a rule for every character. One by one: a text may be long. */
+  /** Yields tokens lazily, and appends comments to `comments`. Every mode must have a rule for every character. */
   *tokenize(text: string, comments: Comment[]): Generator<Token, void, undefined> {
     const modes: Mode[] = [this.#first];
     let rules = this.#rulesOf(this.#first);

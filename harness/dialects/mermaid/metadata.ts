@@ -1,11 +1,11 @@
 import { isMap, isScalar, parseDocument } from 'yaml';
 
-/** YAML that an author wrote: the strings of a mapping, or what is wrong with it. Other values count for nothing. */
+/** The result of parsing YAML: the string and number values of its top-level mapping, or a syntax error. */
 export type YamlRead =
   | { readonly kind: 'read'; readonly strings: ReadonlyMap<string, string> }
   | { readonly kind: 'bad'; readonly message: string; readonly line: number; readonly column: number };
 
-/** Longer YAML is refused: the library takes seconds for a hostile one, and no diagram needs it. */
+/** Longer YAML is rejected: no diagram needs it, and malicious input can take the library seconds to parse. */
 const LENGTH_MAX = 16 * 1024;
 
 /** Reads front matter, or the inside of `@{ … }`. */
@@ -23,19 +23,21 @@ export function readYaml(text: string): YamlRead {
     const [error] = document.errors;
     if (error !== undefined) {
       const at = error.linePos?.[0];
-      // The library's message goes on with a picture of the place, which ours has anyway.
+      // Drop the library's source excerpt and position, because our diagnostics add their own.
       const message = (error.message.split('\n', 1)[0] ?? '').replace(/ at line \d+, column \d+:?$/, '');
       return { kind: 'bad', message, line: at?.line ?? 1, column: at?.col ?? 1 };
     }
     return { kind: 'read', strings: stringsOf(document.contents) };
   } catch (error) {
-    // The library throws on texts nested deeper than the stack.
+    // The library throws if the nesting overflows the stack.
     const message = error instanceof Error ? (error.message.split('\n', 1)[0] ?? '') : 'not YAML';
     return { kind: 'bad', message, line: 1, column: 1 };
   }
 }
 
-/** Taken from the nodes: the library's own conversion takes half a minute for a key within a key within a key (`? ? ? …`). */
+/**
+ * Reads the values from the syntax tree. The library's `toJS` takes half a minute on deeply nested keys (`? ? ? …`).
+ */
 function stringsOf(contents: unknown): ReadonlyMap<string, string> {
   const strings = new Map<string, string>();
   if (!isMap(contents)) return strings;
@@ -47,5 +49,5 @@ function stringsOf(contents: unknown): ReadonlyMap<string, string> {
   return strings;
 }
 
-/** The inside of `@{ … }` is flow style, braces left out, unless it spans lines. */
+/** Parses the inside of `@{ … }`: a YAML flow mapping without its braces, or block YAML if it spans several lines. */
 export const readMetadata = (text: string): YamlRead => readYaml(text.includes('\n') ? text : `{${text}}`);

@@ -5,7 +5,7 @@ import { readMermaid } from './index.ts';
 const read = (text: string): ReturnType<typeof readMermaid> =>
   readMermaid(`sequenceDiagram\n${text}\n`, wholeFile('d.mmd', 'd'));
 
-/** A kind of misreading, an example below the header, and what is told: place, code, what is lost; how to write it. */
+/** A kind of misreading, an example (without the header), the expected diagnostic and its hint. */
 type Row = readonly [kind: string, text: string, told: string, hint: string];
 
 const ROWS: readonly Row[] = [
@@ -251,7 +251,7 @@ const ROWS: readonly Row[] = [
   ],
 ];
 
-describe('what Mermaid silently misreads is read alike, with a warning of what is lost and how to write it', () => {
+describe('text that Mermaid silently misreads is read the same way, with a warning and a hint', () => {
   test.each(ROWS)('%s: %j', (_, text, told, hint) => {
     const { diagnostics } = read(text);
     expect(diagnostics.map(({ line, column, code, message }) => `${line}:${column} ${code} ${message}`)).toEqual([
@@ -261,13 +261,13 @@ describe('what Mermaid silently misreads is read alike, with a warning of what i
     expect(diagnostics[0]?.hint).toContain(hint);
   });
 
-  test('all nineteen kinds are here', () => {
+  test('all nineteen kinds of misreading are covered', () => {
     const kinds = new Set(ROWS.flatMap(([kind]) => (/^\d/.test(kind) ? [Number.parseInt(kind, 10)] : [])));
     expect([...kinds].sort((a, b) => a - b)).toEqual(Array.from({ length: 19 }, (_, index) => index + 1));
   });
 });
 
-/** Their innocent neighbours, which must not be cried over. */
+/** Similar but correct texts, which must not get a warning. */
 const INNOCENT: readonly string[] = [
   'A->>B: issue #35;12 done',
   'title Service\nA->>B: x',
@@ -289,7 +289,7 @@ const INNOCENT: readonly string[] = [
   'link A: L @ https://a.b',
 ];
 
-test.each(INNOCENT)('nothing is told of %j', (text) => {
+test.each(INNOCENT)('%j has no diagnostics', (text) => {
   expect(read(text).diagnostics).toEqual([]);
 });
 
@@ -322,7 +322,7 @@ describe('the only participant that is not declared', () => {
     ['two are not', 'participant A\nparticipant S\nC->>B: x'],
     ['hardly any is declared', 'participant A\nA->>B: x'],
     ['all are, one by a create', 'participant A\nparticipant S\ncreate participant B\nA->>B: x'],
-  ])('is no matter where %s', (_, text) => {
+  ])('is not reported if %s', (_, text) => {
     expect(read(text).diagnostics).toEqual([]);
   });
 });

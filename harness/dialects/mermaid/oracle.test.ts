@@ -11,9 +11,9 @@ import { differenceFrom, MERMAID_12 } from './oracle/comparable.ts';
 import { askMermaid, type MermaidAnswer } from './oracle/mermaid.ts';
 
 /**
- * Against Mermaid itself, in one process of its own for all texts of this file. `MERMAID_RUNS` (texts of each kind; `npm run
- * fuzz:mermaid` takes 1000) and `MERMAID_SEED` look further or replay a run (`MERMAID_SEED=random`: another one each time). A gate must
- * not turn red by chance, so its own seed is fixed.
+ * Compares our parser with Mermaid itself, which runs in one child process for all texts of this file. `MERMAID_RUNS`
+ * sets the number of texts of each kind, and `MERMAID_SEED` replays a run or, if `random`, picks a new seed. The
+ * default seed is fixed so that CI cannot fail by chance.
  */
 const RUNS = Number(process.env['MERMAID_RUNS'] ?? 120);
 const SEED =
@@ -31,7 +31,7 @@ const edited = fc.sample(editedText, sampled);
 const drawn: readonly Diagram[] = fc.sample(arbitraryDiagram, sampled);
 const printed = drawn.map((diagram) => printMermaid(diagram));
 
-/** The texts of this file by kind, each with Mermaid's answer. */
+/** The texts by kind, each with Mermaid's result. */
 function answered(): ReadonlyMap<string, readonly (readonly [text: string, answer: MermaidAnswer])[]> {
   const kinds = { probes, written: written.map(({ text }) => text), edited, printed };
   const answers = askMermaid(Object.values(kinds).flat());
@@ -46,7 +46,7 @@ function answered(): ReadonlyMap<string, readonly (readonly [text: string, answe
 }
 const all = answered();
 
-/** What differs and no deviation explains, shortest text first: that is the one to look at. */
+/** The differences that no known deviation explains, shortest text first. */
 function unlike(kind: string): readonly unknown[] {
   const found = (all.get(kind) ?? []).flatMap(([text, answer]) => {
     const difference = differenceFrom(text, answer);
@@ -61,7 +61,7 @@ console.info(
   `Mermaid asked about ${probes.length} probes and ${RUNS} texts each: written (${accepted('written')} valid), edited (${accepted('edited')} still valid), printed; MERMAID_SEED=${SEED}`,
 );
 
-test('every probe is accepted, refused and read as by the installed Mermaid, but for the stated deviations', () => {
+test('every probe gives the same result as in the installed Mermaid, apart from the known deviations', () => {
   expect(unlike('probes')).toEqual([]);
 });
 
@@ -70,7 +70,7 @@ test('every generated diagram is valid to Mermaid, and together they use every r
   expect(refused.map(([text, { error }]) => ({ text, error })).slice(0, 3)).toEqual([]);
   const used = new Set(written.flatMap(({ rules }) => [...rules]));
   expect([...used].filter((rule) => !RULES.includes(rule))).toEqual([]);
-  // A hundred diagrams may miss a rare rule by chance, a thousand not.
+  // A hundred diagrams may miss a rare rule by chance, but a thousand should not.
   const missed = RULES.filter((rule) => !used.has(rule));
   expect(missed.length).toBeLessThanOrEqual(RUNS >= 1000 ? 0 : RULES.length / 10);
 });
@@ -79,11 +79,11 @@ test('every generated diagram is read as by Mermaid', () => {
   expect(unlike('written')).toEqual([]);
 });
 
-test('a diagram that was edited at random is accepted or refused, and then read, as by Mermaid', () => {
+test('a randomly edited diagram gives the same result as in Mermaid', () => {
   expect(unlike('edited')).toEqual([]);
 });
 
-test('what is printed is accepted by Mermaid, which reads the messages that were drawn', () => {
+test('Mermaid accepts printed diagrams and reads the same messages', () => {
   expect(unlike('printed')).toEqual([]);
   const texts = (all.get('printed') ?? []).filter(([, { ok }]) => !ok);
   expect(texts).toEqual([]);

@@ -58,7 +58,7 @@ const OTHER_KINDS: ReadonlySet<string> = new Set([
   ...['venn', 'venn-beta', 'wardley', 'wardley-beta', 'xychart', 'xychart-beta', 'zenuml'],
 ]);
 
-/** The word that makes a text a Mermaid diagram of another kind, which orders no messages; null if none does. */
+/** The keyword of a Mermaid diagram that is not a sequence diagram, such as `flowchart`, or null. */
 export function otherKindOf(text: string): string | null {
   const word = /^[a-z][\w-]*/i.exec(prepare(text).text)?.[0] ?? '';
   return OTHER_KINDS.has(word.toLowerCase()) ? word : null;

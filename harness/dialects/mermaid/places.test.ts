@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { wholeFile } from '../../diagram/index.ts';
 import { readMermaid } from './index.ts';
 
-/** Broken texts; `▶` stands where a person would point, and is not a part of them. */
+/** Invalid texts. `▶` marks the expected position of the error, and is removed before parsing. */
 const BROKEN: readonly (readonly [code: string, text: string])[] = [
   // Below front matter, directives, comments and blank lines, which Mermaid does not count.
   ['MER104', '---\ntitle: Login\n---\nsequenceDiagram\n  A->>B: x\n  ▶A->>: y'],
@@ -66,7 +66,7 @@ const BROKEN: readonly (readonly [code: string, text: string])[] = [
   ['MER101', 'sequenceDiagram\nA->>B: x\n▶sequenceDiagram\nA->>B: y'],
 ];
 
-describe('an error stands where a person would point, and alone', () => {
+describe('each mistake gives one error, at the position where a reader would look', () => {
   test.each(BROKEN)('%s %j', (code, marked) => {
     const [before = '', after = ''] = marked.split('▶');
     const lines = before.split(/\r\n|\n/);
@@ -78,7 +78,7 @@ describe('an error stands where a person would point, and alone', () => {
   });
 });
 
-test('a name that is a keyword is told with the way out in the author’s words', () => {
+test('a keyword used as a name gets a hint that quotes the name', () => {
   const { diagnostics } = readMermaid('sequenceDiagram\nA->>end: x', wholeFile('d.mmd', 'd'));
   expect(diagnostics[0]).toMatchObject({
     message: '"end" is a keyword at the start of a name',

@@ -1,18 +1,21 @@
 import type { Place } from '../../diagram/index.ts';
 
 /**
- * What the lexer reads: the text without front matter, directives and comment lines, which Mermaid cuts out beforehand. Unlike
- * Mermaid (whose line numbers are wrong below any of them) it remembers where every piece came from.
+ * The lexer's input: the text without the front matter, directives and comment lines that Mermaid removes first. It
+ * keeps the origin of each piece, so positions stay correct (Mermaid's own line numbers do not).
  */
 export interface Prepared {
   readonly text: string;
-  /** 1-based line and column, in the text as given, of an offset into `text`. */
+  /** Maps an offset in `text` to a 1-based line and column in the original text. */
   readonly place: (offset: number) => Place;
   /** The YAML between the two `---` lines at the very beginning, which starts at line 2. */
   readonly frontMatter: string | null;
 }
 
-/** A text made of pieces of another: piece `i` begins at `starts[i]` here and at `origins[i]` there. */
+/**
+ * A text assembled from pieces of another. Piece `i` starts at `starts[i]` in this text and `origins[i]` in the
+ * original.
+ */
 interface Pieced {
   readonly text: string;
   readonly starts: readonly number[];
@@ -24,14 +27,17 @@ interface Range {
   readonly end: number;
 }
 
-/** Stands for the `#` and `;` of an entity code, so that neither ends a text; noncharacters, one unit each: offsets stay. */
+/**
+ * Replaces the `#` of an entity code, and `ENTITY_END` its `;`, so that neither ends a text. Both are Unicode
+ * noncharacters of one code unit, which keeps offsets unchanged.
+ */
 export const ENTITY_START = '\uFDD0';
 /** See `ENTITY_START`. */
 export const ENTITY_END = '\uFDD1';
 
-/** Prepares a text for the lexer as Mermaid does, step by step in its order. */
+/** Preprocesses a text for the lexer, with the same steps in the same order as Mermaid. */
 export function prepare(given: string): Prepared {
-  // Line and column of what follows don't change: CRLF and LF end a line in the same place.
+  // Normalizing line endings does not change any line or column number.
   const whole = singleQuoteAttributes(given.replace(/\r\n?/g, '\n'));
   const front = frontMatterOf(whole);
   let pieced: Pieced = { text: whole, starts: [0], origins: [0] };
@@ -48,7 +54,7 @@ export function prepare(given: string): Prepared {
   };
 }
 
-/** A prepared text as Mermaid looks for its header in it: what directives leave behind may look like one again. */
+/** Removes directives a second time, as Mermaid does to find the header. The first removal can form new ones. */
 export const withoutDirectives = (text: string): string =>
   text.includes('%%{') ? cut({ text, starts: [0], origins: [0] }, directivesIn(text)).text : text;
 
@@ -61,7 +67,7 @@ function cut({ text, starts, origins }: Pieced, ranges: readonly Range[]): Piece
   let piece = 0;
   const keep = (from: number, to: number): void => {
     kept.push(text.slice(from, to));
-    // Pieces of the source that lie in what is kept stay pieces of the result.
+    // Carry over the piece boundaries that fall inside the kept range.
     while (piece + 1 < starts.length && (starts[piece + 1] ?? 0) <= from) piece += 1;
     newStarts.push(length);
     newOrigins.push((origins[piece] ?? 0) + from - (starts[piece] ?? 0));
@@ -82,7 +88,7 @@ function cut({ text, starts, origins }: Pieced, ranges: readonly Range[]): Piece
   return { text: kept.join(''), starts: newStarts, origins: newOrigins };
 }
 
-/** The last of several pieces that begin at one offset is the one that is not empty. */
+/** Maps an offset to the original text. Of several pieces that start at one offset, only the last is non-empty. */
 function originOf({ starts, origins }: Pieced, offset: number): number {
   const piece = lastNotAfter(starts, offset);
   return (origins[piece] ?? 0) + offset - (starts[piece] ?? 0);
@@ -127,8 +133,8 @@ function singleQuoteAttributes(text: string): string {
 }
 
 /**
- * Front matter counts only from the very first line, its two rules indented alike; by hand, since a regular expression is
- * quadratic on blank lines.
+ * Finds the front matter, which must start on the first line and have equally indented `---` delimiters. A regular
+ * expression would take quadratic time on blank lines.
  */
 function frontMatterOf(text: string): { readonly end: number; readonly yaml: string | null } {
   const none = { end: 0, yaml: null };
@@ -143,7 +149,9 @@ function frontMatterOf(text: string): { readonly end: number; readonly yaml: str
   return none;
 }
 
-/** Past the blank lines after a line of just `---` and blanks at `at`; -1 if there is none. */
+/**
+ * If a `---` line starts at `at`, returns the offset after it and any blank lines that follow. Otherwise returns -1.
+ */
 function endOfRule(text: string, at: number): number {
   const rule = /---\s*/y;
   rule.lastIndex = at;
@@ -153,8 +161,8 @@ function endOfRule(text: string, at: number): number {
 }
 
 /**
- * `%%{ word … }%%`, also over several lines. A missing `}%%` is no error to Mermaid: one more word, or else the rest of the
- * text, goes with it.
+ * Finds `%%{ word … }%%` directives, which may span lines. If `}%%` is missing, Mermaid silently removes one more word
+ * or else the rest of the text.
  */
 function directivesIn(text: string): readonly Range[] {
   const ranges: Range[] = [];
@@ -184,7 +192,7 @@ function indexOrEnd(text: string, sought: string, from: number): number {
   return found === -1 ? text.length : found;
 }
 
-/** Lines that are only a comment go with the blank lines above them; a bare `%%` stays, the lexer skips it. */
+/** Finds comment lines, together with the blank lines above them. A bare `%%` is left for the lexer to skip. */
 function commentLinesIn(text: string): readonly Range[] {
   const ranges: Range[] = [];
   let blankFrom = 0;
@@ -204,7 +212,9 @@ function commentLinesIn(text: string): readonly Range[] {
   return ranges;
 }
 
-/** Marks the entity codes, after the two accidents by which Mermaid first drops a `;` from what could be a flow chart's style. */
+/**
+ * Marks entity codes. Like Mermaid, it first drops a `;` from lines that resemble a flowchart's `style` or `classDef`.
+ */
 function markEntities(text: string): string {
   if (!text.includes('#')) return text;
   return text
@@ -214,7 +224,7 @@ function markEntities(text: string): string {
     .join('\n');
 }
 
-/** The dropped `;` becomes a blank, which is trimmed or separates nothing: offsets must stay. */
+/** Replaces the dropped `;` with a space, which keeps offsets unchanged and has no other effect. */
 function dropStyleSemicolon(line: string, word: string): string {
   const from = line.indexOf(word);
   const last = line.lastIndexOf(';');

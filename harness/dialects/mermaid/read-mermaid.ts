@@ -11,13 +11,18 @@ import type { Spelled } from './statements.ts';
 import { tokenize } from './tokens.ts';
 import { warnOfCircles, warnOfComments, warnOfParticipants, warnOfStatement, tellOfUndeclared } from './warn.ts';
 
-/** Fewer declarations say nothing: their author may declare only what needs a label. */
+/**
+ * With fewer declarations, an undeclared participant is not reported: the author may declare only those that need a
+ * label.
+ */
 const DECLARATIONS_MIN = 2;
 
 const HEADER = /\s*sequenceDiagram/y;
 const MISSPELT_HEADER = /\s*sequence-?diagram/iy;
 
-/** Whether a header stands first, but for comments that the lexer skips: a loop, since they may be as many as lines. */
+/**
+ * Whether the text starts with the header, ignoring comments. It uses a loop because there can be very many comments.
+ */
 function beginsWith(header: RegExp, prepared: string): boolean {
   const text = withoutDirectives(prepared);
   const comment = /\s*%%.*\n/y;
@@ -27,15 +32,15 @@ function beginsWith(header: RegExp, prepared: string): boolean {
   return header.test(text);
 }
 
-/** Whether a text is meant as a Mermaid sequence diagram: Mermaid would take it for one, or its header is only misspelt. */
+/** Whether a text starts with Mermaid's `sequenceDiagram` header, or with a common misspelling of it. */
 export function looksLikeMermaid(text: string): boolean {
-  // What stands before the header is cut by `prepare`; most texts that are no diagram need not be prepared to know it.
+  // The cheap test comes first, so that most other texts skip `prepare`.
   return /sequence-?diagram/i.test(text) && beginsWith(MISSPELT_HEADER, prepare(text).text);
 }
 
 /**
- * Reads a Mermaid sequence diagram. What Mermaid refuses is an error, with everything else that is wrong in the text; what Mermaid accepts
- * but reads otherwise than its author seems to mean is read as Mermaid does, with a warning.
+ * Reads a Mermaid sequence diagram and reports all its errors. Text that Mermaid accepts, but probably not with the
+ * intended meaning, is read as Mermaid reads it and gets a warning.
  */
 export function readMermaid(text: string, source: TextSource): Read<Diagram> {
   const prepared = prepare(text);
@@ -54,12 +59,12 @@ export function readMermaid(text: string, source: TextSource): Read<Diagram> {
   return { value: builder.finish(source.name, source.file), diagnostics: findings.all() };
 }
 
-/** Statement by statement, nothing kept of them: a long text costs little more than its diagram. */
+/** Parses and applies one statement at a time without keeping them, which saves memory on long texts. */
 function readStatements(text: string, builder: DiagramBuilder, findings: Findings): void {
   const comments: Comment[] = [];
   const circled: Spelled[] = [];
   const declared = new Set<string>();
-  // What a message creates must be declared, so that says nothing of the author's habit.
+  // `create` always declares its participant, so it does not show whether the author usually declares them.
   let declarations = 0;
   let first = true;
   for (const cut of cutStatements(tokenize(text, comments), text.length)) {

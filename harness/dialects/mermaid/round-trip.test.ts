@@ -5,11 +5,11 @@ import { readMermaid } from './index.ts';
 import { arbitraryDiagram, TRAPS, trappyText } from './oracle/arbitrary-diagram.ts';
 import { caseCount } from '../../testing/case-count.ts';
 
-/** Places are what a print cannot keep. */
+/** Removes source positions, which printing does not preserve. */
 const unplaced = (diagram: Diagram): unknown =>
   JSON.parse(JSON.stringify(diagram, (key, value: unknown) => (key === 'at' ? undefined : value)));
 
-test('a diagram printed as Mermaid reads back as the same diagram, whatever its names and texts hold', () => {
+test('a diagram printed as Mermaid reads back the same, whatever characters its names and texts contain', () => {
   fc.assert(
     fc.property(arbitraryDiagram, (drawn) => {
       const printed = printMermaid(drawn);
@@ -37,7 +37,7 @@ test.each([
   expect(printed.map((line) => line.trim())).toEqual(lines);
 });
 
-test('no text makes the reader throw, and every diagnostic has a place in the text', () => {
+test('the reader never throws, and every diagnostic has a position in the text', () => {
   const soup = fc
     .array(
       fc.oneof(
@@ -59,7 +59,7 @@ test('no text makes the reader throw, and every diagnostic has a place in the te
   );
 });
 
-test('a drawing nested as deep as is read, and as long as memory allows, is read without recursion', () => {
+test('a very long diagram at the nesting limit is read without a stack overflow', () => {
   const depth = 20_000;
   const nested = `sequenceDiagram\n${'loop x\n'.repeat(depth)}A->>B: deep\n${'end\n'.repeat(depth)}`;
   const { value, diagnostics } = readMermaid(nested, wholeFile('d.mmd', 'd'));

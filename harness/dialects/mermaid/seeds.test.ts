@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { type Diagram, pathOf, type TextSource, walkMessages } from '../../diagram/index.ts';
 import { readMermaid } from './index.ts';
 
-/** The document holds both diagrams without a fence; cut out here by hand, so that this test needs no other dialect. */
+/** The document has both diagrams without a fence. They are selected by line here, to test only the Mermaid reader. */
 const FILE = 'specs/k8s-diagram-collection/diagrams.md';
 const lines = readFileSync(new URL(`../../../${FILE}`, import.meta.url), 'utf8').split('\n');
 
@@ -14,7 +14,7 @@ function readLines(name: string, first: number, last: number): Diagram {
   return value;
 }
 
-/** `line:column from arrow to: text`, as drawn. */
+/** Formats a message as `line:column from arrow to: text`. */
 function written(diagram: Diagram, index: number): string {
   const { at, from, to, line, head, text } = diagram.messages[index]!;
   return `${at.line}:${at.column} ${from ?? ''} ${line} ${head} ${to ?? ''}: ${text}`;
@@ -55,11 +55,11 @@ describe('the complicated diagram', () => {
     [24, '56:8 Kubelet solid arrow ApiServer: Get Pod details   (GET /api/v1/namespaces/default/pods/my-pod-xxx)'],
     [25, '57:8 Kubelet solid arrow Docker: create container from pod spec   docker run ...'],
     [32, '64:8 ApiServer dashed arrow Kubelet: return status object   200 OK'],
-  ])('message %i stands as drawn', (index, expected) => {
+  ])('message %i is read correctly', (index, expected) => {
     expect(written(diagram, index)).toBe(expected);
   });
 
-  test('has 5 loops and 1 alt, as nested', () => {
+  test('has 5 loops and 1 alt, correctly nested', () => {
     const fragments = diagram.fragments.map(
       ({ kind, operands }) =>
         `${kind} ${operands.map(({ guard, at }) => `${at.line}:${at.column} ${guard}`).join(' | ')}`,
@@ -99,7 +99,7 @@ describe('the complicated diagram', () => {
 describe('the simple diagram', () => {
   const diagram = readLines('k8s-events-seq-simple.md', 69, lines.length);
 
-  test('has 6 participants, one with a blank in its name', () => {
+  test('has 6 participants, one with a space in its name', () => {
     expect(diagram.participants.map(({ id }) => id)).toEqual([
       'User',
       'API Server',
@@ -131,7 +131,7 @@ describe('the simple diagram', () => {
     ]);
   });
 
-  test('places its messages in the document', () => {
+  test('gives each message its position in the document', () => {
     expect(diagram.messages.map(({ at }) => `${at.line}:${at.column}`)).toEqual(
       [77, 79, 81, 83, 86, 88, 90, 92, 94, 98, 100, 102, 104, 106, 108, 110].map((line) => `${line}:5`),
     );

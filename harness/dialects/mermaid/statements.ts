@@ -1,7 +1,7 @@
 import type { FragmentKind, Note } from '../../diagram/index.ts';
 import type { Arrow } from './arrows.ts';
 
-/** A piece of the prepared text; `offset` is where it begins there. */
+/** A piece of the prepared text and its offset. */
 export interface Spelled {
   readonly text: string;
   readonly offset: number;
@@ -9,7 +9,7 @@ export interface Spelled {
 
 export type Divider = 'else' | 'and' | 'option';
 
-/** One statement, as its own tokens say it; what it means beside the others is decided later. */
+/** One parsed statement. `DiagramBuilder` interprets it in the context of the others. */
 export type Statement = { readonly offset: number } & (
   | { readonly kind: 'header' }
   | {
@@ -29,7 +29,7 @@ export type Statement = { readonly offset: number } & (
       readonly text: string;
       /** `+` opens a bar at the receiver, `-` closes one at the sender. */
       readonly bar: '+' | '-' | null;
-      /** `()` is glued to the sender's name, where it may be meant as a part of it. */
+      /** `()` directly follows the sender's name, so the author may have meant it as part of the name. */
       readonly gluedCircle: boolean;
     }
   | {
@@ -39,7 +39,7 @@ export type Statement = { readonly offset: number } & (
       readonly text: string;
     }
   | { readonly kind: 'bar'; readonly on: boolean; readonly name: Spelled }
-  /** `link A: …` and its kin say nothing of order, but they declare A. */
+  /** `link A: …` and similar statements do not affect order, but they declare A. */
   | { readonly kind: 'mention'; readonly name: Spelled }
   | { readonly kind: 'title'; readonly text: string }
   | { readonly kind: 'accessibility'; readonly text: string }

@@ -4,12 +4,12 @@ import { DEVIATIONS, differenceFrom, MERMAID_12 } from './oracle/comparable.ts';
 import type { MermaidAnswer } from './oracle/mermaid.ts';
 
 /**
- * What Mermaid 11.17.2 says of some 750 small texts, recorded in `testdata/probes.jsonl`, so that this test needs no Mermaid. Every
- * difference is by one of the rules below; a new one fails. `oracle.test.ts` asks Mermaid itself.
+ * Mermaid 11.17.2's results for about 750 short texts, recorded in `testdata/probes.jsonl` so that this test does not
+ * run Mermaid. Any difference must be one of the known deviations. `oracle.test.ts` runs Mermaid itself.
  */
 type Probe = MermaidAnswer & { readonly name: string; readonly input: string };
 
-/** Which probes show a deviation; `oracle/comparable.ts` says why we deviate. */
+/** The probes that show each deviation. `testing/comparable.ts` gives the reasons. */
 const SHOWN_BY: Readonly<Record<string, readonly string[]>> = {
   'both ways': [
     'arrow <<-->>',
@@ -101,11 +101,11 @@ const probes = readFileSync(new URL('testdata/probes.jsonl', import.meta.url), '
   .filter((line) => line !== '')
   .map((line) => JSON.parse(line) as Probe);
 
-test('the probes are there', () => {
+test('the recorded probes are present', () => {
   expect(probes.length).toBeGreaterThan(740);
 });
 
-test('what Mermaid accepts is accepted and read alike, what it refuses is an error, but for the stated deviations', () => {
+test('every probe gives the result recorded from Mermaid, apart from the known deviations', () => {
   const unlike = probes.flatMap((probe) => {
     const difference = differenceFrom(probe.input, probe);
     return difference === null || difference.kind === MERMAID_12.name ? [] : [{ ...difference, probe: probe.name }];
@@ -114,13 +114,13 @@ test('what Mermaid accepts is accepted and read alike, what it refuses is an err
   expect(unlike).toEqual([]);
 });
 
-test.each(DEVIATIONS)('the deviation "$name" shows in just the probes that state it', ({ name }) => {
+test.each(DEVIATIONS)('the deviation "$name" appears in exactly the listed probes', ({ name }) => {
   const others = DEVIATIONS.filter((deviation) => deviation.name !== name);
   const shown = probes.filter((probe) => differenceFrom(probe.input, probe, others)?.kind === 'content');
   expect(shown.map((probe) => probe.name)).toEqual(SHOWN_BY[name]);
 });
 
-test(`the deviation "${MERMAID_12.name}" shows in just the probes that state it`, () => {
+test(`the deviation "${MERMAID_12.name}" appears in exactly the listed probes`, () => {
   const shown = probes.filter((probe) => differenceFrom(probe.input, probe)?.kind === MERMAID_12.name);
   expect(shown.map((probe) => probe.name)).toEqual(SHOWN_BY[MERMAID_12.name]);
 });

@@ -3,11 +3,12 @@ import { ARROW_PATTERN } from './arrows.ts';
 import { type Comment, Lexer, type Match, matching, type Rule, type Token } from './lexer.ts';
 
 /**
- * The lexer, rule for rule that of Mermaid 11: in each mode the first rule that matches wins, not the longest; keywords come before
- * names, so a keyword is one wherever a token begins (`end->>B` is no message), and nowhere else (`My end->>B` is one).
+ * The lexer rules, equivalent to Mermaid 11's. In each mode the first matching rule wins, not the longest. Keywords
+ * come before names, so they are recognized only at the start of a token: `end->>B` is not a message, but `My end->>B`
+ * is.
  *
- * Modes: `statement`; `name` after `participant`, `activate` and the like, where a name runs to the end of the line; `alias` after
- * that name; `label` for the rest of a line after a block keyword or `as`.
+ * The modes are `statement`; `name`, after keywords such as `participant` and `activate`, where a name extends to the
+ * end of the line; `alias`, after that name; and `label`, for the rest of the line after a block keyword or `as`.
  */
 type Mode = 'statement' | 'name' | 'alias' | 'label';
 
@@ -15,12 +16,12 @@ interface Options {
   readonly push?: Mode;
   readonly pop?: true;
   readonly fate?: 'comment' | 'skipped';
-  /** What it says to the grammar, where several modes spell the same thing differently. */
+  /** The token type that the grammar sees, if several modes have their own rule for it. */
   readonly as?: TokenType;
   readonly starts?: string;
 }
 
-/** Filled by `token`: the rule of each type. */
+/** The rule of each token type, registered by `token`. */
 const ruleOf = new Map<TokenType, Rule<Mode>>();
 
 function token(name: string, pattern: RegExp | Match, options: Options = {}): TokenType {
@@ -34,18 +35,18 @@ function token(name: string, pattern: RegExp | Match, options: Options = {}): To
 const keyword = (name: string, spelled: string, options: Options = {}): TokenType =>
   token(name, new RegExp(`${spelled}\\b`, 'iy'), { ...options, starts: spelled.charAt(0).toLowerCase() });
 
-// Since Mermaid 12 these are keywords only before a blank and a name; Mermaid 11 refuses what is a name then (see MER171).
+// Since Mermaid 12, these words are keywords only before a space and a name. Mermaid 11 rejects them as names (MER171).
 const linkKeyword = (name: string, spelled: string): TokenType =>
   token(name, new RegExp(`${spelled}(?=[^\\S\\n]\\s*[^/\\\\+()<>:\\n,;\\s-])`, 'iy'), { starts: spelled.charAt(0) });
 
 /** The end of a statement: newlines, `;`, or nothing at all after a name that ended its line. */
 export const StatementEnd = token('StatementEnd', /\n+|;/y, { starts: '\n;' });
-// A blank that stands first takes newlines with it: `autonumber ` before a line end swallows that line end, in Mermaid too.
+// Whitespace that starts with a space also consumes newlines, as in Mermaid: `autonumber ` swallows its line ending.
 const Blank = token('Blank', /\s+/y, { fate: 'skipped' });
 const SameLineBlank = token('SameLineBlank', /[^\S\n]+/y, { fate: 'skipped' });
 const HashComment = token('HashComment', /#[^\n]*/y, { fate: 'comment', starts: '#' });
 const PercentComment = token('PercentComment', /%(?!\{)[^\n]*/y, { fate: 'comment', starts: '%' });
-// It can begin with any letter, so it is tried at every token: the two characters are looked at before the pattern is.
+// This comment can start with any character, so it is tried at every token. A cheap test for `%%` comes first.
 const letterComment = matching(/[^}]%%[^\n]*/y);
 const LetterComment = token(
   'LetterComment',
@@ -95,12 +96,12 @@ export const ArrowToken = token('ArrowToken', ARROW_PATTERN, { starts: '-<\\/' }
 export const Text = token('Text', /:[^#\n;]*/y, { starts: ':' });
 export const Plus = token('Plus', /\+/y, { starts: '+' });
 export const Minus = token('Minus', /-/y, { starts: '-' });
-/** Any other character. Where a statement could begin, Mermaid takes it for an empty one. */
+/** Any other character. At the start of a statement, Mermaid treats it as an empty statement. */
 export const Stray = token('Stray', /[^]/y);
 
 /** The `@{ … }` after a declared name. */
 export const Metadata = createToken({ name: 'Metadata' });
-// Mermaid 11 refuses a dash or = in it and a space after it (see MER171).
+// A name followed by `@{`. Mermaid 11 rejects a dash or `=` in it, and a space after it (MER171).
 const NameBeforeMetadata = token('NameBeforeMetadata', matchNameBeforeMetadata, { as: Name });
 const MetadataBeforeAs = token('MetadataBeforeAs', /@\{[^}]+\}(?=\s+as\s)/iy, {
   pop: true,
@@ -110,20 +111,23 @@ const MetadataBeforeAs = token('MetadataBeforeAs', /@\{[^}]+\}(?=\s+as\s)/iy, {
 const MetadataAtEnd = token('MetadataAtEnd', /@\{[^}]+\}/y, { pop: true, as: Metadata });
 const NameBeforeAs = token('NameBeforeAs', matchNameBeforeAs, { pop: true, push: 'alias', as: Name });
 const NameToLineEnd = token('NameToLineEnd', matchNameToLineEnd, { pop: true, push: 'alias', as: Name });
-/** What stands where a declared name should, up to the end of the line, perhaps nothing; ends the mode, so that the next line is read. */
+/**
+ * An invalid or missing name in a declaration. It consumes the line and ends the mode, so the next line parses
+ * normally.
+ */
 export const BadName = token('BadName', /[^\n]*/y, { pop: true });
 export const As = token('As', /as\b/iy, { pop: true, push: 'label' });
 const NoAlias = token('NoAlias', (_, offset) => offset, { pop: true, as: StatementEnd });
 export const Label = token('Label', /[^#\n;]*/y, { pop: true });
 
-/** Where a name in a message stops although its characters could go on: an arrow, or `()`, begins there. */
+/** The start of an arrow or `()`, which ends a name in a message even though its characters are valid in names. */
 const nameStop = matching(/-x|--|-\)|-\|?[\\/]|[/\\]\|-|\/\/-|\\\\-|\(\)/iy);
 const nameBeginning = matching(/[^/\\+()<>\-:\n,;]+/y);
 const nameContinuation = matching(/-*[^+<>\-:\n,;]+/y);
 
 /**
- * A name in a message or note: chunks, joined by dashes that are not the beginning of an arrow. A loop and not one regular
- * expression, since a repeated group over a line of millions of dashes exhausts the engine's stack.
+ * Matches a name in a message or note: chunks joined by dashes that do not start an arrow. It uses a loop, because a
+ * repeated group in a regular expression overflows the stack on millions of dashes.
  */
 function matchName(text: string, offset: number): number {
   let end = nameBeginning(text, offset);
@@ -140,13 +144,13 @@ const nameWithoutBlanks = matching(/[^<>:\n,;@\s]+/y);
 const metadataFollows = matching(/[^\S\n]*@\{/y);
 const asFollows = matching(/\s+as\s/iy);
 
-/** Without blanks, and followed by `@{`. */
+/** Matches a name without spaces that is followed by `@{`. */
 function matchNameBeforeMetadata(text: string, offset: number): number {
   const end = nameWithoutBlanks(text, offset);
   return end !== -1 && metadataFollows(text, end) !== -1 ? end : -1;
 }
 
-/** Without blanks, and followed by ` as `. */
+/** Matches a name without spaces that is followed by ` as `. */
 function matchNameBeforeAs(text: string, offset: number): number {
   const end = nameWithoutBlanks(text, offset);
   return end !== -1 && asFollows(text, end) !== -1 ? end : -1;
@@ -154,7 +158,10 @@ function matchNameBeforeAs(text: string, offset: number): number {
 
 const nameWithBlanks = matching(/[^<>:\n,;@]+/y);
 
-/** To the end of the line or `;`, blanks, `#` and `%` included; if the line goes on in a way a name can't, to the last `#`. */
+/**
+ * Matches a name up to the end of the line or a `;`, including spaces, `#` and `%`. If an invalid character comes
+ * first, the name ends at the last `#` before it.
+ */
 function matchNameToLineEnd(text: string, offset: number): number {
   const end = nameWithBlanks(text, offset);
   if (end === -1 || end === text.length || text.startsWith('\n', end) || text.startsWith(';', end)) return end;
@@ -208,8 +215,10 @@ const lexer = new Lexer<Mode>(
   'statement',
 );
 
-/** The types of all tokens, for the grammar. */
+/** All token types, for the parser. */
 export const VOCABULARY: readonly TokenType[] = [Metadata, ...new Set(Object.values(MODES).flat())];
 
-/** Cuts a prepared text into tokens, and collects the comments that Mermaid skips, which may be an author's accident. */
+/**
+ * Tokenizes a prepared text. Comments are collected separately, because the author may have started one by accident.
+ */
 export const tokenize = (text: string, comments: Comment[]): Iterable<Token> => lexer.tokenize(text, comments);

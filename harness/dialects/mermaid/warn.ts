@@ -5,13 +5,13 @@ import type { Comment } from './lexer.ts';
 import type { Spelled, Statement } from './statements.ts';
 import * as t from './tokens.ts';
 
-/** An arrow between two words and a colon behind: a message, wherever it stands. */
+/** Matches anything that looks like a message: an arrow between two words, followed by a colon. */
 const MESSAGE_LIKE = /\S\s*(?:<<)?--?(?:>>?|[x)])\s*[+-]?\s*[^\s:][^:\n]*:/i;
 
-/** Only the beginning is looked at: the search starts anew at every arrow, and a line may be as long as the file. */
+/** Tests only the beginning, because the pattern backtracks at every arrow and a line can be very long. */
 const looksLikeMessage = (text: string): boolean => MESSAGE_LIKE.test(text.slice(0, 1_000));
 
-/** Warns of comments that swallow what their author may have meant: the end of a text, or a whole message. */
+/** Warns about comments that probably hide content by accident: the end of a text, or a whole message. */
 export function warnOfComments(comments: readonly Comment[], findings: Findings): void {
   for (const { image, startOffset, after } of comments) {
     const isText = after !== null && (tokenMatcher(after, t.Text) || tokenMatcher(after, t.Label));
@@ -35,7 +35,7 @@ export function warnOfComments(comments: readonly Comment[], findings: Findings)
   }
 }
 
-/** Warns of what one statement says otherwise than it seems to. */
+/** Warns about a statement that does not mean what it appears to mean. */
 export function warnOfStatement(statement: Statement, findings: Findings): void {
   const { offset } = statement;
   if (statement.kind === 'title' && (looksLikeMessage(statement.text) || statement.text.includes('\n'))) {
@@ -174,7 +174,7 @@ function warnOfCommentInName({ text, offset }: Spelled, findings: Findings): voi
   });
 }
 
-/** Warns of `Foo()->>B` where nobody declares Foo: the author may mean a function's name. */
+/** Warns about `Foo()->>B` if Foo is not declared, because the author may have meant `Foo()` as the name. */
 export function warnOfCircles(circled: readonly Spelled[], declared: ReadonlySet<string>, findings: Findings): void {
   for (const { text, offset } of circled) {
     if (declared.has(text)) continue;
@@ -188,7 +188,7 @@ export function warnOfCircles(circled: readonly Spelled[], declared: ReadonlySet
   }
 }
 
-/** Tells of the only participant that is not declared: it may be another one, misspelt, and is warned of where it seems so. */
+/** Reports a participant if it is the only undeclared one, because it may be a misspelling of another. */
 export function tellOfUndeclared(
   declared: ReadonlySet<string>,
   firstNames: ReadonlyMap<string, Spelled>,
@@ -208,12 +208,12 @@ export function tellOfUndeclared(
         ? `declare it if it is meant: participant ${excerpt(only.text)}`
         : `did you mean "${excerpt(meant)}"? Otherwise declare it: participant ${excerpt(only.text)}`,
   };
-  // Actors are often left undeclared on purpose, so without a likeness this is a remark.
+  // Actors are often left undeclared on purpose, so warn only if a declared name is similar.
   if (meant === undefined) findings.info(finding);
   else findings.warning(finding);
 }
 
-/** Whether two names differ by one letter that is missing, wrong, or has changed its place with the next. */
+/** Whether two names differ by one missing, wrong or transposed letter. */
 function isSlip(name: string, other: string): boolean {
   const [long, short] = name.length >= other.length ? [name, other] : [other, name];
   if (long.length - short.length > 1 || short.length < 2) return false;
@@ -224,7 +224,9 @@ function isSlip(name: string, other: string): boolean {
   return rest.slice(2) === others.slice(2) && rest[0] === others[1] && rest[1] === others[0];
 }
 
-/** Warns of participants that came into being by a slip: another one's label used as a name, or a near-double. */
+/**
+ * Warns about participants that were probably created by mistake, such as a label used as a name, or a near-duplicate.
+ */
 export function warnOfParticipants(
   participants: ReadonlyMap<string, Participant>,
   firstNames: ReadonlyMap<string, Spelled>,

@@ -19,8 +19,9 @@ const OTHER_SYNTAX: readonly RegExp[] = [
 export const MACRO_CALL = /^([$%\w]+)\s*\(.*\)\s*\{?$/;
 
 /**
- * All UML diagrams start with `@startuml`. PlantUML takes one for a sequence diagram if every line fits that syntax. If some
- * do not, we must still distinguish a sequence diagram with a typo from another type. `unknown`: there are no messages.
+ * All UML diagrams start with `@startuml`. PlantUML treats one as a sequence diagram if every line fits that syntax. If
+ * some lines do not, we must still distinguish a sequence diagram with a typo from another type. Returns `unknown` if
+ * there are no messages.
  */
 export function diagramTypeOf(lines: readonly ParsedLine[]): 'sequence' | 'other' | 'unknown' {
   const invalid = lines.filter(({ statement }) => typeof statement === 'number');

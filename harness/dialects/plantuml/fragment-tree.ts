@@ -15,7 +15,7 @@ interface Frame {
   readonly isImplicit?: boolean;
 }
 
-/** Builds the nesting of fragments and messages, statement by statement. */
+/** Builds the tree of fragments and messages, one statement at a time. */
 export class FragmentTree {
   readonly #root: Node[] = [];
   readonly #open: Frame[] = [];

@@ -25,8 +25,8 @@ interface Branch {
 }
 
 /**
- * Applies local includes, constants, and conditions on constants. A line that depends on any other feature is marked instead
- * of refused, because most such lines only set styles.
+ * Applies local includes, constants, and conditions on constants. A line that depends on any other feature is marked
+ * rather than rejected, because most such lines only set styles.
  */
 export class Preprocessor {
   readonly #output: SourceLine[] = [];
@@ -103,7 +103,10 @@ export class Preprocessor {
     return true;
   }
 
-  /** Null if unknown. A name that the file does not define may be set on PlantUML's command line. */
+  /**
+   * Evaluates a condition, or returns null if unknown. A name that the file does not define may be set on PlantUML's
+   * command line.
+   */
   #condition(name: string, argument: string, next: SourceLine | undefined): boolean | null {
     if (name === 'else') return argument === '' ? true : null;
     if (name.endsWith('def')) {
@@ -157,7 +160,7 @@ export class Preprocessor {
 
   #include(directive: string, line: SourceLine, depth: number): void {
     const target = this.#substitute(line).text.replace(/^"|"$/g, '');
-    // The standard library only defines styles, sprites and macros. A call of one of its macros is refused later.
+    // The standard library only defines styles, sprites and macros. A call of one of its macros is rejected later.
     if (target.startsWith('<')) return;
     const [path = '', part] = target.split('!');
     const read = /^\w+:\/\//.test(path)

@@ -38,7 +38,10 @@ export function sectionsOf(text: string, place: TextSource['place']): readonly S
   return sections.map((section) => ({ ...section, lines: withoutComments(section.lines) }));
 }
 
-/** Also joins a line that ends in a backslash with the next one. An unclosed comment stays, to be reported as an error. */
+/**
+ * Removes comments, and joins a line that ends in a backslash with the next. An unclosed comment is kept, to be
+ * reported as an error.
+ */
 function withoutComments(lines: readonly SourceLine[]): readonly SourceLine[] {
   const kept: SourceLine[] = [];
   let comment: SourceLine | null = null;

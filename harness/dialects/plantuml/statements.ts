@@ -1,6 +1,6 @@
 import type { FragmentKind, ParticipantKind } from '../../diagram/index.ts';
 
-/** A participant as one statement names it. */
+/** A participant's id and label, as written in one statement. */
 export interface Party {
   readonly id: string;
   readonly label: string;

@@ -10,7 +10,9 @@ const LEFT_HEAD = raw`(?:<<?|//?|\\\\?)`;
 const RIGHT_HEAD = raw`(?:>>?|//?|\\\\?)`;
 const SLANT = raw`(?:\(\d+\))?`;
 const BARE_ARROW = `(?:${LEFT_HEAD}${SHAFT}${RIGHT_HEAD}?|${SHAFT}${RIGHT_HEAD})`;
-/** `x` and `o` decorate an arrow only if they stand apart from the name: `A ->x B`, but not `A ->xB` or `A->x : text`. */
+/**
+ * `x` and `o` decorate an arrow only if they are separate from the name: `A ->x B`, but not `A ->xB` or `A->x : text`.
+ */
 const ARROW = raw`(?:(?<=[^&}\s]\s+|[\[\]?])[ox])?${SLANT}${BARE_ARROW}(?:[ox](?=\s+[\p{L}\p{N}_"]|[\[\]?]))?${SLANT}`;
 
 /** Matches a line whose first word is the sender of a message, even if that word is a keyword. */
@@ -35,7 +37,7 @@ const PRESENTATION = [
   raw`(?:(?:left|right|center)\s+)?(?:header|footer)|[hr]?note`,
 ].join('|');
 
-// Each of these takes the rest of its line.
+// This token and the following ones up to `Label` consume the rest of the line.
 export const Presentation = token(
   'Presentation',
   raw`${keyword(PRESENTATION)}.*|^(?:==.*==|(?:\.{3}|…).*|\|\|\d*\|+|/\s*[hr]?note\b.*|<style>.*|\{\w+\}\s*<->\s*\{\w+\}.*)$`,

@@ -1,14 +1,14 @@
 /** One entry of a numbered list; `column` is that of its number, `endColumn` one past the end of its first line. Both 1-based. */
 export interface NumberedItem {
   readonly number: number;
-  /** Without the number, continuation lines joined, blanks folded. */
+  /** The text without its number, with continuation lines joined and whitespace collapsed. */
   readonly text: string;
   readonly line: number;
   readonly column: number;
   readonly endColumn: number;
 }
 
-/** Entries that follow one another with nothing but blank and continuation lines between. */
+/** Consecutive entries, separated only by blank lines and continuation lines. */
 export interface NumberedList {
   readonly items: readonly NumberedItem[];
 }
@@ -62,18 +62,23 @@ export function findLists(text: string): NumberedList[] {
   return lists.map((found) => ({ items: found }));
 }
 
-/** An entry that stands as far left as the open one; further in it is a part of that one's text. */
+/**
+ * Whether an entry is a sibling of the open one. An entry that is indented further is part of the open entry's text.
+ */
 const opensNext = (item: OpenItem, open: OpenItem): boolean =>
   open.isHeading ? item.isHeading : item.column <= open.contentIndent;
 
-/** Continuation: indented to the entry's text, or right below it; under a heading `### Step 1: …` all prose up to the next heading. */
+/**
+ * Whether a line continues the open entry: it is indented to the entry's text, or directly follows it. An entry that is
+ * a heading (`### Step 1: …`) continues up to the next heading.
+ */
 function belongs(row: string, open: OpenItem, isAfterBlank: boolean): boolean {
   const indent = /^[ \t]*/.exec(row)?.[0].length ?? 0;
   if (!open.isHeading && indent >= open.contentIndent) return true;
   return !ENDS_LIST.test(row) && (open.isHeading || !isAfterBlank);
 }
 
-/** A heading, a quote, a rule or a table. */
+/** A heading, quote, horizontal rule or table. */
 const ENDS_LIST = /^[ \t]*(?:#{1,6}[ \t]|>|(?:[-*_][ \t]*){3,}$|\|)/;
 
 function itemAt(row: string, line: number): OpenItem | null {

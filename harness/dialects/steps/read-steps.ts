@@ -2,13 +2,13 @@ import type { Diagnostic, Read, Severity } from '../../diagnostics/index.ts';
 import type { Diagram, Step, TextSource } from '../../diagram/index.ts';
 import { findLists, type NumberedItem, type NumberedList } from './numbered-lists.ts';
 
-/** Larger texts are refused, so that time stays bounded. */
+/** Larger texts are rejected, to bound the parsing time. */
 export const CHARACTERS_MAX = 1_000_000;
 export const STEPS_MAX = 1_000;
-/** A single numbered line says nothing about an order. */
+/** A single numbered line does not define an order. */
 const STEPS_MIN = 2;
 
-/** Every diagnostic of this dialect: how bad it is, and what to do about it. Codes are never reused. */
+/** The severity and hint of each diagnostic code of this dialect. Codes are never reused. */
 export const CATALOGUE = {
   STP100: ['error', 'split the document into smaller ones'],
   STP101: ['error', 'write the steps as a numbered list: 1. The first thing that happens'],
@@ -23,8 +23,8 @@ export const CATALOGUE = {
 export type Code = keyof typeof CATALOGUE;
 
 /**
- * Reads a numbered list of prose: `1. text`, `1) text` or `Step 1: text`, with continuation lines. What stands around the
- * list is prose for people, and is ignored; of several lists the longest is taken.
+ * Reads the longest numbered list in a text: `1. text`, `1) text` or `Step 1: text`, with continuation lines. The prose
+ * around the list is ignored.
  */
 export function readSteps(text: string, source: TextSource): Read<Diagram> {
   const diagnostics: Diagnostic[] = [];
@@ -65,7 +65,7 @@ export const looksLikeSteps = (text: string): boolean =>
 
 type Report = (code: Code, item: NumberedItem, message: string) => void;
 
-/** The first of the longest lists. */
+/** The longest list, or the first of them if there is a tie. */
 function longest(lists: readonly NumberedList[]): NumberedList | null {
   let best: NumberedList | null = null;
   for (const list of lists) {

@@ -14,13 +14,13 @@ describe('the description of pod scheduling', () => {
   const { value, diagnostics } = read(text);
   const lines = text.split('\n');
 
-  test('has exactly twelve steps, 1 to 12, and nothing to complain about', () => {
+  test('has exactly twelve steps, 1 to 12, and no diagnostics', () => {
     expect(value.steps.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
     expect(diagnostics).toEqual([]);
     expect(value).toMatchObject({ dialect: 'steps', name: 'steps', file: 'steps.md', participants: [], messages: [] });
   });
 
-  test('gives each step the text and the place it has in the file', () => {
+  test('gives each step its text and its position in the file', () => {
     for (const { number, text: step, at } of value.steps) {
       expect(`${number}. ${step}`).toBe(lines[at.line - 1]!.trimEnd());
       expect(at.column).toBe(1);
@@ -33,7 +33,7 @@ describe('the description of pod scheduling', () => {
   });
 });
 
-describe('numbered lists are written in many ways', () => {
+describe('numbered lists are recognized', () => {
   test.each([
     ['dots', '1. one\n2. two'],
     ['brackets', '1) one\n2) two'],
@@ -53,7 +53,7 @@ describe('numbered lists are written in many ways', () => {
     expect(looksLikeSteps(text)).toBe(true);
   });
 
-  test('a step goes on over lines, indented ones also after a blank line', () => {
+  test('a step continues over several lines, and after a blank line if indented', () => {
     expect(texts('1. one\n   more\n2. two\nlazy\n\n   deep\n   1. nested\n\nNot a step.')).toEqual([
       'one more',
       'two lazy deep 1. nested',
@@ -67,12 +67,12 @@ describe('numbered lists are written in many ways', () => {
     ]);
   });
 
-  test('numbers in fenced code are no steps', () => {
+  test('numbers in fenced code are not steps', () => {
     expect(texts('1. one\n2. two\n\n```\n1. a\n2. b\n3. c\n```\n')).toEqual(['one', 'two']);
   });
 });
 
-describe('a list whose numbers say no order is refused, and the step is named', () => {
+describe('a wrongly numbered list is rejected, with an error at the step', () => {
   const cases: readonly [keyof typeof CATALOGUE, string, number, RegExp][] = [
     ['STP101', 'Just prose.', 1, /no numbered list/],
     ['STP101', '1. alone', 1, /at least two/],
@@ -98,7 +98,7 @@ describe('a list whose numbers say no order is refused, and the step is named', 
     ]);
   });
 
-  test('too much text, and too many steps, are refused', () => {
+  test('too much text and too many steps are rejected', () => {
     expect(codes('x'.repeat(CHARACTERS_MAX + 1))).toEqual(['STP100']);
     const many = Array.from({ length: STEPS_MAX + 1 }, (_, index) => `${index + 1}. step`).join('\n');
     expect(read(many).diagnostics).toMatchObject([{ code: 'STP100', line: STEPS_MAX + 1 }]);
@@ -112,7 +112,7 @@ describe('a list whose numbers say no order is refused, and the step is named', 
 });
 
 describe('any text', () => {
-  test('places come from the source, so that a list in a fence is found where it is', () => {
+  test('positions are mapped through the source, as for a list in a fence', () => {
     const source = {
       ...wholeFile('doc.md', 'doc'),
       place: (line: number, column: number) => ({ line: line + 10, column: column + 4 }),
@@ -123,7 +123,7 @@ describe('any text', () => {
     ]);
   });
 
-  test('is read without a throw, and only ever into numbered steps with text or a diagnostic', () => {
+  test('is read without an exception, and gives either valid steps or a diagnostic', () => {
     const piece = fc.constantFrom(
       '1',
       '2',

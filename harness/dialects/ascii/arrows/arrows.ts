@@ -6,13 +6,16 @@ import { countBefore, type Lifeline, type Lifelines } from '../lifelines/lifelin
 import type { Reports } from '../reports.ts';
 import { claimHanging } from './loops.ts';
 
-/** One end of a shaft: a lifeline, or nothing (`null`): the message comes from outside or goes there. */
+/** The lifeline at one end of an arrow, or null if the message comes from or goes to the outside. */
 type End = Lifeline | null;
 
-/** An arrow between two lifelines. Refused ones stay in the list, so that their labels are not reported too. */
+/**
+ * An arrow between two lifelines. Invalid (`refused`) arrows are kept, so that their labels do not cause further
+ * errors.
+ */
 export interface Arrow {
   readonly row: number;
-  /** First and last cell, heads included. */
+  /** The first and last column, including arrowheads. */
   readonly from: number;
   readonly to: number;
   readonly left: End;
@@ -20,16 +23,16 @@ export interface Arrow {
   readonly leftHead: Head | null;
   readonly rightHead: Head | null;
   readonly line: Line;
-  /** The cells of a label that is written into the shaft. */
+  /** The columns of a label that is written inside the arrow's line. */
   readonly inline: { readonly from: number; readonly to: number } | null;
-  /** Where it is sent, if that is not the row it arrives on. */
+  /** The row of the send, if it differs from the row of the receipt. */
   readonly sentRow?: number;
-  /** An arrow with two heads whose right end shows where it begins. */
+  /** For a bidirectional arrow: whether a T-junction marks the right end as the first sender. */
   readonly startsRight?: boolean;
   readonly refused: boolean;
 }
 
-/** A shaft as it stands there, before anyone asked where it ends. */
+/** The line and heads of an arrow, before its ends are matched to lifelines. */
 export interface Shaft {
   readonly row: number;
   readonly from: number;
@@ -47,14 +50,17 @@ interface Setting {
   readonly reports: Reports;
 }
 
-/** Columns between the end of an arrow and its lifeline: PlantUML leaves up to two at a head, three at the tail of a dashed one. */
+/**
+ * The maximum distance from an arrow's end to its lifeline. PlantUML leaves up to two columns at an arrowhead, and
+ * three at the tail of a dashed arrow.
+ */
 const HEAD_REACH = 2;
 const TAIL_REACH = 3;
 
-/** Nobody draws as many; a drawing with more is refused. */
+/** A diagram with more arrows is rejected. */
 export const ARROWS_MAX = 20_000;
 
-/** Reads and claims every straight arrow of the drawing, from top to bottom and left to right. */
+/** Reads and claims every horizontal arrow, from top to bottom and left to right. */
 export function readArrows(setting: Setting): Arrow[] {
   const { canvas, skeleton } = setting;
   const unicode = canvas.rows.some(({ glyphs }) => glyphs.includes('─'));
@@ -85,11 +91,11 @@ export function readArrows(setting: Setting): Arrow[] {
   return arrows;
 }
 
-/** `X--- connection lost ---X`: an interruption, not a message. */
+/** Whether a line such as `X--- connection lost ---X` marks an interruption rather than a message. */
 const isInterruption = ({ leftHead, rightHead, inline }: Shaft): boolean =>
   leftHead === 'cross' && rightHead === 'cross' && inline !== null;
 
-/** Dots in the middle between two lifelines say that time passes, and nothing else; a dotted shaft is longer. */
+/** Claims a few dots midway between two lifelines. They only show that time passes; a dotted arrow would be longer. */
 function claimEllipsis(setting: Setting, { row, from, to }: Chunk): boolean {
   const { canvas, reports } = setting;
   if (to - from >= ELLIPSIS_MAX || !/^(?:[.·…⋮:] ?)+$/u.test(canvas.text(row, from, to))) return false;
@@ -100,7 +106,7 @@ function claimEllipsis(setting: Setting, { row, from, to }: Chunk): boolean {
 }
 const ELLIPSIS_MAX = 6;
 
-/** Diagon draws dashed shafts with hyphens; by hand they may be meant as solid, so their author is told once. */
+/** Diagon draws dashed arrows with hyphens, but a person may mean them as solid. Reports the first such arrow. */
 function reportHyphens({ canvas, reports }: Setting, arrows: readonly Arrow[]): void {
   const first = arrows.find(({ row, from, to }) => /^<?-{2,}>?$/.test(canvas.text(row, from, to)));
   if (first === undefined) return;
@@ -114,13 +120,18 @@ function reportWaves({ canvas, reports }: Setting, arrows: readonly Arrow[]): vo
 
 // --------------------------------------------------------------------------------------------------------------- shafts
 
-/** Drawn by hand for a message of another kind, `~~~>`, which a diagram does not know. */
+/**
+ * Hand-drawn diagrams use `~~~>` for a special kind of message. The model has no such style, so it is read as solid.
+ */
 const WAVE = '~';
 
-/** Columns between the ends of an arrow with a label in it and their lifelines. */
+/** The maximum distance from the ends of an arrow with an inline label to their lifelines. */
 const INLINE_REACH = 2;
 
-/** What a chunk is as a shaft; one with a label in it must touch what `touches` knows, on both sides. `unicode`: drawn with ─. */
+/**
+ * Parses a chunk as an arrow's line, or returns null. With an inline label, `touches` must accept both ends. `unicode`
+ * says whether the diagram uses `─`.
+ */
 export function readShaft(
   canvas: Canvas,
   chunk: Chunk,
@@ -129,7 +140,7 @@ export function readShaft(
 ): Shaft | null {
   if (!hasLine(canvas, chunk)) return null;
   const glyphs = canvas.rows[chunk.row]?.glyphs.slice(chunk.from, chunk.to + 1) ?? [];
-  // `(... later ...)` is a remark, not a dotted arrow with two open heads.
+  // `(... later ...)` is an annotation, not a dotted arrow with two open heads.
   if (/^\(\.{2,3} .* \.{2,3}\)$/.test(glyphs.join(''))) return null;
   const leftHead = headAt(glyphs, 'left');
   const rightHead = headAt(glyphs, 'right');
@@ -141,7 +152,7 @@ export function readShaft(
     to: glyphs.length - (!hasRightMark ? 1 : glyphs.at(-2) === glyphs.at(-1) ? 3 : 2),
   };
   const middle = glyphs.slice(inner.from, inner.to + 1).join('');
-  // Without a head waves are a border or a break.
+  // A wavy line without an arrowhead is a border or a separator.
   if (leftHead === null && rightHead === null && glyphs.includes(WAVE)) return null;
   const ends = { row: chunk.row, from: chunk.from, to: chunk.to, leftHead, rightHead };
   const line = lineOf(middle, unicode);
@@ -169,10 +180,10 @@ function headAt(glyphs: readonly string[], side: 'left' | 'right'): Head | null 
   return glyph === (side === 'left' ? '(' : ')') ? 'open' : null;
 }
 
-/** The line style of a shaft without its heads; null for anything that is no shaft. */
+/** The line style of an arrow's text without its heads, or null if the text is not a line. */
 function lineOf(cells: string, unicode: boolean): Line | null {
   const middle = cells.trim();
-  // One dash and a gap before the head, `< ─`: the shortest dashed arrow there is.
+  // One dash and a gap next to the head, `< ─`, is the shortest possible dashed arrow.
   if (middle.length === 1 && cells.length > 1 && HORIZONTAL.has(middle)) return 'dashed';
   if (/^\.{2,}$/.test(middle)) return 'dashed';
   if (/^~{2,}$/.test(middle)) return 'solid';
@@ -185,7 +196,7 @@ function lineOf(cells: string, unicode: boolean): Line | null {
     : 'solid';
 }
 
-/** Dashes of one length, one blank apart; a solid shaft with a hole in it is not dashed, but broken. */
+/** Whether the dashes have equal length and are one space apart. A solid line with a hole is broken, not dashed. */
 function isEvenlyDashed(middle: string): boolean {
   const dashes = middle.split(' ').map((dash) => dash.length);
   const length = dashes[1] ?? 0;
@@ -195,7 +206,9 @@ function isEvenlyDashed(middle: string): boolean {
   return dashes.every((dash, index) => dash === length || isCut(dash, index));
 }
 
-/** The first cell behind the strokes that begin at `from`; dashes with gaps between them, `- - label`, are strokes too. */
+/**
+ * The index after the line characters that start at `from`. Spaced dashes, as in `- - label`, count as line characters.
+ */
 function strokeEnd(
   glyphs: readonly string[],
   isStroke: (index: number) => boolean,
@@ -209,10 +222,12 @@ function strokeEnd(
   return index;
 }
 
-/** Plain signs are told by the first comparison. */
+/** Whether a character is a letter or digit. The first comparison quickly rules out most ASCII punctuation. */
 const isLetter = (glyph: string): boolean => glyph >= '0' && /[\p{L}\p{N}]/u.test(glyph);
 
-/** A label inside the shaft, `|--1. insert--->|`: line on both sides of the text, both ends at a lifeline. */
+/**
+ * Parses an arrow with an inline label, such as `|--1. insert--->|`. There must be a line on both sides of the text.
+ */
 function inlineShaft(
   ends: Omit<Shaft, 'line' | 'inline'>,
   { from: first, to: last }: { readonly from: number; readonly to: number },
@@ -226,9 +241,9 @@ function inlineShaft(
   const end = strokeEnd(glyphs, isStroke, last, -1);
   if (!glyphs.slice(start, end + 1).some(isLetter)) return null;
   const halves = [glyphs.slice(first, start).join(''), glyphs.slice(end + 1, last + 1).join('')];
-  // Both halves of a dashed shaft have gaps, or are too short for one.
+  // A gap in either half makes the arrow dashed, because the other half may be too short to have one.
   const line = halves.some((half) => / /.test(half.trim())) ? 'dashed' : lineOf(halves.join(''), unicode);
-  // Without a head it may be the first half of an arrow that goes on behind a lifeline; then the line must be plain to see.
+  // A line without a head may continue past a lifeline. Require longer halves, so that text is not mistaken for it.
   const lineMin = ends.leftHead === null && ends.rightHead === null ? 2 : 1;
   if (start - first < lineMin || last - end < lineMin || line === null) return null;
   return { ...ends, line, inline: { from: ends.from + start, to: ends.from + end } };
@@ -237,7 +252,7 @@ function inlineShaft(
 const distanceToNearest = (setting: Setting, row: number, column: number): number =>
   Math.min(...nearestTwo(setting, row, column).map(({ distance }) => distance), Infinity);
 
-/** Two shafts on both sides of a visible lifeline are one that crosses it, if neither has a head there. */
+/** Joins two lines on opposite sides of a lifeline into one arrow that crosses it, if neither has a head there. */
 function joined(setting: Setting, shafts: readonly Shaft[]): Shaft[] {
   const result: Shaft[] = [];
   for (const shaft of shafts) {
@@ -302,11 +317,11 @@ function withEnds(setting: Setting, shaft: Shaft): Arrow {
   return { ...shaft, left: from, right: to, refused: false, startsRight };
 }
 
-/** PlantUML draws messages from and to outside from the very edge. */
+/** PlantUML draws found and lost messages all the way to the edge of the diagram. */
 const reachesEdge = (canvas: Canvas, shaft: Shaft, onTheLeft: boolean): boolean =>
   onTheLeft ? shaft.from <= 2 : shaft.to >= canvas.width - 2;
 
-/** Without heads the tee at one end says who sends: `├─────│`. */
+/** An arrow without heads takes its direction from the T-junction at its sender: `├─────│`. */
 function withTees(setting: Setting, shaft: Shaft, left: End, right: End): Arrow {
   const { reports } = setting;
   const [fromLeft, fromRight] = [showsTee(setting, shaft.row, left, '├┠+'), showsTee(setting, shaft.row, right, '┤┨+')];
@@ -324,7 +339,7 @@ type Found = { readonly lifeline: Lifeline } | 'outside' | 'nowhere' | 'between'
 
 const lifelineOf = (end: Found): End => (typeof end === 'string' ? null : end.lifeline);
 
-/** A short arrow on the outer side of the first or the last lifeline has one end there, and the other outside. */
+/** If both ends are nearest to the same outermost lifeline and the arrow lies beyond it, the far end is the outside. */
 function apart({ skeleton, bars }: Setting, shaft: Shaft, left: Found, right: Found): readonly [Found, Found] {
   const lifeline = lifelineOf(left);
   if (lifeline === null || lifeline !== lifelineOf(right)) return [left, right];
@@ -336,13 +351,17 @@ function apart({ skeleton, bars }: Setting, shaft: Shaft, left: Found, right: Fo
 
 type Ends = readonly [Found, Found];
 
-/** Blanks at most between a lifeline and an arrow that floats between two of them, and how much more on one side. */
+/**
+ * Limits for an arrow that touches neither lifeline: the spaces at each end, and the difference between the two ends.
+ */
 const FLOAT_MAX = 4;
 const FLOAT_ASKEW_MAX = 2;
-/** An arrow is as long as all blanks around it at least. */
+/** Such an arrow must also fill at least this fraction of the gap. */
 const FLOAT_SHARE_MIN = 0.5;
 
-/** An arrow in the middle between two neighbours that touches neither of them, `│  ───>  │`, can mean nobody else. */
+/**
+ * Attaches an arrow that is centered between two adjacent lifelines without touching them, `│  ───>  │`, to those two.
+ */
 function floating(setting: Setting, shaft: Shaft, [left, right]: Ends): Ends | null {
   if (left !== 'nowhere' && right !== 'nowhere') return null;
   if (shaft.leftHead === null && shaft.rightHead === null) return null;
@@ -352,7 +371,7 @@ function floating(setting: Setting, shaft: Shaft, [left, right]: Ends): Ends | n
   const isInMiddle = Math.min(before, after) > 0 && Math.abs(before - after) <= FLOAT_ASKEW_MAX;
   const isLong = shaft.to - shaft.from + 1 >= FLOAT_SHARE_MIN * (gap.to - gap.from + 1);
   if (!isInMiddle || !isLong || Math.max(before, after) > FLOAT_MAX) return null;
-  // Between boxes an arrow belongs to them.
+  // If anything else is in the gap, such as boxes, the arrow may belong to that instead.
   for (let column = gap.from; column <= gap.to; column++)
     if ((column < shaft.from || column > shaft.to) && !setting.canvas.isBlank(shaft.row, column)) return null;
   const names = `${gap.left.label} and ${gap.right.label}`;
@@ -363,12 +382,12 @@ function floating(setting: Setting, shaft: Shaft, [left, right]: Ends): Ends | n
 const LOST_TAIL_MAX = 0;
 const LOST_MIN = 3;
 
-/** An arrow with a cross at its end, `│───x   │`, never arrives; it was on its way to the next lifeline. */
+/** Reads an arrow that stops at a cross, `│───x   │`, as a message lost on its way to the next lifeline. */
 function lost(setting: Setting, shaft: Shaft, [left, right]: Ends): Ends | null {
   const isRight = right === 'nowhere' && shaft.rightHead === 'cross' && lifelineOf(left) !== null;
   const isLeft = left === 'nowhere' && shaft.leftHead === 'cross' && lifelineOf(right) !== null;
   const gap = isRight || isLeft ? gapAround(setting, shaft) : null;
-  // A label may begin with dashes too, `--x`, but hardly right at the lifeline.
+  // A label can also look like `--x`, but it would not start directly at the lifeline.
   const tail = gap === null ? Infinity : isRight ? shaft.from - gap.from : gap.to - shaft.to;
   if (gap === null || tail > LOST_TAIL_MAX || shaft.to - shaft.from < LOST_MIN) return null;
   const to = isRight ? gap.right : gap.left;
@@ -376,7 +395,10 @@ function lost(setting: Setting, shaft: Shaft, [left, right]: Ends): Ends | null 
   return isRight ? [left, { lifeline: to }] : [{ lifeline: to }, right];
 }
 
-/** The two lifelines on both sides of a shaft, and the columns between them; null where one stands in it, or at the edge. */
+/**
+ * The lifelines on either side of an arrow and the columns between them. Null if it crosses a lifeline or lacks one on
+ * a side.
+ */
 function gapAround({ skeleton, bars }: Setting, { row, from, to }: Shaft) {
   const next = countBefore(skeleton.lifelines, to);
   const [left, right] = [skeleton.lifelines[next - 1], skeleton.lifelines[next]];
@@ -406,7 +428,7 @@ function endAt(setting: Setting, shaft: Shaft, side: 'left' | 'right'): Found {
   return beyond ? 'outside' : 'nowhere';
 }
 
-/** The two lifelines that are nearest to a cell. */
+/** The lifelines around a cell, nearest first. */
 function nearestTwo({ skeleton, bars }: Setting, row: number, column: number): Candidate[] {
   const { lifelines } = skeleton;
   let low = 0;

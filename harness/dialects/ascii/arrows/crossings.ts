@@ -19,7 +19,7 @@ import type { Lifeline, Lifelines } from '../lifelines/lifelines.ts';
 import type { NoteBox } from '../lifelines/notes.ts';
 import type { Arrow } from './arrows.ts';
 
-/** Rows between the sending and the receipt of one message. */
+/** The maximum number of rows between the send and the receipt of a message. */
 const ROWS_MAX = 60;
 
 interface Drawing {
@@ -28,14 +28,14 @@ interface Drawing {
   readonly bars: Bars;
 }
 interface Setting extends Drawing {
-  /** A line goes on behind them. */
+  /** Notes, which may hide part of a message's vertical line. */
   readonly notes: readonly NoteBox[];
 }
 interface Given extends Drawing {
   readonly behind: (row: number, column: number) => boolean;
 }
 
-/** The glyphs of a message that turns down on its way to one side. */
+/** The characters of a delayed message that travels in one direction. */
 interface Side {
   readonly step: 1 | -1;
   readonly turn: ReadonlySet<string>;
@@ -47,8 +47,8 @@ const RIGHTWARDS: Side = { step: 1, turn: TOP_RIGHT, landing: BOTTOM_LEFT, head:
 const LEFTWARDS: Side = { step: -1, turn: TOP_LEFT, landing: BOTTOM_RIGHT, head: HEAD_LEFT };
 
 /**
- * Messages that take their time, as Diagon draws them: `│──┐` where one is sent, `│  └────>│` where it arrives, others
- * between. The arrow stands on the row of its receipt and knows that of its sending.
+ * Reads delayed messages as Diagon draws them: `│──┐` at the send and `│  └────>│` at the receipt, with other messages
+ * in between. Each arrow has the row of its receipt, and records that of its send.
  */
 export function readCrossings({ notes, ...setting }: Setting): Arrow[] {
   const { canvas, skeleton } = setting;
@@ -111,7 +111,10 @@ function shaftOf(canvas: Canvas, row: number, start: number, end: number): reado
 const lineOf = (shaft: readonly string[], unicode: boolean): Line =>
   shaft.some((glyph) => DASH.has(glyph)) || (unicode && shaft.every((glyph) => glyph === '-')) ? 'dashed' : 'solid';
 
-/** The row where the line that goes down from `turn` turns again; labels and shafts of others may hide a part of it. */
+/**
+ * Follows a vertical line down from column `turn` to the row where it turns again. Labels and other arrows may hide
+ * parts.
+ */
 function landingOf({ canvas, behind }: Given, top: number, turn: number, side: Side): number | null {
   let seen = 0;
   for (let row = top + 1; row <= top + ROWS_MAX && row < canvas.height; row++) {
@@ -120,7 +123,7 @@ function landingOf({ canvas, behind }: Given, top: number, turn: number, side: S
     if (side.landing.has(glyph) && goesOn && !HORIZONTAL.has(canvas.at(row, turn - side.step)))
       return seen > 0 || row > top + 1 ? row : null;
     if (VERTICAL.has(glyph)) seen++;
-    // A hidden line is hidden by something, never by nothing.
+    // A space ends the line, unless it is inside a label or a note that hides the line.
     else if (glyph === ' ' && !isBetweenWords(canvas, row, turn) && !behind(row, turn)) return null;
   }
   return null;
@@ -129,7 +132,10 @@ function landingOf({ canvas, behind }: Given, top: number, turn: number, side: S
 const isBetweenWords = (canvas: Canvas, row: number, column: number): boolean =>
   canvas.at(row, column - 1) !== ' ' && canvas.at(row, column + 1) !== ' ';
 
-/** Whether a cell is inside of a note; there may be as many notes as cells that ask, so the cells in notes are marked once. */
+/**
+ * Returns a test of whether a cell is inside a note. The cells are marked once, because there can be many notes and
+ * queries.
+ */
 function insideOf(notes: readonly NoteBox[], canvas: Canvas): (row: number, column: number) => boolean {
   let inside: readonly Uint8Array[] | null = null;
   return (row, column) => {

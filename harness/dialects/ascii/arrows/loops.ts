@@ -20,7 +20,7 @@ import type { Bars } from '../lifelines/bars.ts';
 import { countBefore, type Lifeline, type Lifelines } from '../lifelines/lifelines.ts';
 import type { Reports } from '../reports.ts';
 
-/** A message of a participant to itself: out on `row`, back on `bottom`, turning at column `corner`. */
+/** A self-message. It leaves its lifeline on `row`, turns at column `corner` and returns on row `bottom`. */
 export interface Loop {
   readonly row: number;
   readonly bottom: number;
@@ -40,7 +40,7 @@ interface Setting {
   readonly reports: Reports;
 }
 
-/** The glyphs of a loop to one side of its lifeline. */
+/** The characters of a self-message on one side of its lifeline. */
 interface Side {
   readonly name: 'left' | 'right';
   readonly out: ReadonlySet<string>;
@@ -52,10 +52,10 @@ const RIGHT: Side = { name: 'right', out: TOP_RIGHT, back: BOTTOM_RIGHT, head: H
 const SIDES: readonly Side[] = [RIGHT, { name: 'left', out: TOP_LEFT, back: BOTTOM_LEFT, head: HEAD_RIGHT }];
 
 const LOOP_ROWS_MAX = 8;
-/** Beside a bar PlantUML draws a loop five or six columns away from it. */
+/** Next to an activation bar, PlantUML draws a self-message five or six columns away from the lifeline. */
 const LOOP_REACH = 7;
 
-/** Reads and claims the messages to oneself, `────┐` and `<───┘` below it. */
+/** Reads and claims self-messages: `────┐` with `<───┘` below it. */
 export function readLoops(setting: Setting): Loop[] {
   const { canvas, skeleton } = setting;
   const unicode = canvas.rows.some(({ glyphs }) => glyphs.includes('─'));
@@ -65,7 +65,7 @@ export function readLoops(setting: Setting): Loop[] {
       const chunk = upToCorner(setting, whole);
       for (const side of SIDES) {
         const line = outgoingLine(canvas, chunk, side, unicode);
-        // A single dash and a corner may be anything that does not come back.
+        // One dash and a corner could be anything, so it counts only if a returning line follows.
         const isLoop = chunk.to - chunk.from > 1 || comesBack(setting, chunk, side);
         if (line !== null && isLoop) loops.push(readLoop(setting, chunk, side, line));
         else if (isCornerless(setting, chunk, side)) loops.push(readLoop(setting, chunk, side, 'dashed'));
@@ -77,7 +77,9 @@ export function readLoops(setting: Setting): Loop[] {
   return loops;
 }
 
-/** `───┐ work`: the part of a run up to the corner of a loop, if one comes back under it; else all of it. */
+/**
+ * Cuts the label off a chunk such as `───┐ work` if a line returns below the corner. Otherwise returns the whole chunk.
+ */
 function upToCorner(setting: Setting, whole: Chunk): Chunk {
   const { canvas } = setting;
   const { row, from, to } = whole;
@@ -87,12 +89,12 @@ function upToCorner(setting: Setting, whole: Chunk): Chunk {
   if (corner - from > LOOP_OUT_MAX) return whole;
   return returning(setting, { row, corner, leaves: false }, RIGHT) === null ? whole : { row, from, to: corner };
 }
-/** Nobody draws a loop as wide. */
+/** The maximum width of a self-message that has a label on its first row. */
 const LOOP_OUT_MAX = 40;
 
 /**
- * A loop whose corners a frame's border hides: `├───│` and `◀───│` under it, between the same lifeline and the same border.
- * beautiful-mermaid draws frames over loops.
+ * Reads a self-message whose corners are hidden by a frame's border, as beautiful-mermaid draws it: `├───│` with
+ * `◀───│` below it, between the same lifeline and border.
  */
 function loopUnderBorder(setting: Setting, { row, from, to }: Chunk): Loop | null {
   const { canvas, skeleton, bars } = setting;
@@ -106,7 +108,7 @@ function loopUnderBorder(setting: Setting, { row, from, to }: Chunk): Loop | nul
   const lifeline = skeleton.lifelines.find((one) => bars.extent(one, row)[1] === from - 1);
   if (lifeline === undefined) return null;
   for (let bottom = row + 1; bottom <= row + LOOP_ROWS_MAX && isFrame(bottom); bottom++) {
-    // The head stands on the lifeline or right beside it.
+    // The arrowhead is on the lifeline or directly next to it.
     const tip = [from - 1, from].find(
       (column) => HEAD_LEFT.has(canvas.at(bottom, column)) && isShaft(bottom, column + 1),
     );
@@ -122,7 +124,7 @@ function loopUnderBorder(setting: Setting, { row, from, to }: Chunk): Loop | nul
 const comesBack = (setting: Setting, chunk: Chunk, side: Side): boolean =>
   returning(setting, { row: chunk.row, corner: cornerOf(setting.canvas, chunk, side), leaves: false }, side) !== null;
 
-/** The line style of a chunk that is nothing but a line to a corner; null for anything else. */
+/** The line style of a chunk that consists of a line ending in a corner, or null for any other chunk. */
 function outgoingLine(canvas: Canvas, { row, from, to }: Chunk, side: Side, unicode: boolean): Line | null {
   const corner = side.name === 'right' ? to : from;
   if (to - from < 1 || !side.out.has(canvas.at(row, corner))) return null;
@@ -130,7 +132,7 @@ function outgoingLine(canvas: Canvas, { row, from, to }: Chunk, side: Side, unic
   for (let column = from; column <= to; column++) {
     const glyph = canvas.at(row, column);
     if (column === corner) continue;
-    // mermaid-ascii draws dashes as dots, and turns them at a plus sign; an ellipsis is none.
+    // mermaid-ascii draws a dashed line as dots with a `+` corner. Dots without the `+` are an ellipsis.
     const isDot = glyph === '.' && canvas.at(row, corner) === '+';
     if (!HORIZONTAL.has(glyph) && glyph !== ' ' && !isDot) return null;
     if (glyph !== '-' && glyph !== ' ') dashed = false;
@@ -139,7 +141,9 @@ function outgoingLine(canvas: Canvas, { row, from, to }: Chunk, side: Side, unic
   return dashed || /[ .]./.test(text) || Array.from(text).some((glyph) => DASH.has(glyph)) ? 'dashed' : 'solid';
 }
 
-/** Dashes whose corner falls on a gap, `─ ─ ─` beside a lifeline; a wall under the gap and the way back show that it is a loop. */
+/**
+ * Whether this is a dashed self-message whose corner falls on a gap, `─ ─ ─`. A vertical line and a return must follow.
+ */
 function isCornerless(setting: Setting, chunk: Chunk, side: Side): boolean {
   const { canvas, skeleton, bars } = setting;
   const { row, from, to } = chunk;
@@ -152,7 +156,7 @@ function isCornerless(setting: Setting, chunk: Chunk, side: Side): boolean {
   return isAtLine && canvas.isBlank(row, corner) && returning(setting, { row, corner, leaves: false }, side) !== null;
 }
 
-/** The column on which a loop turns: the end of its line, or the gap behind it. */
+/** The column where a self-message turns: its corner, or the gap after its last dash. */
 function cornerOf(canvas: Canvas, { row, from, to }: Chunk, side: Side): number {
   const [end, step] = side.name === 'right' ? [to, 1] : [from, -1];
   return side.out.has(canvas.at(row, end)) ? end : end + step;
@@ -171,7 +175,7 @@ function readLoop(setting: Setting, chunk: Chunk, side: Side, line: Line): Loop 
       `this loop touches no lifeline; read as ${name} to itself, as PlantUML 1.2026.1 draws it`,
     );
   }
-  // Without a head the tee says who sends, and a loop has one end only: mermaid-ascii draws `->` that way.
+  // mermaid-ascii draws `->` without an arrowhead. A T-junction on the lifeline then shows that this is a message.
   const leaves =
     lifeline !== null &&
     setting.bars.extent(lifeline, chunk.row).some((column) => '├┤┠┨+'.includes(canvas.at(chunk.row, column)));
@@ -197,10 +201,12 @@ function readLoop(setting: Setting, chunk: Chunk, side: Side, line: Line): Loop 
   return { ...loop, refused: lifeline === null };
 }
 
-/** A message that turns down to arrive further below, others between, goes down as far as its line shows. */
+/** The maximum number of rows to follow the vertical line of a delayed message. */
 const DOWN_ROWS_MAX = 60;
 
-/** The rows of a line that goes down from a corner, hidden by others or not, to where it turns again towards `step`; none if it does not. */
+/**
+ * The rows of a vertical line from a corner down to where it continues away from its lifeline. Empty if it never does.
+ */
 function wallDown(canvas: Canvas, top: number, corner: number, side: Side): readonly number[] {
   const [step, ends] = side.name === 'right' ? [1, BOTTOM_LEFT] : [-1, BOTTOM_RIGHT];
   const isShaft = (glyph: string): boolean => HORIZONTAL.has(glyph) || isHead(glyph);
@@ -210,14 +216,14 @@ function wallDown(canvas: Canvas, top: number, corner: number, side: Side): read
     const glyph = canvas.at(row, corner);
     const next = canvas.at(row, corner + step);
     const isGoingOn = isShaft(next) || (next === ' ' && isShaft(canvas.at(row, corner + 2 * step)));
-    // The corner itself may be what is missing.
+    // The lower corner itself may be missing.
     if ((ends.has(glyph) && isGoingOn) || (glyph === ' ' && isShaft(next) && rows.length > 0)) return [...rows, row];
     if (VERTICAL.has(glyph)) rows.push(row);
   }
   return [];
 }
 
-/** Claims what goes down where a shaft ends that nobody can read: the rest of a line that has lost its corner. */
+/** Claims the vertical line below the end of an invalid arrow, which is probably a message whose corner is missing. */
 export function claimHanging(canvas: Canvas, { row, from, to }: Chunk): void {
   for (const side of SIDES) {
     const corner = side.name === 'right' ? to + 1 : from - 1;
@@ -226,7 +232,7 @@ export function claimHanging(canvas: Canvas, { row, from, to }: Chunk): void {
   }
 }
 
-/** What is left of a loop that does not come back belongs to it: its wall, and the line it would come back on. Its last row. */
+/** Claims the rest of a broken self-message, so that it causes only one error. Returns its last row. */
 function claimRest(canvas: Canvas, top: number, corner: number, side: Side): number {
   const step = side.name === 'right' ? -1 : 1;
   let bottom = top;
@@ -243,7 +249,7 @@ function claimRest(canvas: Canvas, top: number, corner: number, side: Side): num
     const chunk = lineWorkAt(canvas, row, corner) ?? lineWorkAt(canvas, row, corner + step);
     if (chunk !== null) canvas.claim(row, chunk.from, chunk.to, 'shaft');
     else if (isWall) canvas.claim(row, corner, corner, 'shaft');
-    // One cell of the wall may be what is missing.
+    // Allow one missing cell in the vertical line.
     else if (row > bottom + 1 || !canvas.isBlank(row, corner)) break;
     if (chunk !== null || isWall) bottom = row;
     if (chunk !== null) break;
@@ -251,7 +257,7 @@ function claimRest(canvas: Canvas, top: number, corner: number, side: Side): num
   return bottom;
 }
 
-/** A run at a cell that is nothing but a line, a head and a corner. */
+/** The chunk at a cell, if it consists only of lines, arrowheads and corners. */
 function lineWorkAt(canvas: Canvas, row: number, column: number): Chunk | null {
   const chunk = canvas.chunkIn(row, column, column);
   if (chunk === null) return null;
@@ -279,7 +285,10 @@ interface Outgoing {
   readonly leaves: boolean;
 }
 
-/** The way back: the same corner column, a straight wall between, a head at the end. Where the corner is a gap, the wall has gaps too. */
+/**
+ * Finds the returning line of a self-message, by following the vertical line below its corner. If the corner is a gap
+ * in a dashed line, the vertical line may have gaps too.
+ */
 function returning({ canvas }: Setting, { row: top, corner, leaves }: Outgoing, side: Side): Chunk | null {
   const hasGaps = canvas.isBlank(top, corner);
   for (let row = top + 1; row <= top + LOOP_ROWS_MAX; row++) {
@@ -307,14 +316,15 @@ function wayBack(canvas: Canvas, chunk: Chunk, { corner, leaves }: Outgoing, sid
 
 const isLine = (glyph: string): boolean => HORIZONTAL.has(glyph) || glyph === '.';
 
-/** Columns from a lifeline to a loop that is its own, unless a bar pushes the loop away. */
+/** The maximum distance from a lifeline to its self-message, unless an activation bar is in between. */
 const LOOP_GAP_MAX = 2;
-/** How wide PlantUML draws every loop, its corner included. */
+/** The width of every self-message that PlantUML draws, including its corner. */
 const LOOP_WIDTH = 5;
 
 /**
- * PlantUML 1.2026.1 draws `A <- A` as a loop to the right whose label ends right before the lifeline, apart from all others.
- * Where it happens to touch another lifeline it is drawn just as that one's own, and read so.
+ * Finds the owner of a detached self-message. PlantUML 1.2026.1 draws `A <- A` to the left of A, with its label ending
+ * just before A's lifeline. If it touches another lifeline, it looks like that lifeline's self-message and is read as
+ * one.
  */
 function ownerBehind({ canvas, skeleton, bars }: Setting, { row, from, to }: Chunk): Lifeline | null {
   if (to - from + 1 !== LOOP_WIDTH) return null;
@@ -329,7 +339,7 @@ function ownerBehind({ canvas, skeleton, bars }: Setting, { row, from, to }: Chu
   return labelEnd !== undefined && labelEnd > to && canvas.isFree(row + 1, labelEnd) ? behind : null;
 }
 
-/** The nearest lifeline on the open side of the loop. */
+/** The nearest lifeline on the open side of a self-message. */
 function owner({ skeleton, bars }: Setting, chunk: Chunk, side: Side): Lifeline | null {
   let best: Lifeline | null = null;
   let bestDistance = LOOP_REACH + 1;

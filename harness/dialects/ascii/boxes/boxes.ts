@@ -1,13 +1,13 @@
 import type { Canvas } from '../cells/canvas.ts';
 import { BOTTOM_LEFT, BOTTOM_RIGHT, KIND, TOP_RIGHT } from '../cells/glyphs.ts';
 
-/** A closed rectangle with text in it. Bars are none: they hold no text. */
+/** A closed rectangle with text in it. Activation bars have no text, so they are not boxes. */
 export interface Box {
   readonly top: number;
   readonly bottom: number;
   readonly left: number;
   readonly right: number;
-  /** The text rows inside, trimmed, without empty ones. */
+  /** The non-empty lines of text inside the box, trimmed. */
   readonly lines: readonly string[];
   /** Column where a lifeline leaves the lower border or enters the upper one. */
   readonly bottomTee: number | null;
@@ -15,7 +15,7 @@ export interface Box {
 }
 
 const BOX_ROWS_MAX = 24;
-/** In ASCII a `+` inside a border may be a corner or a tee; this many are tried. */
+/** In ASCII, a `+` in a border can be a corner or a junction. At most this many are tried as the corner. */
 const CORNERS_MAX = 12;
 
 /** All boxes, from top to bottom and left to right. */
@@ -34,10 +34,10 @@ export function findBoxes(canvas: Canvas): Box[] {
   return withoutGroups(boxes);
 }
 
-/** Rows between the top of a group and the heads in it. */
+/** The maximum number of rows from the top of a group to the participant boxes in it. */
 const GROUP_TITLE_ROWS_MAX = 4;
 
-/** A box with boxes in it is drawn around participants, and names none itself. */
+/** Removes the boxes that contain other boxes. They group participants and are not participants themselves. */
 function withoutGroups(boxes: readonly Box[]): Box[] {
   const byRow = new Map<number, Box[]>();
   for (const box of boxes) {
@@ -53,7 +53,7 @@ function withoutGroups(boxes: readonly Box[]): Box[] {
   });
 }
 
-/** Whether one of the boxes of a row, which are sorted, is inside of a box. */
+/** Whether `outer` contains one of `boxes`, which are on one row and sorted from left to right. */
 function holdsOne(outer: Box, boxes: readonly Box[]): boolean {
   let [low, high] = [0, boxes.length];
   while (low < high) {
@@ -68,7 +68,10 @@ function holdsOne(outer: Box, boxes: readonly Box[]): boolean {
   return false;
 }
 
-/** The box at a corner; none where a frame begins, which is drawn around lifelines and holds no text of its own. */
+/**
+ * The box whose top left corner is at this cell. `box` is null if lifelines cross the rectangle, which makes it a
+ * frame.
+ */
 function boxAt(canvas: Canvas, top: number, left: number): { readonly box: Box | null; readonly right: number } | null {
   if (!canvas.is(top + 1, left, SIDE) || !isCorner(canvas, top, left)) return null;
   let box: Box | null = null;
@@ -81,7 +84,7 @@ function boxAt(canvas: Canvas, top: number, left: number): { readonly box: Box |
   return box === null ? null : { box, right: box.right };
 }
 
-/** Some heads have no corners but go up to them, `|---|` over `|Bob|`; then nothing may come from above. */
+/** Some boxes use `|` as a corner, as in `|---|` above `|Bob|`. That counts only if no line continues from above. */
 const isCorner = (canvas: Canvas, row: number, column: number): boolean =>
   canvas.at(row, column) !== '|' ||
   (canvas.at(row, column + 1) === '-' &&
@@ -97,7 +100,7 @@ interface Extent {
 
 const FRAME_WIDTH_MIN = 4;
 
-/** Whether a lifeline runs through a closed rectangle, which then is no box but a frame around messages. */
+/** Whether a lifeline runs through a closed rectangle, which makes it a frame around messages rather than a box. */
 function isCrossed(canvas: Canvas, { top, bottom, left, right }: Extent): boolean {
   if (right - left < FRAME_WIDTH_MIN) return false;
   for (let column = left + 1; column < right; column++) {

@@ -3,7 +3,7 @@ import type { Canvas, Chunk } from '../cells/canvas.ts';
 import type { Box } from './boxes.ts';
 import type { Icon } from './icons.ts';
 
-/** Where a participant is named: a box, an icon with its name, or plain text above a lifeline. */
+/** The header that names a participant: a box, an icon with a name, or plain text above a lifeline. */
 export interface Head {
   readonly lines: readonly string[];
   readonly kind: ParticipantKind;
@@ -11,14 +11,14 @@ export interface Head {
   readonly bottom: number;
   readonly left: number;
   readonly right: number;
-  /** Column of the lifeline, where the head shows it. */
+  /** The column of the lifeline, if the header shows where it attaches. */
   readonly tee: number | null;
   /** First cell of the name. */
   readonly nameRow: number;
   readonly nameColumn: number;
 }
 
-/** Every box and every named icon, from top to bottom; which of them name participants is decided later. */
+/** Every box and named icon, from top to bottom. A later stage decides which of them are participants. */
 export function findHeads(canvas: Canvas, boxes: readonly Box[], icons: readonly Icon[]): Head[] {
   const heads = [
     ...boxes.map((box) => headOfBox(canvas, box)),
@@ -59,10 +59,10 @@ function headOfIcon(canvas: Canvas, icon: Icon): Head | null {
   };
 }
 
-/** Nobody is called by more letters to either side of an icon. */
+/** How many columns a name may extend to either side of its icon. */
 const NAME_REACH = 80;
 
-/** The text of a row that stands over or under an icon, if it has letters. */
+/** The text on a row above or below an icon, if it contains letters or digits. */
 export function nameBeside(canvas: Canvas, icon: Icon, row: number): Chunk | null {
   const name = canvas.chunkIn(row, icon.left, icon.right, NAME_REACH);
   return name !== null && /[\p{L}\p{N}]/u.test(canvas.text(row, name.from, name.to)) ? name : null;
@@ -76,7 +76,7 @@ function firstInk(canvas: Canvas, row: number, from: number): number {
 
 const STEREOTYPE = /<<.*>>/;
 
-/** What a head calls its participant: its rows joined, without stereotypes such as `<<Generated>>`. */
+/** The participant's name: the header's lines joined, without stereotypes such as `<<Generated>>`. */
 export function labelOf(head: Head): string {
   const names = head.lines.filter((line) => !STEREOTYPE.test(line));
   return (names.length === 0 ? head.lines : names).join(' ').replace(/\s+/g, ' ');
@@ -86,7 +86,7 @@ const KINDS: ReadonlyMap<string, ParticipantKind> = new Map(
   PARTICIPANT_KINDS.filter((kind) => kind !== 'participant').map((kind) => [`<<${kind}>>`, kind]),
 );
 
-/** The kind that a head shows, or writes: `<<database>>`. */
+/** The participant's kind, from a stereotype such as `<<database>>` or else from the header's shape. */
 export const kindOf = (head: Head): ParticipantKind =>
   head.lines.map((line) => KINDS.get(line)).find((kind) => kind !== undefined) ?? head.kind;
 

@@ -2,7 +2,7 @@ import type { ParticipantKind } from '../../../diagram/index.ts';
 import type { Canvas } from '../cells/canvas.ts';
 import { KIND } from '../cells/glyphs.ts';
 
-/** A little picture that stands for a participant; the name is written under it, in a footer above it. */
+/** A small picture of a participant. Its name is below it in a header, and above it in a footer. */
 export interface Icon {
   readonly kind: ParticipantKind;
   readonly top: number;
@@ -14,8 +14,8 @@ export interface Icon {
 const DATABASE_ROWS_MAX = 8;
 
 /**
- * The icons of PlantUML's text output. The head of an actor, `┌─┐ ║"│ └┬┘`, looks like a box with the name `"`;
- * an actor is known by its body, so that one without a head (a drawing cut at the top) is found too.
+ * Finds the icons of PlantUML's text output. An actor's head, `┌─┐ ║"│ └┬┘`, looks like a box named `"`. Actors are
+ * recognized by their body, so they are found even if the top of the diagram is cut off.
  */
 export function findIcons(canvas: Canvas): Icon[] {
   const icons: Icon[] = [];

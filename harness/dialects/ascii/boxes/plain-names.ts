@@ -5,7 +5,10 @@ import { isTime } from '../labels/times.ts';
 import type { Head } from './heads.ts';
 
 const NAME_ROWS_MAX = 4;
-/** A column is a lifeline if this share of the rows from its first glyph to the last row of the drawing carries it. */
+/**
+ * A column is a lifeline if it has a line in at least this fraction of the rows from its first line character to the
+ * end.
+ */
 const LIFELINE_SHARE = 0.4;
 const LIFELINE_ROWS_MIN = 2;
 
@@ -23,14 +26,17 @@ const CORNERS = new Set([
   '\\',
 ]);
 
-/** The names that stand right above the lifelines, and rows of them that may as well be something else. */
+/**
+ * The names directly above the lifelines. `doubtful` lists text that was read as part of a name but may be something
+ * else.
+ */
 export interface PlainNames {
   readonly heads: readonly Head[];
   readonly bodyTop: number;
   readonly doubtful: readonly Chunk[];
 }
 
-/** Drawings without header boxes: the text right above each lifeline is the participant's name. */
+/** Finds the participants of a diagram without header boxes: the text directly above each lifeline is its name. */
 export function namesAbove(canvas: Canvas): PlainNames {
   const { columns, top } = withoutFrames(canvas, lifelineColumns(canvas));
   const firstRow = Math.min(firstBodyRow(canvas, columns), top);
@@ -51,7 +57,7 @@ export function namesAbove(canvas: Canvas): PlainNames {
     if (isComplete && isTitle(columns, names, found)) break;
     if (isComplete && found.size === 1) doubtful.push(...found.values());
     for (const [index, name] of found) {
-      // A lone v over a name is the tip of an arrow from a picture above.
+      // A lone `v` above a name is the tip of an arrow from a picture above.
       if (names[index]?.length !== 0 && canvas.text(row, name.from, name.to) === 'v') continue;
       names[index]?.unshift(name);
     }
@@ -68,7 +74,7 @@ function gapUnderNames(canvas: Canvas, columns: readonly number[], bodyTop: numb
   return names.length === columns.length && names.every(isOverOwnLifeline) ? 1 : 0;
 }
 
-/** The names of a row by the numbers of their lifelines. Of two texts over one lifeline the nearer one is the name. */
+/** Maps lifeline indices to the names on a row. If two texts are above one lifeline, the nearer one is its name. */
 function namesIn(
   canvas: Canvas,
   columns: readonly number[],
@@ -88,12 +94,13 @@ function namesIn(
 
 const distance = ({ from, to }: Chunk, column: number): number => Math.max(0, from - column, column - to);
 
-/** Columns from the middle of a row of a name to its lifeline. */
+/** How many columns the center of a line of a name may be from its lifeline. */
 const OFF_CENTRE_MAX = 1.5;
 
 /**
- * Whether a row above names, of which none is missing, is no part of them: it runs over several lifelines, or stands alone and
- * neither in the middle over its lifeline nor on the left edge of the name below. Titles stand on the left edge of the first.
+ * Whether a row above a complete set of names is a title rather than part of the names. A title spans several
+ * lifelines, or is a single text that is neither centered over its lifeline nor left-aligned with the name below. Left
+ * alignment with the first name also indicates a title.
  */
 function isTitle(
   columns: readonly number[],
@@ -111,7 +118,10 @@ function isTitle(
   return index === 0 ? isFlush || !isCentred : !isFlush && !isCentred;
 }
 
-/** A frame that is drawn around most of the rows has sides as long as lifelines, but they begin and end in corners. */
+/**
+ * Removes the sides of large frames from the lifeline columns. They are as long as lifelines, but start and end in
+ * corners.
+ */
 function withoutFrames(
   canvas: Canvas,
   columns: readonly number[],
@@ -123,7 +133,7 @@ function withoutFrames(
   return { columns: columns.filter((column) => !sides.columns.has(column)), top: sides.top };
 }
 
-/** Whether the first line of a column hangs on a corner, and the last one stands on one. */
+/** Whether the vertical line in a column starts and ends at a corner. */
 function isCornered(canvas: Canvas, column: number): boolean {
   let [first, last] = [0, canvas.height - 1];
   while (first < last && !VERTICAL.has(canvas.at(first, column))) first++;
@@ -131,7 +141,7 @@ function isCornered(canvas: Canvas, column: number): boolean {
   return CORNERS.has(canvas.at(first - 1, column)) && CORNERS.has(canvas.at(last + 1, column));
 }
 
-/** What stands over a column of times to the left of all lifelines, beside the name of the first. */
+/** The heading of a column of timestamps to the left of the first lifeline. */
 const MARGIN_HEADER = /^(?:time|clock|t)(?: ?[([].*[)\]])?:?$/i;
 
 function isOverMargin(
@@ -145,11 +155,11 @@ function isOverMargin(
   return isBesideName && (MARGIN_HEADER.test(text) || isTime(text));
 }
 
-/** A row of nothing but tips, on top of lifelines that are drawn as arrows down. */
+/** Whether a row has only downward arrowheads, as at the top of lifelines that are drawn as arrows. */
 const isTips = (canvas: Canvas, chunks: readonly Chunk[]): boolean =>
   chunks.length >= 2 && chunks.every(({ row, from, to }) => /^[vV▼↓]$/.test(canvas.text(row, from, to)));
 
-/** A name without the dots and lines around it; null where nothing is left. */
+/** Strips the dots and lines around a name. Returns null if nothing is left. */
 function withoutDecoration(canvas: Canvas, { row, from, to }: Chunk): Chunk | null {
   const isName = (column: number): boolean =>
     /[\p{L}\p{N}\p{Emoji_Presentation}"'()<>[\]]/u.test(canvas.at(row, column));
@@ -157,7 +167,7 @@ function withoutDecoration(canvas: Canvas, { row, from, to }: Chunk): Chunk | nu
   while (start <= end && !isName(start)) start++;
   while (end >= start && !isName(end)) end--;
   if (start > end) return null;
-  // What is written without a blank belongs to the name: `C++`, `.NET`.
+  // Punctuation that touches the name is part of it: `C++`, `.NET`.
   while (start > from && !canvas.isBlank(row, start - 1)) start--;
   while (end < to && !canvas.isBlank(row, end + 1)) end++;
   return { row, from: start, to: end };
@@ -181,7 +191,7 @@ function headFrom(canvas: Canvas, column: number, names: readonly Chunk[]): Head
   ];
 }
 
-/** The lifeline a name belongs to: the one it stands over, else the nearest to its centre. */
+/** The index of a name's lifeline: the one below it, or else the nearest to its center. */
 function nearest(columns: readonly number[], from: number, to: number): number {
   const over = columns.findIndex((column) => from <= column && column <= to);
   if (over >= 0) return over;
@@ -195,11 +205,11 @@ function nearest(columns: readonly number[], from: number, to: number): number {
 
 const onLifeline = (glyph: string): boolean => VERTICAL.has(glyph) || TEE.has(glyph) || isHead(glyph);
 
-/** The columns on which a line runs down through most of the drawing. */
+/** The columns in which a vertical line runs through most of the diagram. */
 export function lifelineColumns(canvas: Canvas): number[] {
   const first = new Int32Array(canvas.width).fill(-1);
   const counts = new Int32Array(canvas.width);
-  /** Rows that are not blank, up to each row: a page break says nothing about a line. */
+  /** A running count of non-blank rows, so that page breaks do not count against a line. */
   const inked: number[] = [];
   let lastLine = 0;
   for (let row = 0; row < canvas.height; row++) {
@@ -212,14 +222,14 @@ export function lifelineColumns(canvas: Canvas): number[] {
       lastLine = row;
     }
   }
-  // Text below all lines, a free row between, is no part of the drawing.
+  // The diagram ends at the first blank row after the last vertical line.
   let end = inked[lastLine] ?? 0;
   for (let row = lastLine + 1; (inked[row] ?? 0) > end; row++) end = inked[row] ?? end;
   const strong = Array.from(counts).flatMap((count, column) => {
     const rows = end - (inked[first[column] ?? 0] ?? 0) + 1;
     return count >= Math.max(LIFELINE_ROWS_MIN, rows * LIFELINE_SHARE) ? [column] : [];
   });
-  // Hand-drawn lines waver by a column: of two neighbours the longer one is the lifeline.
+  // Hand-drawn lines can be off by a column. Of two adjacent columns, the one with the longer line is the lifeline.
   return strong.filter((column) =>
     [column - 1, column + 1].every(
       (other) =>

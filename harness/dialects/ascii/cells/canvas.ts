@@ -1,13 +1,16 @@
 import { KIND, kindsOf } from './glyphs.ts';
 
-/** One row of the drawing: a glyph per column. A wide character owns two columns, the second holds ''. */
+/**
+ * One row of the diagram, with one glyph per column. A wide character takes two columns; the second is the empty
+ * string.
+ */
 export interface Row {
   readonly glyphs: readonly string[];
-  /** For each column the UTF-16 offset of its glyph in the line of the given text. */
+  /** For each column, the UTF-16 offset of its glyph in the original line. */
   readonly offsets: readonly number[];
 }
 
-/** What a cell was explained as. `free` cells that are not blank at the end are reported. */
+/** The element that a cell has been recognized as. Non-blank cells that are still `free` at the end are reported. */
 export type Owner =
   | 'free'
   | 'head'
@@ -38,7 +41,7 @@ const OWNERS: readonly Owner[] = [
 ];
 const NUMBER_OF = new Map(OWNERS.map((owner, index) => [owner, index]));
 
-/** A run of cells of one row that no stage has explained yet, with at most single blanks inside. */
+/** A run of unclaimed cells on one row, which may contain single spaces. */
 export interface Chunk {
   readonly row: number;
   readonly from: number;
@@ -57,20 +60,20 @@ function kindsIn({ glyphs }: Row): Uint16Array {
 const textOf = ({ glyphs }: Row): string | null =>
   glyphs.every((glyph) => glyph.length === 1) ? glyphs.join('') : null;
 
-/** Longer to one side of a cell, a run is no loop. */
+/** By default, `chunkIn` follows a chunk for this many columns in each direction. No self-message is wider. */
 const RUN_MAX = 256;
 
 /**
- * The drawing as cells, and who explains each of them. Every stage claims what it understands; a cell has one owner at
- * most, so nothing is read twice and what is left over is exactly what nobody understood.
+ * The diagram as a grid of cells, with the owner of each. Each stage claims the cells that it recognizes. A cell has at
+ * most one owner, so nothing is read twice, and the unclaimed cells are exactly the unrecognized ones.
  */
 export class Canvas {
   readonly rows: readonly Row[];
   readonly width: number;
-  /** For each row its owners, and the kinds of its glyphs. */
+  /** The owner and the `KIND` bits of each cell, by row. */
   readonly #owners: readonly Uint8Array[];
   readonly #kinds: readonly Uint16Array[];
-  /** Rows in which every glyph is one UTF-16 unit, as a text; others are joined piece by piece. */
+  /** Each row as a string for fast slicing, or null if one of its glyphs is not exactly one UTF-16 code unit. */
   readonly #texts: readonly (string | null)[];
 
   constructor(rows: readonly Row[], same?: Canvas) {
@@ -82,19 +85,19 @@ export class Canvas {
     this.#texts = same === undefined ? rows.map(textOf) : same.#texts;
   }
 
-  /** The same drawing, of which nothing is explained yet. */
+  /** A copy of the canvas with no cell claimed. */
   unclaimed(): Canvas {
     return new Canvas(this.rows, this);
   }
 
-  /** How many cells there are in all rows. */
+  /** The total number of cells. */
   readonly cells: number;
 
   get height(): number {
     return this.rows.length;
   }
 
-  /** The glyph at a cell; a blank everywhere outside. */
+  /** The glyph at a cell, or a space outside the grid. */
   at(row: number, column: number): string {
     return this.rows[row]?.glyphs[column] ?? ' ';
   }
@@ -103,12 +106,12 @@ export class Canvas {
     return ((this.#kinds[row]?.[column] ?? KIND.blank) & KIND.blank) !== 0;
   }
 
-  /** Whether the glyph at a cell is of one of these kinds, which are bits of `KIND`. */
+  /** Whether the glyph at a cell has any of these `KIND` bits. */
   is(row: number, column: number, kinds: number): boolean {
     return ((this.#kinds[row]?.[column] ?? KIND.blank) & kinds) !== 0;
   }
 
-  /** The kinds of all glyphs of a row. */
+  /** The `KIND` bits of each glyph in a row. */
   kindsOf(row: number): Uint16Array {
     return this.#kinds[row] ?? NONE;
   }
@@ -149,26 +152,29 @@ export class Canvas {
     return this.rows[row]?.glyphs.slice(start, to + 1).join('') ?? '';
   }
 
-  /** Whether `pattern`, of signs of one UTF-16 unit, stands exactly at the cell; a blank in it must be blank there. */
+  /**
+   * Whether the row contains exactly `pattern`, including its spaces, at this column. Each character must be one code
+   * unit.
+   */
   matches(row: number, column: number, pattern: string): boolean {
     for (let index = 0; index < pattern.length; index++)
       if (this.at(row, column + index) !== pattern[index]) return false;
     return true;
   }
 
-  /** The unexplained runs of a row, from left to right; two blanks, or an explained cell, part two runs. */
+  /** The chunks of a row, from left to right. Two spaces or a claimed cell end a chunk. */
   chunks(row: number): Chunk[] {
     return this.chunksFrom(row, 0, (this.rows[row]?.glyphs.length ?? 0) - 1);
   }
 
-  /** Those of the runs that begin between two columns. */
+  /** The chunks that start between two columns. */
   chunksFrom(row: number, first: number, last: number): Chunk[] {
     const found: Chunk[] = [];
     const [kinds, owners] = [this.#kinds[row], this.#owners[row]];
     if (kinds === undefined || owners === undefined) return found;
     const end = Math.min(last, kinds.length - 1);
     let column = Math.max(0, first);
-    // What goes on from before has begun there.
+    // Skip a chunk that started before the first column.
     if (this.#goesOn(row, column)) column = this.#runEnd(row, column) + 1;
     else if (this.#isGap(row, column)) column = this.#runEnd(row, column + 1) + 1;
     for (; column <= end; column++) {
@@ -184,7 +190,7 @@ export class Canvas {
     return this.isFree(row, column) && !this.isBlank(row, column);
   }
 
-  /** Whether a cell is the blank between two words of a run. */
+  /** Whether a cell is the single space between two words of a chunk. */
   #isGap(row: number, column: number): boolean {
     return (
       this.isFree(row, column) &&
@@ -194,14 +200,14 @@ export class Canvas {
     );
   }
 
-  /** Whether a cell belongs to the run of a cell before it. */
+  /** Whether a cell continues a chunk that started to its left. */
   #goesOn(row: number, column: number): boolean {
     if (!this.#isInk(row, column)) return false;
     if (this.#isInk(row, column - 1)) return true;
     return this.isFree(row, column - 1) && this.#isInk(row, column - 2);
   }
 
-  /** The last cell of the run from a cell on; one blank inside is no end. */
+  /** The last column of the chunk that contains this cell. */
   #runEnd(row: number, column: number): number {
     let to = column;
     for (;;) {
@@ -211,7 +217,7 @@ export class Canvas {
     }
   }
 
-  /** The first unexplained run that has a cell between `left` and `right`, a very long one cut. */
+  /** The first chunk with a cell between `left` and `right`, limited to `reach` columns in each direction. */
   chunkIn(row: number, left: number, right: number, reach = RUN_MAX): Chunk | null {
     let start = left;
     while (start <= right && !this.#isInk(row, start)) start++;

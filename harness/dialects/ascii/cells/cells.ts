@@ -5,13 +5,13 @@ import { isStem, VERTICAL } from './glyphs.ts';
 import { withPlainShafts } from './odd-shafts.ts';
 import { withStraightReplies } from './reply-hooks.ts';
 
-/** Larger drawings are refused: no hand and no tool draws them, and time stays bounded. */
+/** Larger diagrams are rejected, to bound the parsing time. */
 export const LINES_MAX = 10_000;
 export const COLUMNS_MAX = 4_000;
 export const CHARACTERS_MAX = 2_000_000;
 const TAB_WIDTH = 8;
 
-/** The drawing as cells, and how many columns the first row was moved because its indent was cut off. */
+/** The diagram as a grid. `firstRowShift` is the indentation that was restored to its first row. */
 export interface Cells {
   readonly canvas: Canvas;
   readonly firstRow: number;
@@ -19,15 +19,15 @@ export interface Cells {
 }
 
 /**
- * Larger drawings are not remembered. One is held at most, and no weak reference: those hold what they refer to until the running
- * job ends, so that all drawings of one job would stay.
+ * Diagrams with more cells are not cached. The cache holds one diagram and avoids `WeakRef`, which would keep every
+ * diagram alive until the current synchronous job ends.
  */
 export const REMEMBERED_MAX = 200_000;
 
-/** The last text and its cells: whoever asks whether it is a drawing has it read next. */
+/** Caches the last text's grid, because a text is usually tested with `looksLikeAscii` and then read. */
 let last: { readonly text: string; readonly cells: Cells } | null = null;
 
-/** Text to a grid of cells, none of them claimed, or the reason why it is too large. */
+/** Converts a text to a grid of unclaimed cells, or says why it is too large. */
 export function toCells(text: string): Cells | { readonly tooLarge: string; readonly line: number } {
   if (last?.text === text) return { ...last.cells, canvas: last.cells.canvas.unclaimed() };
   const cells = gridOf(text);
@@ -56,7 +56,7 @@ function gridOf(text: string): Cells | { readonly tooLarge: string; readonly lin
   return { canvas: new Canvas(rows), firstRow, firstRowShift: shift };
 }
 
-/** The columns of a line with its tabs expanded; a character counts as one. */
+/** The width of a line with its tabs expanded, counting each character as one column. */
 function columnsIn(line: string): number {
   if (!line.includes('\t')) return line.length;
   return line.split('\t').reduce((sum, part, index) => {
@@ -65,13 +65,13 @@ function columnsIn(line: string): number {
   }, 0);
 }
 
-/** The last line of a page of an RFC, and the first one of the next. */
+/** The page footer and page header of an RFC. */
 const PAGE_FOOT = /^\S.*\[Page \d+\]\s*$/;
 const PAGE_HEAD = /^\f?(?:RFC \d+|Internet-Draft)\s.*\s\p{L}+ \d{4}\s*$/u;
-/** Lines between the two. */
+/** The maximum number of lines from a page footer to the next page header. */
 const PAGE_BREAK_LINES = 3;
 
-/** Texts in pages have running lines in the middle of a drawing; they are blank here, so that all places stay. */
+/** Blanks out the page footers and headers that can interrupt a diagram. Line numbers do not change. */
 function withoutPageBreaks(lines: readonly string[]): readonly string[] {
   let foot = -Infinity;
   return lines.map((line, index) => {
@@ -86,16 +86,19 @@ function withoutPageBreaks(lines: readonly string[]): readonly string[] {
 // ---------------------------------------------------------------------------------------------------- comment prefixes
 
 const PREFIX = /^[ \t]*(\/{2,3}!?|\*|#|;{1,3}|>(?: ?>)*|--|%{1,2})(?=[ \t]|$)/;
-/** Lines that only open or close a comment, a string, a fence or a tag around the drawing; a tag or a fence may stand in a comment. */
+/**
+ * A line that only opens or closes a comment, string, fence or tag around the diagram. A tag or fence may be inside a
+ * comment.
+ */
 const COMMENT_END =
   /^[ \t]*(?:\/\*[*!]?|\*{1,2}\/|<!--|-->|"""|'''|(?:(?:\*|\/{2,3}!?|#|;{1,3})[ \t]+)?(?:```[a-z]*|<\/?(?:pre|code|tt|blockquote)>|\{@code|\}))[ \t]*$/;
 const PREFIX_SHARE = 0.9;
 const PREFIXED_MIN = 3;
 
-/** The sign that makes a line a comment, in whatever language; null if there is none. */
+/** The comment marker at the start of a line, in any common language, or null. */
 export const commentSignOf = (line: string): string | null => PREFIX.exec(line)?.[1] ?? null;
 
-/** The comment sign that nearly every row starts with, so that drawings in source comments can be read as they are. */
+/** The comment marker that starts nearly every line, so that diagrams in source comments can be read unchanged. */
 function commentPrefix(lines: readonly string[]): string | null {
   const signs = new Map<string, number>();
   let inked = 0;
@@ -106,7 +109,7 @@ function commentPrefix(lines: readonly string[]): string | null {
     if (sign !== undefined) signs.set(sign, (signs.get(sign) ?? 0) + 1);
   }
   const [sign, count] = [...signs].sort((a, b) => b[1] - a[1])[0] ?? ['', 0];
-  // Of a few lines one may have lost it.
+  // Even in a short diagram, allow one line without the marker.
   const isNearlyAll = count >= inked * PREFIX_SHARE || (count >= PREFIXED_MIN && count >= inked - 1);
   return count >= 2 && isNearlyAll ? sign : null;
 }
@@ -114,21 +117,24 @@ function commentPrefix(lines: readonly string[]): string | null {
 // -------------------------------------------------------------------------------------------------------- width models
 
 /**
- * How a tool that drew a row counted columns. `display`: what terminals show; `code-points`: PlantUML up to 2026.1, a
- * combining mark takes a column of its own; `utf16`: String.length.
+ * How the tool that drew a row counted columns. `display` is the width in a terminal. `code-points` gives a combining
+ * mark its own column, as PlantUML does up to 2026.1. `utf16` is `String.length`.
  */
 type WidthModel = 'display' | 'code-points' | 'utf16';
 const MODELS: readonly WidthModel[] = ['display', 'code-points', 'utf16'];
-/** Of two models that agree the first would win. */
+/** For simple lines, `display` gives the same result as `code-points`, so it need not be tried. */
 const SIMPLE_MODELS: readonly WidthModel[] = ['code-points', 'utf16'];
-/** Signs that stand for themselves, one code point each: most of what is written in Chinese, Japanese and Korean. */
+/** Whether each grapheme of a line is a single code point, as in most Chinese, Japanese and Korean text. */
 const isSimple = (line: string): boolean =>
   /^[\t\u0020-\u02ff\u2010-\u2027\u2190-\u2319\u2400-\u25fc\u3001-\u3029\u3041-\u3096\u30a0-\u30ff\u4e00-\u9fff\uac00-\ud7a3]*$/.test(
     line,
   );
 const segmenter = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 
-/** Rows on whose columns all width models agree lay down the columns; each other row takes the model that fits them best. */
+/**
+ * Lays out the rows. Rows on which all width models agree fix the columns, and each other row uses the model that fits
+ * best.
+ */
 function layOut(lines: readonly string[], prefix: string | null): Row[] {
   const plain = lines.map((line) => (hasOneWidth(line) ? layOutRow(line, 'code-points', prefix) : null));
   const heights = new Map<number, number>();
@@ -152,7 +158,7 @@ function layOut(lines: readonly string[], prefix: string | null): Row[] {
   });
 }
 
-/** For each row the nearest row before it that has one width only. */
+/** For each row, the nearest earlier row on which all width models agree. */
 function nearestPlain(rows: readonly (Row | null)[]): (Row | null)[] {
   let last: Row | null = null;
   return rows.map((row) => {
@@ -164,7 +170,7 @@ function nearestPlain(rows: readonly (Row | null)[]): (Row | null)[] {
 
 const hasOneWidth = (line: string): boolean => /^[\u0000-\u02ff\u2010-\u2027\u2190-\u2319\u2400-\u25fc]*$/.test(line);
 
-/** A line that runs down, or the corner of a box. */
+/** Whether a glyph is a vertical line or the corner of a box. */
 const isUpright = (glyph: string): boolean => isStem(glyph) || ",.`'".includes(glyph);
 
 function bestFit(line: string, prefix: string | null, support: (column: number) => number): Row {
@@ -203,7 +209,7 @@ function layOutRow(line: string, model: WidthModel, prefix: string | null): Row 
   return { glyphs, offsets };
 }
 
-/** What takes a column, and shows nothing: most glyphs are plain signs, for which the first comparison says it. */
+/** Whether a glyph is whitespace or a control character. The comparisons skip the pattern for printable ASCII. */
 const isUnseen = (glyph: string): boolean =>
   glyph.length === 1 && (glyph < '!' || glyph > '~') && /^[\s\p{Cc}\ufeff]$/u.test(glyph);
 
@@ -225,7 +231,7 @@ function columnsOf(glyph: string, model: WidthModel): number {
 const COLON_ROWS_MIN = 3;
 const COLON_SHARE = 0.4;
 
-/** Where no line runs down, columns of colons do: they are lines then, and stay colons everywhere else. */
+/** In a diagram without vertical lines, redraws columns of colons as lifelines. Other colons are left alone. */
 function withColonLines(rows: Row[]): Row[] {
   const counts = new Map<number, number>();
   let inked = 0;
@@ -248,8 +254,8 @@ function withColonLines(rows: Row[]): Row[] {
 // ----------------------------------------------------------------------------------------------------------- first row
 
 /**
- * Text that went through a trim() has lost the indent of its first row only, so its columns cannot be trusted (seed 000).
- * The indent is found again where all its line ends and names meet the row below; 0 where it fits as it stands.
+ * Computes the indentation that the first row lost, typically to `trim()`: the shift that aligns its corners or names
+ * with the row below. Returns 0 if the row already fits.
  */
 function lostIndent(rows: readonly Row[], firstRow: number): number {
   const first = rows[firstRow]?.glyphs ?? [];
@@ -265,14 +271,17 @@ function lostIndent(rows: readonly Row[], firstRow: number): number {
   if (meets(0)) return 0;
   const fits: number[] = [];
   for (let shift = 1; shift <= below.length; shift++) if (meets(shift)) fits.push(shift);
-  // Tools pad all rows to one width; that settles which of several places is meant.
+  // If several shifts fit, prefer the one that gives both rows the same length, since tools pad rows to one width.
   return fits.find((shift) => first.length + shift === below.length) ?? fits[0] ?? 0;
 }
 
-/** What may stand under a line end: a line that goes on, or the lower corner of an icon's head. */
+/** Whether a glyph can continue a line from the row above: a vertical line, or the lower corner of an icon's head. */
 const carries = (glyph: string): boolean => isStem(glyph) || glyph === '`' || glyph === "'";
 
-/** Line ends of a drawn row, as columns; for a row of names, the words, provided that each has a lifeline below. */
+/**
+ * The column ranges of the first row that must align with the row below: its corners or, if it has only names, one word
+ * per lifeline.
+ */
 function anchorsOf(first: readonly string[], below: readonly string[]): [number, number][] {
   const ends = first.flatMap((glyph, column): [number, number][] =>
     isStem(glyph) || ((glyph === ',' || glyph === '.') && isRun(first, column)) ? [[column, column]] : [],
@@ -289,7 +298,7 @@ function anchorsOf(first: readonly string[], below: readonly string[]): [number,
   return words.length >= 2 && words.length === stems ? words : [];
 }
 
-/** A comma or a dot is a corner only beside a line. */
+/** A comma or dot is a corner only next to a horizontal line. */
 const isRun = (glyphs: readonly string[], column: number): boolean =>
   glyphs[column + 1] === '-' || glyphs[column - 1] === '-';
 

@@ -2,7 +2,7 @@ import { eastAsianWidth } from 'get-east-asian-width';
 
 const segmenter = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 
-/** What a text takes on a terminal: one entry a column, '' for the second column of a wide character. */
+/** Splits a text into terminal columns. The second column of a wide character is the empty string. */
 export function cellsOf(text: string): readonly string[] {
   const cells: string[] = [];
   for (const { segment } of segmenter.segment(text)) {

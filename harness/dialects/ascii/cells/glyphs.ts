@@ -1,20 +1,20 @@
 import type { Head } from '../../../diagram/index.ts';
 
-/** The alphabet of drawings: which character can be a part of what. */
+/** The character classes of ASCII diagrams: which characters can be part of which element. */
 
 const setOf = (glyphs: string): ReadonlySet<string> => new Set(Array.from(glyphs));
 
-/** Lifelines and bars. `║` is not among them: it draws frames and notes. */
+/** Lifelines and activation bars. `║` is excluded because it is used for frames and notes. */
 export const VERTICAL = setOf('│|┃╎╏┆┇┊┋¦╽╿');
 
-/** A lifeline with something attached: where a message leaves, is crossed, or a header ends. */
+/** Junctions on a lifeline: where a message leaves or crosses it, or where it meets a header. */
 export const TEE = setOf('├┤┼┬┴┠┨┝┥┣┫┳┻╋┿╂╪╤╧╫');
 
 export const SOLID = setOf('─━═-=');
 export const DASH = setOf('╌┄┈┅╍┉╴╶╼╾');
 export const HORIZONTAL: ReadonlySet<string> = new Set([...SOLID, ...DASH]);
 
-/** Heads by the side to which they point. */
+/** Arrowheads, by direction. */
 export const HEAD_LEFT = setOf('<◄◀◁←⇐⟵⟸«↼↽↖↙◂◃⬅⇠⟨');
 export const HEAD_RIGHT = setOf('>►▶▷→⇒⟶⟹➔➜➤»⇀⇁↗↘▸▹➡➝➞⮕⇢⟩');
 const SPECIAL_HEADS: ReadonlyMap<string, Head> = new Map([
@@ -31,10 +31,10 @@ const SPECIAL_HEADS: ReadonlyMap<string, Head> = new Map([
   ['↘', 'stick-bottom'],
   ['↙', 'stick-bottom'],
 ]);
-/** What a tip says about its message. */
+/** The kind of arrowhead that a character represents. */
 export const headOfGlyph = (glyph: string): Head =>
   SPECIAL_HEADS.get(glyph) ?? (HEAD_CROSS.has(glyph) ? 'cross' : 'arrow');
-/** Lost messages (crosses) and asynchronous ones, recognised only at the end of a shaft. */
+/** The head of a lost message. It is recognized only at the end of an arrow's line. */
 export const HEAD_CROSS = setOf('×');
 
 export const TOP_LEFT = setOf('┌╭┏,.+');
@@ -42,7 +42,7 @@ export const TOP_RIGHT = setOf('┐╮┓.+');
 export const BOTTOM_LEFT = setOf("└╰┗`'+");
 export const BOTTOM_RIGHT = setOf("┘╯┛'+");
 
-/** Everything a box or an icon is drawn with; used where a footer may be cut or overdrawn. */
+/** All characters of boxes and icons, for recognizing footers that are truncated or partly covered. */
 export const BORDER: ReadonlySet<string> = new Set([
   ...VERTICAL,
   ...TEE,
@@ -54,33 +54,33 @@ export const BORDER: ReadonlySet<string> = new Set([
   ...setOf('║╔╗╚╝╟╠╣╬_^"/\\'),
 ]);
 
-/** What a glyph can be a part of, as bits: stages that look at every cell ask for these. */
+/** Character classes as bit flags, for stages that test every cell. */
 export const KIND = {
   blank: 1,
   vertical: 2,
   tee: 4,
   horizontal: 8,
   topLeft: 16,
-  /** A corner of a frame: more signs are drawn for one than for a box. */
+  /** The corner of a frame. Frames allow more corner characters than boxes do. */
   frameTopLeft: 32,
   frameTopRight: 64,
-  /** A line that runs down beside a frame: `║` too. */
+  /** The side of a frame: a vertical line, or `║`. */
   wall: 128,
   /** A cell of a frame's upper or lower border. */
   border: 256,
-  /** The first cell of a box, of an icon, of a frame that a tool has drawn or a note. */
+  /** The first cell of a box (`box`), an icon (`icon`), or a tool-generated frame or note (`frame`). */
   box: 512,
   icon: 1024,
   frame: 2048,
   solid: 4096,
-  /** From which a line runs downwards, or through which one runs. */
+  /** A vertical line, or a corner or junction that connects to one. */
   stem: 8192,
 } as const;
 
 const FRAME_TOP_LEFT = [...TOP_LEFT, ...setOf('╔*/')];
 const FRAME_TOP_RIGHT = [...TOP_RIGHT, ...setOf('╗*\\')];
 
-/** For each UTF-16 unit its kinds; glyphs of several units are none of them. */
+/** The `KIND` bits of each UTF-16 code unit. Glyphs of several code units have none. */
 const KINDS = new Uint16Array(0x10000);
 for (const [glyphs, kind] of [
   [' ', KIND.blank],
@@ -100,10 +100,10 @@ for (const [glyphs, kind] of [
 ] as const)
   for (const glyph of glyphs) KINDS[glyph.charCodeAt(0)] = (KINDS[glyph.charCodeAt(0)] ?? 0) | kind;
 
-/** The bits of `KIND` of a glyph. */
+/** The `KIND` bits of a glyph. */
 export const kindsOf = (glyph: string): number => (glyph.length === 1 ? (KINDS[glyph.charCodeAt(0)] ?? 0) : 0);
 
-/** A glyph from which a line runs downwards, or through which one runs. */
+/** Whether a glyph is a vertical line, or a corner or junction that connects to one. */
 export const isStem = (glyph: string): boolean => (kindsOf(glyph) & KIND.stem) !== 0;
 
 export const isHead = (glyph: string): boolean => HEAD_LEFT.has(glyph) || HEAD_RIGHT.has(glyph);

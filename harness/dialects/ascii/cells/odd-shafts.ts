@@ -1,22 +1,22 @@
 import type { Row } from './canvas.ts';
 import { HEAD_LEFT, HEAD_RIGHT, TEE, VERTICAL } from './glyphs.ts';
 
-/** Dots at half height, which people draw for dashes: `<· · ·`. */
+/** Middle dots, which people use for dashed lines: `<· · ·`. */
 const MIDDLE_DOTS = new Set('·∙•‧⋅');
 const HYPHENS = new Set('-─');
-/** Dashes of other widths, which text processors make of hyphens. */
+/** Typographic dashes, which word processors substitute for hyphens. */
 const DASHES = new Set('—–‐‑‒−⎯');
-/** Heads that are drawn one after the other for a whole arrow: `⟶⟶⟶`. */
+/** Arrow characters that people repeat to form a whole arrow: `⟶⟶⟶`. */
 const REPEATED = new Set('→⟶⇒⟹➔←⟵⇐⟸');
 
-/** What stands for a dashed and for a solid shaft here: neither a hyphen nor `─`, which say how a drawing is drawn. */
+/** The replacement characters. They are not `-` or `─`, whose presence changes how other arrows are read. */
 const DASHED = '╌';
 const SOLID = '━';
 const SHAFT_MIN = 3;
 const DOTS_MIN = 2;
 const DASHES_MIN = 2;
 
-/** Rows in which shafts that are drawn with signs of other uses, right up to a head, are drawn with lines. */
+/** Redraws arrows made of unusual characters, such as dots and underscores, with ordinary line characters. */
 export function withPlainShafts(rows: readonly Row[]): Row[] {
   return rows.map((row) => (row.glyphs.some(isOdd) ? { ...row, glyphs: redrawn(row.glyphs) } : row));
 }
@@ -41,7 +41,7 @@ function redrawn(glyphs: readonly string[]): readonly string[] {
   return result;
 }
 
-/** The same signs on the other side of a label in the shaft, up to a line: `|··· label ···>`. */
+/** The columns of the same character on the other side of an inline label, next to the lifeline: `|··· label ···>`. */
 function stubFacing(glyphs: readonly string[], cells: readonly number[], step: 1 | -1): readonly number[] {
   const sign = glyphs[cells.at(-1) ?? -1] ?? '';
   if (!MIDDLE_DOTS.has(sign) && !DASHES.has(sign)) return [];
@@ -53,7 +53,7 @@ function stubFacing(glyphs: readonly string[], cells: readonly number[], step: 1
   return stub;
 }
 
-/** The cells behind a head up to where its shaft ends, gaps left out; none where it ends in a text. */
+/** The columns of the line that leads to an arrowhead, without its gaps. Empty if the line runs into text. */
 function shaftFrom(glyphs: readonly string[], head: number, step: 1 | -1): readonly number[] {
   const isCell = (at: number): boolean => {
     const glyph = glyphs[at] ?? ' ';
@@ -71,7 +71,7 @@ function shaftFrom(glyphs: readonly string[], head: number, step: 1 | -1): reado
 const isEnd = (glyph: string | undefined): boolean =>
   glyph === undefined || glyph === ' ' || VERTICAL.has(glyph) || TEE.has(glyph);
 
-/** The line that is meant, as a glyph; null where this is no shaft, or one that needs no other signs. */
+/** The replacement character for a line, or null if it is not an arrow's line or needs no replacement. */
 function lineFor(shaft: readonly string[], head: string): string | null {
   const dots = shaft.filter((glyph) => glyph === '.' || MIDDLE_DOTS.has(glyph)).length;
   const hyphens = shaft.filter((glyph) => HYPHENS.has(glyph)).length;

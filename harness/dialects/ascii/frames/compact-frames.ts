@@ -5,10 +5,10 @@ import type { Reports } from '../reports.ts';
 import type { Frame, FrameOperand } from './frames.ts';
 
 /**
- * The frames of PlantUML from 1.2026.8 on: keyword and guard share the tab, `║ alt ok │`, lines between operands are dashes
- * with the guard written over them, `║─│no ─ ─│║`, and a tab that does not fit is left out, so that nobody can tell what
- * kind of frame it was. In -txt the sides are `!` and the lower border is `~`. A group shows its own name where others have their
- * keyword; a partition has no tab, but its name in the middle of the upper border.
+ * The frame style of PlantUML 1.2026.8 and later. The keyword and guard share the tab (`║ alt ok │`), and operands are
+ * separated by dashes with the guard written over them (`║─│no ─ ─│║`). A tab that does not fit is omitted, so the
+ * frame's kind is lost. In `-txt`, the sides are `!` and the bottom border is `~`. A group has its name in place of a
+ * keyword. A partition has no tab, and its name is centered in the top border.
  */
 interface Style {
   readonly corner: string;
@@ -60,19 +60,19 @@ interface Extent {
   readonly left: number;
   readonly right: number;
   readonly bottom: number;
-  /** What stands in the upper border of a partition; null for all other frames. */
+  /** The name in the top border of a partition, or null for other frames. */
   readonly name: string | null;
 }
 
 interface Setting {
   readonly canvas: Canvas;
   readonly columns: ReadonlySet<number>;
-  /** Where the right edges of tabs run down, which show through text as lifelines do. */
+  /** The columns of the tabs' right edges, which extend downwards and show through text like lifelines. */
   readonly tabs: Set<number>;
   readonly reports: Reports;
 }
 
-/** Finds and claims these frames; one that has lost its tab is reported. */
+/** Finds and claims frames in this style. A frame without a tab is reported. */
 export function readCompactFrames(canvas: Canvas, columns: ReadonlySet<number>, reports: Reports): Frame[] {
   const frames: Frame[] = [];
   const setting = { canvas, columns, tabs: new Set<number>(), reports };
@@ -103,14 +103,14 @@ function extentAt(setting: Setting, top: number, left: number): Extent | null {
     canvas.at(row, left) === style.side || (style === UNICODE && canvas.at(row, left) === '╟');
   for (let row = top + 1; row < canvas.height; row++) {
     if (canvas.at(row, left) === bottomGlyph) return { style, top, left, bottom: row, ...border };
-    // A hole of one row is none of its ends.
+    // A gap of one row does not end the side.
     const isHole = canvas.isBlank(row, left) && isSide(row - 1) && isSide(row + 1);
     if (!isSide(row) && !isHole) return null;
   }
   return null;
 }
 
-/** Where the border ends, and the name in its middle; null if this is none. */
+/** Reads a top border: its right end, and the name in it if there is one. Returns null if this is not a border. */
 function upperBorder(
   setting: Setting,
   style: Style,
@@ -124,12 +124,12 @@ function upperBorder(
     return column;
   };
   const first = lineEnd(left + 1);
-  // So is a hole of one cell, before anything else stands there.
+  // A gap of one cell does not end the border.
   const behind = canvas.isBlank(top, first) && first > left + 1 ? lineEnd(first + 1) : first;
   if (behind > first && canvas.at(top, behind) === style.topRight) return { right: behind, name: null };
   if (canvas.at(top, first) === style.topRight) return { right: first, name: null };
   if (first === left + 1 || !canvas.isBlank(top, first)) return null;
-  // The blank behind the name may show a lifeline.
+  // A lifeline may show through the space after the name.
   let last = first + 1;
   while (
     last < first + NAME_MAX &&
@@ -139,7 +139,7 @@ function upperBorder(
     last++;
   }
   const right = lineEnd(last + 1);
-  // The name stands in the middle, where people begin at the left; and what begins with a keyword is a frame of theirs.
+  // PlantUML centers the name. Text that is left-aligned or starts with a keyword belongs to a hand-drawn frame.
   const offCentre = Math.abs(first - left - (right - last));
   if (canvas.at(top, right) !== style.topRight || right === last + 1 || offCentre > 1) return null;
   const name = textOf(setting, top, first, last);
@@ -147,7 +147,7 @@ function upperBorder(
   return isName ? { right, name } : null;
 }
 
-/** Longer names are none. */
+/** The maximum length of a partition's name. */
 const NAME_MAX = 120;
 
 const isBlankOrLine = ({ canvas, columns }: Setting, row: number, column: number): boolean =>
@@ -177,7 +177,7 @@ function readFrame(setting: Setting, extent: Extent): Frame | null {
   const { style, top, left, right, bottom } = extent;
   const foot = style.foot.exec(canvas.text(top + 2, left, right - 1));
   if (foot === null) {
-    // In Unicode it looks like any frame without a keyword, and is refused as one.
+    // In Unicode this looks like any frame without a keyword, so a later stage reports it.
     if (style === UNICODE) return null;
     reports.add(
       'ASC132',
@@ -191,7 +191,8 @@ function readFrame(setting: Setting, extent: Extent): Frame | null {
   const text = textOf(setting, top + 1, left + 1, tab - (style === ASCII ? 0 : 1));
   const [word = '', ...rest] = text.split(' ');
   const kind = KEYWORDS.get(word);
-  // In older versions the guard stands behind the tab, whose edge does not run down to the lower border.
+  // Leave older versions' frames to `readFrames`. Their guard follows the tab, whose edge does not reach the bottom
+  // border.
   if (kind === undefined && (text === '' || (style === UNICODE && canvas.at(bottom, tab) !== '╧'))) return null;
   const separators = separatorRows(canvas, extent);
   claimFrame(setting, extent, separators);
@@ -214,7 +215,7 @@ const separatorRows = (canvas: Canvas, { style, top, bottom, left }: Extent): nu
   return rows;
 };
 
-/** The guard stands over the dashes, from the third column on. */
+/** Reads the guard that is written over a separator's dashes, starting at the third column. */
 function guardIn(setting: Setting, { style, left, right }: Extent, row: number): string {
   const text = textOf(setting, row, left + 2, right - 1);
   let end = text.length;
@@ -222,7 +223,7 @@ function guardIn(setting: Setting, { style, left, right }: Extent, row: number):
   return text.slice(0, end).replace(new RegExp(`^[ ${style.dash}]+`), '');
 }
 
-/** The text of cells, lifelines and edges of tabs that show through its blanks left out. */
+/** The text of a range of cells, without the lifelines and tab edges that show through its spaces. */
 function textOf({ canvas, columns, tabs }: Setting, row: number, from: number, to: number): string {
   let text = '';
   for (let column = from; column <= to; column++) {

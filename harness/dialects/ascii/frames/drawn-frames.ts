@@ -5,21 +5,21 @@ import type { Reports } from '../reports.ts';
 import type { Frame, FrameOperand } from './frames.ts';
 
 /**
- * Frames that are drawn as a box around lifelines, by hand or by a tool. The keyword stands in the upper border,
- * `┌─[alt ok]───┐`, `┌alt [ok]───┐`, `+-- loop retry --+`, or in the first row inside, `│ alt │ [ok]`. Lines across part the
- * operands; a guard stands in the line, `├┈[no]┈┈┈┤`, or in the row below it.
+ * The outline of a frame that is drawn as a box around lifelines, by hand or by a tool. The keyword is in the top
+ * border (`┌─[alt ok]───┐`, `┌alt [ok]───┐`, `+-- loop retry --+`) or in the first row (`│ alt │ [ok]`). Horizontal
+ * lines separate the operands, with the guard in the line (`├┈[no]┈┈┈┤`) or in the row below it.
  */
 interface Outline {
   readonly top: number;
   readonly bottom: number;
   readonly left: number;
   readonly right: number;
-  /** What is written into the upper border. */
+  /** The text in the top border. */
   readonly title: string;
   readonly separators: readonly { readonly row: number; readonly text: string }[];
 }
 
-/** The words a frame may begin with; what else a person could mean by a frame is not guessed. */
+/** The keywords that a frame can start with. A frame with any other word is an error. */
 const KEYWORDS: ReadonlyMap<string, FragmentKind> = new Map([
   ['alt', 'alt'],
   ['opt', 'opt'],
@@ -33,10 +33,10 @@ const KEYWORDS: ReadonlyMap<string, FragmentKind> = new Map([
   ['ref', 'ref'],
 ]);
 
-/** Rows in which an arrow may hide the left border before the frame counts as broken. */
+/** The number of consecutive rows in which arrows may hide the left border before the frame counts as broken. */
 const HIDDEN_ROWS_MAX = 3;
 const CORNERS_MAX = 8;
-/** Cells looked at for each cell of the drawing, and in any; a drawing that needs more is made to be slow. */
+/** The search budget: steps per cell of the diagram, plus a minimum. Only deliberately slow input exceeds it. */
 const STEPS_PER_CELL = 3;
 const STEPS_MIN = 50_000;
 
@@ -48,11 +48,13 @@ const isWall = (glyph: string): boolean => VERTICAL.has(glyph) || glyph === '║
 const isSide = (glyph: string): boolean => isWall(glyph) || TEE.has(glyph) || '+╟╠╢╣'.includes(glyph);
 const isBorder = (glyph: string): boolean => HORIZONTAL.has(glyph) || TEE.has(glyph) || '+.'.includes(glyph);
 
-/** What a glyph can be at the left or the right end of a row of a frame, as bits: this is asked more often than all else. */
+/**
+ * Bit flags for the roles that a glyph can have at the left or right edge of a frame. This is the most frequent lookup.
+ */
 const [SIDE, BORDER, CORNER_LEFT, CORNER_RIGHT] = [1, 2, 4, 8];
 const OTHER_EDGES = ['║', '+', '.', '╟', '╠', '╢', '╣'];
 
-/** A lifeline that shows where a border crosses it: `+--|--`. */
+/** Whether a lifeline crosses a border at this cell: `+--|--`. */
 const passesAt = (canvas: Canvas, columns: ReadonlySet<number>, row: number, column: number): boolean =>
   columns.has(column) &&
   VERTICAL.has(canvas.at(row, column)) &&
@@ -75,23 +77,29 @@ for (const glyph of [
 }
 const edgeOf = (glyph: string): number => (glyph.length === 1 ? (EDGES[glyph.charCodeAt(0)] ?? 0) : 0);
 
-/** Columns of one row at which something stands next: at a column or behind it, and at a column or before it. */
+/**
+ * Lookup tables for one row. For each column, `next…` is the nearest matching cell at or after it, and `last…` at or
+ * before it.
+ */
 interface RowTable {
-  /** Neither border nor blank, nor a lifeline in a border. */
+  /** A gap is a cell that is not a border, a space or a lifeline that crosses a border. */
   readonly nextGap: Int16Array;
   readonly lastGap: Int16Array;
-  /** No line work; a blank is none. */
+  /**
+   * Text is anything except border characters and crossing lifelines, so it includes spaces. Ink is anything except
+   * spaces.
+   */
   readonly nextText: Int16Array;
   readonly lastText: Int16Array;
   readonly nextInk: Int16Array;
   readonly lastInk: Int16Array;
-  /** A wall, or the first of three blanks: no title goes on over it. */
+  /** A vertical line or the first of three spaces, either of which ends a title. */
   readonly nextStop: Int16Array;
-  /** A lifeline in a border, or the first of two blanks: no dashes go on over it. */
+  /** A crossing lifeline or the first of two spaces, either of which ends a dashed line. */
   readonly nextBreak: Int16Array;
 }
 
-/** Lines are asked for again and again, between other columns; so each row is looked at once. */
+/** Caches the table of each row, because the search queries the same rows with many column ranges. */
 class RowTables {
   readonly #canvas: Canvas;
   readonly #columns: ReadonlySet<number>;
@@ -110,7 +118,7 @@ class RowTables {
     return table;
   }
 
-  /** First and last cell between two columns, both included, that is a gap; null if there is none. */
+  /** The first and last gap cell between two columns, inclusive, or null if there is none. */
   gapsBetween(row: number, from: number, to: number): readonly [number, number] | null {
     const { nextGap, lastGap } = this.of(row);
     const first = nextGap[from] ?? Infinity;
@@ -118,7 +126,7 @@ class RowTables {
   }
 }
 
-/** What a cell is to the tables of its row, as bits. */
+/** Bit flags that classify a cell for `RowTable`. */
 const [IS_GAP, IS_TEXT, IS_INK, IS_STOP, IS_BREAK] = [1, 2, 4, 8, 16];
 
 function tableOf(canvas: Canvas, columns: ReadonlySet<number>, row: number): RowTable {
@@ -173,7 +181,7 @@ function sortsOf(canvas: Canvas, columns: ReadonlySet<number>, row: number): Uin
 const stopAt = (canvas: Canvas, row: number, column: number): number =>
   canvas.is(row, column, KIND.wall) && '│|║'.includes(canvas.at(row, column)) ? IS_STOP : 0;
 
-/** Finds and claims the frames of the body rows; one that is not closed, or does not say what it is, is reported. */
+/** Finds and claims the frames below the headers. A frame that is not closed or has no keyword is reported. */
 export function readDrawnFrames(
   canvas: Canvas,
   { bodyTop, columns }: { readonly bodyTop: number; readonly columns: ReadonlySet<number> },
@@ -187,7 +195,7 @@ export function readDrawnFrames(
     for (let column = 0; column < kinds.length; column++) {
       const isCorner = ((kinds[column] ?? 0) & KIND.frameTopLeft) !== 0;
       if (!canvas.isFree(row, column) || (!isCorner && !lacksCorner(canvas, row, column))) continue;
-      // A lifeline may be the side of a frame that says what it is.
+      // A lifeline can be the side of a frame only if the frame has a keyword.
       if (columns.has(column) && !beginsWithKeyword(search, row, column)) continue;
       const found =
         outlineAt(search, row, column) ?? openFrameAt(search, row, column) ?? cornerlessFrameAt(search, row, column);
@@ -231,14 +239,16 @@ const searchOf = (canvas: Canvas, columns: ReadonlySet<number>): Search => ({
   budget: { steps: STEPS_MIN + STEPS_PER_CELL * canvas.cells },
 });
 
-/** Where the sides of frames run, before anybody knows the names: such a column is no lifeline, whatever stands above it. */
+/**
+ * The columns of frame sides, found before the participants' names. They are not lifelines, even with text above them.
+ */
 export interface FrameSides {
   readonly columns: ReadonlySet<number>;
-  /** The first row of the uppermost frame; Infinity where there is none. */
+  /** The first row of the topmost frame, or Infinity if there is none. */
   readonly top: number;
 }
 
-/** The columns of `maybe` that are the sides of closed frames with a keyword, and no line outside of them. */
+/** Selects the columns of `maybe` whose vertical lines are entirely the sides of closed frames with a keyword. */
 export function frameSides(canvas: Canvas, lifelines: ReadonlySet<number>, maybe: ReadonlySet<number>): FrameSides {
   const search = searchOf(canvas, lifelines);
   const sides = new Map<number, { readonly top: number; readonly bottom: number }[]>();
@@ -266,8 +276,8 @@ export function frameSides(canvas: Canvas, lifelines: ReadonlySet<number>, maybe
 }
 
 /**
- * The first of some rows on which a frame begins that is closed, has a keyword, and is drawn around lifelines: under plain names its
- * upper border looks like one of them. The row behind the last where there is none.
+ * The first row in [from, to) on which a closed frame with a keyword starts, or `to` if there is none. Below plain
+ * names, such a frame's top border could be mistaken for a name.
  */
 export function frameTop(canvas: Canvas, lifelines: ReadonlySet<number>, from: number, to: number): number {
   const search = searchOf(canvas, lifelines);
@@ -311,17 +321,17 @@ function outlineAt(search: Search, top: number, left: number): Outline | OpenFra
   return broken === null ? null : { lacks: 'lower border', right: broken };
 }
 
-/** Whether an upper border with a keyword in it ends at a lifeline, which is its side, and does not only cross it. */
+/** Whether a top border with a keyword ends at a lifeline that serves as its side, rather than just crossing it. */
 const endsAtLifeline = (search: Search, { top, left, right }: Corner): boolean =>
   beginsWithKeyword(search, top, left) && !isBorder(search.canvas.at(top, right + 1));
 
-/** A frame that says what it is, and of which one side is not drawn. */
+/** A frame that has a keyword but lacks a border or corner. */
 interface OpenFrame {
   readonly lacks: `${'lower' | 'left' | 'right'} border` | `upper ${'left' | 'right'} corner`;
   readonly right: number;
 }
 
-/** An upper border with a keyword in it, over lifelines, from which only one side goes down. */
+/** Finds a top border with a keyword that spans lifelines but has only one side below it. */
 function openFrameAt(search: Search, top: number, left: number): OpenFrame | null {
   const { canvas, columns, lifelines, budget } = search;
   if (!canvas.is(top, left + 1, KIND.horizontal) || !beginsWithKeyword(search, top, left)) return null;
@@ -340,14 +350,14 @@ function openFrameAt(search: Search, top: number, left: number): OpenFrame | nul
   return null;
 }
 
-/** A blank where a border begins, and a wall under it. */
+/** Whether a frame's top left corner is missing here: a space with a border to its right and a side below it. */
 const lacksCorner = (canvas: Canvas, row: number, column: number): boolean =>
   canvas.isBlank(row, column) &&
   canvas.is(row, column + 1, KIND.horizontal) &&
   !canvas.is(row, column - 1, KIND.horizontal) &&
   canvas.is(row + 1, column, KIND.wall);
 
-/** An upper border with a keyword in it, over lifelines, from whose ends both sides go down, one of them without a corner. */
+/** Finds a top border with a keyword that spans lifelines and has both sides, but lacks one corner. */
 function cornerlessFrameAt(search: Search, top: number, left: number): OpenFrame | null {
   const { canvas, columns, lifelines, budget } = search;
   if (!canvas.is(top + 1, left, KIND.wall) || columns.has(left) || !beginsWithKeyword(search, top, left)) return null;
@@ -361,7 +371,9 @@ function cornerlessFrameAt(search: Search, top: number, left: number): OpenFrame
   return { lacks: hasCorner ? 'upper left corner' : 'upper right corner', right };
 }
 
-/** Whether the first text in a border may be a keyword: few corners have one, and the others need no search for a second corner. */
+/**
+ * Whether the first text in a border starts with a keyword. This cheap test avoids searching for most second corners.
+ */
 function beginsWithKeyword({ canvas, tables }: Search, top: number, left: number): boolean {
   const { nextText, nextInk } = tables.of(top);
   const first = nextInk[nextText[left + 1] ?? canvas.width] ?? canvas.width;
@@ -370,7 +382,7 @@ function beginsWithKeyword({ canvas, tables }: Search, top: number, left: number
 }
 const KEYWORD_LENGTH_MAX = 12;
 
-/** What belongs to an open frame is told once, with the frame: its border, the sides that are there, and the row they end on. */
+/** Claims the borders that an incomplete frame does have, so that it causes only one error. */
 function claimOpenFrame(search: Search, { top, left, right }: Corner): void {
   const { canvas, columns, tables } = search;
   canvas.claim(top, left, right, 'frame');
@@ -378,7 +390,7 @@ function claimOpenFrame(search: Search, { top, left, right }: Corner): void {
   for (const column of [left, right]) {
     for (let row = top + 1, last = top; row < canvas.height && row - last <= HIDDEN_ROWS_MAX; row++) {
       if (!canvas.is(row, column, KIND.wall) || columns.has(column)) continue;
-      // What another one above it has claimed, has been gone through.
+      // An incomplete frame above has already claimed the rest of this side.
       if (!canvas.isFree(row, column)) break;
       canvas.claim(row, column, column, 'frame');
       last = row;
@@ -397,28 +409,31 @@ function claimOpenFrame(search: Search, { top, left, right }: Corner): void {
   if (isFoot && isThrough(end)) canvas.claim(end, left, right, 'frame');
 }
 
-/** A dot between letters, `v1.2`, is no corner, whatever stands under it. */
+/** A dot between letters or digits, as in `v1.2`, is not a corner, even with a vertical line below it. */
 const isInWord = (canvas: Canvas, row: number, column: number): boolean =>
   canvas.at(row, column) === '.' &&
   /^[\p{L}\p{N}][\p{L}\p{N}]$/u.test(canvas.at(row, column - 1) + canvas.at(row, column + 1));
 
-/** The text in a border, '' where it is drawn through; null where this is no border. */
+/** The text in a border, or the empty string if it has none. Returns null if the cells are not a border. */
 function titleOf({ canvas, tables }: Search, row: number, left: number, right: number): string | null {
   const { nextGap, nextText, lastText, nextInk, lastInk, nextStop, nextBreak } = tables.of(row);
   const [from, to] = [nextText[left + 1] ?? right, lastText[right - 1] ?? left];
   if (from >= right) return '';
-  // Dashes have single blanks between them.
+  // A dashed border has only single spaces between its dashes.
   if ((nextGap[from] ?? right) > to) return (nextBreak[from] ?? right) >= to ? '' : null;
   const [first, last] = [nextInk[from] ?? from, lastInk[to] ?? to];
   const isBracketed = canvas.at(row, first) === '[' && canvas.at(row, last) === ']';
   if (!isBracketed && (nextStop[first] ?? right) <= last) return null;
   const title = canvas.text(row, first, last);
-  // A word may begin right at the corner, as in `┌opt [hot]──┐`, and be cut off at the other, as in `┌opt [ho┐`.
+  // A keyword may start directly at the corner, as in `┌opt [hot]──┐`, and the guard may be truncated, as in `┌opt
+  // [ho┐`.
   const isFramed = from > left + 1 || /^[a-z_]+ ?(?:\[|$)/.test(title);
   return isFramed && /\p{L}/u.test(title) ? title : null;
 }
 
-/** A frame is drawn around lifelines, which show in its rows; in a note they do not. */
+/**
+ * Whether a lifeline is visible inside the rectangle. That distinguishes a frame from a note, which hides lifelines.
+ */
 function holdsLifeline(
   { canvas, lifelines, budget }: Search,
   { top, bottom, left, right }: Corner & { readonly bottom: number },
@@ -428,7 +443,7 @@ function holdsLifeline(
     if (column >= right) return false;
     for (let row = top + 1; row < bottom; row++) {
       budget.steps--;
-      // A lifeline under a bar shows as the edges of the bar.
+      // An activation bar covers its lifeline, so only the bar's edges are visible.
       const isBar = canvas.is(row, column - 1, KIND.vertical) && canvas.is(row, column + 1, KIND.vertical);
       if (isBar || canvas.is(row, column, KIND.vertical)) return true;
       if (canvas.is(row, column, KIND.tee) && canvas.at(row, column) !== '┴') return true;
@@ -437,7 +452,7 @@ function holdsLifeline(
   return false;
 }
 
-/** How many numbers in ascending order are not above a limit. */
+/** Counts the numbers in a sorted list that are at most `limit`. */
 function countUpTo(sorted: readonly number[], limit: number): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {
@@ -456,7 +471,7 @@ interface Corner {
 
 function lowerPart(search: Search, { top, left, right }: Corner): Pick<Outline, 'bottom' | 'separators'> | null {
   const { canvas, columns, budget } = search;
-  // A lifeline goes on below a frame whose side it is.
+  // If a lifeline serves as a side, it continues below the frame.
   const isOpenBelow = columns.has(left) || columns.has(right);
   const separators: { row: number; text: string }[] = [];
   for (let row = top + 1, hidden = 0; row < canvas.height && hidden <= HIDDEN_ROWS_MAX && budget.steps > 0; row++) {
@@ -473,11 +488,13 @@ function lowerPart(search: Search, { top, left, right }: Corner): Pick<Outline, 
   return null;
 }
 
-/** In ASCII a corner and a tee are the same sign. */
+/** In ASCII, `+` is both a corner and a junction. It is a junction if both sides continue below it. */
 const goesOnBelow = (canvas: Canvas, row: number, left: number, right: number): boolean =>
   canvas.at(row, left) === '+' && canvas.is(row + 1, left, KIND.wall) && canvas.is(row + 1, right, KIND.wall);
 
-/** The text in a line that runs from one side to the other, '' where there is none; null where no line does. */
+/**
+ * The text in a line that spans the frame, or the empty string if it has none. Returns null if there is no such line.
+ */
 function lineText({ canvas, tables, budget }: Search, row: number, left: number, right: number): string | null {
   // A guard may begin right at the side: `├[no]╌╌┤`.
   const begins =
@@ -493,7 +510,7 @@ function lineText({ canvas, tables, budget }: Search, row: number, left: number,
     : text;
 }
 
-/** A cell of a line, or the gap of a dashed one that goes on in this direction. */
+/** Whether a cell is part of a line, including a gap in a dashed line that continues in direction `step`. */
 function isLine(canvas: Canvas, row: number, column: number, step: 1 | -1): boolean {
   if (canvas.is(row, column, KIND.horizontal) || canvas.at(row, column) === '.') return true;
   return (
@@ -517,8 +534,8 @@ interface Keyword {
 }
 
 /**
- * `[alt ok]`, `[alt: ok]`, `[alt] ok`, `alt [ok]`, `alt: ok`: the word, and the guard without its brackets; those inside brackets
- * are its own.
+ * Splits `[alt ok]`, `[alt: ok]`, `[alt] ok`, `alt [ok]` or `alt: ok` into keyword and guard. Nested brackets stay in
+ * the guard.
  */
 function keywordOf(text: string): Keyword | null {
   const bracketed = /^\[ ?(?<word>[a-z_]+)(?:(?:: ?| )(?<guard>.*?))? ?\]$/iu.exec(text)?.groups;
@@ -532,7 +549,7 @@ function keywordOf(text: string): Keyword | null {
   return { word: (match['word'] ?? '').toLowerCase(), guard: withoutBrackets(match['guard'] ?? '') };
 }
 
-/** A guard that is cut off at the border has lost its second bracket. */
+/** Strips a guard's brackets. The closing one may be missing if the border truncated the guard. */
 const withoutBrackets = (text: string): string => {
   const trimmed = text.trim();
   return trimmed.startsWith('[') && !/\].*\]/.test(trimmed) ? trimmed.replace(/^\[|\]$/g, '').trim() : trimmed;
@@ -564,10 +581,10 @@ function toFrame(setting: Setting, outline: Outline): Frame | null {
   return { keyword: keyword?.word.toUpperCase() ?? '', kind, top, bottom, left, right, operands };
 }
 
-/** What begins a compartment, alone on its row, where no line is drawn above it. */
+/** A word that starts a new operand when it is alone on a row, even without a separator line. */
 const PARTING_WORD = /^(?:\[?else\b|\[(?:and|option)\b|(?:and|option)(?: *[:[]|$))/i;
 
-/** The compartments that begin with a word on a row of its own, `│ else: bad │`, and no line. */
+/** Finds the operands that start with a word on its own row, such as `│ else: bad │`, instead of a separator line. */
 function worded(setting: Setting, outline: Outline): readonly FrameOperand[] {
   const { canvas, columns } = setting;
   const { top, bottom, left, right, separators } = outline;
@@ -587,14 +604,17 @@ function worded(setting: Setting, outline: Outline): readonly FrameOperand[] {
   return found;
 }
 
-/** A guard without the word in front of it, and without its brackets. */
+/** Strips the leading keyword and the brackets from a guard. */
 const guardOf = (text: string): string =>
   withoutBrackets(text.replace(/^\[?(?:else|and|option)\b:?\s*/i, (word) => (word.startsWith('[') ? '[' : ''))).replace(
     /^\[?\]$/,
     '',
   );
 
-/** Whether a line only closes the row of a keyword or a guard above it, `│ else │` between two lines, and no other guard follows. */
+/**
+ * Whether a line only underlines a keyword or guard, as with `│ else │` between two lines, and so starts no new
+ * operand.
+ */
 function isUnderHeader(setting: Setting, outline: Outline, row: number, index: number): boolean {
   const { top, left, right, separators } = outline;
   const above = index === 0 ? top : (separators[index - 1]?.row ?? top);
@@ -615,7 +635,7 @@ interface Text {
   readonly text: string;
 }
 
-/** The words in the upper left corner: up to three blanks in a row, lifelines and the edge of a tab left out. */
+/** The text in a frame's top left corner, without lifelines or the edge of the tab. */
 function tabText(setting: Omit<Setting, 'reports'>, { top, bottom, left, right }: Outline): Text | null {
   for (let row = top + 1; row <= Math.min(top + 2, bottom - 1); row++) {
     const found = firstText(setting, row, left, right);
@@ -644,7 +664,7 @@ function firstText(
   for (let column = from; column < right && column - to <= TAB_BLANKS_MAX; column++) {
     const glyph = cellAt(column);
     if (glyph === ' ') continue;
-    // Only the guard itself may stand apart from the keyword.
+    // Only a guard or the edge of the tab may follow a wide gap.
     if (column - to > 3 && glyph !== '[' && !isWall(glyph)) break;
     to = column;
     if (glyph === ']') break;
@@ -661,7 +681,7 @@ function operandAt(
   { left, right, bottom }: Outline,
   line: { readonly row: number; readonly text: string },
 ): FrameOperand {
-  // A tool that draws guards in brackets draws them as they are; people write `else` in front.
+  // `printAscii` writes the exact guard in brackets. Hand-drawn guards may start with `else`, which is stripped.
   const raw = /^\[(.*)\]$/.exec(line.text.trim())?.[1];
   if (raw !== undefined && setting.canvas.at(line.row, left + 1) === '┈') {
     return { guard: raw, row: line.row, column: left };
@@ -690,7 +710,7 @@ function claimBorders({ canvas, columns }: Setting, { top, bottom, left, right, 
   claimTabFoot(canvas, { top, left, right });
 }
 
-/** The lower edge of a tab: a line from the left side that ends in a corner before the right one. */
+/** Claims the bottom edge of a tab: a line from the left side that ends in a corner before the right side. */
 function claimTabFoot(canvas: Canvas, { top, left, right }: Corner): void {
   for (let row = top + 2; row <= top + 3; row++) {
     const foot = /^[├│|+╟║┣]?[─━═_-]{2,}(?:[┼┴][─━═_-]*)?[┘╯╝┛'/+┤|\\]/u.exec(canvas.text(row, left, right - 1));

@@ -3,17 +3,20 @@ import type { Canvas } from '../cells/canvas.ts';
 import { KIND, VERTICAL } from '../cells/glyphs.ts';
 import type { Reports } from '../reports.ts';
 
-/** One compartment: its guard, and the first row that belongs to it. */
+/** One operand of a frame: its guard and its first row. */
 export interface FrameOperand {
   readonly guard: string;
   readonly row: number;
   readonly column: number;
 }
 
-/** A combined fragment as drawn. Rows decide what is inside; `left` and `right` are its borders. */
+/** A combined fragment as it appears in the diagram. Only its rows decide which messages are inside. */
 export interface Frame {
   readonly keyword: string;
-  /** Where the drawing uses the plain words; PlantUML's frames may carry any word, and are then groups. */
+  /**
+   * Set if the reader has already determined the kind. Otherwise it follows from `keyword`, and an unknown word is a
+   * group.
+   */
   readonly kind?: FragmentKind;
   readonly top: number;
   readonly bottom: number;
@@ -22,14 +25,17 @@ export interface Frame {
   readonly operands: readonly FrameOperand[];
 }
 
-/** How one family draws frames. `-utxt` has double lines; `-txt` has `_` above, `!` beside and `~` below and between. */
+/**
+ * A PlantUML frame style. `-utxt` uses double lines. `-txt` uses `_` for the top, `!` for the sides, and `~` for the
+ * rest.
+ */
 interface Style {
   readonly side: ReadonlySet<string>;
-  /** First glyph of the row that parts two operands, and of the last row. In `-txt` both look the same. */
+  /** The first glyph of a separator row and of the last row. In `-txt` they are the same. */
   readonly separator: string;
   readonly end: string;
   readonly filler: string;
-  /** What the upper border is drawn with, and the sign at its right end, if it has one. */
+  /** The characters of the top border, and its right corner if it has one. */
   readonly border: string;
   readonly corner: string;
 }
@@ -37,7 +43,9 @@ interface Style {
 const DOUBLE: Style = { side: new Set('║╟╠╚'), separator: '╠', end: '╚', filler: '═', border: '═╤╪╧╫', corner: '╗' };
 const BANG: Style = { side: new Set('!'), separator: '!', end: '!', filler: '~', border: '_', corner: '' };
 
-/** Rows in which an arrow or its label may hide the left border before the frame counts as broken. */
+/**
+ * The number of consecutive rows in which arrows or labels may hide the left border before the frame counts as broken.
+ */
 const HIDDEN_ROWS_MAX = 3;
 
 /** Finds and claims all frames, from top to bottom; a frame that is not closed is reported. */
@@ -69,7 +77,7 @@ interface Setting {
   readonly canvas: Canvas;
   readonly columns: ReadonlySet<number>;
   readonly reports: Reports;
-  /** The last rows of open frames, by their sides. */
+  /** The last row of each unclosed frame, keyed by the columns of its sides. */
   readonly open: Map<string, number>;
 }
 
@@ -89,8 +97,8 @@ function frameCorner(canvas: Canvas, top: number, left: number): Corner | null {
 }
 
 /**
- * Where an upper border ends; a hole of one cell in it is none of its ends, unless a side goes down from there. Over a line it may
- * have been the edge of the tab, without which the keyword cannot be told from the guard.
+ * The right end of a top border. A one-cell hole is skipped, unless there is a vertical line below it: that is a side,
+ * or the missing edge of the tab, without which keyword and guard cannot be separated.
  */
 function borderEnd(canvas: Canvas, top: number, left: number, { side, border, corner }: Style): number {
   const end = runEnd(canvas, top, left + 1, border);
@@ -134,7 +142,7 @@ function readFrame(setting: Setting, corner: Corner): Frame | null {
   return { keyword, top, bottom, left, right, operands: [{ ...first, guard: referenceText(setting, corner, bottom) }] };
 }
 
-/** What belongs to a frame without an end is told once, with the frame: its sides, its keyword and its guards. */
+/** Claims the sides, keyword and guards of an unclosed frame, so that it causes only one error. */
 function claimOpenFrame(setting: Setting, corner: Corner): void {
   const { canvas } = setting;
   const { style, top, left, right } = corner;
@@ -153,7 +161,10 @@ function claimOpenFrame(setting: Setting, corner: Corner): void {
   laterOperands(setting, corner, last + 1);
 }
 
-/** The last row of an open frame; its first where another one above it, with the same sides, has told them already. */
+/**
+ * The last row of an unclosed frame. Returns its first row if an earlier frame with the same sides already covers the
+ * rest.
+ */
 function openEnd({ canvas, open }: Setting, { style, top, left, right }: Corner): number {
   const sides = `${left} ${right}`;
   if ((open.get(sides) ?? -1) > top) return top;
@@ -164,7 +175,7 @@ function openEnd({ canvas, open }: Setting, { style, top, left, right }: Corner)
   return last;
 }
 
-/** A right border that is not there, where nothing is drawn over it: the drawing may have been cut. */
+/** Reports a missing right border that nothing else covers. The diagram may have been truncated. */
 function reportOpenSide({ canvas, reports }: Setting, { top, right }: Corner, bottom: number): void {
   for (let row = top + 2; row <= bottom; row++) {
     if (
@@ -179,7 +190,7 @@ function reportOpenSide({ canvas, reports }: Setting, { top, right }: Corner, bo
   }
 }
 
-/** A hole in the upper border says nothing else, but may be the trace of something. */
+/** Reports holes in the top border. They do not change the meaning, but may indicate that the text was damaged. */
 function reportHole({ canvas, reports }: Setting, { top, left, right }: Corner): void {
   for (let column = left; column < right; column++) {
     if (!canvas.isBlank(top, column)) continue;
@@ -187,13 +198,13 @@ function reportHole({ canvas, reports }: Setting, { top, left, right }: Corner):
   }
 }
 
-/** In a frame without any row of its own the separator has taken the place of the tab's lower border. */
+/** Claims the tab's bottom edge, unless a separator replaces it because the first operand is empty. */
 function claimTabFoot(canvas: Canvas, { style, top, left }: Corner, tab: number): void {
   if (canvas.at(top + 2, left + 1) === style.filler) return;
   canvas.claim(top + 2, left, style === DOUBLE ? tab : tab - 1, 'frame');
 }
 
-// A reference to another diagram and a group that somebody called REF are drawn alike, but only the group has arrows.
+// A `ref` and a group named REF look the same, except that only the group contains arrows.
 function holdsOnlyText(canvas: Canvas, { top, left, right }: Corner, bottom: number): boolean {
   for (let row = top + 3; row < bottom; row++) {
     if (/[─-]{2}|[─-] [─-]/u.test(canvas.text(row, left + 1, right - 1))) return false;
@@ -222,7 +233,9 @@ function doubleBottom(canvas: Canvas, { top, left }: Corner): number | null {
   return null;
 }
 
-/** The last `~` row of the run of `!`: separators and the end are drawn alike, so only what follows tells them apart. */
+/**
+ * Finds the last `~` row along the `!` side. Separators look like the bottom border, so only the last one is the end.
+ */
 function bangBottom(canvas: Canvas, { top, left }: Corner): number | null {
   let bottom: number | null = null;
   for (let row = top + 1, hidden = 0; row < canvas.height && hidden <= HIDDEN_ROWS_MAX; row++) {
@@ -234,7 +247,10 @@ function bangBottom(canvas: Canvas, { top, left }: Corner): number | null {
   return bottom;
 }
 
-/** Where the tab with the keyword ends; its lower border shows it best, since a lifeline may cross the upper one. */
+/**
+ * The column where the keyword's tab ends. Its bottom edge is more reliable, because a lifeline may cross the top
+ * border.
+ */
 function tabColumn(canvas: Canvas, { style, top, left, right }: Corner): number {
   if (style === BANG) {
     const foot = runEnd(canvas, top + 2, left + 1, '_');
@@ -250,7 +266,7 @@ function tabColumn(canvas: Canvas, { style, top, left, right }: Corner): number 
   return right;
 }
 
-/** The guard beside the keyword. A long one runs over lifelines, and even over the right border. */
+/** Reads the guard after the keyword. A long guard can cover lifelines and even the right border. */
 function headGuard(setting: Setting, corner: Corner, tab: number): { guard: string; column: number } {
   const { canvas } = setting;
   const row = corner.top + 1;
@@ -268,10 +284,10 @@ function headGuard(setting: Setting, corner: Corner, tab: number): { guard: stri
   return { guard: canvas.text(row, range.from, range.to), column: range.from };
 }
 
-/** No guard goes on for longer behind the border of its frame. */
+/** How many columns a guard may extend beyond its frame's right border. */
 const OVERFLOW_MAX = 400;
 
-/** Text that starts right behind the border goes on until two blanks. */
+/** The last column of text that extends beyond the border. Two spaces end it. */
 function overflowEnd(canvas: Canvas, row: number, right: number): number {
   let column = right + 1;
   const end = Math.min(canvas.width, right + OVERFLOW_MAX);
@@ -279,7 +295,7 @@ function overflowEnd(canvas: Canvas, row: number, right: number): number {
   return column - 1;
 }
 
-/** The part of a row that is text: blanks and lifelines at both of its ends do not belong to it. */
+/** Trims spaces and lifelines from both ends of a column range. Returns null if nothing is left. */
 function trimToText(
   { canvas, columns }: Setting,
   row: number,
@@ -304,7 +320,7 @@ function claimBorders(canvas: Canvas, { style, top, left, right }: Corner, botto
   }
 }
 
-/** The operands below the first. The guard stands on the row under the separator, or, where nothing else is drawn, in the last row itself. */
+/** Reads the operands after the first. Each guard is on the row below its separator, which may be the bottom border. */
 function laterOperands(setting: Setting, corner: Corner, bottom: number): FrameOperand[] {
   const { canvas } = setting;
   const { style, top, left, right } = corner;

@@ -6,18 +6,21 @@ import type { Reports } from '../reports.ts';
 const isSide = (glyph: string): boolean => VERTICAL.has(glyph) || TEE.has(glyph) || glyph === '║' || glyph === '+';
 const isLine = (glyph: string): boolean => HORIZONTAL.has(glyph) || TEE.has(glyph) || glyph === '+';
 
-/** Rows between the top of a group and the heads in it, for its name. */
+/** The maximum number of rows for a group's name, between its top border and the participant boxes. */
 const TITLE_ROWS_MAX = 4;
-/** Rows in which an arrow may hide the side of a group. */
+/** The number of consecutive rows in which arrows may hide the side of a group. */
 const HIDDEN_ROWS_MAX = 3;
 const CORNERS_MAX = 8;
-/** Cells looked at for each cell of the drawing, and in any; what is drawn around names beyond them is told as what it looks like. */
+/**
+ * The search budget: steps per cell of the diagram, plus a minimum. Groups beyond it are left for later stages to
+ * report.
+ */
 const STEPS_PER_CELL = 3;
 const STEPS_MIN = 50_000;
 
 /**
- * Claims the boxes drawn around participants, or around the whole drawing: `┌─ Services ──┐` above their heads and down to
- * below their lifelines. They say nothing about messages, and are remarked.
+ * Claims the boxes around several participants or the whole diagram, from `┌─ Services ──┐` above the headers to below
+ * the lifelines. They do not affect messages, and get an informational diagnostic.
  */
 export function claimGroups(canvas: Canvas, boxes: readonly Box[], reports: Reports): void {
   if (boxes.length === 0) return;
@@ -42,7 +45,7 @@ interface Setting {
   readonly budget: { steps: number };
 }
 
-/** For each column the smallest right side of the boxes that begin there or behind it, right below a row. */
+/** For each column, the leftmost right edge among the boxes just below `row` that start at or after that column. */
 function rightsByColumn(canvas: Canvas, boxes: readonly Box[], row: number): Int32Array {
   const rights = new Int32Array(canvas.width + 2).fill(canvas.width);
   for (const { top, left, right } of boxes)
@@ -100,7 +103,7 @@ function isBorderRow(canvas: Canvas, row: number, left: number, right: number, b
   return true;
 }
 
-/** The border, and what stands between it and the heads: the group's name. */
+/** Claims a group's border, and its name between the border and the participant boxes. */
 function claimGroup(
   canvas: Canvas,
   { top, left, bottom, right }: { top: number; left: number; bottom: number; right: number },

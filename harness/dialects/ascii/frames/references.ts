@@ -4,8 +4,8 @@ import { BOTTOM_LEFT, BOTTOM_RIGHT, KIND, TOP_RIGHT, VERTICAL } from '../cells/g
 import type { Frame } from './frames.ts';
 
 /**
- * References to other diagrams, as UML draws them: a box over lifelines, which do not show in it, with `ref` in its first row, in a
- * tab in its corner, or in its upper border; what else is written in it names the other diagram.
+ * The extent of a UML reference to another diagram: a box that covers lifelines, with `ref` in its first row, its
+ * corner tab or its top border. The remaining text names the other diagram.
  */
 interface Extent {
   readonly top: number;
@@ -15,27 +15,33 @@ interface Extent {
 }
 
 const ROWS_MAX = 24;
-/** In ASCII a `+` inside a border may be a corner or a tee; this many are tried. */
+/** In ASCII, a `+` in a border can be a corner or a junction. At most this many are tried as the corner. */
 const CORNERS_MAX = 8;
-/** The word stands this near to the left side. */
+/** The word `ref` must be within this many columns of the left side. */
 const WORD_REACH = 24;
 const WIDTH_MIN = 4;
-/** Cells looked at for each cell of the drawing, and in any; a drawing that needs more is made to be slow. */
+/** The search budget: steps per cell of the diagram, plus a minimum. Only deliberately slow input exceeds it. */
 const STEPS_PER_CELL = 3;
 const STEPS_MIN = 50_000;
 
 const WORD_IN_BORDER = /^[─━═-]+ ?\[? ?ref\b/iu;
-/** Lifelines may show in the border behind it. */
+/** A top border that contains `ref`. Lifelines may cross the border after the title. */
 const TITLE = /^[─━═-]+ ?(?<title>\[? ?ref\b.*?) ?[─━═-][─━═┼│|-]*$/iu;
-/** Alone in its row, or in a tab with or without the name behind it; `ref: RFC 6749` is the text of a note. */
+/**
+ * `ref` alone on its row, or in a tab that the name may follow. `ref: RFC 6749` does not match: it is the text of a
+ * note.
+ */
 const FIRST_ROW = /^ *ref *(?:$|[│|┃/\\] *(?<rest>.*)$)/iu;
 /** The lower edge of a tab. */
 const TAB_FOOT = /^[─━═_-]{2,}[┘╯╝┛'/+┤|\\]/u;
-/** Arrows, and lines that part compartments: a box with any is a frame, or a note that only speaks of them. */
+/** Arrows and separator lines. A box that contains any is a frame or a note, not a reference. */
 const LINES =
   /[─━═╌┄┈┅╍╴╶╼╾-]{2}|[─━-] [─━-]|-\.-|[─━╌┄┈┅╍-][┐╮┘╯┓┛]|[._~·]{2,} ?[>►▶▷→⇒]|[<◄◀◁←⇐] ?[._~·]{2,}|[→⟶⇒←⟵⇐]{2}/u;
 
-/** Finds and claims them. Nothing that is drawn beside one happens in it, so that it ends, for all others, where it begins. */
+/**
+ * Finds and claims references. Each is returned with `bottom` equal to `top`, so that messages beside it are not nested
+ * in it.
+ */
 export function readReferences(canvas: Canvas, bodyTop: number, columns: ReadonlySet<number>): Frame[] {
   const found: Frame[] = [];
   const budget = { steps: STEPS_MIN + STEPS_PER_CELL * canvas.cells };
@@ -52,7 +58,10 @@ export function readReferences(canvas: Canvas, bodyTop: number, columns: Readonl
   return found;
 }
 
-/** Whether a box says `ref` and something else, and stands among lifelines: then nobody is called so. */
+/**
+ * Whether a box is a reference rather than a participant: it has `ref` and more text, and a lifeline enters it from
+ * above.
+ */
 export const isReference = (canvas: Canvas, { top, lines }: Box): boolean =>
   lines.length > 1 &&
   FIRST_ROW.test(lines[0] ?? '') &&
@@ -115,7 +124,9 @@ function isBorder(canvas: Canvas, row: number, left: number, right: number): boo
   return true;
 }
 
-/** What is written in the box, but for the word; null where it does not begin with it, or holds lines. */
+/**
+ * The text of the box without the word `ref`. Returns null if it does not start with `ref`, or if it contains lines.
+ */
 function nameIn({ canvas, columns }: Search, { top, bottom, left, right }: Extent): string | null {
   const border = canvas.text(top, left + 1, right - 1);
   const title = TITLE.exec(border)?.groups?.['title'];
@@ -140,7 +151,7 @@ function nameIn({ canvas, columns }: Search, { top, bottom, left, right }: Exten
   return lines.filter((line) => line !== '').join(' ');
 }
 
-/** `ref Pay`, `ref: Pay`, `ref [Pay]`, `[ref Pay]`. */
+/** Extracts the name from `ref Pay`, `ref: Pay`, `ref [Pay]` or `[ref Pay]`. */
 const guardOf = (title: string): string =>
   title
     .replace(/^\[(.*)\]$/, '$1')
@@ -148,7 +159,7 @@ const guardOf = (title: string): string =>
     .replace(/^\[([^[\]]*)\]$/, '$1')
     .trim();
 
-/** A row without the lifelines that show in it. */
+/** The text of a row, without the lifelines that show through it. */
 function textOf(canvas: Canvas, columns: ReadonlySet<number>, row: number, from: number, to: number): string {
   let text = '';
   for (let column = from; column <= to; column++)

@@ -1,17 +1,17 @@
 import type { Row } from '../cells/canvas.ts';
 
-/** Signs of which people draw whole frames, and nothing else is drawn with: `*** loop ****`. */
+/** Characters that people use to draw an entire frame, as in `*** loop ****`. */
 const SIGNS = ['*', '#'];
-/** Rows of such a frame at most, and cells of the border behind its title at least. */
+/** The maximum height of such a frame, and the minimum length of the border after its title. */
 const ROWS_MAX = 400;
 const BORDER_MIN = 4;
 
-/** The rows with frames of stars and number signs drawn as they are in ASCII, with `+`, `-` and `|`. */
+/** Redraws frames made of `*` or `#` with `+`, `-` and `|`. */
 export function withPlainFrames(rows: readonly Row[]): Row[] {
   if (!rows.some(({ glyphs }) => SIGNS.some((sign) => borderOf(glyphs, sign) !== null))) return [...rows];
   const result = rows.map(({ glyphs, offsets }) => ({ glyphs: [...glyphs], offsets }));
   for (const sign of SIGNS) {
-    // Asked for again and again, so each row is looked at once.
+    // Computed once per row, because every candidate frame needs it.
     const isPlain = rows.map(
       ({ glyphs }) => glyphs.includes(sign) && glyphs.every((one) => one === sign || one === ' '),
     );
@@ -30,7 +30,7 @@ interface Span {
   readonly right: number;
 }
 
-/** From where to where a row is a border: nothing but one, with a title in it perhaps; null where it is none. */
+/** The extent of a row that consists of a border, with or without a title. Returns null for any other row. */
 function borderOf(glyphs: readonly string[], sign: string): Span | null {
   const left = glyphs.findIndex((glyph) => glyph !== ' ');
   if (left < 0 || glyphs[left] !== sign || glyphs[left + 1] !== sign) return null;
@@ -40,7 +40,7 @@ function borderOf(glyphs: readonly string[], sign: string): Span | null {
   return right - first < BORDER_MIN ? null : { left, right };
 }
 
-/** The row below with nothing but the sign between the same columns, if both sides go down to it. */
+/** Finds the bottom border: a row of only this character that both sides reach. */
 function lastRow(
   { rows, isPlain }: { readonly rows: readonly Row[]; readonly isPlain: readonly boolean[] },
   top: number,

@@ -8,16 +8,16 @@ import type { Reports } from '../reports.ts';
 import { isHttpMessage } from './http-message.ts';
 import { isArrowOfSigns, reportKeyword } from './local-texts.ts';
 
-/** The text of an arrow, and the cell where it begins; rows are joined by line breaks. */
+/** The text of an arrow and the cell where it starts. Several rows are joined with newlines. */
 export interface Label {
   readonly text: string;
   readonly row: number;
   readonly column: number;
-  /** First row of the label, or the arrow's own where it has none above. */
+  /** The first row of the label, or the arrow's row if the label is not above it. */
   readonly top: number;
 }
 
-/** The labels of all messages, and texts above an arrow that are no part of its label. */
+/** The label of each message. `remarks` are texts above an arrow that are read as notes instead. */
 export interface Labels {
   readonly of: ReadonlyMap<Arrow | Loop, Label>;
   readonly remarks: readonly NoteBox[];
@@ -43,7 +43,10 @@ interface LabelRow {
   readonly column: number;
 }
 
-/** Reads and claims the labels of all arrows: above them first, then inside, then what is left right below. */
+/**
+ * Reads and claims the labels of all arrows: first the text above them, then inline text, then what remains directly
+ * below.
+ */
 export function readLabels(given: Given, arrows: readonly Arrow[], loops: readonly Loop[]): Labels {
   const remarks: NoteBox[] = [];
   const setting = { ...given, remarks, byRow: byRow(arrows) };
@@ -62,7 +65,10 @@ export function readLabels(given: Given, arrows: readonly Arrow[], loops: readon
   return { of: new Map([...rows].map(([message, lines]) => [message, toLabel(message, lines)])), remarks };
 }
 
-/** Whether all labels stand right under their arrows: each has a text there, and none has one above that is not right under another. */
+/**
+ * Whether the diagram puts labels below arrows: every arrow has text below it, and any text above it is directly below
+ * another arrow.
+ */
 function standBelow(setting: Setting, arrows: readonly Arrow[]): boolean {
   if (arrows.length < 2) return false;
   return arrows.every((arrow) => {
@@ -93,14 +99,17 @@ function runsLabelledBelow(setting: Setting, arrows: readonly Arrow[]): Readonly
   return found;
 }
 
-/** Whether a row has text for an arrow, and no other arrow. */
+/** Whether a row has text, and no other arrow, between the ends of this arrow. */
 function hasText(setting: Setting, arrow: Arrow, row: number): boolean {
   const { canvas, skeleton } = setting;
   if (row < skeleton.bodyTop || row >= skeleton.bodyBottom) return false;
   return !hasShaft(canvas, row, ...span(setting, arrow)) && textOf(setting, arrow, row).length > 0;
 }
 
-/** A text right between two arrows is the label of the lower one, unless the upper one lacks one: then it may be either's. */
+/**
+ * Text between two arrows labels the lower one. Warns if the upper one has no label, since the text could belong to
+ * either.
+ */
 function reportBetween(
   setting: Setting,
   arrow: Arrow,
@@ -122,7 +131,7 @@ function reportBetween(
   );
 }
 
-/** Texts to the right of all lifelines are labels if every arrow has one on its row, and none anywhere else. */
+/** Reads the texts to the right of all lifelines as labels, if every arrow has exactly one on its row. */
 function readMargin(setting: Setting, arrows: readonly Arrow[], rows: ReadonlyMap<Arrow | Loop, LabelRow[]>): void {
   const { canvas, skeleton, bars, reports } = setting;
   const last = skeleton.lifelines.at(-1);
@@ -164,10 +173,12 @@ function toLabel(message: Arrow | Loop, lines: readonly LabelRow[]): Label {
 const withPlainDigits = (text: string): string =>
   text.replace(/[\u{1d7ce}-\u{1d7d7}]/gu, (digit) => digit.normalize('NFKC'));
 
-/** How far from an arrow that ends nowhere its label is looked for; there may be many of them on a row. */
+/**
+ * How far to search for the label of an invalid arrow. The search is bounded because a row can have many such arrows.
+ */
 const REFUSED_REACH = 200;
 
-/** The columns over which an arrow's label may begin: between its ends, the bars there excluded. */
+/** The columns in which an arrow's label may start: between its two lifelines, excluding their activation bars. */
 function span({ bars, canvas }: Setting, message: Arrow | Loop): readonly [number, number] {
   if ('corner' in message) return [message.from, message.to];
   const [first, last] = message.refused
@@ -218,23 +229,25 @@ function rowsAbove(setting: Setting, message: Arrow | Loop): LabelRow[] {
   if (goesOnUnder(setting, message, row)) return [];
   const apart = remarkRows(rows, [from, to]);
   if (apart > 0) claimRemark(setting, rows.slice(0, apart));
-  // Above the label proper, `alt [ok]` is no part of it.
+  // A frame keyword above the actual label, such as `alt [ok]`, is not part of it.
   const hasMore =
     rows.length > apart + 1 || ('inline' in message && message.inline !== null) || isElse(canvas, rows[apart] ?? []);
   if (hasMore) reportKeyword(canvas, rows.slice(apart).flat(), setting.reports);
   return rows.slice(apart).map((chunks) => claimed(setting, chunks));
 }
 
-/** Whether time passes on a row: what stands there is about that. */
+/** Whether a row marks a delay, with `~` on a lifeline. Its text describes the delay and is not a label. */
 function isBreak({ canvas }: Setting, message: Arrow | Loop, row: number): boolean {
   if ('corner' in message) return false;
   return [message.left, message.right].some((end) => end !== null && canvas.at(row, end.column) === '~');
 }
 
-/** Columns from the middle of a state to its lifeline. */
+/** How many columns the center of a state's name may be from its lifeline. */
 const STATE_REACH = 4;
 
-/** Whether a text stands over the lifeline at the right end of an arrow, `SYN-RCVD`, and far from the left one. */
+/**
+ * Whether a text such as `SYN-RCVD` is a state: it is centered on the arrow's right lifeline and far from the left one.
+ */
 function isStateOf({ bars }: Setting, message: Arrow | Loop, [chunk, more]: readonly Chunk[]): boolean {
   if ('corner' in message || message.left === null || message.right === null) return false;
   if (chunk === undefined || more !== undefined) return false;
@@ -244,26 +257,28 @@ function isStateOf({ bars }: Setting, message: Arrow | Loop, [chunk, more]: read
   return isOver && isCentred && chunk.from - left > 2 * (right - chunk.from);
 }
 
-/** Nobody sends an `else`. */
+/** Whether a row is just `else`, which is never a message's label. */
 const isElse = (canvas: Canvas, [first]: readonly Chunk[]): boolean =>
   first !== undefined && /^\[?else\]?$/i.test(canvas.text(first.row, first.from, first.to));
 
-/** Whether the text between two arrows that have labels in their shafts is the rest of the upper one's. */
+/** Whether the text between two arrows with inline labels continues the upper arrow's label. */
 function goesOnUnder(setting: Setting, message: Arrow | Loop, above: number): boolean {
   if ('corner' in message || message.inline === null) return false;
   const upper = setting.byRow.get(above) ?? [];
   return upper.some(({ from, to, inline }) => inline !== null && from <= message.to && to >= message.from);
 }
 
-/** A text hugs a lifeline with so many blanks between at most, and stands in the middle from so many on. */
+/**
+ * A text is next to a lifeline if at most `HUG_MAX` spaces away, and mid-gap if at least `MIDDLE_MIN` away from both.
+ */
 const HUG_MAX = 3;
 const MIDDLE_MIN = 4;
-/** How far a text in the middle is from being centred. */
+/** How far a mid-gap text may be off center. */
 const OFF_CENTRE_MAX = 4;
 
 /**
- * How many of the rows above an arrow are no part of its label: a text in the middle over one that hugs a lifeline, aligned
- * with it neither on the left nor on the right, is set apart from it, `B may still send` over `FIN`.
+ * Counts the rows above an arrow that are a note rather than its label: centered text above, and not aligned with, text
+ * next to a lifeline. An example is `B may still send` above `FIN`.
  */
 function remarkRows(rows: readonly (readonly Chunk[])[], ends: readonly [number, number]): number {
   const blanks = rows.map((chunks): readonly [number, number] => [
@@ -301,7 +316,9 @@ function claimRemark({ canvas, reports, remarks }: Setting, rows: readonly (read
   });
 }
 
-/** Text in parentheses between two arrows, no row free, says what happens there: `(admit)`. */
+/**
+ * Whether the text is entirely in parentheses, such as `(admit)`. Directly between two arrows, that makes it a note.
+ */
 function isRemark(canvas: Canvas, rows: readonly (readonly Chunk[])[]): boolean {
   const text = rows.flatMap((chunks) => chunks.map(({ row, from, to }) => canvas.text(row, from, to))).join(' ');
   return text.startsWith('(') && text.indexOf(')') === text.length - 1;
@@ -317,7 +334,7 @@ function rowsBelow(setting: Setting, arrow: Arrow): LabelRow[] {
     const [first] = chunks;
     if (first === undefined || hasShaft(canvas, row, from, to) || !isBesideLifeline(setting, arrow, row)) break;
     if (isBreak(setting, arrow, row) || isStateOf(setting, arrow, chunks)) break;
-    // `3. Store it` under an arrow is a step of its own.
+    // Numbered text below an arrow, such as `3. Store it`, is a separate step.
     if (/^\(?\d+[.)]\s/.test(canvas.text(row, first.from, first.to))) break;
     rows.push(chunks);
   }
@@ -331,7 +348,7 @@ function rowsBelow(setting: Setting, arrow: Arrow): LabelRow[] {
   });
 }
 
-/** Where the lifelines have ended, text is no part of the drawing any more. */
+/** Whether one of the arrow's lifelines is drawn on this row. Text below the lifelines is outside the diagram. */
 const isBesideLifeline = ({ canvas }: Setting, { left, right }: Arrow, row: number): boolean =>
   [left, right].some((end) => end !== null && canvas.ownerAt(row, end.column) === 'lifeline');
 
@@ -341,14 +358,14 @@ function rowInside({ canvas }: Setting, { row, inline }: Arrow): LabelRow[] {
   return [{ text, row, column: inline.from + (canvas.isBlank(row, inline.from) ? 1 : 0) }];
 }
 
-/** A number in front of a label, `(A)--- grant`: the shaft goes on behind it. */
+/** A step number that is separated from its label by part of the line: `(A)--- grant`. */
 const NUMBER = /^(\([\p{L}\p{N}]{1,3}\)|\p{N}{1,3}[).:])[-─━═]+ (?=\S)/u;
 
-/** The text of a label that is written into a shaft, without what shows of the shaft between its words: `to─be` was "to be". */
+/** Removes the line characters that show through the spaces of an inline label: `to─be` becomes "to be". */
 const withoutShaft = (text: string): string =>
   text.replace(NUMBER, '$1 ').replace(/(?<=[\p{L}\p{N}])[─━]+(?=[\p{L}\p{N}])/gu, ' ');
 
-/** The label of a loop to the left stands to the left of its corner. */
+/** Reads the label of a self-message on the left of its lifeline. The label is to the left of its corner. */
 function rowsBefore(setting: Setting, loop: Loop): LabelRow[] {
   const { canvas, skeleton } = setting;
   const limit = skeleton.lifelines.findLast(({ column }) => column < loop.corner)?.column ?? -1;
@@ -361,17 +378,20 @@ function rowsBefore(setting: Setting, loop: Loop): LabelRow[] {
   return lines;
 }
 
-/** Columns between a loop and its label. */
+/** The maximum distance from a self-message to its label, in columns. */
 const BESIDE_MAX = 3;
 
-/** Where a row of a loop's label may begin: beside the corner, then anywhere under the first row, under the loop right below it. */
+/**
+ * The columns where a line of a self-message's label may start: the first next to the corner, later ones anywhere below
+ * the first, and those below the self-message aligned with the first.
+ */
 function besideColumns(loop: Loop, row: number, first: LabelRow | undefined): readonly [number, number] {
   if (first === undefined) return [loop.corner + 1, loop.corner + BESIDE_MAX];
   if (row > loop.bottom) return [first.column, first.column];
   return [loop.corner + 1, Math.max(loop.corner + BESIDE_MAX, first.column + first.text.length - 1)];
 }
 
-/** The label of a loop stands to the right of its corner, from the middle row on, and may go on under the loop. */
+/** Reads the label beside a self-message. It starts next to the corner and may continue below the returning line. */
 function rowsBeside(setting: Setting, loop: Loop): LabelRow[] {
   const { canvas, skeleton } = setting;
   if (loop.corner === loop.from) return rowsBefore(setting, loop);
@@ -390,7 +410,10 @@ function rowsBeside(setting: Setting, loop: Loop): LabelRow[] {
 const hasShaft = (canvas: Canvas, row: number, from: number, to: number): boolean =>
   canvas.holds(row, from, to, 'shaft');
 
-/** The text of a row that begins between the ends of a message; where one end is outside, all that stands over its shaft. */
+/**
+ * The text on a row that starts between a message's ends. For a found or lost message, also any text that overlaps its
+ * line.
+ */
 function textOf(setting: Setting, message: Arrow | Loop, row: number): readonly Chunk[] {
   const { canvas } = setting;
   const [from, to] = span(setting, message);
@@ -413,11 +436,11 @@ function textOf(setting: Setting, message: Arrow | Loop, row: number): readonly 
   );
 }
 
-/** What a piece of a shaft begins or ends with in ASCII: `-- x`, `<- x`, `x ->`; `--force` is text. */
+/** The start or end of a piece of an ASCII arrow, such as `-- x` or `x -->`. `--force` is text. */
 const ASCII_SHAFT =
   /^(?:<[-=.]{2,}|[-=~]{2,}(?![-=~>\p{L}\p{N}]))|(?:\s[-=~]{2,}|(?<![-=~])[-=~]{3,}|(?<![-=~.])[-=~.]{2,}>+)$/u;
 
-/** Pieces of shafts and boxes are no text. */
+/** Whether a chunk is a piece of an arrow or box rather than text. */
 function isLineWork(canvas: Canvas, { row, from, to }: Chunk): boolean {
   const text = canvas.text(row, from, to);
   return isArrowOfSigns(text) || ASCII_SHAFT.test(text) || /[─━═]{2}|[─━═] [─━═]|^[│┌┐└┘├┤╔╗╚╝║─━═]/u.test(text);
@@ -436,7 +459,7 @@ function claimed(setting: Setting, chunks: readonly Chunk[]): LabelRow {
   return { text: withoutPushedLine(setting, chunks, parts.join('')), row, column: chunks[0]?.from ?? 0 };
 }
 
-/** A line at the end of a text that runs over the lifeline on its right: the text has pushed it aside, `… a > b |`. */
+/** Drops a trailing `|` from text that runs over the lifeline on its right and has pushed it aside: `… a > b |`. */
 function withoutPushedLine({ skeleton, reports }: Setting, chunks: readonly Chunk[], text: string): string {
   const [first, last] = [chunks[0], chunks.at(-1)];
   if (first === undefined || last === undefined || !/ [│|┃]$/.test(text)) return text;
@@ -448,8 +471,8 @@ function withoutPushedLine({ skeleton, reports }: Setting, chunks: readonly Chun
 }
 
 /**
- * What stands between two pieces of a label. A lifeline there either shows through a blank of the label, or is a character of
- * it: `bind│pod` is "bind pod" where labels are transparent. Blanks on both sides of the line speak for a character.
+ * The text between two pieces of a label. A lifeline there usually shows through a space, so `bind│pod` is "bind pod".
+ * With spaces on both sides, it is read as a character of the label.
  */
 function between({ canvas, reports }: Setting, row: number, from: number, to: number): string {
   const raw = canvas.text(row, from, to);

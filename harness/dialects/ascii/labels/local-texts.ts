@@ -12,12 +12,12 @@ interface Setting {
   readonly reports: Reports;
 }
 
-/** Blanks between a text and the lifeline it is written beside. */
+/** The maximum number of spaces between a text and the lifeline that it annotates. */
 const BESIDE_MAX = 2;
 const NEAR_MAX = 3;
 const ROWS_MAX = 40;
 
-/** Rows of text between the same two lifelines, one under the other. */
+/** Consecutive rows of text between the same two lifelines. */
 interface Block {
   readonly left: Lifeline | null;
   readonly right: Lifeline | null;
@@ -25,8 +25,8 @@ interface Block {
 }
 
 /**
- * Text beside a lifeline, or over one that it hides, and no arrow that it could belong to: what the participant does by
- * itself. It is read as a note, and said so; text in the middle between two lifelines is nobody's, and stays unexplained.
+ * Reads the remaining text next to or on a lifeline as a note about that participant, and reports this. Text midway
+ * between two lifelines has no clear owner and stays unclaimed.
  */
 export function readLocalTexts(setting: Setting): NoteBox[] {
   const { canvas, reports } = setting;
@@ -49,13 +49,13 @@ export function readLocalTexts(setting: Setting): NoteBox[] {
   });
 }
 
-/** Words that begin, part or end a frame, with its guard or alone, or all of it in brackets. */
+/** A word that opens, divides or closes a frame: alone, with a guard, or in brackets. */
 const FRAME_WORD =
   /^(?:(?:alt|opt|loop|par|critical|break|else|and|option)\b\s*[:[(]|(?:alt|opt|loop|par|else|end)$|end (?:alt|opt|loop|par|if)$|loop (?:\d+|n) times$|\[(?:alt|opt|loop|par|else|end)\b[^\]]*\]$)/i;
 
 /**
- * Whether a text stands for a frame that nobody has drawn; as a note it would say nothing about the messages below it. Its first
- * word is told, since those behind it follow from the same.
+ * Reports a frame keyword that has no frame around it, and returns whether there is one. Read as a note, it would
+ * silently fail to apply to the messages below. Only the first is reported, since the others have the same cause.
  */
 export function reportKeyword(canvas: Canvas, chunks: readonly Chunk[], reports: Reports): boolean {
   const word = chunks.find(({ row, from, to }) => FRAME_WORD.test(canvas.text(row, from, to)));
@@ -89,7 +89,7 @@ function blocksOf(setting: Setting): Block[] {
   );
 }
 
-/** Texts of a row; pieces with wider gaps between them stay one if no lifeline stands there. */
+/** The texts of a row. Chunks are merged if only spaces lie between them. */
 function wholeChunks({ canvas }: Setting, row: number): Chunk[] {
   const chunks: Chunk[] = [];
   for (const chunk of canvas.chunks(row)) {
@@ -104,22 +104,22 @@ function wholeChunks({ canvas }: Setting, row: number): Chunk[] {
   return chunks;
 }
 
-/** Letters, or a sign between two rows of them; no shaft that has come loose from its lifeline. */
+/** Whether a chunk is text or punctuation, rather than a detached piece of an arrow or box. */
 function isText(canvas: Canvas, { row, from, to }: Chunk): boolean {
   const text = canvas.text(row, from, to);
   const [first, last] = [canvas.at(row, from), canvas.at(row, to)];
   const isLoose = HORIZONTAL.has(first) || HORIZONTAL.has(last) || HEAD_RIGHT.has(last);
   const isArrow = HEAD_LEFT.has(first) && HORIZONTAL.has(canvas.at(row, from + 1)) && !/[\p{L}\p{N}]/u.test(text);
-  // Slanted lines are drawn with slashes and low lines.
+  // Slanted lines are drawn with slashes and underscores.
   const isSlanted = /^[\\/](?:\s|_|$)|_{2}|\s[\\/]$/.test(text);
   return !isLoose && !isArrow && !isSlanted && !isArrowOfSigns(text) && !/[─━═│┌┐└┘├┤╔╗╚╝║┃]|^[|!`]/u.test(text);
 }
 
-/** Something with a tip at one end, and no word in it: an arrow of signs that nobody knows here. */
+/** Whether a text is an arrow in unknown characters: it has an arrowhead at one end, and no letters or digits. */
 export const isArrowOfSigns = (text: string): boolean =>
   /^[^\p{L}\p{N}]{4,}$/u.test(text) && [text.at(0) ?? '', text.at(-1) ?? ''].some(isHead);
 
-/** The lifelines on both sides of a text; one that it hides is its own. */
+/** The lifelines on either side of a text. If the text covers a lifeline, that one is returned for both sides. */
 function gapOf(lifelines: readonly Lifeline[], { from, to }: Chunk): readonly [Lifeline | null, Lifeline | null] {
   const [first, next] = [countBefore(lifelines, from), countBefore(lifelines, to + 1)];
   return first < next
@@ -127,7 +127,7 @@ function gapOf(lifelines: readonly Lifeline[], { from, to }: Chunk): readonly [L
     : [lifelines[first - 1] ?? null, lifelines[next] ?? null];
 }
 
-/** Whose text a block is; null where nobody can tell. */
+/** The lifeline that a block of text annotates, or null if that is ambiguous. */
 function ownerOf({ bars }: Setting, { left, right, chunks }: Block): Lifeline | null {
   if (left === right) return left;
   const isOver = (end: Lifeline | null): boolean =>

@@ -4,12 +4,12 @@ import type { Lifelines } from '../lifelines/lifelines.ts';
 import type { Reports } from '../reports.ts';
 import { isTime } from './times.ts';
 
-/** Steps, which `readLeftovers` knows too; they may stand among times. */
+/** A step number. These may be mixed with timestamps, and are left for `readLeftovers`. */
 const NUMBER = /^\(?\d+[.):]?$/;
 
 /**
- * Claims the times beside a drawing, to the left of all lifelines. Nothing but times and the numbers of steps may be left there:
- * any other text says that it is no margin, and then each of them is told. They say nothing about the order, which is drawn.
+ * Claims the timestamps in the left margin, which do not affect order. If the margin has any text other than timestamps
+ * and step numbers, nothing is claimed, so that each text gets reported.
  */
 export function claimTimes(
   canvas: Canvas,
@@ -30,7 +30,7 @@ export function claimTimes(
   const [upper] = times;
   if (upper === undefined) return;
   for (const { row, from, to } of times) canvas.claim(row, from, to, 'outside');
-  // What is written over them.
+  // Also claim the heading above the timestamps.
   for (let row = first.head.top; row <= first.head.bottom; row++) canvas.claim(row, 0, first.head.left - 1, 'outside');
   reports.add('ASC142', upper, 'the times in the margin are not read, here and below');
 }

@@ -5,5 +5,5 @@ const SPAN = /^[+~]? ?\d+(?:[.,]\d+)? ?(?:[nµum]?s|msec|secs?|m|mins?|h|hrs?|d|
 /** `t0`, `t=3`, `T+12ms`, `t = 0 s`. */
 const INSTANT = /^t ?[=+_]? ?\d+(?:[.,]\d+)? ?(?:[nµum]?s|mins?|h)?:?$/i;
 
-/** Whether a text is a time, of the clock or since something. */
+/** Whether a text is a clock time or an elapsed time. */
 export const isTime = (text: string): boolean => CLOCK.test(text) || SPAN.test(text) || INSTANT.test(text);

@@ -4,7 +4,7 @@ import type { Bars } from '../lifelines/bars.ts';
 import type { Lifelines } from '../lifelines/lifelines.ts';
 import type { Reports } from '../reports.ts';
 
-/** The title of a drawing: text above its heads, a blank row between. Everything else that is left is reported. */
+/** Returns the diagram's title or caption, and reports every cell that is still unclaimed. */
 export function readLeftovers(canvas: Canvas, skeleton: Lifelines, bars: Bars, reports: Reports): string | null {
   const above = claimTitle(canvas, Math.min(...skeleton.lifelines.map(({ head }) => head.top)), reports);
   reportDecoration(canvas, skeleton.bodyTop, reports);
@@ -20,7 +20,10 @@ export function readLeftovers(canvas: Canvas, skeleton: Lifelines, bars: Bars, r
   return title;
 }
 
-/** The text above the names, claimed; null where there is none, or lines are drawn in it. */
+/**
+ * Claims the text above the names and returns it as the title. Returns null if there is none, or it contains lines or
+ * is prose.
+ */
 export function claimTitle(canvas: Canvas, headTop: number, reports: Reports): string | null {
   const chunks: Chunk[] = [];
   for (let row = 0; row < Math.min(headTop, canvas.height); row++)
@@ -36,13 +39,13 @@ export function claimTitle(canvas: Canvas, headTop: number, reports: Reports): s
       reports.add('ASC141', first, `this text is above the diagram and is not read: ${quoted(title)}`);
     return null;
   }
-  // Right above the names it may as well be a part of them; so its author is told.
+  // Text directly above the names could also be part of a name, so report how it was read.
   if (last?.row === headTop - 1)
     reports.add('ASC141', last, `this text is above the diagram; read as its title: ${quoted(title)}`);
   return title;
 }
 
-/** Text below a drawing, up to the next row with lines in it, is told once. */
+/** Claims the text below the diagram, up to the next row with lines, and reports it once. */
 function claimTextBelow(canvas: Canvas, from: number, reports: Reports): void {
   let first: Chunk | null = null;
   let count = 0;
@@ -59,11 +62,11 @@ function claimTextBelow(canvas: Canvas, from: number, reports: Reports): void {
   reports.add('ASC141', first, `this text is outside the diagram and is not read: ${text}${more}`);
 }
 
-/** A sentence, or the end of one that leads to the drawing, names nothing. */
+/** Whether a text is prose, such as a sentence that introduces the diagram, rather than a title. */
 const isRunningText = (text: string): boolean => /[.:]$/.test(text) || text.length > TITLE_MAX;
 const TITLE_MAX = 60;
 
-/** What stands behind the number of a figure, on one row below the drawing; claimed. */
+/** Claims a one-line caption below the diagram, such as `Figure 1: Login`, and returns the text after its number. */
 function claimCaption(canvas: Canvas, from: number): string | null {
   for (let row = from; row < canvas.height; row++) {
     const [chunk, more] = canvas.chunks(row);
@@ -78,7 +81,7 @@ function claimCaption(canvas: Canvas, from: number): string | null {
   return null;
 }
 
-/** Numbers to the left of all lifelines, on rows with an arrow: the steps are in order as they are. */
+/** Claims the step numbers to the left of all lifelines. They are ignored, because the rows already give the order. */
 function claimNumbers(
   canvas: Canvas,
   { lifelines, bodyTop, bodyBottom }: Lifelines,
@@ -97,7 +100,7 @@ function claimNumbers(
   }
 }
 
-/** A lifeline, or the edge of a bar, that stops for one row, where nothing is drawn over it. */
+/** Reports one-row gaps in a lifeline or activation bar that nothing else covers. */
 function reportHoles(
   canvas: Canvas,
   { lifelines, bodyTop, bodyBottom }: Lifelines,
@@ -134,7 +137,7 @@ function lastLine(canvas: Canvas, { lifelines, bodyBottom }: Lifelines): number 
   return row;
 }
 
-/** Dots around the names, arrows between their boxes: signs that name nobody and stand where no message can. */
+/** Claims and reports decoration among the headers, such as dots around the names or arrows between their boxes. */
 function reportDecoration(canvas: Canvas, bodyTop: number, reports: Reports): void {
   for (let row = 0; row < bodyTop; row++) {
     for (const chunk of canvas.chunks(row)) {
@@ -148,7 +151,7 @@ function reportDecoration(canvas: Canvas, bodyTop: number, reports: Reports): vo
 
 const hasLineWork = (text: string): boolean => /[│─┌┐└┘║═]|-->|<--|^[|!]/u.test(text);
 
-/** Dots before or behind a line say that an arrow has not arrived. */
+/** Whether a line starts or ends with `...`, which shows that a message is still in flight. */
 const isInFlight = (text: string): boolean =>
   (text.endsWith('...') && /[-─]{2}/.test(text.slice(0, -3))) ||
   (text.startsWith('...') && /[-─]{2}/.test(text.slice(3)));
@@ -173,5 +176,5 @@ function report(canvas: Canvas, chunk: Chunk, isOutside: boolean, reports: Repor
 }
 
 const QUOTE_MAX = 60;
-/** A text as it is shown in a message, cut where it is long. */
+/** Quotes a text for a diagnostic, truncating it if it is long. */
 export const quoted = (text: string): string => `"${text.length > QUOTE_MAX ? `${text.slice(0, QUOTE_MAX)}…` : text}"`;

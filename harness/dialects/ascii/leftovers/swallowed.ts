@@ -3,7 +3,7 @@ import { HEAD_LEFT, HEAD_RIGHT, isHead, KIND, TEE, VERTICAL } from '../cells/gly
 import type { Lifelines } from '../lifelines/lifelines.ts';
 import type { Reports } from '../reports.ts';
 
-/** How the places are called where an arrow may not stand. */
+/** The elements that must not contain an arrow, with their descriptions for the diagnostic. */
 const PLACES: Readonly<Partial<Record<Owner, string>>> = {
   note: 'a note',
   frame: 'the text or the border of a frame',
@@ -14,24 +14,25 @@ const PLACES: Readonly<Partial<Record<Owner, string>>> = {
   outside: 'text around the diagram',
 };
 
-/** Blanks between an end of an arrow and the lifeline it means; tails stand further away, as in `readArrows`. */
+/**
+ * The maximum number of spaces between an arrow's end and its lifeline. As in `readArrows`, a tail may be further away.
+ */
 const HEAD_BLANKS_MAX = 1;
 const TAIL_BLANKS_MAX = 2;
-/** A shaft is at least two cells long, its head not counted; less is often meant as text, `a->b`. */
+/** The minimum length of an arrow's line. Shorter ones are usually text, as in `a->b`. */
 const SHAFT_MIN = 2;
 
 /**
- * The last look before a drawing is believed: no arrow at a lifeline may have been taken for something else, a note, a guard,
- * a footer. An arrow is a shaft with a head; it is at a lifeline if the line shows right beside one of its ends, or if both
- * ends are where lifelines run behind a box.
+ * A final check that no arrow was read as part of something else, such as a note, guard or footer. It reports any line
+ * with an arrowhead that has a visible lifeline next to one end, or lifelines hidden by a box at both ends.
  */
 export function reportSwallowed(canvas: Canvas, skeleton: Lifelines, reports: Reports): void {
   const columns = new Set(skeleton.lifelines.map(({ column }) => column));
-  // Lines drawn by hand waver by a column.
+  // Hand-drawn lines can be off by a column.
   const isLifeline = (column: number): boolean => [column, column - 1, column + 1].some((cell) => columns.has(cell));
   const isAt = (row: number, column: number): boolean =>
     isLifeline(column) && (VERTICAL.has(canvas.at(row, column)) || TEE.has(canvas.at(row, column)));
-  // Of a second drawing nothing is read.
+  // Skip a second diagram, which is already an error.
   const end = reports.has('ASC107') ? skeleton.bodyBottom : canvas.height;
   for (let row = skeleton.bodyTop; row < end; row++) {
     for (const { from, to, owner } of shaftsIn(canvas, row)) {
@@ -54,7 +55,7 @@ export function reportSwallowed(canvas: Canvas, skeleton: Lifelines, reports: Re
   }
 }
 
-/** Every shaft with a head that no stage has read as one, and what it was taken for. */
+/** Finds the lines with an arrowhead that were not read as arrows, with what each was read as. */
 function shaftsIn(canvas: Canvas, row: number): { from: number; to: number; owner: Owner }[] {
   const found: { from: number; to: number; owner: Owner }[] = [];
   const isShaft = (column: number): boolean => canvas.is(row, column, KIND.horizontal);
@@ -72,7 +73,7 @@ function shaftsIn(canvas: Canvas, row: number): { from: number; to: number; owne
     }
     let end = column;
     let cells = 1;
-    // Dashes are one blank apart.
+    // A dashed line has single spaces between its dashes.
     while (isShaft(end + 1) || (canvas.isBlank(row, end + 1) && isShaft(end + 2))) {
       end += isShaft(end + 1) ? 1 : 2;
       cells++;

@@ -11,16 +11,16 @@ export interface BarEdge {
   readonly on: boolean;
 }
 
-/** How far the lifelines reach to both sides, row by row, and where their bars begin and end. */
+/** The activation bars: where they start and end, and how wide they make each lifeline on each row. */
 export interface Bars {
   readonly edges: readonly BarEdge[];
-  /** The columns a lifeline takes on a row, its bars included. */
+  /** The first and last column that a lifeline occupies on a row, including its bars. */
   readonly extent: (lifeline: Lifeline, row: number) => readonly [number, number];
 }
 
-/** A lifeline row by row: how many bars are on it, how far they stand beside it, and its states. */
+/** Per-row data of one lifeline: the number of bars, their horizontal offset, and any state written on it. */
 interface Track {
-  /** Its extent where there is nothing on it. */
+  /** The lifeline's extent on rows without a bar or state. */
   readonly line: readonly [number, number];
   readonly depths: Uint8Array;
   readonly shifts: Int8Array;
@@ -29,7 +29,7 @@ interface Track {
 
 const TOPS = ['┌┴┐', ',-.', '+-+'];
 const BOTTOMS = ['└┬┘', "`-'", '+-+'];
-/** Nobody nests deeper; more would let a bar swallow the next lifeline. */
+/** The maximum nesting of bars. With more, a bar could absorb the next lifeline. */
 const DEPTH_MAX = 6;
 
 /** Claims the lifelines and their bars from the head down to the footers. */
@@ -75,7 +75,10 @@ export function readBars(
   return { edges, extent };
 }
 
-/** Where heads are wider than their names, bars stand a column beside their lifeline. */
+/**
+ * The offset of a bar that starts on this row. If a header is wider than its name, bars can be one column off the
+ * lifeline.
+ */
 function shiftOf(canvas: Canvas, row: number, column: number): number {
   const isNear = [column - 2, column - 1, column].some((cell) => canvas.is(row, cell, KIND.topLeft));
   if (!isNear) return 0;
@@ -87,7 +90,7 @@ function shiftOf(canvas: Canvas, row: number, column: number): number {
   return [-1, 1].find(begins) ?? 0;
 }
 
-/** Claims what a lifeline shows on a row under `depth` bars, and says how many bars there are from here on. */
+/** Claims a lifeline and its `depth` bars on one row, and returns the number of bars after that row. */
 function readRow(canvas: Canvas, row: number, column: number, depth: number): number {
   const inner = column - 1 + depth;
   if (depth < DEPTH_MAX && canvas.is(row, inner, KIND.topLeft) && standsFree(canvas, row, inner, TOPS)) {
@@ -110,13 +113,13 @@ const isTop = (canvas: Canvas, row: number, column: number): boolean =>
   TOPS.some((pattern) => canvas.matches(row, column, pattern));
 
 const HIDDEN_ROWS = 2;
-/** What a bar's top looks like beside the text that hides the rest of it. */
+/** The corners of a bar's top, which may remain visible when a label hides the rest. */
 const CORNERS: readonly (readonly [offset: number, glyphs: string])[] = [
   [-1, '┌,'],
   [1, '┐.'],
 ];
 
-/** A bar whose top was not seen began under a label: one of its corners may look like a part of the text. */
+/** Claims the corners of a bar whose top is hidden by a label, so that they are not read as part of the label. */
 function claimHiddenTop(canvas: Canvas, row: number, column: number, reports: Reports): void {
   for (let above = row - 1; above >= row - HIDDEN_ROWS; above--) {
     for (const [offset, glyphs] of CORNERS) {
@@ -135,7 +138,7 @@ function claimHiddenTop(canvas: Canvas, row: number, column: number, reports: Re
 const standsFree = (canvas: Canvas, row: number, column: number, patterns: readonly string[]): boolean =>
   canvas.isFree(row, column) && patterns.some((pattern) => canvas.matches(row, column, pattern));
 
-/** The edges of bars may be hidden: a label is drawn over them. What can be seen corrects the count. */
+/** Corrects the number of bars from the visible edges, because a label may have hidden a bar's start or end. */
 function seenDepth(canvas: Canvas, row: number, column: number, depth: number): number {
   const line = (offset: number): boolean =>
     canvas.isFree(row, column + offset) && VERTICAL.has(canvas.at(row, column + offset));
@@ -157,7 +160,7 @@ function claimLine(canvas: Canvas, row: number, column: number): void {
   if (isEllipsis(canvas, row, column)) return;
   if (canvas.matches(row, column - 2, ' ... ')) canvas.claim(row, column - 1, column + 1, 'lifeline');
   else if (isLine(canvas, row, column)) canvas.claim(row, column, column, 'lifeline');
-  // Hand-drawn lines waver by a column; an arrow may then end in the lifeline's own column.
+  // Hand-drawn lines can be off by a column, so an arrow may end in the lifeline's own column.
   else if (glyph === ' ' || isHead(glyph) || HORIZONTAL.has(glyph)) {
     const beside = [column - 1, column + 1].find(
       (cell) =>
@@ -169,11 +172,13 @@ function claimLine(canvas: Canvas, row: number, column: number): void {
   }
 }
 
-/** `hello|` where the lifeline is a column further on: the line has moved, and the text does not end in one. */
+/** Whether the `|` in `hello|` is a lifeline that is off by one column, rather than part of the text. */
 const standsBehindText = (canvas: Canvas, row: number, cell: number, column: number): boolean =>
   /[\p{L}\p{N}]/u.test(canvas.at(row, 2 * cell - column)) && canvas.isBlank(row, 2 * column - cell);
 
-/** Dots that belong to the word before them, or to the one behind: `wait...`, `wait ...`. */
+/**
+ * Whether the dots at this cell belong to an adjacent word, as in `wait...` or `wait ...`, rather than to the lifeline.
+ */
 function isEllipsis(canvas: Canvas, row: number, column: number): boolean {
   if (canvas.at(row, column) !== '.') return false;
   let [from, to] = [column, column];
@@ -186,7 +191,10 @@ function isEllipsis(canvas: Canvas, row: number, column: number): boolean {
 }
 const ELLIPSIS_MAX = 3;
 
-/** A delay draws lifelines as dots, mermaid-ascii bars as `#`; an arrow leaves at `+`, or at `o`, which mermaid-ascii draws for an end in the middle. */
+/**
+ * Whether a cell is part of a lifeline. Besides lines, that can be a delay's dots, the `+` where an arrow leaves, or
+ * mermaid-ascii's `#` (activation) and `o` (central connection).
+ */
 function isLine(canvas: Canvas, row: number, column: number): boolean {
   const glyph = canvas.at(row, column);
   if (VERTICAL.has(glyph) || TEE.has(glyph)) return true;
@@ -196,10 +204,12 @@ function isLine(canvas: Canvas, row: number, column: number): boolean {
   return glyph === '+' && [column - 1, column + 1].some((cell) => '-=.<>'.includes(canvas.at(row, cell)));
 }
 
-/** What a lifeline is drawn with for some rows, to say that time passes; mermaid-ascii's bars are `#`. */
+/**
+ * Characters that replace a lifeline for some rows to show a delay. mermaid-ascii also uses `#` for activation bars.
+ */
 const BREAKS = '.#~:⋮▼';
 
-/** An arrow that passes, drawn with a hop over the lifeline: `---)--->`. */
+/** The characters for an arrow that hops over a lifeline: `---)--->`. */
 const HOPS = new Set('()⌒∩');
 
 const isAlone = (canvas: Canvas, row: number, column: number): boolean =>

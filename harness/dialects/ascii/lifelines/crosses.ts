@@ -1,7 +1,7 @@
 import type { Canvas } from '../cells/canvas.ts';
 import type { Lifeline } from './lifelines.ts';
 
-/** The end of a lifeline: a cross of three rows, `\│/ X /│\`, of which `row` is the middle one. */
+/** The cross that ends a lifeline. It has three rows, `\│/`, `X` and `/│\`, and `row` is the middle one. */
 export interface Cross {
   readonly lifeline: Lifeline;
   readonly row: number;
@@ -42,6 +42,6 @@ const isCross = (canvas: Canvas, row: number, column: number): boolean =>
   canvas.at(row, column) === 'X' &&
   CORNERS.filter(([rows, columns, glyph]) => canvas.at(row + rows, column + columns) === glyph).length >= CORNERS_MIN;
 
-/** mermaid-ascii and PlantUML from 1.2026.8 on end a lifeline with a single sign. */
+/** mermaid-ascii, and PlantUML from 1.2026.8 on, end a lifeline with a single character. */
 const isLoneCross = (canvas: Canvas, row: number, column: number): boolean =>
   '×X'.includes(canvas.at(row, column)) && canvas.isBlank(row, column - 1) && canvas.isBlank(row, column + 1);

@@ -5,46 +5,48 @@ import { namesAbove } from '../boxes/plain-names.ts';
 import type { Canvas, Chunk } from '../cells/canvas.ts';
 import { BORDER, HEAD_LEFT, HEAD_RIGHT, KIND } from '../cells/glyphs.ts';
 
-/** A participant as drawn: its head and the column its lifeline runs down. */
+/** A participant as it appears in the diagram: its header and the column of its lifeline. */
 export interface Lifeline {
   readonly label: string;
   readonly kind: ParticipantKind;
   readonly head: Head;
   readonly column: number;
-  /** The head stands further down: the participant is created there. */
+  /** Whether the header is further down than the others, which means that the participant is created there. */
   readonly created: boolean;
 }
 
-/** The skeleton of the drawing: who takes part, between which rows messages stand. */
+/** The skeleton of the diagram: its participants and the rows that can contain messages. */
 export interface Lifelines {
   /** From left to right. */
   readonly lifelines: readonly Lifeline[];
-  /** First row under the heads, and the first row of the footers (or one past the last row). */
+  /** The first row below the headers, and the first row of the footers (or one past the last row). */
   readonly bodyTop: number;
   readonly bodyBottom: number;
-  /** Boxes that name nobody: PlantUML's hexagonal and square notes. */
+  /** Boxes that are not participants, such as PlantUML's hexagonal and rectangular notes. */
   readonly noteHeads: readonly Head[];
-  /** Rows of names that are read as parts of them, and may be something else. */
+  /** Texts that were read as part of a name but may be something else. */
   readonly doubtful: readonly Chunk[];
 }
 
-/** Nobody draws, or reads, as many. Every stage looks at each lifeline on each row. */
+/** The maximum number of participants. Every stage visits each lifeline on each row. */
 export const LIFELINES_MAX = 250;
 
-/** A line that runs down, perhaps with something attached. */
+/** A vertical line, with or without a junction. */
 const LINE = KIND.vertical | KIND.tee;
 
-/** Finds the participants, not many more than can be read; an empty list where there is no head, and no column with a name over it. */
+/**
+ * Finds the participants, stopping soon after `LIFELINES_MAX`. There are none if no box or name is above a lifeline.
+ */
 export function findLifelines(canvas: Canvas, all: readonly Head[], icons: readonly Icon[]): Lifelines {
   const { heads, titles } = withoutTitleBoxes(canvas, all);
   const found = skeletonOf(canvas, heads, icons);
-  // Heads without any line under them are better than none.
+  // If nothing else was found, the boxes that looked like titles are participants without lifelines.
   if (found.lifelines.length === 0 && titles.length > 0) return skeletonOf(canvas, all, icons);
   for (const { top, left, bottom, right } of titles) canvas.claimBox(top, left, bottom, right, 'outside');
   return found;
 }
 
-/** How many lifelines stand to the left of a column. */
+/** The number of lifelines to the left of a column. */
 export function countBefore(lifelines: readonly Lifeline[], column: number): number {
   let [low, high] = [0, lifelines.length];
   while (low < high) {
@@ -65,7 +67,7 @@ function skeletonOf(canvas: Canvas, heads: readonly Head[], icons: readonly Icon
   const found = band.map((head) => toLifeline(canvas, head, columns, false));
   const later = heads.filter((head) => head.top > bandBottom);
   const noteHeads: Head[] = [];
-  // More are not read at all.
+  // A diagram with too many participants is rejected, so skip the search for footers.
   const isTooMany = found.length > LIFELINES_MAX;
   let bodyBottom = footerOfIcons(canvas, isTooMany ? [] : icons, found, bandBottom);
   const lowest = lowestByLabel(later);
@@ -103,16 +105,19 @@ function skeletonOf(canvas: Canvas, heads: readonly Head[], icons: readonly Icon
   };
 }
 
-/** A name in the border of a box names a group. */
+/** Matches a row with a box's border. A name in a border belongs to a group, not a participant. */
 const BORDERED = /[┌┐╭╮╔╗─═]|--|\+-/;
 
-/** Whether lifelines with plain names begin above all boxes, which are drawn over them and beside them then. */
+/** Whether lifelines with plain names start above all boxes, so that the boxes cannot be the main headers. */
 const areNamedAbove = (canvas: Canvas, { lifelines, bodyTop }: Lifelines, heads: readonly Head[]): boolean =>
   lifelines.length >= 2 &&
   heads.every(({ top }) => top > bodyTop) &&
   lifelines.every(({ head }) => !BORDERED.test(canvas.text(head.top, 0, canvas.width)));
 
-/** Boxes among lifelines with plain names: one that a line leaves beside them is somebody new, the others are notes. */
+/**
+ * Classifies the boxes among lifelines with plain names. A box with its own lifeline is a new participant. The others
+ * are footers or notes.
+ */
 function withBoxes(canvas: Canvas, plain: Lifelines, drawn: readonly Head[]): Lifelines {
   const isOver = ({ left, right }: Head): boolean =>
     plain.lifelines.some(({ column }) => left <= column && column <= right);
@@ -132,8 +137,8 @@ function withBoxes(canvas: Canvas, plain: Lifelines, drawn: readonly Head[]): Li
 }
 
 /**
- * A head further down whose line begins right under it, without a tee; it is told from a note by the arrow that leads to its side,
- * and by having no other lifeline behind it.
+ * Sets `tee` for a lower box whose lifeline starts directly below it, without a junction. Unlike a note, such a box has
+ * an arrow pointing at its side and covers no other lifeline.
  */
 function withLineUnder(canvas: Canvas, head: Head, known: readonly Lifeline[]): Head {
   const { top, bottom, left, right, tee, kind } = head;
@@ -150,7 +155,7 @@ function withLineUnder(canvas: Canvas, head: Head, known: readonly Lifeline[]): 
   return line === null ? head : { ...head, tee: line };
 }
 
-/** Whether the head of an arrow touches a side of the box, or stands a blank away from it. */
+/** Whether an arrowhead touches a side of the box, or is one space away from it. */
 function isReached(canvas: Canvas, { top, bottom, left, right }: Head): boolean {
   const leads = (row: number, column: number, step: 1 | -1, tips: ReadonlySet<string>): boolean => {
     const tip = canvas.isBlank(row, column) ? column - step : column;
@@ -161,7 +166,7 @@ function isReached(canvas: Canvas, { top, bottom, left, right }: Head): boolean 
   return false;
 }
 
-/** A box above everything from which no line goes down holds the title. */
+/** Separates the title boxes: boxes at the very top that have no line below them. */
 function withoutTitleBoxes(
   canvas: Canvas,
   heads: readonly Head[],
@@ -193,7 +198,9 @@ function plainLifelines(canvas: Canvas): Lifelines {
   return { lifelines, bodyTop, bodyBottom: lastBodyRow(canvas, lifelines) + 1, noteHeads: [], doubtful };
 }
 
-/** The last row with a lifeline, and the rows right below it: a drawing without footers ends there, what follows is text around it. */
+/**
+ * The last row of a diagram without footers: the last row with a lifeline, plus any non-blank rows directly below it.
+ */
 function lastBodyRow(canvas: Canvas, lifelines: readonly Lifeline[]): number {
   const isBody = (row: number): boolean => lifelines.some(({ column }) => canvas.is(row, column, LINE));
   let row = canvas.height - 1;
@@ -218,7 +225,10 @@ function toLifeline(canvas: Canvas, head: Head, columns: Int32Array, created: bo
   return { label: labelOf(head), kind: kindOf(head), head, column, created };
 }
 
-/** Without a tee: the column of the head with the most line under it, the one nearest to its centre where several have as much. */
+/**
+ * The lifeline of a header without a junction: the column with the longest line below it. Ties go to the one nearest
+ * the center.
+ */
 function columnUnder(head: Head, columns: Int32Array): number {
   const centre = Math.floor((head.left + head.right) / 2);
   let best = centre;
@@ -230,11 +240,11 @@ function columnUnder(head: Head, columns: Int32Array): number {
   return best;
 }
 
-/** Of a head that carries the name of the lifeline. */
+/** Whether a box with the same name as the lifeline is its footer. */
 const isFooterOf = (head: Head, lifeline: Lifeline): boolean =>
   head.left <= lifeline.column && lifeline.column <= head.right && head.tee === null;
 
-/** A footer is among the last that carry its name. */
+/** Only this many of the lowest boxes with the same name are considered as a footer. */
 const NAMESAKES_MAX = 16;
 
 function lowestByLabel(heads: readonly Head[]): ReadonlyMap<string, readonly Head[]> {
@@ -248,7 +258,7 @@ function lowestByLabel(heads: readonly Head[]): ReadonlyMap<string, readonly Hea
   return found;
 }
 
-/** A head further down names somebody new if a lifeline leaves it, if it is an icon, or if a footer names him again. */
+/** Whether a lower box is a new participant: a lifeline leaves it, it is an icon, or a footer repeats its name. */
 function isCreated(head: Head, namesakes: readonly Head[], footersOf: (label: string) => readonly Icon[]): boolean {
   if (head.tee !== null || head.kind !== 'participant') return true;
   const isUnder = ({ left, right }: Icon | Head): boolean => left <= head.right && right >= head.left;
@@ -258,7 +268,7 @@ function isCreated(head: Head, namesakes: readonly Head[], footersOf: (label: st
   );
 }
 
-/** The last icons under each name that stands above one, as it does in a footer. */
+/** Maps each name that is above an icon, as in a footer, to the lowest such icons. */
 function lowestByName(canvas: Canvas, icons: readonly Icon[]): ReadonlyMap<string, readonly Icon[]> {
   const found = new Map<string, Icon[]>();
   for (const icon of icons.toReversed()) {
@@ -272,7 +282,7 @@ function lowestByName(canvas: Canvas, icons: readonly Icon[]): ReadonlyMap<strin
   return found;
 }
 
-/** In a footer the name stands above the icon. */
+/** The first row of the footers that are icons. In a footer, the name is above the icon. */
 function footerOfIcons(canvas: Canvas, icons: readonly Icon[], found: readonly Lifeline[], below: number): number {
   let top = canvas.height;
   for (const icon of icons) {
@@ -291,11 +301,11 @@ function nameIs(canvas: Canvas, icon: Icon, label: string): boolean {
   return name !== null && canvas.text(name.row, name.from, name.to) === label;
 }
 
-/** Claims the heads, and whatever in the footer rows is a line, an icon or a name under its own lifeline. */
+/** Claims the headers, and the lines, icons and names below each lifeline in the footer rows. */
 export function claimHeadsAndFooters(canvas: Canvas, { lifelines, bodyBottom }: Lifelines): void {
   for (const { head } of lifelines) canvas.claimBox(head.top, head.left, head.bottom, head.right, 'head');
   const reaches = lifelines.map(({ head }) => Math.max(Math.ceil((head.right - head.left) / 2) + 1, ICON_REACH));
-  // Footers stand side by side; heads that overlap each other are no names.
+  // Real footers do not overlap. If these would overlap heavily, limit their width to bound the work.
   const reachMax = Math.ceil((FOOTERS_OVERLAP_MAX * canvas.width) / lifelines.length);
   const isSane = reaches.reduce((sum, reach) => sum + reach, 0) <= FOOTERS_OVERLAP_MAX * canvas.width;
   for (let row = bodyBottom; row < canvas.height; row++) {
@@ -306,7 +316,7 @@ export function claimHeadsAndFooters(canvas: Canvas, { lifelines, bodyBottom }: 
   }
 }
 
-/** How many footers may stand over one cell on the average. */
+/** How many footers may cover one cell, on average. */
 const FOOTERS_OVERLAP_MAX = 4;
 
 function claimFooter(canvas: Canvas, row: number, { head, column, label }: Lifeline, reach: number): void {

@@ -4,18 +4,20 @@ import { quoted } from '../leftovers/leftovers.ts';
 import type { Reports } from '../reports.ts';
 import type { Lifelines } from './lifelines.ts';
 
-/** A column is a lifeline if this share of the rows from its first line to the end of the body shows it. */
+/**
+ * A column is a lifeline if it has a line in at least this fraction of the rows from its first line character to the
+ * end.
+ */
 const SHARE_MIN = 0.5;
 const ROWS_MIN = 3;
 
-/** A name between walls, of which one may be missing. */
+/** A name between the sides of a box, one of which may be missing. */
 const WALLED = /^[|│┃║].*[\p{L}\p{N}]|[\p{L}\p{N}].*[|│┃║]$/u;
-/** Cells of a box to either side of the text in it. */
+/** How many columns a box may extend to either side of its text. */
 const BOX_MARGIN = 2;
 
 /**
- * Reports what stands among the heads like a box, but is not closed, so that nobody is named there: once, and not with all that
- * stands at its lifeline. Claims the box and the lifeline.
+ * Reports each participant box that is not closed. Claims the box and its lifeline, so that they cause only one error.
  */
 export function reportBrokenHeads(canvas: Canvas, skeleton: Lifelines, reports: Reports): void {
   const { lifelines, bodyTop, bodyBottom } = skeleton;
@@ -40,10 +42,10 @@ export function reportBrokenHeads(canvas: Canvas, skeleton: Lifelines, reports: 
   }
 }
 
-/** Blanks between a name and the walls of its box. */
+/** The maximum number of spaces between a name and the sides of its box. */
 const PADDING_MAX = 6;
 
-/** A text with the wall to its left or to its right, of which no other stage knows anything. */
+/** Extends a chunk to include the unclaimed box sides to its left and right. */
 function withWalls(canvas: Canvas, { row, from, to }: Chunk): Chunk {
   const isWall = (column: number): boolean => canvas.is(row, column, KIND.vertical) && canvas.isFree(row, column);
   const reach = (start: number, step: 1 | -1): number => {
@@ -54,7 +56,7 @@ function withWalls(canvas: Canvas, { row, from, to }: Chunk): Chunk {
   return { row, from: isWall(from) ? from : reach(from, -1), to: isWall(to) ? to : reach(to, 1) };
 }
 
-/** Where a line goes down right under a box. */
+/** The column of an unclaimed vertical line that starts directly below a box. */
 function lineUnder(canvas: Canvas, { from, to }: Chunk, bodyTop: number): number | null {
   for (let row = bodyTop; row <= bodyTop + 1; row++)
     for (let column = from - 1; column <= to + 1; column++)
@@ -62,7 +64,7 @@ function lineUnder(canvas: Canvas, { from, to }: Chunk, bodyTop: number): number
   return null;
 }
 
-/** Claims a line that belongs to nobody; what is drawn at it follows from that. */
+/** Claims an unnamed lifeline, and suppresses the follow-on errors of the arrows that touch it. */
 function claimNameless(
   canvas: Canvas,
   column: number,
@@ -83,7 +85,10 @@ function claimNameless(
   reports.knowNameless({ column, top, bottom, left, right });
 }
 
-/** Reports lifelines that have no name above them, once for each row on which some begin, and claims them: row by row they would be told a hundred times. */
+/**
+ * Reports and claims the lifelines that have no name above them. Otherwise each of their cells would be a separate
+ * error.
+ */
 export function reportNameless(canvas: Canvas, { bodyTop, bodyBottom }: Lifelines, reports: Reports): void {
   const first = new Int32Array(canvas.width).fill(-1);
   const counts = new Int32Array(canvas.width);
@@ -103,7 +108,7 @@ export function reportNameless(canvas: Canvas, { bodyTop, bodyBottom }: Lifeline
   for (const { top } of found) rows.set(top, (rows.get(top) ?? 0) + 1);
   for (const { column, top } of found) {
     const count = rows.get(top) ?? 0;
-    // Those that begin side by side are told as one: they may be the sides of one box.
+    // Report lines that start on the same row only once, because they may be the sides of one box.
     if (count > 0) {
       const others = count === 1 ? '' : `, nor has another one that begins on this row`;
       reports.add('ASC106', { row: top, from: column, to: column }, `this lifeline has no name above it${others}`);

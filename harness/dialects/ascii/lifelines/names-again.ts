@@ -5,12 +5,12 @@ import { quoted } from '../leftovers/leftovers.ts';
 import type { Reports } from '../reports.ts';
 import type { Lifelines } from './lifelines.ts';
 
-/** Columns between the edge of a name and the lifeline under it. */
+/** How many columns a lifeline may be from the edge of the name above it. */
 const REACH = 1;
 
 /**
- * Names that stand once more further down. The same ones are repeated for whoever reads, on the next page of a text perhaps;
- * others begin a second drawing, which is told, and of which nothing is read.
+ * Handles a second row of names further down. The same names, as after a page break, are ignored. Different names start
+ * a second diagram, which is reported and not read.
  */
 export function readNamesAgain(
   canvas: Canvas,
@@ -37,7 +37,7 @@ export function readNamesAgain(
   };
 }
 
-/** The first of the names without boxes that begin a second drawing; claims those that only repeat the first one's. */
+/** Finds the first plain name of a second diagram. Rows that only repeat the first diagram's names are claimed. */
 function plainNames(canvas: Canvas, { lifelines, bodyTop }: Lifelines): Chunk | null {
   const labels = new Set(lifelines.map(({ label }) => label));
   for (let row = bodyTop + 2; row + 1 < canvas.height; row++) {
@@ -50,7 +50,10 @@ function plainNames(canvas: Canvas, { lifelines, bodyTop }: Lifelines): Chunk | 
   return null;
 }
 
-/** The texts of a row that are names: at least two, a line under each, and nothing else on the row and on the one above. */
+/**
+ * The names on a row, if it has at least two, each above a vertical line, and nothing else is on that row or the one
+ * above.
+ */
 function namesOn(canvas: Canvas, row: number): readonly Chunk[] {
   if (!isEmptyRow(canvas, row - 1)) return [];
   const aboveLines = isEmptyRow(canvas, row + 1) ? row + 1 : row;

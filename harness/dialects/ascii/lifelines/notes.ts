@@ -3,7 +3,7 @@ import type { Canvas } from '../cells/canvas.ts';
 import { KIND } from '../cells/glyphs.ts';
 import type { Lifelines } from './lifelines.ts';
 
-/** A note, a divider or a delay: text that is part of the drawing but is no message. */
+/** A note, divider or delay: text that belongs to the diagram but is not a message. */
 export interface NoteBox {
   readonly lines: readonly string[];
   readonly top: number;
@@ -14,7 +14,7 @@ export interface NoteBox {
 
 const NOTE_ROWS_MAX = 60;
 
-/** Finds and claims the notes, so that arrows and bars written in their text are not taken for drawn ones. */
+/** Finds and claims the notes, so that arrows and bars in their text are not read as part of the diagram. */
 export function readNotes(canvas: Canvas, noteHeads: readonly Head[]): NoteBox[] {
   const free = noteHeads.filter(({ top, left }) => canvas.isFree(top, left));
   const notes: NoteBox[] = free.map(({ lines, top, bottom, left, right }) => ({
@@ -46,7 +46,10 @@ function noteAt(canvas: Canvas, row: number, column: number): NoteBox | null {
   return null;
 }
 
-/** `╔══╗ ║text ░║ ╚══╝`; over lifelines the borders carry ╧ and ╤. */
+/**
+ * Reads a Unicode note, whose rows are `╔══╗`, `║text ░║` and `╚══╝`. Its borders have `╧` and `╤` where lifelines meet
+ * them.
+ */
 function doubleNote(canvas: Canvas, top: number, left: number): NoteBox | null {
   let right = left + 1;
   while ('═╧'.includes(canvas.at(top, right))) right++;
@@ -57,7 +60,9 @@ function doubleNote(canvas: Canvas, top: number, left: number): NoteBox | null {
   return { lines, top, bottom, left, right };
 }
 
-/** `,---!. |text|_\ `-----'`: the ear takes two columns of the first text row. */
+/**
+ * Reads an ASCII note with a folded corner, whose first rows are `,---!.` and `|text|_\`. The fold takes two columns.
+ */
 function earNote(canvas: Canvas, top: number, left: number): NoteBox | null {
   let ear = left + 1;
   while (canvas.at(top, ear) === '-') ear++;
@@ -92,10 +97,10 @@ function linesOf(canvas: Canvas, box: { top: number; bottom: number; left: numbe
 
 const DIVIDER = /^═[═╪]*(?:╣(?<double>.*)╠[═╪]*)?═$|^=+(?: (?<single>\S.*?) =+)?$/;
 
-/** A page break of dashes, `─ ─│─ ─ ─│─ ─`: from outside all lifelines to outside them, and without a head. */
+/** A dashed page break, `─ ─│─ ─ ─│─ ─`. It extends beyond all lifelines and has no arrowhead. */
 const DASHED_BREAK = /^(?:[─-] ?(?:[│|] ?)?)+$/;
 
-/** A text between dashes, `--- phase 2 ---`, that runs over all lifelines and speaks of no frame. */
+/** The text of a divider such as `--- phase 2 ---`, unless it starts with a frame keyword. */
 function titleBetween(line: string): string | null {
   const text = /^[─-]{2,} ([^─|│<>]*[^─|│<> -]) [─-]{2,}$/.exec(line)?.[1] ?? null;
   return text === null || /^\W*(?:end|else|and|option|alt|opt|loop|par|critical|break|if|group|ref)\b/i.test(text)
@@ -103,7 +108,10 @@ function titleBetween(line: string): string | null {
     : text;
 }
 
-/** Dividers `══╪══╣ text ╠══╪══` or `=== text ===`, and page breaks, which are the same without a text. They cross the whole drawing. */
+/**
+ * Reads dividers (`══╪══╣ text ╠══╪══` or `=== text ===`) and page breaks, which have no text. Both span the whole
+ * diagram.
+ */
 export function readDividers(canvas: Canvas, { lifelines, bodyTop, bodyBottom }: Lifelines): NoteBox[] {
   const dividers: NoteBox[] = [];
   const [first, last] = [lifelines[0]?.column ?? 0, lifelines.at(-1)?.column ?? 0];
@@ -128,7 +136,7 @@ export function readDividers(canvas: Canvas, { lifelines, bodyTop, bodyBottom }:
   return dividers;
 }
 
-/** The divider itself, and the two lines of the box around its text. */
+/** Claims a divider, and the top and bottom of the box around its text. */
 function claimDivider(canvas: Canvas, row: number, left: number, right: number): void {
   const box = canvas.at(row, left) === '=' ? '=' : '╔═╧╤╗╚╝';
   canvas.claim(row, left, right, 'divider');
@@ -141,7 +149,7 @@ function claimDivider(canvas: Canvas, row: number, left: number, right: number):
 
 // -------------------------------------------------------------------------------------------------------------- delays
 
-/** The text of a delay stands on or beside rows on which the lifelines are dots, or waves. */
+/** Reads the text of delays, which is on or next to rows where the lifelines are dots or waves. */
 export function readDelays(
   canvas: Canvas,
   columns: ReadonlySet<number>,

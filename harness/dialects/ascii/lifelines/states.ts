@@ -2,7 +2,7 @@ import type { Canvas } from '../cells/canvas.ts';
 import { HORIZONTAL, isHead, TEE, VERTICAL } from '../cells/glyphs.ts';
 import type { Lifeline, Lifelines } from './lifelines.ts';
 
-/** Text that stands on a lifeline, in its place: a state, a point in time, something the participant does. */
+/** Text that replaces part of a lifeline, such as a state, a point in time or a local action. */
 export interface State {
   readonly lifeline: Lifeline;
   readonly row: number;
@@ -11,13 +11,16 @@ export interface State {
   readonly text: string;
 }
 
-/** One word in brackets, perhaps with a name before it: `(admit)`, `time(RG_v)`, `[Compute Hash]`, `(~~~~)`. */
+/** Text in brackets, optionally after a name: `(admit)`, `time(RG_v)`, `[Compute Hash]`, `(~~~~)`. */
 const STATE = /[\p{L}\p{N}_']*(?:\([^()]*\)|\[[^[\]]*\])/gu;
-/** A state is written over its lifeline, not just near it: its middle is at most this far away. */
+/** How many columns the center of a state may be from its lifeline. */
 const CENTRE_REACH = 3.5;
 const STATE_ROWS_MAX = 8;
 
-/** Finds and claims the states. The lifeline must go on above and below them, so that no label over a passing arrow is one. */
+/**
+ * Finds and claims the states. The lifeline must continue above and below, which rules out the label of a passing
+ * arrow.
+ */
 export function readStates(canvas: Canvas, { lifelines, bodyTop, bodyBottom }: Lifelines): State[] {
   const states: State[] = [];
   for (let row = bodyTop; row < bodyBottom; row++) {
@@ -35,7 +38,7 @@ function stateAt(canvas: Canvas, lifeline: Lifeline, row: number): State | null 
   const { column } = lifeline;
   if (!canvas.isFree(row, column) || canvas.isBlank(row, column) || VERTICAL.has(canvas.at(row, column))) return null;
   const [start, end] = [Math.max(0, column - STATE_REACH), column + STATE_REACH];
-  // One character for each cell, so that places in the text are places in the row.
+  // Use one character per cell, so that string offsets correspond to columns.
   const cells = Array.from(
     { length: end - start + 1 },
     (_, index) => canvas.at(row, start + index).slice(0, 1) || ' ',
@@ -51,7 +54,7 @@ function stateAt(canvas: Canvas, lifeline: Lifeline, row: number): State | null 
 
 const STATE_REACH = 24;
 
-/** What goes on with further words is a label that runs over the lifeline. */
+/** Whether no further word follows at this edge. Otherwise the text is part of a label that runs over the lifeline. */
 function standsAlone(canvas: Canvas, row: number, edge: number, step: 1 | -1): boolean {
   const [next, after] = [canvas.at(row, edge + step), canvas.at(row, edge + 2 * step)];
   return isLineOrBlank(next) && (next !== ' ' || isLineOrBlank(after));
@@ -60,7 +63,7 @@ function standsAlone(canvas: Canvas, row: number, edge: number, step: 1 | -1): b
 const isLineOrBlank = (glyph: string): boolean =>
   glyph === ' ' || isHead(glyph) || HORIZONTAL.has(glyph) || TEE.has(glyph) || VERTICAL.has(glyph) || glyph === '+';
 
-/** Whether the line is seen above and below, other states between left out, and no arrow passes it there. */
+/** Whether the lifeline is visible above and below, skipping adjacent states, and no arrow crosses it there. */
 function goesOn(canvas: Canvas, taken: ReadonlySet<string>, column: number, row: number): boolean {
   const isState = (at: number): boolean => taken.has(`${at} ${column}`);
   return [-1, 1].every((step) => {

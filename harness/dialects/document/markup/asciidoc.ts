@@ -15,7 +15,7 @@ export function readAsciiDocPage(source: readonly string[]): Page {
     const [, dashes, fence, language = style] = DELIMITER.exec(line) ?? [];
     const delimiter = dashes ?? fence ?? (line === '--' && isDiagramSource(style) ? line : undefined);
     if (delimiter === undefined && /^(?:$|\/\/|\[.*\]$|\.\S)/.test(line)) {
-      // Blank lines, comments, more attributes and a title may stand between a style and its block.
+      // Blank lines, comments, more attributes and a title may appear between a style and its block.
       if (line.startsWith('//')) lines[index] = '';
       if (!isDiagramSource(style)) style = ATTRIBUTES.exec(line)?.[1] ?? style;
       continue;

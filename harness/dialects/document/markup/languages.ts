@@ -1,4 +1,7 @@
-/** What the language tag of a code block promises. `ascii` is a picture of any kind; `foreign` is a tool that we do not read. */
+/**
+ * The content that a code block's language tag indicates. `ascii` is ASCII art of any kind. `foreign` is an unsupported
+ * diagram tool.
+ */
 export type Language = 'mermaid' | 'plantuml' | 'ascii' | 'plain' | 'foreign' | 'code';
 
 const LANGUAGES: readonly (readonly [RegExp, Language])[] = [

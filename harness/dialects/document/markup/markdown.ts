@@ -3,18 +3,21 @@ import { fromMarkdown } from 'mdast-util-from-markdown';
 import { type Block, type Caption, linesOf, type Refusal } from './blocks.ts';
 import { closes, mayMatter, STRETCH_LENGTH_MIN, stretchesOf, tooDeepLine } from './stretches.ts';
 
-/** The parts of a Markdown document that matter here, each in document order. */
+/** The fenced code blocks and headings of a Markdown document, each in document order. */
 export interface MarkdownParts {
   readonly kind: 'parts';
   readonly fences: readonly Block[];
   readonly headings: readonly Caption[];
 }
 
-/** Longer than this, what must be parsed in one go, or altogether, is refused: it would take minutes. */
+/** Limits on the characters parsed in one piece and in total. Longer input could take minutes, so it is rejected. */
 const PARSED_AT_ONCE_MAX = 256 * 1024;
 const PARSED_MAX = 4 * 1024 * 1024;
 
-/** Inline markup never changes where a block begins; without it documents are read several times as fast. */
+/**
+ * The inline constructs to disable. They never affect block structure, and parsing is several times faster without
+ * them.
+ */
 const INLINE = [
   'attention',
   'autolink',
@@ -48,7 +51,7 @@ export function partsOfMarkdown(
     const root = parse(text);
     if (root === null) return { kind: 'nesting', line: start + 1 };
     if (waiting.length > 0 && endsOpen(root, text)) {
-      // The cut was wrong, so those below may be too: the rest is read in one go.
+      // The split fell inside a fence, so later splits may be wrong too. Parse the rest in one piece.
       waiting.splice(0, waiting.length, { start, end: lines.length });
       continue;
     }
@@ -57,7 +60,7 @@ export function partsOfMarkdown(
   return { kind: 'parts', fences, headings };
 }
 
-/** Null if the text is nested beyond what the parser's recursion stands. */
+/** Parses Markdown. Returns null if the nesting overflows the parser's stack. */
 function parse(text: string): Root | null {
   try {
     return fromMarkdown(text, { extensions: [{ disable: { null: INLINE } }] });
@@ -96,7 +99,7 @@ function collect(
   }
 }
 
-/** Null for a block of code by indentation. */
+/** Converts a fenced code node to a block. Returns null for an indented code block. */
 function fenceOf({ value, lang, meta, position }: Code, lines: readonly string[], before: number): Block | null {
   if (position === undefined) return null;
   const startLine = before + position.start.line;
@@ -107,12 +110,12 @@ function fenceOf({ value, lang, meta, position }: Code, lines: readonly string[]
     info: ((/^\{(?:code(?:-block)?\})?$/.test(lang ?? '') ? `{${meta ?? ''}` : lang) ?? '').toLowerCase(),
     text: value,
     startLine,
-    // A fence that its list ended is said to end at the beginning of the next line.
+    // If the end of its list closes a fence, the parser reports the start of the next line as its end.
     endLine:
       before + position.end.line - (position.end.column === 1 && position.end.line > position.start.line ? 1 : 0),
     place: (line, column) => ({
       line: startLine + line,
-      // Quote marks, list indentation and the fence's own are cut from the front only: what is missing stood before.
+      // The parser strips quote markers and indentation only from the front, so the difference in length is the shift.
       column: column + Math.max(0, (lines[startLine + line - 1]?.length ?? 0) - (body[line - 1]?.length ?? 0)),
     }),
   };

@@ -11,7 +11,7 @@ const MARKS: readonly { readonly opens: RegExp; readonly closes: RegExp }[] = [
   { opens: /^\s*\{\{[<%]\s*(\w+)\b[^}]*[>%]\}\}\s*$/, closes: /^\s*\{\{[<%]\s*\/\s*\w+\s*[>%]\}\}\s*$/ },
   // Jekyll, Hexo and Zola tags.
   { opens: /^\s*\{%\s*(\w+)\b[^}]*%\}\s*$/, closes: /^\s*\{%\s*end\w*\s*%\}\s*$/ },
-  // Fences that CommonMark takes for indented code: in MkDocs tabs and admonitions, and in JSX elements.
+  // Fences that CommonMark reads as indented code: in MkDocs tabs and admonitions, and in JSX elements.
   { opens: /^\s*(?:`{3,}|~{3,})\s*(?:\{\s+)?([{.\w-]+)[^`]*$/, closes: /^\s*(?:`{3,}|~{3,})\s*$/ },
 ];
 

@@ -57,7 +57,7 @@ test.each([
   ['a snippet include', 'md', fence('--8<-- "flow.mmd"'), 'DOC302'],
   ['an external file', 'rst', '.. mermaid:: flow.mmd', 'DOC302'],
   ['a block macro', 'adoc', 'plantuml::flow.puml[format=svg]', 'DOC302'],
-])('a diagram in %s is named as not checked', (_, extension, text, code) => {
+])('a diagram in %s is reported as not checked', (_, extension, text, code) => {
   const { value, diagnostics } = readDocument(text, `page.${extension}`);
   expect(value).toEqual([]);
   expect(diagnostics).toContainEqual(expect.objectContaining({ code, severity: 'warning' }));

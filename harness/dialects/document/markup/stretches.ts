@@ -1,6 +1,7 @@
 /**
- * The Markdown parser takes seconds for a megabyte and minutes for some texts of a few (one endless paragraph, lists within lists).
- * So a document is cut where nothing can go on across the cut, and only stretches that may hold a fence or a heading are parsed.
+ * The Markdown parser takes seconds per megabyte, and minutes on some inputs (one huge paragraph, deeply nested lists).
+ * So a document is split into stretches at points that no block can span, and only stretches that may contain a fence
+ * or a heading are parsed.
  */
 
 /** Lines `start` (0-based) up to, not including, `end`. */
@@ -9,12 +10,12 @@ export interface Stretch {
   readonly end: number;
 }
 
-/** Shorter stretches are joined: a call of the parser has its own cost. */
+/** Shorter stretches are merged, because each call of the parser has a fixed cost. */
 export const STRETCH_LENGTH_MIN = 8 * 1024;
 
 const FENCE = /^ {0,3}(`{3,}(?=[^`]*$)|~{3,})/;
 const FENCE_END = /^ {0,3}(`{3,}|~{3,})\s*$/;
-/** HTML that goes on over blank lines, and what ends it. */
+/** The HTML blocks that can span blank lines, with the pattern that ends each. */
 const HTML: readonly (readonly [begin: RegExp, end: RegExp])[] = [
   [/^ {0,3}<(?:script|pre|style|textarea)(?:\s|>|$)/i, /<\/(?:script|pre|style|textarea)>/i],
   [/^ {0,3}<!--/, /-->/],
@@ -24,8 +25,8 @@ const HTML: readonly (readonly [begin: RegExp, end: RegExp])[] = [
 ];
 
 /**
- * Cuts before lines at the margin that follow a blank line: lists and quotes are over there, or begin anew. Not inside what a look at
- * single lines takes for a fence or HTML; where that look errs, the parser finds a fence open at the end (`endsOpen`).
+ * Splits before unindented lines that follow a blank line, where any list or quote has ended, except inside a fence or
+ * an HTML block. Those are detected line by line, which can be wrong: `endsOpen` catches a split inside a fence.
  */
 export function stretchesOf(lines: readonly string[], lengthMin: number): readonly Stretch[] {
   const stretches: Stretch[] = [];
@@ -63,13 +64,16 @@ export function closes(line: string, opening: string): boolean {
   return mark?.startsWith(opening) ?? false;
 }
 
-/** Whether a stretch can hold a fence or a heading at all. */
+/** Whether a stretch could contain a fence or a heading. */
 export const mayMatter = (text: string): boolean => /```|~~~|#/.test(text) || /^[ \t>]*(?:=+|-+)[ \t]*$/m.test(text);
 
-/** More marks of lists and quotes before the text of one line are refused: the parser's time grows with their cube. */
+/** The maximum number of list and quote markers at the start of a line. Parsing time is cubic in this number. */
 const NESTING_MAX = 32;
 
-/** The first line, 0-based, that is nested too deeply; -1 if none is. A row of dashes is a rule, not lists in lists. */
+/**
+ * The 0-based index of the first line that is nested too deeply, or -1. A row of dashes is a horizontal rule, not a
+ * list.
+ */
 export function tooDeepLine(lines: readonly string[]): number {
   return lines.findIndex((line) => {
     const prefix = /^(?:[ \t]|>|[-*+](?=\s)|\d{1,9}[.)](?=\s))*/.exec(line)?.[0] ?? '';

@@ -7,7 +7,7 @@ const WRAPPER_END = /^\s*(?:<\/\w|`|\{\{[<%]|\{%|:::)/;
 const FILE_NAME = /^[\p{L}\p{N}_./@+-]*[\p{L}\p{N}_)-]\.[a-z][a-z0-9]{0,9}$/iu;
 const FILE_NAME_LENGTH_MAX = 200;
 
-/** The name, if a line holds nothing but the name of a file, perhaps emphasised or followed by a colon. */
+/** The file name on a line that contains nothing else, apart from emphasis or a trailing colon. */
 export function fileNameIn(line: string): string | null {
   if (line.length > FILE_NAME_LENGTH_MAX) return null;
   const name = line.trim().replace(/^[`*_]+|[`*_:]+$/g, '');
@@ -15,8 +15,8 @@ export function fileNameIn(line: string): string | null {
 }
 
 /**
- * Finds the diagrams without a fence: from a line `sequenceDiagram` to the next heading, file name, fence or such line, blank
- * lines included. By lines, since to Markdown they are paragraphs and indented code in any mixture.
+ * Finds Mermaid diagrams without a fence. Each runs from a `sequenceDiagram` line to the next heading, file name, fence
+ * or diagram. This works on lines, because Markdown would parse such text as a mix of paragraphs and indented code.
  */
 export function unfencedIn(lines: readonly string[], fences: readonly Block[]): readonly Block[] {
   const found: Block[] = [];
@@ -46,7 +46,7 @@ export function unfencedIn(lines: readonly string[], fences: readonly Block[]): 
   return found;
 }
 
-/** Lines that are the name of a file and that `taken` leaves free. */
+/** Finds the lines that consist of a file name, except those for which `taken` returns true. */
 export const fileNameCaptions = (lines: readonly string[], taken: (line: number) => boolean): readonly Caption[] =>
   lines.flatMap((text, index) => {
     const name = taken(index + 1) ? null : fileNameIn(text);
