@@ -1,8 +1,8 @@
 import { eastAsianWidth } from 'get-east-asian-width';
 
 /**
- * How text looks in a terminal: a code frame's caret must stand under the character it speaks of, also behind a tab, a
- * CJK character (two columns) or a combining accent (none). Widths follow Unicode UAX 11 (East Asian Width).
+ * Measures text as a terminal displays it, so that a code frame's caret lines up after tabs, CJK characters (two
+ * columns) and combining accents (none). Widths follow Unicode UAX 11 (East Asian Width).
  */
 const TAB_COLUMNS = 4;
 
@@ -16,14 +16,14 @@ function columnsOf(character: string): number {
   return eastAsianWidth(codePoint) === 2 || EMOJI.test(character) ? 2 : 1;
 }
 
-/** Terminal columns that one line of text takes; tabs must have been expanded (`expandTabs`). */
+/** The width of one line in terminal columns. Tabs must already be expanded with `expandTabs`. */
 export function displayWidth(text: string): number {
   let columns = 0;
   for (const character of text) columns += columnsOf(character);
   return columns;
 }
 
-/** Replaces each tab by blanks up to the next multiple of four columns. */
+/** Replaces each tab with spaces up to the next multiple of four columns. */
 export function expandTabs(text: string): string {
   let out = '';
   let columns = 0;
@@ -36,8 +36,8 @@ export function expandTabs(text: string): string {
 }
 
 /**
- * Makes untrusted text safe to print in a terminal: control characters become their pictures (`␛`), so that a label
- * cannot move the cursor or paint a verdict of its own; direction overrides, which reorder what is read, become `�`.
+ * Makes untrusted text safe to print in a terminal. Control characters become symbols such as `␛`, so that a label
+ * cannot move the cursor or fake a verdict. Direction overrides, which reorder the displayed text, become `�`.
  */
 export function printable(text: string): string {
   return text
@@ -47,12 +47,12 @@ export function printable(text: string): string {
     .replace(/[\u0080-\u009f\u202a-\u202e\u2066-\u2069]/g, '�');
 }
 
-/** The same for a text of several lines, whose line breaks are ours. */
+/** Like `printable`, but keeps line breaks. */
 export const printableLines = (text: string): string => text.split('\n').map(printable).join('\n');
 
 /**
- * Plain data as JSON text that is safe to print: what `JSON.stringify` leaves as it is although a terminal obeys it
- * (C1 controls, DEL, direction overrides) is escaped, so a reader of the JSON still gets every character.
+ * Formats a value as JSON that is safe to print. It also escapes the characters that `JSON.stringify` leaves for a
+ * terminal to interpret: C1 controls, DEL and direction overrides. Parsing the JSON restores them.
  */
 export const printableJson = (value: unknown): string =>
   JSON.stringify(value, null, 2).replace(

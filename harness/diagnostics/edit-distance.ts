@@ -1,4 +1,4 @@
-/** How many letters must be put in, taken out or exchanged (neighbours count once) to make one text of the other. */
+/** The number of insertions, deletions, substitutions and adjacent transpositions that turn one text into the other. */
 export function editDistance(from: string, to: string): number {
   let beforeLast: readonly number[] = [];
   let last: readonly number[] = Array.from({ length: to.length + 1 }, (_, column) => column);

@@ -1,7 +1,7 @@
 import { hasErrors, type Diagnostic } from './types.ts';
 
 const NO_BREAK_SPACES = /[\u00a0\u2007\u202f]/g;
-/** In indentation, or after a colon, dash, comma or bracket. */
+/** A no-break space where YAML expects a separator: in indentation, or after a colon, dash, comma or bracket. */
 const AS_SEPARATOR = /(?:^|[-:,[{]) ?[\u00a0\u2007\u202f]/;
 
 /**

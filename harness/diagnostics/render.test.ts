@@ -14,7 +14,7 @@ const diagnostic = (change: Partial<Diagnostic> = {}): Diagnostic => ({
   ...change,
 });
 
-describe('a code frame points at the place', () => {
+describe('a code frame points at the position', () => {
   const caretUnder = (line: string, column: number, endColumn?: number): readonly string[] => {
     const rendered = renderDiagnostic(
       diagnostic({ line: 2, column, ...(endColumn === undefined ? {} : { endColumn }) }),
@@ -38,7 +38,7 @@ describe('a code frame points at the place', () => {
     expect(caretUnder(line, column, endColumn)).toEqual(expected);
   });
 
-  test('of a long line only the part around the place is shown, and the caret stays under it', () => {
+  test('a long line is cut to the part around the position, and the caret stays aligned', () => {
     const line = `${'x'.repeat(500)}Y${'z'.repeat(500)}`;
     const [text = '', caret = ''] = caretUnder(line, 501);
     expect(text.length).toBeLessThan(140);
@@ -47,13 +47,13 @@ describe('a code frame points at the place', () => {
     expect(text.endsWith('z…')).toBe(true);
   });
 
-  test('a line that the file does not have gets no frame', () => {
+  test('a line beyond the end of the file gets no code frame', () => {
     expect(renderDiagnostic(diagnostic({ line: 9 }), 'one line')).toBe(
       'a.mmd:9:1 MER104 message has no receiver\nhint: write A->>B: x',
     );
   });
 
-  test('the caret stands under the marked character, whatever stands before it', () => {
+  test('the caret is under the marked character, whatever precedes it', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 60 }), (before) => {
         fc.pre(!/[\n\r]/.test(before));
@@ -65,13 +65,13 @@ describe('a code frame points at the place', () => {
   });
 });
 
-test('a warning says that it is one', () => {
+test('a warning is labeled as a warning', () => {
   expect(renderDiagnostic(diagnostic({ severity: 'warning', hint: '' }))).toBe(
     'a.mmd:1:1 MER104 warning: message has no receiver',
   );
 });
 
-test('control characters of the author never reach the terminal', () => {
+test('control characters from the input never reach the terminal', () => {
   const rendered = renderDiagnostic(
     diagnostic({ message: 'bad \u001b[32mPASS', file: 'a\u0007.mmd', hint: 'say\nno' }),
     '\u001b[2J text\u202e',
@@ -97,7 +97,7 @@ test('diagnostics are sorted by file, line, column, severity, code', () => {
   ]);
 });
 
-test('of many diagnostics the first twenty are printed, and how many more there are', () => {
+test('only the first twenty diagnostics are printed, followed by a count of the rest', () => {
   const many = Array.from({ length: 23 }, (_, index) => diagnostic({ line: index + 1 }));
   const rendered = renderDiagnostics(many, new Map([['a.mmd', 'A->>: x']]));
   expect(rendered.match(/MER104/g)).toHaveLength(20);

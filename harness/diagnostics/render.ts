@@ -2,7 +2,7 @@ import { maskKeepingLength, maskText } from '../secrets/index.ts';
 import { displayWidth, expandTabs, printable } from './display-width.ts';
 import type { Diagnostic, Severity } from './types.ts';
 
-/** Longest source line that a frame shows whole; of a longer one, a window around the place. In columns. */
+/** The width of a code frame, in columns. A longer line is cut to a window around the diagnostic's position. */
 const FRAME_COLUMNS = 120;
 const DIAGNOSTICS_MAX = 20;
 
@@ -18,8 +18,8 @@ export function renderDiagnostic(diagnostic: Diagnostic, sourceText?: string): s
 }
 
 /**
- * Many diagnostics, sorted by place, separated by a blank line; `sources` maps a file to its text. After `limit` of them
- * (default 20) it says how many more there are: the first few are what an author can act on.
+ * Formats diagnostics in order of position, separated by blank lines. `sources` maps each file to its text. After
+ * `limit` diagnostics (20 by default), it only says how many more there are.
  */
 export function renderDiagnostics(
   diagnostics: readonly Diagnostic[],
@@ -32,7 +32,7 @@ export function renderDiagnostics(
   return shown.join('\n\n');
 }
 
-/** By file, line, column, then severity and code: the same findings always print the same way. */
+/** Sorts by file, line, column, severity and code, so that the output is deterministic. */
 export function sortDiagnostics(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   return [...diagnostics].sort(
     (a, b) =>
@@ -74,7 +74,7 @@ function codeFrame(diagnostic: Diagnostic, sourceText: string): readonly string[
 
 type Bounds = readonly [start: number, end: number];
 
-/** The text of a 1-based line, found without splitting a file that may have a million of them. */
+/** The start and end offset of a 1-based line. It avoids splitting the file, which may have a million lines. */
 function boundsOfLine(sourceText: string, line: number): Bounds | undefined {
   let from = 0;
   for (let current = 1; current < line; current++) {
@@ -86,10 +86,12 @@ function boundsOfLine(sourceText: string, line: number): Bounds | undefined {
   return [from, newline < 0 ? sourceText.length : newline];
 }
 
-/** More than a window holds, whatever the characters: a line may have millions, and each is looked at. */
+/**
+ * How many code units of a line are measured. This is enough to fill a code frame, and bounds the work on huge lines.
+ */
 const PART_MAX = 4_000;
 
-/** The part of a line that is looked at: all of it, or what stands around a place, cut between whole characters. */
+/** The part of a line to measure: all of it, or the text around an offset. It never splits a surrogate pair. */
 function partAround(text: string, [start, end]: Bounds, place: number): Bounds {
   if (end - start <= PART_MAX) return [start, end];
   const from = Math.max(start, Math.min(place, end) - PART_MAX / 2);

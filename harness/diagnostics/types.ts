@@ -13,7 +13,7 @@ export interface Diagnostic {
   readonly file: string;
   readonly line: number;
   readonly column: number;
-  /** One past the last column, where the extent is known (same line). */
+  /** One past the last column on the same line, if the extent is known. */
   readonly endColumn?: number;
 }
 

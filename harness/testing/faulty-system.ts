@@ -20,7 +20,7 @@ export interface Suite {
   readonly aborts?: boolean;
   /** Each handler is a client: nothing calls it, and each of its calls starts a trace. */
   readonly isClient?: boolean;
-  /** The spans do not say that the services share a machine, and so a clock. */
+  /** Omits `host.name`, so the spans do not show that the services share a clock. */
   readonly omitsHost?: boolean;
 }
 
@@ -35,7 +35,7 @@ interface Request {
 
 interface Operation extends CallOptions, Pick<CallShape, 'protocol' | 'label'> {
   readonly attributes: SpanAttributes;
-  /** The service that handles it, if that has spans. */
+  /** The service that handles the operation, if that service records spans. */
   readonly callee?: string | undefined;
 }
 

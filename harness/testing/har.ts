@@ -8,7 +8,7 @@ import { captureIo } from './capture-io.ts';
 
 const EPOCH_MS = Date.UTC(2026, 0, 1);
 
-/** Times are milliseconds from the start of the recording. A body that is no string is sent as JSON. */
+/** Times are milliseconds from the start of the recording. A body that is not a string is sent as JSON. */
 export interface EntryOptions {
   readonly ms?: number;
   readonly headers?: Readonly<Record<string, string>>;
@@ -57,7 +57,7 @@ export function entry(atMs: number, request: string, options: EntryOptions = {})
   };
 }
 
-/** The text of an archive. */
+/** The text of a HAR file with these entries. */
 export const har = (entries: readonly unknown[], creator = 'test'): string =>
   JSON.stringify({ log: { version: '1.2', creator: { name: creator }, entries } }, null, 1);
 

@@ -17,7 +17,7 @@ export interface Scope {
 export type Role =
   | { readonly kind: 'parts' | 'iterations' | 'values' | 'concurrent' }
   | { readonly kind: 'guarded'; readonly guard: number }
-  /** `unit`: see `DrawnOrder.unitOf`. */
+  /** A critical fragment. `unit` is its number from `DrawnOrder.unitOf`. */
   | { readonly kind: 'critical'; readonly unit: number }
   /** The first iteration of a concurrent loop that mentions the instance. */
   | { readonly kind: 'first' }

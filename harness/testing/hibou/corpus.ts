@@ -13,19 +13,19 @@ interface Line {
 }
 
 export interface CorpusInput {
-  /** JSON: name of an interaction to its text. */
+  /** A JSON object that maps each interaction's name to its text. */
   readonly interactions: string;
-  /** NDJSON. */
+  /** The corpus as NDJSON, with one `Line` per line. */
   readonly corpus: string;
-  /** 1: every line; 50: every fiftieth. */
+  /** Samples the corpus: 1 checks every line, and 50 every fiftieth. */
   readonly oneIn: number;
-  /** Judge by the exact notion of cut logs too. */
+  /** Whether to also check each line in `cut` mode. */
   readonly cut: boolean;
-  /** Milliseconds, for the table of times. */
+  /** A clock in milliseconds, for the timing columns. */
   readonly now: () => number;
 }
 
-/** A notion against a label, counted. */
+/** How often the checker agreed with HIBOU's label for one mode and kind, and how long it took. */
 interface Count {
   equal: number;
   different: number;
@@ -35,17 +35,17 @@ interface Count {
 }
 
 export interface Comparison {
-  /** By mode and kind, as `cut slices`. */
+  /** Keyed by mode and kind, such as `cut slices`. */
   readonly counts: ReadonlyMap<string, Count>;
   readonly different: readonly string[];
-  /** Lines that HIBOU did not decide, and what is said of them. */
+  /** The lines on which HIBOU timed out, with the checker's outcome. */
   readonly timeouts: readonly string[];
   readonly entries: number;
 }
 
 /**
- * Judges every line by both notions that the corpus labels: `elimination` (its column "hibou": Pass and WeakPass are yes, Fail
- * is no) and `whole` (its column "accept"); with `cut`, also by that notion against the label of elimination.
+ * Checks each line in the two modes that the corpus has labels for: `elimination` (column `hibou`, where only Fail
+ * means no) and `whole` (column `accept`). With `cut`, that mode is also compared with the `hibou` column.
  */
 export function compareWithHibou(input: CorpusInput): Comparison {
   const texts = new Map(Object.entries(JSON.parse(input.interactions) as Record<string, string>));
@@ -62,7 +62,7 @@ class Comparer implements Comparison {
   entries = 0;
   readonly #texts: ReadonlyMap<string, string>;
   readonly #input: CorpusInput;
-  /** Lines are sorted by interaction: only the judge of the last one is needed. */
+  /** Lines are sorted by interaction, so only the latest interaction's checker is cached. */
   #judge: { readonly interaction: string; readonly judge: CorpusJudge } | null = null;
 
   constructor(texts: ReadonlyMap<string, string>, input: CorpusInput) {
@@ -115,7 +115,7 @@ class Comparer implements Comparison {
 class CorpusJudge {
   readonly #lifelines: ReadonlyMap<string, number>;
   readonly #judge: MultiTraceChecker;
-  /** By lifeline. */
+  /** The set of occurrences that each lifeline can observe. */
   readonly #observable: readonly number[];
   readonly #entries: ReadonlyMap<string, LogEntry>;
 
@@ -128,7 +128,7 @@ class CorpusJudge {
     this.#entries = new Map([...interaction.actions].map(([name, occurrence]) => [name, { options: [[occurrence]] }]));
   }
 
-  /** A lifeline without a log has an empty one; an action that the interaction does not hold has no reading. */
+  /** Builds the logs. A missing log is empty, and an action that is not in the interaction matches nothing. */
   logsOf(mu: Line['mu']): readonly Log[] {
     const entries = (lifeline: string): LogEntry[] =>
       (mu[lifeline] ?? []).map((action) => this.#entries.get(action) ?? { options: [] });
@@ -149,10 +149,10 @@ function shownOn({ terms, lifelineOf }: NamedInteraction, lifeline: number): num
 }
 
 const COLUMNS = ['equal', 'different', 'undecided', 'time', 'longest'];
-/** Differences that are listed. */
+/** The maximum number of differences to list. */
 const LISTED_MAX = 50;
 
-/** The table by mode and kind, what is said where HIBOU timed out, and the first lines that differ. */
+/** Formats the table of counts, the checker's outcomes where HIBOU timed out, and the first disagreements. */
 export function describeComparison({ counts, different, timeouts, entries }: Comparison): string {
   const sorted = [...counts].sort(([a], [b]) => (a < b ? -1 : 1));
   const modes = [...new Set(sorted.map(([name]) => name.split(' ')[0] ?? ''))];

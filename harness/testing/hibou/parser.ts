@@ -6,9 +6,12 @@ import type { Interaction } from '../../checker/separate-logs/logs.ts';
 /** An interaction written as text, with the names of its lifelines and actions. */
 export interface NamedInteraction extends Interaction {
   readonly lifelines: ReadonlyMap<string, number>;
-  /** `l1!m` and `l1?m`, each one occurrence wherever it stands: only its lifeline orders it. */
+  /**
+   * Maps `l1!m` and `l1?m` to occurrences. An action is one occurrence wherever it appears, since only its lifeline
+   * orders it.
+   */
   readonly actions: ReadonlyMap<string, Occurrence>;
-  /** By occurrence. */
+  /** The lifeline of each occurrence. */
   readonly lifelineOf: readonly number[];
 }
 
@@ -38,10 +41,10 @@ const TOKEN = /\s*(?:(--|->\|?|[(),])|([A-Za-z_]\w*)|(∅|0))/uy;
 
 type Action = { readonly lifeline: string; readonly action: string };
 
-/** Text to tree, children before parents: a list of instructions for a stack, so that nesting costs no recursion. */
+/** The syntax tree in postfix order, as instructions for a stack machine, so that deep nesting needs no recursion. */
 type Instruction =
   | { readonly kind: 'empty' }
-  /** A send, its receipts, and that these come after it. */
+  /** A send, followed by its receipts in any order. */
   | { readonly kind: 'message'; readonly send: Action | null; readonly receipts: readonly Action[] }
   | {
       readonly kind: 'combine';
@@ -51,8 +54,9 @@ type Instruction =
     };
 
 /**
- * Reads the language in which HIBOU writes interactions (Mahe et al.): `a -- m ->|` (send), `m -> a` (receipt), `a -- m -> b`,
- * `a -- m -> (b,c)`, and `strict, seq, par, coreg(a,b), alt, opt, loopS, loopW, loopP, loopH`. Null where it is something else.
+ * Parses HIBOU's interaction language (Mahe et al.): `a -- m ->|` (send), `m -> a` (receipt), `a -- m -> b`, `a -- m ->
+ * (b,c)`, and the operators `strict, seq, par, coreg(a,b), alt, opt, loopS, loopW, loopP, loopH`. Returns null on a
+ * syntax error.
  */
 export function readInteraction(text: string, termsMax?: number): NamedInteraction | null {
   const tokens = tokensOf(text);
@@ -95,7 +99,7 @@ function parse(tokens: readonly string[]): Instruction[] | null {
       if (next !== ',') return null;
     }
   };
-  /** Everything that stands between two operands. */
+  /** Consumes the closing parentheses and the comma after an operand. Returns false on a syntax error. */
   const close = (): boolean => {
     for (;;) {
       const top = open.at(-1);

@@ -4,12 +4,12 @@
  */
 import type { Contract, Node } from '../../contract/index.ts';
 
-/** A message that happened, and the arrows that it may stand for. */
+/** A message that happened, and the arrows that it could match. */
 export interface Token {
   readonly arrows: readonly number[];
-  /** Tokens with one queue must be used in their order. */
+  /** Tokens in the same queue must be used in order. */
   readonly queue?: string;
-  /** A reply needs no arrow. */
+  /** True for a reply, which does not need an arrow. */
   readonly isOptional?: boolean;
 }
 
@@ -22,7 +22,7 @@ interface Ends {
   readonly broken: readonly State[];
 }
 
-/** Whether some path uses every required token. It passes the `silent` arrows without one. */
+/** Whether some path uses every required token. The `silent` arrows can be passed without a token. */
 export function hasPath({ term, messages }: Contract, tokens: readonly Token[], silent: ReadonlySet<number>): boolean {
   const byQueue = new Map<string, Token[]>();
   for (const token of tokens) {

@@ -12,7 +12,7 @@ export interface Mutant {
   readonly kind: (typeof MUTATIONS)[number];
   /** The operation and its arrow, for a failure message. */
   readonly subject: string;
-  /** The two operations that it swaps start less than 2 ms apart, which the JavaScript SDK's timestamps cannot show. */
+  /** The two swapped operations start less than 2 ms apart, which is below the resolution of the JavaScript SDK. */
   readonly isTooFine?: boolean;
   readonly isRuledOut: () => boolean;
   readonly spans: () => readonly Span[];
@@ -22,10 +22,10 @@ export interface Mutant {
 interface Operation extends Layers {
   readonly label: string;
   readonly arrow: number;
-  /** Every arrow that it could stand for. */
+  /** Every arrow that it could match. */
   readonly arrows: readonly number[];
   readonly sender: string;
-  /** The reply arrows that its reply could stand for. */
+  /** The reply arrows that its reply could match. */
   readonly replies: readonly number[];
   /** Its sender later replies with an error, which `errors: violate` accepts as handling a failure. */
   readonly endsInError: boolean;
@@ -35,7 +35,10 @@ interface Run {
   readonly contract: Contract;
   readonly operations: readonly Operation[];
   readonly silent: ReadonlySet<number>;
-  /** Its spans, and those of a run like it. Alone, a run without its call to a service would lack that service entirely. */
+  /**
+   * Its spans, plus those of a similar run, so that dropping a call does not remove that service from the trace
+   * entirely.
+   */
   readonly spans: readonly Span[];
 }
 
@@ -202,7 +205,7 @@ const MAY_BE_ERROR = /error|fail|declin|den[iy]|reject|refus|invalid|not found|u
 function asFailed(contract: Contract, operation: Operation): Operation {
   const { drawn, messages } = contract;
   const errors = operation.endsInError ? undefined : contract.errors;
-  // A solid arrow that matches a reply by its label names no status.
+  // A solid arrow that matches a reply by its label has no status, so it also matches a failure.
   const solid = operation.replies.filter((arrow) => drawn[arrow]?.style === 'solid');
   const replies = repliesTo(contract, operation.arrows).filter((reply) =>
     reply.match.status === undefined

@@ -12,7 +12,7 @@ export interface Recording {
   readonly name: string;
   readonly spec: string;
   readonly trace: string;
-  /** Recorded from real services, unlike the small cases. */
+  /** Whether it was recorded from real services, rather than written as a small test case. */
   readonly isReal: boolean;
 }
 

@@ -26,7 +26,7 @@ const HEADS: readonly Head[] = [
 const BLOCKS: readonly FragmentKind[] = ['loop', 'alt', 'opt', 'par', 'par_over', 'critical', 'break', 'rect'];
 const DIVIDED: ReadonlySet<FragmentKind> = new Set<FragmentKind>(['alt', 'par', 'par_over', 'critical']);
 
-/** What trips the notation: everything that ends, trims, cuts or rewrites a text, and keywords where names stand. */
+/** Strings that need escaping in Mermaid: keywords, and anything that ends, trims or rewrites a text. */
 export const TRAPS: readonly string[] = [
   ...[
     '#',
@@ -119,7 +119,7 @@ const participants = fc
   )
   .map((drafts) => drafts.map(({ id, label, kind }): Participant => ({ id, label: label ?? id, kind, at: AT })));
 
-/** Any diagram that Mermaid can draw, its names and texts full of traps. */
+/** Generates any diagram that Mermaid can express, with names and texts that need escaping. */
 export const arbitraryDiagram: fc.Arbitrary<Diagram> = fc
   .record({
     participants,
@@ -129,7 +129,10 @@ export const arbitraryDiagram: fc.Arbitrary<Diagram> = fc
   })
   .map(({ participants, operations, title, lives }) => build(participants, operations, title, lives));
 
-/** A diagram that Mermaid can draw: bars close only where one is open, creations and destructions have their message. */
+/**
+ * Builds a diagram that is valid in Mermaid: only open activations are closed, and each `create` and `destroy` has a
+ * message.
+ */
 function build(
   participants: readonly Participant[],
   operations: readonly Operation[],
@@ -147,7 +150,7 @@ function build(
   const activations: Activation[] = [];
   const open: number[] = [];
   const bars = new Map<string, number>();
-  /** By message: the borders since the one above. */
+  /** For each message, the number of fragment borders since the previous one. */
   const bordersBefore: number[] = [];
   const id = (index: number): string => participants[index % participants.length]?.id ?? '';
   let borders = 0;
@@ -166,7 +169,7 @@ function build(
       borders = 0;
     }
     if (kind === 'both') {
-      // It may have to be printed as the `par` that it is.
+      // Count the borders of the `par`, because the printer may not be able to use a bidirectional arrow.
       bordersBefore.push(borders + 1, 1);
       const first = messages.push({ from, to, text, line, head: 'arrow', at: AT }) - 1;
       messages.push({ from: to, to: from, text, line, head: 'arrow', at: AT });
@@ -213,14 +216,14 @@ function build(
   return lives ? withLives(plain, bordersBefore) : plain;
 }
 
-/** The last participant is created, and the first one destroyed, where a message allows it. */
+/** Adds a `create` for the last participant and a `destroy` for the first, if suitable messages exist. */
 function withLives(diagram: Diagram, bordersBefore: readonly number[]): Diagram {
   const { participants, messages, notes, activations } = diagram;
   const last = participants.at(-1);
   const first = participants[0];
   if (last === undefined || first === undefined) return diagram;
   const created = messages.findIndex(({ from, to }) => from === last.id || to === last.id);
-  // Mermaid creates a participant with its message: nothing can stand beside it above, nor outside the message's fragment.
+  // Mermaid creates a participant at its message, so no note or activation on it may come earlier.
   const isEarly = ({ before, borders = 0 }: Note | Activation): boolean =>
     before < created || (before === created && borders < (bordersBefore[created] ?? 0));
   const early =

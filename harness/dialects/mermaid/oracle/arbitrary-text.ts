@@ -8,21 +8,21 @@ export interface Written {
 
 type Draw = fc.GeneratorValue;
 
-/** Every arrow, forward and backward. */
+/** Every arrow, in both directions. */
 const ARROWS = [
   ...['->>', '-->>', '->', '-->', '-x', '--x', '-X', '-)', '--)', '<<->>', '<<-->>'],
   ...['-|\\', '-|/', '-\\\\', '-//', '/|-', '\\|-', '//-', '\\\\-'],
   ...['--|\\', '--|/', '--\\\\', '--//', '/|--', '\\|--', '//--', '\\\\--'],
 ];
 
-/** Names that can be declared and used; keywords inside them, punctuation, other scripts. */
+/** Names that are valid in both declarations and messages. They include keywords, punctuation and non-Latin scripts. */
 const NAMES = [
   ...['A', 'B', 'C', 'Alice', 'API Server', 'api-server', 'x.y', 'a_b', 'xray', 'Ünïcode', '用户', '🎉', '2nd', '1'],
   ...['My end svc', 'endpoint', 'loopback', 'B and C', 'notes', '"Q"', "it's", 'a=b', 'x?y', 'Foo (x)', '[', 'x#58;y'],
 ];
-/** Names that only messages and notes can hold: `@` and `#` end a declaration, or belong to it. */
+/** Names that are used only in messages and notes, because `@` and `#` have another meaning in a declaration. */
 const USED_NAMES = ['a@b', 'a#b', 'titles', 'accTitles', 'q%r', 'w/o', 'participant_x'];
-/** Behind one of these a name swallows what an arrow may begin with: `a-b\\\\-c` is a name. */
+/** After one of these characters, a name absorbs the start of a backward arrow: `a-b\\\\-c` is one name. */
 const GREEDY = /[-/()]/;
 
 const WORDS = [
@@ -58,7 +58,7 @@ const WORDS = [
   ],
 ];
 
-/** What stands for chance: everything is drawn here, so that a seed says it all. */
+/** Generates a valid Mermaid text. Every random choice goes through `draw`, so a seed reproduces the text. */
 class Writer {
   readonly rules = new Set<string>();
   readonly #draw: Draw;
@@ -90,7 +90,7 @@ class Writer {
     return this.#draw(fc.constantFrom<T[]>, ...options);
   }
 
-  /** True once in so many times. */
+  /** Returns true with probability 1 / `oneIn`. */
   #chance(oneIn: number): boolean {
     return this.#draw(fc.nat, { max: oneIn - 1 }) === 0;
   }
@@ -108,7 +108,7 @@ class Writer {
     this.#terminate();
   }
 
-  /** Ends a statement; a blank before the line end would swallow it behind some tokens. */
+  /** Ends a statement. There is no trailing space, because after some tokens it would consume the line ending. */
   #terminate(): void {
     const end = this.#pick(
       '\n',
@@ -131,7 +131,7 @@ class Writer {
   #say(rule: string, text: string): void {
     this.#uses(rule);
     this.#parts.push(text);
-    // A comment behind a text takes a semicolon with it.
+    // A trailing comment would swallow a semicolon, so end the line first.
     if (text.endsWith('# tail')) this.#parts.push('\n');
     this.#terminate();
   }
@@ -150,7 +150,7 @@ class Writer {
     const cut = this.#chance(12) ? ' # tail' : '';
     if (cut !== '') this.#uses('text cut by #');
     const text = `${prefix}${words.join(' ')}${cut}`;
-    // Glued to the colon, `%%` makes a comment of both.
+    // Directly after the colon, `%%` would turn the colon into part of a comment.
     return text.startsWith('%') ? ` ${text}` : text;
   }
 
@@ -220,13 +220,13 @@ class Writer {
     if (sign !== '') this.#uses(`sign ${sign}`);
     if (sign === '+') this.#count(to, 1);
     if (sign === '-') this.#count(from, -1);
-    // `-x` would be an arrow, and so would `-)`.
+    // A space keeps `-` and the name from forming an arrow such as `-x` or `-)`.
     const right = sign === '-' ? ' ' : this.#blank();
     const receiver = /^\d+$/.test(to) ? `${to}:` : `${to}${this.#blank()}:`;
     this.#say('message', `${from}${left}${central}${arrow}${sign}${right}${receiver}${this.#blank()}${this.#text()}`);
   }
 
-  /** Often one whose bar is open, so that `-` can close it. */
+  /** Picks a sender, often one with an open activation so that `-` can close it. */
   #sender(): string {
     const open = [...this.#bars].filter(([, count]) => count > 0).map(([name]) => name);
     return open.length > 0 && this.#chance(2) ? this.#pick(...open) : this.#used();
@@ -273,7 +273,7 @@ class Writer {
   }
 
   #box(): void {
-    // One box, and only participants that stand in no other: Mermaid wants each in one box.
+    // Use new participants, because Mermaid allows each to be in only one box.
     const label = this.#pick('', ' Group', ' Aqua Group', ' rgb(1,2,3) Group', ' transparent Two Words');
     this.#boxes += 1;
     this.#say('box', `${this.#word('box')}${label}`);
@@ -288,7 +288,7 @@ class Writer {
 
   #create(): void {
     if (this.#created !== null) return;
-    // Nothing that was written so far may mention it: Mermaid refuses to create who is there already.
+    // The name must be new, because Mermaid rejects a `create` of an existing participant.
     const written = this.#parts.join('');
     const isNew = (name: string): boolean => !this.#known.has(name) && !written.includes(name);
     const name = this.#pick(...NAMES.filter(isNew), 'Fresh');
@@ -306,7 +306,10 @@ class Writer {
     this.#say('destroy', `${this.#word('destroy')} ${name}`);
   }
 
-  /** The next message must touch whoever was created or destroyed: those that are owed stand before any other. */
+  /**
+   * The next message must involve the created or destroyed participant. If this one does not, write one that does
+   * first.
+   */
   #settleLife(from: string, to: string): void {
     const createdElsewhere = this.#created !== null && this.#created !== to;
     const destroyedElsewhere = this.#destroyed !== null && this.#destroyed !== from && this.#destroyed !== to;
@@ -329,7 +332,7 @@ class Writer {
     const ends = place === 'over two' ? `${name}${this.#blank()},${this.#blank()}${this.#used()}` : name;
     const keyword = place === 'over two' ? 'over' : place;
     const text = this.#text();
-    // A name of digits before a blank is a number to the lexer.
+    // The lexer reads a name of digits followed by a space as a number.
     if (/(?:^|,\s*)\d+\s*(?:,|$)/.test(ends)) return;
     this.#say(`note ${place}`, `${this.#word('note')} ${this.#word(keyword)} ${ends}: ${text}`);
   }
@@ -377,11 +380,12 @@ class Writer {
     }
   }
 
-  /** Statements that say nothing of order. */
+  /** Writes a statement that does not affect message order. */
   #aside(kind: string): void {
     if (kind === 'autonumber') {
       const numbers = this.#pick('', ' 10', ' 10 5', ' 1.5 0.25', ' off');
-      // Mermaid wants a blank or a line end right behind a number, and takes the line end with the blank.
+      // Mermaid needs a space or newline after a number, and a space would consume the newline, so end the line
+      // directly.
       this.#uses(`autonumber${numbers}`);
       this.#parts.push(`${this.#word('autonumber')}${numbers}\n`);
     } else if (kind === 'title') {
@@ -412,7 +416,7 @@ export const mermaidText: fc.Arbitrary<Written> = fc.gen().map((draw) => {
   return { text: writer.write(), rules: writer.rules };
 });
 
-/** Every rule that `mermaidText` can use, so that a run can show that it did. */
+/** Every rule that `mermaidText` can use, for checking that a run covers them. */
 export const RULES: readonly string[] = [
   ...ARROWS.map((arrow) => `arrow ${arrow}`),
   ...[
@@ -516,7 +520,7 @@ const INSERTED = [
   ],
 ];
 
-/** Valid texts after some random edits: most of them are wrong somewhere. */
+/** Valid texts with a few random edits, which make most of them invalid. */
 export const editedText: fc.Arbitrary<string> = fc
   .tuple(
     mermaidText,

@@ -1,15 +1,15 @@
-// Asks Mermaid itself (a development dependency) what it makes of texts. A process of its own, since Mermaid wants a browser's
-// globals: reads a JSON array of texts from standard input, writes one JSON answer a line, in their order.
+// Parses texts with Mermaid itself, a development dependency. It runs as a separate process because Mermaid needs
+// browser globals. It reads a JSON array of texts from standard input, and writes one line of JSON for each.
 import DOMPurify from 'dompurify';
 import { text } from 'node:stream/consumers';
 
-// Without a DOM, DOMPurify has none of the functions that titles and boxes call.
+// Without a DOM, DOMPurify lacks the functions that Mermaid calls for titles and boxes.
 for (const name of ['addHook', 'removeHook', 'removeAllHooks']) DOMPurify[name] ??= () => undefined;
 DOMPurify.sanitize ??= String;
 
 const { default: mermaid } = await import('mermaid');
-// A box asks the browser whether its first word is a colour; `details` looks for an element of the page. Only now, since Mermaid
-// would take a window for a page to draw on.
+// A `box` asks the browser whether its first word is a color, and `details` looks up a page element. These stubs are
+// installed after the import, or Mermaid would assume that it runs in a page.
 const COLOURS =
   /^(?:transparent|aqua|purple|red|green|blue|gr[ae]y|yellow|orange|pink|black|white|(?:light|dark)\w+)$/i;
 globalThis.window = {
@@ -24,7 +24,7 @@ mermaid.initialize({
   logLevel: 'fatal',
 });
 
-/** Mermaid's inner spelling of entity codes, as it was typed: its own decoding makes HTML of it. */
+/** Restores entity codes from Mermaid's internal encoding. Mermaid's own decoding would produce HTML. */
 const typed = (value) =>
   typeof value === 'string' ? value.replaceAll('ﬂ°°', '#').replaceAll('ﬂ°', '#').replaceAll('¶ß', ';') : value;
 

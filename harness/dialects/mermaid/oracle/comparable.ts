@@ -3,22 +3,25 @@ import { type Diagram, type Message, walkDiagram, wholeFile } from '../../../dia
 import { readMermaid } from '../read-mermaid.ts';
 import type { MermaidAnswer, MermaidRecord } from './mermaid.ts';
 
-/** One thing as both sides are compared: name, ends and text of a message; name and label of a block; id, label and type of a participant. */
+/**
+ * One element as a tuple for comparison: a message's type, ends and text; a block's type and label; or a participant's
+ * id, label and type.
+ */
 export type Comparable = readonly (string | number | null)[];
 
-/** What a diagram says, in a form that can be made of our diagram and of Mermaid's answer alike. */
+/** The content of a diagram, in a form that both our model and Mermaid's result convert to. */
 export interface Content {
   readonly title: string;
-  /** With the indices of the messages that create and destroy. */
+  /** Each includes the indices of the messages that create and destroy the participant. */
   readonly participants: readonly Comparable[];
   /** Messages and blocks, in order. */
   readonly records: readonly Comparable[];
-  /** With the number of messages above. */
+  /** Each note and activation includes the number of messages above it. */
   readonly notes: readonly Comparable[];
   readonly bars: readonly Comparable[];
 }
 
-/** How we read something on purpose otherwise than Mermaid's records say. */
+/** An intended difference from Mermaid, with the rewrite that applies it to Mermaid's records. */
 export interface Deviation {
   readonly name: string;
   readonly reason: string;
@@ -26,7 +29,7 @@ export interface Deviation {
   readonly text: (text: string) => string;
 }
 
-/** How our reading of a text differs from Mermaid's answer; null if it does not. */
+/** How our result for a text differs from Mermaid's. */
 export type Difference =
   | { readonly kind: 'acceptance'; readonly ours: readonly string[]; readonly theirs: string | null }
   | { readonly kind: 'Mermaid 12' }
@@ -34,7 +37,9 @@ export type Difference =
 
 const PARTS: readonly (keyof Content)[] = ['title', 'participants', 'records', 'notes', 'bars'];
 
-/** Reads a text and compares; the deviations given explain what they explain. */
+/**
+ * Parses a text and compares it with Mermaid's result, allowing for the given deviations. Returns null if they agree.
+ */
 export function differenceFrom(
   text: string,
   answer: MermaidAnswer,
@@ -51,7 +56,7 @@ export function differenceFrom(
   const ours = contentOf(value);
   const theirs = contentOfAnswer(answer, deviations);
   for (const part of PARTS) {
-    // Mermaid keeps a title of the front matter elsewhere.
+    // Mermaid does not report a front matter title with the diagram.
     if (part === 'title' && theirs.title === '' && text.trimStart().startsWith('---')) continue;
     if (JSON.stringify(ours[part]) !== JSON.stringify(theirs[part])) {
       return { kind: 'content', part, ours: ours[part], theirs: theirs[part] };
@@ -65,14 +70,17 @@ const verbatim = (text: string): string => text;
 
 const NAMED: Readonly<Record<string, string>> = { quot: '"', amp: '&', lt: '<', gt: '>', hearts: '♥', infin: '∞' };
 
-/** That of acceptance: our lexer is the union of two versions of Mermaid, and warns where they differ. */
+/**
+ * The one deviation in what is accepted: our lexer accepts the syntax of two Mermaid versions, and warns where they
+ * differ.
+ */
 export const MERMAID_12 = {
   name: 'Mermaid 12',
   reason:
     'what Mermaid 12 accepts is accepted (a dash, = or blank before @{, a name that begins with the word link), with the warning MER171',
 };
 
-/** Those of content. Everything else is equal. */
+/** The deviations in content. Everything else must be equal. */
 export const DEVIATIONS: readonly Deviation[] = [
   {
     name: 'both ways',
@@ -124,7 +132,7 @@ const ends = (from: string | undefined, to: string | undefined): Pick<MermaidRec
 
 const isMessage = ({ n, from }: MermaidRecord): boolean => from !== undefined && !/^(?:ACTIVE|NOTE|CENTRAL)/.test(n);
 
-/** Mermaid's answer, rewritten by the deviations that are given. */
+/** Converts Mermaid's result, applying the given deviations. */
 export function contentOfAnswer(
   { title = '', actors = [], messages = [], created = [], destroyed = [] }: MermaidAnswer,
   deviations: readonly Deviation[],
@@ -136,7 +144,7 @@ export function contentOfAnswer(
     deviations.reduce<readonly MermaidRecord[]>((done, { rewrite }) => done.flatMap(rewrite), [record]),
   );
   const records = pieces.flat();
-  // How many messages stand above each of Mermaid's own records.
+  // The number of messages above each of Mermaid's records.
   const above = [0];
   for (const piece of pieces) above.push((above.at(-1) ?? 0) + piece.filter(isMessage).length);
   const touching = (index: number | undefined, fits: (record: MermaidRecord) => boolean): number | null => {
@@ -148,7 +156,7 @@ export function contentOfAnswer(
   const createdAt = new Map(created);
   const destroyedAt = new Map(destroyed);
   return {
-    // Blanks that entity codes stand for are compared where they count, in texts.
+    // Ignore spaces around the title, which entity codes can produce. They are still compared in other texts.
     title: read(title).trim(),
     participants: actors.map(({ id, description, type }) => [
       read(id),
@@ -190,7 +198,7 @@ function besides(
   };
 }
 
-/** Our diagram. */
+/** Converts our diagram for comparison. */
 export function contentOf(diagram: Diagram): Content {
   return {
     title: (diagram.title ?? '').trim(),

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-/** What Mermaid records: one record is a message, a note, an activation, or the beginning, divider or end of a block. */
+/** One record of Mermaid's parser: a message, a note, an activation, or the start, divider or end of a block. */
 export interface MermaidRecord {
   readonly n: string;
   readonly from?: string;
@@ -10,7 +10,7 @@ export interface MermaidRecord {
   readonly placement?: number;
 }
 
-/** What Mermaid makes of a text. `created` and `destroyed` index `messages`. */
+/** Mermaid's result for a text. `created` and `destroyed` index `messages`. */
 export interface MermaidAnswer {
   readonly ok: boolean;
   readonly error?: string;
@@ -25,7 +25,10 @@ export interface MermaidAnswer {
 
 const SCRIPT = fileURLToPath(new URL('ask-mermaid.mjs', import.meta.url));
 
-/** Asks Mermaid itself, in one process for all texts: loading it costs a second, a text some milliseconds. */
+/**
+ * Parses all texts with Mermaid in one child process, because loading it takes a second and each text only
+ * milliseconds.
+ */
 export function askMermaid(texts: readonly string[]): readonly MermaidAnswer[] {
   const { status, stdout, stderr, error } = spawnSync(process.execPath, [SCRIPT], {
     input: JSON.stringify(texts),

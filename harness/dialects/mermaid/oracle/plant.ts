@@ -1,6 +1,6 @@
 /**
- * `npm run plant:mermaid`: plants one wrong rule after the other in a copy of the dialect and runs the table test there. Every one
- * must turn it red: otherwise the table lacks a row.
+ * `npm run plant:mermaid` plants one bug at a time in a copy of the dialect, and runs the table test on it. Every bug
+ * must fail the test; otherwise the table needs another probe.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -154,7 +154,7 @@ function main(): number {
       source.replace(from, () => to),
     );
     const { red, output } = runTable();
-    // A plant that does not even load proves nothing of the table.
+    // A bug that stops the module from loading says nothing about the table's coverage.
     const loaded = output.includes('Tests:') && !output.includes('Test suite failed to run');
     if (!red || !loaded) missed.push(name);
     console.log(`${red && loaded ? 'red   ' : loaded ? 'MISSED' : 'BROKEN'} ${name}`);

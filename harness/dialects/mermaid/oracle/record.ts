@@ -1,6 +1,6 @@
 /**
- * `npm run record:mermaid`: asks Mermaid anew about every row of `testdata/probes.jsonl` and writes its answers there. To add a
- * row, append `{"name": "…", "input": "…"}` and run it.
+ * `npm run record:mermaid` parses every probe in `testdata/probes.jsonl` with Mermaid, and stores the results there. To
+ * add a probe, append `{"name": "…", "input": "…"}` and run it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { askMermaid } from './mermaid.ts';
