@@ -1,6 +1,7 @@
 import type { ASTNode } from '@marcbachmann/cel-js';
 import { compileRegex } from './linear-regex.ts';
-import { childrenOf, type ExpressionError, MACROS, nameTestedBy, stringLiteralOf } from './syntax-tree.ts';
+import type { ExpressionError } from './syntax-error.ts';
+import { childrenOf, MACROS, nameTestedBy, stringLiteralOf } from './syntax-tree.ts';
 
 /** The estimated number of steps that one event may take. */
 const STEPS_MAX = 10_000;

@@ -5,10 +5,11 @@ import { reportExpressionError } from './expression-errors.ts';
 import type { ExpressionScope, ExpressionValue } from './expression-scope.ts';
 import { checkTypes, type Failure, libraryEvaluator, type Result } from './library-evaluator.ts';
 import { LibrarySource } from './library-source.ts';
-import { type ExpressionError, parseExpression } from './syntax-tree.ts';
+import type { ExpressionError } from './syntax-error.ts';
+import { parseExpression } from './syntax-tree.ts';
 import { typeMismatchDetectors } from './type-mismatches.ts';
 
-export type { ExpressionError } from './syntax-tree.ts';
+export type { ExpressionError } from './syntax-error.ts';
 
 /** A CEL expression over one event. Evaluation never throws; its errors go to the running `ExpressionErrors`. */
 export interface CompiledExpression {

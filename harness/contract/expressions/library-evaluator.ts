@@ -9,7 +9,7 @@ import {
 } from './expression-scope.ts';
 import { type Input, type LibrarySource, OVERRIDE_SUFFIX, STRING_FIELDS } from './library-source.ts';
 import { compileRegex, type LinearRegex } from './linear-regex.ts';
-import type { ExpressionError } from './syntax-tree.ts';
+import type { ExpressionError } from './syntax-error.ts';
 
 /** An expression could not be evaluated, although nothing that it needs is missing. */
 export interface Failure {

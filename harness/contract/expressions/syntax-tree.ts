@@ -1,14 +1,9 @@
 import { type ASTNode, Environment, ParseError } from '@marcbachmann/cel-js';
+import type { ExpressionError } from './syntax-error.ts';
 
 const LENGTH_MAX = 4_000;
 /** These also bound every recursion over the tree. */
 const LIMITS = { maxAstNodes: 1_000, maxDepth: 100 };
-
-/** Why a text is not a valid expression. `offset` is the 0-based position in the text. */
-export interface ExpressionError {
-  readonly error: string;
-  readonly offset: number;
-}
 
 /** A node with one of the given operators. */
 export type NodeOf<Op extends ASTNode['op']> = Extract<ASTNode, { readonly op: Op }>;
