@@ -1,9 +1,11 @@
-// Builds dist/asdrawn.js. Loading the libraries module by module would cost a second at every start.
+// Builds the CLI: dist/cli.cjs and its launcher, dist/asdrawn.js.
+// Loading the libraries module by module would cost a second at every start.
 import { Ajv } from 'ajv';
 import standaloneCode from 'ajv/dist/standalone/index.js';
 import { build } from 'esbuild';
+import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { chmod, cp, rm } from 'node:fs/promises';
+import { chmod, cp, readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /**
@@ -53,43 +55,64 @@ const lazyModules = {
   },
 };
 
-await rm('dist/chunks', { recursive: true, force: true });
+/**
+ * Passes each import() of a package or of the user's module to the launcher, because a cached script cannot import.
+ * @type {import('esbuild').Plugin}
+ */
+const launcherImports = {
+  name: 'launcher-imports',
+  setup(bundler) {
+    bundler.onLoad({ filter: /[\\/]harness[\\/].*\.ts$/ }, async ({ path }) => ({
+      contents: (await readFile(path, 'utf8')).replace(
+        /(?<=(?:await|return) )import\((?!\s*'(?:\.|node:))/g,
+        'launcherImport(',
+      ),
+      loader: 'ts',
+    }));
+  },
+};
+
+/** @type {import('esbuild').BuildOptions} */
+const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'warning' };
+
 await build({
-  entryPoints: { asdrawn: 'harness/cli/main.ts' },
-  bundle: true,
-  // Each dynamic import() becomes a chunk that is read only when it is needed.
-  splitting: true,
-  chunkNames: 'chunks/[name]-[hash]',
-  platform: 'node',
-  format: 'esm',
-  target: 'node20',
-  outdir: 'dist',
+  ...common,
+  entryPoints: ['harness/cli/main.ts'],
+  outfile: 'dist/cli.cjs',
+  format: 'cjs',
   minifyWhitespace: true,
   minifySyntax: true,
   lineLimit: 200,
-  // Loaded only for architecture diagrams, for fuzzing and for TypeScript system modules.
-  external: ['@mermaid-js/parser', 'fast-check', 'tsx'],
-  plugins: [precompiledSchema, lazyModules],
-  logLevel: 'warning',
-  // CommonJS libraries call require() for Node's own modules.
-  banner: {
-    js: "import { createRequire as createRequireOfNode } from 'node:module'; const require = createRequireOfNode(import.meta.url);",
-  },
+  // Modules behind an import() are part of the bundle, and are initialized when they are first imported.
+  supported: { 'dynamic-import': false },
+  external: ['fast-check'],
+  plugins: [precompiledSchema, lazyModules, launcherImports],
+  define: { 'import.meta.url': 'launcherUrl' },
+  banner: { js: "(function (require, launcherUrl, launcherImport) { 'use strict';" },
+  footer: { js: '})' },
+});
+const hash = createHash('sha256')
+  .update(await readFile('dist/cli.cjs'))
+  .digest('hex');
+await rm('dist/cache', { recursive: true, force: true });
+await build({
+  ...common,
+  entryPoints: ['harness/cli/launcher.ts'],
+  outfile: 'dist/asdrawn.js',
+  format: 'esm',
+  define: { BUNDLE_HASH: JSON.stringify(hash.slice(0, 16)) },
 });
 await chmod('dist/asdrawn.js', 0o755);
 
 // Preloads run in the user's processes. They are CommonJS, because `--require` also reaches workers and Node 20.
 await build({
+  ...common,
   entryPoints: readdirSync('harness')
     .map((module) => ({ in: `harness/${module}/preload/main.ts`, out: module }))
     .filter((entry) => existsSync(entry.in)),
-  bundle: true,
-  platform: 'node',
   format: 'cjs',
-  target: 'node20',
   outdir: 'dist/preload',
   outExtension: { '.js': '.cjs' },
-  logLevel: 'warning',
 });
 await cp('harness/capture/preload/node.sh', 'dist/preload/bin/node');
 await chmod('dist/preload/bin/node', 0o755);

@@ -1,6 +1,4 @@
-#!/usr/bin/env node
 import { readFileSync, writeSync } from 'node:fs';
-import Module from 'node:module';
 import { printable } from '../diagnostics/index.ts';
 import { maskText } from '../secrets/index.ts';
 import { calledAs } from './called-as.ts';
@@ -9,10 +7,6 @@ import { EXIT_AUTHOR_ERROR } from './io.ts';
 import { runProgram } from './program.ts';
 
 const EXIT_INTERNAL_ERROR = 70;
-
-// Compiling our own code is the largest cost of a small check. Node 22.8 and later can cache it between runs.
-if ('enableCompileCache' in Module && typeof Module.enableCompileCache === 'function')
-  Reflect.apply(Module.enableCompileCache, Module, []);
 
 /** Reads package.json, which is two folders up in a checkout and one up in the package. */
 function readVersion(): string {
@@ -105,13 +99,17 @@ const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
     });
   });
 
-const code = await run();
-await Promise.all([flushed(process.stdout), flushed(process.stderr)]);
-isFinished = true;
-const [outputError] = outputErrors;
-if (outputError !== undefined)
-  printFatal(
-    `the output is incomplete: ${outputError}\nhint: check that the destination of standard output has free space`,
-  );
-// Exit explicitly, because the system under test may have left sockets or timers open.
-process.exit(outputError === undefined ? code : EXIT_AUTHOR_ERROR);
+async function exitWith(code: number): Promise<never> {
+  await Promise.all([flushed(process.stdout), flushed(process.stderr)]);
+  isFinished = true;
+  const [outputError] = outputErrors;
+  if (outputError !== undefined)
+    printFatal(
+      `the output is incomplete: ${outputError}\nhint: check that the destination of standard output has free space`,
+    );
+  // Exit explicitly, because the system under test may have left sockets or timers open.
+  process.exit(outputError === undefined ? code : EXIT_AUTHOR_ERROR);
+}
+
+// The bundle is a script, which has no top-level await.
+void run().then(exitWith);

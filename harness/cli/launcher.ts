@@ -1,0 +1,65 @@
+#!/usr/bin/env node
+// The source of dist/asdrawn.js. It runs the bundled CLI with a V8 code cache, because compiling the bundle costs more
+// than a small check. Node's own compile cache needs version 22.8, and leaves out functions that are compiled lazily.
+import { createRequire } from 'node:module';
+import type * as Fs from 'node:fs';
+import type * as Url from 'node:url';
+import type * as Vm from 'node:vm';
+
+/** A hash of the bundle, defined by bundle.mjs. V8 itself compares only the length of the source with its cache. */
+declare const BUNDLE_HASH: string;
+
+// Importing a built-in module evaluates all its lazy exports, which takes several milliseconds.
+const require = createRequire(import.meta.url);
+const fs = require('node:fs') as typeof Fs;
+const { fileURLToPath } = require('node:url') as typeof Url;
+const { Script } = require('node:vm') as typeof Vm;
+
+const [command = '', ...args] = process.argv.slice(2);
+const bundle = fileURLToPath(new URL('cli.cjs', import.meta.url));
+// The cache holds executable code. It is kept next to the bundle, so that the same permissions protect both.
+const cacheFolder = fileURLToPath(new URL('cache/', import.meta.url));
+// Each command runs different functions, so each has its own cache.
+const cacheFile = `${cacheFolder}${command}-${BUNDLE_HASH}-${process.arch}-${process.versions.v8}`;
+const usesCache = /^[a-z-]+$/.test(command) && process.env['NODE_DISABLE_COMPILE_CACHE'] === undefined;
+
+function readCache(): Buffer | undefined {
+  try {
+    return usesCache ? fs.readFileSync(cacheFile) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Saves the cache atomically. In a read-only installation, every run compiles the bundle. */
+function writeCache(script: Vm.Script): void {
+  const temporary = `${cacheFile}.${String(process.pid)}`;
+  try {
+    fs.mkdirSync(cacheFolder, { recursive: true });
+    const file = fs.openSync(temporary, 'w');
+    try {
+      fs.writeFileSync(file, script.createCachedData());
+      // V8 has no checksum, so a file that is only partly on disk must never get the final name.
+      fs.fsyncSync(file);
+      fs.closeSync(file);
+      fs.renameSync(temporary, cacheFile);
+    } finally {
+      fs.rmSync(temporary, { force: true });
+    }
+  } catch {
+    // The cache is optional.
+  }
+}
+
+const cachedData = readCache();
+const script = new Script(fs.readFileSync(bundle, 'utf8'), { filename: bundle, ...(cachedData && { cachedData }) });
+const isHelp = args.some((arg) => arg === '-h' || arg.startsWith('--help'));
+// A run that ends with a usage error or prints help has compiled too little to be worth saving.
+if (usesCache && !isHelp && script.cachedDataRejected !== false)
+  process.once('exit', (code) => {
+    if (code === 0 || code === 1) writeCache(script);
+  });
+
+type Bundle = (require: NodeJS.Require, url: string, importModule: (specifier: string) => Promise<unknown>) => void;
+// A cached script cannot use import() itself.
+(script.runInThisContext() as Bundle)(require, import.meta.url, (specifier) => import(specifier));
