@@ -257,7 +257,7 @@ describe('a cluster', () => {
   test.each([
     ['asdrawn/succeeds', 'OnFailure', 'Succeeded'],
     ['asdrawn/fails', 'Never', 'Failed'],
-  ])('a pod of %s that is restarted %s has %s', async (image, restartPolicy, phase) => {
+  ])('a pod of %s with restart policy %s has %s', async (image, restartPolicy, phase) => {
     await start();
     await createPod('job', podSpec(image, { restartPolicy }));
     const [pod] = await until(PODS, phaseIs(phase));

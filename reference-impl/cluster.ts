@@ -69,7 +69,7 @@ class RunningCluster implements Cluster {
   /** Cleanup functions, in order of creation. */
   readonly #open: (() => Promise<void> | void)[] = [];
   readonly #runtimes: ContainerRuntime[] = [];
-  /** By the name that `pause` takes. There is one kubelet for each node. */
+  /** The components, by the name that `pause` takes. There is one kubelet for each node. */
   readonly #components = new Map<string, Component[]>();
   readonly #nextAddress = podAddresses();
   /** Addresses of the pods that were in the store at start-up. */
@@ -273,7 +273,7 @@ class RunningCluster implements Cluster {
   }
 }
 
-/** 0 for a node that this cluster did not create. */
+/** The number in a node's name, or 0 for a node that this cluster did not create. */
 function nodeNumberOf(name: string | undefined): number {
   return Number(/^node-(\d+)$/.exec(name ?? '')?.[1] ?? 0);
 }

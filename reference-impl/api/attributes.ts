@@ -14,7 +14,7 @@ export function attributesOf(object: unknown): Draft {
   return addObject({}, object);
 }
 
-/** The attributes of a write to the store. They add the parts of the object's state that invariants are about. */
+/** The attributes of a write to the store. They add the parts of the object's state that the invariants check. */
 export function attributesOfWrite(object: unknown): Record<string, string | number | boolean> {
   const attributes: Record<string, string | number | boolean> = attributesOf(object);
   const owner = listAt(object, 'metadata', 'ownerReferences').find((one) => own(one, 'controller') === true);
@@ -148,7 +148,7 @@ const NAME_ATTRIBUTE: ReadonlyMap<string, string> = new Map([
   ['namespaces', 'k8s.namespace.name'],
 ]);
 
-/** The attributes that follow from a request's path, without its query. */
+/** The attributes that can be derived from a request's path, without its query. */
 export function attributesOfPath(path: string): ObjectAttributes {
   return addPath({}, parseObjectPath(path));
 }
@@ -166,7 +166,7 @@ function addPath(attributes: Draft, path: ObjectPath | undefined): Draft {
 /** The parts of a request that its trace event records. */
 export interface RequestDescription {
   readonly method: string;
-  /** Path with query. */
+  /** The path and query. */
   readonly url: string;
   readonly userAgent?: string | undefined;
   /** The body, as JSON. */

@@ -62,7 +62,7 @@ export function nestsTooDeep(value: unknown, depth = 1): boolean {
   return depth > NESTING_MAX || Object.values(value).some((child) => nestsTooDeep(child, depth + 1));
 }
 
-/** Whether two JSON values are equal; the order of properties does not matter. For values within `NESTING_MAX`. */
+/** Whether two JSON values are equal, ignoring property order. They must not nest deeper than `NESTING_MAX`. */
 export function equalJson(left: unknown, right: unknown): boolean {
   if (Object.is(left, right)) return true;
   if (isJsonArray(left) && isJsonArray(right)) {
@@ -75,14 +75,17 @@ export function equalJson(left: unknown, right: unknown): boolean {
   );
 }
 
-/** Serializes with sorted keys, so that equal values give equal strings. For values within `NESTING_MAX`. */
+/**
+ * Serializes with sorted keys, so that equal values give equal strings. The value must not nest deeper than
+ * `NESTING_MAX`.
+ */
 export function canonicalJson(value: Json): string {
   return JSON.stringify(value, (_, inner: unknown) =>
     isJsonObject(inner) ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1))) : inner,
   );
 }
 
-/** The list at a chain of own properties; empty when there is something else. */
+/** The list at a chain of own properties, or an empty list for any other type. */
 export function listAt(value: unknown, ...keys: readonly string[]): readonly Json[] {
   const found = at(value, ...keys);
   return isJsonArray(found) ? found : [];

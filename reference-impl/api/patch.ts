@@ -165,7 +165,7 @@ function put(draft: Draft, path: Pointer, value: Mutable, how: 'add' | 'replace'
   return null;
 }
 
-/** Digits without a leading zero, up to a maximum. */
+/** Parses an array index: digits without a leading zero, at most `max`. */
 function indexIn(token: string, max: number): number | undefined {
   if (!/^(?:0|[1-9][0-9]{0,8})$/.test(token)) return undefined;
   const index = Number(token);

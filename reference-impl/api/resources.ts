@@ -14,7 +14,7 @@ export interface Resource {
 
 export type Subresource = 'status' | 'binding' | 'scale' | 'log';
 
-/** To serve another resource, add a row. */
+/** The resources that the API server serves. To serve another, add a row. */
 export const RESOURCES: readonly Resource[] = [
   core('pods', 'Pod', ['po'], ['status', 'binding', 'log']),
   { ...core('nodes', 'Node', ['no'], ['status']), namespaced: false },
@@ -35,12 +35,12 @@ function apps(...row: Row): Resource {
   return { ...core(...row), group: 'apps', apiVersion: 'apps/v1' };
 }
 
-/** The resource of a plural name; undefined when it is not served. */
+/** Looks up a served resource by its plural name. */
 export function resourceNamed(name: string): Resource | undefined {
   return RESOURCES.find((resource) => resource.name === name);
 }
 
-/** The resource of a kind; undefined when it is not served. */
+/** Looks up a served resource by its kind. */
 export function resourceOfKind(kind: string): Resource | undefined {
   return RESOURCES.find((resource) => resource.kind === kind);
 }

@@ -19,7 +19,7 @@ const MERGE_KEYS: ReadonlyMap<string, string> = new Map([
   ['hostAliases', 'ip'],
 ]);
 
-/** Lists of plain values that are sets. */
+/** The lists of plain values that are merged as sets. */
 const MERGED_SETS: ReadonlySet<string> = new Set(['finalizers']);
 
 const DIRECTIVE = '$patch';
@@ -42,7 +42,7 @@ export function applyStrategicMergePatch(target: JsonObject, patch: Json): Patch
   }
 }
 
-/** Carries the reason out of the recursion; never leaves this file. */
+/** Thrown to report an invalid patch from inside the recursion. It is always caught in this file. */
 class BadPatch extends Error {}
 
 /** Returns undefined if the patch deletes the object. */
@@ -126,7 +126,7 @@ function applyListDirective(result: Map<string, Json | undefined>, key: string, 
 function inOrder(list: string, items: readonly Json[], order: readonly Json[]): readonly Json[] {
   const mergeKey = MERGE_KEYS.get(list);
   const nameOf = (item: Json): string => canonicalJson(mergeKey === undefined ? item : (own(item, mergeKey) ?? null));
-  // The first mention counts, so later ones are written first.
+  // Reverse the entries, so that the first mention of a name overwrites later ones in the map.
   const ranks = new Map(order.map((entry, index) => [nameOf(entry), index] as const).reverse());
   const ranked = items.map((item) => ({ item, rank: ranks.get(nameOf(item)) ?? -1 }));
   const named = ranked.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);

@@ -6,7 +6,7 @@
 /** Any JSON value. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 
-/** A JSON object. Its keys may come from outside: read own properties only. */
+/** A JSON object. Its keys may be untrusted, so read only its own properties. */
 export interface JsonObject {
   readonly [key: string]: Json | undefined;
 }
@@ -30,7 +30,7 @@ export interface ObjectMeta {
   readonly uid: string;
   /** The object's mod revision in the store, as a decimal string. Clients may only compare it for equality. */
   readonly resourceVersion: string;
-  /** Counts changes of the spec. */
+  /** Incremented whenever the spec changes. */
   readonly generation?: number;
   /** RFC 3339, in whole seconds. */
   readonly creationTimestamp: string;
@@ -64,7 +64,7 @@ export interface LabelSelectorRequirement {
   readonly values?: readonly string[];
 }
 
-/** All parts must hold; an empty selector matches everything. */
+/** Selects objects by label. All conditions must hold, and an empty selector matches everything. */
 export interface LabelSelector {
   readonly matchLabels?: Readonly<Record<string, string>>;
   readonly matchExpressions?: readonly LabelSelectorRequirement[];
@@ -83,7 +83,7 @@ export interface ContainerPort {
 }
 
 export interface ResourceRequirements {
-  /** Quantities: `cpu: 250m`, `memory: 64Mi`. */
+  /** Resource quantities, such as `cpu: 250m` or `memory: 64Mi`. */
   readonly requests?: Readonly<Record<string, string>>;
   readonly limits?: Readonly<Record<string, string>>;
 }
@@ -152,7 +152,7 @@ export interface ContainerStateTerminated {
   readonly containerID?: string;
 }
 
-/** At most one of the three is present. */
+/** The state of a container. At most one of the three fields is present. */
 export interface ContainerState {
   readonly waiting?: ContainerStateWaiting;
   readonly running?: ContainerStateRunning;
@@ -197,7 +197,7 @@ export interface PodTemplateSpec {
 }
 
 export interface ReplicaSetSpec {
-  /** Absent means 1; the API server fills it in. */
+  /** The desired number of pods. The API server fills in the default of 1. */
   readonly replicas?: number;
   readonly minReadySeconds?: number;
   readonly selector: LabelSelector;
@@ -408,6 +408,6 @@ export interface List<T> {
 /** One line of a watch stream. `asdrawn` is the trace event's id, for watchers that asked for it. */
 export type WatchEvent<T> =
   | { readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'; readonly object: T; readonly asdrawn?: string }
-  /** Its object holds a resourceVersion and nothing else of interest. */
+  /** A bookmark's object carries only a resourceVersion. */
   | { readonly type: 'BOOKMARK'; readonly object: JsonObject; readonly asdrawn?: string }
   | { readonly type: 'ERROR'; readonly object: Status; readonly asdrawn?: string };

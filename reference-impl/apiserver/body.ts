@@ -44,14 +44,14 @@ export function requireObjectType(request: Request): void {
 
 type ApplyPatch = (target: JsonObject) => JsonObject;
 
-/** How each media type changes an object. */
+/** The patch implementation for each media type. */
 const PATCHES: ReadonlyMap<string, (patch: Json) => ApplyPatch> = new Map([
   ['application/json-patch+json', jsonPatch],
   ['application/merge-patch+json', mergePatch],
   ['application/strategic-merge-patch+json', strategicMergePatch],
 ]);
 
-/** The patch in a request. */
+/** Returns a function that applies the request's patch. */
 export function patchOf(request: Request, body: Json | undefined): ApplyPatch {
   const type = mediaTypeOf(request);
   const patch = PATCHES.get(type);

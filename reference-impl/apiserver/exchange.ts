@@ -99,7 +99,7 @@ export class Exchange {
       .setHeader('Cache-Control', 'no-cache, private');
   }
 
-  /** Ends early if the client disconnects. */
+  /** Waits for a delay, or until the client disconnects. */
   #wait(delayMs: number): Promise<void> {
     return new Promise((resolve) => {
       const timer = this.#replyDelays.clock.after(delayMs, resolve);

@@ -7,7 +7,7 @@ const CLOSING_SWEEP_MS = 5;
 const CLOSING_MAX_MS = 1000;
 const RANDOM_STEPS = 2 ** 32;
 
-/** The machine's randomness and time. */
+/** The real random number generator and clock. */
 export const HOST_SOURCES: Sources = { random: () => randomInt(RANDOM_STEPS) / RANDOM_STEPS, now: () => Date.now() };
 
 /** Closes a server, giving open responses a moment to finish. */
@@ -17,11 +17,11 @@ export async function closeServer(server: Server): Promise<void> {
       resolve();
     });
   });
-  // A connection becomes idle when its response has gone out, and would then be kept for the next request.
+  // Keep closing connections as their responses finish, or keep-alive would hold them open.
   const sweep = setInterval(() => {
     server.closeIdleConnections();
   }, CLOSING_SWEEP_MS);
-  // A client that does not read does not keep the server.
+  // Do not let a client that stops reading delay the shutdown forever.
   const force = setTimeout(() => {
     server.closeAllConnections();
   }, CLOSING_MAX_MS);

@@ -8,7 +8,7 @@ import type { StatusError } from './status-error.ts';
 import { decode } from './stored-object.ts';
 import type { TracedStore } from './traced-store.ts';
 
-/** A list as of one revision, in key order; with a limit, in pages that all show that revision. */
+/** Lists objects at one revision, in key order. With a limit, every page shows that same revision. */
 export async function listObjects(
   store: TracedStore,
   resource: Resource,

@@ -4,7 +4,7 @@ export interface Mutant {
   readonly does: string;
 }
 
-/** Each name is tested where the mutant changes the behavior. */
+/** The API server's planted bugs. The code tests for each name at the point where it changes the behavior. */
 export const API_SERVER_MUTANTS = [
   { name: 'reply-before-write', does: 'replies 201 to a create request before the object is stored' },
   { name: 'bind-without-write', does: 'replies 201 to a binding without storing it' },

@@ -19,7 +19,7 @@ export interface Sources {
   readonly now: () => number;
 }
 
-/** The action that an update requires. */
+/** The store action that an update results in. */
 export type Wanted =
   | { readonly kind: 'put'; readonly object: JsonObject }
   | { readonly kind: 'delete'; readonly object: JsonObject }
@@ -34,14 +34,14 @@ export interface Updated {
 
 /** The maximum number of attempts of a write that keeps conflicting. */
 const ATTEMPTS_MAX = 10;
-/** Names that are tried for one object with `generateName`. */
+/** The maximum number of names to try for an object with `generateName`. */
 const NAMES_MAX = 8;
-/** As in Kubernetes: no vowels, no look-alikes. */
+/** As in Kubernetes, there are no vowels and no easily confused characters. */
 const SUFFIX_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 const SUFFIX_LENGTH = 5;
 const GENERATED_PREFIX_MAX = 58;
 
-/** Objects in the store: every change is one compare-and-swap. */
+/** Reads and writes objects in the store. Every change is one compare-and-swap. */
 export class Registry {
   readonly #store: TracedStore;
   readonly #cache: WatchCache;
@@ -55,12 +55,12 @@ export class Registry {
     this.#mutants = mutants;
   }
 
-  /** Reads the store, not the cache: a reader sees its own writes. */
+  /** Reads from the store rather than the cache, so that a client sees its own writes. */
   async get(target: Target): Promise<JsonObject> {
     return (await this.#read(target)).object;
   }
 
-  /** Only a mutant passes `replyEarly`, which runs before the object is written. */
+  /** Creates an object. Only a mutant passes `replyEarly`, which runs before the object is written. */
   async create(
     { resource, namespace, body }: { resource: Resource; namespace: string | undefined; body: Json | undefined },
     request: OpenRequest,
@@ -193,7 +193,7 @@ export class Registry {
     return prefix.slice(0, GENERATED_PREFIX_MAX) + letters.join('');
   }
 
-  /** RFC 9562, version 4. */
+  /** A random version 4 UUID (RFC 9562). */
   #uid(): string {
     const digit = (values: number, first = 0): string =>
       (first + Math.floor(this.#sources.random() * values)).toString(16);

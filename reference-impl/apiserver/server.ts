@@ -34,7 +34,7 @@ export interface ApiServerOptions {
   readonly mutants?: readonly string[];
   /** Largest body of a request. Default 3 MiB. */
   readonly bodyBytesMax?: number;
-  /** Where names, uids and times come from. */
+  /** The source of randomness and time for names, UIDs and timestamps. */
   readonly sources?: Sources;
   /** The clock for delays, watch timeouts and bookmarks. Default: the machine's. */
   readonly clock?: Clock;
@@ -44,7 +44,7 @@ export interface ApiServerOptions {
 
 export interface ApiServer {
   readonly app: RequestListener;
-  /** The default port, 0, picks a free one. */
+  /** Starts listening. The default port, 0, picks a free one. */
   listen(port?: number, host?: string): Promise<{ readonly url: string; close(): Promise<void> }>;
   /** Stops following the store and ends all watches. The store stays open. */
   close(): Promise<void>;

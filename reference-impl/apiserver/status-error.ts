@@ -17,7 +17,7 @@ export class StatusError extends Error {
 /** The target of a request, for `details`. */
 export interface Subject {
   readonly name?: string | undefined;
-  /** Plural for most reasons, as Kubernetes has it. */
+  /** The resource name, which Kubernetes gives in the plural for most reasons. */
   readonly resource: string;
   readonly group: string;
   readonly uid?: string | undefined;
@@ -57,7 +57,7 @@ const quoted = ({ name = '' }: Subject): string => JSON.stringify(name);
 
 export const badRequest = (message: string): StatusError => failure({ code: 400, reason: 'BadRequest', message });
 
-/** Ignoring the option would make the change for real. */
+/** Dry runs must be rejected, because ignoring the option would make the change for real. */
 export const dryRunUnsupported = (): StatusError =>
   badRequest('server-side dry runs are not supported; use --dry-run=client');
 

@@ -30,7 +30,7 @@ function parse(kv: KeyValue): StoredObject {
   return { object: atRevision(object, kv.modRevision), modRevision: kv.modRevision };
 }
 
-/** The object as of a revision. */
+/** A copy of the object with its resourceVersion set to this revision. */
 export function atRevision(object: JsonObject, revision: number): JsonObject {
   return { ...object, metadata: { ...metadataOf(object), resourceVersion: String(revision) } };
 }

@@ -14,7 +14,7 @@ import type { Json, JsonObject, Resource } from '../api/index.ts';
 import { badRequest, conflict, invalid } from './status-error.ts';
 import type { Subject } from './status-error.ts';
 
-/** An object of a collection. */
+/** Identifies one object by resource, namespace and name. */
 export interface Target {
   readonly resource: Resource;
   readonly namespace: string | undefined;
@@ -38,7 +38,7 @@ export function subjectOf(target: Target): Subject & { readonly kind: string } {
   };
 }
 
-/** RFC 3339 in whole seconds, as all Kubernetes times are. */
+/** Formats a time as Kubernetes does: RFC 3339 in whole seconds. */
 export function timestamp(date: Date): string {
   return `${date.toISOString().slice(0, 19)}Z`;
 }
@@ -117,7 +117,7 @@ export function withStatusOf(target: Target, current: JsonObject, desired: JsonO
   return withProperty(current, 'status', own(desired, 'status'));
 }
 
-/** Counts a change of the spec. */
+/** Increments the generation, after a change to the spec. */
 export function nextGeneration(object: JsonObject): JsonObject {
   return withValueAt(object, ['metadata', 'generation'], (numberAt(object, 'metadata', 'generation') ?? 0) + 1);
 }

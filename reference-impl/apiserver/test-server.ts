@@ -12,7 +12,7 @@ export const PODS = '/api/v1/namespaces/default/pods';
 export const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 export const REPLICASETS = '/apis/apps/v1/namespaces/default/replicasets';
 
-/** A pod as a client writes it. */
+/** A pod manifest. */
 export const podNamed = (name: string, labels: Record<string, string> = {}): object => ({
   apiVersion: 'v1',
   kind: 'Pod',
@@ -20,7 +20,7 @@ export const podNamed = (name: string, labels: Record<string, string> = {}): obj
   spec: { containers: [{ name: 'main', image: 'app:1' }] },
 });
 
-/** A deployment as a client writes it. */
+/** A deployment manifest. */
 export const deploymentNamed = (name: string, spec: object = {}): object => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',

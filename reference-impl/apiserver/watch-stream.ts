@@ -19,11 +19,11 @@ export interface Line {
   readonly startsDeletion?: boolean;
 }
 
-/** Lines and bytes that may wait for a slow reader, before it is cut off and has to list again. */
+/** The most lines and bytes to buffer for a slow reader. Beyond that, it is disconnected and has to list again. */
 const LINES_MAX = 10_000;
 const BYTES_MAX = 16 * 1024 * 1024;
 
-/** The lines of one watch, in order, each after its delay. */
+/** Writes the lines of one watch in order, each after its delay. */
 export class WatchStream {
   readonly #response: Response;
   readonly #exchange: Exchange;

@@ -15,7 +15,7 @@ export class WriteGate {
   readonly #requests = new Set<RequestState>();
   readonly #opened: () => void;
 
-  /** `opened` is called whenever a revision may have become free. */
+  /** `opened` is called whenever a revision may no longer be held back. */
   constructor(opened: () => void) {
     this.#opened = opened;
   }

@@ -11,7 +11,7 @@ export interface Environment {
   readonly clock: Clock;
   /** Default: HTTP over sockets. */
   readonly transport?: Transport;
-  /** Enabled mutants, for code that has no other options. */
+  /** The enabled mutants, for code that does not receive them in its own options. */
   readonly mutants?: ReadonlySet<string>;
   /** Reports an error that will be retried. */
   report(component: string, problem: string): void;

@@ -16,7 +16,7 @@ export interface QueuedParts {
   readonly reportsAs?: string;
 }
 
-/** A component that does its work key by key, from a queue that its informers fill; it begins once they have synced. */
+/** A component that processes keys from a queue, which its informers fill. It starts once they have synced. */
 export abstract class QueuedComponent implements Component {
   protected readonly client: ApiClient;
   protected readonly queue: WorkQueue;

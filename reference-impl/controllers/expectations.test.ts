@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { manualClock } from '../client/index.ts';
 import { Expectations } from './expectations.ts';
 
-test('creations are met when each was seen or has failed', () => {
+test('expected creations are met when each was observed or has failed', () => {
   const expectations = new Expectations(manualClock());
   expect(expectations.areMet('web')).toBe(true);
   expectations.expectCreations('web', 2);

@@ -16,14 +16,14 @@ const LIFETIME_MS = 5 * 60_000;
 export class Expectations {
   readonly #clock: Clock;
   readonly #expected = new Map<string, Expectation>();
-  /** The UID of the object that each key last stood for. */
+  /** The UID of the object that each key last referred to. */
   readonly #owners = new Map<string, string>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** To be called before the requests are made: their events may arrive before their replies. */
+  /** Call this before sending the requests, because their events may arrive before their replies. */
   expectCreations(key: string, count: number): void {
     this.#expected.set(key, { creations: count, deletions: new Set(), since: this.#clock.now() });
   }

@@ -67,7 +67,7 @@ export class GarbageCollector extends QueuedComponent {
     }
   }
 
-  /** Whether an owner of a kind that is watched is not in its informer. */
+  /** Whether an owner of a watched kind is missing from its informer's cache. */
   #seemsOrphaned(object: KubernetesObject): boolean {
     return ownersOf(object).some((owner) => {
       const known = this.#watched.get(owner.kind)?.informer;
@@ -98,7 +98,7 @@ export class GarbageCollector extends QueuedComponent {
         propagationPolicy: 'Background',
       });
     } catch (error) {
-      // Gone already, or another object has its name now.
+      // The object is already gone, or another object now has its name.
       if (!isRefused(error, 'NotFound') && !isRefused(error, 'Conflict')) throw error;
     }
   }

@@ -1,7 +1,7 @@
 import type { Cause } from '../client/index.ts';
 import type { Attributes, Recorder } from '../tracing/index.ts';
 
-/** A key that leaves the controller manager's queue for one of its controllers. */
+/** A key that the controller manager passes from its queue to one of its controllers. */
 export interface HandOver {
   readonly to: string;
   readonly label: string;
@@ -13,7 +13,7 @@ export interface HandOver {
 
 const FROM = 'ControllerManager';
 
-/** Records the hand-over, which happens in one step; returns its event. */
+/** Records the hand-over as an instantaneous event, and returns the event's ID. */
 export function handOver(
   recorder: Pick<Recorder, 'pass'>,
   { to, label, causes, resources, attributes }: HandOver,

@@ -1,14 +1,14 @@
 import type { Deployment, Pod, ReplicaSet } from '../api/index.ts';
 import { type ApiClient, DEPLOYMENTS, type Environment, Informer, PODS, REPLICA_SETS } from '../client/index.ts';
 
-/** One watch for each resource, whatever the number of controllers in the process. */
+/** One informer per resource, shared by all controllers in the process. */
 export interface SharedInformers {
   readonly deployments: Informer<Deployment>;
   readonly replicaSets: Informer<ReplicaSet>;
   readonly pods: Informer<Pod>;
 }
 
-/** Informers that watch through this client; they are not started. */
+/** Creates informers that watch through this client, without starting them. */
 export function sharedInformers(environment: Environment, client: ApiClient): SharedInformers {
   return {
     deployments: new Informer({ environment, client, of: DEPLOYMENTS }),

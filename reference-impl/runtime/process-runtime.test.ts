@@ -65,7 +65,7 @@ test('a container that ignores SIGTERM is killed when its grace period is over',
   const id = await started('asdrawn/stubborn');
   await runtime.stopContainer(id, 1);
   const { state } = await runtime.containerStatus(id);
-  // Until it has set its handler, SIGTERM ends it like any other.
+  // SIGTERM still kills the process if it arrives before the handler is installed.
   expect([128 + 9, 128 + 15]).toContain(state.kind === 'exited' ? state.exitCode : undefined);
 });
 

@@ -30,7 +30,7 @@ interface Container {
   gone?: Promise<void>;
 }
 
-/** Node's own table of signals, as the numbers that a shell adds to 128. */
+/** Signal numbers by name. A process that a signal kills has the exit code 128 plus that number. */
 const signalNumbers: ReadonlyMap<string, number> = new Map(Object.entries(constants.signals));
 
 const openRuntimes = new Set<ProcessRuntime>();
@@ -41,8 +41,8 @@ function killEverything(): void {
 }
 
 /**
- * A container is a real process of the operating system in a process group of its own. There is no isolation: no
- * namespaces, no limits, no file system of its own.
+ * Runs each container as an operating system process in its own process group. There is no isolation: no namespaces,
+ * resource limits or separate file system.
  */
 export class ProcessRuntime implements ContainerRuntime {
   readonly #images: ImageRegistry;
@@ -90,7 +90,7 @@ export class ProcessRuntime implements ContainerRuntime {
     container.process = child;
     container.log.capture(child.stdout);
     container.log.capture(child.stderr);
-    // A container that ends while the pipe is open is reported by its exit; the broken pipe adds nothing.
+    // Ignore a broken pipe, because the container's exit is reported separately.
     child.stdin.on('error', () => undefined);
     container.gone = new Promise((resolve) => {
       child.once('exit', (code, signal) => {

@@ -139,7 +139,10 @@ function setPaused(processes: readonly SimulatedProcess[], name: string, isPause
   return Promise.reject(new Error(`unknown component ${JSON.stringify(name)}; expected one of ${names}`));
 }
 
-/** Runs the simulation until the reply is sent. It stands still otherwise, so the caller's real timing has no effect. */
+/**
+ * Sends a user's request and runs the simulation until the reply. The simulation is paused otherwise, so real timing
+ * has no effect.
+ */
 async function fetchAsUser(
   { loop, apiServer }: World,
   url: string,

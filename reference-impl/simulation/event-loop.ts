@@ -24,7 +24,7 @@ interface TimerTask extends Task {
 const START_TIME = Date.UTC(2030, 0, 1);
 /** Virtual time per delivery. It lets a `wait` step end between any two deliveries, and bounds a livelock. */
 const DELIVERY_MS = 1;
-/** Every so many deliveries the oldest message goes first. No system can settle if one message is overtaken forever. */
+/** Every nth delivery takes the oldest message, because no system can settle if one message is overtaken forever. */
 const FAIRNESS_PERIOD = 50;
 
 /** Node's event loop gets a turn after this many steps, so that signals and real timeouts are handled. */
@@ -87,7 +87,7 @@ export class EventLoop implements Clock {
     });
   }
 
-  /** Waits for the latency of a channel. Without any, it takes no delivery. */
+  /** Waits for the latency of a channel. With no latency, it resolves at once and uses no delivery step. */
   wait(channel: Channel): Promise<void> {
     const ms = this.#latencyOf(createLane(channel));
     return ms === 0 ? Promise.resolve() : new Promise((resolve) => this.after(ms, resolve));
@@ -134,7 +134,7 @@ export class EventLoop implements Clock {
     message?.run();
   }
 
-  /** A choice beyond the number of due lanes picks the newest. */
+  /** Picks the next lane by the scenario's choices. A choice beyond the number of due lanes picks the newest. */
   #chooseLane(): Lane | undefined {
     let toSkip = this.#choices[this.#deliveries % Math.max(1, this.#choices.length)] ?? 0;
     if (this.#deliveries % FAIRNESS_PERIOD === 0) toSkip = 0;

@@ -26,7 +26,10 @@ export class FaultSchedule {
 
 const isOfKind = <Kind>(fault: Fault, kind: Kind): fault is FaultOf<Kind> => fault.fault === kind;
 
-/** The runtime counts the exits of a crash loop itself, because they all belong to one pod. */
+/**
+ * How many times a fault fires. The runtime counts the exits of a crash loop itself, because they all belong to one
+ * pod.
+ */
 const timesOf = (fault: Fault): number => (fault.fault === 'fail-request' ? (fault.times ?? 1) : 1);
 
 function targetOf(fault: Fault): ComponentName | Channel | undefined {

@@ -7,7 +7,7 @@ import { API_URL, type World } from './world.ts';
 export interface ProcessOptions {
   readonly name: ComponentName;
   readonly mutants: ReadonlySet<string>;
-  /** For a kubelet: its machine has lost power. */
+  /** Called for a kubelet whose machine has lost power. */
   readonly onNodeFailure?: () => void;
   readonly create: (environment: Environment, link: Link) => Component;
 }

@@ -6,12 +6,12 @@ import type { World } from './world.ts';
 
 const EXIT_ON_SIGTERM = 143;
 const EXIT_ON_SIGKILL = 137;
-/** After more exits of one pod, its back-off would outlast the time that a run has to settle. */
+/** The maximum exits of one pod. With more, its back-off would outlast the time that a run has to settle. */
 const EXITS_MAX = 5;
 
 type ContainerExit = Extract<Fault, { readonly fault: 'container-exit' }>;
 
-/** The containers of one node, as records. They survive a restart of the kubelet. */
+/** Simulates the containers of one node as plain records. They survive a restart of the kubelet. */
 export class SimulatedRuntime {
   readonly #world: World;
   readonly #node: string;

@@ -34,7 +34,7 @@ export function createSimulatedStore(loop: EventLoop, faults: FaultSchedule): { 
   return { store, compact };
 }
 
-/** Another writer gets in first. The value stays the same, but its revision changes. */
+/** Simulates a concurrent writer: the value stays the same, but its revision changes. */
 async function rewrite(store: Store, key: string): Promise<void> {
   const [current] = (await store.range({ key })).kvs;
   if (current !== undefined) await store.txn({ success: [{ kind: 'put', key, value: current.value }] });

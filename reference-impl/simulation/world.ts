@@ -13,8 +13,8 @@ export interface World {
   readonly compact: () => void;
 }
 
-/** Never resolved: requests are dispatched in memory. */
+/** This host is never looked up, because requests are dispatched in memory. */
 export const API_URL = 'http://simulation.invalid';
 
-/** The result of any call that a crashed process makes. */
+/** A promise that never settles: the result of any call that a crashed process makes. */
 export const never = <T>(): Promise<T> => new Promise(() => undefined);

@@ -44,7 +44,10 @@ function withUnlock(journal: Journal, unlock: () => Promise<void>): Journal {
   };
 }
 
-/** Locks that this process holds: after a restart in a container, a dead owner may have had the same process id. */
+/**
+ * The locks that this process holds. The PID is not enough: in a restarted container, a dead owner may have had the
+ * same one.
+ */
 const held = new Set<string>();
 
 /** Acquires the lock, taking over a stale one from a dead process. */

@@ -109,7 +109,7 @@ function encodeLine(entry: Entry): string {
 function decodeLine(line: string): Entry | undefined {
   const json = line.slice(9);
   if (line.charAt(8) !== ' ' || line.slice(0, 8) !== checksum(json)) return undefined;
-  // The checksum says that this is what `encodeLine` wrote.
+  // The valid checksum shows that `encodeLine` wrote this, so its shape is known.
   return JSON.parse(json) as Entry;
 }
 

@@ -34,10 +34,10 @@ export interface Snapshot {
 /** Versions of one key, oldest first; `null` is a deletion. */
 type History = { readonly revision: number; readonly kv: KeyValue | null }[];
 
-/** Operations in one transaction (etcd's own default). */
+/** The maximum number of operations in one transaction, which is etcd's default. */
 const OPERATIONS_MAX = 128;
 
-/** The multi-version state and its rules: synchronous, no clock, no disk. */
+/** The multi-version state of the store. It is synchronous, and uses no clock or disk. */
 export class Mvcc {
   #revision = 1;
   #compactRevision = 0;
@@ -193,7 +193,7 @@ export class Mvcc {
 
   #keysIn({ key, rangeEnd }: KeyRange): readonly string[] {
     if (rangeEnd === undefined) return this.#histories.has(key) ? [key] : [];
-    // etcd's way to say "all keys from here on".
+    // In etcd, a range end of `\0` means all keys from `key` on.
     const end = rangeEnd === '\0' ? this.#keys.length : lowerBound(this.#keys, rangeEnd);
     return this.#keys.slice(lowerBound(this.#keys, key === '\0' ? '' : key), end);
   }

@@ -24,7 +24,7 @@ export interface KeyValue {
   /** The revisions that most recently created and modified the key. */
   readonly createRevision: number;
   readonly modRevision: number;
-  /** 1 at creation, counts the changes. */
+  /** The number of writes to the key since its creation, starting at 1. */
   readonly version: number;
 }
 
@@ -46,7 +46,7 @@ export interface RangeResponse {
   readonly revision: number;
   /** In key order. */
   readonly kvs: readonly KeyValue[];
-  /** Keys in the range, whatever the limit. */
+  /** The number of keys in the range, regardless of the limit. */
   readonly count: number;
   readonly more: boolean;
 }
@@ -101,7 +101,7 @@ export type WatchMessage =
   | { readonly kind: 'canceled'; readonly compactRevision?: number };
 
 export interface Watcher {
-  /** No message is delivered after it; not even `canceled`. */
+  /** Stops the watch. No further message is delivered, not even `canceled`. */
   cancel(): void;
   /** Asks for a `progress` message, in order with the events. */
   requestProgress(): void;

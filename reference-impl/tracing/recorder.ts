@@ -14,7 +14,7 @@ import type {
 export interface RecorderOptions {
   /** The most events kept in memory. Older ones are dropped, and the trace reports the loss. Default: 200,000. */
   readonly eventsMax?: number;
-  /** How long a reader of settled lines waits for the receipt of a message before it is shown without. Default 1000. */
+  /** How long a `settledOnly` read holds back a message that has no receipt yet. Default: 1,000 ms. */
   readonly settleMs?: number;
   /** Milliseconds since the epoch, with fractions. */
   readonly now?: () => number;
@@ -22,7 +22,7 @@ export interface RecorderOptions {
 
 const EVENTS_MAX = 200_000;
 const SETTLE_MS = 1000;
-/** Share of the events that is dropped at once, so that dropping costs little for each event. */
+/** The fraction of events that is dropped in one batch, which keeps the cost per event low. */
 const DROPPED_SHARE = 0.1;
 
 /** Monotonic wall-clock time with sub-millisecond resolution. */
@@ -69,7 +69,7 @@ class MemoryRecorder implements Recorder {
   readonly #listeners = new Set<() => void>();
   #run = 1;
   #version = 0;
-  /** The last position given; sends and receipts share the counter. */
+  /** The last position assigned. Sends and receipts share this counter. */
   #position = 0;
   /**
    * In seq order. `#indexOf` holds each event's index plus `#dropped`, which stays valid when older events are dropped.

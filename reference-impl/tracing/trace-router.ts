@@ -59,7 +59,7 @@ export function createTraceEndpoint(recorder: Recorder): {
             server.close(() => {
               resolve();
             });
-            // Readers of event streams would keep it open for ever.
+            // Open event streams would otherwise keep the server from closing.
             server.closeAllConnections();
           }),
       };
@@ -168,7 +168,7 @@ function serveStream(
   stream.start();
 }
 
-/** RFC 9457. */
+/** Sends an error response in the problem details format of RFC 9457. */
 function problem(response: Response, status: number, type: string, title: string, detail?: string): void {
   response
     .status(status)

@@ -13,9 +13,9 @@ const SUBRESOURCE_KINDS = {
   scale: () => ({ group: 'autoscaling', version: 'v1', kind: 'Scale', verbs: ['get', 'patch', 'update'] }),
 } as const;
 
-/** What clients ask to learn which resources there are: path → answer. */
+/** The discovery documents by path. Clients read them to learn which resources exist. */
 export const DISCOVERY: ReadonlyMap<string, unknown> = new Map<string, unknown>([
-  // The version decides which kubectl a version-dispatching kubectl runs.
+  // A kubectl wrapper that dispatches by server version uses this to pick its binary.
   [
     '/version',
     { major: '1', minor: '33', gitVersion: 'v1.33.0+asdrawn', platform: `${process.platform}/${process.arch}` },

@@ -67,7 +67,7 @@ function containerIdOf(pod: JsonObject, query: Query): string {
 async function readLog(source: LogSource | undefined, id: string): Promise<Log> {
   if (source?.containerLogs === undefined) throw unavailable("the pod's node does not serve logs");
   try {
-    // The state is read first, so that the lines of an exited container are all there.
+    // Read the state first, so that the log is complete if the container has exited.
     const { state } = await source.containerStatus(id);
     return { lines: await source.containerLogs(id), isComplete: state.kind === 'exited' };
   } catch (error) {

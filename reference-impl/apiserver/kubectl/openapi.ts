@@ -7,8 +7,8 @@ const GROUP_VERSIONS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * What kubectl asks for before it sends a manifest: path → answer. The schemas are empty; what kubectl looks for is whether the server validates
- * fields (`fieldValidation`), because it then leaves validation to the server.
+ * The OpenAPI documents by path, which kubectl requests before it sends a manifest. The schemas are empty. kubectl only
+ * checks that the server supports `fieldValidation`, and then leaves validation to the server.
  */
 export const OPENAPI: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   [
