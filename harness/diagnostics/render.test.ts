@@ -25,14 +25,14 @@ describe('a code frame points at the position', () => {
   test.each<{ name: string; line: string; column: number; endColumn?: number; expected: string[] }>([
     { name: 'plain text', line: 'A->>B', column: 4, expected: [' 2 | A->>B', '   |    ^'] },
     { name: 'a range', line: 'A->>B', column: 2, endColumn: 5, expected: [' 2 | A->>B', '   |  ^^^'] },
-    { name: 'behind a tab', line: '\tA->>B', column: 2, expected: [' 2 |     A->>B', '   |     ^'] },
-    { name: 'behind a tab amid text', line: 'ab\tA', column: 4, expected: [' 2 | ab  A', '   |     ^'] },
-    { name: 'behind wide characters', line: '日本->>B', column: 3, expected: [' 2 | 日本->>B', '   |     ^'] },
+    { name: 'after a tab', line: '\tA->>B', column: 2, expected: [' 2 |     A->>B', '   |     ^'] },
+    { name: 'after a tab inside text', line: 'ab\tA', column: 4, expected: [' 2 | ab  A', '   |     ^'] },
+    { name: 'after wide characters', line: '日本->>B', column: 3, expected: [' 2 | 日本->>B', '   |     ^'] },
     { name: 'on a wide character', line: '日本', column: 2, endColumn: 3, expected: [' 2 | 日本', '   |   ^^'] },
-    { name: 'behind a surrogate pair', line: '🚀->>B', column: 3, expected: [' 2 | 🚀->>B', '   |   ^'] },
-    { name: 'behind an accent', line: 'e\u0301->>B', column: 3, expected: [' 2 | e\u0301->>B', '   |  ^'] },
-    { name: 'behind the end of the line', line: 'A', column: 2, expected: [' 2 | A', '   |  ^'] },
-    { name: 'far behind the end of the line', line: 'A', column: 99, expected: [' 2 | A', '   |  ^'] },
+    { name: 'after a surrogate pair', line: '🚀->>B', column: 3, expected: [' 2 | 🚀->>B', '   |   ^'] },
+    { name: 'after an accent', line: 'e\u0301->>B', column: 3, expected: [' 2 | e\u0301->>B', '   |  ^'] },
+    { name: 'past the end of the line', line: 'A', column: 2, expected: [' 2 | A', '   |  ^'] },
+    { name: 'far past the end of the line', line: 'A', column: 99, expected: [' 2 | A', '   |  ^'] },
     { name: 'with a carriage return', line: 'A->>B\r', column: 1, expected: [' 2 | A->>B', '   | ^'] },
   ])('$name', ({ line, column, endColumn, expected }) => {
     expect(caretUnder(line, column, endColumn)).toEqual(expected);

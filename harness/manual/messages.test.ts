@@ -9,7 +9,7 @@ const filesIn = (folder: string) =>
     .filter((file) => !/node_modules|testdata|testing|\.test\.|\.generated\./.test(file))
     .map((file) => join(folder, file));
 
-/** Paths and keys have no spaces, and public names such as "remarks" are quoted. */
+/** Paths and keys have no spaces, and public names such as `remarks` are in quotes or backticks. */
 const isNonstandard = (text: string) => text.includes(' ') && text.replace(/["`]\w+["`]/g, '').search(NONSTANDARD) >= 0;
 
 function stringsIn(node: unknown): string[] {

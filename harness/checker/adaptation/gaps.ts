@@ -141,6 +141,7 @@ function noteHiddenValues({ plan: { contract }, warnings }: Batch, { event, mess
       });
 }
 
+/** Names the proxies that a checked call passed through, and callers whose order depends on other clocks. */
 function noteRoute({ warnings }: Batch, { event, messages }: Draft): void {
   if (messages.length === 0) return;
   for (const proxy of event.span.proxies ?? [])
