@@ -3,7 +3,7 @@ import type { Io } from '../io.ts';
 /** The interval between progress lines when standard error is not a terminal. */
 const QUIET_MS = 10_000;
 
-/** `\r` goes back to where the line begins, and the sequence clears it. */
+/** Returns to the start of the line and clears it. */
 const CLEARED_LINE = '\r\u001b[K';
 
 export interface FuzzProgress {

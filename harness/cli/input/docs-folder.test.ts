@@ -49,7 +49,7 @@ test.each<[string, Record<string, string>, RegExp]>([
   ],
   ['an unused Markdown diagram fails', { 'old.md': page('X-)Y: z') }, /^exit 4/],
   ['unused diagrams alone never pass', { 'ok.md': 'Prose.', 'new.mdx': page('X-)Y: z') }, /^exit 4/],
-  ['prose that is too deep to parse is no error', { 'deep.md': `${'>'.repeat(99)} # x` }, /^exit 0/],
+  ['prose that is too deep to parse is not an error', { 'deep.md': `${'>'.repeat(99)} # x` }, /^exit 0/],
   [
     "a list does not take another file's binding",
     { 'ok.txt': '1. a\n1. b', 'ok.bindings.yaml': 'closed: true' },
@@ -67,7 +67,7 @@ test.each<[string, Record<string, string>, RegExp]>([
     /^exit 0\ndocs\/a\.org:2:1 DOC301.*\nhint.*\n\(3 times; also at docs\/b\.ts:1, docs\/c\.md:2\)/,
   ],
   ['an unused PlantUML fence is listed', { 'p.md': '```puml\nX -> Y: z\n```' }, /^exit 0.*p\.md/s],
-  ['other PlantUML types are no error', { 'c.pu': '@startuml\nclass A\n@enduml' }, /^exit 0(?!.*c\.pu)/s],
+  ['other PlantUML types are not an error', { 'c.pu': '@startuml\nclass A\n@enduml' }, /^exit 0(?!.*c\.pu)/s],
   [
     'a reply that cannot be checked is named',
     { 'p.puml': 'X -> Y: a\nopt\nX -> Y: b\nend\nY --> X' },

@@ -34,7 +34,7 @@ test.each([
   ['shop.ts', '//'],
   ['shop.go', '//'],
   ['shop.py', '#'],
-])('a drawing in the comments of %s is not read with its folder, which is said', async (name, mark) => {
+])('a diagram in the comments of %s is not read with its folder, and a warning says so', async (name, mark) => {
   writeFileSync(join(folder, name), inComments(mark));
   const { code, said, complained } = await parse(folder);
   expect(code).toBe(0);
@@ -42,7 +42,7 @@ test.each([
   expect(complained).toMatch(/CLI111[^]*1 source file were not checked[^]*shop\.(ts|go|py)[^]*pass its path/);
 });
 
-test('one that is named is read, and nothing is said of it', async () => {
+test('a source file that is named explicitly is read without a warning', async () => {
   const file = join(folder, 'shop.ts');
   writeFileSync(file, inComments('//'));
   const { said, complained } = await parse(folder, file);
@@ -60,14 +60,14 @@ test('several are counted', async () => {
 test.each([
   ['a table', '// | a | b |\n// |---|---|\n// | 1 | 2 |\n'],
   ['arrows in prose', '// a --> b\n// b --> c\nconst x = 1;\n'],
-  ['dashes without end', `//${'-'.repeat(60_000)}\n`.repeat(1)],
-  ['a drawing outside of comments', `${DRAWN.join('\n')}\n`],
-])('of %s in a source file nothing is said', async (_, text) => {
+  ['a very long run of dashes', `//${'-'.repeat(60_000)}\n`.repeat(1)],
+  ['a diagram outside comments', `${DRAWN.join('\n')}\n`],
+])('there is no warning for %s in a source file', async (_, text) => {
   writeFileSync(join(folder, 'shop.ts'), text);
   expect((await parse(folder)).complained).toBe('');
 });
 
-test('a spec from standard input is refused by name', async () => {
+test('a spec from standard input is rejected with a specific error', async () => {
   const { code, complained } = await parse('-');
   expect(code).toBe(2);
   expect(complained).toMatch(/CLI101 [^]*only --trace reads standard input/);

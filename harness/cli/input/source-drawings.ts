@@ -9,12 +9,12 @@ const OTHER_DOCUMENT = /\.(?:ipynb|org|textile|wiki|mediawiki|typ|dox|mdoc|svx|a
 const SOURCE_FILE =
   /\.(?:[cm]?[jt]sx?|go|rs|py|rb|java|kts?|scala|swift|c|h|cc|cpp|cxx|hh|hpp|cs|fs|hs|ex|exs|erl|clj|lisp|el|lua|php|sh|sql|proto|tex|vue)$/i;
 
-/** Source files that are looked into, and how much of each. */
+/** Limits on the number of source files that are scanned, and on the bytes read from each. */
 export const SOURCES_MAX = 500;
 export const SOURCE_BYTES_MAX = 64 * 1024;
 const DOCUMENT_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Longer lines are no rows of drawings; the bound also keeps the expressions below cheap. */
+/** Longer lines are not rows of a diagram. The limit also keeps the regular expressions below cheap. */
 const ROW_MAX = 400;
 const COMMENT = /^\s*(?:\/\/|#|\*|;;|--|%)/u;
 const ARROW = /[-─═]{2}[>►▶→]|[<◄◀←][-─═]{2}/u;
@@ -59,7 +59,7 @@ function unreadSources(folder: string, files: readonly string[]): Diagnostic {
   );
 }
 
-/** Arrows and lifelines in comments are worth a closer look. */
+/** A cheap test for arrows and lifelines in comments, before the file is parsed. */
 function mayHoldDrawing(text: string): boolean {
   const rows = text.split('\n').filter((line) => line.length <= ROW_MAX && COMMENT.test(line));
   return rows.some((row) => LIFELINES.test(row)) && rows.filter((row) => ARROW.test(row)).length > 1;

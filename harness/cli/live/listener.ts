@@ -29,7 +29,9 @@ export interface ListenOptions extends ConfigurableOptions {
 
 const OTLP_HTTP_PORT = 4318;
 const SPANS_MAX = 200_000;
-/** A span of weight one takes up to 4 kB, and decoding and checking need the rest of the heap. */
+/**
+ * The heap budget per buffered span. A span of weight one takes up to 4 kB, and decoding and checking need the rest.
+ */
 const HEAP_BYTES_PER_SPAN = 10_000;
 const TICK_MS = 250;
 /** Spans that still arrive this long after the stop signal mean that the traffic was cut off. */

@@ -42,7 +42,7 @@ async function checkOrders(parents: string, pings: number, ...flags: string[]) {
   return [code, io.complained()];
 }
 
-test('a violation stays one, however many unrelated events follow', async () => {
+test('a violation is still reported, however many unrelated events follow', async () => {
   const pings = caseCount(6_000, 1_000_000);
   expect(await checkOrders('qp', pings, '--max-partition-events', '10')).toEqual([1, '']);
   expect(await checkOrders('pq', pings, '--sure')).toEqual([0, '']);

@@ -31,7 +31,7 @@ export function includingDetached(start: (variables: Environment) => ProcessGrou
         try {
           process.kill(pid, name);
         } catch {
-          // It has just ended.
+          // The process has just ended.
         }
     },
     members: () => [...group.members(), ...detached().map(({ name, pid }) => `${name} (pid ${pid})`)],

@@ -93,7 +93,7 @@ class Stopper {
     while (this.reason !== undefined && !this.#isKilled && this.#group.members().length > 0) await delay(POLL_MS);
   }
 
-  /** Returns whether there were any. */
+  /** Stops the processes that the command left running, and returns whether there were any. */
   async stopSurvivors(): Promise<boolean> {
     if (this.#group.members().length === 0) return false;
     this.#stop('SIGTERM', 'the command left processes running');

@@ -50,7 +50,10 @@ export interface Trial {
   /** Starts each proxy of `--proxy`, whatever its protocol. */
   readonly startProxy?: typeof startProxy;
   readonly onSpans: (spans: readonly Span[]) => void;
-  /** An earlier run was prompt. If this one leaves no process behind either, the default wait for late spans is short. */
+  /**
+   * An earlier run ended promptly (see `isPrompt`). If this one also leaves no process, the default wait for late spans
+   * is short.
+   */
   readonly expectsPrompt?: boolean | undefined;
   /**
    * `failure` is null if the command succeeded, or else a sentence on how it ended. `isPrompt`: no process outlived the

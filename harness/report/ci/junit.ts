@@ -16,7 +16,7 @@ import {
 import type { ReportInput } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
 
-/** Causes that a failure describes, and instances of each. */
+/** Limits on the causes that a failure describes, and on the example instances of each. */
 const CAUSES_MAX = 20;
 const EXAMPLES_MAX = 3;
 /** Expected arrows listed per violation. */
@@ -166,7 +166,7 @@ function bodyOf(spec: SpecVerdict, { violations, expected, alignment, codeSites 
     ].join('\n'),
   );
   const edits = alignment === undefined ? [] : [alignmentText(alignmentWords(spec, alignment))];
-  // What came is as drawn: then it says what may come next.
+  // If the run has no violation so far, list the arrows that may come next.
   const next = told.length > 0 || expected.length === 0 ? [] : [`expected: ${places(expected)}`];
   const sites = codeSites.map((site) => `${site.isFailed === true ? 'error:' : 'code: '}    ${codeSiteText(site)}`);
   return [...told, ...next, ...sites, ...edits].join('\n\n');
@@ -201,7 +201,10 @@ const ENTITIES: ReadonlyMap<string, string> = new Map([
   ['\t', '&#9;'],
 ]);
 
-/** Escaped for text and attributes; what XML 1.0 cannot hold at all (section 2.2, Char) or a terminal would obey becomes `�`. */
+/**
+ * Escapes text for XML content and attributes. Characters that XML 1.0 forbids (section 2.2), or that a terminal would
+ * interpret, become `�`.
+ */
 const xml = (text: string): string =>
   text
     .replace(/[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]|[\u007f-\u009f\u202a-\u202e\u2066-\u2069]/gu, '�')

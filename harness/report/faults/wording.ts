@@ -55,7 +55,7 @@ export const confirmationOf = ({ isConfirmed }: Finding): readonly string[] =>
 export const otherFaultsOf = ({ otherFaults }: Finding): readonly string[] =>
   otherFaults.length === 0 ? [] : [placesOf(otherFaults)];
 
-/** `line 14 (delay), lines 16, 20 (all faults)`. */
+/** Formats faults by line: `line 14 (delay), lines 16, 20 (all faults)`. */
 export function placesOf(faults: Finding['otherFaults']): string {
   const linesByKinds = new Map<string, number[]>();
   for (const line of new Set(faults.map(({ arrow }) => arrow.line))) {

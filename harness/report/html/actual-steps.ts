@@ -103,7 +103,7 @@ function participantFinder(
 ): (row: Excerpt) => Pick<Step, 'from' | 'to'> {
   const ids = new Map<string, string>();
   for (const { id, label } of diagram?.participants ?? []) ids.set(foldName(id), id).set(foldName(label), id);
-  // An erratum may have other ends than the diagram shows.
+  // The event for an erratum may have different participants than the diagram shows.
   const messageOf = ({ arrow }: Excerpt): SpecView['messages'][number] =>
     arrow === null || spec.arrows[arrow]?.erratum === true ? undefined : messages[arrow];
   for (const row of rows)

@@ -52,7 +52,7 @@ const messageOf = ({ from, to, label, kind }: Step): Message => ({
 
 export const timeText = (ms: number | null): string => (ms === null ? '' : milliseconds(ms));
 
-/** `Orders → Postgres: UPDATE orders`. */
+/** Names a step: `Orders → Postgres: UPDATE orders`. */
 export function stepName({ participants }: PageSpec, { from, to, kind, label }: Step): string {
   const nameOf = (id: string | null): string => participants.find((one) => one.id === id)?.label ?? id ?? '';
   return from === null && to === null

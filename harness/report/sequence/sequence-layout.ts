@@ -2,12 +2,12 @@ import { arrivals, walkDiagram } from '../../diagram/index.ts';
 import type { Diagram, Fragment, FragmentKind, Message, Note, ParticipantKind } from '../../diagram/index.ts';
 import { textWidth, wrapText } from './text-width.ts';
 
-/** Where everything of a diagram is drawn, in pixels; y grows downwards. What it looks like is sequence-svg.ts's matter. */
+/** The positions of a diagram's elements, in pixels, with y growing downwards. sequence-svg.ts draws them. */
 export interface Layout {
   readonly left: number;
   readonly width: number;
   readonly height: number;
-  /** Where the row of participant heads ends. */
+  /** The y at which the row of participant heads ends. */
   readonly headsBottom: number;
   readonly columns: readonly Column[];
   readonly rows: readonly Row[];
@@ -29,8 +29,8 @@ export interface Column {
 }
 
 /**
- * A message. A row reaches from `top` to `bottom`, its line begins at `y` and ends at `tipY`, which is further down only where others
- * overtake it; a self message returns at `y + SELF_HEIGHT`.
+ * The layout of a message. Its row spans `top` to `bottom`. Its line starts at `y` and ends at `tipY`, which is lower
+ * only if the message is overtaken. A self-message returns at `y + SELF_HEIGHT`.
  */
 export interface Row {
   readonly index: number;
@@ -82,7 +82,7 @@ export const SELF_HEIGHT = 14;
 export const BAR_WIDTH = 10;
 export const FIGURE_HEIGHT = 22;
 export const TAB_HEIGHT = 17;
-/** Room above and below the tip of an arrow that others overtake. */
+/** The space above and below the tip of an overtaken arrow. */
 const TIP_ABOVE = 16;
 const TIP_BELOW = 8;
 
@@ -143,7 +143,7 @@ export function layoutSequence(diagram: Diagram): Layout {
   };
 }
 
-/** Where a message touches a lifeline last. */
+/** The lowest y at which a message touches a lifeline. */
 function lastY({ message, isSelf, y, tipY }: Row, id: string): number {
   if (isSelf) return y + SELF_HEIGHT;
   return message.to === id ? tipY : y;
@@ -209,7 +209,7 @@ interface Frames {
   readonly top: number;
 }
 
-/** A frame that is still open: how far its content reaches so far. */
+/** A frame that is still being laid out, with the extent of its contents so far. */
 interface OpenFrame {
   readonly fragment: Fragment;
   readonly index: number;
@@ -220,7 +220,7 @@ interface OpenFrame {
   right: number;
 }
 
-/** Walks the diagram from top to bottom, giving each thing the next free height. */
+/** Places rows, frames and notes from top to bottom. */
 function placeRows(
   diagram: Diagram,
   { places, xs, heads, top }: Frames,
@@ -264,7 +264,7 @@ function placeRows(
     const received = arriving.get(index) ?? [index];
     for (const late of received[0] === index ? received.slice(1) : received) addTip(late);
   };
-  /** The tip of an arrow that began further up. */
+  /** Places the tip of an overtaken arrow, which started in an earlier row. */
   const addTip = (index: number): void => {
     const row = rows[index];
     if (row === undefined) return;
@@ -308,7 +308,7 @@ function placeRows(
     }
   }
   addNotes(diagram.messages.length);
-  // Frames close from the inside out; drawn from the outside in, the inner ones lie on top.
+  // Inner frames close first. Reverse the list, so that they are drawn last and lie on top.
   return { rows, frames: frames.reverse(), notes, bottom: y };
 }
 
@@ -358,7 +358,7 @@ function placeMessage(
     y,
     tipY: y,
     bottom: y + below,
-    // A found end lies left of its receiver, a lost end right of its sender.
+    // A found message starts left of its receiver, and a lost one ends right of its sender.
     from: start ?? (end ?? 0) - GATE_LENGTH,
     to: end === null ? (start ?? 0) + GATE_LENGTH : end - Math.sign(end - (start ?? 0)) * (created.width / 2),
     isSelf,
@@ -393,7 +393,7 @@ function finishFrame(frame: OpenFrame, xs: readonly number[], bottom: number): F
   };
 }
 
-/** Activations as bars: from where they open to where they close; one that is never closed ends with its lifeline. */
+/** Lays out the activation bars. A bar that is never closed ends with its lifeline. */
 function placeBars(
   diagram: Diagram,
   at: {

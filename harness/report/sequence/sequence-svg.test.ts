@@ -36,7 +36,7 @@ const linesOf = (svg: string): { begins: number; ends: number }[] =>
     ends: Number(tip ?? y),
   }));
 
-test('an arrow that others overtake slants, and ends below where they end', () => {
+test('an overtaken arrow slants, and ends below the arrows that overtake it', () => {
   const svg = drawn(message('one', { received: { after: 1, nth: 0 } }), message('two'), message('three'));
   const [one, two, three] = linesOf(svg);
   expect(one?.begins).toBeLessThan(two?.begins ?? 0);

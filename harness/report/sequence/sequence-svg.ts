@@ -183,7 +183,7 @@ function drawFrame(
   return { box, tab };
 }
 
-/** An operand that was never entered says so where its guard stands, or would stand. */
+/** Marks the guard of an operand that was never entered. */
 const unseen = ([first = '', ...rest]: readonly string[]): readonly string[] => [
   `${ARROW_GLYPH.unseen} ${first}`,
   ...rest,
@@ -219,7 +219,7 @@ function drawRow(row: Row, style: RowStyle | undefined, { left, width, gutter, b
   </g>`;
 }
 
-/** How far a line is level before it slants, by the side to which it goes. */
+/** The signed length of the horizontal part of a line, before it slants. */
 const levelOf = (from: number, to: number): number =>
   Math.sign(to - from) * Math.min(LEVEL_MAX, Math.abs(to - from) / 2);
 const LEVEL_MAX = 56;
@@ -249,7 +249,7 @@ function drawLine(row: Row): Markup {
     />${slanted(drawHeadOf(message.head, to, end, direction), row)}${found}${lost}`;
 }
 
-/** A head points along its line. */
+/** Rotates an arrowhead to point along its slanted line. */
 function slanted(head: Markup, { from, to, y, tipY, isSelf }: Row): Markup {
   if (isSelf || tipY === y || head === NOTHING) return head;
   const across = to - from - levelOf(from, to);

@@ -1,7 +1,7 @@
 /**
- * How wide a text is drawn, in pixels, without a browser to ask. Widths of the printable ASCII characters in thousandths of the
- * font size, after Helvetica's metrics; other characters as narrow or wide. System fonts differ by some
- * percent, so the sum is widened: a label may leave a little room, but it must not run into its neighbour.
+ * Text widths are estimated without a browser, from Helvetica's widths for printable ASCII (in thousandths of the font
+ * size). Other characters count as narrow or wide. System fonts differ by a few percent, so the sum is multiplied by
+ * this factor to keep labels from overlapping.
  */
 const WIDENED = 1.12;
 const ASCII_WIDTHS: readonly number[] = [
@@ -25,8 +25,8 @@ export function textWidth(text: string, fontSize: number): number {
 }
 
 /**
- * Breaks a text into lines of at most so many pixels: at blanks, else after a slash or another separator, else anywhere. What
- * does not fit into `linesMax` lines ends in `…`.
+ * Wraps a text to `widthMax` pixels: at spaces, else after a slash or another separator, else anywhere. Text beyond
+ * `linesMax` lines is replaced by `…`.
  */
 export function wrapText(text: string, fontSize: number, widthMax: number, linesMax: number): readonly string[] {
   const lines: string[] = [];
@@ -43,7 +43,7 @@ export function wrapText(text: string, fontSize: number, widthMax: number, lines
   return line.trim() === '' ? lines : [...lines, line.trim()];
 }
 
-/** Longest text that is laid out: what lies behind it could not be shown in any case. */
+/** The longest text that is laid out. More could never be shown. */
 const CHARACTERS_MAX = 2_000;
 
 function* piecesOf(text: string, fontSize: number, widthMax: number): Generator<string> {

@@ -160,7 +160,7 @@ function violatedWithoutFaults({ io, paths, options }: Context, violated: readon
   };
 }
 
-/** States the limit of each TCP proxy, which may strike a statement that is not drawn. */
+/** Adds a warning for each TCP proxy, because it may fault a statement that is not drawn. */
 function withProxyLimits({ options: { proxy = [] } }: Context, result: FaultResult): FaultResult {
   const limits = proxy
     .filter((target) => result.injected > 0 && !isHttpTarget(target))

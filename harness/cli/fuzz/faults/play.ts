@@ -48,7 +48,7 @@ export async function play(
     expectsPrompt: options.expectsPrompt,
     onEnd: (end) => Object.assign(run, end),
   };
-  // Only the notice after Ctrl-C cannot wait.
+  // Messages are collected for later, except the notice after Ctrl-C, which is printed at once.
   const err = (text: string): void => {
     if (text.startsWith('waiting for the command')) io.err(text);
     else run.messages += text;

@@ -2,7 +2,7 @@ import type { SearchProgress } from '../../../faults/index.ts';
 import { CLEAR_LINE, type Io } from '../../io.ts';
 
 export interface FaultProgress {
-  /** A run starts, for this purpose. */
+  /** Announces the start of a run and its purpose. */
   readonly show: (purpose: string) => void;
   readonly update: (progress: SearchProgress) => void;
   /** Clears the line, so that something else can be printed. */

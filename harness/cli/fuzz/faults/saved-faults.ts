@@ -10,7 +10,7 @@ import { readText, reasonOf } from '../../files.ts';
 import { formatJson, writeOrThrow } from '../saved-failures.ts';
 import { toFuzzError } from '../setup.ts';
 
-/** Apart from `failures`, whose folders are named by the user's system modules. */
+/** Separate from `failures`, whose subfolders are named after the user's system modules. */
 const folderOf = (out: string): string => join(out, 'faults');
 
 /** The plans of every saved finding, in the order of the file names. */
