@@ -7,7 +7,9 @@ const HEAD = [
   '| App |          | Shop |         | Bank |',
   '+-----+          +------+         +------+',
 ];
-/** Six rows with all that makes a drawing: labels, both directions, a frame around the messages, an arrow that passes. */
+/**
+ * A typical piece of a diagram, with labels, arrows in both directions, a frame, and an arrow that crosses a lifeline.
+ */
 const BODY = [
   '   |                |                |    ',
   '   |  order         |                |    ',
@@ -23,7 +25,7 @@ function drawing(rows: number): string {
   );
 }
 
-/** Frames in frames, each with a row of its own: what the search for borders finds hardest. */
+/** Nested frames, each on its own row. This is the worst case for the search for borders. */
 function nested(depth: number): string {
   const side = (level: number): string => Array.from({ length: level }, () => '| ').join('');
   const row = (level: number, inner: string): string =>
@@ -46,7 +48,7 @@ function nested(depth: number): string {
 
 const LANES = 100;
 
-/** Names over lifelines, and rows that are made of one cell after the other. */
+/** Named lifelines, followed by rows that repeat the given patterns. */
 const lanes = (cells: readonly string[], rows: number, count = LANES): string => {
   const width = cells[0]?.length ?? 1;
   const names = Array.from({ length: count }, (_, lane) => `A${lane}`.padEnd(width)).join('');
@@ -62,12 +64,12 @@ const underHeads =
   (rows: number): string =>
     [...HEAD, ...tiled(cells, WIDTH, rows)].join('\n');
 const WIDTH = 800;
-/** As wide as a drawing may be; a fifth of the rows make as many cells. */
+/** The maximum width of a diagram. `wide` uses a fifth of the rows, to keep the number of cells the same. */
 const WIDEST = 4_000;
 const wide = (rows: number, ...cells: readonly string[]): string =>
   tiled(cells, WIDEST, Math.ceil(rows / 5)).join('\n');
 
-/** Frames of `-utxt` in frames, `depth` deep, with rows in them that go through all of them. */
+/** PlantUML `-utxt` frames nested `depth` deep, with rows inside the innermost. */
 function doubleFrames(depth: number, keyword: string, inner: (width: number) => string, rows: number): string {
   const within = (level: number, text: string): string => `${'║ '.repeat(level)}${text}${' ║'.repeat(level)}`;
   const width = (level: number): number => WIDTH - 4 * level;
@@ -86,7 +88,7 @@ function doubleFrames(depth: number, keyword: string, inner: (width: number) => 
 const DEPTH = 6;
 const within = (text: string): string => `${'║ '.repeat(DEPTH)}${text}${' ║'.repeat(DEPTH)}`;
 
-/** Grids made to be slow: what no stage can explain, or what one stage finds everywhere. */
+/** Adversarial grids: patterns that no stage recognizes, or that one stage matches everywhere. */
 const HOSTILE: Readonly<Record<string, (rows: number) => string>> = {
   'nothing but corners and walls': underHeads('+|'),
   'nothing but corners': underHeads('+'),
@@ -159,18 +161,18 @@ const HOSTILE: Readonly<Record<string, (rows: number) => string>> = {
 };
 const ROWS = 150;
 
-/** For each shape: seconds for ten times the rows, and how much more that is than for the rows. */
+/** Times each adversarial grid at two sizes, and reports the slowest and the one whose time per cell grows most. */
 function hostile(what: string, work: (text: string) => void): readonly Figure[] {
   const measured = Object.entries(HOSTILE).map(([name, draw]) => {
     const [small, large] = [draw(ROWS), draw(name === 'nested frames' ? ROWS * 3 : ROWS * 10)];
     const before = best(small, work, 3);
-    // Measured once more where something else seems to have taken the time.
+    // Repeat a slow measurement, in case something else took the time.
     const first = seconds(large, work);
     const after = first > LONG ? Math.min(first, seconds(large, work)) : first;
     return { name, after, growth: after / before / (large.length / small.length) };
   });
   const slowest = measured.reduce((a, b) => (b.after > a.after ? b : a));
-  // What takes no time to speak of is measured too badly to tell how it grows.
+  // Very short times are too noisy to show growth.
   const steepest = measured
     .filter(({ after }) => after > SHORT)
     .reduce((a, b) => (b.growth > a.growth ? b : a), { name: 'none', after: 0, growth: 0 });
@@ -193,9 +195,9 @@ function hostile(what: string, work: (text: string) => void): readonly Figure[] 
 const LONG = 0.7;
 const SHORT = 0.2;
 
-/** Seconds of the processor: on a machine that does other work too, the clock says little. */
+/** CPU seconds, because wall-clock time is unreliable on a busy machine. */
 function seconds(text: string, work: (text: string) => void = read): number {
-  // The last text that was looked at is remembered; it must not be this one.
+  // Replace the cached text, so that the measurement does not hit the cache.
   looksLikeAscii('a --> b');
   const before = process.cpuUsage();
   work(text);
@@ -207,7 +209,7 @@ const read = (text: string): void => {
   readAscii(text, wholeFile('d.txt', 'd'));
 };
 
-/** All that a Markdown document asks of a fence that nobody calls a drawing. */
+/** Runs all the tests that a Markdown document applies to an untagged code block. */
 const ask = (text: string): void => {
   for (const isIt of [looksLikeAscii, seemsDrawn, isClearlyDrawn, lacksHeads]) isIt(text);
 };
@@ -215,7 +217,7 @@ const ask = (text: string): void => {
 const best = (text: string, work: (text: string) => void = read, times = 3): number =>
   Math.min(...Array.from({ length: times }, () => seconds(text, work)));
 
-/** How long drawings take to be read, and whether the time grows with their cells. */
+/** Measures the time to read ASCII diagrams, and how it grows with the number of cells. */
 export function bench(): readonly Figure[] {
   seconds(drawing(1_000));
   const [small, large] = [best(drawing(2_500)), best(drawing(10_000))];

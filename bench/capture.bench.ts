@@ -10,7 +10,7 @@ const REQUESTS = 1500;
 const WARM_UP = 500;
 const ROUNDS = 3;
 
-/** Sends requests one after the other, with 1 KB of JSON each way, and prints the milliseconds of one. */
+/** Sends requests one after the other, with 1 KB of JSON each way, and prints the milliseconds per request. */
 const PROGRAM = `import http from 'node:http';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';

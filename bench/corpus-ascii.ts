@@ -5,16 +5,16 @@ import { wholeFile, type Diagram } from '../harness/diagram/index.ts';
 import { readAscii } from '../harness/dialects/ascii/index.ts';
 
 /**
- * `npm run corpus:ascii [-- NAME]`: reads the drawings of a corpus that lies beside the project and compares them with their
- * hand-made lists, family by family. `ASCII_CORPUS` says where it lies, if not
- * there. It holds other people's texts, so it is not a part of the project.
+ * `npm run corpus:ascii [-- NAME]` reads the diagrams of an external corpus and compares them with their lists of
+ * expected messages, by family. The corpus contains third-party texts, so it is not in this repository. `ASCII_CORPUS`
+ * sets its folder.
  */
 const CORPUS = process.env['ASCII_CORPUS'] ?? join(import.meta.dirname, '../../shared/corpus/ascii');
 
 /** Families without lifelines: arrows between tall boxes, columns of text, slanted lines. */
 const WITHOUT_LIFELINES = /^(?:ietf-tallbox|handwritten-tallbox|ietf-columns|ietf-tcp|ietf-slanted|linux-two-column)$/;
 
-/** Drawings that cannot be read as they stand, though their lists name messages: an error is due on this row, for this reason. */
+/** Diagrams that have a list of messages but cannot be read. Each must get an error on this row, for this reason. */
 const BROKEN: Readonly<Record<string, readonly [row: number, reason: string]>> = {
   'd2_newlines_broken.txt': [9, 'the second message has lost its shaft and its head'],
   'linux_fuse_two_columns.txt': [1, 'holds no arrow'],
@@ -27,7 +27,7 @@ const BROKEN: Readonly<Record<string, readonly [row: number, reason: string]>> =
   'rfc6749_fig2_refresh.txt': [19, 'was cut below row 19, in the middle of the last label and of two boxes'],
 };
 
-/** Lists that say what the drawing does not, corrected, with the reason. */
+/** Corrections to the lists that disagree with their diagram, with the reason for each. */
 const AMENDED: Readonly<Record<string, readonly [amend: (list: readonly Expected[]) => Expected[], reason: string]>> = {
   'diagon_interleaved_complex.txt': [
     ([second, first, fifth, fourth, third]) => [first, second, third, fourth, fifth].filter((one) => one !== undefined),
@@ -68,7 +68,7 @@ interface Expected {
   readonly bidirectional?: boolean;
 }
 
-/** What a text came to: read as listed, not as listed but said so, refused, or wrong without a word. */
+/** The result for one diagram, compared with its list of expected messages. */
 type Outcome =
   | 'exact'
   | 'refused, as it must be'
@@ -157,7 +157,10 @@ function report(table: ReadonlyMap<string, ReadonlyMap<string, readonly string[]
   for (const [outcome, count] of [...totals].sort()) console.log(`  ${String(count).padStart(3)} ${outcome}`);
 }
 
-/** The aim: at least 95 % of the drawings with lifelines and a list are read exactly, and the rest is refused where it is broken. */
+/**
+ * Prints the totals. The target is to read at least 95% of the diagrams with lifelines and a list exactly, and to
+ * reject the rest at the broken row.
+ */
 function summarise(table: ReadonlyMap<string, ReadonlyMap<string, readonly string[]>>): void {
   const counts = new Map<string, number>();
   for (const [family, row] of table) {

@@ -4,9 +4,10 @@ import { differenceFrom, MERMAID_12 } from '../harness/dialects/mermaid/oracle/c
 import { askMermaid } from '../harness/dialects/mermaid/oracle/mermaid.ts';
 
 /**
- * `npm run corpus:mermaid`: reads the real diagrams of a corpus that lies beside the project, asks Mermaid itself about each, and
- * compares acceptance, participants, messages, blocks, notes and activations. The corpus holds other people's texts, so it is
- * not a part of the project. ASDRAWN_MERMAID_CORPUS names another folder with an `index.tsv` whose first column is a file.
+ * `npm run corpus:mermaid` parses the diagrams of an external corpus with both our parser and Mermaid, and compares
+ * acceptance, participants, messages, blocks, notes and activations. The corpus contains third-party texts, so it is
+ * not in this repository. `ASDRAWN_MERMAID_CORPUS` sets its folder, which needs an `index.tsv` whose first column is a
+ * file.
  */
 const CORPUS = process.env['ASDRAWN_MERMAID_CORPUS'] ?? join(import.meta.dirname, '../../shared/corpus/mermaid');
 

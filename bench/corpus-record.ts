@@ -68,7 +68,7 @@ function mutate(
       const span = spans.find(({ traceId, spanId }) => event.id?.startsWith(`${traceId}-${spanId}`));
       if (span === undefined || event.span?.isHousekeeping === true) continue;
       const [without, twice] = [drop(spans, callerOf(spans, span)), repeat(spans, callerOf(spans, span))];
-      // An edit of one layer of a call may leave the call as it was.
+      // Skip a mutation that changed only one layer of a call, and so left the events as they were.
       if (countOf(without) >= trace.events.length || countOf(twice) <= trace.events.length) continue;
       counts.calls += 1;
       counts.deleted += Number(isCaught(without));

@@ -6,22 +6,23 @@ import { TERMS_MAX } from '../harness/checker/algebra/terms.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../harness/index.ts';
 import type { Figure } from './run.ts';
 
-/** How often each size is measured; the median counts. */
+/** How many times each size is measured. The median is reported. */
 const RUNS = 3;
 const SESSIONS = [1, 10, 30, 100, 300, 1_000];
 const PREFIX_EVENTS = [8, 100, 1_000, 10_000];
 
 /**
- * Growth where other checkers explode: many sessions that nothing tells apart, and alternatives that begin alike under a loop.
- * An exponent is the slope between the two largest sizes, on logarithmic scales: 1 is linear, 2 quadratic.
+ * Measures growth on inputs that are exponential for other checkers: many indistinguishable sessions, and alternatives
+ * with a common prefix inside a loop. An exponent is the log-log slope between the two largest sizes: 1 is linear, 2
+ * quadratic.
  */
 export function bench(): readonly Figure[] {
   return [...sessions(), ...sharedPrefixes()];
 }
 
 /**
- * k sessions of three steps each, in a loop whose iterations run beside each other, and one end too many. No drawing holds
- * such a loop without a key that tells its iterations apart, so the term is built here; HIBOU's search doubles with each session.
+ * Checks k sessions of three steps in a loop with concurrent iterations, plus one extra closing message. A diagram
+ * needs a key for such a loop, so the term is built directly. HIBOU's search doubles with each session.
  */
 function sessions(): readonly Figure[] {
   const rows = [
@@ -54,7 +55,7 @@ function sessions(): readonly Figure[] {
   });
 }
 
-/** A letter for each step: equal lists are one object. */
+/** The input letter for each step, shared so that equal letters are the same object. */
 const LETTERS: readonly [readonly number[], readonly number[], readonly number[]] = [[0], [1], [2]];
 
 function sessionMachine(): Machine {
@@ -65,7 +66,7 @@ function sessionMachine(): Machine {
 
 const inStep = (count: number): number[] => LETTERS.flatMap((_, step) => Array.from({ length: count }, () => step));
 
-/** At each turn a session is opened, or one of those that are open goes on: which one is chosen by a fixed sequence. */
+/** A pseudorandom interleaving: each turn either opens a session or advances an open one. */
 function shuffled(count: number): number[] {
   const open: number[] = [];
   const steps: number[] = [];
@@ -84,7 +85,7 @@ function shuffled(count: number): number[] {
   return steps;
 }
 
-/** Every event could begin each of three branches. */
+/** Measures a loop in which each event could start any of three branches. */
 function sharedPrefixes(): readonly Figure[] {
   const contract = compiled(
     'loop\n  alt\n    A->>B: one\n    A->>B: two\n  else\n    A->>B: one\n    A->>B: three\n  else\n    loop\n      A->>B: one\n    end\n  end\nend',

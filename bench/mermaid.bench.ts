@@ -5,7 +5,7 @@ import type { Figure } from './run.ts';
 
 const NAMES = ['User', 'API Server', 'Etcd', 'Scheduler', 'Kubelet', 'Docker'];
 
-/** A drawing as people write them: calls and replies between six participants, some of them in loops. */
+/** A typical diagram: calls and replies between six participants, some of them in loops. */
 function drawing(messages: number): string {
   const lines = ['sequenceDiagram', ...NAMES.map((name) => `    participant ${name}`)];
   for (let index = 0; index < messages; index += 1) {
@@ -19,7 +19,7 @@ function drawing(messages: number): string {
   return lines.join('\n');
 }
 
-/** The median of several readings, in milliseconds: one garbage collection must not decide. */
+/** The median of several parses in milliseconds, so that one garbage collection does not skew the result. */
 function timeOf(text: string, messages: number, runs: number): number {
   const times = Array.from({ length: runs }, () => {
     const start = performance.now();
@@ -32,7 +32,7 @@ function timeOf(text: string, messages: number, runs: number): number {
   return times.sort((a, b) => a - b)[Math.floor(runs / 2)] ?? 0;
 }
 
-/** Reading against Mermaid's own parser, and the time a message takes in small and in large drawings, all in one run. */
+/** Compares our parser's speed with Mermaid's, and the time per message in small and large diagrams, in one run. */
 export function bench(): readonly Figure[] {
   const sizes = [100, 1_000, 2_000, 5_000, 20_000];
   timeOf(drawing(2_000), 2_000, 10);

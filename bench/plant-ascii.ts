@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /**
- * `npm run plant:ascii`: plants a regression in each stage of the drawing reader, one at a time and in a copy, and counts how
- * many turn the fixtures red. One that stays green is a hole in the tests; one that no longer applies must be written anew.
+ * `npm run plant:ascii` plants one bug at a time in a copy of the ASCII reader, and counts how many fail the tests. A
+ * bug that passes shows a gap in the tests. One that no longer matches the source must be rewritten.
  */
 interface Plant {
   readonly file: string;

@@ -77,7 +77,7 @@ function proxyFor({ apiUrl, traceUrl }: Cluster, requests: Set<string>) {
   }).listen(0, '127.0.0.1');
 }
 
-/** `PODS` stands for a path, and `OBJECTS` and `WORKLOADS` for several. */
+/** Expands the placeholders in a row: `PODS` is one path, and `OBJECTS` and `WORKLOADS` are several. */
 function expand(row: string): string[] {
   const [pods, apps] = ['/api/v1/namespaces/NS/pods', '/apis/apps/v1/namespaces/NS'];
   const workloads = [`${apps}/replicasets`, `${apps}/deployments`];

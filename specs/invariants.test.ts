@@ -162,7 +162,7 @@ test.each<[string, string, keyof typeof RUNS, Edit | Settings]>([
   expect(broken?.events?.length).toBeGreaterThan(0);
 });
 
-test('a rolling update is no Recreate rollout', () => {
+test('a rolling update breaks the rule for the Recreate strategy', () => {
   expect(brokenBy('rollout', { strategy: 'Recreate' }).map(({ invariant }) => invariant)).toContain(
     'recreate-exclusive',
   );
@@ -245,7 +245,7 @@ describe('a system that records no replica counts and no start of a deletion', (
     };
   };
 
-  test('passes, and what needs them is listed as not checked', async () => {
+  test('passes, and the checks that need them are listed as not checked', async () => {
     const empty = { name: 'empty', steps: [{ do: 'create', ...FRONT, replicas: 0 }, SETTLE] };
     const result = await fuzz({ contracts, system: { ...system, start }, examples: [empty], runs: 1, faults: false });
     expect(result.outcome).toBe('conforms');

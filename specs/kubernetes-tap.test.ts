@@ -58,8 +58,8 @@ const owned = (name: string | undefined, more: Line = {}): Line => ({
 });
 const PODS = '/api/v1/namespaces/default/pods';
 
-describe('what the taps of a cluster wrote, as a trace', () => {
-  test('a reply answers its request, and says what the request could not know', () => {
+describe("converting a cluster's tap records to a trace", () => {
+  test('a reply is linked to its request, and carries the name that the server generated', () => {
     const create = api('1', 'POST', PODS, { body: owned(undefined) });
     const [call, reply] = read(create, answer(create, 201, owned('web-1')));
     expect(call).toMatchObject({ kind: 'call', label: `POST ${PODS}`, attributes: { 'k8s.replicaset.name': 'web' } });
@@ -77,7 +77,7 @@ describe('what the taps of a cluster wrote, as a trace', () => {
     });
   });
 
-  test('of several pods asked for at once, each write belongs to the request that gets this pod', () => {
+  test('with concurrent pod creations, each write belongs to the request whose reply has that pod', () => {
     const [first, second] = [
       api('1', 'POST', PODS, { body: owned(undefined) }),
       api('2', 'POST', PODS, { body: owned(undefined) }),
@@ -98,7 +98,7 @@ describe('what the taps of a cluster wrote, as a trace', () => {
     ]);
   });
 
-  test('a write belongs to the latest open API write on its object, never to one that is answered or to a read', () => {
+  test('a write belongs to the latest open API write on its object, never to a finished write or a read', () => {
     const bind = api('bind', 'POST', `${PODS}/web-1/binding`);
     const status = api('status', 'PATCH', `${PODS}/web-1/status`);
     const look = api('look', 'GET', `${PODS}/web-1`);
@@ -143,7 +143,7 @@ describe('what the taps of a cluster wrote, as a trace', () => {
     ]);
   });
 
-  test('who starts a container is told by its name, in whatever version of Docker it is asked for', () => {
+  test("a container's pod is derived from its name, with any Docker API version", () => {
     const id = 'ab'.repeat(32);
     const docker = { tap: 'docker', from: 'Kubelet', to: 'Docker', ua: undefined };
     const create = api('1', 'POST', '/v1.40/containers/create?name=k8s_app_web-1_default_u1_2', docker);
@@ -165,7 +165,7 @@ describe('what the taps of a cluster wrote, as a trace', () => {
     });
   });
 
-  test('marks, audit records and ends of connections are no messages; the last mark ends the trace', () => {
+  test('marks, audit records and closed connections are not messages, and the last mark ends the trace', () => {
     const text = [
       { tap: 'mark', kind: 'mark', text: 'begin:x' },
       { tap: 'audit', kind: 'ResponseComplete', id: 'a' },

@@ -65,7 +65,7 @@ describe('the recordings of a real Kubernetes 1.20 in this repository', () => {
     expect(GETS.map(([, , ...counted]) => [...counted, 0])).toEqual(counts.slice(ORDERS.length));
   });
 
-  test('no token, no body and no address of a person is in them', () => {
+  test('contain no tokens, bodies or email addresses', () => {
     for (const name of [...CREATIONS, ...DELETIONS]) expect(recordingText(name)).not.toMatch(/eyJ|"body"|@\w/);
   });
 });
@@ -90,7 +90,7 @@ function judgeAll(contract: Contract, recordings: readonly string[]): readonly S
   return recordings.map((recording) => check(contract, traceOf(recording)));
 }
 
-/** `kind: arrow < arrow that had to come first`, with how many pods broke it, most frequent first. */
+/** Counts the violating pods by `kind: arrow < arrow that had to come first`, most frequent first. */
 function brokenBy(verdicts: readonly SpecVerdict[]): Record<string, number> {
   const counts = new Map<string, number>();
   for (const { arrows, instances } of verdicts) {
@@ -109,7 +109,7 @@ function brokenBy(verdicts: readonly SpecVerdict[]): Record<string, number> {
   return Object.fromEntries(counts);
 }
 
-describe('the seed drawings on a real Kubernetes', () => {
+describe('the reference diagrams on a real Kubernetes', () => {
   test.each(VERDICTS)('%s under %s: %i pods conform, %i violate', (spec, order, conforms, violates) => {
     const contract = present(contractsIn(order).get(spec));
     const outcomes = judgeAll(contract, CREATIONS).flatMap(({ instances }) => instances.map(({ outcome }) => outcome));
@@ -118,12 +118,12 @@ describe('the seed drawings on a real Kubernetes', () => {
     expect(outcomes).toHaveLength(conforms + violates);
   });
 
-  test.each(SPEC_NAMES)('%s: pods that were there before the recording prove nothing, and none is blamed', (spec) => {
+  test.each(SPEC_NAMES)('%s: pods that existed before the recording are never reported as violations', (spec) => {
     const verdicts = judgeAll(present(contractsIn().get(spec)), DELETIONS);
     for (const { instances } of verdicts)
       for (const { outcome, reason } of instances)
         expect([outcome, reason]).toEqual(['inconclusive', 'begun before the trace']);
-    // Only this drawing knows of a message that these recordings hold: the kubelet reads the pod.
+    // Only this diagram has a message that occurs in these recordings: the kubelet reads the pod.
     const inconclusive =
       spec === '001 complicate' ? ['repeat-a1-c-deployment-delete', 'repeat-a2-c-deployment-delete'] : [];
     expect(DELETIONS.filter((_, index) => verdicts[index]?.outcome === 'inconclusive')).toEqual(inconclusive);
@@ -133,7 +133,7 @@ describe('the seed drawings on a real Kubernetes', () => {
   });
 
   test.each(['strict', 'lifeline'] as const)(
-    '000 under %s breaks at the races of the API server, at a crash, and at a pod that fits nowhere',
+    "000 under %s is violated by the API server's races, a crash and an unschedulable pod",
     (order) => {
       expect(brokenBy(judgeAll(present(contractsIn(order).get('000')), CREATIONS))).toEqual({
         'API Server --> Dev in line 18 < watch(new pod)': 15,
@@ -145,7 +145,7 @@ describe('the seed drawings on a real Kubernetes', () => {
     },
   );
 
-  test('000 under causal breaks only where a container was started again, and where a pod was never placed', () => {
+  test('000 under causal is violated only by a restarted container and an unscheduled pod', () => {
     const contract = present(contractsIn('causal').get('000'));
     const violating = CREATIONS.filter((recording) => check(contract, traceOf(recording)).outcome === 'violates');
     expect(violating).toEqual(['i-pod-crash', 'l-pod-unschedulable']);
@@ -155,13 +155,16 @@ describe('the seed drawings on a real Kubernetes', () => {
     expect(brokenBy(judgeAll(contract, ['l-pod-unschedulable']))).toEqual({ 'missing: bind pod': 1 });
   });
 
-  test.each(['strict', 'lifeline'] as const)('001 simple under %s breaks at the race of the binding alone', (order) => {
-    expect(brokenBy(judgeAll(present(contractsIn(order).get('001 simple')), CREATIONS))).toEqual({
-      'OK < watcher - API Server(bound pod)': 7,
-    });
-  });
+  test.each(['strict', 'lifeline'] as const)(
+    '001 simple under %s is violated only by the race of the binding',
+    (order) => {
+      expect(brokenBy(judgeAll(present(contractsIn(order).get('001 simple')), CREATIONS))).toEqual({
+        'OK < watcher - API Server(bound pod)': 7,
+      });
+    },
+  );
 
-  test('001 complicate under lifeline breaks only because the kubelet reads the pod again before each status', () => {
+  test('001 complicate under lifeline is violated only because the kubelet rereads the pod before each status update', () => {
     expect(brokenBy(judgeAll(present(contractsIn('lifeline').get('001 complicate')), CREATIONS))).toEqual({
       'repeated: Get Pod details   (GET /api/v1/namespaces/default/pods/my-pod-xxx)': 12,
     });
@@ -191,7 +194,7 @@ describe('the seed drawings on a real Kubernetes', () => {
     }
   });
 
-  test('lifeline with the two races declared says as much as causal', () => {
+  test('lifeline with the two races declared gives the same result as causal', () => {
     const contract = present(contractsIn('lifeline').get('000'));
     const at = (line: number): number =>
       present(contract.messages.find(({ drawn }) => contract.drawn[drawn]?.line === line)).index;
@@ -209,7 +212,9 @@ describe('the seed drawings on a real Kubernetes', () => {
   });
 });
 
-/** Earlier, later; pods for which it held, for which it did not, and for which one of the two is missing. */
+/**
+ * Each row has two messages, then the number of pods for which the order held, was broken, or lacked one of the two.
+ */
 const ORDERS: readonly (readonly [string, string, number, number, number])[] = [
   ['createReq', 'createTxn', 21, 0, 0],
   ['createTxn', 'createAck', 21, 0, 0],
@@ -244,7 +249,7 @@ const ORDERS: readonly (readonly [string, string, number, number, number])[] = [
   ['sandboxCreate', 'firstStatus', 0, 20, 1],
 ];
 
-/** A read, and what it is drawn before; pods that did read before, and pods that did not (or did not get there). */
+/** Each row has a read and the message drawn after it, then the number of pods that read first and that did not. */
 const GETS: readonly (readonly [string, string, number, number])[] = [
   ['schedulerGet', 'bindReq', 0, 21],
   ['kubeletGet', 'sandboxCreate', 20, 1],
@@ -252,7 +257,7 @@ const GETS: readonly (readonly [string, string, number, number])[] = [
 
 describe('one order at a time', () => {
   const drawing = podOnTheWire();
-  // The other events are outside the drawing, whichever of its orders is demanded: asked once, not once per order.
+  // Which events match the diagram does not depend on the required order, so filter them only once.
   const inside = CREATIONS.map((recording): Trace => {
     const trace = traceOf(recording);
     const arrows = arrowsOfEvents(drawing, trace);
@@ -264,13 +269,13 @@ describe('one order at a time', () => {
     const arrowOf = (text: string): number => contract.drawn.findIndex((arrow) => arrow.text === text);
     const [first, second] = [arrowOf(earlier), arrowOf(later)];
     const counts = { held: 0, broken: 0, missing: 0 };
-    // What a pod does once it is through (report another status) would be a second run, which is not counted.
+    // Count only first runs. A further status report after the diagram's end would start a second run.
     const firstRuns = inside.flatMap((trace) =>
       check(contract, trace, WITHOUT_FIXES).instances.filter(({ run }) => run === 1),
     );
     for (const { taken, violations } of firstRuns) {
       const broken = violations.filter(({ kind }) => kind === 'out-of-order');
-      // No other pair is demanded, so no other pair may be blamed.
+      // Only this pair is ordered, so no other pair may be reported.
       expect(broken.every(({ arrow, mustFollow }) => arrow === second && mustFollow === first)).toBe(true);
       if ([first, second].some((arrow) => (taken[arrow] ?? 0) === 0)) counts.missing++;
       else if (broken.length > 0) counts.broken++;
@@ -290,7 +295,7 @@ describe('one order at a time', () => {
   });
 });
 
-/** Which drawings can see a mutant: those that draw what it breaks. */
+/** The diagrams that detect each mutant, because they contain the messages that it breaks. */
 const SEEN_BY: Readonly<Record<MutantName, readonly SpecName[]>> = {
   creatorAnsweredBeforeStoreAnswered: ['000', '001 complicate'],
   creatorAnsweredBeforeAnythingWasWritten: ['000', '001 complicate'],
@@ -311,11 +316,11 @@ const SEEN_BY: Readonly<Record<MutantName, readonly SpecName[]>> = {
   statusWrittenBeforeItWasReported: ['000', '001 complicate', '001 simple', '002'],
 };
 
-/** The cheapest edits that mend a mutant, by the drawings that see it (`SEEN_BY`): one event that moved is two. */
+/** The edit distance of each mutant from each diagram in `SEEN_BY`. Moving one event counts as two edits. */
 const MENDED_BY: Readonly<Record<MutantName, readonly number[]>> = {
   creatorAnsweredBeforeStoreAnswered: [2, 2],
   creatorAnsweredBeforeAnythingWasWritten: [2, 2],
-  // The scheduler is told again and again, for every pod: to 001, one more time was enough.
+  // The scheduler is notified repeatedly for every pod, so for 001 one inserted notification is enough.
   schedulerToldBeforePodWasWritten: [2, 1],
   podBoundBeforeSchedulerWasTold: [2, 1, 2, 2],
   schedulerAnsweredBeforeStoreAnswered: [2, 2, 2],
@@ -324,7 +329,7 @@ const MENDED_BY: Readonly<Record<MutantName, readonly number[]>> = {
   containerStartedBeforeItWasCreated: [2, 2, 2],
   runningReportedBeforeContainerStarted: [2, 2, 2],
   kubeletAnsweredBeforeStoreAnswered: [2, 2, 2],
-  // The write and its answer were lost; 002 draws no answer.
+  // The write and its reply were dropped. 002 does not draw the reply.
   bindingNeverWritten: [2, 2, 2, 1],
   kubeletNeverTold: [1, 1, 1, 1],
   // Four messages were lost, of which 002 draws two.
@@ -336,7 +341,7 @@ const MENDED_BY: Readonly<Record<MutantName, readonly number[]>> = {
   statusWrittenBeforeItWasReported: [2, 2, 2, 2],
 };
 
-describe('what could be wrong in a control plane', () => {
+describe('control plane mutants', () => {
   const contracts = contractsIn();
   const verdictsOn = (trace: Trace, pod: string, among: readonly SpecName[]): ReadonlyMap<SpecName, string> =>
     new Map(
@@ -359,17 +364,17 @@ describe('what could be wrong in a control plane', () => {
   ] as const)('%s, %s', (recording, pod, specs: readonly SpecName[]) => {
     const recorded = new PodTrace(traceOf(recording), pod);
 
-    test('conforms to every drawing of it, unmutated', () => {
+    test('conforms to each of its diagrams without a mutation', () => {
       expect(verdictsOn(recorded.original, pod, specs)).toEqual(new Map(specs.map((spec) => [spec, 'conforms'])));
     });
 
-    test.each(Object.entries(MUTANTS))('%s is seen by every drawing that draws it', (name, mutate) => {
+    test.each(Object.entries(MUTANTS))('%s is detected by exactly the diagrams that cover it', (name, mutate) => {
       const seenBy: readonly SpecName[] = new Map<string, readonly SpecName[]>(Object.entries(SEEN_BY)).get(name) ?? [];
       const expected = specs.map((spec) => [spec, seenBy.includes(spec) ? 'violates' : 'conforms'] as const);
       expect(verdictsOn(mutate(recorded), pod, specs)).toEqual(new Map(expected));
     });
 
-    test.each(Object.entries(MUTANTS))('%s is mended by as few edits as it broke', (name, mutate) => {
+    test.each(Object.entries(MUTANTS))('%s is repaired with the expected number of edits', (name, mutate) => {
       const entries = <T>(of: Readonly<Record<MutantName, T>>): T | undefined =>
         new Map(Object.entries<T>(of)).get(name);
       const due = (entries(SEEN_BY) ?? []).map((spec, index) => [spec, entries(MENDED_BY)?.[index]] as const);

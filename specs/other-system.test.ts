@@ -13,7 +13,7 @@ import { loadContract } from './testing/load-specs.ts';
 const file = (name: string): string => join(import.meta.dirname, name);
 const SPEC = ['check', file('create-pod/diagram.txt'), '--binding', file('create-pod/other-names.bindings.yaml')];
 
-describe('another system, with names and labels of its own', () => {
+describe('another system, with its own names and labels', () => {
   let server: ChildProcess | undefined;
   afterEach(async () => {
     if (server === undefined) return;
@@ -34,7 +34,7 @@ describe('another system, with names and labels of its own', () => {
     ['create-pod/traces/other-names.ndjson', 0, 'conforms'],
     ['create-pod/traces/other-names-bad.ndjson', 1, 'violates'],
   ] as const)(
-    '%s is judged by binding alone, from a file and from its endpoint alike',
+    '%s is checked with only a binding, both from a file and from its endpoint',
     async (trace, code, outcome) => {
       const fromFile = captureIo();
       expect(await runProgram(fromFile, [...SPEC, '--trace', file(trace), '--json'], '0')).toBe(code);
@@ -51,7 +51,7 @@ describe('another system, with names and labels of its own', () => {
     },
   );
 
-  test('the bad one names the arrow that came too early, and the one that had to come first', () => {
+  test("the bad trace's violation names the early arrow and the one that had to come first", () => {
     const [contract] = loadContract('create-pod/diagram.txt', 'create-pod/other-names.bindings.yaml');
     const { value } = readTraceText(readFileSync(file('create-pod/traces/other-names-bad.ndjson'), 'utf8'), 'trace');
     const verdict = check(contract!, value);

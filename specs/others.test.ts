@@ -8,10 +8,10 @@ import { loadLog } from './testing/others-logs.ts';
 import { identityOf, isSending, raftRecordOf, readRaftTrace, type RaftRecord } from './testing/others-raft.ts';
 
 const SEED = 20240405;
-/** Edits per log, not counting those that are no faults. */
+/** The number of edits per log, not counting harmless ones. */
 const EDITS = caseCount(20, 100);
 
-/** Logs of each kind. One with a single lock is one long instance, which is slow to check. */
+/** The number of logs of each kind. A log with a single lock is one long instance, which is slow to check. */
 const LOGS = caseCount(1, 2);
 
 const isAbsent = loadLog('pobserve_lockserver/1_happy.txt') === null || loadLog('etcd_raft/example.ndjson') === null;
@@ -40,7 +40,7 @@ function judge(contracts: readonly Contract[], trace: Trace): readonly SpecVerdi
 const conforms = (contracts: readonly Contract[], trace: Trace): boolean =>
   contracts.every((contract) => check(contract, trace).outcome === 'conforms');
 
-/** What a name of a drawing says of a trace: its outcome, instances, and how many events its arrows took. */
+/** Summarizes a verdict: diagram name, outcome, and the number of instances, matched events and all events. */
 const summaryOf = ({ spec, outcome, instances, counts }: SpecVerdict): readonly unknown[] => [
   spec.name,
   outcome,
@@ -53,12 +53,12 @@ interface Planted {
   readonly caught: number;
   /** Faults after which the log still conforms. */
   readonly missed: readonly string[];
-  /** Edits that are no faults by the log's own facts, and those of them that were told all the same. */
+  /** The number of harmless edits by reason, and those that were wrongly reported as violations. */
   readonly noFaults: ReadonlyMap<string, number>;
   readonly falseAlarms: readonly string[];
 }
 
-/** Plants edits until `EDITS` of them are faults, and judges each edited log anew. */
+/** Applies random edits until `EDITS` of them are faults, and checks each edited log. */
 function plantEdits(
   log: EditableLog,
   contracts: readonly Contract[],
@@ -86,7 +86,7 @@ function plantEdits(
   return { caught, missed, noFaults, falseAlarms };
 }
 
-/** One line per log in the test's output; what was missed is named in full. */
+/** Prints a summary line for a log, followed by each missed fault. */
 function tell(name: string, { caught, missed, noFaults }: Planted): void {
   const allowed = [...noFaults].map(([reason, count]) => `${count}: ${reason}`).join('; ') || 'none';
   console.info(
@@ -103,7 +103,7 @@ describe("a lock server's logs, written for another checker", () => {
   ] as const;
 
   testWithLogs.each(HAPPY.slice(0, LOGS))(
-    `%s conforms, with every request, grant, release and refusal inside${unlessAbsent}`,
+    `%s conforms, and every request, grant, release and refusal matches an arrow${unlessAbsent}`,
     (name, locks, pairs) => {
       const trace = readLockServerLog(linesOf(`pobserve_lockserver/${name}.txt`), name);
       expect(judge(lockContracts, trace).map(summaryOf)).toEqual([
@@ -115,10 +115,10 @@ describe("a lock server's logs, written for another checker", () => {
   );
 
   /**
-   * Where the error logs differ from the happy ones, apart from the times. In 1_error three answers were put in: a second
-   * answer to a release, that grants a lock which is then free; a refusal of a lock which is free, before it is asked for; a
-   * second answer to a release, that says done and held at once. In 5_error two answers were changed: a held lock is granted
-   * once more, a free one is given back.
+   * The lines where the error logs differ from the happy ones, apart from timestamps. 1_error has three inserted
+   * replies: a second reply to a release that grants the now free lock; a refusal of a free lock before it is
+   * requested; and a second reply to a release that says both done and held. 5_error has two changed replies: a held
+   * lock is granted again, and a free one is released.
    */
   const FAULTS = [
     ['1_error', '1_happy', [1876, 11_066, 16_954], ['not-drawn', 'not-drawn', 'not-drawn']],
@@ -126,7 +126,7 @@ describe("a lock server's logs, written for another checker", () => {
   ] as const;
 
   testWithLogs.each(FAULTS.slice(-LOGS))(
-    `%s violates at the very lines that %s does not hold${unlessAbsent}`,
+    `%s violates at exactly the lines that are not in %s${unlessAbsent}`,
     (name, happy, ...rest) => {
       const [lines, kinds] = rest;
       const log = linesOf(`pobserve_lockserver/${name}.txt`);
@@ -144,7 +144,7 @@ describe("a lock server's logs, written for another checker", () => {
   testWithLogs.each(['5_happy', '1_happy'].slice(0, LOGS))(
     `of ${EDITS} single edits of %s, at least 95 % are caught${unlessAbsent}`,
     (name) => {
-      // The edits are made in the first 150 transactions; each edited log is judged anew, by all three drawings.
+      // Edit only the first 150 transactions, and check each edited log against all three diagrams.
       const lines = linesOf(`pobserve_lockserver/${name}.txt`).slice(0, 301);
       expect(conforms(lockContracts, readLockServerLog(lines, name))).toBe(true);
       const planted = plantEdits(
@@ -162,7 +162,7 @@ describe("a lock server's logs, written for another checker", () => {
 
 const withoutTime = (line: string): string => line.slice(line.indexOf('MessageType='));
 
-/** The lines of records in a log that another log does not hold, apart from their times. */
+/** The line numbers of the records in `log` that are not in `other`, ignoring timestamps. */
 function newLines(log: readonly string[], other: readonly string[]): readonly number[] {
   const known = new Set(other.map(withoutTime));
   return log.flatMap((line, index) =>
@@ -170,7 +170,10 @@ function newLines(log: readonly string[], other: readonly string[]): readonly nu
   );
 }
 
-/** The first violation of each instance; of a closed drawing all, since each is an event of its own. In the log's order. */
+/**
+ * The first violation of each instance, in log order. For a closed diagram it keeps all, since each is a separate
+ * event.
+ */
 const normativeViolations = (verdict: SpecVerdict | undefined): SpecVerdict['instances'][number]['violations'] =>
   (verdict?.instances ?? [])
     .flatMap(({ reason, violations }) => (reason === 'closed diagram' ? violations : violations.slice(0, 1)))
@@ -178,7 +181,7 @@ const normativeViolations = (verdict: SpecVerdict | undefined): SpecVerdict['ins
 
 const LOCK_KEYS = ['LockID', 'ClientID', 'TransactionID'] as const;
 
-/** Another lock, another client (there are five of each), or another transaction. */
+/** Changes a record's lock, client (there are five of each) or transaction. */
 function withWrongLockKey(line: string, choice: number): string {
   const key = LOCK_KEYS[choice % 3] ?? 'LockID';
   return line.replace(new RegExp(`${key}=(\\d+)`), (_, value: string) => {
@@ -187,7 +190,10 @@ function withWrongLockKey(line: string, choice: number): string {
   });
 }
 
-/** The drawings follow a lock. Two neighbours that are about two locks come in no order that anybody promised. */
+/**
+ * Why an edit is harmless, or null. The diagrams order the events of one lock, so records of different locks may be
+ * swapped.
+ */
 function whyNoLockFault({ kind, touched }: Edit): string | null {
   if (kind !== 'swap') return null;
   const [one, other] = touched.map((line): LockRecord | null => lockRecordOf(line));
@@ -196,7 +202,7 @@ function whyNoLockFault({ kind, touched }: Edit): string | null {
 
 describe('a trace of etcd raft, written for a model checker', () => {
   testWithLogs(
-    `conforms, with 97 % of its messages inside, both ends of them where it shows both${unlessAbsent}`,
+    `conforms, and 97 % of its messages match an arrow, with both ends where both are recorded${unlessAbsent}`,
     () => {
       const trace = readRaftTrace(linesOf('etcd_raft/example.ndjson'), 'example.ndjson');
       const verdicts = judge(raftContracts, trace);
@@ -205,7 +211,7 @@ describe('a trace of etcd raft, written for a model checker', () => {
         ['A vote', 'conforms', 4, 8, 1787],
         ['A node and itself', 'conforms', 125, 125, 1787],
       ]);
-      // What is outside of all three is the 40 requests that the network lost; 126 messages are seen at one end only.
+      // The only unmatched events are the 40 requests that the network lost. 126 messages are recorded at one end only.
       const unanswerable = trace.events.filter(
         ({ event: { label, point } }) => point === 'send' && !label.endsWith('Resp'),
       );
@@ -218,8 +224,8 @@ describe('a trace of etcd raft, written for a model checker', () => {
     // In its first 1245 lines a leader is elected, nodes fail, and every request that arrived was answered.
     const lines = linesOf('etcd_raft/example.ndjson').slice(0, 1245);
     expect(conforms(raftContracts, readRaftTrace(lines, 'example.ndjson'))).toBe(true);
-    // One fault cannot be told: the receipt of an answer to a heartbeat under the name of a node whose own answer got lost.
-    // All answers to heartbeats are equal, so that is a true log of another run.
+    // One fault is undetectable: attributing the receipt of a heartbeat reply to a node whose own reply was lost. All
+    // heartbeat replies are equal, so the result is a valid log of another run.
     const unreceived = unreceivedIn(lines);
     const planted = plantEdits(
       { lines, isRecord: (line) => raftRecordOf(line) !== null, withWrongKey: withWrongRaftKey },
@@ -235,7 +241,7 @@ describe('a trace of etcd raft, written for a model checker', () => {
 
 const RAFT_KEYS = ['from', 'to', 'term', 'index'] as const;
 
-/** The message of one record, with another sender, receiver, term or index than in its other record. */
+/** Changes the sender, receiver, term or index in one of a message's two records. */
 function withWrongRaftKey(line: string, choice: number): string {
   const key = RAFT_KEYS[choice % 4] ?? 'from';
   const shift = 1 + (choice % 3);
@@ -265,10 +271,12 @@ const writerOf = (record: RaftRecord): string => (isSending(record) ? record.msg
 
 const isAnswer = ({ msg }: RaftRecord): boolean => msg.type.endsWith('Resp');
 
-/** Of an exchange of two nodes, the two records of the follower are ordered: its receipt of the request, and its answer. */
+/**
+ * Whether the follower wrote this record. Only its two records are ordered: the receipt of a request, and the reply.
+ */
 const isFollowersOwn = (record: RaftRecord): boolean => isAnswer(record) === isSending(record);
 
-/** What the protocol allows, told by the records alone: it runs on a network that loses messages and lets them overtake. */
+/** Why an edit is harmless, or null. Raft allows the network to lose and reorder messages. */
 function whyNoRaftFault({ kind, touched }: Edit, unreceived: ReadonlySet<string>): string | null {
   const [one, other] = touched.map(raftRecordOf);
   if (one === null || one === undefined) return null;

@@ -29,7 +29,10 @@ const seed000 = (order: 'lifeline' | 'causal'): Contract => {
   return contract;
 };
 
-/** Broken pairs, counted by hand on the trace: two arrows of one pod whose ends on one lifeline happened in the other order. */
+/**
+ * Computes the broken pairs without the checker: two arrows of one pod whose ends on one lifeline occurred in reverse
+ * order.
+ */
 function overtakenPairs(contract: Contract, trace: Trace): string[] {
   const candidates = arrowsOfEvents(contract, trace);
   const calls = new Map(trace.events.map(({ event }) => [event.id, event]));
@@ -56,7 +59,7 @@ function hasOvertaken(later: TraceEvent, earlier: TraceEvent): boolean {
   );
 }
 
-/** The ends that the trace shows, each with its position. */
+/** The recorded ends of an event, each with its participant and position. */
 function endsOf(event: TraceEvent): (readonly [string, number])[] {
   const { seq, receivedSeq, point, from, to } = event;
   if (receivedSeq !== undefined)
@@ -94,12 +97,12 @@ describe('when watch notifications may overtake replies on the wire', () => {
     expect([...told].sort()).toEqual(overtaken);
   });
 
-  test('causal conforms: nobody acted on what it had not learnt', () => {
+  test('causal conforms, because no participant acted before it received the cause', () => {
     expect(check(seed000('causal'), trace).outcome).toBe('conforms');
   });
 });
 
-describe('when the API server answers first', () => {
+describe('when the API server replies first', () => {
   test(
     'both orders conform, whatever the delays',
     async () => {

@@ -12,8 +12,8 @@ const SEEDS = [
 
 const read = (file: string): string => readFileSync(join(import.meta.dirname, file), 'utf8');
 
-describe('the seed documents', () => {
-  test.each(SEEDS)('%s stands as its author wrote it, byte for byte', (file, sha256) => {
+describe('the reference documents', () => {
+  test.each(SEEDS)("%s is unchanged from its author's original, byte for byte", (file, sha256) => {
     const bytes = readFileSync(join(import.meta.dirname, file));
     expect(createHash('sha256').update(bytes).digest('hex')).toBe(sha256);
   });
@@ -22,14 +22,14 @@ describe('the seed documents', () => {
     ['create-pod/diagram.txt', [16], 0],
     ['k8s-diagram-collection/diagrams.md', [33, 16], 0],
     ['pod-scheduling/steps.md', [0], 12],
-  ] as const)('%s is read whole, without an error', (file, messages, steps) => {
+  ] as const)('%s is read completely, without an error', (file, messages, steps) => {
     const { value, diagnostics } = readDocument(read(file), file);
     expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
     expect(value.map((diagram) => diagram.messages.length)).toEqual(messages);
     expect(value.reduce((sum, diagram) => sum + diagram.steps.length, 0)).toBe(steps);
   });
 
-  test('every arrow of seed 000 and of the simple diagram has the same ends and line style, apart from names', () => {
+  test('diagram 000 and the simple diagram have the same senders, receivers and line styles, apart from names', () => {
     const [drawn] = readDocument(read('create-pod/diagram.txt'), 'diagram.txt').value;
     const simple = readDocument(read('k8s-diagram-collection/diagrams.md'), 'diagrams.md').value[1];
     const shape = (diagram = drawn): string[] => {

@@ -20,14 +20,14 @@ async function bothWays(name: string, text: string): Promise<readonly (readonly 
   ]);
 }
 
-describe('a recording of Kubernetes that is streamed', () => {
-  test.each([...CREATIONS, ...DELETIONS])('%s has the verdicts that it has in memory', async (name) => {
+describe('a streamed recording of Kubernetes', () => {
+  test.each([...CREATIONS, ...DELETIONS])('%s gets the same verdicts as in memory', async (name) => {
     const pairs = await bothWays(`${name}.ndjson`, recordingText(name));
     expect(pairs).toHaveLength(contracts.length);
     for (const [streamed, inMemory] of pairs) expect(streamed).toEqual(inMemory);
   });
 
-  test('has them also when events of it are missing', async () => {
+  test('gets the same verdicts as in memory when events are missing', async () => {
     let violations = 0;
     for (const name of ['a-deployment-create-3', 'd-pod-create', 'repeat-d3-e-pod-delete'])
       for (const every of [7, 11, 29].slice(0, caseCount(1, 3))) {

@@ -53,7 +53,7 @@ const DEFAULTS = {
   hasOwnClocks: false,
   /** The share of charges that fail once and are retried. */
   retriedShare: 0,
-  /** Every so many checkouts ship before the bank has answered. */
+  /** Every nth checkout ships before the bank has replied. */
   faultEvery: Infinity,
   /** The share of events that are not in the diagram. */
   noiseShare: 0,
@@ -98,7 +98,7 @@ const diagramOf = ({ paths, soldOutShare }: Workload): string => `sequenceDiagra
   end
 `;
 
-/** Xorshift: no word comes twice within 2^32 - 1 draws, so ids made of them are unique. */
+/** A xorshift generator. No word repeats within 2^32 - 1 draws, so IDs made from them are unique. */
 class Random {
   #state = 0x2545f491;
 

@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
-/** How far each copy moves these fields. */
+/** How much each copy of the scenario adds to these fields. */
 const STEPS: Readonly<Record<string, number>> = {
   seq: 1e4,
   receivedSeq: 1e4,

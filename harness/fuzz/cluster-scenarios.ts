@@ -15,11 +15,13 @@ import { anyChannel, anyMs, between, weighted, type Theme, type Verb } from './t
 export interface ScenarioSpace {
   readonly replicasMax: number;
   readonly nodesMax: number;
-  /** Reply and watch delays. */
+  /** Whether to generate reply and watch delays. */
   readonly hasDelays: boolean;
-  /** Faults, channel latencies and delivery choices. */
+  /** Whether to generate faults, channel latencies and delivery choices. */
   readonly hasFaults: boolean;
-  /** Settings, forced deletions and rollouts with `restart`, which other systems need not support. */
+  /**
+   * Whether to generate settings, forced deletions and rollouts with `restart`, which only the simulation must support.
+   */
   readonly isSimulated: boolean;
 }
 
@@ -155,7 +157,7 @@ function createStep({ replicas, settings }: Operation, kind: Kind, name: string)
   };
 }
 
-/** Undefined if the operation should create a new object instead. */
+/** The steps that change an existing object, or undefined if the operation should create a new one instead. */
 function changeSteps(
   operation: Operation,
   { kind, name }: CreateStep,
@@ -210,7 +212,7 @@ function changeSteps(
   }
 }
 
-/** Frees a name. A pod that is deleted gracefully keeps it until it has stopped, or until the user runs out of patience. */
+/** The steps that free an object's name. A gracefully deleted pod keeps its name until it stops or is force-deleted. */
 function removalSteps(
   { target }: Operation,
   object: Pick<CreateStep, 'kind' | 'name'>,
@@ -220,7 +222,7 @@ function removalSteps(
     { do: 'delete', ...object },
     { do: 'delete', ...object, force: true },
   ] as const;
-  // A watcher that lists again finds only the new object.
+  // Expire the watch, so that the watcher lists again and sees only the new object.
   const component = object.kind === 'pod' ? 'kubelet' : 'controller-manager';
   const unseen: readonly Step[] = hasFaults
     ? [{ do: 'settle' }, { do: 'fault', fault: 'expire-watch', component, skip: 0 }]
@@ -229,7 +231,7 @@ function removalSteps(
   if (object.kind !== 'pod') return [graceful];
   if (target === 0) return [graceful, { do: 'settle' }];
   if (target === 4) return [forced];
-  // The kubelet's next request about the old pod then arrives when the name belongs to the new one.
+  // Delay the kubelet's next request about the old pod until the name belongs to the new one.
   const slow: Step = { do: 'fault', fault: 'delay', channel: 'kubelet.request', ms: 1_000, skip: 0 };
   return [...(hasFaults ? [slow] : []), graceful, { do: 'wait', ms: 50 * target }, forced];
 }

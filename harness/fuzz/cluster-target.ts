@@ -18,7 +18,10 @@ import type { FuzzOptions, Sample } from './types.ts';
 /** A kubelet's default limit of 110, halved to leave room for surge and terminating pods. */
 const PODS_PER_NODE = 55;
 
-/** The index of the first run with more than 50 replicas, which is within the default 20 runs, and the distance to the next. */
+/**
+ * The index of the first run with more than 50 replicas, which is within the default 20 runs, and the interval between
+ * such runs.
+ */
 const FIRST_LARGE_RUN = 17;
 const LARGE_PERIOD = 100;
 
@@ -38,7 +41,8 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     hasFaults: isSimulated && faults,
     isSimulated,
   };
-  // Bindings from before exceptions existed allow no pod to be deleted on its way, and no workload to stay empty.
+  // Older bindings have no exceptions, so they allow neither deleting a pod that is starting nor a workload without
+  // pods.
   const isPlainOnly =
     !isSimulated && !isExternal && options.contracts.every(({ exceptions = [] }) => exceptions.length === 0);
   const themes = new Map(
@@ -70,7 +74,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     generate: (seed, theme) => fc.sample(fc.noBias(scenariosOf(theme)), { seed, numRuns: 1 })[0],
     play: async (value) => {
       const scenario = prepare(value);
-      // Elsewhere a rejection is more likely a missing permission or feature than a bug.
+      // Outside a simulation, a rejected request more likely means a missing permission or feature than a bug.
       const played = await play(system, scenario, {
         areStepsValid: isSimulated,
         awaitTimeoutMs: waitTimeoutMs,

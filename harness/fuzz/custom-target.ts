@@ -26,7 +26,7 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
   const rethrow = (error: unknown, scenario?: unknown): never => {
     throw new FuzzError(`${system.name}: ${asError(error).message}`, hintFor(error), scenario);
   };
-  // A copy, so that play() cannot change what is saved.
+  // Pass a copy, so that play() cannot change the scenario that is saved.
   const play = (scenario: unknown): ReturnType<typeof player.play> =>
     player.play(copyAsJson(scenario)).catch((error: unknown) => rethrow(error, scenario));
   const isolation = new IsolationCheck(contracts, async (scenario) => (await play(scenario)).value);
@@ -51,7 +51,7 @@ export function customTarget(system: CustomSystem, { contracts, waitTimeoutMs, s
       };
     },
     shrink: async ({ scenario, seed }, fails) => {
-      // The first value is the one that is known to fail.
+      // Do not replay the first value, which is already known to fail.
       let calls = 0;
       const property = fc.asyncProperty(scenarios, async (value) => calls++ > 0 && !(await fails(value ?? null)));
       await fc.check(property, seed === undefined ? { ...singleRun(0), examples: [[scenario]] } : singleRun(seed));
@@ -88,7 +88,7 @@ function generating<T>(generate: () => T): T {
 
 function copyAsJson(scenario: unknown): unknown {
   const text = JSON.stringify(scenario ?? null, function (this: unknown, key, value: unknown) {
-    // `value` has already been through toJSON.
+    // Read the original, because `value` has already been converted by toJSON.
     const original = fieldAt(this, key);
     const type = Object.prototype.toString.call(original).slice('[object '.length, -1);
     const isJson =

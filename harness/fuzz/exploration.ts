@@ -128,7 +128,7 @@ function pathsOf({ exceptions = [] }: Contract, { arrows, coverage, instances }:
   ];
 }
 
-/** By name, because the set of observable arrows can differ between traces. */
+/** Merges by name rather than position, because the set of observable arrows can differ between traces. */
 function mergePaths(total: readonly Path[], added: readonly Path[]): readonly Path[] {
   const byName = new Map(total.map((path) => [path.name, path]));
   for (const path of added)

@@ -99,7 +99,7 @@ function outcomeWithoutFailure(
   return instances === 0 || isUnused ? 'vacuous' : 'conforms';
 }
 
-/** Asks for the results of all earlier candidates before the next one is generated. */
+/** A marker that waits for the results of all earlier candidates before the next one is generated. */
 const DRAIN = Symbol('drain');
 
 function* candidates(

@@ -66,8 +66,8 @@ export const checkAfresh = (contract: Contract, trace: Trace, complete: boolean)
   check({ ...contract }, trace, { complete });
 
 /**
- * What went wrong first is the likely cause. A missing message and a wrong final state have no time, and come last.
- * Unfinished instances are only a symptom when an invariant is broken.
+ * Orders the findings by time, because the first is the likely cause. A missing message and a wrong final state have no
+ * time, and come last. Incomplete instances are dropped if an invariant is broken, since they are only a symptom.
  */
 function allFindings(verdicts: readonly SpecVerdict[], invariants: readonly FuzzFinding[]): readonly FuzzFinding[] {
   const ofSpecs = verdicts.flatMap((verdict) =>

@@ -23,7 +23,7 @@ export async function shrink(
 ): Promise<FuzzFailure> {
   const { contracts, shrinkRunsMax = SHRINK_RUNS[target.isDeterministic ? 'deterministic' : 'real'] } = options;
   const state: { shrinkRuns: number; isMinimal: boolean; shrinkError?: string } = { shrinkRuns: 0, isMinimal: true };
-  // An interruption or a breakdown of the system must not lose the failure that was already found.
+  // An interruption or a crash of the system must not lose the failure that was already found.
   const attempt = async (scenario: unknown): Promise<FuzzRun | undefined> => {
     try {
       return state.shrinkError === undefined ? await execute(scenario) : undefined;

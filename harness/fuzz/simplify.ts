@@ -54,7 +54,10 @@ function smallerNumbers(value: number, min = 0): readonly number[] {
   return [...new Set(candidates)].filter((candidate) => candidate >= min && candidate < value);
 }
 
-/** Fields that have a default. `maxSurge` and `maxUnavailable` must not both be 0, which no default is. */
+/**
+ * The fields that can be removed in favor of their default. No default is 0, so `maxSurge` and `maxUnavailable` stay
+ * valid.
+ */
 const OPTIONAL_FIELDS = [
   'cpu',
   'graceSeconds',
@@ -70,7 +73,7 @@ const OPTIONAL_FIELDS = [
   'code',
 ];
 
-/** The field is optional, so the rest is a step too. */
+/** The cast is safe because the field is optional. */
 const without = (step: Step, field: string): Step =>
   Object.fromEntries(Object.entries(step).filter(([key]) => key !== field)) as Step;
 

@@ -1,7 +1,10 @@
-/** The weights change once in this many runs. All earlier runs have then ended, so the number of jobs has no effect. */
+/**
+ * The weights are updated once per this many runs, after all earlier runs have ended, so the number of jobs has no
+ * effect.
+ */
 export const STEERING_PERIOD = 32;
 
-/** The share of runs whose theme is picked without regard to coverage. Paths that no run has reached depend on it. */
+/** The fraction of runs whose theme is picked uniformly, which gives paths that no run has reached a chance. */
 const UNIFORM_SHARE = 0.5;
 
 /** Picks themes, and prefers those whose runs reach the branches and exceptions that few runs reach. */

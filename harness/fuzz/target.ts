@@ -30,7 +30,7 @@ export interface Observation {
     readonly events?: readonly TraceEvent[];
   }[];
   readonly notChecked?: readonly NotChecked[];
-  /** The specs that this system gives no means to check. */
+  /** The specs that cannot be checked, because the system does not record the attributes that they need. */
   readonly skipped?: ReadonlySet<Contract>;
   readonly samples: readonly Sample[];
 }
@@ -48,7 +48,7 @@ export interface Target {
   readonly isDeterministic: boolean;
   /** The kinds of scenario among which the search may choose. */
   readonly themes?: readonly string[];
-  /** A target may have a kind of its own for the run with this index. It is then not steered. */
+  /** A theme that overrides steering for the run with this index, if the target has one. */
   fixedTheme?(index: number): string | undefined;
   generate(seed: number, theme?: string): unknown;
   /** Throws `FuzzError` if the scenario cannot be played. */

@@ -35,12 +35,12 @@ export type Verb =
   | 'pause-rollout'
   | 'resume-rollout';
 
-/** Repeated entries of a list are more likely. */
+/** The operations and faults of one kind of scenario. An entry that is repeated in a list is picked more often. */
 export interface Theme {
   readonly kinds: readonly Kind[];
   readonly verbs: readonly Verb[];
   readonly faults: fc.Arbitrary<Fault>;
-  /** Only a simulation gets settings. Those that a kind does not have are dropped. */
+  /** Settings are generated only for a simulation. Those that do not apply to an object's kind are dropped. */
   readonly settings?: fc.Arbitrary<Settings>;
   readonly replicas?: fc.Arbitrary<number>;
   readonly nodesMax?: number;
@@ -120,7 +120,7 @@ const anyStrategy = weighted<Settings>(
   [1, fc.record({ maxSurge: fc.constant(0), maxUnavailable: fc.constantFrom(1, '10%', '50%') })],
 );
 
-/** In the order in which a search first tries them. To add a theme, add a row. */
+/** The themes, in the order in which a search first tries them. To add a theme, add a row. */
 export const THEMES = {
   mixed: {
     kinds: ['pod', 'replicaset', 'replicaset', 'deployment', 'deployment'],
@@ -157,7 +157,7 @@ export const THEMES = {
   'failed starts': {
     kinds: ['pod'],
     verbs: ['create', 'create', 'create', 'delete'],
-    // A pod's start is about six messages to its kubelet, three of them from the runtime.
+    // Starting a pod takes about six messages to its kubelet, three of them from the runtime.
     faults: weighted<Fault>(
       [2, fc.record({ fault: fc.constant('runtime-error'), skip: fc.nat(3) })],
       [2, fc.record({ fault: fc.constant('restart'), component: fc.constant('kubelet'), skip: fc.nat(6) })],

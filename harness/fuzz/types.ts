@@ -59,9 +59,9 @@ export interface FuzzRun<Scenario = unknown> {
   readonly trace: Trace;
   /** Whether the trace was checked as complete. */
   readonly isComplete: boolean;
-  /** One for each contract. */
+  /** One verdict for each contract. */
   readonly verdicts: readonly SpecVerdict[];
-  /** The likely cause comes first. */
+  /** The findings, with the likely cause first. */
   readonly findings: readonly FuzzFinding[];
   readonly notChecked?: readonly NotChecked[];
   /** Named values that describe the scenario, such as `['replicas', 3]`. */
@@ -81,7 +81,7 @@ export interface FuzzFailure<Scenario = unknown> extends FuzzRun<Scenario> {
   readonly shrinkError?: string;
 }
 
-/** What all runs together exercised of one spec. */
+/** The coverage of one spec, over all runs. */
 export interface SpecExploration {
   readonly name: string;
   readonly instances: number;
@@ -118,7 +118,7 @@ export interface FuzzResult<Scenario = unknown> {
   readonly seed: number;
   /** The invariants that were checked in addition to the specs. */
   readonly invariants: readonly string[];
-  /** The checks that the system gave no means to make, in at least one run. */
+  /** The checks that were skipped in at least one run, because the system did not provide the data that they need. */
   readonly notChecked?: readonly NotChecked[];
   readonly explored: Exploration;
   readonly failure?: FuzzFailure<Scenario>;

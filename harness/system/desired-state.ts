@@ -7,7 +7,7 @@ export const RESTARTS = 'asdrawn-restarts';
 /** The number of clients that race in an `update` step. */
 export const UPDATERS = 2;
 
-/** What the steps so far ask of one pod, ReplicaSet or Deployment. */
+/** The state that the steps so far require of one pod, ReplicaSet or Deployment. */
 export interface Workload {
   readonly kind: Kind;
   readonly name: string;
@@ -16,9 +16,9 @@ export interface Workload {
   readonly image: 0 | 1;
   readonly counter: number;
   readonly created: CreateStep;
-  /** The rollouts with `restart`, each of which makes a new template. */
+  /** The number of rollouts with `restart`, each of which creates a new template. */
   readonly restarts: number;
-  /** The least `metadata.generation`: 1, and one more for each change of the spec. */
+  /** The minimum `metadata.generation`: 1, plus one for each change of the spec. */
   readonly generation: number;
   /** The most pods that creation, scaling up and eviction can call for. */
   readonly creationsMax: number;

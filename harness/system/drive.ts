@@ -118,7 +118,7 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
       return evict(client, step);
     case 'delete':
       return client.send('DELETE', client.path(step.kind, step.name), deleteOptions(step)).catch((error: unknown) => {
-        // Forcing a deletion that has begun may come too late.
+        // The pod may already be gone when a forced deletion follows a graceful one.
         if (step.force !== true || !hasStatus(error, 404)) throw error;
       });
     case 'wait':
@@ -131,7 +131,9 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
 const wait = ({ system, signal }: Driver, ms: number): Promise<void> =>
   system.simulation?.advance(ms) ?? sleep(ms, undefined, { signal });
 
-/** All clients start from the same version, so the server must make all but one of them read again. */
+/**
+ * Races several updates. All clients start from the same version, so the server must reject all but one as conflicts.
+ */
 async function raceUpdates(driver: Driver, path: string): Promise<void> {
   const original = await driver.client.get(path);
   for (let updater = 0; updater < UPDATERS; updater++) await increment(driver, path, original);
@@ -167,7 +169,10 @@ const deleteOptions = ({ force }: Forced): object | undefined => force && { grac
 const hasStatus = (error: unknown, status: number): boolean =>
   error instanceof RejectedRequest && error.status === status;
 
-/** Returns what is still wrong when the time is up. A simulation is checked once, when it has no work left. */
+/**
+ * Waits for the check to pass, and returns the invariants that are still broken at the timeout. A simulation is checked
+ * once, when it is idle.
+ */
 async function waitUntilValid(
   driver: Driver,
   check: () => Promise<readonly BrokenInvariant[]>,
@@ -211,7 +216,7 @@ async function readCluster({ system, client }: Driver, history: readonly Step[])
     replicaset: await client.list('replicaset'),
     pod: await client.list('pod'),
   };
-  // Other scenarios must run on an API that serves no nodes.
+  // List nodes only if the scenario needs them, because some APIs do not serve nodes.
   const nodes = history.some((step) => ['cpu', 'nodeSelector', 'unschedulable', 'node'].some((key) => key in step))
     ? await client.list('node')
     : [];

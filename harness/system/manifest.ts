@@ -1,7 +1,7 @@
 import { RESTARTS, type Workload } from './desired-state.ts';
 import type { CreateStep } from './scenario.ts';
 
-/** The label of a node that has its name. */
+/** The node label whose value is the node's name. */
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
 /** The body of the request that creates the step's object. Undefined fields are left out when it is sent. */

@@ -17,9 +17,9 @@ export type Played =
       readonly diagnostics: readonly Diagnostic[];
       /** Why the system did not reach an awaited state. */
       readonly stuck: string | null;
-      /** The likely cause comes first. */
+      /** The broken invariants, with the likely cause first. */
       readonly broken: readonly BrokenInvariant[];
-      /** The invariants that this run gave no means to check. */
+      /** The invariants that could not be checked, because the run lacks the data that they need. */
       readonly notChecked: readonly NotChecked[];
       readonly firedFaults: readonly Fault[];
     }

@@ -16,7 +16,7 @@ const OPTIONAL_ATTRIBUTES: Readonly<Record<string, IsCarrier>> = {
     label.startsWith('PUT /registry/pods/') && parent?.label.startsWith('DELETE ') === true,
 };
 
-/** What a trace gives no means to check. */
+/** The parts of the specs that a trace lacks the attributes to check. */
 export interface UncheckedParts {
   readonly notChecked: readonly NotChecked[];
   /** The specs with an arrow that no event of this system can match. Checking them would give false violations. */

@@ -206,7 +206,7 @@ function readStep(value: unknown): Step | string {
   }
 }
 
-/** What a field must be, and the test for it. */
+/** A description of a field's valid values, and the test for them. */
 type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
 
 const count = (min: number, max: number): Rule => [
@@ -224,7 +224,7 @@ const SHARE: Rule = [
   (value) => isCount(value, 0, 1_000) || (typeof value === 'string' && /^(\d\d?|100)%$/.test(value)),
 ];
 
-/** The rule for each setting, and the only kind that has it. */
+/** The validation rule of each setting and, if it applies to only one kind of object, that kind. */
 const SETTINGS: Readonly<Record<keyof Settings, readonly [Rule, Kind?]>> = {
   cpu: [count(1, 1_000)],
   nodeSelector: [['the name of a node', (value) => isText(value)]],

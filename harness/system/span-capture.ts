@@ -20,7 +20,7 @@ export interface CaptureOptions {
   readonly port: number | undefined;
 }
 
-/** The number of quiet periods to wait while spans are evidently missing. */
+/** The maximum number of quiet periods to wait while some spans are known to be missing. */
 const QUIET_PERIODS_MAX = 10;
 /** How many trace IDs of earlier scenarios are kept to recognize late spans. */
 const CHECKED_TRACES_MAX = 100_000;
@@ -76,7 +76,7 @@ function hasAllParents(spans: readonly Span[]): boolean {
   return spans.length > 0 && spans.every(({ parentSpanId }) => !parentSpanId || ids.has(parentSpanId));
 }
 
-/** Returns the previous values. */
+/** Sets environment variables, and returns their previous values. */
 function setEnvironment(variables: Environment): Environment {
   const previous = Object.fromEntries(Object.keys(variables).map((name) => [name, process.env[name]]));
   for (const [name, value] of Object.entries(variables)) {

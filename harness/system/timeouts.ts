@@ -1,18 +1,18 @@
 /** Time limits for calls into a system under test, in milliseconds. */
 export interface Timeouts {
-  /** Loading the module. */
+  /** The limit for loading the module. */
   readonly loadMs: number;
   readonly startMs: number;
-  /** One `pause` or `resume`. */
+  /** The limit for one `pause` or `resume`. */
   readonly stepMs: number;
-  /** One API request. A scenario may delay its reply by up to a minute. */
+  /** The limit for one API request. A scenario may delay its reply by up to a minute. */
   readonly requestMs: number;
-  /** Becoming idle and closing the trace. */
+  /** The limit for becoming idle and closing the trace. */
   readonly finishMs: number;
   readonly stopMs: number;
 }
 
-/** Node fires a longer timer at once. */
+/** The longest delay that `setTimeout` supports. Node fires a longer timer at once. */
 const TIMER_MAX_MS = 2 ** 31 - 1;
 
 export const TIMEOUTS: Timeouts = {

@@ -1,4 +1,4 @@
-// Gives each kind of fault to real Node clients, with real servers. Usage: npm run test:clients -- [CLIENT...]
+// Injects each kind of fault into real Node clients, with real servers. Usage: npm run test:clients -- [CLIENT...]
 import { chmodSync, copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ const GROUPS = [
     servers: ['redis-server'],
     start: startRedis,
     clients: {
-      // It sends unanswered commands again when it has reconnected.
+      // ioredis resends unanswered commands after it reconnects.
       ioredis: ['ok, 1 effects, absorbed', 'ok, 2 effects, absorbed', 'ERR unknown command'],
       redis: [...FAILED, 'ERR unknown command'],
     },

@@ -38,7 +38,7 @@ export async function startRabbit(folder: string): Promise<NodeJS.ProcessEnv> {
     RABBITMQ_MNESIA_BASE: home,
     RABBITMQ_LOG_BASE: home,
   };
-  // Erlang would otherwise start this as a daemon, which nothing stops.
+  // Start epmd ourselves. Erlang would otherwise start it as a daemon that is never stopped.
   await waitUntilReady(start(['epmd'], { env }), connects(mapperPort));
   await waitUntilReady(start(['rabbitmq-server'], { env, cwd: home }), connects(port));
   return { AMQP_URL: `amqp://127.0.0.1:${port}` };

@@ -6,7 +6,7 @@ import type { Variant } from './stacks.ts';
 
 const EXPECTED = { good: [], bug: ['unavailable POST /charges'] };
 
-/** Returns what it has shown, or throws. */
+/** Runs the fault search and returns a summary. Throws if the findings are not the expected ones. */
 export async function testPythonFaults(variant: Variant, { cwd, env }: { cwd: string; env: NodeJS.ProcessEnv }) {
   const address = `127.0.0.1:${await freePort()}`;
   const fuzz = ['npx', '--no', 'asdrawn', 'fuzz', 'docs/booking.md', '--proxy', `PAYMENTS_URL=http://${address}`];

@@ -5,7 +5,9 @@ import { PLAIN_START, type Scenario, type Step } from '../../harness/system/inde
 /** How the fuzzer caught a mutant. */
 export interface CaughtMutant {
   readonly caughtBy: readonly string[];
-  /** It passes the conformance scenario, and its own operations without faults or overlap. */
+  /**
+   * Whether the mutant passes the conformance scenario, and its own scenario without faults or overlapping operations.
+   */
   readonly passesDefaultSchedule: boolean;
   readonly scenario: Scenario;
 }

@@ -1,6 +1,6 @@
 import type { Trace, TraceEvent } from '../../harness/index.ts';
 
-/** Messages of one pod, by the names of `pod-on-the-wire.ts`. */
+/** The messages of one pod, named as in `pod-on-the-wire.ts`. */
 export type Point =
   | 'createReq'
   | 'createTxn'
@@ -23,8 +23,8 @@ export type Point =
   | 'statusReply';
 
 /**
- * One pod's messages in a trace, each found by what it is, so that a mutant can lose, double and move them. The recordings
- * begin before the pod does: a mutant's trace declares its beginning, or a pod without a beginning would prove nothing.
+ * One pod's messages in a trace, by name, so that a mutant can drop, duplicate and move them. A mutated trace has a
+ * begin marker, because otherwise a pod whose first messages are missing would be inconclusive.
  */
 export class PodTrace {
   readonly #trace: Trace;
@@ -41,7 +41,7 @@ export class PodTrace {
     return this.#traceOf(this.#events);
   }
 
-  /** The first message is moved right before the second. */
+  /** Moves one or more messages to directly before another. */
   moveBefore(moved: Point | readonly Point[], before: Point): Trace {
     const points = typeof moved === 'string' ? [moved] : moved;
     const block = points.map((point) => this.#find(point));
@@ -62,7 +62,7 @@ export class PodTrace {
     return this.#traceOf(this.#events.filter((event) => !lost.includes(event)));
   }
 
-  /** The messages come a second time, right after the last of them. */
+  /** Repeats the messages directly after the last of them. */
   double(...points: readonly Point[]): Trace {
     const again = points.map((point) => this.#find(point));
     const at = Math.max(...again.map((event) => this.#events.indexOf(event))) + 1;
@@ -125,7 +125,7 @@ function findPoints(events: readonly TraceEvent[], pod: string): ReadonlyMap<Poi
   const told = (whom: string): TraceEvent | undefined =>
     ofPod.find((event) => event.to === whom && event.attributes?.['k8s.watch.type'] === 'ADDED');
 
-  // The request to create it has no name; its reply has.
+  // The creation request has no pod name, so find it through its reply.
   const created = ofPod.find(
     ({ kind, label, attributes }) =>
       kind === 'reply' && label === '201' && /\/pods$/.test(String(attributes?.['url.path'])),
@@ -156,7 +156,7 @@ function findPoints(events: readonly TraceEvent[], pod: string): ReadonlyMap<Poi
   return found;
 }
 
-/** What could be wrong in a control plane, as its trace would show it. The name of each is what it is. */
+/** Control plane bugs, each as the edit that it would cause in a trace. */
 export const MUTANTS = {
   creatorAnsweredBeforeStoreAnswered: (pod) => pod.moveBefore('createReply', 'createAck'),
   creatorAnsweredBeforeAnythingWasWritten: (pod) => pod.moveBefore('createReply', 'createTxn'),

@@ -18,7 +18,7 @@ const RESOURCE_OF_KIND: ReadonlyMap<string, string> = new Map([
   ['Node', 'nodes'],
 ]);
 
-/** Names under which etcd keeps resources whose keys are older than their names. */
+/** Resources whose etcd keys still use an older name. */
 const RESOURCE_OF_KEY: ReadonlyMap<string, string> = new Map([['minions', 'nodes']]);
 
 interface Owners {
@@ -27,9 +27,9 @@ interface Owners {
 }
 
 /**
- * Who owns what, and which container belongs to which pod, as far as the whole recording tells. Instrumentation knows it
- * (the OpenTelemetry collector's k8sattributes processor puts the owners' names on everything about a pod); a tap sees one
- * message at a time, and a request to start a container names the container alone.
+ * An index of owners and of each container's pod, built from the whole recording. Instrumentation would add these
+ * attributes, as the OpenTelemetry Collector's k8sattributes processor does. A tap sees one message at a time, and a
+ * request to start a container names only the container.
  */
 export class KubernetesObjects {
   readonly #replicaSetOfPod = new Map<string, string>();
@@ -56,7 +56,7 @@ export class KubernetesObjects {
     return { replicaSet, deployment };
   }
 
-  /** Of an object of which only resource, namespace and name are known. */
+  /** The attributes of an object of which only the resource, namespace and name are known. */
   attributesOfName(resource: string, namespace: string | null, name: string | null): Attributes {
     const attribute = NAME_ATTRIBUTE.get(resource);
     return present({
@@ -94,7 +94,10 @@ export class KubernetesObjects {
     return present({ 'container.id': id ?? null, ...(name === undefined ? {} : this.attributesOfContainerName(name)) });
   }
 
-  /** The kubelet calls a container `k8s_CONTAINER_POD_NAMESPACE_UID_ATTEMPT`; the one that holds the pod's network is `POD`. */
+  /**
+   * The kubelet names a container `k8s_CONTAINER_POD_NAMESPACE_UID_ATTEMPT`. The one that holds the pod's network is
+   * `POD`.
+   */
   attributesOfContainerName(name: string): Attributes {
     const [prefix, container, pod, namespace, uid, attempt] = name.replace(/^\//, '').split('_');
     if (prefix !== 'k8s' || container === undefined || pod === undefined) return {};
@@ -137,13 +140,13 @@ export class KubernetesObjects {
   }
 }
 
-/** What an API object says of itself; nothing of a kind that no drawing speaks of. */
+/** The attributes of an API object. Empty for kinds that no diagram uses. */
 export function attributesOfObject(object: unknown, objects: KubernetesObjects): Attributes {
   const resource = RESOURCE_OF_KIND.get(textAt(object, 'kind') ?? '');
   return resource === undefined ? {} : objects.attributesOfObject(resource, object);
 }
 
-/** What a request says: by its path, and by its body, which may be a whole object, a binding, or a patch of a status. */
+/** The attributes of a request, from its path and its body, which may be an object, a binding or a status patch. */
 export function attributesOfRequest(path: string, body: unknown, objects: KubernetesObjects): Attributes {
   const address = addressOf(path);
   if (address === null) return {};
@@ -159,13 +162,15 @@ export function attributesOfRequest(path: string, body: unknown, objects: Kubern
   });
 }
 
-/** A pod that is asked for has no name yet, but it has an owner. */
+/** The owners in a pod's creation request. The pod has no name yet at that point. */
 function controllersIn(body: unknown, objects: KubernetesObjects): Record<string, string | null> {
   const { replicaSet, deployment } = objects.ownersOf('Pod', null, body);
   return { 'k8s.replicaset.name': replicaSet, 'k8s.deployment.name': deployment };
 }
 
-/** The etcd key of the object that a request is about; its name may be known from the reply only. Null: none, or many. */
+/**
+ * The etcd key of a request's object, whose name may appear only in the reply. Null unless there is exactly one object.
+ */
 export function findObject(path: string, reply: unknown): string | null {
   const address = addressOf(path);
   if (address === null) return null;
@@ -216,7 +221,7 @@ function controllerOf(object: unknown, kind: string): string | null {
   return textAt(owner, 'name');
 }
 
-/** Without what is not known. */
+/** Drops the attributes whose value is null. */
 function present(attributes: Readonly<Record<string, Attribute | null>>): Attributes {
   return Object.fromEntries(
     Object.entries(attributes).flatMap(([key, value]) => (value === null ? [] : [[key, value] as const])),

@@ -5,10 +5,10 @@ import { readTraceText, toNdjson, type Trace } from '../../harness/index.ts';
 import { readTap } from './kubernetes-tap.ts';
 
 const FOLDER = join(import.meta.dirname, '../kubernetes-recordings');
-/** What the taps wrote, as it was recorded; not part of this repository. */
+/** The raw tap recordings, which are not in this repository. */
 const TAPS = join(import.meta.dirname, '../../../shared/recordings/kubernetes');
 
-/** Recordings in which pods come into being: 21 pods, 12 of them of a replica set, 9 of these of a deployment. */
+/** The recordings that create pods: 21 pods, of which 12 belong to a replica set, and 9 of those to a deployment. */
 export const CREATIONS = [
   'a-deployment-create-3',
   'd-pod-create',
@@ -25,7 +25,7 @@ export const CREATIONS = [
   'repeat-d5-d-pod-create',
 ] as const;
 
-/** Recordings in which pods that were there before are deleted. */
+/** The recordings that delete existing pods. */
 export const DELETIONS = [
   'repeat-a1-c-deployment-delete',
   'repeat-a2-c-deployment-delete',
@@ -38,7 +38,7 @@ export const DELETIONS = [
 
 export const hasTaps = existsSync(TAPS);
 
-/** A recording as a trace, from this repository. */
+/** Loads a committed recording as a trace. */
 export function loadRecording(name: string): Trace {
   const { value, diagnostics } = readTraceText(recordingText(name), `${name}.ndjson`);
   if (diagnostics.length > 0) throw new Error(diagnostics.map(({ code, message }) => `${code} ${message}`).join('\n'));
@@ -49,7 +49,7 @@ export function recordingText(name: string): string {
   return gunzipSync(readFileSync(fileOf(name))).toString();
 }
 
-/** The same trace, made anew from what the taps wrote. */
+/** Converts a raw tap recording to the text of its committed trace. */
 export function convertRecording(name: string): string {
   return toNdjson(readTap(gunzipSync(readFileSync(join(TAPS, name, 'tap.jsonl.gz'))).toString(), name));
 }
@@ -58,7 +58,7 @@ export function rewriteRecording(name: string): void {
   writeFileSync(fileOf(name), gzipSync(convertRecording(name), { level: 9 }));
 }
 
-/** How often each order held in the recordings, as counted by the script that recorded them; null: not here. */
+/** The recording script's own counts of how often each order held, or null if the file is absent. */
 export function countedOrderings(): string | null {
   const file = join(TAPS, 'orderings.txt');
   return existsSync(file) ? readFileSync(file, 'utf8') : null;

@@ -5,12 +5,12 @@ import { isRecord, listAt, numberAt, parseTap, textAt, type TapRecord } from './
 type Attributes = Readonly<Record<string, Attribute>>;
 
 /**
- * The trace that the taps of a Kubernetes cluster recorded: requests and their replies, watch events, what the API server
- * asked of etcd, and what the kubelet asked of Docker. A tap stands between two processes and writes a message down once,
- * before it passes it on; so each event has one position, and `point` stays at its default: one instant on both lifelines.
+ * Converts the records of a Kubernetes cluster's taps to a trace: API requests and replies, watch events, etcd calls
+ * and Docker calls. A tap is a proxy that records each message once before forwarding it, so each event has one
+ * position and keeps the default `point`.
  *
- * Etcd tells nobody on whose behalf it is asked. A write belongs to the latest open API write on the same object.
- * `isBegun` says that the objects of interest did not exist before (a recording of a creation).
+ * An etcd call does not identify its API request, so a write's parent is the latest open API write on the same object.
+ * Pass `isBegun` if the objects of interest did not exist before the recording.
  */
 export function readTap(text: string, source: string, options: { readonly isBegun?: boolean } = {}): Trace {
   const records = parseTap(text);
@@ -39,7 +39,9 @@ class Adapter {
     this.#replies = new Map(records.flatMap((record) => (record.kind === 'res' ? [[record.id, record]] : [])));
   }
 
-  /** The event that a line of a tap shows; null for what is no message (marks, ends of connections, other logs). */
+  /**
+   * The event for a tap record, or null if it is not a message (a mark, a closed connection or another log's entry).
+   */
   eventOf(record: TapRecord): TraceEvent | null {
     if (record.from === '' || record.to === '') return null;
     switch (record.kind) {
@@ -80,7 +82,7 @@ class Adapter {
     return { ...reply, label: String(status), status, attributes };
   }
 
-  /** What a reply says of the object that the request could not know: the name that the API server made, a container's id. */
+  /** The attributes that only the reply has: a generated name, or a container's ID. */
   #answered(record: TapRecord): Attributes {
     if (record.tap === 'docker') return this.#objects.attributesOfContainer(textAt(record.body, 'Id'));
     return attributesOfObject(record.body, this.#objects);
@@ -97,7 +99,7 @@ class Adapter {
 
   #runtimeCall(record: TapRecord): Pick<TraceEvent, 'label' | 'attributes'> {
     const [versioned, query] = splitQuery(record.url);
-    // The kubelet asks in a version of Docker's interface; a drawing does not care which.
+    // Strip the Docker API version, which diagrams do not mention.
     const path = versioned.replace(/^\/v\d+\.\d+(?=\/)/, '');
     const id = /^\/containers\/([0-9a-f]{64})\b/.exec(path)?.[1];
     const name = new URLSearchParams(query).get('name');

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compileContract, readBinding, readDocument, type Contract, type Order } from '../../harness/index.ts';
 
-/** The four seed specs, in the order in which `npm run conformance` judges them. */
+/** The files of the four reference diagrams, in the order in which `npm run conformance` checks them. */
 export const SEED_FILES = [
   'create-pod/diagram.txt',
   'k8s-diagram-collection/diagrams.md',

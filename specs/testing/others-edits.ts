@@ -3,22 +3,22 @@ import fc from 'fast-check';
 /** One fault planted in a log. */
 export interface Edit {
   readonly kind: 'drop' | 'swap' | 'wrong key';
-  /** 1-based, in the log before the edit. */
+  /** The 1-based line number in the log before the edit. */
   readonly line: number;
   /** The lines that were dropped, exchanged, or changed (before and after). */
   readonly touched: readonly [string, ...string[]];
   readonly lines: readonly string[];
 }
 
-/** How a log can be edited: which of its lines are records, and one of them with another value under one of its keys. */
+/** A log, with functions to recognize its records and to corrupt one field of a record. */
 export interface EditableLog {
   readonly lines: readonly string[];
   readonly isRecord: (line: string) => boolean;
-  /** `choice` chooses the key and the value. */
+  /** Changes one field of a record. `choice` selects the field and its new value. */
   readonly withWrongKey: (line: string, choice: number) => string;
 }
 
-/** Single edits at random places, none twice: a record dropped, two neighbours exchanged, or one key of a record wrong. */
+/** Generates distinct random edits. Each drops a record, swaps two adjacent ones, or corrupts one field. */
 export function randomEdits(log: EditableLog, count: number, seed: number): readonly Edit[] {
   const records = log.lines.flatMap((line, index) => (log.isRecord(line) ? [index] : []));
   const edit = fc

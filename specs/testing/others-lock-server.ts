@@ -1,6 +1,6 @@
 import type { SourcedEvent, Trace } from '../../harness/index.ts';
 
-/** One record of the lock server's log, field by field; `null` is how the log writes that there is none. */
+/** One record of the lock server's log. The log writes a missing value as the text `null`. */
 export interface LockRecord {
   readonly MessageType: string;
   readonly ClientID: string;
@@ -11,7 +11,7 @@ export interface LockRecord {
   readonly LockStatus: string;
 }
 
-/** The record in a line, or null: the log also holds headings and lines of its logger. */
+/** Parses a record, or returns null for other lines such as headings and logger output. */
 export function lockRecordOf(line: string): LockRecord | null {
   if (!line.includes('MessageType=')) return null;
   const fields = new Map([...line.matchAll(/(\w+)=(\w+)/g)].map(([, name = '', value = '']) => [name, value]));
@@ -27,7 +27,7 @@ export function lockRecordOf(line: string): LockRecord | null {
   };
 }
 
-/** A lock server's log as a trace: every record is one event, seen by the server. */
+/** Converts a lock server's log to a trace, with one event per record, as observed by the server. */
 export function readLockServerLog(lines: readonly string[], source: string): Trace {
   const events = lines.flatMap((text, index): SourcedEvent[] => {
     const record = lockRecordOf(text);

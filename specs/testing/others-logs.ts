@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
-/** Logs that other projects publish beside their own checkers; not part of this repository. */
+/** The folder of logs that other projects publish for their own checkers. They are not in this repository. */
 const FOLDER = join(import.meta.dirname, '../../../shared/oracles');
 
 /** The lines of one of them, or null where it is absent. */

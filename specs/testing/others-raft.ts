@@ -1,6 +1,6 @@
 import type { SourcedEvent, Trace } from '../../harness/index.ts';
 
-/** A message of the raft protocol as the trace writes it; both records of a message hold it alike. */
+/** A Raft message as it appears in the trace. Its send and receipt records contain identical copies. */
 export interface RaftMessage {
   readonly type: string;
   readonly term: number;
@@ -15,7 +15,7 @@ export interface RaftRecord {
   readonly msg: RaftMessage;
 }
 
-/** The record of a message in a line, or null: most lines tell of a node's own state. */
+/** Parses the message record on a line, or returns null. Most lines describe a node's own state instead. */
 export function raftRecordOf(line: string): RaftRecord | null {
   if (line === '') return null;
   const parsed: unknown = JSON.parse(line);
@@ -37,12 +37,12 @@ const isMessage = (value: unknown): value is RaftMessage =>
 
 export const isSending = ({ name }: RaftRecord): boolean => name.startsWith('Send');
 
-/** What is equal in both records of a message. */
+/** A string that is equal for the send and the receipt of one message. */
 export const identityOf = ({ msg }: RaftRecord): string => JSON.stringify(msg);
 
 /**
- * A raft trace as a trace. A receipt is that of the longest sent message that is equal in every field; where several equal
- * ones are under way, nothing could tell them apart, and nothing depends on which it was.
+ * Converts a Raft log to a trace. Each receipt is paired with the oldest identical message in flight. Identical
+ * messages are indistinguishable, so the choice does not matter.
  */
 export function readRaftTrace(lines: readonly string[], source: string): Trace {
   const events: SourcedEvent[] = [];

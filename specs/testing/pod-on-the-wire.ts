@@ -1,9 +1,9 @@
 import { compileContract, readBinding, readDocument, type Contract } from '../../harness/index.ts';
 
 /**
- * A pod's way as a wire shows it: seed 000 with the notifications of the store, the two containers behind "docker run", and
- * the kubelet's first status. Labels are the names under which the recordings' own script counts (orderings.txt). What it
- * counts that never or rarely comes in the place where people draw it stands here where they draw it.
+ * A pod's creation as seen on the network: diagram 000 plus the store's notifications, the two containers behind
+ * "docker run", and the kubelet's first status. The labels are the names that the recording script uses in
+ * orderings.txt. Messages are in the order in which people usually draw them, even where that order rarely holds.
  */
 const DRAWING = `sequenceDiagram
   participant Dev
@@ -72,7 +72,7 @@ messages:
   statusTxn: PUT /registry/pods/*/{pod}
 `;
 
-/** The whole drawing as a contract, every order in it demanded. */
+/** Compiles the whole diagram, with all its ordering constraints. */
 export function podOnTheWire(): Contract {
   const file = 'pod-on-the-wire.mmd';
   const document = readDocument(DRAWING, file);
@@ -86,7 +86,7 @@ export function podOnTheWire(): Contract {
   return compiled.value;
 }
 
-/** Of all that the drawing demands, one order: the message called `earlier` comes before the one called `later`. */
+/** Removes every ordering constraint except that message `earlier` precedes message `later`. */
 export function demandOnly(contract: Contract, earlier: string, later: string): Contract {
   const [first, second] = [messageCalled(contract, earlier), messageCalled(contract, later)];
   const indexes = contract.messages.map(({ index }) => index);

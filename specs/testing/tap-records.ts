@@ -1,4 +1,4 @@
-/** One line of `tap.jsonl`, see the README of the recordings. Texts that a line does not have are empty. */
+/** One line of `tap.jsonl` (see the recordings' README). Missing text fields are empty strings. */
 export interface TapRecord {
   readonly seq: number;
   /** Milliseconds since the epoch. */
@@ -16,7 +16,7 @@ export interface TapRecord {
   readonly body: unknown;
   /** A watch event: its type and its object. */
   readonly event: unknown;
-  /** Of a mark. */
+  /** The text of a mark record. */
   readonly text: string | null;
 }
 
@@ -52,7 +52,7 @@ function recordOf(line: unknown): TapRecord {
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The value at a path of keys; undefined where there is none. */
+/** The value at a path of keys, or undefined. */
 function at(value: unknown, path: readonly string[]): unknown {
   return path.reduce<unknown>(
     (inner, key) => (isRecord(inner) && Object.hasOwn(inner, key) ? inner[key] : undefined),

@@ -7,7 +7,10 @@ const CONTROLLERS: ReadonlyMap<string, string> = new Map([
   ['generic-garbage-collector', 'GarbageCollector'],
 ]);
 
-/** The participant that sent a request. The user agent counts too, since some distributions share one identity. */
+/**
+ * The participant that sent a request. The user agent is used too, because some distributions run components as one
+ * user.
+ */
 export function callerOf(attributes: SpanAttributes): string {
   const user = String(attributes['user.name'] ?? '');
   const agent = String(attributes['user_agent.original'] ?? '');

@@ -17,7 +17,7 @@ const NO_ETCD = {
   reason: "an audit log has no etcd calls; add the API server's spans with a second --trace",
 };
 
-/** An event before it has its position. */
+/** An event that has not been assigned a sequence number yet. */
 interface TimedEvent {
   readonly origin: Span;
   readonly event: Omit<TraceEvent, 'seq'> & { readonly time: number };

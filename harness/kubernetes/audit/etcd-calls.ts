@@ -58,7 +58,9 @@ export class ServerSpans {
   }
 }
 
-/** Creations and updates have a storage span with the key. A deletion hangs directly below the request handler. */
+/**
+ * Creations and updates have a storage span with the key. A deletion is a direct child of the request handler's span.
+ */
 function operationOf(call: Span, parent: Span): EtcdCall['operation'] {
   if (!isTransaction(call)) return parent.name.includes('List') ? 'RANGE' : 'GET';
   return /^(?:Create|GuaranteedUpdate) etcd3/.test(parent.name) ? 'PUT' : 'DELETE';

@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../diagnostics/index.ts';
 import type { ServerSpans } from './etcd-calls.ts';
 import { type AuditedRequest, isCreation, isSuccessfulWrite, storeKeyOf } from './requests.ts';
 
-/** Writes that go on all the time, so that the newest ones never have their spans yet. */
+/** Resources that are written continuously, so the spans of their newest writes have never been exported yet. */
 const BACKGROUND_RESOURCE = /^(?:leases|events|\w+reviews)$/;
 
 /** One warning for each kind of missing data. `spans` is undefined if the audit log is checked alone. */

@@ -8,8 +8,8 @@ const TIMEOUT_MS = 60_000;
 const RENEW_EARLY_MS = 30_000;
 
 /**
- * Returns a function that gives the `status` printed by a kubeconfig's `exec` command, which is how managed clusters issue
- * tokens. The result is reused until it expires.
+ * Returns a function that gives the `status` printed by a kubeconfig's `exec` command, which is how managed clusters
+ * issue tokens. The result is reused until it expires.
  */
 export function credentialPlugin(exec: unknown, dir: string, cluster: object): () => Promise<unknown> {
   let status: unknown;

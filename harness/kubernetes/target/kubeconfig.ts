@@ -57,7 +57,7 @@ function credentialsOf(user: unknown, dir: string, cluster: object): () => Promi
   };
 }
 
-/** The parser's own messages quote the file, which holds secrets. */
+/** Parses YAML without passing on the parser's error messages, because they quote the file, which contains secrets. */
 function parseYaml(text: string): unknown {
   const document = parseDocument(text);
   const [error] = document.errors;

@@ -72,7 +72,7 @@ export class Workspace {
       await this.#delete(path, uid).catch((error: unknown) => failures.push(`${path} (${messageOf(error)})`));
     }
     if (failures.length > 0) throw new Error(`delete these objects by hand: ${failures.join(', ')}`);
-    // The next run needs the nodes' capacity, or the same namespace.
+    // Wait for the pods to go, because the next run needs the nodes' capacity or the same namespace.
     if (created.length > 0) await waitUntil(() => this.#isEmpty().catch(() => true));
   }
 
@@ -109,7 +109,7 @@ export class Workspace {
   }
 }
 
-/** Gives up silently: the request that needed the condition reports the problem. */
+/** Polls a condition. It gives up silently, because the request that needed the condition will report the problem. */
 async function waitUntil(isMet: () => Promise<boolean>): Promise<void> {
   const deadline = performance.now() + WAIT_MS;
   while (!(await isMet()) && performance.now() < deadline) await sleep(POLL_MS);

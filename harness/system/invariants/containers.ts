@@ -1,4 +1,4 @@
-/** Invariants of what a kubelet does to containers, and of what it reports about them. */
+/** Invariants on how a kubelet manages containers and reports their status. */
 import type { Breach, ClusterObject, ContainerAction, History } from './history.ts';
 import {
   eventOf,
@@ -25,7 +25,7 @@ function* actionsOf(history: History): Generator<readonly [ClusterObject, Contai
 const before = ({ actions }: ClusterObject, action: ContainerAction['action'], at: number): ContainerAction[] =>
   actions.filter((one) => one.action === action && one.at < at);
 
-/** Finds a running container that is stopped or removed although nobody deleted its pod. */
+/** Finds a running container that is stopped or removed although its pod was not deleted. */
 export function* killedContainers(history: History): Generator<Breach> {
   for (const [pod, { action, endsIt, running, at, event }] of actionsOf(history))
     if (endsIt && action !== 'exit' && isActive(versionAt(pod, at)))
@@ -102,7 +102,10 @@ function mustRestart({ step }: ClusterObject, exitCode: number): boolean {
   return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
 }
 
-/** A kubelet lists the containers when it starts. It has then forgotten their back-offs and unreported restarts. */
+/**
+ * Counts the kubelet's restarts in a range, by its `ListContainers` calls. A restart loses back-offs and unreported
+ * restarts.
+ */
 const kubeletStarts = ({ calls }: History, from: number, to: number): number =>
   calls.filter(({ at, event }) => at > from && at < to && event.label === 'ListContainers').length;
 

@@ -1,4 +1,4 @@
-/** What the controllers must have written about a workload once the cluster has settled. */
+/** Invariants on the status that controllers must have written once the cluster has settled. */
 import { RESTARTS, type Workload } from '../desired-state.ts';
 import { fieldAt } from '../user-client.ts';
 import { hasCondition, imageOf, isLive, isOwnedBy, nameOf, numberAt, type Snapshot } from './snapshot.ts';

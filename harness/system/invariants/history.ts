@@ -60,8 +60,8 @@ export interface Breach {
 }
 
 /**
- * The writes are those to the store or, in a trace without any, the API requests. They count from the time of the call,
- * because a reply can be overtaken by what the write causes.
+ * Builds the history from the writes to the store or, if the trace has none, from the API requests. A write takes
+ * effect at its call, because its consequences can overtake its reply.
  */
 export function readHistory(steps: readonly Step[], trace: Trace): History {
   const events = trace.events.map(({ event }) => event);

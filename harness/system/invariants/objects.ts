@@ -16,7 +16,7 @@ import {
   writerOf,
 } from './versions.ts';
 
-/** Attributes that keep their first value, and what to call them. */
+/** The attributes that must keep their first value, with their names for messages. */
 const FIXED = [
   ['k8s.node.name', 'node'],
   ['k8s.pod.ip', 'address'],
@@ -80,7 +80,7 @@ export function* mistakenIdentities({ versions }: History): Generator<Breach> {
   for (const version of versions) {
     const { object, request, attributes } = version;
     const [meant, actual] = [request.event.attributes, attributes].map((one) => one?.[`k8s.${object.kind}.uid`]);
-    // A user names no UID. The one in the trace is from the server's cache.
+    // Users send no UID. The one in the trace comes from the server's cache, so it proves nothing.
     if (meant !== undefined && actual !== undefined && meant !== actual && writerOf(version) !== 'User')
       yield {
         message: `${writerOf(version)} sent ${request.event.label} for an earlier ${nameOf(object)}, and it changed the new one`,

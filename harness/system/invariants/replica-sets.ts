@@ -72,7 +72,10 @@ function stageOf(pod: Version): number {
   return isReady(pod) ? 3 : 2;
 }
 
-/** Finds a deleted pod that was further along than one that stayed, during all the time in which the controller chose. */
+/**
+ * Finds a scale-down that deleted a pod which was further along than a surviving one, throughout the controller's
+ * decision.
+ */
 export function* wrongVictims(history: History): Generator<Breach> {
   const targeted = new Set(
     history.events
@@ -97,7 +100,7 @@ export function* wrongVictims(history: History): Generator<Breach> {
   }
 }
 
-/** -1 stands for a time at which the pod did not exist or had no owner. */
+/** The stages that a pod went through in a range. -1 means that it did not exist or had no owner. */
 function stagesDuring(pod: ClusterObject, from: number, to: number): readonly number[] {
   const versions = [versionAt(pod, from), ...pod.versions.filter(({ at }) => at > from && at <= to)];
   return versions.map((version) => (version?.owner === undefined ? -1 : stageOf(version)));
@@ -110,7 +113,7 @@ export function* adoptionsByDeleted(history: History): Generator<Breach> {
     if (owner === undefined || before === undefined || before.owner !== undefined) continue;
     const removal = owner.versions.find(({ isGone }) => isGone);
     const syncAt = history.events.findIndex(({ id }) => id !== undefined && id === request.event.parent);
-    // The controller must confirm its ReplicaSet after both. A deletion after that is a race that it cannot avoid.
+    // The controller must check its ReplicaSet after both points. A later deletion is a race that it cannot avoid.
     if (removal !== undefined && removal.at < Math.max(object.versions[0]?.at ?? 0, syncAt))
       yield {
         message: `${nameOf(owner)} adopted ${nameOf(object)} after it was deleted`,

@@ -1,4 +1,4 @@
-/** The invariant that clients spare a failing server. */
+/** The invariant that clients back off from a failing server. */
 import type { TraceEvent } from '../../trace/index.ts';
 import type { Breach, History } from './history.ts';
 
@@ -6,7 +6,7 @@ const ATTEMPTS = 10;
 /** Kubernetes' work queues wait 5 ms and double that each time, which takes over 2 s for as many attempts. */
 const SPAN_MIN_MS = 250;
 
-/** Finds a request that fails again and again, and is repeated at once although nothing new has caused it. */
+/** Finds a request that keeps failing and is retried at once, without any new cause. */
 export function* hotLoops({ events }: History): Generator<Breach> {
   const byId = new Map(events.map((event) => [event.id, event]));
   const statuses = new Map(events.map(({ replyTo, status }) => [replyTo, status]));

@@ -17,7 +17,7 @@ import {
   versionsOf,
 } from './versions.ts';
 
-/** What has happened to a deployment since it was last complete. Its controller may have seen any part of that. */
+/** The changes to a deployment since its last complete rollout. Its controller may have seen any part of them. */
 interface Rollout {
   readonly deployment: ClusterObject;
   /** The replica counts that it has had. */

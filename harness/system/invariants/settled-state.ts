@@ -35,7 +35,7 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
     ...broken('no-orphans', orphans(workloads, snapshot)),
     ...broken('containers-match', wrongContainers(snapshot)),
   ];
-  // A cluster that has not reached the desired state may be right not to report it.
+  // Skip the status checks, because a cluster that has not reached the desired state is right not to report it.
   if (causes.length > 0) return causes;
   return [
     ...broken('status-accurate', [...wrongPodStatuses(snapshot), ...each(wrongStatus)]),
@@ -71,7 +71,7 @@ function lostUpdates(
       : [`${kind} ${name} has ${field} ${String(actual)}, but the acknowledged writes give ${expected}`];
   const counted = compare('counter', Number(fieldAt(object, 'metadata', 'annotations', COUNTER) ?? 0), counter);
   if (kind === 'pod') return counted;
-  // Changes of annotations may count too. A system that reports no observed generation need not count at all.
+  // Annotation changes may also increment the generation. A system without observed generations need not count them.
   const generations = hasStatus(object) ? numberAt(object, 'metadata', 'generation') : generation;
   return [
     ...counted,
@@ -107,7 +107,7 @@ function wrongReplicas(workload: Workload, snapshot: Snapshot): string[] {
   const all = podsOf(workload, snapshot);
   const pods = all.filter((pod) => !isDone(pod));
   const waiting = pods.filter((pod) => hasNoRoom(pod, snapshot)).length;
-  // A rollout cannot finish while its new pods have no room. Old pods that have none must not hold it up.
+  // A rollout cannot finish while its new pods fit no node. Old pods that fit no node must not block it.
   const template = templateOf(snapshot.objects.deployment.find((one) => nameOf(one) === name));
   const isBlocked = pods.some((pod) => hasNoRoom(pod, snapshot) && (workload.isPaused || templateOf(pod) === template));
   if ((kind === 'pod' && all.some(isDone)) || (kind === 'deployment' && isBlocked)) return [];

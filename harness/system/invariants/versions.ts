@@ -1,4 +1,4 @@
-/** Questions about an object's state at a point of the run. */
+/** Queries on an object's state at a given point of the run. */
 import type { TraceEvent } from '../../trace/index.ts';
 import type { ClusterObject, History, Version } from './history.ts';
 

@@ -1,4 +1,4 @@
-/** The invariant that lets a client resume a watch. */
+/** The invariant on resource versions that lets a client resume a watch. */
 import type { Breach, History } from './history.ts';
 
 /** Finds a watch event whose object has another version than the change that it reports. */

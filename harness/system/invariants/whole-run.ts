@@ -55,7 +55,10 @@ export interface HistoryResult {
   readonly notChecked: readonly NotChecked[];
 }
 
-/** Finds mistakes that the cluster may have repaired later, which only its trace still has. */
+/**
+ * Checks the invariants that must hold throughout a run. The trace shows mistakes even if the cluster later repaired
+ * them.
+ */
 export function checkHistory(steps: readonly Step[], trace: Trace): HistoryResult {
   const history = readHistory(steps, trace);
   const lacking = lackingEvidence(history, trace);
@@ -84,7 +87,10 @@ export function checkHistory(steps: readonly Step[], trace: Trace): HistoryResul
   return { broken: broken.sort(byPosition), notChecked };
 }
 
-/** What the trace lacks although it had the occasion to record it. A run without pods lacks nothing about pods. */
+/**
+ * The attributes and events that the trace should have recorded but did not. A run without pods lacks no pod
+ * attributes.
+ */
 function lackingEvidence({ versions, objects, steps }: History, { events }: Trace): ReadonlySet<string> {
   const lacking = new Set<string>();
   const expect = (attribute: string, isCarrier: (version: History['versions'][number]) => boolean): void => {
