@@ -22,7 +22,7 @@ export function effectOfName(name: string): Effect {
   const verb = words.find((word) => !MODIFIERS.has(word)) ?? '';
   const joined = words.filter((_, at) => words[at - 1] === 'and' || words[at - 1] === 'or');
   if ([verb, ...joined].some((word) => WRITE_VERBS.has(word))) return 'write';
-  // `CheckOut` and `CheckIn` are no checks.
+  // `CheckOut` and `CheckIn` are writes, although they start with `check`.
   return READ_VERBS.has(verb) && joined.length === 0 && !/^check_?(?:in|out)(?![a-z])/iu.test(words.join('_'))
     ? 'read'
     : 'unknown';

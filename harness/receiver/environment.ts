@@ -8,7 +8,7 @@ export const SDK_CONFIG_VARIABLES = ['OTEL_CONFIG_FILE', 'OTEL_EXPERIMENTAL_CONF
 const SIGNAL_SETTING = /^OTEL_EXPORTER_OTLP_[A-Z]+_(?:ENDPOINT|INSECURE|HEADERS)$/;
 /** With these, some SDKs use TLS even for an `http:` endpoint. */
 const TLS_SETTING = /^OTEL_EXPORTER_OTLP_\w*(?:CERTIFICATE|CLIENT_KEY)$/;
-/** Exporters of metrics and logs that send to the receiver, or to nobody. */
+/** Exporters of metrics and logs that send to the receiver, or to no backend at all. */
 const LOCAL_EXPORTER = /^(?:otlp\w*|none|console|logging(?:-otlp)?|otlp\/stdout|prometheus)$/;
 
 /**

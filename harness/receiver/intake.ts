@@ -124,7 +124,7 @@ export class Intake {
 
   async #export({ bytes, refusal, encoding, isCompressed }: Message): Promise<ExportResult> {
     const content = isCompressed ? await inflate(bytes, this.#limits.requestBytesMax) : bytes;
-    // The upload's own search saw compressed bytes.
+    // The upload searched only the compressed bytes for trace IDs, so its result is dropped.
     const earlier = isCompressed && refusal !== undefined ? { ...refusal, traceIds: undefined } : refusal;
     if ('kind' in content) return this.#reject({ ...(earlier ?? content), traceIds: content.traceIds }, bytes);
     if (earlier !== undefined) return this.#reject(earlier, content);

@@ -2,7 +2,7 @@ import type { Finding } from './findings.ts';
 import { isReceipt } from './proven-order.ts';
 import type { SourcedEvent } from './types.ts';
 
-/** One event names another, which comes before it; the ends of both that this relates. */
+/** A link from event `sourced` to event `named`. It orders the end `earlier` (of `named`) before the end `later`. */
 interface Reference {
   readonly sourced: SourcedEvent;
   readonly later: number;
@@ -10,13 +10,13 @@ interface Reference {
   readonly earlier: number;
 }
 
-/** References that are spelt out. */
+/** The most references that a message lists. */
 const TOLD_MAX = 4;
 const ID_LETTERS_MAX = 60;
 
 /**
- * Says why the ends of a circle cannot be: which event names one that comes later, by what. Each end of the circle comes
- * before the next, by its domain, as the send of a receipt, or because an event names another.
+ * Reports a cycle in the happens-before relation, with the links that cause it. Each end in `circle` precedes the next:
+ * by its position in a domain, as the send of a receipt, or through a link between events.
  */
 export function contradictionFinding(events: readonly SourcedEvent[], circle: readonly number[]): Finding {
   const references = referencesIn(events, circle);
@@ -36,7 +36,7 @@ export function contradictionFinding(events: readonly SourcedEvent[], circle: re
 const HINT =
   'replyTo, parent and causes must refer to earlier events: check these IDs and their seq and receivedSeq values';
 
-/** The one in the first line stands first. */
+/** The links in a cycle, starting with the event on the lowest line. */
 function referencesIn(events: readonly SourcedEvent[], circle: readonly number[]): readonly Reference[] {
   const found = circle.flatMap((later, index): readonly Reference[] => {
     const earlier = circle.at(index - 1) ?? later;
@@ -50,11 +50,11 @@ function referencesIn(events: readonly SourcedEvent[], circle: readonly number[]
     (best, { sourced }, index) => (sourced.line < (found[best]?.sourced.line ?? 0) ? index : best),
     0,
   );
-  // Backwards: each names the one after it.
+  // Reversed, so that each event refers to the next one in the list.
   return [...found.slice(top + 1), ...found.slice(0, top + 1)].reverse();
 }
 
-/** How one names the other. */
+/** The field through which the first event refers to the second, or null. */
 function fieldOf({ event: { replyTo, parent, causes } }: SourcedEvent, { event: { id } }: SourcedEvent): string | null {
   if (id === undefined) return null;
   if (replyTo === id) return 'replyTo';
@@ -81,7 +81,7 @@ function textOf(references: readonly Reference[]): string {
   return `${told.join(', ')}${more > 0 ? `, and so on over ${more} more` : ''}`;
 }
 
-/** Nothing is named: only positions contradict each other, which takes receipts in other domains. */
+/** Reports a cycle without links. It consists of positions alone, which requires receipts in other domains. */
 function receiptsFinding(events: readonly SourcedEvent[], circle: readonly number[]): Finding {
   const lines = circle
     .filter((end, index) => isReceipt(end) && circle.at(index - 1) === end - 1)

@@ -1,6 +1,6 @@
 import type { Diagnostic, Severity } from '../diagnostics/index.ts';
 
-/** A trace of a million bad lines is told by its first ones. */
+/** Only this many findings are kept, because a trace can have a million bad lines. */
 const FINDINGS_MAX = 20;
 
 export interface Finding {
@@ -15,11 +15,11 @@ export interface Finding {
 
 export interface Findings {
   readonly add: (finding: Finding) => void;
-  /** What was found, in the order it was found; of more than twenty, the first twenty and how many more. */
+  /** The findings in order. Beyond the first twenty, only their number is reported. */
   readonly all: () => readonly Diagnostic[];
 }
 
-/** Collects diagnostics about one trace, bounded, keeping in mind whether an error was among those it does not keep. */
+/** Collects a limited number of diagnostics about one trace. It remembers whether a dropped one was an error. */
 export function createFindings(source: string): Findings {
   const kept: Diagnostic[] = [];
   let dropped = 0;

@@ -1,15 +1,15 @@
 import { editDistance } from '../diagnostics/index.ts';
 import { traceEventSchema } from './schema.ts';
 
-/** Names that differ only in case, `-` and `_` are one name to whoever wrote them. */
+/** Normalizes a name so that case, `-` and `_` are ignored. */
 const folded = (name: string): string => name.replace(/[-_]/gu, '').toLowerCase();
 
-/** Longer words are no slip of the pen for one of ours. */
+/** Longer words cannot be misspellings of a field name. */
 const LETTERS_MAX = 40;
 
 /**
- * The word that was probably meant: equal but for case, `-` and `_`, or at most two letters away, and one letter in three, so
- * that `type` is not taken for `time`, nor `pid` for `id`.
+ * The word that was probably meant. Ignoring case, `-` and `_`, the edit distance must be at most two, and at most a
+ * third of the length, so that `type` is not taken for `time`, nor `pid` for `id`.
  */
 export function meantBy(word: string, words: readonly string[]): string | undefined {
   if (word.length > LETTERS_MAX) return undefined;
@@ -27,25 +27,28 @@ export function meantBy(word: string, words: readonly string[]): string | undefi
 
 const { properties, required } = traceEventSchema.definitions.event;
 
-/** What no event goes without. */
+/** The fields that every event must have. */
 export const REQUIRED_FIELDS: readonly string[] = required;
 const FIELDS: ReadonlySet<string> = new Set(Object.keys(properties));
 /** Whether events have a field of this name. */
 export const isField = (name: string): boolean => FIELDS.has(name);
-/** A field that is needed and mistyped is missing, which is said anyway: a name beside it (`labels`) is another one. */
+/**
+ * A misspelled required field is reported as missing anyway. If the field is present, a similar name (`labels`) is a
+ * custom field.
+ */
 const OPTIONAL_FIELDS = [...FIELDS].filter((field) => !REQUIRED_FIELDS.includes(field));
 
-/** Names that are told, and names that are remembered as meaning nothing. */
+/** Limits on the names that are reported, and on the cached names that resemble no field. */
 const TOLD_MAX = 100;
 const FOREIGN_MAX = 10_000;
 
-/** Fields of a trace that its events do not have, but whose names are nearly those of fields that they do have. */
+/** Detects unknown fields whose names look like misspellings of optional event fields. */
 export class MistypedFields {
   readonly #told = new Set<string>();
-  /** Known to be near nothing: most names come in every line. */
+  /** Names that resemble no field. They are cached because most names occur on every line. */
   readonly #foreign = new Set<string>();
 
-  /** The field that is meant by a name that was not told yet; undefined: none, or nobody has to be told. */
+  /** The field that `name` probably misspells, or undefined if there is none or the name needs no further warning. */
   meantBy(name: string): string | undefined {
     if (isField(name) || this.#foreign.has(name) || this.#told.has(name)) return undefined;
     if (name.length > LETTERS_MAX || this.#told.size >= TOLD_MAX) return undefined;
@@ -54,7 +57,7 @@ export class MistypedFields {
     return meant;
   }
 
-  /** From now on nobody has to be told of it. */
+  /** Suppresses further warnings about this name. */
   markTold(name: string): void {
     this.#told.add(name);
   }

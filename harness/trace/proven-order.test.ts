@@ -10,7 +10,7 @@ function orderOf(events: readonly SourcedEvent[]): ProvenOrder {
   return proof.order;
 }
 
-/** What is proven of two ends, written `2s` (the send of the second event) or `2r` (its receipt). */
+/** The proven order of two ends, written as `2s` (the send of the second event) or `2r` (its receipt). */
 function provenOf(trace: string, a: string, b: string): 'before' | 'after' | 'open' {
   const { events } = readShorthand(trace);
   const order = orderOf(events);
@@ -110,12 +110,12 @@ describe('what a trace proves', () => {
     expect(provenOf(trace, ends[0], ends[1])).toBe(proven);
   });
 
-  test('a circle is told with an event in it', () => {
+  test('a cycle is reported with one of its events', () => {
     const { events } = readShorthand('A -> B x id=1 causes=2 at=1 domain=a\nB -> A y id=2 causes=1 at=1 domain=b');
     expect(proveOrder(events)).toMatchObject({ kind: 'contradiction', event: { line: 1 } });
   });
 
-  test('clocks are bounded, by the numbers that they need together', () => {
+  test('the total size of the vector clocks is limited', () => {
     const { events } = readShorthand(
       'A -> B x at=1..1 domain=a receivedDomain=b\nB -> A y at=2..2 domain=b receivedDomain=a',
     );
@@ -126,7 +126,7 @@ describe('what a trace proves', () => {
 
 const DOMAINS = ['a', 'b', 'c', 'd'];
 
-/** Traces of several domains in which causes point backwards, so that there is an order. */
+/** Traces with several domains whose causes all point backwards, so that there is no cycle. */
 const arbitraryTrace = fc
   .array(
     fc.record({
@@ -205,7 +205,7 @@ function closure(events: readonly SourcedEvent[]): (earlier: number, later: numb
   };
 }
 
-test('clocks say of any two shown ends what following the rules step by step says', () => {
+test('vector clocks agree with the transitive closure of the rules on any two recorded ends', () => {
   let [ordered, open] = [0, 0];
   fc.assert(
     fc.property(arbitraryTrace, (events) => {

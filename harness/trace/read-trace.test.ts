@@ -15,7 +15,7 @@ const findingsOf = (text: string): readonly string[] => readTraceText(text, 't.n
 const seqsOf = (text: string): readonly number[] =>
   readTraceText(text, 't.ndjson').value.events.map(({ event: { seq } }) => seq);
 
-describe('a good trace is read as it is', () => {
+describe('a valid trace is read unchanged', () => {
   test('events keep their line, their unknown fields and their attributes; blank lines do not count as events', () => {
     const { value, diagnostics } = readTraceText(
       `\ufeff{"kind":"begin"}\r\n\n${event({ extra: { deep: 1 }, attributes: { a: 'b', n: 1, t: true } })}\r\n\n{"kind":"end","seq":2}`,
@@ -50,7 +50,7 @@ describe('a good trace is read as it is', () => {
     expect(seqsOf(`\u001e${event()}\n\u001e${event({ seq: 2 })}\n`)).toEqual([1, 2]);
   });
 
-  test('a trace without markers neither begins nor ends', () => {
+  test('a trace without markers is marked neither as begun nor as ended', () => {
     expect(readTraceText(CALL, 't').value).toMatchObject({ begun: false, ended: false });
   });
 
@@ -65,7 +65,7 @@ describe('a good trace is read as it is', () => {
   });
 });
 
-describe('what is wrong with a line is told with its place', () => {
+describe('an invalid line is reported with its position', () => {
   test.each<{ name: string; line: string; expected: readonly string[] }>([
     {
       name: 'cut after a comma',
@@ -78,7 +78,7 @@ describe('what is wrong with a line is told with its place', () => {
       expected: ['2:9 TRC101 the line is truncated: its JSON ends too early'],
     },
     {
-      name: 'cut in a text',
+      name: 'cut inside a string',
       line: '{"seq":1,"fr',
       expected: ['2:13 TRC101 the line is truncated: its JSON ends too early'],
     },
@@ -90,7 +90,7 @@ describe('what is wrong with a line is told with its place', () => {
     { name: 'a number', line: '7', expected: ['2:1 TRC103 an event is a JSON object, not 7'] },
     { name: 'null', line: 'null', expected: ['2:1 TRC103 an event is a JSON object, not null'] },
     {
-      name: 'a seq that is no number',
+      name: 'a seq that is not a number',
       line: event({ seq: '12th' }),
       expected: ['2:2 TRC104 seq must be an integer, not "12th"'],
     },
@@ -122,7 +122,7 @@ describe('what is wrong with a line is told with its place', () => {
       expected: ['2:56 TRC104 attributes must be an object, not "x"'],
     },
     {
-      name: 'a cause that is no id',
+      name: 'a cause that is not an id',
       line: event({ causes: ['a', true] }),
       expected: ['2:56 TRC104 causes must be a list of IDs, not an array'],
     },
@@ -158,7 +158,7 @@ describe('what is wrong with a line is told with its place', () => {
       ],
     },
     {
-      name: 'an event of which most is missing',
+      name: 'an event that lacks most fields',
       line: '{"seq":2,"kind":"call"}',
       expected: ['from', 'to', 'label'].map((field) => `2:1 TRC105 the field "${field}" is missing`),
     },
@@ -210,7 +210,7 @@ describe('what is wrong with a line is told with its place', () => {
   });
 });
 
-describe('a field whose name is nearly that of another one', () => {
+describe('a misspelled field name', () => {
   test.each<[string, string | null]>([
     ['replyto', 'replyTo'],
     ['reply_to', 'replyTo'],
@@ -238,7 +238,7 @@ describe('a field whose name is nearly that of another one', () => {
     expect(findingsOf(event({ [name]: 'x' }))).toEqual(told);
   });
 
-  test('is told once, as a warning, with its place, and read over', () => {
+  test('gives one warning with its position, and is ignored', () => {
     const text = lines(event(), event({ seq: 2, replyto: 'a' }), event({ seq: 3, replyto: 'b', Parent: 'c' }));
     const { value, diagnostics } = readTraceText(text, 't');
     expect(diagnostics.map(({ severity, line, column }) => [severity, line, column])).toEqual([
@@ -248,7 +248,7 @@ describe('a field whose name is nearly that of another one', () => {
     expect(value.events).toHaveLength(3);
   });
 
-  test('is told in a bounded number, of however many names', () => {
+  test('gives a limited number of warnings, however many names there are', () => {
     const names = Array.from({ length: 1_000 }, (_, index) => [`parent${index.toString(36)}`, 1] as const);
     expect(readTraceText(event(Object.fromEntries<number>(names)), 't').diagnostics.at(-1)?.message).toBe(
       'and 80 more in this trace',
@@ -256,11 +256,11 @@ describe('a field whose name is nearly that of another one', () => {
   });
 });
 
-describe('numbers of attributes that JSON does not tell apart', () => {
+describe('numeric attributes that lose precision', () => {
   const withAttributes = (seq: number, attributes: string): string =>
     `{"seq":${seq},"from":"A","to":"B","kind":"async","label":"x","attributes":{${attributes}}}`;
 
-  test('are told once for each name, as a warning, with their place', () => {
+  test('give one warning per name, with its position', () => {
     const text = lines(
       withAttributes(1, '"n":9007199254740991'),
       withAttributes(2, '"n":1,"k":1.234567890123456e19'),
@@ -279,28 +279,32 @@ describe('numbers of attributes that JSON does not tell apart', () => {
   });
 
   test.each(['"k":"12345678901234567890"', '"k":9007199254740991', '"k":0.12345678901234567890', '"k":1e15'])(
-    'are none of %s',
+    'are not reported for %s',
     (attributes) => {
       expect(findingsOf(withAttributes(1, attributes))).toEqual([]);
     },
   );
 
-  test('are told in a bounded number, of however many names', () => {
+  test('give a limited number of warnings, however many names there are', () => {
     const names = Array.from({ length: 1_000 }, (_, index) => `"k${index}":1e20`).join(',');
     expect(readTraceText(withAttributes(1, names), 't').diagnostics.at(-1)?.message).toBe('and 80 more in this trace');
   });
 });
 
-describe('what is wrong with the trace as a whole', () => {
+describe('errors in the trace as a whole', () => {
   test.each<{ name: string; text: string; expected: readonly string[] }>([
-    { name: 'nothing at all', text: '', expected: ['1:1 TRC111 the trace has no events'] },
+    { name: 'an empty input', text: '', expected: ['1:1 TRC111 the trace has no events'] },
     {
       name: 'only markers',
       text: '{"kind":"begin"}\n{"kind":"end"}',
       expected: ['1:1 TRC111 the trace has no events'],
     },
     { name: 'an empty array', text: '[]', expected: ['1:1 TRC111 the trace has no events'] },
-    { name: 'a cut array', text: `[${CALL},`, expected: ['1:1 TRC101 the array is truncated: it has no closing ]'] },
+    {
+      name: 'a truncated array',
+      text: `[${CALL},`,
+      expected: ['1:1 TRC101 the array is truncated: it has no closing ]'],
+    },
     {
       name: 'text after an array',
       text: `[${CALL}]x`,
@@ -355,7 +359,7 @@ describe('what is wrong with the trace as a whole', () => {
       expected: ['1:1 TRC114 line 1 has cause "b", which is sent later, in line 2'],
     },
     {
-      name: 'a circle of causes between domains',
+      name: 'a cycle of causes between domains',
       text: lines(
         event({ domain: 'x', id: 'a', causes: ['b'] }),
         event({ domain: 'y', id: 'b', parent: 'c' }),
@@ -388,7 +392,7 @@ describe('what is wrong with the trace as a whole', () => {
       expected: ['2:1 TRC114 line 2 has parent "a", which is received later, in line 1'],
     },
     {
-      name: 'the domain of a receipt that has no position',
+      name: 'receivedDomain without receivedSeq',
       text: event({ receivedDomain: 'y' }),
       expected: ['1:56 TRC105 the field "receivedSeq" is missing: receivedDomain says which domain it belongs to'],
     },
@@ -423,7 +427,7 @@ describe('what is wrong with the trace as a whole', () => {
     expect(diagnostics[0]?.severity).toBe('error');
   });
 
-  test('of many bad lines the first twenty are told, and how many more there are', () => {
+  test('reports the first twenty of many bad lines, and the number of the rest', () => {
     const { diagnostics } = readTraceText('x\n'.repeat(25), 't');
     expect(diagnostics).toHaveLength(21);
     expect(summary(diagnostics[20]!)).toBe('20:1 TRC119 and 5 more in this trace');
@@ -436,14 +440,14 @@ describe('what is wrong with the trace as a whole', () => {
   });
 });
 
-describe('events are handed over in one linear extension', () => {
+describe('events are returned in an order that is consistent with happens-before', () => {
   test('by seq within a domain, with one warning, and other domains keep their places', () => {
     const text = lines(event({ seq: 3 }), event({ domain: 'd', seq: 9 }), event({ seq: 1 }), event({ seq: 2 }));
     expect(seqsOf(text)).toEqual([1, 9, 2, 3]);
     expect(readTraceText(text, 't').diagnostics).toMatchObject([{ code: 'TRC108', severity: 'warning', line: 3 }]);
   });
 
-  test('a reply comes after its call, although another domain told it first', () => {
+  test('a reply comes after its call, even if another domain recorded it first', () => {
     const text = lines(
       event({ domain: 'b', seq: 1, label: 'free' }),
       event({ domain: 'b', seq: 2, kind: 'reply', replyTo: 'c' }),
@@ -454,7 +458,7 @@ describe('events are handed over in one linear extension', () => {
     expect(findingsOf(text)).toEqual([]);
   });
 
-  test('what was received in another domain comes before what happened there later', () => {
+  test('a message comes before the events that follow its receipt in another domain', () => {
     const text = lines(
       event({ domain: 'b', seq: 5, label: 'later' }),
       event({ domain: 'a', seq: 7, receivedSeq: 4, receivedDomain: 'b' }),
@@ -464,7 +468,7 @@ describe('events are handed over in one linear extension', () => {
     expect(findingsOf(text)).toEqual([]);
   });
 
-  test('any trace comes back with every event, ordered by seq in each domain and along every edge that is not in a circle', () => {
+  test('any trace keeps every event, ordered by seq in each domain and along every edge that is not in a cycle', () => {
     const arbitrary = fc.array(
       fc.record({ domain: fc.constantFrom('a', 'b', 'c'), cause: fc.option(fc.nat(30), { nil: undefined }) }),
       { minLength: 1, maxLength: 30 },
@@ -520,7 +524,7 @@ test('chunks may be cut anywhere', () => {
   );
 });
 
-test('any text is read without a throw', () => {
+test('no input makes the reader throw', () => {
   const piece = fc.oneof(fc.constantFrom('[', ']', '{', '}', ',', '\n', '"', CALL, '\\', 'null', '1'), fc.string());
   fc.assert(
     fc.property(fc.array(piece), (pieces) => {
@@ -531,7 +535,7 @@ test('any text is read without a throw', () => {
 });
 
 describe('the recorder', () => {
-  test('what it records reads back as it is', () => {
+  test('a recorded trace is read back unchanged', () => {
     const recorder = createRecorder();
     const call = recorder.message({ from: 'A', to: 'B', label: 'get', attributes: { pod: 'p' } });
     const push = recorder.send({ from: 'B', to: 'C', label: 'push', kind: 'async', parent: call });
@@ -581,7 +585,7 @@ describe('the published schema', () => {
   });
 });
 
-test('a source that lost events says so, and the trace declares no beginning', () => {
+test('a problem marker gives a warning, and the trace is not marked as begun', () => {
   const text = [
     '{"kind":"problem","seq":7,"title":"The beginning of the trace is lost","detail":"10 events were dropped."}',
     '{"seq":8,"from":"A","to":"B","kind":"async","label":"x"}',

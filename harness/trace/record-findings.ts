@@ -69,7 +69,10 @@ function syntaxHint(before: string, after: string): string {
   return `a line of a trace looks like ${EXAMPLE}`;
 }
 
-/** Where JSON.parse stopped. V8 names the position of most errors; where it does not, scanning tokens finds it. */
+/**
+ * The offset at which `JSON.parse` failed. V8 gives the position of most errors; the others are found by scanning
+ * tokens.
+ */
 function syntaxOffset(text: string, said: string): number {
   if (/end of JSON input|Unterminated string/.test(said)) return text.length;
   const position = /at position (\d+)/.exec(said)?.[1];
@@ -80,7 +83,10 @@ function syntaxOffset(text: string, said: string): number {
   return offset + (/^\s*/.exec(text.slice(offset))?.[0].length ?? 0);
 }
 
-/** Two positions of one counter say which came first; between two counters, only the trace as a whole can contradict itself. */
+/**
+ * Reports a receipt that precedes its send in one domain. Across domains, a contradiction shows only in the whole
+ * trace.
+ */
 export function earlyReceipt(record: TraceRecord, event: TraceEvent): Finding | null {
   const { seq, receivedSeq, domain } = event;
   if (receivedSeq === undefined || receivedSeq >= seq || receivedDomainOf(event) !== domain) return null;
@@ -153,10 +159,10 @@ const MARKER_WORDS = new Map([
   ['eof', 'end'],
 ]);
 
-/** Names of one object that are looked at. */
+/** The most property names of one object that are checked for misspellings. */
 const NAMES_MAX = 100;
 
-/** A name that is written where one of the fields was meant. */
+/** A hint if one of the object's property names is a misspelling of one of `fields`. */
 function misspeltHint(value: object, fields: readonly string[]): string | null {
   for (const name of Object.keys(value).slice(0, NAMES_MAX)) {
     const meant = isField(name) ? undefined : meantBy(name, fields);
@@ -209,7 +215,7 @@ function hintFor(field: string, value: unknown): string {
   return `the schema is specs/trace-event.schema.json; an example: ${EXAMPLE}`;
 }
 
-/** What a value is, in the author's words, short enough for one line. */
+/** Describes a value for a message: its type, or its JSON text, masked and shortened. */
 function nameOf(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'an array';
@@ -219,8 +225,8 @@ function nameOf(value: unknown): string {
 }
 
 /**
- * Where a field stands: its last name (indexes left out) in quotes before a colon. The same name may stand earlier in a
- * label; the line is right even then.
+ * Locates a field by searching for the last name in its path (ignoring indexes), quoted and followed by a colon. The
+ * same text may occur earlier in a label; the line is correct even then.
  */
 export function placeOfField(
   record: TraceRecord,
@@ -236,7 +242,7 @@ export function placeOfField(
   return placeAt(record, 0);
 }
 
-/** The place of an offset in a record, which spans several lines when it is an element of an array. */
+/** The line and column of an offset in a record, which may span several lines. */
 function placeAt(record: TraceRecord, offset: number): { readonly line: number; readonly column: number } {
   const before = record.text.slice(0, offset);
   const lastNewline = before.lastIndexOf('\n');

@@ -14,13 +14,14 @@ export type Piece =
 
 export interface RecordSplitter {
   readonly push: (chunk: string) => void;
-  /** No more text will come: hands over what is still pending. Returns the line after the last one. */
+  /** Ends the input and emits any pending record. Returns the number of the line after the last one. */
   readonly end: () => number;
 }
 
 /**
- * Cuts a trace into its records as the text arrives: one per line (NDJSON), pretty-printed objects, or the elements of one JSON array, which is what
- * the first character that is not blank decides. It holds at most one record, of at most `charsMax` characters.
+ * Splits a trace into records as its text arrives: one per line (NDJSON), pretty-printed objects, or the elements of
+ * one JSON array. The first non-blank character decides the format. At most one record, of at most `charsMax`
+ * characters, is buffered.
  */
 export function createRecordSplitter(
   charsMax: number,
@@ -160,8 +161,8 @@ class LineJoiner {
 }
 
 /**
- * The elements of a JSON array, found by counting brackets outside strings. Whether an element is good JSON is for
- * whoever parses it: here it only matters where it ends.
+ * Splits a JSON array into its elements by counting brackets outside strings. Validating an element is left to the JSON
+ * parser.
  */
 function createArraySplitter(charsMax: number, emit: (piece: Piece) => void, firstLine: number): RecordSplitter {
   let line = firstLine;
@@ -172,9 +173,9 @@ function createArraySplitter(charsMax: number, emit: (piece: Piece) => void, fir
   let escaped = false;
   let strayTold = false;
   let start = { line, column };
-  /** What earlier chunks held of the element; null once it is too long. */
+  /** The part of the current element from earlier chunks; null once it is too long. */
   let pending: string | null = '';
-  /** Where the rest of it starts in the current chunk. */
+  /** Where the element continues in the current chunk. */
   let from = 0;
 
   const append = (part: string): void => {
@@ -200,7 +201,7 @@ function createArraySplitter(charsMax: number, emit: (piece: Piece) => void, fir
       state = code === COMMA ? 'between' : 'after';
     } else if (code === QUOTE) inString = true;
     else if (code === OPEN_BRACE || code === OPEN_BRACKET) depth++;
-    // A closing bracket too many must not hide the end of the array behind a negative depth.
+    // An extra closing bracket must not make the depth negative, which would hide the end of the array.
     else if (code === CLOSE_BRACE || code === CLOSE_BRACKET) depth = Math.max(0, depth - 1);
   };
   const readOutside = (code: number, chunk: string, index: number): void => {

@@ -27,9 +27,9 @@ export interface TakerLimits extends RecordOptions {
   readonly lineCharsMax: number;
 }
 
-/** Attributes that are told to hold inexact numbers. */
+/** The most attributes that are reported for inexact numbers. */
 const INEXACT_MAX = 100;
-/** Characters of a name that are quoted. */
+/** The most characters of a name that a message quotes. */
 const NAME_SHOWN = 60;
 
 export interface EventSink {
@@ -37,13 +37,13 @@ export interface EventSink {
 }
 
 /**
- * Takes the records of a trace one after the other: hands over its events, follows its markers, and says what is wrong with
- * it. Keeps no event.
+ * Processes the records of a trace in order: passes events to a sink, tracks markers and reports errors. It stores no
+ * events.
  */
 export class RecordTaker {
   isBegun = false;
   isEnded = false;
-  /** There are more events than the limit: the rest is not read. */
+  /** The event limit was exceeded, so the rest is not read. */
   isFull = false;
   events = 0;
   /** Set by a `problem` marker; see `Trace.losses`. */
@@ -53,7 +53,7 @@ export class RecordTaker {
   /** Whether the first event had a `seq`. All others must do the same. */
   #hasSeq = true;
   #checksTimeUnit: boolean;
-  /** Attributes of which it is told that they hold numbers that are not exact. */
+  /** Attributes that were already reported for inexact numbers. */
   readonly #inexact = new Set<string>();
   readonly #findings: Findings;
   readonly #limits: TakerLimits;
@@ -104,7 +104,7 @@ export class RecordTaker {
     return this.#checksTimeUnit && (suspectedUnit(time) ?? suspectedUnit(receivedTime)) !== null;
   }
 
-  /** An event that was read otherwise. False: it is one too many. */
+  /** Counts an event, which may have been read without `take`. Returns false if it exceeds the limit. */
   count(line: number): boolean {
     if (this.events >= this.#limits.eventsMax) {
       if (!this.isFull) this.#tellFull(line);
@@ -116,7 +116,7 @@ export class RecordTaker {
     return true;
   }
 
-  /** A trace without events, where nothing else is wrong with it. */
+  /** Reports a trace without events, unless it has other errors. */
   tellEmpty(): void {
     if (this.events > 0 || hasErrors(this.#findings.all())) return;
     this.#findings.add({

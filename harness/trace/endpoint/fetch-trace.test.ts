@@ -41,7 +41,7 @@ describe('fetchTrace', () => {
     ['/trace', '/trace'],
     ['/api/', '/api/trace'],
     ['/api/trace?run=1', '/api/trace?run=1'],
-  ])('for an endpoint with the path %s it asks for %s', async (path, asked) => {
+  ])('for an endpoint with the path %s it requests %s', async (path, asked) => {
     let url: string | undefined;
     let accept: string | undefined;
     const base = await serve((request, response) => {
@@ -56,14 +56,14 @@ describe('fetchTrace', () => {
     expect(accept).toMatch(/^application\/x-ndjson/);
   });
 
-  test('a JSON array and a text without content type are read too', async () => {
+  test('reads a JSON array, and a response without a content type', async () => {
     const array = await serve(answer(`[${event(1)},${event(2)}]`, { 'content-type': 'application/json' }));
     expect((await fetchTrace(array)).value.events).toHaveLength(2);
     const untyped = await serve(answer(event(1), {}));
     expect((await fetchTrace(untyped)).value.events).toHaveLength(1);
   });
 
-  test('a character that two chunks share is read whole', async () => {
+  test('decodes a character that is split between two chunks', async () => {
     const bytes = Buffer.from(event(1, { label: 'ü' }));
     const cut = bytes.indexOf(0xc3) + 1;
     const base = await serve((_request, response) => {
@@ -74,7 +74,7 @@ describe('fetchTrace', () => {
     expect((await fetchTrace(base)).value.events[0]?.event.label).toBe('ü');
   });
 
-  test('a user in the URL travels as a header and is never shown', async () => {
+  test('credentials in the URL are sent as a header and never shown', async () => {
     let authorization: string | undefined;
     const base = await serve((request, response) => {
       ({ authorization } = request.headers);
@@ -88,7 +88,7 @@ describe('fetchTrace', () => {
 
   test.each<{ name: string; handler: Handler; code: string; says: RegExp }>([
     { name: 'not found', handler: answer('', {}, 404), code: 'TRC203', says: /returned 404/ },
-    { name: 'an error of the server', handler: answer('', {}, 500), code: 'TRC203', says: /returned 500/ },
+    { name: 'a server error', handler: answer('', {}, 500), code: 'TRC203', says: /returned 500/ },
     { name: 'gone', handler: answer('', {}, 410), code: 'TRC210', says: /no longer holds/ },
     {
       name: 'a page',
@@ -97,7 +97,7 @@ describe('fetchTrace', () => {
       says: /"text\/html", which is not a trace/,
     },
     {
-      name: 'a page that is called a trace',
+      name: 'an HTML page with the content type of a trace',
       handler: answer('\n<!DOCTYPE html>\n<html>\n'),
       code: 'TRC204',
       says: /text that is not a trace: it begins with "<!DOCTYPE html>"$/,
@@ -109,7 +109,7 @@ describe('fetchTrace', () => {
       says: /begins with "INFO started"$/,
     },
     {
-      name: 'bytes that are no text',
+      name: 'invalid UTF-8 bytes',
       handler: (_request, response) => {
         response.writeHead(200, NDJSON).end(Buffer.from([0x7b, 0xff, 0x7d]));
       },
@@ -117,7 +117,7 @@ describe('fetchTrace', () => {
       says: /not UTF-8/,
     },
     {
-      name: 'redirections without end',
+      name: 'a redirect loop',
       handler: (request, response) => {
         response.writeHead(302, { location: `${request.url ?? ''}x` }).end();
       },
@@ -140,7 +140,7 @@ describe('fetchTrace', () => {
     },
     { name: 'nothing', handler: answer(''), code: 'TRC111', says: /no events/ },
     { name: 'bad lines', handler: answer(`${event(1)}nope\n`), code: 'TRC102', says: /not JSON/ },
-  ])('$name is a diagnostic that names the URL', async ({ handler, code, says }) => {
+  ])('$name gives a diagnostic that names the URL', async ({ handler, code, says }) => {
     const base = await serve(handler);
     const { diagnostics } = await fetchTrace(base, { bytesMax: 1000 });
     expect(codes(diagnostics)).toEqual([code]);
@@ -149,20 +149,20 @@ describe('fetchTrace', () => {
     expect(diagnostics[0]?.hint).not.toBe('');
   });
 
-  test('an endpoint that never answers is given up after the time-out', async () => {
+  test('times out if the endpoint never answers', async () => {
     const base = await serve(() => undefined);
     const { diagnostics } = await fetchTrace(base, { timeoutMs: 20 });
     expect(codes(diagnostics)).toEqual(['TRC202']);
   });
 
-  test('nobody listening is a diagnostic', async () => {
+  test('a refused connection gives a diagnostic', async () => {
     const base = await serve(answer(''));
     servers.pop()?.close();
     const { diagnostics } = await fetchTrace(base);
     expect(diagnostics).toMatchObject([{ code: 'TRC201', message: `GET ${base}/trace failed (ECONNREFUSED)` }]);
   });
 
-  test('an interruption is a diagnostic', async () => {
+  test('an interruption gives a diagnostic', async () => {
     const base = await serve(() => undefined);
     expect(codes((await fetchTrace(base, { signal: AbortSignal.abort() })).diagnostics)).toEqual(['TRC208']);
   });
@@ -174,7 +174,7 @@ describe('fetchTrace', () => {
     },
   );
 
-  test('of too many events the first are kept', async () => {
+  test('keeps the first events if there are too many', async () => {
     const base = await serve(answer(event(1) + event(2) + event(3)));
     const { value, diagnostics } = await fetchTrace(base, { eventsMax: 2 });
     expect(value.events).toHaveLength(2);
@@ -183,7 +183,9 @@ describe('fetchTrace', () => {
 });
 
 describe('pollTrace', () => {
-  /** A clock whose waits take no time, and the pages that an endpoint serves in turn; it stays at the last one. */
+  /**
+   * Polls an endpoint that serves `pages` in turn and then repeats the last one. The clock's waits take no real time.
+   */
   const polled = async (pages: readonly (string | Handler)[], options: object = {}) => {
     const asked: string[] = [];
     let now = 0;
@@ -204,7 +206,7 @@ describe('pollTrace', () => {
     return { seqs, ended: value.ended, asked, now, codes: codes(diagnostics), diagnostics };
   };
 
-  test('asks for what came after, until the end marker', async () => {
+  test('requests the events after the cursor until the end marker arrives', async () => {
     expect(await polled([event(1) + event(2), '', event(3) + END])).toMatchObject({
       seqs: [1, 2, 3],
       ended: true,
@@ -213,7 +215,7 @@ describe('pollTrace', () => {
     });
   });
 
-  test('an endpoint that serves everything again adds nothing twice', async () => {
+  test('does not duplicate events if the endpoint ignores the cursor', async () => {
     const start = `{"kind":"begin"}\n${event(1, { id: 'a' })}`;
     expect(await polled([start, start + event(2), start + event(2) + END])).toMatchObject({
       seqs: [1, 2],
@@ -222,7 +224,7 @@ describe('pollTrace', () => {
     });
   });
 
-  test('what is no trace is told once, and not asked for again', async () => {
+  test('reports a response that is not a trace once, and stops polling', async () => {
     expect(await polled(['<!DOCTYPE html>'])).toMatchObject({ codes: ['TRC204'], asked: ['/trace'] });
     expect(await polled([event(1), '<!DOCTYPE html>'])).toMatchObject({
       seqs: [1],
@@ -231,7 +233,7 @@ describe('pollTrace', () => {
     });
   });
 
-  test('a page with an error is the last one', async () => {
+  test('stops after a page with an error', async () => {
     expect(await polled([event(1), `${event(2)}{"seq":3}\n`, event(4)])).toMatchObject({
       seqs: [1, 2],
       codes: ['TRC105', 'TRC105', 'TRC105', 'TRC105'],
@@ -239,7 +241,7 @@ describe('pollTrace', () => {
     });
   });
 
-  test('pages may be JSON arrays, and lines are counted on', async () => {
+  test('accepts JSON arrays as pages, and numbers lines across pages', async () => {
     expect(await polled([`[${event(1)}]`, `[${event(2)},${END}]`])).toMatchObject({
       seqs: [1, 2],
       ended: true,
@@ -247,7 +249,7 @@ describe('pollTrace', () => {
     });
   });
 
-  test('without an end marker it settles once it is quiet, and the trace has not ended', async () => {
+  test('without an end marker, stops after a quiet period and does not mark the trace as ended', async () => {
     expect(await polled([event(1), ''], { quietMs: 1000, intervalMs: 100 })).toMatchObject({
       seqs: [1],
       ended: false,
@@ -256,7 +258,7 @@ describe('pollTrace', () => {
     });
   });
 
-  test('a trace that never stops growing is taken as it stands, with a warning', async () => {
+  test('returns the events so far, with a warning, if the trace never stops growing', async () => {
     let seq = 0;
     const grow: Handler = (request, response) => {
       answer(event(++seq))(request, response);
@@ -267,7 +269,7 @@ describe('pollTrace', () => {
     expect(result.diagnostics[0]?.severity).toBe('warning');
   });
 
-  test('a system that goes away leaves what it told, with a warning', async () => {
+  test('returns the events so far, with a warning, if the connection is lost', async () => {
     const die: Handler = (request) => request.socket.destroy();
     const result = await polled([event(1), die]);
     expect(result).toMatchObject({ seqs: [1], ended: false, codes: ['TRC201'] });
@@ -275,7 +277,7 @@ describe('pollTrace', () => {
     expect((await polled([die])).diagnostics[0]?.severity).toBe('error');
   });
 
-  test('what is read is bounded over all pages', async () => {
+  test('the size limit applies to all pages together', async () => {
     let seq = 0;
     const grow: Handler = (request, response) => {
       answer(event(++seq))(request, response);
@@ -284,7 +286,7 @@ describe('pollTrace', () => {
     expect((await polled([grow], { eventsMax: 3 })).codes).toEqual(['TRC110']);
   });
 
-  test('an interruption ends it', async () => {
+  test('stops when it is interrupted', async () => {
     const controller = new AbortController();
     const stop: Handler = (request, response) => {
       controller.abort();
@@ -301,7 +303,7 @@ describe('pollRecords', () => {
   };
   const linesOf = (...texts: readonly string[]): readonly string[] => texts.map((text) => text.trim());
 
-  test('hands on what is new as it came, a record a line, and keeps no event', async () => {
+  test('passes on new records unchanged, one per line, and keeps no events', async () => {
     const pages = [
       `[${event(1)},\n{"seq":2,\n"from":"A","to":"B","kind":"call","label":"x"}]`,
       event(2) + event(3) + END,
@@ -316,7 +318,7 @@ describe('pollRecords', () => {
     expect(lines).toEqual(linesOf(event(1), second, event(3), END));
   });
 
-  test('says what is wrong with a record, and that the system went away', async () => {
+  test('reports an invalid record and a lost connection', async () => {
     const broken = await serve(answer(`{"seq":1}\n${END}`));
     expect(codes((await pollRecords(broken, kept())).diagnostics)).toEqual(['TRC105', 'TRC105', 'TRC105', 'TRC105']);
     let isFirst = true;
@@ -329,13 +331,13 @@ describe('pollRecords', () => {
     expect(polled.diagnostics).toMatchObject([{ code: 'TRC201', severity: 'warning' }]);
   });
 
-  test('stops where no more is taken, and blames nothing in the trace', async () => {
+  test('stops without diagnostics when the store is full', async () => {
     const url = await serve(answer(event(1) + event(2) + END));
     const polled = await pollRecords(url, { keep: () => Promise.resolve(false) });
     expect(polled).toEqual({ source: `${url}/trace`, ended: false, diagnostics: [] });
   });
 
-  test('without events is for the reader of the lines to tell', async () => {
+  test('leaves it to the reader of the stored lines to report an empty trace', async () => {
     const { lines, keep } = kept();
     expect((await pollRecords(await serve(answer(END)), { keep })).diagnostics).toEqual([]);
     expect(lines).toEqual(linesOf(END));

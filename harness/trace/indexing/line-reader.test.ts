@@ -79,7 +79,7 @@ async function expectSame(bytes: Uint8Array, piece: number): Promise<'same' | 'l
   return hasOneEventPerLine ? 'same' : 'left';
 }
 
-/** Did the scanner itself read it? */
+/** Whether the scanner reads the line without falling back to the JSON parser. */
 function isScanned(text: string): boolean {
   const bytes = encoded(`${text}        `);
   const wantOf = (name: string): number => KEPT.indexOf(name);
@@ -119,7 +119,7 @@ const attributes = fc.dictionary(
 const optional = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
   fc.option(arbitrary, { nil: undefined, freq: 3 });
 
-/** Mostly good, in any order of fields; sometimes with a field of a wrong kind, or without one that is needed. */
+/** Mostly valid lines with fields in any order. Some have a field of the wrong type, or lack a required one. */
 const line = fc
   .record({
     seq: fc.oneof({ weight: 60, arbitrary: fc.nat(1_000) }, number, fc.constantFrom('1', null)),
@@ -146,7 +146,7 @@ const line = fc
     causes: fc.oneof({ weight: 30, arbitrary: fc.constant(undefined) }, fc.array(id, { maxLength: 2 })),
     attributes: optional(attributes),
     extra: optional(attribute),
-    // Names that are nearly those of fields, or only look so.
+    // Names that resemble field names. Some count as misspellings and some do not.
     replyto: fc.oneof({ weight: 12, arbitrary: fc.constant(undefined) }, attribute),
     Parent: fc.oneof({ weight: 12, arbitrary: fc.constant(undefined) }, attribute),
     labels: fc.oneof({ weight: 12, arbitrary: fc.constant(undefined) }, attribute),
@@ -205,7 +205,7 @@ function edited(bytes: Uint8Array, changes: readonly { kind: string; at: number;
   return Uint8Array.from(list);
 }
 
-describe('a line that is scanned', () => {
+describe('a scanned line', () => {
   test(`gives the same event as parsing it, on ${CASES} lines of seed ${SEED}`, async () => {
     let same = 0;
     await fc.assert(
@@ -247,17 +247,17 @@ describe('a usual line', () => {
   const usual: TraceEvent = { seq: 1, from: 'A', to: 'B', kind: 'call', label: 'x', attributes: { pod: 'p' } };
 
   test.each<[string, string]>([
-    ['a field twice', '{"seq":1,"seq":2,"from":"A","to":"B","kind":"call","label":"x"}'],
+    ['a duplicate field', '{"seq":1,"seq":2,"from":"A","to":"B","kind":"call","label":"x"}'],
     [
-      'an attribute twice',
+      'a duplicate attribute',
       '{"seq":1,"from":"A","to":"B","kind":"call","label":"x","attributes":{"pod":"p","pod":"q"}}',
     ],
     [
-      'an attribute of its shape twice',
+      'a duplicate matched attribute',
       '{"seq":1,"from":"A","to":"B","kind":"call","label":"x","attributes":{"phase":"p","phase":"q"}}',
     ],
-    ['a zero too many', '{"seq":1,"from":"A","to":"B","kind":"call","label":"x","attributes":{"phase":007}}'],
-    ['a zero below zero', '{"seq":1,"from":"A","to":"B","kind":"call","label":"x","attributes":{"phase":-0}}'],
+    ['a leading zero', '{"seq":1,"from":"A","to":"B","kind":"call","label":"x","attributes":{"phase":007}}'],
+    ['a negative zero', '{"seq":1,"from":"A","to":"B","kind":"call","label":"x","attributes":{"phase":-0}}'],
     [
       'attributes twice',
       '{"seq":1,"attributes":{"pod":"p"},"from":"A","to":"B","kind":"call","label":"x","attributes":{}}',
@@ -265,7 +265,7 @@ describe('a usual line', () => {
     ['an escaped quote', '{"seq":1,"from":"A","to":"B","kind":"call","label":"say \\"x\\""}'],
     ['an escaped name', '{"seq":1,"fr\\u006fm":"A","to":"B","kind":"call","label":"x"}'],
     [
-      'a number that has another spelling',
+      'a number in a non-canonical form',
       '{"seq":1.0,"from":"A","to":"B","kind":"call","label":"x","attributes":{"pod":1.50}}',
     ],
     [
@@ -273,14 +273,17 @@ describe('a usual line', () => {
       '{"seq":1,"from":"A","to":"B","kind":"call","label":"x","extra":{"seq":[9]}}',
     ],
     ['a mistyped field', '{"seq":5,"replyto":"x","from":"A","to":"B","kind":"call","label":"x"}'],
-    ['a receipt at its send', '{"seq":5,"receivedSeq":5,"from":"A","to":"B","kind":"call","label":"x"}'],
+    [
+      'a receipt at the position of its send',
+      '{"seq":5,"receivedSeq":5,"from":"A","to":"B","kind":"call","label":"x"}',
+    ],
     ['a receipt before its send', '{"seq":5,"receivedSeq":2,"from":"A","to":"B","kind":"call","label":"x"}'],
     ['a receipt at 0, before its send', '{"receivedSeq":0,"seq":5,"from":"A","to":"B","kind":"call","label":"x"}'],
     ['a record separator', '\u001e{"seq":1,"from":"A","to":"B","kind":"call","label":"x"}'],
     ['a byte order mark', '\ufeff{"seq":1,"from":"A","to":"B","kind":"call","label":"x"}'],
     ['no newline at the end', JSON.stringify(usual)],
     [
-      'a name that begins like another',
+      'a name with the same prefix as another',
       '{"seq":1,"fromage":"A","from":"B","to":"B","kind":"call","label":"x","labels":"y"}',
     ],
   ])('may have %s', async (_, text) => {

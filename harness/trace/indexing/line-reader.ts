@@ -10,7 +10,7 @@ const CHUNK_BYTES = 1 << 16;
 
 /**
  * Indexes a trace with one event per line, from its bytes. Simple lines are scanned without building strings. All other
- * lines go through the record taker, as in `readTraceText`, which also reports every error.
+ * lines go through `RecordTaker`, as in `readTraceText`, which also reports every error.
  */
 export class LineReader {
   /** True if the input is not one UTF-8 record per line. The caller must then start again with the general reader. */

@@ -18,7 +18,7 @@ function bytesOf(string: string): { readonly view: DataView; readonly end: numbe
 }
 
 describe('texts', () => {
-  test(`are numbered as they come, each once, on ${RUNS} lists of seed ${SEED}`, () => {
+  test(`get consecutive numbers, one per distinct string, on ${RUNS} lists of seed ${SEED}`, () => {
     fc.assert(
       fc.property(fc.array(text, { maxLength: 200, size: 'max' }), (strings) => {
         const texts = new Texts();
@@ -53,14 +53,14 @@ describe('the key of a text', () => {
     return keyAt(view, 0, end);
   };
 
-  test('differs only in its last bits from those that are counted like it', () => {
+  test('differs only in the low bits between consecutive names', () => {
     for (const stem of ['', 'a', 'ab', 'abc', 'order-', '0.123', 'a-pod-of-a-set-1'])
       expect(new Set(['0', '1', '2', '3', '4', '5', '6', '7'].map((digit) => keyOfText(stem + digit) >> 3)).size).toBe(
         1,
       );
   });
 
-  test('is another one for every text of many that are alike', () => {
+  test('rarely collides among many similar strings', () => {
     const strings = Array.from({ length: 20_000 }, (_, index) => [`set-${index}`, `${index}.1`, `${index}-pod`]).flat();
     expect(new Set(strings.map(keyOfText)).size).toBeGreaterThan(strings.length - 10);
     const places = new Set(strings.map((string) => keyOfText(string) & 0x3fff8));
