@@ -33,7 +33,7 @@ describe('what a trace proves', () => {
       proven: 'before',
     },
     {
-      claim: 'positions of two domains say nothing of each other, and neither do their clocks',
+      claim: 'neither positions nor times order the events of two domains',
       trace: 'A -> B x at=1 domain=a time=1\nB -> A y at=2 domain=b time=2',
       ends: ['1s', '2s'],
       proven: 'open',
@@ -69,13 +69,13 @@ describe('what a trace proves', () => {
       proven: 'before',
     },
     {
-      claim: 'a cause was sent before',
+      claim: 'a cause was sent before its effect',
       trace: 'A -> B x id=1 at=1..1 domain=a receivedDomain=b\nA -> C y causes=1 at=1 domain=c',
       ends: ['1s', '2s'],
       proven: 'before',
     },
     {
-      claim: 'a cause may be under way still, if who sent the event did not receive it',
+      claim: 'a cause may still be in flight, unless it is addressed to the sender of the event',
       trace: 'A -> B x id=1 at=1..1 domain=a receivedDomain=b\nA -> C y causes=1 at=1 domain=c',
       ends: ['1r', '2s'],
       proven: 'open',
@@ -87,20 +87,20 @@ describe('what a trace proves', () => {
       proven: 'before',
     },
     {
-      claim: 'a lost event has no receipt that anything could follow, but its send',
+      claim: 'a lost event has no receipt, so what it causes follows its send',
       trace: 'A -> B x id=1 at=1 domain=a kind=lost\nB -> C y parent=1 at=1 domain=c',
       ends: ['1s', '2s'],
       proven: 'before',
     },
     {
-      claim: 'an order holds through events that lie between, in whatever domain',
+      claim: 'order is transitive across domains',
       trace:
         'A -> B x id=1 at=1 domain=a\nQ -> R other id=2 causes=1 at=9 domain=q\nQ -> R more id=3 at=10 domain=q\nC -> D y causes=3 at=1 domain=c',
       ends: ['1s', '4s'],
       proven: 'before',
     },
     {
-      claim: 'an order holds through an end that the trace does not show',
+      claim: 'order is transitive through an unrecorded end',
       trace:
         'A -> B x id=1 at=1 domain=a point=send\nB -> C y id=2 parent=1 at=1 domain=c point=receive\nC -> D z parent=2 at=1 domain=d',
       ends: ['1s', '3s'],
