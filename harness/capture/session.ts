@@ -51,7 +51,7 @@ export interface Capture {
   readonly addSpans: (spans: readonly Span[], document: unknown) => unknown;
   /** Stops recording, and converts the exchanges. The spans have their credentials hashed. */
   readonly finish: () => Promise<CaptureResult>;
-  /** Stops recording. It may be called again. */
+  /** Stops recording. Calling it again has no effect. */
   readonly dispose: () => Promise<void>;
 }
 

@@ -16,7 +16,7 @@ export interface Recording {
   readonly sessionCalls: OpenCalls;
   /** The sessions that have an event stream whose events were all recorded. */
   readonly recordedSessions: Set<string>;
-  /** Work that needs all exchanges. */
+  /** Callbacks that run after all exchanges have been read. */
   readonly deferred: (() => void)[];
 }
 

@@ -31,7 +31,7 @@ export interface Site extends Place {
   readonly isOverlapped: boolean;
 }
 
-/** The request of a site. */
+/** The request in which a call site occurs. */
 export interface Place {
   /** The request's position in the run. Calls in one trace share it. */
   readonly slot: number;

@@ -34,7 +34,7 @@ export interface CallTarget extends CallShape {
 export interface RequestTarget {
   /** Such as `orders POST /checkout`. */
   readonly entry: string;
-  /** Counts from 1. */
+  /** The position of the request among those with this entry, from 1. */
   readonly ordinal: number;
 }
 
@@ -92,7 +92,7 @@ export interface Crash {
 
 /** The result of one run of the command. */
 export interface InjectionResult {
-  /** In the order in which they were made. */
+  /** The observed calls, in the order in which they were made. */
   readonly calls: readonly ObservedCall[];
   /** For each plan, the result of each of its faults. */
   readonly plans: readonly (readonly FaultResult[])[];

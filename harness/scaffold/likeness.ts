@@ -35,7 +35,7 @@ export function likenessOfRequest(template: UrlTemplate, { method, pieces }: Eve
 }
 
 export interface Aligned {
-  /** Positions in the template and in the pieces. */
+  /** `drawn` indexes the segments of the URL template, and `traced` those of the recorded path. */
   readonly drawn: number;
   readonly traced: number;
   readonly worth: number;

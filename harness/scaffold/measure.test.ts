@@ -86,7 +86,7 @@ describe('arrows that a first binding gets right without help', () => {
     ['001 complicate', 'k8s-diagram-collection/diagrams.md', 0, 23],
     ['001 simple', 'k8s-diagram-collection/diagrams.md', 1, 11],
   ] as const;
-  // The other two take most of a minute.
+  // Only deep runs include the other two cases, which take most of a minute.
   const selected = cases.filter(([name]) => isDeepRun || name === '000');
 
   test.each(selected)('%s, against the reference system', (name, file, position, rightMin) => {

@@ -16,7 +16,7 @@ export interface GuessedParameter {
 }
 
 export interface GuessedParameters {
-  /** Outermost first. */
+  /** The parameters, outermost first. */
   readonly parameters: readonly GuessedParameter[];
   /** The parameters that identify an instance, outermost first. Empty if there is no good candidate. */
   readonly instance: readonly string[];

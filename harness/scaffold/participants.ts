@@ -86,7 +86,7 @@ interface Choice {
 
 interface Row {
   readonly lifeline: number;
-  /** Likeliest first. */
+  /** The candidate names, likeliest first. */
   readonly choices: readonly Choice[];
 }
 

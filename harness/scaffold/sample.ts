@@ -5,7 +5,7 @@ import { withoutHousekeeping } from './structure/fittings.ts';
 
 /** The part of a trace that inference reads. */
 export interface Sample {
-  /** For checking. */
+  /** The unmasked events, against which an inferred binding is checked. */
   readonly trace: Trace;
   /** The same events with their secrets masked. All text that is written comes from these. */
   readonly masked: Trace;

@@ -23,7 +23,7 @@ import { likenessOfWords, rarityIn, wordsOf } from './words.ts';
 /** An arrow that matched no event as drawn, with its candidates. */
 export interface Proposal {
   readonly arrow: DrawnArrow;
-  /** Likeliest first. */
+  /** The candidate events, likeliest first. */
   readonly candidates: readonly Candidate[];
   /** A pattern of the binding language for each candidate. */
   readonly patterns: readonly string[];

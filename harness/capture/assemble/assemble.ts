@@ -11,7 +11,7 @@ import { isToolTraffic } from './tooling.ts';
 export interface Captured extends Merged {
   /** Its `parentSpanId` is the `spanId` of an earlier exchange. It has no `traceId` yet. */
   readonly exchange: Exchange & { readonly spanId: string };
-  /** The preload ran in its server. */
+  /** Whether the server's process loaded the preload script. */
   readonly isServerRecorded: boolean;
   /** The process that sent the request, if it was recorded there. */
   readonly callerPid: number | undefined;

@@ -24,7 +24,7 @@ export interface Flow {
   isCut: boolean;
 }
 
-/** All that one process saw of one exchange. */
+/** Everything that one process recorded about one exchange. */
 export interface View {
   readonly request: RequestPart;
   readonly process: ProcessPart | undefined;

@@ -55,7 +55,7 @@ export async function framesOf(flow: Flow, from: Sender, headers: RawHeaders, by
     if (room >= 0) messages.push({ from, timeMs, data: limited(data, isBinary ? '' : 'text/plain', bytesMax) });
   });
   for (const chunk of flow.chunks) {
-    // A close frame ends the receiver.
+    // The `ws` receiver stops being writable after a close frame.
     if (!receiver.writable || room < 0) break;
     timeMs = chunk.timeMs;
     await new Promise((resolve) => receiver.write(chunk.bytes, resolve));

@@ -14,7 +14,7 @@ interface UndiciRequest {
   readonly method: string;
   readonly path: string;
   readonly upgrade?: string | null;
-  /** A string before undici 6. */
+  /** The request headers. Before undici 6 they are a single string. */
   readonly headers: string | readonly unknown[];
 }
 

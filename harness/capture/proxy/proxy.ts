@@ -104,6 +104,6 @@ class ProxiedRequest extends IncomingMessage {
   }
 
   set upgrade(_: boolean) {
-    // Node's own decision is ignored.
+    // Ignores the value that Node's parser assigns: only a WebSocket request counts as an upgrade.
   }
 }

@@ -78,7 +78,7 @@ export class Recording {
     this.#output.sink({ kind: 'data', id: this.id, timeMs: nowMs(), from, isCut }, bytes.subarray(0, room));
   }
 
-  /** Only the first call counts. */
+  /** Ends the recording. Later calls have no effect. */
   end(error?: string): void {
     if (this.#ending !== undefined) return;
     this.#ending = error === undefined ? 'complete' : 'failed';

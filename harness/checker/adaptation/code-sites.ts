@@ -6,7 +6,7 @@ import { groupBy } from '../base/group-by.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { isQuoted } from '../violations/excerpt.ts';
 
-/** An instance lists this many errors. */
+/** The most errors that are listed for one instance. */
 const FAILURES_MAX = 3;
 
 /** Returns a function that adds its code sites to an instance, given its matched events. */

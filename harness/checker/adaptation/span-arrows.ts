@@ -35,7 +35,7 @@ export function surplusArrows(index: ArrowIndex, found: ReadonlySet<number>, mat
   const surplus: number[] = [];
   let second: ContractMessage | undefined;
   for (const message of index.messages) {
-    // Four equal arrows are two pairs.
+    // Skips the second arrow of a pair, so that four equal arrows form two pairs rather than three.
     if (!found.has(message.index) || message === second) continue;
     second = matched.has(message.index) && !isBareSelect(message) ? nextRequest(index, message) : undefined;
     surplus.push(second === undefined || second.match.label === message.match.label ? message.index : second.index);

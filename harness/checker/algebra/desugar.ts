@@ -136,7 +136,7 @@ function computePrefixes(node: Node): Node | null {
   }
 }
 
-/** At least one branch has started. */
+/** The non-empty prefixes of a `par`: those in which at least one branch has started. */
 function parallelPrefixes(node: Extract<Node, { kind: 'par' }>): Node | null {
   const prefix = node.operands.map(prefixesOf);
   return choiceOf(

@@ -177,7 +177,7 @@ export class TermTable {
     );
   }
 
-  /** `body`, `count` times. */
+  /** The term that repeats `body` `count` times. */
   power(relation: Relation, body: Term, count: number): Term {
     if (count === 0 || body === EMPTY) return EMPTY;
     if (count === 1 || body === FAIL || this.loopBody(relation, body) !== null) return body;

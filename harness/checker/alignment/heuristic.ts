@@ -9,7 +9,7 @@ import { alignmentCandidates } from '../matching/matcher.ts';
 /** Letters with the same candidate messages. */
 interface LetterGroup {
   readonly messages: readonly number[];
-  /** In ascending order. */
+  /** The offsets of the letters, ascending. */
   readonly offsets: number[];
 }
 

@@ -84,7 +84,7 @@ export class BackjumpingSearch {
     for (;;) {
       while (conflicts.size === 0 && this.#partial.depth < repair.goal) {
         conflicts = this.#partial.advance();
-        // Ranking many candidates costs more.
+        // A step that ranks many candidates uses more of the budget.
         this.#budget -= 1 + ((this.#partial.lastChoice?.instanceIds.size ?? 0) >> 3);
       }
       if (conflicts.size === 0) return 'repaired';

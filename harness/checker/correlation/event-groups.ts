@@ -3,7 +3,7 @@ import type { SharedEvents } from './ranking.ts';
 
 /** A shared event with its linked replies and nested events. The whole group goes to one instance. */
 export interface EventGroup {
-  /** Sorted by position. */
+  /** The letters, sorted by position. */
   readonly letters: readonly Letter[];
   /** Identifies the messages that the first event matches. */
   readonly signature: string;

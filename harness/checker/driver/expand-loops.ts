@@ -24,7 +24,7 @@ interface Limits {
   readonly messagesMax?: number;
 }
 
-/** Throws `LimitExceeded`. */
+/** Throws `LimitExceeded` if the expansion is too large. */
 export function expanded(
   contract: Contract,
   { key, events }: Slice,

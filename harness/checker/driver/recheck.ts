@@ -35,7 +35,7 @@ export function acceptRemainder(
     instances.every((one) => firstRuns.has(nameOf(one)) || Object.keys(one.key).length === 0);
   if (!isSame || reason !== null || !instances.every(isFaultless)) return false;
   for (const one of instances) if (one.run >= (firstRuns.get(nameOf(one)) ?? 1)) builder.addInstance(one);
-  // The DFA has counted the rest.
+  // Only these tables are added, because the DFA has already counted the others.
   const { ignored = [], totals = [], warnings = [], shared = [] } = tabulate(findings);
   builder.addTables({ ignored, totals, warnings, shared }, 1);
   return true;

@@ -20,7 +20,7 @@ import { valueOf } from './selectors.ts';
 export interface PlaceholderValue {
   /** Index into `Contract.placeholders`. */
   readonly placeholder: number;
-  /** As recorded. */
+  /** The value as it was recorded. */
   readonly text: string;
   /** The normalized value, followed by the parts of it that may be the value: `7` in `7.json` and in `7:cart`. Empty if hidden. */
   readonly forms: readonly string[];

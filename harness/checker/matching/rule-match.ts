@@ -4,7 +4,7 @@ export interface RuleMatch {
   readonly denied: readonly number[];
   /** Entries of `Contract.forbidden`. */
   readonly forbidden: readonly number[];
-  /** It ends its instance. */
+  /** The event ends its instance. */
   readonly ends: boolean;
   /** The entries of `Contract.exceptions` that it triggers. */
   readonly exceptions?: readonly number[];

@@ -3,7 +3,7 @@ import type { InstanceVerdict } from '../../verdict/index.ts';
 /** A run in which no event has the full key, so its events may belong to other instances. */
 interface CandidateRun {
   readonly verdict: InstanceVerdict;
-  /** Indexes in the trace. */
+  /** The trace indexes of the run's events. */
   readonly events: readonly number[];
   /** Queues the run for alignment under its final verdict. */
   readonly report: (verdict: InstanceVerdict) => void;

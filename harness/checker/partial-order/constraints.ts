@@ -30,7 +30,7 @@ export function findUnorderedConstraint(
   return null;
 }
 
-/** Entry copies count as their message. */
+/** Whether the letter matches at most one message. The copies that enter a fragment count as their base message. */
 const hasOneCandidate = (bases: readonly number[], letter: Letter): boolean =>
   unique(candidatesOf(letter).map((message) => bases[message] ?? message)).length < 2;
 

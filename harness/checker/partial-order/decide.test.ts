@@ -95,7 +95,7 @@ interface ObservedEnd {
 /** Every linearization, each as a single-domain trace. Null if there are none or too many. */
 function allOrders(events: readonly SourcedEvent[]): readonly (readonly SourcedEvent[])[] | null {
   const proof = proveOrder(events);
-  // A reply that came before its call.
+  // The trace has no valid order, as when a reply comes before its call.
   if (proof.kind !== 'order') return null;
   const { order } = proof;
   const observed = events.flatMap(({ event }, index): ObservedEnd[] => {

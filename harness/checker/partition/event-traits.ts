@@ -86,7 +86,7 @@ export class TraitReader {
     return this.#participants.has(foldName(name));
   }
 
-  /** `hasTraceId` adds what the scoping of requests reads. */
+  /** Classifies an event. With `hasTraceId`, the result includes the traits that are needed to scope requests. */
   traitsOf(event: ScopedEvent, hasTraceId: boolean, isBetweenNamed: boolean): EventTraits {
     const contract = this.#contract;
     const candidates = this.#matcher.candidates(event);

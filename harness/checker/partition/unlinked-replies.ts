@@ -19,7 +19,7 @@ export class UnlinkedReplies {
   readonly #classes: EventClasses;
   /** For each shape of a call or reply, a number for its caller and callee, from 1. */
   readonly #channels = new IntColumn();
-  /** By channel. */
+  /** The latest unlinked reply of each channel. */
   readonly #lastUnlinked = new Map<number, number>();
   #hasLinkedReply: Uint8Array | undefined;
 

@@ -48,7 +48,7 @@ interface Round {
 
 const REAL_ENDS: Round['endsOf'] = ({ endMs }) => endMs;
 const STARTS: Round['endsOf'] = ({ startMs }) => startMs;
-/** For each run, this many parts are tried. */
+/** The most parts that are tried for one run. */
 const CANDIDATES_MAX = 64;
 
 /**

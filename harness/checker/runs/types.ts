@@ -17,13 +17,13 @@ export interface Step {
   /** The positions of its first and last arrow. */
   readonly first: number;
   readonly last: number;
-  /** How often one run may have it. */
+  /** The most times that one run may contain this step. */
   readonly max: number;
 }
 
 /** The requests of one run through a flow. */
 export interface Run {
-  /** In the order of their start. */
+  /** The requests, ordered by start time. */
   readonly requests: readonly RequestSummary[];
   /** The values that joined it, the one with the most requests first. Empty for the requests that joined no run. */
   readonly joinedBy: readonly EchoedValue[];

@@ -8,7 +8,7 @@ export interface EchoedValue {
   readonly text: string;
   /** The query parameter, header, cookie or body field that holds it, in lowercase, or `path`. */
   readonly name: string;
-  /** A request has it. Otherwise a response does. */
+  /** True if the value occurs in a request, false if in a response. */
   readonly isSent: boolean;
   /** It could not occur twice by chance. Other values count only if a response issued them. */
   readonly isUnique: boolean;
@@ -42,7 +42,7 @@ export function valuesOf(event: TraceEvent, names: ReadonlySet<string> | undefin
     const isSent = side !== 'response';
     if (part === 'header') collector.addHeader(field, String(value), isSent);
     else if (part === 'cookie') collector.add(String(value), { name: field, isSent, isAmbient: true });
-    // The members of a list were created elsewhere.
+    // Array elements in a response are skipped, because they list objects that other requests created.
     else if (part === 'body' && (isSent || !ARRAY_MEMBER.test(field)))
       collector.addField(field.split('.'), String(value), { isSent, resource: resourceOf(path.split('/')) });
     else if (part === undefined && !INFRASTRUCTURE.test(key) && (ID_NAME.test(key) || names?.has(key.toLowerCase())))
@@ -136,6 +136,6 @@ function resourceOf(segments: readonly string[]): string | undefined {
   return word === undefined ? undefined : singular(word);
 }
 
-/** `order` for `orderId`, `order_id` and `x-order-id`. */
+/** The resource in the name of an ID: `order` for `orderId`, `order_id` and `x-order-id`. */
 const namedResource = (name: string): string | undefined =>
   ID_NAME.test(name) ? singular(name.replace(/^x-/u, '').replace(/[_.-]?id$/iu, '')) : undefined;

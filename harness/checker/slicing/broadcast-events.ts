@@ -10,7 +10,7 @@ const NEAR = 64;
  * much.
  */
 export class BroadcastEvents {
-  /** In trace order. */
+  /** The events, in trace order. */
   readonly events: readonly MatchedEvent[];
   /** Surplus replies, by the ID of their call. */
   readonly #surplus = new Map<string, MatchedEvent[]>();

@@ -59,7 +59,7 @@ function suggestDomain({ named, byParticipant }: Domains, name: string, own: Nam
   return `other events of ${participant} use ${JSON.stringify(home)}`;
 }
 
-/** Names that differ in their numbers. */
+/** Whether two names differ only in their digits, such as `api-1` and `api-2`. */
 function areReplicas(one: string, other: string): boolean {
   const withoutNumbers = (name: string): string => name.replace(/\d+/gu, '');
   return withoutNumbers(one) === withoutNumbers(other);

@@ -89,7 +89,7 @@ export interface MessageDetails {
 
 export type StepBinding = readonly ShownMessage[] | StepDetails;
 
-/** One entry: `From -> To` and its pattern. */
+/** One message of a step: a map with a single entry, from `From -> To` to the pattern. */
 export type ShownMessage = Readonly<Record<string, MessageBinding>>;
 
 export interface StepDetails {

@@ -18,7 +18,7 @@ export interface Branch {
   readonly messages: readonly ContractMessage[];
 }
 
-/** The fragment below a reply. */
+/** The fragment that follows a reply in the diagram. */
 export interface Below {
   readonly branches: readonly Branch[];
   /** It is an `alt` with two branches, of which one must be taken. */

@@ -165,7 +165,7 @@ function firstWords(
   }
 }
 
-/** `zero or more times`, `2 to 5 times`. */
+/** Describes a repetition count, such as `zero or more times` or `2 to 5 times`. */
 function timesText(min: number, max: number | null): string {
   if (max === null) return min === 0 ? 'zero or more times' : min === 1 ? 'one or more times' : `${min} or more times`;
   if (max === min) return min === 1 ? 'once' : `${min} times`;

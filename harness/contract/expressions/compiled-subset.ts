@@ -7,7 +7,7 @@ import { childrenOf, nameOf, nameTestedBy, type NodeOf, stringLiteralOf } from '
 /** These operands are outside the subset, so the library must evaluate the expression for this event. */
 export const DEFER = Symbol('defer to the library');
 
-/** Undefined: an attribute is missing. */
+/** The result of an evaluation. It is undefined if an attribute is missing. */
 type Value = ExpressionValue | typeof DEFER | undefined;
 type Closure = (scope: ExpressionScope) => Value;
 type Operation = (a: ExpressionValue, b: ExpressionValue) => Value;

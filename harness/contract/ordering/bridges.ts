@@ -86,7 +86,7 @@ class ArrowRelation {
     return composition !== 'unordered' && mustPrecede(order, one, isApart ? { ...other, kind: 'send' } : other);
   }
 
-  /** Does the hidden arrow order the two? */
+  /** Whether `earlier` and `later` may be ordered through the hidden arrow between them. */
   mayJoin(earlier: number, hidden: number, later: number): boolean {
     return !this.#isUnordered(earlier, later) && this.#surelyLiesBetween(earlier, hidden, later);
   }

@@ -8,7 +8,7 @@ interface DrawnFacts {
   readonly diagram: Diagram;
   readonly plans: readonly ArrowPlan[];
   readonly order: Order;
-  /** See `precedence`. */
+  /** Whether `arrow` can come before `other` in a run. See `precedence`. */
   readonly mayPrecede: (arrow: number, other: number) => boolean;
   readonly overtaken: ReadonlyMap<number, ReadonlySet<number>>;
   /** Each arrow with the later arrows that need not wait for it. */

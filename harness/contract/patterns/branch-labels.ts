@@ -11,7 +11,7 @@ const NEGATED = /\b(?:no(?! such)|not(?! ?found)|non|without|unless|or)\b|[!/|]/
 /** Whether the text may stand for an error, as `declined` and `user or not found` do. */
 export const mentionsError = (text: string): boolean => ERROR_WORD.test(text);
 
-/** Whether it stands for nothing but an error. */
+/** Whether the text describes only an error, without a negation or an alternative. */
 export const describesError = (text: string): boolean => mentionsError(text) && !NEGATED.test(text);
 
 const FAILURE_WORD =

@@ -42,7 +42,7 @@ class FrameReader {
     if (this.#take('{')) return this.#members(path, '}');
     const parts: string[] = [];
     while (!/^[[\]{},]?$/u.test(this.#peek())) parts.push(this.#tokens[this.#at++] ?? '');
-    // `Filter[]` is a type.
+    // Empty brackets after a name, as in `Filter[]`, are part of a type and do not start an array.
     if (this.#take('[') && !this.#take(']')) return false;
     if (path !== null && parts.at(-1)?.endsWith('?') !== true) this.fields.push({ path, ...scalarOf(parts, path) });
     return parts.length > 0;

@@ -14,7 +14,7 @@ type Chunks = readonly { readonly chunk: Buffer | string; readonly encoding: Buf
 /** A write that has not reached the connection. A listener calls either `send` or `drop`. */
 export interface Write {
   readonly socket: Socket;
-  /** A copy of its first bytes, or of all. */
+  /** Returns a copy of the written bytes, or of the first `sizeMax` of them. */
   readonly bytes: (sizeMax?: number) => Buffer;
   /** Sends the write, or other bytes in its place. */
   readonly send: (bytes?: Buffer) => void;

@@ -14,7 +14,7 @@ export interface SdkSpan {
   readonly status: { readonly code: number };
   readonly resource: { readonly attributes: Attributes };
   readonly parentSpanContext?: { readonly spanId: string };
-  /** Before version 2 of the SDK. */
+  /** The parent's ID in SDK versions before 2. */
   readonly parentSpanId?: string;
   spanContext(): { readonly traceId: string; readonly spanId: string };
   end: (...args: unknown[]) => unknown;

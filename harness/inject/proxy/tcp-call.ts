@@ -14,7 +14,7 @@ const TRACEPARENT = /00-([\da-f]{32})-([\da-f]{16})-0/u;
 export interface TcpCall extends Pick<NewCall, 'protocol' | 'label' | 'fingerprint'> {
   /** The position of a database statement's verb. */
   readonly verbAt?: number;
-  /** A published message names its span. */
+  /** The trace and span IDs from the `traceparent` in a published message. */
   readonly ids?: Pick<NewCall, 'requestId' | 'spanId'> | undefined;
 }
 

@@ -27,7 +27,7 @@ export interface Alignment {
   readonly score: number;
 }
 
-/** The diagram's side of the problem. */
+/** The diagram's inputs to the alignment. */
 export interface Drawn {
   readonly contract: Contract;
   readonly arrows: readonly Arrow[];

@@ -65,7 +65,7 @@ function conflictsIn(scope: Scope, steps: readonly Step[], isFinished: boolean):
   const { conflicts, followsBody, isTruncated } = divide(scope, steps, isFinished);
   if (followsBody && !isTruncated) return conflicts;
   // The run may follow an exception or an order that the search does not model. Then report only the conflicts that
-  // hold in every division.
+  // hold however the events are divided into iterations.
   const proven = conflicts.filter(
     ({ earlier: { step: one }, later: { step: other } }) =>
       (scope.repeats === 'never' || one.root === other.root) && one.readings.length + other.readings.length === 2,
