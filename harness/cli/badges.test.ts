@@ -13,7 +13,7 @@ async function check(spec: string, recording: string, flags: readonly string[] =
   const io = captureIo();
   const args = ['check', join(FOLDER, spec), '--trace', join(FOLDER, `${recording}.jsonl.gz`), ...flags];
   const code = await runProgram(io, args, '0.0.0');
-  return `exit ${code}\n${io.printed()}${io.complained()}`.replaceAll(/ \([^()]*\.mmd:\d+\)/gu, '');
+  return `exit ${code}\n${io.printed()}${io.complained()}`.replaceAll(/ \((?:[^()]*\.mmd:|line )\d+\)/gu, '');
 }
 
 test.each([
@@ -54,7 +54,7 @@ test.each([
   ['retry-after-success', 1, 'was retried after it had succeeded'],
   ['wrong-branch', 1, 'got status 403, which leads to another branch'],
 ])('the prose diagram gives %s exit code %i', async (recording, exit, text) => {
-  const output = await check('prose.mmd', recording, [...BINDING, '--sure']);
+  const output = await check('prose.mmd', recording, [...BINDING, '--sure', '--verbose']);
   expect(output).toMatch(new RegExp(`^exit ${exit}`));
   expect(output).toContain(text);
 });
@@ -67,7 +67,7 @@ test('undrawn writes do not count as a request of their own', async () => {
     '--config',
     config,
   ]);
-  expect(output).toMatch(/1 of 4 requests: .* is missing.*\n +in the trace: a message from portal to locks/u);
+  expect(output).toMatch(/1 of 4 requests: .* is missing[^]*\n +in the trace: a message from portal to locks/u);
 });
 
 test('the recordings have no host names or machine paths', () => {

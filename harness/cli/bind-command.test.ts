@@ -204,10 +204,10 @@ describe('asdrawn bind', () => {
     expect(said).not.toMatch(/add to |to create a binding/);
   });
 
-  test('a check of a drawing without a binding ends with the lines to paste', async () => {
+  test('checking a diagram without a binding prints the lines to paste', async () => {
     const { said } = await run('check', 'login.mmd', '--trace', 't.ndjson');
     expect(said).toMatch(
-      /exit code 4\)\n\nlogin.mmd: arrows that no event matched[^]*find user: SELECT users # line 3: 1 event\n$/,
+      /\n\nlogin.mmd: arrows that no event matched[^]*find user: SELECT users # line 3: 1 event\n\n○ vacuous/,
     );
     expect(said).toMatch(/add to login.bindings.yaml, or run: asdrawn bind login.mmd --trace t.ndjson\n/);
   });

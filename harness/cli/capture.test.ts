@@ -137,7 +137,7 @@ test("a service's calls are missing only if they could have been seen", async ()
     out: expect.stringMatching(/POST \/charges +the sender ran outside --capture/),
   });
   for (const result of [idle, await run('check', spec, '--capture', '--', ...command, 'free')])
-    expect(result).toMatchObject({ code: 1, out: expect.stringMatching(/"POST \/charges" .* is missing/) });
+    expect(result).toMatchObject({ code: 1, out: expect.stringMatching(/"POST \/charges" is missing/) });
 });
 
 test('the config turns on the capture and proxies, and an unused proxy is a warning', async () => {

@@ -57,8 +57,8 @@ test.each<[string, readonly string[], number, RegExp]>([
   ['logs of which all was checked are sure', [...logs(['A', 'a']), '--sure'], 0, /conforms \(possible\)/],
   ['what logs lack is not asked for', [...logs(['A', 'a']), '--finish'], 2, /--finish cannot be used with --logs/],
   [
-    'that logs are not aligned is said',
-    logs(['A', 'a'], ['B', 'wrong']),
+    '--verbose says that logs have no smallest fix',
+    [...logs(['A', 'a'], ['B', 'wrong']), '--verbose'],
     1,
     /smallest fix: not computed \(.*no single order/,
   ],

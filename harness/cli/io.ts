@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../diagnostics/index.ts';
+import type { WarningLog } from './warning-log.ts';
 
 /** A command's input and output. Tests replace it to run commands in-process. */
 export interface Io {
@@ -14,6 +15,7 @@ export interface Io {
   readonly isErrorTerminal?: boolean;
   /** The prefix of suggested commands: `npx asdrawn`, or `npm run -s asdrawn --` in a checkout. */
   readonly command: string;
+  readonly warnings?: WarningLog;
   /** Receives the errors that are printed. */
   readonly onErrors?: (errors: readonly Diagnostic[]) => void;
   /** Called when the reports have been written. */

@@ -18,7 +18,7 @@ afterAll(() => {
 });
 
 test.each<[string, (file: (name: string) => string) => readonly string[]]>([
-  ['a verdict', (file) => ['check', file('long.mmd'), '--trace', file('t.ndjson')]],
+  ['a verdict', (file) => ['check', file('long.mmd'), '--trace', file('t.ndjson'), '--verbose']],
   ['a verdict as JSON', (file) => ['check', file('long.mmd'), '--trace', file('t.ndjson'), '--json']],
   ['a contract in words', (file) => ['explain', file('long.mmd')]],
   ['a comparison', (file) => ['diff', file('long.mmd'), file('short.mmd')]],

@@ -16,6 +16,7 @@ import { addValidateCommand } from './commands/validate.ts';
 import { examples, type CommandContext } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { WarningLog } from './warning-log.ts';
 
 /** The commands, in the order of `--help`. Each imports its implementation only when it runs. */
 const COMMANDS = [
@@ -37,27 +38,34 @@ const COMMANDS = [
 /** Runs one command line; returns the exit code (docs/reference/verdicts.md). */
 export async function runProgram(world: Io, args: readonly string[], version: string): Promise<number> {
   const run = { errors: new Array<Diagnostic>(), lastText: '', isReported: false };
+  // `listen` runs until it is stopped, so its warnings cannot wait for the verdict.
+  const warnings = new WarningLog({ holds: VERDICT_COMMANDS.has(args[0] ?? '') && args[0] !== 'listen' });
   // Errors quote user text, which must not reach the terminal or a CI runner as commands.
   const io: Io = maskOutput({
     ...world,
     err: (text) => {
       const clear = world.isErrorTerminal === true && text.startsWith(CLEAR_LINE) ? CLEAR_LINE : '';
       if (clear === '') run.lastText = text;
+      warnings.errorLines += text.split('\n').length - 1;
       world.err(clear + withoutWorkflowCommands(printableLines(text.slice(clear.length))));
     },
   });
   const observed: Io = {
     ...io,
+    warnings,
     onErrors: (errors) => (run.errors = run.errors.concat(errors)),
     onReported: () => (run.isReported = true),
   };
   try {
     const code = await parseAndRun({ io: observed, unmaskedOut: world.out }, args, version);
+    // `lastText` may be the error that ended the run, which a late warning must not replace.
+    const { lastText } = run;
+    if (warnings.isHolding) (await import('./tell.ts')).printHeldWarnings(observed);
     const isUsageError = code === 'usage-error';
     // An interrupted command is an error too, but has the exit code of its signal.
     const hasFailed = code === EXIT_AUTHOR_ERROR || (code !== 0 && run.errors.length > 0);
     if (isUsageError || (hasFailed && !run.isReported && VERDICT_COMMANDS.has(args[0] ?? '')))
-      await (await import('./gate/failed-run.ts')).reportFailedRun(io, args, { ...run, isUsageError });
+      await (await import('./gate/failed-run.ts')).reportFailedRun(io, args, { ...run, lastText, isUsageError });
     return isUsageError ? EXIT_AUTHOR_ERROR : code;
   } finally {
     setCustomSecrets();

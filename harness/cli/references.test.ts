@@ -54,7 +54,7 @@ test('check demands what the reference stands for, once that drawing is given', 
   const missing = await run('check', ...both, ...judged('around.ndjson'));
   expect([missing.code, missing.said]).toEqual([
     1,
-    expect.stringMatching(/settle-the-books\.mmd:2:\d+ {2}Gateway → Ledger: post/),
+    expect.stringMatching(/settle-the-books\.mmd:2:\d+\n.*Gateway → Ledger: post/),
   ]);
 });
 

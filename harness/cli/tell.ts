@@ -4,15 +4,36 @@ import type { Io } from './io.ts';
 
 /** How many distinct diagnostics are printed in full: a trace's first 20, plus the one that counts the rest. */
 const PRINTED_MAX = 21;
+/** How many distinct warnings are printed beside a failure. */
+const BRIEF_MAX = 2;
 const LINES_PER_FILE_MAX = 10;
 
 /** Prints errors and warnings to the error stream. Returns whether there is an error. */
 export function tell(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
-  return tellAll(
-    io,
-    all.filter(({ severity }) => severity !== 'info'),
-    sources,
-  );
+  const diagnostics = all.filter(({ severity }) => severity !== 'info');
+  if (io.warnings !== undefined)
+    io.warnings.count += diagnostics.filter(({ severity }) => severity === 'warning').length;
+  if (hasErrors(diagnostics)) printHeldWarnings(io);
+  else if (io.warnings?.hold({ diagnostics, sources }) === true) return false;
+  return tellAll(io, diagnostics, sources);
+}
+
+/** Prints the warnings that were held back, in full. */
+export function printHeldWarnings(io: Io): void {
+  for (const { diagnostics, sources } of io.warnings?.release() ?? []) tellAll(io, diagnostics, sources);
+}
+
+/** Prints the first warnings that were held back, without code frames, and counts the others. */
+export function printHeldWarningsBriefly(io: Io): void {
+  const all = withoutPrivateText((io.warnings?.release() ?? []).flatMap(({ diagnostics }) => diagnostics));
+  const shown = groupBy(all, ({ code }) => code)
+    .slice(0, BRIEF_MAX)
+    .map(([first]) => first);
+  for (const warning of shown) io.err(`${renderDiagnostic(warning)}\n`);
+  const rest = all.filter((warning) => !shown.includes(warning));
+  const codes = [...new Set(rest.map(({ code }) => code))].join(', ');
+  if (rest.length > 0)
+    io.err(`… and ${rest.length} more ${rest.length === 1 ? 'warning' : 'warnings'}: ${codes} (use --verbose)\n`);
 }
 
 /** Prints diagnostics of every severity, errors first. Repeats are printed once, with their count and locations. */

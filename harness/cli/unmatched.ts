@@ -1,4 +1,5 @@
-import { isLargeRun, specNames } from '../report/index.ts';
+import { printable } from '../diagnostics/index.ts';
+import { isLargeRun, specNames, type Suggestion } from '../report/index.ts';
 import { unmatchedText } from '../scaffold/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { neverSeen, type RunVerdict } from '../verdict/index.ts';
@@ -11,14 +12,15 @@ import { traceArguments, type TraceOptions } from './trace-input.ts';
 /** Each suggestion searches the trace, which would dominate the check of a large docs folder. */
 const SPECS_MAX = 10;
 const SPECS_IN_SUMMARY_MAX = 3;
+const BRIEF_LINES_MAX = 3;
 
-/** Prints each spec's unmatched arrows, with candidate events and suggested binding entries. */
-export function tellUnmatched(
+/** Lists each spec's unmatched arrows, with candidate events and suggested binding entries. */
+export function suggestBindings(
   io: Io,
   { specs }: LoadedSpecs,
   { run, trace }: { readonly run: RunVerdict; readonly trace: Trace },
   options: TraceOptions & { readonly binding?: string },
-): void {
+): readonly Suggestion[] {
   const names = specNames(run.specs);
   const unmatched = specs
     .flatMap((spec, index) => {
@@ -28,18 +30,30 @@ export function tellUnmatched(
     })
     .sort((a, b) => Number(a.conforms) - Number(b.conforms));
   const limit = isLargeRun(specs) ? SPECS_IN_SUMMARY_MAX : SPECS_MAX;
-  for (const { diagram, contract, index, unseen } of unmatched.slice(0, limit)) {
+  const suggestions = unmatched.slice(0, limit).flatMap(({ diagram, contract, index, unseen }) => {
     const file = contract.spec.file;
+    const command = `${io.command} bind ${shellWord(file)} ${traceArguments(options)}`;
     const text = unmatchedText(diagram, contract, trace, {
       unseen,
       ...(names[index] === undefined ? {} : { name: names[index] }),
       bindingFile: options.binding ?? contract.binding ?? bindingFileOf(file),
-      command: `${io.command} bind ${shellWord(file)} ${traceArguments(options)}`,
+      command,
     });
-    if (text !== '') io.out(`\n${text}`);
-  }
-  if (unmatched[limit]?.conforms === false)
-    io.out(
-      `\nOnly ${limit} diagrams were searched for binding suggestions. For the rest, run ${io.command} init or bind.\n`,
-    );
+    const lines = text.trimEnd().split('\n');
+    return text === '' ? [] : [{ lines, brief: briefLines(lines, contract.binding === null ? command : undefined) }];
+  });
+  if (unmatched[limit]?.conforms !== false) return suggestions;
+  const lines = [
+    `Only ${limit} diagrams were searched for binding suggestions. For the rest, run ${io.command} init or bind.`,
+  ];
+  return [...suggestions, { lines, brief: lines }];
+}
+
+/** Leaves out the YAML, because a part of it would not work. */
+function briefLines(lines: readonly string[], command: string | undefined): readonly string[] {
+  const end = lines.findIndex((line) => /^(?:add to|to create) /.test(line));
+  const findings = lines.slice(0, end < 0 ? BRIEF_LINES_MAX : Math.min(end, BRIEF_LINES_MAX));
+  return command === undefined
+    ? findings
+    : [...findings, printable(`to create a binding from a correct run: ${command}`)];
 }

@@ -1,17 +1,18 @@
 import type { Lifeline } from '../contract/index.ts';
 import { appendFile } from 'node:fs/promises';
-import { printable, type Diagnostic, type Read } from '../diagnostics/index.ts';
-import { reporters, reportExitCode, withoutWorkflowCommands, type ReportInput } from '../report/index.ts';
+import { type Diagnostic, type Read } from '../diagnostics/index.ts';
+import { reporters, reportExitCode, type ReportInput, type Suggestion } from '../report/index.ts';
 import type { Trace } from '../trace/index.ts';
-import { judgeRun, neverSeen, type SpecVerdict } from '../verdict/index.ts';
+import { judgeRun, neverSeen, type RunVerdict, type SpecVerdict } from '../verdict/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from './files.ts';
 import { FILE_REPORTS, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
 import { repositoryPath } from './gate/repository-path.ts';
 import { applySure } from './gate/sure.ts';
 import { writeOutput } from './gate/write-output.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { nextCommands } from './next-commands.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
-import { tell } from './tell.ts';
+import { printHeldWarnings, printHeldWarningsBriefly, tell } from './tell.ts';
 import type { TraceOptions } from './trace-input.ts';
 
 export { reportFiles };
@@ -33,6 +34,7 @@ export interface Gate {
 }
 
 export interface ReportFiles extends ReportPaths {
+  readonly verbose?: boolean;
   readonly json?: boolean;
   readonly github?: boolean;
   readonly traceUrl?: string;
@@ -60,26 +62,29 @@ export async function conclude(
   tell(io, gated.diagnostics, sources);
   const run = judgeRun(applySure(gated.value, loaded, options), undefined, options.minCoverage);
   const errors = [...specErrors, ...otherErrors, ...gated.diagnostics.filter(({ severity }) => severity === 'error')];
-  const code = await report(
-    io,
-    { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources, errors },
-    options,
-  );
-  if (options.json === true || code === EXIT_AUTHOR_ERROR || example === undefined) return code;
-
-  if (run.specs.every((spec) => neverSeen(spec).length === 0)) return code;
-  const { tellUnmatched } = await import('./unmatched.ts');
-  const isEnforced = (_: unknown, index: number): boolean => run.specs[index]?.waiver === undefined;
-  const out = (text: string): void => {
-    io.out(withoutWorkflowCommands(text));
+  const canSuggest = options.json !== true && errors.length === 0 && example !== undefined;
+  const text = {
+    commandsFor: nextCommands(io, run.specs, options),
+    suggestions: canSuggest ? await suggestionsFor(io, loaded, { run, example }, options) : [],
   };
-  tellUnmatched(
-    { ...io, out },
+  return report(io, { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources, errors, text }, options);
+}
+
+async function suggestionsFor(
+  io: Io,
+  loaded: LoadedSpecs,
+  { run, example }: { readonly run: RunVerdict; readonly example: () => Promise<Trace> },
+  options: SpecOptions & TraceOptions,
+): Promise<readonly Suggestion[]> {
+  if (run.specs.every((spec) => neverSeen(spec).length === 0)) return [];
+  const { suggestBindings } = await import('./unmatched.ts');
+  const isEnforced = (_: unknown, index: number): boolean => run.specs[index]?.waiver === undefined;
+  return suggestBindings(
+    io,
     { ...loaded, specs: loaded.specs.filter(isEnforced) },
     { run: { ...run, specs: run.specs.filter(isEnforced) }, trace: await example() },
     options,
   );
-  return code;
 }
 
 /** Writes the requested reports, then prints the verdict. Returns the exit code. */
@@ -94,15 +99,31 @@ export async function report(io: Io, verdict: ReportInput, options: ReportFiles)
     tell(io, [failed.problem], input.sources);
     return EXIT_AUTHOR_ERROR;
   }
-  if (options.json === true) io.out(render('json', input));
-  else {
-    if (options.github === true) io.out(render('github', input));
-    io.out(render('text', { ...input, colour: io.isColour }));
-    for (const name of FILE_REPORTS)
-      if (options[name] !== undefined) io.out(withoutWorkflowCommands(`${name}: ${printable(options[name])}\n`));
-  }
+  if (options.json === true) {
+    printHeldWarnings(io);
+    io.out(render('json', input));
+  } else printText(io, input, options);
   io.onReported?.();
   return reportExitCode(input);
+}
+
+/** Lines that a command may print after its report, such as the hint to raise a limit. */
+const LATER_LINES = 1;
+
+function printText(io: Io, input: ReportInput, options: ReportFiles): void {
+  const verbose = options.verbose === true;
+  const sharesScreen = io.warnings?.isHolding === true;
+  if (verbose || reportExitCode(input) === 0) printHeldWarnings(io);
+  else printHeldWarningsBriefly(io);
+  if (options.github === true) io.out(render('github', input));
+  const text = {
+    ...input.text,
+    verbose,
+    warnings: io.warnings?.count ?? 0,
+    otherLines: LATER_LINES + (sharesScreen ? io.warnings.errorLines : 0),
+    footer: FILE_REPORTS.flatMap((name) => (options[name] === undefined ? [] : [`${name}: ${options[name]}`])),
+  };
+  io.out(render('text', { ...input, colour: io.isColour, text }));
 }
 
 async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promise<Problem | null> {

@@ -105,13 +105,14 @@ test('no report or saved file has a credential, and two runs give the same verdi
   const reports = flags.map((flag) => file(`report${flag}`));
   const check = ['check', spec, '--trace', trace];
   const results = [
-    await run(...check, ...flags.flatMap((flag, index) => [flag, reports[index] ?? ''])),
+    await run(...check, '--verbose', ...flags.flatMap((flag, index) => [flag, reports[index] ?? ''])),
     await run(...check, '--json'),
     await run(...check, '--json'),
     await run('bind', file('prose.mmd', 'sequenceDiagram\nClient->>Server: Get the files\n'), '--trace', trace),
     await run('record', '--trace', trace),
+    await run(...check),
   ];
-  expect(results.map(({ code }) => code)).toEqual([1, 1, 1, 0, 0]);
+  expect(results.map(({ code }) => code)).toEqual([1, 1, 1, 0, 0, 1]);
   expect(results[0]?.output).toContain('url.query=code=hashed-');
   expect(results[1]).toEqual(results[2]);
   for (const text of [...results.map(({ output }) => output), ...reports.map((name) => readFileSync(name, 'utf8'))])

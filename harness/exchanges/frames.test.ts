@@ -84,13 +84,14 @@ describe('a label that is JSON', () => {
   });
 });
 
-test('the unmatched events leave out successful replies, and say when they are cut', async () => {
+test('the unmatched events leave out successful replies, and those not shown are counted', async () => {
   const requests = (...paths: string[]) =>
     har(paths.map((path, at) => entry(at * 10, `GET /${path}`, { status: path === 'b' ? 500 : 200 })));
   const short = await check('C->>S: GET /a; C->>S: GET /b; C->>S: GET /none', requests('a', 'b'));
-  expect(short).toMatch(/× server → Client: 500/u);
-  expect(short).not.toMatch(/: 200|other kinds/u);
-  expect(await check('C->>S: GET /none', requests('a', 'b', 'c', 'd', 'e', 'f'))).toContain('and other kinds');
+  expect(short).toMatch(/not shown: 1 unmatched event /u);
+  expect(await check('C->>S: GET /none', requests('a', 'b', 'c', 'd', 'e', 'f'))).toMatch(
+    /× Client → server: GET \/a[^]*not shown: 3 unmatched events/u,
+  );
 });
 
 describe('same: true', () => {

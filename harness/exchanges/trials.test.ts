@@ -27,7 +27,7 @@ describe('webhooks of a Go server', () => {
   ])('%s violates line %i in one run', async (recording, line) => {
     const { code, output } = await check('uploads', recording, ...bound);
     expect(output).toMatch(/\(1 violates?, 4 conform/);
-    expect(output).toMatch(new RegExp(`arrow +\\S+diagram.mmd:${line}:`));
+    expect(output).toMatch(new RegExp(`--> \\S+diagram.mmd:${line}:`));
     expect(code).toBe(1);
   });
 
@@ -74,7 +74,7 @@ describe('a relay over WebSocket', () => {
   ])('%s violates line %i in one run', async (recording, line) => {
     const { code, output } = await check('relay', recording);
     expect(output).toMatch(/\(1 violates?, 4 conform/);
-    expect(output).toMatch(new RegExp(`arrow +\\S+diagram.mmd:${line}:`));
+    expect(output).toMatch(new RegExp(`--> \\S+diagram.mmd:${line}:`));
     expect(code).toBe(1);
   });
 

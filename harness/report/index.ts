@@ -1,4 +1,4 @@
-export type { Reporter, ReportInput, ScenarioView, SummaryTable } from './types.ts';
+export type { Reporter, ReportInput, ScenarioView, Suggestion, SummaryTable, TextOptions } from './types.ts';
 export { reporters } from './reporters.ts';
 export { shortenedLines } from './long-text.ts';
 export { reportExitCode, specNames } from './summary.ts';
@@ -6,7 +6,7 @@ export { withoutWorkflowCommands } from '../diagnostics/index.ts';
 export { escapeText } from './markup.ts';
 export { renderSummaryPage } from './html/summary-page.ts';
 export { notCheckedLines, scenarioCauses } from './scenario-causes.ts';
-export { causesText, specsText } from './text.ts';
+export { causesText, specsText } from './text/report.ts';
 export { faultsHtml } from './faults/html.ts';
 export { faultsJunit } from './faults/junit.ts';
 export { faultsText } from './faults/text.ts';

@@ -433,26 +433,92 @@ test.each(['text', 'markdown', 'html', 'json'])('%s lists the undrawn writes of 
 });
 
 describe('text', () => {
+  const verbose = (input: ReportInput): string => render('text', { ...input, text: { verbose: true } });
+
   test('a green run is one line a spec and one at the end', () => {
     expect(render('text', inputOf([GREEN]))).toBe(
       [
         '✓ conforms     pod   2 instances   drawn 7 · checked 7',
         '',
-        '✓ conforms: 1 spec: 1 conforms (exit code 0)',
         'replay: asdrawn check docs/pod.mmd --trace run.ndjson',
+        '✓ conforms: 1 spec: 1 conforms (exit code 0)',
         '',
       ].join('\n'),
     );
   });
 
-  test('a violation is told with arrow, event, what was expected, why, and the trace around it', () => {
-    expect(render('text', inputOf([RED]))).toBe(
+  test('a violation shows the marked arrow, one example and the next step, and counts the rest', () => {
+    const text = { commandsFor: () => ({ update: 'asdrawn update docs/pod.mmd --trace run.ndjson' }) };
+    expect(render('text', { ...inputOf([RED]), text })).toBe(
+      `✗ violates     pod   2 instances (1 violate, 1 conform)   drawn 7 · checked 4 · absent 1 · errata 1 · unobservable 1 · never seen 1 (line 14)
+  note: the entry "bind" of the binding is stale
+
+  1 of 2 instances: "201" sent before "write" completed (line 8)
+    --> docs/pod.mmd:8:5
+       6 | API->>etcd: write
+       7 | etcd-->>API: OK   ← must come first
+    >  8 | API-->>-Dev: 201  ← out of order
+       9 | alt room left
+      10 |   API->>etcd: bind
+
+    example   pod=web-2 (run.ndjson:42)
+    | api-server → etcd  PUT /pods/web-2  line 6
+    ✗ api-server → dev   (201)            line 8
+    | api-server → etcd  GET /other
+    because   "201" (line 8) happened before "OK" (line 7), which must come first
+
+  next: fix the code or, if the change is intended, update the diagram:
+    asdrawn update docs/pod.mmd --trace run.ndjson
+
+not shown: 3 notes, 3 paths never taken, 1 later violation, 12 unmatched events (use --verbose)
+replay: asdrawn check docs/pod.mmd --trace run.ndjson
+✗ violates: 1 spec: 1 violates (exit code 1)
+`,
+    );
+  });
+
+  test('without the source text, the frame lists the arrows', () => {
+    expect(render('text', { ...inputOf([RED]), sources: new Map() })).toMatch(/> +8 \| API ⇢ Dev: 201 +← out of order/);
+  });
+
+  test('the last line of a pass counts its warnings and notes, and says whether something was not checked', () => {
+    const lastLine = (change: Partial<SpecVerdict>, warnings = 0) =>
+      render('text', { ...inputOf([{ ...GREEN, ...change }]), text: { warnings } }).split('(exit code 0)')[1];
+    expect(lastLine({ remarks: ['a', 'b'] }, 1)).toBe(', with 1 warning and 2 notes\n');
+    expect(lastLine({ remarks: ['a'], unchecked: 1 })).toBe(', with 1 note; warning: not everything was checked\n');
+  });
+
+  test.each(['text', 'html'])('%s does not list successful replies as unmatched events', (name) => {
+    const unmatched = ['OK', '201 Created', '503', 'GET /ok'].map((label) => ({
+      from: 'x',
+      to: 'y',
+      label,
+      events: 1,
+    }));
+    const report = render(name, { ...inputOf([{ ...RED, unmatched }]), text: { verbose: true } });
+    expect(report).toContain('GET /ok');
+    expect(report).not.toContain('201 Created');
+    if (name === 'text') expect(report.match(/x → y: .*/g)).toEqual(['x → y: 503', 'x → y: GET /ok']);
+  });
+
+  test('--verbose adds every note, and the attributes, later violations and smallest fix of the example', () => {
+    expect(verbose(inputOf([RED]))).toBe(
       `✗ violates     pod   2 instances (1 violate, 1 conform)   drawn 7 · checked 4 · absent 1 · errata 1 · unobservable 1 · never seen 1 (line 14)
   erratum      line 6    write   a transaction, not a write
   absent       line 10   bind    binding is done elsewhere
   unobservable line 13   wait    not instrumented
   note: the entry "bind" of the binding is stale
   coverage: 72 % (8 of 11), never seen: line 11 alt: [no room], line 9 loop: no iteration, line 9 loop: several iterations
+
+  1 of 2 instances: "201" sent before "write" completed (line 8)
+    --> docs/pod.mmd:8:5
+       5 | Dev->>+API: create Pod
+       6 | API->>etcd: write
+       7 | etcd-->>API: OK   ← must come first
+    >  8 | API-->>-Dev: 201  ← out of order
+       9 | alt room left
+      10 |   API->>etcd: bind
+      11 | else no room
 
   ✗ violates (out of order)  pod=web-2  4 events matched
     arrow     docs/pod.mmd:8:5  API ⇢ Dev: 201
@@ -470,8 +536,10 @@ describe('text', () => {
   unmatched events between participants of the diagram:
         12 × api-server → etcd: GET /other
 
-✗ violates: 1 spec: 1 violates (exit code 1)
+  next: fix the code or, if the change is intended, update the diagram
+
 replay: asdrawn check docs/pod.mmd --trace run.ndjson
+✗ violates: 1 spec: 1 violates (exit code 1)
 `,
     );
   });
@@ -538,7 +606,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
       ['smallest fix: not computed (limit exceeded: 20000 states of the search)'],
     ],
   ])('of the cheapest alignment, %s', (_name, alignment, lines) => {
-    const report = render('text', inputOf([spec({ ...RED, instances: [{ ...VIOLATING, alignment }] })]));
+    const report = verbose(inputOf([spec({ ...RED, instances: [{ ...VIOLATING, alignment }] })]));
     const told = report.split('\n').map((line) => line.replace(/^ {4}/, ''));
     const at = told.indexOf(lines[0] ?? '');
     expect(told.slice(at, at + lines.length)).toEqual(lines);
@@ -549,14 +617,14 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     const instances = Array.from({ length: 20 }, (_, index) =>
       instance(`p${index}`, { outcome: 'violates', violations: VIOLATING.violations }),
     );
-    const report = render('text', inputOf([spec({ outcome: 'violates', instances })]));
+    const report = verbose(inputOf([spec({ outcome: 'violates', instances })]));
     expect(report.match(/because/g)).toHaveLength(3);
     expect(report).toContain('and 17 more instances did not conform: pod=p3, pod=p4,');
     expect(report).toContain('pod=p12, and 7 more\n');
   });
 
   test.each<[Outcome, string]>([
-    ['incomplete', 'expected  docs/pod.mmd:7:5  etcd ⇢ API: OK'],
+    ['incomplete', '7 | etcd-->>API: OK  ← expected next'],
     ['inconclusive', 'begun before the trace'],
   ])('%s says what it waits for or why', (outcome, says) => {
     const unfinished = instance('p', { outcome, reason: 'begun before the trace', expected: [2] });
@@ -606,7 +674,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
       ],
     });
     const input = inputOf([spec({ outcome: 'violates', instances: [stray] })]);
-    expect(render('text', input)).toContain('messages that are not in the diagram  1 event\n');
+    expect(verbose(input)).toContain('messages that are not in the diagram  1 event\n');
     expect(render('junit', input)).toContain('&#10;messages that are not in the diagram&#10;');
   });
 

@@ -6,7 +6,7 @@ import { renderMarkdown } from './ci/markdown.ts';
 import { renderSarif } from './ci/sarif.ts';
 import { renderHtml } from './html/document.ts';
 import { renderJson } from './json.ts';
-import { renderText } from './text.ts';
+import { renderText } from './text/report.ts';
 import type { Reporter, ReportInput } from './types.ts';
 
 function maskSecrets(input: ReportInput): ReportInput {

@@ -291,6 +291,12 @@ export function notedArrows(spec: SpecVerdict): readonly { readonly word: string
   });
 }
 
+const PLAIN_REPLY = /^(?:ok|ack|success|2\d\d(?: [a-z -]+)?)?$/i;
+
+/** The traffic that matched no arrow, without successful replies such as `OK`, which add nothing to their calls. */
+export const unmatchedTraffic = ({ unmatched }: SpecVerdict): SpecVerdict['unmatched'] =>
+  unmatched.filter(({ label }) => !PLAIN_REPLY.test(label.trim()));
+
 /** Instances that do not conform, first the ones that violate. */
 export function failingInstances(spec: SpecVerdict): readonly InstanceVerdict[] {
   return OUTCOMES.filter((outcome) => outcome !== 'conforms').flatMap((outcome) =>

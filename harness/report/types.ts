@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../diagnostics/index.ts';
 import type { Diagram } from '../diagram/index.ts';
-import type { Outcome, RunVerdict } from '../verdict/index.ts';
+import type { Outcome, RunVerdict, SpecVerdict } from '../verdict/index.ts';
 
 /** The input of every reporter. */
 export interface ReportInput {
@@ -13,6 +13,8 @@ export interface ReportInput {
   readonly scenario?: ScenarioView;
   /** Use terminal colours in the text report. Default: false. */
   readonly colour?: boolean;
+  /** Options of the text report. */
+  readonly text?: TextOptions;
   /** Show values that look like secrets instead of `•••`. */
   readonly showSecrets?: boolean;
   /** Errors that prevented part of the check, such as a broken diagram. With any, the report fails with exit code 2. */
@@ -21,6 +23,27 @@ export interface ReportInput {
   readonly traceUrl?: string;
   /** Converts a spec's path to one relative to the repository root, for SARIF and GitHub annotations. */
   readonly repositoryPath?: (file: string) => string;
+}
+
+/** What the text report shows besides the verdict. */
+export interface TextOptions {
+  /** Show every note and cause, and several examples in full. */
+  readonly verbose?: boolean;
+  /** The number of warnings about the input, which the last line of a pass repeats. */
+  readonly warnings?: number;
+  /** The number of lines that the run prints outside the report. A failing report leaves room for them. */
+  readonly otherLines?: number;
+  /** The commands to offer as the next step. */
+  readonly commandsFor?: (spec: SpecVerdict) => { readonly update?: string; readonly explain?: string };
+  readonly suggestions?: readonly Suggestion[];
+  /** Lines to print just before the result, such as the paths of other reports. */
+  readonly footer?: readonly string[];
+}
+
+/** Binding entries for the arrows that no event matched. `brief` replaces `lines` in a shortened report. */
+export interface Suggestion {
+  readonly lines: readonly string[];
+  readonly brief: readonly string[];
 }
 
 /** A report format. `render` is a pure function; `extension` is the usual file extension, without the dot. */

@@ -5,6 +5,7 @@ import { once, percent } from './option-values.ts';
 /** Adds the options for reports and the coverage threshold. Earlier reports are removed before the command runs. */
 export function addReportOptions(command: Command): Command {
   return command
+    .option('--verbose', 'print every warning, note and cause, and several examples in full')
     .option('--json', 'print the verdict as JSON')
     .option('--html <file>', 'write an HTML report', once)
     .option('--trace-url <template>', 'link the HTML report to a trace viewer: a URL containing {traceId}', urlTemplate)

@@ -62,7 +62,7 @@ const sum = (text: string, pattern: RegExp): number => numbers(text, pattern).re
 async function gate() {
   const verdict = JSON.parse((await run('check', '--json')).out) as RunVerdict;
   expect([isVerdict(verdict), isVerdict.errors]).toEqual([true, null]);
-  const { code, out, all } = await run('check', '--github');
+  const { code, out, all } = await run('check', '--github', '--verbose');
   const [html = '', junit = '', sarif = '', markdown = ''] = Object.values(REPORTS).map(read);
   expect(verdict.exitCode).toBe(code);
   for (const text of [out, html, sarif, markdown])

@@ -33,7 +33,7 @@ test.each(['shop', 'quotes'])(
   async (system) => {
     cpSync(data(system, 'prose.mmd'), 'prose.mmd');
     const good = data(system, 'good.jsonl.gz');
-    expect((await run('check', 'prose.mmd', '--trace', good)).out).toContain('or run: asdrawn bind prose.mmd');
+    expect((await run('check', 'prose.mmd', '--trace', good)).out).toContain(': asdrawn bind prose.mmd');
     await run('init', '--trace', good);
     expect((await run('bind', 'prose.mmd', '--trace', good, '--out', '-')).out).toBe(read('prose.bindings.yaml'));
     const rows = read(data(system, 'expected.tsv'))

@@ -153,7 +153,7 @@ test('an aasvg figure fails a folder only if it is violated or has a binding', a
 test('a large folder gets a summary that names every failure and counts the rest', async () => {
   write({ 'docs/idle.md': page('X-)Y: z').repeat(30), 'docs/bad.md': page('A-)B: ping\nB->>A: pong').repeat(7) });
   const output = await run('check ./docs');
-  expect(output).toMatch(/^exit 1.*30 specs matched no event, in:\n {2}docs\/idle\.md \(30\).*This is a summary/s);
+  expect(output).toMatch(/^exit 1.*30 specs matched no event, in:\n {2}docs\/idle\.md \(30\).*specs in detail/s);
   expect(output.match(/^✗ violates .*bad\.md/gm)).toHaveLength(7);
   expect(output.match(/^ +because /gm)).toHaveLength(5);
   expect(output).toMatch(/^✓ conforms +ok\.md/m);

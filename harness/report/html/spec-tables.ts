@@ -1,7 +1,16 @@
 import type { ArrowVerdict, ChoiceCoverage, SpecVerdict } from '../../verdict/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { ARROW_GLYPH, ARROW_MEANING, arrowName, choiceName, counted, milliseconds, notedArrows } from '../summary.ts';
+import {
+  ARROW_GLYPH,
+  ARROW_MEANING,
+  arrowName,
+  choiceName,
+  counted,
+  milliseconds,
+  notedArrows,
+  unmatchedTraffic,
+} from '../summary.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import { section, table, type Tone } from './elements.ts';
 import type { SpecView } from './spec-view.ts';
@@ -138,7 +147,8 @@ function undrawnWritesTable(spec: SpecVerdict): Markup {
   return section({ title: 'Undrawn writes', note, isOpen: true }, table(['#Events', 'Message', 'First in'], rows));
 }
 
-function unmatchedTable({ unmatched }: SpecVerdict): Markup {
+function unmatchedTable(spec: SpecVerdict): Markup {
+  const unmatched = unmatchedTraffic(spec);
   if (unmatched.length === 0) return NOTHING;
   const rows = unmatched.map(
     ({ from, to, label, events }) =>

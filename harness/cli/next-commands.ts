@@ -1,0 +1,40 @@
+import type { TextOptions } from '../report/index.ts';
+import type { SpecVerdict } from '../verdict/index.ts';
+import type { NativeTraceFlags } from './input/trace-flags.ts';
+import type { Io } from './io.ts';
+import { shellWord } from './shell-word.ts';
+import type { SpecOptions } from './specs.ts';
+import { traceArguments, type TraceOptions } from './trace-input.ts';
+
+type Options = SpecOptions & TraceOptions & NativeTraceFlags & { readonly logs?: readonly string[] };
+
+/** The commands that a report offers for a diagram. They select the same diagram, binding and trace as this run. */
+export function nextCommands(
+  io: Io,
+  specs: readonly SpecVerdict[],
+  options: Options,
+): NonNullable<TextOptions['commandsFor']> {
+  // Standard input cannot be read again.
+  const source = [options.trace].flat().includes('-') ? '--trace FILE' : traceArguments(options);
+  const trace = [...flag('time-unit', options.timeUnit), source].join(' ');
+  return ({ spec: { file, name, dialect } }) => {
+    const sharesFile = specs.filter(({ spec }) => spec.file === file).length > 1;
+    const selection = [
+      shellWord(file),
+      ...flag('diagram', sharesFile ? name : options.diagram),
+      ...flag('binding', options.binding),
+      ...flag('bindings', options.bindings),
+      ...flag('order', options.order),
+      ...(options.errata === false ? ['--no-errata'] : []),
+      ...(options.config === false ? ['--no-config'] : flag('config', options.config)),
+    ].join(' ');
+    const canUpdate = dialect !== 'steps' && (options.logs ?? []).length === 0;
+    return {
+      ...(canUpdate && { update: `${io.command} update ${selection} ${trace}` }),
+      explain: `${io.command} explain ${selection}`,
+    };
+  };
+}
+
+const flag = (name: string, value: string | undefined): readonly string[] =>
+  value === undefined ? [] : [`--${name} ${shellWord(value)}`];

@@ -1,0 +1,137 @@
+/** One failing instance with everything that the verdict knows about it, for `--verbose`. */
+import { displayWidth, printable } from '../../diagnostics/index.ts';
+import {
+  codeSiteText,
+  type ArrowVerdict,
+  type Excerpt,
+  type InstanceVerdict,
+  type QuotedEvent,
+  type SpecVerdict,
+  type Violation,
+} from '../../verdict/index.ts';
+import { alignmentWords } from '../alignment-words.ts';
+import {
+  arrowName,
+  eventDetails,
+  eventsTaken,
+  instanceName,
+  labelWithStatus,
+  OUTCOME_GLYPH,
+  OUTCOME_MEANING,
+  placeName,
+  VIOLATION_WORDS,
+} from '../summary.ts';
+import { cut, indent, padded, wrap, type Paint } from '../terminal.ts';
+
+const EXPECTED_MAX = 6;
+const LATER_MAX = 20;
+const EDITS_SHOWN = 6;
+const DETAILS_COLUMNS = 100;
+
+/** The instance's violations, code locations, smallest fix and events. */
+export function fullExample(spec: SpecVerdict, instance: InstanceVerdict, paint: Paint): readonly string[] {
+  const [first, ...later] = instance.violations;
+  const outcome = paint(instance.outcome, `${OUTCOME_GLYPH[instance.outcome]} ${instance.outcome}`);
+  const kind = first === undefined ? '' : ` (${VIOLATION_WORDS[first.kind]})`;
+  const head = `${outcome}${kind}  ${printable(instanceName(instance))}  ${eventsTaken(instance)}`;
+  const body =
+    first === undefined
+      ? [printable(instance.reason ?? OUTCOME_MEANING[instance.outcome]), ...expectedLines(spec, instance.expected)]
+      : violationLines(spec, first);
+  return [
+    head,
+    ...indent(2, body),
+    ...indent(2, codeLines(instance)),
+    ...indent(2, laterLines(later)),
+    ...indent(2, alignmentLines(spec, instance)),
+    ...indent(2, excerptLines(spec, instance.excerpt)),
+  ];
+}
+
+function violationLines(spec: SpecVerdict, violation: Violation): readonly string[] {
+  const arrow = arrowAt(spec, violation.arrow);
+  const { event } = violation;
+  return [
+    ...(arrow === undefined ? [] : [`arrow     ${placed(arrow)}`]),
+    ...(event === null
+      ? []
+      : [
+          `event     ${printable(`${event.source}:${event.line}  seq ${event.seq}  ${event.from} → ${event.to}  ${event.kind}  ${event.label}`)}`,
+          ...wrap(eventDetails(event).map(printable), '   ', DETAILS_COLUMNS).map((line) => `          ${line}`),
+        ]),
+    ...expectedLines(spec, violation.expected),
+    `because   ${printable(violation.text)}`,
+  ];
+}
+
+function expectedLines(spec: SpecVerdict, expected: readonly number[]): readonly string[] {
+  const arrows = expected.flatMap((index) => arrowAt(spec, index) ?? []);
+  const lines = arrows
+    .slice(0, EXPECTED_MAX)
+    .map((arrow, index) => `${index === 0 ? 'expected' : '      or'}  ${placed(arrow)}`);
+  return arrows.length > EXPECTED_MAX ? [...lines, `          and ${arrows.length - EXPECTED_MAX} more`] : lines;
+}
+
+/** The errors that the spans recorded, and the code location of the violation. */
+export const codeLines = ({ codeSites = [] }: InstanceVerdict): readonly string[] =>
+  codeSites.map((site) => `${site.isFailed === true ? 'error' : 'code '}     ${printable(codeSiteText(site))}`);
+
+function laterLines(later: readonly Violation[]): readonly string[] {
+  if (later.length === 0) return [];
+  const more = later.length > LATER_MAX ? [`  and ${later.length - LATER_MAX} more`] : [];
+  return [
+    'later violations (may follow from the first):',
+    ...later.slice(0, LATER_MAX).map(({ text }) => `  ${printable(text)}`),
+    ...more,
+  ];
+}
+
+/** The smallest change that would make the instance conform. */
+export function alignmentLines(spec: SpecVerdict, { alignment }: InstanceVerdict): readonly string[] {
+  if (alignment === undefined) return [];
+  const { head, sentences } = alignmentWords(spec, alignment);
+  const said = `smallest fix: ${head}`;
+  const [only] = sentences.map(printable);
+  if (only !== undefined && sentences.length === 1) return [`${printable(said)}: ${only}`];
+  const shown = sentences.slice(0, EDITS_SHOWN).map((sentence) => `  ${printable(sentence)}`);
+  return [printable(said), ...shown, ...(sentences.length > EDITS_SHOWN ? ['  and more'] : [])];
+}
+
+const excerptLines = (spec: SpecVerdict, excerpt: readonly Excerpt[]): readonly string[] =>
+  eventTable(excerpt.map((row) => ({ cells: excerptCells(spec, row), isMarked: row.violating })));
+
+/** The last event is the one that broke the invariant. */
+export const evidenceLines = (events: readonly QuotedEvent[]): readonly string[] =>
+  eventTable(events.map((event, index) => ({ cells: eventCells(event, 90), isMarked: index === events.length - 1 })));
+
+/** Events in aligned columns, with the offending one marked. */
+export function eventTable(
+  rows: readonly { readonly cells: readonly string[]; readonly isMarked: boolean }[],
+): readonly string[] {
+  const columns = [0, 1, 2].map((column) => Math.max(...rows.map(({ cells }) => displayWidth(cells[column] ?? ''))));
+  return rows.map(
+    ({ cells, isMarked }) =>
+      `${isMarked ? '✗' : '|'} ${cells.map((cell, column) => padded(cell, columns[column] ?? 0)).join('  ')}`,
+  );
+}
+
+const eventCells = (event: QuotedEvent, labelColumns: number): readonly string[] =>
+  [
+    `${event.source}:${event.line}`,
+    cut(`${event.from} → ${event.to}`, 50),
+    cut(labelWithStatus(event), labelColumns),
+  ].map(printable);
+
+function excerptCells(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[] {
+  const taken = arrowAt(spec, arrow);
+  return [
+    ...eventCells(event, 60),
+    taken === undefined ? '' : printable(`${placeName(spec, taken)} ${cut(taken.text, 40)}`),
+  ];
+}
+
+const arrowAt = (spec: SpecVerdict, index: number | null): ArrowVerdict | undefined =>
+  index === null ? undefined : spec.arrows[index];
+
+const placed = (arrow: ArrowVerdict): string =>
+  printable(`${arrow.file}:${arrow.line}:${arrow.column}  ${arrowName(arrow)}`);

@@ -1,0 +1,37 @@
+/** What to do about a diagram that does not conform. */
+import { printable } from '../../diagnostics/index.ts';
+import type { SpecVerdict, ViolationKind } from '../../verdict/index.ts';
+import type { Cause } from '../causes.ts';
+import type { TextContext } from './context.ts';
+
+/** Violations of a rule in the binding or the topology, which a change to the arrows cannot fix. */
+const RULE_KINDS: ReadonlySet<ViolationKind | undefined> = new Set(['forbidden', 'too-late', 'no-such-connection']);
+
+/** The next step for a diagram. */
+export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options }: TextContext): readonly string[] {
+  const commands = options.commandsFor?.(spec) ?? {};
+  const step = (text: string, command?: string): readonly string[] =>
+    [`next: ${text}${command === undefined ? '' : ':'}`, ...(command === undefined ? [] : [`  ${command}`])].map(
+      printable,
+    );
+  switch (spec.outcome) {
+    case 'violates': {
+      const kinds = causes
+        .filter(({ outcome }) => outcome === 'violates')
+        .map(({ instances }) => instances[0].violations[0]?.kind);
+      if (kinds.length > 0 && kinds.every((kind) => RULE_KINDS.has(kind)))
+        return step('fix the code or, if the change is intended, change the rule that it breaks');
+      return step('fix the code or, if the change is intended, update the diagram', commands.update);
+    }
+    case 'incomplete':
+      return step('check a trace that covers the whole run');
+    case 'inconclusive':
+      return step('this is neither a pass nor a violation; remove the cause above and check again');
+    case 'vacuous':
+      // A suggested binding is the better next step.
+      if (commands.explain === undefined || (options.suggestions ?? []).length > 0) return [];
+      return step('check that the run exercises this flow, and see which events the diagram expects', commands.explain);
+    case 'conforms':
+      return [];
+  }
+}

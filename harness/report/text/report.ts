@@ -1,0 +1,197 @@
+/** The terminal report. A failing run is shortened until it fits, and counts what it leaves out. */
+import { displayWidth, printable } from '../../diagnostics/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { causesOf, type Cause } from '../causes.ts';
+import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from '../large-run.ts';
+import { causeHeading, notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
+import {
+  counted,
+  notedArrows,
+  OUTCOME_GLYPH,
+  OUTCOMES,
+  reportExitCode,
+  resultLine,
+  specHead,
+  specNames,
+} from '../summary.ts';
+import { ansi, indent, joinLines, padded, plain } from '../terminal.ts';
+import type { ReportInput } from '../types.ts';
+import { undrawnWritesOf } from '../undrawn-writes.ts';
+import type { TextContext } from './context.ts';
+import { CAUSE_LINES_MAX, LEVELS, Omissions, RUN_LINES_MAX, screenRows, VERBOSE, type Detail } from './detail.ts';
+import { evidenceLines } from './full-example.ts';
+import { briefFailure, headLine, sectionBody, type Section } from './spec-section.ts';
+
+const SCENARIO_CAUSES_MAX = 5;
+
+type SpecsInput = Pick<ReportInput, 'run' | 'colour' | 'text'> & Partial<Pick<ReportInput, 'sources'>>;
+
+/** One line per diagram; for each cause of a failure, the marked arrow and an example; then the result. */
+export function renderText(input: ReportInput): string {
+  const { run, text = {} } = input;
+  const causes = input.scenario === undefined ? '' : causesText(input);
+  const replay = run.replay === undefined ? [] : [`replay: ${run.replay}`];
+  const footer = [...notCheckedLines(run), ...(text.footer ?? []), ...replay].map(printable);
+  return fitted(input, (specs, omitted) =>
+    [causes, specs, joinLines([...omitted, ...footer, lastLine(input)])].filter((part) => part !== '').join('\n'),
+  );
+}
+
+/** The part of the terminal report that describes each diagram. The caller masks secrets. */
+export const specsText = (input: SpecsInput): string => fitted(input, (specs, omitted) => specs + joinLines(omitted));
+
+/** Why a scenario failed, most likely cause first. The caller masks secrets. */
+export function causesText({ run, colour = false }: Pick<ReportInput, 'run' | 'colour'>): string {
+  const paint = colour ? ansi : plain;
+  const causes = scenarioCauses({ run });
+  const lines = causes.slice(0, SCENARIO_CAUSES_MAX).flatMap((cause, index) => {
+    const heading = paint(cause.outcome, `${OUTCOME_GLYPH[cause.outcome]} ${printable(causeHeading(cause))}`);
+    const [first, ...rest] = cause.message.trimEnd().split('\n').map(printable);
+    const detail = index === 0 && cause.detail !== undefined ? [printable(cause.detail)] : [];
+    const events = index === 0 ? evidenceLines(cause.events ?? []) : [];
+    return [`${heading}: ${first ?? ''}`, ...indent(2, [...rest, ...detail, ...events])];
+  });
+  const more =
+    causes.length > SCENARIO_CAUSES_MAX ? [`and ${counted(causes.length - SCENARIO_CAUSES_MAX, 'more cause')}`] : [];
+  return joinLines([...lines, ...more]);
+}
+
+/** The result. A pass also counts the warnings and notes above it, because a reader may look at no other line. */
+function lastLine(input: ReportInput): string {
+  const line = resultLine(input, input.colour === true ? ansi : plain);
+  if (reportExitCode(input) !== 0) return line;
+  const specs = input.run.specs.filter(({ outcome }) => outcome === 'conforms');
+  const sum = (count: (spec: SpecVerdict) => number): number => specs.reduce((total, spec) => total + count(spec), 0);
+  const counts = new Omissions();
+  counts.add(input.text?.warnings ?? 0, 'warning');
+  counts.add(
+    sum(({ remarks }) => remarks.length),
+    'note',
+  );
+  counts.add(
+    sum((spec) => undrawnWritesOf(spec, 0).more),
+    'undrawn write',
+  );
+  const isPartial = sum(({ unchecked = 0 }) => unchecked) > 0 || (input.run.notChecked ?? []).length > 0;
+  const listed = counts
+    .list()
+    .join(', ')
+    .replace(/, (?!.*, )/, ' and ');
+  const caveat = listed.includes('warning') ? '; not everything was checked' : '; warning: not everything was checked';
+  return `${line}${listed === '' ? '' : `, with ${listed}`}${isPartial ? caveat : ''}`;
+}
+
+/** Composes the report at the first level of detail that fits, or at the last level. A pass is not shortened. */
+function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly string[]) => string): string {
+  const { run, text: options = {}, sources = new Map<string, string>() } = input;
+
+  const sections = sectionsOf(run.specs);
+  const render = (detail: Detail): string => {
+    const context = {
+      detail,
+      omissions: new Omissions(),
+      paint: input.colour === true ? ansi : plain,
+      sources,
+      options,
+    };
+    const lines = [...specLines(sections, context), ...suggestionLines(context)];
+    const omitted = context.omissions.list();
+    return compose(joinLines(lines), omitted.length === 0 ? [] : [`not shown: ${omitted.join(', ')} (use --verbose)`]);
+  };
+  if (options.verbose === true) return render(VERBOSE);
+  const causes = causeCount(sections);
+  if (causes === 0) return render(LEVELS[0]);
+  const rowsMax = Math.max(RUN_LINES_MAX, CAUSE_LINES_MAX * causes) - (options.otherLines ?? 0);
+  let result = '';
+  for (const detail of LEVELS) {
+    result = render(detail);
+    if (screenRows(result) <= rowsMax) break;
+  }
+  return result;
+}
+
+function sectionsOf(specs: readonly SpecVerdict[]): readonly Section[] {
+  const names = specNames(specs).map(printable);
+  const seen = new Set<string>();
+  return specs.map((spec, index) => {
+    const causes = causesOf(spec);
+    const evidence = spec.waiver === undefined ? causes.map(evidenceOf) : [];
+    const isRepeat = evidence.length > 0 && evidence.every((keys) => keys.some((key) => seen.has(key)));
+    for (const key of evidence.flat()) seen.add(key);
+    return { spec, name: names[index] ?? '', causes, isRepeat };
+  });
+}
+
+/** The instance and the event that a cause's example blames. Diagrams that share either probably report one fault. */
+function evidenceOf({ outcome, instances: [{ key, violations }] }: Cause): readonly string[] {
+  const event = violations[0]?.event;
+  return [
+    ...(Object.keys(key).length === 0 ? [] : [JSON.stringify([outcome, key])]),
+    ...(event ? [JSON.stringify([outcome, event.source, event.seq])] : []),
+  ];
+}
+
+const isFailing = ({ spec }: Section): boolean => spec.outcome !== 'conforms' && spec.waiver === undefined;
+const isExplained = (section: Section): boolean => isFailing(section) && section.spec.outcome !== 'vacuous';
+
+/** Diagrams that matched no event count only if nothing else failed. */
+function causeCount(sections: readonly Section[]): number {
+  const count = sections
+    .filter((one) => isExplained(one) && !one.isRepeat)
+    .reduce((sum, { causes }) => sum + Math.max(1, causes.length), 0);
+  return count > 0 ? count : sections.filter(isFailing).length;
+}
+
+function specLines(sections: readonly Section[], context: TextContext): readonly string[] {
+  const { detail, paint } = context;
+  const specs = sections.map(({ spec }) => spec);
+  const isSummary = isLargeRun(specs) && !detail.isVerbose;
+  const failing = OUTCOMES.flatMap((outcome) =>
+    sections.filter(({ spec }) => spec.outcome === outcome && outcome !== 'conforms' && !isUnexercised(spec)),
+  );
+  const repeats = detail.foldsOtherSpecs ? sections.filter(({ isRepeat }) => isRepeat) : [];
+  const unexplained = new Set([...(isSummary ? failing.slice(EXPLAINED_MAX) : []), ...repeats]);
+  const isMain = sections.some(isExplained) ? isExplained : isFailing;
+  const isFolded = (section: Section): boolean =>
+    detail.foldsOtherSpecs && !isMain(section) && section.spec.waiver?.kind !== 'unexpected-pass';
+  const listed = sections.filter((section) => !isFolded(section) && !(isSummary && isUnexercised(section.spec)));
+  const nameColumns = Math.min(40, Math.max(0, ...listed.map(({ name }) => displayWidth(name))));
+  const lines = listed.flatMap((section, index) => {
+    const head = headLine(section.spec, padded(section.name, nameColumns), paint);
+    if (unexplained.has(section)) return [head, `  ${briefFailure(section)}`];
+    const gap = section.spec.outcome !== 'conforms' && index < listed.length - 1 ? [''] : [];
+    return [head, ...indent(2, sectionBody(section, context)), ...gap];
+  });
+  const folded = foldedLines(sections.filter(isFolded), context);
+  const unexercised = isSummary ? sections.filter((one) => !isFolded(one) && isUnexercised(one.spec)) : [];
+  context.omissions.add(unexplained.size + unexercised.length, 'spec in detail', 'specs in detail');
+  return [
+    ...folded,
+    ...lines,
+    ...unexercisedLines(
+      unexercised.map(({ spec }) => spec),
+      paint,
+    ),
+  ];
+}
+
+/** One line for each result, with the number of diagrams that have it. */
+function foldedLines(sections: readonly Section[], { paint, omissions }: TextContext): readonly string[] {
+  const counts = new Map<string, number>();
+  for (const { spec } of sections) {
+    const { glyph, word, tone } = specHead(spec);
+    const head = paint(tone, `${glyph} ${word.padEnd(12)}`);
+    counts.set(head, (counts.get(head) ?? 0) + 1);
+    omissions.add(spec.remarks.length + notedArrows(spec).length, 'note');
+    omissions.add(undrawnWritesOf(spec, 0).more, 'undrawn write');
+  }
+  return [...counts].map(([head, count]) => `${head} ${counted(count, 'spec')}`);
+}
+
+function suggestionLines({ options: { suggestions = [] }, detail, omissions }: TextContext): readonly string[] {
+  if (detail.hasFullSuggestions) return suggestions.flatMap(({ lines }) => ['', ...lines]);
+  const brief = detail.notes === 0 ? [] : (suggestions[0]?.brief ?? []);
+  const isWhole = suggestions[0]?.lines.length === brief.length;
+  omissions.add(suggestions.length - Number(isWhole), 'binding suggestion');
+  return brief.length === 0 ? [] : ['', ...brief];
+}
