@@ -43,7 +43,7 @@ describe('asdrawn bind', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('writes a file with which the check conforms, beside the spec', async () => {
+  test('writes a binding next to the spec, with which the check conforms', async () => {
     expect((await run('check', 'login.mmd', '--trace', 't.ndjson')).code).toBe(4);
     const { code, said } = await run('bind', 'login.mmd', '--trace', 't.ndjson');
     expect(code).toBe(0);
@@ -53,13 +53,13 @@ describe('asdrawn bind', () => {
     expect((await run('check', 'login.mmd', '--trace', 't.ndjson')).code).toBe(0);
   });
 
-  test('counts no reply whose status is not the drawn one', async () => {
+  test('does not count a reply whose status differs from the drawn one', async () => {
     writeFileSync('login.mmd', DRAWING.replace('Browser: 200', 'Browser: 402'));
     const { said } = await run('bind', 'login.mmd', '--trace', 't.ndjson');
     expect(said).toMatch(/3 of 4 arrows have events in this trace; never seen: line 5\n/);
   });
 
-  test('never overwrites a file that is there, unless told to', async () => {
+  test('overwrites an existing file only with --force', async () => {
     writeFileSync('login.bindings.yaml', '# mine\n');
     const refused = await run('bind', 'login.mmd', '--trace', 't.ndjson');
     expect(refused.code).toBe(2);
@@ -145,7 +145,7 @@ describe('asdrawn bind', () => {
     expect(existsSync('login.bindings.yaml')).toBe(false);
   });
 
-  test('of a document with several diagrams, each says which it is for', async () => {
+  test('for a document with several diagrams, each binding names its diagram', async () => {
     const { said } = await run('bind', 'two.md', '--trace', 't.ndjson', '--out', '-');
     expect(said.split('---\n').map((text) => /^diagram: (.*)$/mu.exec(text)?.[1])).toEqual(['One', 'Two']);
     const one = await run('bind', 'two.md', '--trace', 't.ndjson', '--out', '-', '--diagram', 'Two');
@@ -156,12 +156,12 @@ describe('asdrawn bind', () => {
   test.each([
     ['without a trace', ['bind', 'login.mmd'], /--trace/],
     ['with a trace that does not exist', ['bind', 'login.mmd', '--trace', 'u.ndjson'], /u.ndjson:1:1 [^]*no such file/],
-    ['with a trace that is none', ['bind', 'login.mmd', '--trace', 'login.mmd'], /login.mmd:1:/],
+    ['with an invalid trace', ['bind', 'login.mmd', '--trace', 'login.mmd'], /login.mmd:1:/],
     ['for a spec that does not exist', ['bind', 'u.mmd', '--trace', 't.ndjson'], /u.mmd:1:1 [^]*no such file/],
     ['for a diagram that does not compile', ['bind', 'deep.mmd', '--trace', 't.ndjson', '--out', '-'], /CON103/],
     ['for a folder', ['bind', '.', '--trace', 't.ndjson'], /CLI122 [^]*hint: name the file/],
     [
-      'for a diagram that is not there',
+      'for a diagram that does not exist',
       ['bind', 'two.md', '--trace', 't.ndjson', '--diagram', 'Three'],
       /no diagram is called "Three"/,
     ],
@@ -183,7 +183,7 @@ describe('asdrawn bind', () => {
   });
 
   const NAMED = 'Api: gateway, Db: postgres';
-  test('where a participant is traced by a wrong name, a check tells the right one, and nothing that is bound', async () => {
+  test('check suggests the right traced name for a participant, and omits entries that already match', async () => {
     writeFileSync(
       'login.bindings.yaml',
       `participants: { Browser: web-clietn, ${NAMED} }\nmessages:\n  POST /login: POST /login\n  find user: SELECT users\n`,
@@ -193,7 +193,7 @@ describe('asdrawn bind', () => {
     expect(said).not.toMatch(/messages:/);
   });
 
-  test('where an entry reads a wrong attribute, a check does not propose to write it again', async () => {
+  test('check does not suggest a new entry for one that reads the wrong attribute', async () => {
     writeFileSync(
       'login.bindings.yaml',
       `participants: { Browser: web-client, ${NAMED} }\nmessages:\n  POST /login: { when: statsu == 1 }\n  find user: { match: SELECT users, when: statsu == 1 }\n`,

@@ -8,7 +8,7 @@ import { runProgram } from './index.ts';
 const ASK = '{"seq":1,"id":"1","from":"A","to":"B","kind":"call","label":"ask"}';
 const ANSWER = '{"seq":2,"from":"B","to":"A","kind":"reply","replyTo":"1","label":"answer"}';
 
-// Named in the table of cases, so made before it.
+// Created at load time, because the table of cases refers to it.
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-logs-'));
 beforeAll(() => {
   writeFileSync(join(folder, 'd.mmd'), 'sequenceDiagram\n  A->>B: ask\n  B-->>A: answer\n');
@@ -28,34 +28,44 @@ const logs = (...named: (readonly [string, string])[]): string[] =>
   named.flatMap(([name, file]) => ['--logs', `${name}=${join(folder, file)}`]);
 
 test.each<[string, readonly string[], number, RegExp]>([
-  ['whole logs that fit are possible', logs(['A', 'a'], ['B', 'b']), 0, /conforms \(possible\)/],
-  ['a log that lacks its end violates', logs(['A', 'a'], ['B', 'short']), 1, /"answer".*is missing/],
-  ['a log that may lack its end is possible', [...logs(['A', 'a'], ['B', 'short']), '--cut'], 0, /\(possible\)/],
+  ['complete logs that fit the diagram conform', logs(['A', 'a'], ['B', 'b']), 0, /conforms \(possible\)/],
+  ['a log without its last message violates', logs(['A', 'a'], ['B', 'short']), 1, /"answer".*is missing/],
+  ['with --cut, a log may lack its last message', [...logs(['A', 'a'], ['B', 'short']), '--cut'], 0, /\(possible\)/],
   [
     'a log that violates the diagram on its own is named',
     logs(['A', 'a'], ['B', 'wrong']),
     1,
     /the log of B violates the diagram on its own/,
   ],
-  ['an empty log is one, and lacks all', logs(['A', 'a'], ['B', 'empty']), 1, /missing from the log of B/],
-  ['an empty log may lack all of it', [...logs(['A', 'a'], ['B', 'empty']), '--cut'], 0, /the log of B is empty/],
-  ['a log of markers alone is empty', [...logs(['A', 'a'], ['B', 'marked']), '--cut'], 0, /the log of B is empty/],
-  ['empty logs alone show nothing', logs(['A', 'empty'], ['B', 'empty']), 4, /the logs of A, B are empty/],
-  ['participants that share a clock have one log', logs(['A,B', 'a']), 0, /conforms \(possible\)/],
-  ['a log of nobody drawn is refused', logs(['X', 'a']), 2, /"X" is not a participant/],
   [
-    'more than one log was given for one participant are refused',
-    logs(['A', 'a'], ['A,B', 'b']),
-    2,
-    /belong to one participant/,
+    'an empty log is valid, and its messages are missing',
+    logs(['A', 'a'], ['B', 'empty']),
+    1,
+    /missing from the log of B/,
   ],
-  ['one name twice is refused', logs(['A', 'a'], ['A', 'b']), 2, /more than one log was given for A/],
+  ['with --cut, a log may be empty', [...logs(['A', 'a'], ['B', 'empty']), '--cut'], 0, /the log of B is empty/],
+  [
+    'a log with only markers counts as empty',
+    [...logs(['A', 'a'], ['B', 'marked']), '--cut'],
+    0,
+    /the log of B is empty/,
+  ],
+  [
+    'the result is vacuous if all logs are empty',
+    logs(['A', 'empty'], ['B', 'empty']),
+    4,
+    /the logs of A, B are empty/,
+  ],
+  ['participants that share a clock have one log', logs(['A,B', 'a']), 0, /conforms \(possible\)/],
+  ['a log of an unknown participant is refused', logs(['X', 'a']), 2, /"X" is not a participant/],
+  ['two logs for one participant are refused', logs(['A', 'a'], ['A,B', 'b']), 2, /belong to one participant/],
+  ['the same name twice is refused', logs(['A', 'a'], ['A', 'b']), 2, /more than one log was given for A/],
   ['a log without a name is refused', ['--logs', 'a.ndjson'], 2, /names no participant/],
-  ['a log that is no trace is refused', logs(['A', 'broken']), 2, /broken:1:\d+ (?!CLI101)/],
-  ['logs beside a trace are refused', [...logs(['A', 'a']), '--trace', 'a'], 2, /another trace source/],
-  ['logs that may go on are refused', [...logs(['A', 'a']), '--partial'], 2, /--cut/],
-  ['logs of which all was checked are sure', [...logs(['A', 'a']), '--sure'], 0, /conforms \(possible\)/],
-  ['what logs lack is not asked for', [...logs(['A', 'a']), '--finish'], 2, /--finish cannot be used with --logs/],
+  ['an invalid log is refused', logs(['A', 'broken']), 2, /broken:1:\d+ (?!CLI101)/],
+  ['--logs with --trace is refused', [...logs(['A', 'a']), '--trace', 'a'], 2, /another trace source/],
+  ['--logs with --partial is refused', [...logs(['A', 'a']), '--partial'], 2, /--cut/],
+  ['--sure passes if everything was checked', [...logs(['A', 'a']), '--sure'], 0, /conforms \(possible\)/],
+  ['--logs with --finish is refused', [...logs(['A', 'a']), '--finish'], 2, /--finish cannot be used with --logs/],
   [
     '--verbose says that logs have no smallest fix',
     [...logs(['A', 'a'], ['B', 'wrong']), '--verbose'],
@@ -69,7 +79,7 @@ test.each<[string, readonly string[], number, RegExp]>([
   expect(io.printed() + io.complained()).toMatch(says);
 });
 
-test('logs are not sure where the binding asks what needs one clock', async () => {
+test('--sure is inconclusive for logs if a time limit needs a single clock', async () => {
   writeFileSync(join(folder, 'timed.mmd'), 'sequenceDiagram\n  A->>B: ask\n  B-->>A: answer\n');
   writeFileSync(join(folder, 'timed.bindings.yaml'), 'within: { ask .. answer: 1s }\n');
   const args = ['check', join(folder, 'timed.mmd'), ...logs(['A', 'a'])];

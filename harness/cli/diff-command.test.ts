@@ -16,15 +16,15 @@ async function diff(...args: string[]): Promise<{ readonly code: number; readonl
   return { code, said: io.printed() + io.complained() };
 }
 
-describe('two documents that tell of one pod', () => {
-  test('draw the same order, but for names and texts', async () => {
+describe('two documents that describe the creation of a pod', () => {
+  test('have the same order, apart from names and texts', async () => {
     const simple = ['--diagram-b', 'k8s-events-seq-simple.md'];
     const { code, said } = await diff(CREATE_POD, COLLECTION, ...simple, '--ignore-text', '--rename', 'Dev=User');
     expect(said).toMatch(/= same: both allow the same traces/);
     expect(code).toBe(0);
   });
 
-  test('differ as they stand, and are told to differ in names and texts only', async () => {
+  test('differ without options, and the report says that only names and texts differ', async () => {
     const { code, said } = await diff(CREATE_POD, COLLECTION, '--diagram-b', 'k8s-events-seq-simple.md');
     expect(code).toBe(1);
     expect(said).toMatch(/"Dev" is paired with "User", by position/);
@@ -45,7 +45,7 @@ describe('two documents that tell of one pod', () => {
   });
 });
 
-describe('what cannot be compared is told with a hint', () => {
+describe('input that cannot be compared gives an error with a hint', () => {
   test.each([
     [
       'a document of several diagrams',
@@ -58,7 +58,7 @@ describe('what cannot be compared is told with a hint', () => {
       /CLI121 "steps.md" is a list of steps[^]*hint: .*--bound/,
     ],
     [
-      'a renaming of nobody',
+      'renaming an unknown participant',
       [CREATE_POD, CREATE_POD, '--rename', 'Deev=Dev'],
       /--rename "Deev=Dev" must name one participant of each diagram\nhint: /,
     ],
@@ -75,12 +75,12 @@ describe('what cannot be compared is told with a hint', () => {
     expect(code).toBe(2);
   });
 
-  test('with its binding a list of steps is compared', async () => {
+  test('a list of steps can be compared if it has its binding', async () => {
     expect((await diff(STEPS, STEPS, '--bound')).code).toBe(0);
   });
 });
 
-describe("drawings of one's own", () => {
+describe('hand-written diagrams', () => {
   const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
   const file = (name: string): string => join(folder, name);
   beforeAll(() => {
@@ -93,13 +93,13 @@ describe("drawings of one's own", () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('whose search meets its bound are undecided: exit code 3', async () => {
+  test('are undecided if the search reaches its limit: exit code 3', async () => {
     const { code, said } = await diff(file('a.mmd'), file('b.mmd'));
     expect(said).toMatch(/undecided: limit exceeded: 20000 pairs of states\n {2}no trace of up to \d+ messages/);
     expect(code).toBe(3);
   });
 
-  test('that differ in where they may end say so, and control characters do not reach the terminal', async () => {
+  test('that differ in where they may end are reported, and control characters do not reach the terminal', async () => {
     const { code, said } = await diff(file('c.mmd'), file('d.mmd'));
     expect(said).toMatch(/after this trace A may end, and B may not/);
     expect(said).not.toContain('\u001b');

@@ -24,17 +24,17 @@ async function check(labels: readonly (readonly [string, string, string])[], ...
   return { code, said: io.printed() + io.complained() };
 }
 
-test('a binding may say what a system never sends', async () => {
+test('a binding can declare that a system never sends a message', async () => {
   expect((await check([['B', 'A', 'done']])).code).toBe(0);
 });
 
-test('--no-errata judges the bare drawing', async () => {
+test('--no-errata checks the diagram without its errata', async () => {
   const { code, said } = await check([['B', 'A', 'done']], '--no-errata');
   expect(said).toContain('"GET /pods"');
   expect(code).toBe(1);
 });
 
-test('a binding that a system has outlived is said to be stale', async () => {
+test('an erratum that no longer applies is reported as stale', async () => {
   const { code, said } = await check([
     ['A', 'B', 'GET /pods'],
     ['B', 'A', 'done'],

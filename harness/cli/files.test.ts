@@ -33,17 +33,17 @@ describe('a file is read as text', () => {
   test.each<[string, readonly (readonly number[])[]]>([
     ['UTF-8', [[...Buffer.from('ä→b')]]],
     ['UTF-8 with a byte order mark', [[0xef, 0xbb, 0xbf, ...Buffer.from('ä→b')]]],
-    ['UTF-8 whose characters are cut by the chunks', [...Buffer.from('ä→b')].map((byte) => [byte])],
+    ['UTF-8 with characters split between chunks', [...Buffer.from('ä→b')].map((byte) => [byte])],
     ['UTF-16 as Windows writes it', [[0xff, 0xfe, ...Buffer.from('ä→b', 'utf16le')]]],
-    ['UTF-16, big end first', [[0xfe, 0xff, ...swapped('ä→b')]]],
+    ['big-endian UTF-16', [[0xfe, 0xff, ...swapped('ä→b')]]],
   ])('in %s', async (_, chunks) => {
     expect(await textOf(chunksOf(...chunks), 'f')).toBe('ä→b');
   });
 
   test.each<[string, readonly (readonly number[])[], number, number]>([
-    ['a byte that UTF-8 does not have', [[0x61, 0x0a, 0x62, 0xff, 0x63]], 2, 2],
+    ['an invalid UTF-8 byte', [[0x61, 0x0a, 0x62, 0xff, 0x63]], 2, 2],
     [
-      'such a byte in a later chunk',
+      'an invalid byte in a later chunk',
       [
         [0x61, 0x0a],
         [0x62, 0x0a, 0xc0],
@@ -53,17 +53,17 @@ describe('a file is read as text', () => {
     ],
     ['a character that is cut at the end', [[0x61, 0xe2, 0x86]], 1, 2],
     ['half a surrogate pair', [[0xff, 0xfe, 0x00, 0xd8, 0x61, 0x00]], 1, 1],
-  ])('but not %s: the place is told', async (_, chunks, line, column) => {
+  ])('but not %s, whose position is reported', async (_, chunks, line, column) => {
     expect(await textOf(chunksOf(...chunks), 'f')).toMatchObject({ problem: { code: 'CLI108', line, column } });
   });
 
-  test('but not what is compressed, and the hint says so', async () => {
+  test('but not a compressed file, and the hint says so', async () => {
     expect(await textOf(chunksOf([0x1f, 0x8b, 0x08, 0x00]), 'f')).toMatchObject({
       problem: { code: 'CLI108', hint: expect.stringContaining('gunzip') },
     });
   });
 
-  test('and no further than the bound, also where it has no size', async () => {
+  test('only up to the size limit, even if its size is unknown', async () => {
     expect(await textOf(chunksOf([0x61, 0x61], [0x61, 0x61]), 'f', 3)).toMatchObject({ problem: { code: 'CLI103' } });
     expect(await readText('/dev/null')).toBe('');
   });
@@ -86,7 +86,7 @@ describe('links below a folder', () => {
     symlinkSync(at('specs'), at('specs/circle'));
   });
 
-  test('are read once, if they stay inside; the others are told', async () => {
+  test('are read once if they point inside it, and are reported otherwise', async () => {
     expect(await below()).toEqual({
       files: ['specs/a.mmd', 'specs/draft.mmd'],
       stray: ['specs/circle', 'specs/out.mmd', 'specs/torn.mmd'],
@@ -94,7 +94,7 @@ describe('links below a folder', () => {
   });
 });
 
-describe('a report is written whole or not at all', () => {
+describe('a report is written atomically', () => {
   test('in place of an older one, and nothing else is left in the folder', async () => {
     mkdirSync(at('whole'));
     writeFileSync(at('whole/r.html'), 'old');
@@ -105,7 +105,7 @@ describe('a report is written whole or not at all', () => {
     expect(readdirSync(at('whole'))).toEqual(['r.html']);
   });
 
-  test('through a link, which stays one', async () => {
+  test('through a symbolic link, which is kept', async () => {
     writeFileSync(at('target'), 'old');
     symlinkSync(at('target'), at('link'));
     expect(await writeText(at('link'), 'new')).toBeNull();
@@ -118,18 +118,23 @@ describe('a report is written whole or not at all', () => {
   });
 });
 
-describe('before any work is spent, a report is refused', () => {
+describe('a report path is refused before any work is done', () => {
   test.each<[string, () => readonly string[], string, RegExp]>([
-    ['that would destroy the trace', () => [at('t.ndjson')], 'CLI109', /this run reads it/],
-    ['that would do so by another spelling', () => [join(folder, 'x', '..', 't.ndjson')], 'CLI109', /reads it/],
-    ['that would do so through a link', () => [at('to-trace')], 'CLI109', /reads it/],
-    ['that another report would destroy', () => [at('r.html'), at('r.html')], 'CLI109', /another report/],
+    ['that would overwrite the trace', () => [at('t.ndjson')], 'CLI109', /this run reads it/],
+    ['that names the trace by another path', () => [join(folder, 'x', '..', 't.ndjson')], 'CLI109', /reads it/],
+    ['that is a link to the trace', () => [at('to-trace')], 'CLI109', /reads it/],
+    ['that another report also uses', () => [at('r.html'), at('r.html')], 'CLI109', /another report/],
     ['that is a folder', () => [folder], 'CLI102', /folder/],
     ['without a name', () => [''], 'CLI102', /folder/],
     ['below a file', () => [at('t.ndjson/r.html')], 'CLI102', /a file, not a folder/],
     ['far below a file', () => [at('t.ndjson/a/b/r.html')], 'CLI102', /a file, not a folder/],
-    // Where no folder can be made, though the one above is there; without it, the test has nothing to ask.
-    ['where nothing can be made', () => [existsSync('/proc') ? '/proc/a/b/r.html' : ''], 'CLI102', /cannot be written/],
+    // /proc exists but allows no new folders. Without /proc, this case falls back to an empty name.
+    [
+      'in a folder that cannot be created',
+      () => [existsSync('/proc') ? '/proc/a/b/r.html' : ''],
+      'CLI102',
+      /cannot be written/,
+    ],
   ])('%s', async (_, outputs, code, says) => {
     writeFileSync(at('t.ndjson'), '');
     mkdirSync(at('x'), { recursive: true });

@@ -9,7 +9,7 @@ import { shellWord } from './shell-word.ts';
 /** Colours, a window title, the one-byte CSI, a direction override, markup of three kinds. */
 const EVIL =
   '\u001b[32m \u001b]t\u0007 \u009b31m \u202ee\u202c \u2066x\u2069 \u007f </script><img src=x onerror=y> ]]>';
-/** What a terminal obeys: controls but the line break, and what reorders text. */
+/** Characters that a terminal interprets: controls other than the line break, and bidirectional overrides. */
 const OBEYED = /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/;
 
 let folder = '';
@@ -43,9 +43,9 @@ test.each<[string, readonly string[]]>([
   ['a verdict as JSON', ['check', 'd.mmd', ...TRACE, '--json']],
   ['a contract in words', ['explain', 'd.mmd']],
   ['a drawing', ['parse', 'd.mmd']],
-  ['a drawing as JSON', ['parse', 'd.mmd', '--json']],
+  ['a diagram as JSON', ['parse', 'd.mmd', '--json']],
   ['a comparison', ['diff', 'd.mmd', 'd.mmd', '--bound']],
-  ['a mistake in a drawing', ['check', 'bad.mmd', ...TRACE]],
+  ['a mistake in a diagram', ['check', 'bad.mmd', ...TRACE]],
   ['a file name', ['check', EVIL, ...TRACE]],
   ['a command', [EVIL]],
   ['an option', ['check', 'd.mmd', `--${EVIL}`]],
@@ -53,7 +53,7 @@ test.each<[string, readonly string[]]>([
   ['a diagram name', ['check', 'd.mmd', ...TRACE, '--diagram', EVIL]],
   ['an endpoint', ['check', 'd.mmd', '--endpoint', EVIL]],
   ['a module', ['fuzz', 'd.mmd', '--system', EVIL]],
-])('nothing that is printed of %s can speak to the terminal', async (_, args) => {
+])('the output for %s contains no terminal control sequences', async (_, args) => {
   const home = process.cwd();
   process.chdir(folder);
   try {
@@ -68,7 +68,7 @@ test.each<[string, readonly string[]]>([
   }
 });
 
-test('the reports in files hold neither markup nor controls of others', async () => {
+test('report files contain no markup or control characters from the input', async () => {
   const [html, junit] = [join(folder, 'r.html'), join(folder, 'r.xml')];
   const trace = join(folder, 't.ndjson');
   await runProgram(
@@ -89,6 +89,6 @@ test.each([
   ["it's", "'it'\\''s'"],
   ['$(x)', "'$(x)'"],
   ['', "''"],
-])('in a line to paste, %s is one word', (text, word) => {
+])('in a suggested command, %s is quoted as one word', (text, word) => {
   expect(shellWord(text)).toBe(word);
 });

@@ -13,7 +13,7 @@ const TRACE = [
   '{"kind":"end","seq":3}',
 ].join('\n');
 
-/** Files of one mistake, the arguments after the spec's own, and what must be said. */
+/** A test case with one mistake: its files, the arguments, and the expected exit code and message. */
 interface Mistake {
   readonly claim: string;
   readonly files: Readonly<Record<string, string>>;
@@ -36,7 +36,7 @@ const MISTAKES: readonly Mistake[] = [
     at: /d\.mmd:3:\d+/,
   },
   {
-    claim: 'a trace of which no line is an event, told by its first ones and how many more there are',
+    claim: 'a trace with no valid line, reported by its first errors and the number of the rest',
     files: { 'd.mmd': DRAWING, 't.ndjson': '{"kind":"call"}\n'.repeat(500) },
     args: check(),
     code: 2,
@@ -76,7 +76,7 @@ const MISTAKES: readonly Mistake[] = [
     at: /d\.bindings\.yaml:1:1/,
   },
   {
-    claim: 'an expression that is no CEL',
+    claim: 'an expression that is not valid CEL',
     files: { 'd.bindings.yaml': 'messages:\n  ask: http.request.method == \n' },
     args: check(),
     code: 2,
@@ -84,7 +84,7 @@ const MISTAKES: readonly Mistake[] = [
     at: /d\.bindings\.yaml:2:\d+/,
   },
   {
-    claim: 'a line of the trace that is cut',
+    claim: 'a truncated line in the trace',
     files: { 't.ndjson': `${TRACE.split('\n').slice(0, 2).join('\n')}\n{"seq":2,"from":"B","to` },
     args: check(),
     code: 2,
@@ -108,7 +108,7 @@ const MISTAKES: readonly Mistake[] = [
     at: /t\.ndjson:1:1/,
   },
   {
-    claim: 'a trace that has nothing to do with the drawing',
+    claim: 'a trace that has nothing to do with the diagram',
     files: { 't.ndjson': '{"seq":1,"from":"X","to":"Y","kind":"call","label":"ask"}\n' },
     args: check(),
     code: 4,
@@ -138,7 +138,7 @@ const MISTAKES: readonly Mistake[] = [
     says: /127\.0\.0\.1:9/,
   },
   {
-    claim: 'an endpoint that is no URL',
+    claim: 'an endpoint that is not a URL',
     files: {},
     args: ['check', 'd.mmd', '--endpoint', 'nowhere'],
     code: 2,
@@ -183,14 +183,14 @@ const MISTAKES: readonly Mistake[] = [
     says: /cannot be written/,
   },
   {
-    claim: 'a coverage that nothing can reach',
+    claim: 'a coverage target that cannot be reached',
     files: {},
     args: check('--min-coverage', '101'),
     code: 2,
     says: /--min-coverage.*0 to 100/,
   },
   {
-    claim: 'a coverage that is no number',
+    claim: 'a coverage target that is not a number',
     files: {},
     args: ['conformance', 'd.mmd', '--system', 'nowhere.ts', '--min-coverage', 'all'],
     code: 2,
@@ -212,7 +212,7 @@ const MISTAKES: readonly Mistake[] = [
   },
 ];
 
-describe('a mistake is told in one clear message with a place and a hint, never as a stack trace:', () => {
+describe('a mistake gives one clear message with a position and a hint, never a stack trace:', () => {
   const home = process.cwd();
   let folder = '';
   beforeAll(() => {

@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { BUILT_CLI } from '../testing/built-cli.ts';
 
-/** Two events the wrong way round: the run violates, so every exit code but 1 is a mistake of ours. */
+/** Two events in the wrong order. The run violates, so any exit code other than 1 is a bug. */
 const VIOLATING = [
   '{"kind":"begin"}',
   '{"seq":1,"from":"B","to":"A","kind":"async","label":"second"}',

@@ -40,14 +40,14 @@ const run = async (...args: readonly string[]): Promise<{ readonly code: number;
 const both = [file('main.txt'), file('settle-the-books.mmd')] as const;
 const judged = (name: string): string[] => ['--diagram', 'main.txt', '--trace', file(name)];
 
-test('parse says what a reference stands for, or that it is a gap', async () => {
+test('parse reports what a reference resolves to, or that it is unresolved', async () => {
   expect((await run('parse', folder)).said).toMatch(
     /7: ref settle the books = settle-the-books\.mmd \(.*settle-the-books\.mmd\)/,
   );
   expect((await run('parse', file('main.txt'))).said).toContain('7: ref settle the books = a gap');
 });
 
-test('check demands what the reference stands for, once that drawing is given', async () => {
+test('check requires the messages of a referenced diagram, once that diagram is given', async () => {
   const alone = await run('check', file('main.txt'), ...judged('around.ndjson'));
   expect([alone.code, alone.said]).toEqual([0, expect.stringMatching(/could not be resolved and was not checked/)]);
   expect((await run('check', ...both, ...judged('whole.ndjson'))).code).toBe(0);
@@ -58,14 +58,14 @@ test('check demands what the reference stands for, once that drawing is given', 
   ]);
 });
 
-test('the report draws it in its place, with the lines of its own file', async () => {
+test('the report shows the referenced diagram inline, with the lines of its own file', async () => {
   await run('check', ...both, ...judged('around.ndjson'), '--html', file('report.html'));
   const page = readFileSync(file('report.html'), 'utf8');
   expect(page).toContain('>↪2<');
   expect(page).toMatch(/settle-the-books\.mmd:2</);
 });
 
-test('a drawing that refers to itself is refused with the place of the reference', async () => {
+test('a diagram that refers to itself is refused, with the position of the reference', async () => {
   copyFileSync(DRAWING, file('circle.txt'));
   const { code, said } = await run('check', file('circle.txt'), '--trace', file('whole.ndjson'));
   expect([code, said]).toEqual([0, expect.stringContaining('not checked')]);

@@ -29,7 +29,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Orders of four events, of some 300 bytes each; those that are named never charge. */
+/** A trace of orders with four events of about 300 bytes each. The orders in `broken` skip the charge. */
 function ordersTrace(orders: number, broken: readonly number[], more: readonly string[] = []): string {
   let seq = 0;
   const lines = ['{"kind":"begin"}'];
@@ -124,7 +124,7 @@ describe('standard input', () => {
     expect(io.printed()).toContain('order=o9');
   });
 
-  test('that is long is kept in a file that has no name any more, and can be read again and again', async () => {
+  test('that is long is kept in an unlinked file, and can be read repeatedly', async () => {
     const text = ordersTrace(LARGE, []);
     mkdirSync(file('spool'), { recursive: true });
     const spool = new Spool(file('spool'));
@@ -159,7 +159,7 @@ describe('an endpoint', () => {
     }
   });
 
-  /** Serves the lines: all of them, or (`pageLines`) so many with each answer, after those that were asked for. */
+  /** Serves the lines after the requested cursor, at most `pageLines` in each response. */
   async function serve(lines: readonly string[], pageLines = lines.length): Promise<string> {
     const server = createServer((request, response) => {
       const after = Number(new URL(request.url ?? '/', 'http://host').searchParams.get('after') ?? '0');
@@ -214,7 +214,7 @@ describe('an endpoint', () => {
     expect(code).toBe(1);
   });
 
-  test('with a long trace that did not end leaves open what is missing', async () => {
+  test('with a long trace and no end marker does not report missing messages as violations', async () => {
     const lines = linesOf(ordersTrace(LARGE, [])).slice(0, -2);
     const { code, out } = await asked(await serve(lines));
     expect(out).toContain(`${LARGE} instances (1 incomplete, ${LARGE - 1} conform)`);

@@ -18,7 +18,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Two orders at once, of which charges show nothing. */
+/** Two concurrent orders, and charges that do not say which order they belong to. */
 function traceOf(charges: number): string {
   const event = (from: string, to: string, more: object): object => ({ from, to, ...more });
   const orders = ['a', 'b'].map((id) =>
@@ -51,7 +51,7 @@ test('a trace with an unchecked part conforms with a note; with --sure it is inc
   });
 });
 
-test('where each has its own, --sure says the same', async () => {
+test('--sure passes if each order has a charge of its own', async () => {
   expect((await checked(2)).code).toBe(0);
   expect((await checked(2, '--sure')).code).toBe(0);
 });

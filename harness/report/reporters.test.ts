@@ -38,7 +38,7 @@ const SOURCE = `sequenceDiagram
 `;
 const FILE = 'docs/pod.mmd';
 
-/** The place of a line of SOURCE at its first character. */
+/** The position of the first non-blank character in a line of SOURCE. */
 const at = (line: number): Place => ({ line, column: (SOURCE.split('\n')[line - 1] ?? '').search(/\S/) + 1 });
 const message = (line: number, from: string, to: string, text: string, change: Partial<Message> = {}): Message => ({
   from,
@@ -50,7 +50,7 @@ const message = (line: number, from: string, to: string, text: string, change: P
   ...change,
 });
 
-/** What SOURCE draws. */
+/** The diagram that SOURCE describes. */
 const DIAGRAM: Diagram = {
   name: 'pod',
   file: FILE,
@@ -164,7 +164,7 @@ const VIOLATING = instance('web-2', {
   ],
 });
 
-/** What was seen of SOURCE: all of it, or all but three. */
+/** The coverage of SOURCE: complete, or with three items not covered. */
 const coverage = (text: string, isWhole: boolean): SpecVerdict['coverage'] => {
   const place = { file: FILE, line: 9, column: 5, text };
   const maybe = isWhole ? ({ instances: 1, status: 'seen' } as const) : ({ instances: 0, status: 'unseen' } as const);
@@ -247,7 +247,7 @@ const render = (name: string, input: ReportInput): string => {
 
 const OUTCOMES: readonly Outcome[] = ['conforms', 'violates', 'incomplete', 'inconclusive', 'vacuous'];
 
-/** Verdicts as a checker gives them: a spec is as bad as its worst instance, or vacuous without any. */
+/** Strings that try to break out of markup or to control the terminal. */
 const hostile = fc.oneof(
   fc.constantFrom(
     '</script><img src=x onerror=alert(1)>',
@@ -348,7 +348,7 @@ interface Element {
   readonly attributes: readonly string[];
 }
 
-/** The elements of a markup; throws unless it is well formed, so that a text which got out of its place is noticed. */
+/** The elements of a document. Throws unless it is well formed, so that unescaped text is noticed. */
 function elementsOf(markup: string): readonly Element[] {
   const elements: Element[] = [];
   const open: string[] = [];
@@ -381,7 +381,7 @@ describe('every report', () => {
     expect(first.endsWith('\n')).toBe(true);
   });
 
-  test.each(reporters.map(({ name }) => name))('%s shows no secret unless it is told to', (name) => {
+  test.each(reporters.map(({ name }) => name))('%s shows no secret unless that is requested', (name) => {
     const secretive = spec({
       ...RED,
       unmatched: [{ from: 'a', to: 'b', label: 'GET http://me:hunter2@host/x?api_key=hunter2&page=3', events: 1 }],
@@ -413,7 +413,7 @@ describe('every report', () => {
     expect(render(name, { ...inputOf([secretive]), showSecrets: true })).toContain('hunter2');
   });
 
-  test.each(reporters.map(({ name }) => name))('%s can be made of any verdict', (name) => {
+  test.each(reporters.map(({ name }) => name))('%s can render any verdict', (name) => {
     fc.assert(
       fc.property(anyInput, (input) => {
         expect(render(name, input)).not.toBe('');
@@ -435,7 +435,7 @@ test.each(['text', 'markdown', 'html', 'json'])('%s lists the undrawn writes of 
 describe('text', () => {
   const verbose = (input: ReportInput): string => render('text', { ...input, text: { verbose: true } });
 
-  test('a green run is one line a spec and one at the end', () => {
+  test('a passing run prints one line per spec and a summary line', () => {
     expect(render('text', inputOf([GREEN]))).toBe(
       [
         '✓ conforms     pod   2 instances   drawn 7 · checked 7',
@@ -546,7 +546,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
 
   test.each<[string, Alignment, readonly string[]]>([
     [
-      'two edits of one arrow are one thing that moves, told where it belongs',
+      'two edits of one arrow are shown as one move, at its destination',
       {
         kind: 'found',
         cost: 6,
@@ -568,7 +568,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
       ],
     ],
     [
-      'a move alone is told in one line',
+      'a single move is shown in one line',
       {
         kind: 'found',
         cost: 2,
@@ -601,7 +601,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
       ],
     ],
     [
-      'a bound that was met is named',
+      'a limit that was reached is named',
       { kind: 'not-computed', reason: 'limit exceeded: 20000 states of the search' },
       ['smallest fix: not computed (limit exceeded: 20000 states of the search)'],
     ],
@@ -613,7 +613,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     expect(report).not.toContain('smallest fix: 1 edit');
   });
 
-  test('of many failing instances three are told and the others are named', () => {
+  test('three of many failing instances are shown in full, and the others are named', () => {
     const instances = Array.from({ length: 20 }, (_, index) =>
       instance(`p${index}`, { outcome: 'violates', violations: VIOLATING.violations }),
     );
@@ -637,7 +637,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     );
   });
 
-  test('a run that shows too little is red although all is as drawn, in every report', () => {
+  test('a run with too little coverage fails in every report, although it conforms', () => {
     const input = (percent: number): ReportInput => ({
       ...inputOf([GREEN]),
       run: judgeRun([spec({ coverage: RED.coverage })], undefined, percent),
@@ -656,7 +656,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     expect(render('html', input(73))).toContain('<title>✗ coverage too low');
   });
 
-  test('specs of one file name are told apart by their paths, in text and in JUnit', () => {
+  test('specs with the same file name are distinguished by their paths, in text and in JUnit', () => {
     const named = (file: string): SpecVerdict => spec({ spec: { name: 'shop.mmd', file, dialect: 'mermaid' } });
     const both = inputOf([named('a/shop.mmd'), named('b/shop.mmd')]);
     expect(render('text', both)).toMatch(/conforms +a\/shop\.mmd [^]*conforms +b\/shop\.mmd /);
@@ -664,7 +664,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     expect(render('text', inputOf([named('a/shop.mmd')]))).toMatch(/conforms +shop\.mmd /);
   });
 
-  test('messages that are not in the diagram is told as that, not as a run', () => {
+  test('undrawn messages outside any instance are not reported as a run', () => {
     const stray = instance('', {
       key: {},
       outcome: 'violates',
@@ -678,11 +678,11 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     expect(render('junit', input)).toContain('&#10;messages that are not in the diagram&#10;');
   });
 
-  test('a verdict that is red anyway keeps its exit code', () => {
+  test('a verdict that already fails keeps its exit code', () => {
     expect(judgeRun([spec({ outcome: 'vacuous', coverage: RED.coverage })], undefined, 100).exitCode).toBe(4);
   });
 
-  test('colour is only added to the same words', () => {
+  test('colour does not change the text', () => {
     const input = inputOf([GREEN, RED]);
     const painted = render('text', { ...input, colour: true });
     expect(painted).not.toBe(render('text', input));
@@ -782,7 +782,7 @@ describe('junit', () => {
     );
   });
 
-  test('an incomplete instance tells what is expected and, where that was asked for, what is still to come', () => {
+  test('an incomplete instance shows what is expected and, on request, the remaining messages', () => {
     const alignment: Alignment = {
       kind: 'found',
       cost: 2,
@@ -881,7 +881,7 @@ describe('html', () => {
       .replace(`<script>${SCRIPT}</script>`, '')
       .replace(/<script type="application\/json" id="data">[^<]*<\/script>/, '');
 
-  test('no text of a trace, a diagram or a source becomes markup, wherever it stands', () => {
+  test('no text from a trace, a diagram or a source becomes markup, wherever it appears', () => {
     const good = elementsOf(withoutStyle(render('html', inputOf([GREEN, RED]))));
     const names = new Set(['details', ...good.map(({ name }) => name)]);
     const attributes = new Set(['open', ...good.flatMap((element) => element.attributes)]);
@@ -899,7 +899,7 @@ describe('html', () => {
     );
   });
 
-  test('the page needs nothing from outside, runs only its own script, and says so to the browser', () => {
+  test('the page loads nothing external and runs only its own script, enforced by its security policy', () => {
     const page = render('html', inputOf([GREEN, RED]));
     expect(withoutStyle(page)).not.toContain('<script');
     expect(page).not.toMatch(/<(link|img|iframe|object|embed|form|base)\b|@import|url\(/i);
@@ -913,7 +913,7 @@ describe('html', () => {
     ['a drawing', [DIAGRAM, DIAGRAM]],
     ['no drawing', [null, null]],
     [
-      'a drawing with more messages than the contract has arrows',
+      'a diagram with more messages than the contract has arrows',
       [
         DIAGRAM,
         {
@@ -939,7 +939,7 @@ describe('html', () => {
     expect(page).toContain('binding is done elsewhere');
   });
 
-  test('an operand that was never entered says so in the drawing, and every way has its row', () => {
+  test('an operand that was never entered is marked in the diagram, and every branch has a row', () => {
     const page = withoutStyle(render('html', inputOf([RED])));
     expect(page).toContain('>○ [no room]<');
     expect(page).not.toContain('○ [room left]');
@@ -977,7 +977,7 @@ describe('html', () => {
     expect([isMarked(9), isMarked(2)]).toEqual([true, false]);
   });
 
-  test('of many instances two hundred are listed, the failing ones first, and how many more there are', () => {
+  test('two hundred of many instances are listed, failing ones first, with the number of the rest', () => {
     const instances = [...Array.from({ length: 300 }, (_, index) => instance(`p${index}`)), VIOLATING];
     const page = render('html', inputOf([spec({ ...RED, instances })]));
     expect(page).toContain('Enable JavaScript to see 101 more instances');
@@ -999,7 +999,7 @@ describe('html', () => {
     expect(page.includes('" rare "')).toBe(true);
   });
 
-  test('of many instances JSON lists the worst, in their order, and counts the others', () => {
+  test('JSON lists the worst of many instances in order, and counts the others', () => {
     const many = (count: number, name: string): InstanceVerdict[] =>
       Array.from({ length: count }, (_, index) => instance(`${name}${index}`));
     const instances = [...many(700, 'p'), VIOLATING, ...many(700, 'q'), VIOLATING];
@@ -1014,7 +1014,7 @@ describe('html', () => {
     expect(told.at(-1)?.omitted).toEqual({ violates: 2, conforms: 1_400 });
   });
 
-  test('JSON lists no more than one text can hold, however much there is to be said of an instance', () => {
+  test('JSON stays within the maximum string length, however large the instances are', () => {
     const [first] = VIOLATING.violations;
     const violations =
       first === undefined ? [] : Array.from({ length: 50 }, () => ({ ...first, text: 'x'.repeat(9_999) }));
@@ -1125,7 +1125,7 @@ function contrastOf(a: string, b: string): number {
   return (light + 0.05) / (dark + 0.05);
 }
 
-test('the outcome that reports name is the one the exit code says', () => {
+test('the outcome in the reports agrees with the exit code', () => {
   for (const outcome of OUTCOMES) {
     const input = inputOf([spec({ outcome, instances: [] })]);
     expect(render('text', input)).toContain(`(exit code ${exitCodeOf(outcome)})`);
