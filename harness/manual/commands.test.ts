@@ -3,59 +3,134 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } fro
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { afterAll, describe, expect, test } from '@jest/globals';
 import { BUILT_CLI } from '../testing/built-cli.ts';
+import {
+  commandBlocksOf,
+  continuesTutorial,
+  findUnrunBlocks,
+  guideBlocksOf,
+  GUIDES,
+  LIVE_GUIDES,
+  readGuide,
+  scriptOf,
+  type CommandBlock,
+} from '../testing/command-blocks.ts';
 
 const { resolve: resolveModule } = createRequire(import.meta.url);
-const BLOCK = /```sh\n([^`]*)```(?:\n\n```text\n([^`]*)```)?/g;
 
-/** Stands in for the installation, which needs a registry. `.ci/package` tests the real one. */
-const PRELUDE = `set -e
-npx() { test "$1" = asdrawn; shift; node "$CLI" "$@"; }
-npm() { test "$1" = install || command npm "$@"; }
+/**
+ * Stands in for the installation, which needs a registry; `npm run test:stacks` runs the guides with the real one.
+ * The repository's scripts use the built CLI, which saves compiling its source in every command.
+ */
+const PRELUDE = `
+npx() { test "$1" = asdrawn && node "$CLI" "\${@:2}"; }
+tsx() { test "$1" = harness/cli/main.ts && node "$CLI" "\${@:2}"; }
+npm() {
+  test "$1" = install && return
+  test "$1" = run && eval "$(node -p "require('./package.json').scripts['$2']") \${*:4}"
+}
 `;
 
-const blocksOf = (page: string) =>
-  [...readFileSync(page, 'utf8').matchAll(BLOCK)].map(([, script = '', output = '']) => ({ script, output }));
+const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-manual-'));
+mkdirSync(join(scratch, 'node_modules'));
+symlinkSync(
+  resolveModule('@opentelemetry/sdk-node').replace(/sdk-node.*/, ''),
+  join(scratch, 'node_modules/@opentelemetry'),
+);
+afterAll(() => {
+  rmSync(scratch, { recursive: true });
+});
 
-function expectAsDocumented({ script, output }: { script: string; output: string }, cwd: string) {
-  const env = { ...process.env, CLI: BUILT_CLI };
-  const { status, stdout, stderr } = spawnSync('bash', ['-c', PRELUDE + script], { cwd, env, encoding: 'utf8' });
-  if (status !== Number(/# exits with (\d)/.exec(script)?.[1] ?? 0))
-    throw new Error(`${script}exited with ${String(status)}:\n${stdout}${stderr}`);
-  for (const line of output.split('\n')) expect(stdout).toContain(line);
-}
-
-let project: string;
-beforeEach(() => {
-  project = mkdtempSync(join(tmpdir(), 'asdrawn-manual-'));
+function createProject(): string {
+  const project = mkdtempSync(join(scratch, 'project-'));
   mkdirSync(join(project, 'node_modules'));
   symlinkSync(resolve('.'), join(project, 'node_modules/asdrawn'));
-  const scope = resolveModule('@opentelemetry/sdk-node').replace(/sdk-node.*/, '');
-  symlinkSync(scope, join(project, 'node_modules/@opentelemetry'));
-});
-afterEach(() => {
-  rmSync(project, { recursive: true });
+  return project;
+}
+
+/** Returns nothing if the commands work as documented, and otherwise their output. */
+function failureOf(blocks: readonly CommandBlock[], cwd: string): string {
+  const env = { ...process.env, CLI: BUILT_CLI };
+  const { status, stderr } = spawnSync('bash', ['-c', PRELUDE + scriptOf(blocks)], { cwd, env, encoding: 'utf8' });
+  return status === 0 ? '' : `exit code ${String(status)}\n${stderr}`;
+}
+
+describe('a page', () => {
+  const fenced = (language: string, text: string) => `\`\`\`${language}\n${text}\n\`\`\`\n\n`;
+
+  test.each([
+    [true, fenced('sh', 'a=1') + fenced('sh', 'echo "is $a"\nfalse # exits with 1') + fenced('text', 'is 1')],
+    [false, fenced('sh', 'false\ntrue')],
+    [false, fenced('sh', 'true # exits with 1')],
+    [false, fenced('sh', 'false\nfalse # exits with 1')],
+    [false, fenced('sh', 'echo one') + fenced('sh', 'echo two') + fenced('text', 'one')],
+    [false, fenced('yaml', '- run: npx asdrawn check --no-such-flag')],
+  ])('passes only if every exit code and output is as documented: %s for %j', (passes, page) => {
+    expect(failureOf(commandBlocksOf(page), scratch) === '').toBe(passes);
+  });
+
+  test.each([
+    fenced('bash', 'ls'),
+    fenced('text', 'BUG=a npx asdrawn check'),
+    '    asdrawn check',
+    fenced('', 'npm test'),
+  ])('has a command that nothing runs in %j', (page) => {
+    expect(findUnrunBlocks(page)).toHaveLength(1);
+  });
 });
 
-const [setUp, ...examples] = blocksOf('README.md');
+describe('the README', () => {
+  const readme = readFileSync('README.md', 'utf8');
+  const [setUp, ...examples] = commandBlocksOf(readme);
 
-test("the README's set-up commands are the ones that CI runs", () => {
-  for (const command of setUp!.script.replace(/#.*/g, '').trim().split(/&&|\n/))
-    expect(readFileSync('.ci/run', 'utf8')).toContain(command.trim());
+  test('has commands only in `sh` blocks, which run here, and in `shell` blocks, which test:stacks runs', () => {
+    expect(findUnrunBlocks(readme, ['sh', 'shell'])).toEqual([]);
+  });
+
+  test('has the set-up commands that CI runs', () => {
+    for (const command of setUp!.script.replace(/#.*/g, '').trim().split(/&&|\n/))
+      expect(readFileSync('.ci/run', 'utf8')).toContain(command.trim());
+  });
+
+  test.each(examples)('shows the result of $script', (block) => {
+    const project = createProject();
+    cpSync('docs/examples/shop', project, { recursive: true });
+    cpSync('docs/examples/shop/checkout.md', join(project, 'docs/checkout.md'));
+    expect(failureOf([block], block.script.includes('npx') ? project : '.')).toBe('');
+  });
 });
 
-test.each(examples)('the README shows the result of $script', (block) => {
-  cpSync('docs/examples/shop', project, { recursive: true });
-  cpSync('docs/examples/shop/checkout.md', join(project, 'docs/checkout.md'));
-  expectAsDocumented(block, block.script.startsWith('npx') ? project : '.');
-});
+describe('the guides', () => {
+  let tutorial: { shop: string; failure: string } | undefined;
 
-test('the getting-started page works from top to bottom', () => {
-  let folder = project;
-  for (const block of blocksOf('docs/guides/getting-started.md')) {
-    expectAsDocumented(block, folder);
-    folder = join(folder, /^cd (.*)/m.exec(block.script)?.[1] ?? '');
+  /** Runs the getting-started guide once. Other guides continue in copies of its folder. */
+  function runTutorial() {
+    if (tutorial !== undefined) return tutorial;
+    const project = createProject();
+    const failure = failureOf(guideBlocksOf('getting-started'), project);
+    return (tutorial = { shop: join(project, 'shop'), failure });
   }
-  expect(readFileSync(join(folder, 'report.html'), 'utf8')).toContain('POST /charges');
-}, 180_000);
+
+  test.each(GUIDES)('%s has commands only in blocks that are run', (name) => {
+    expect(findUnrunBlocks(readGuide(name))).toEqual([]);
+  });
+
+  test('getting-started works from top to bottom', () => {
+    const { shop, failure } = runTutorial();
+    expect(failure).toBe('');
+    expect(readFileSync(join(shop, 'report.html'), 'utf8')).toContain('POST /charges');
+  }, 180_000);
+
+  test.each(GUIDES.filter((name) => name !== 'getting-started' && !LIVE_GUIDES.includes(name)))(
+    '%s works from top to bottom',
+    (name) => {
+      const [guide, project] = [readGuide(name), createProject()];
+      if (continuesTutorial(guide)) cpSync(runTutorial().shop, project, { recursive: true });
+      // Every command of this guide would start the shop again, for the same spans.
+      if (name === 'ci') cpSync('harness/manual/testdata/replay-spans.mjs', join(project, 'integration.mjs'));
+      expect(failureOf(guideBlocksOf(name), project)).toBe('');
+    },
+    180_000,
+  );
+});

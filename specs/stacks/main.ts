@@ -1,8 +1,10 @@
-// Runs the Python, Java and Go examples live, from the packed package, without and with their planted bugs.
-// Usage: npm run test:stacks -- [--record] [NAME...]. With --record, it also replaces the committed recordings.
+// Runs the guides and the Python, Java and Go examples live, from the packed package.
+// Usage: npm run test:stacks -- [--record | --guides] [NAME...]. See README.md.
 import { chmodSync, cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { basename, delimiter, join } from 'node:path';
+import { GUIDES, LIVE_GUIDES } from '../../harness/testing/command-blocks.ts';
+import { testGuide, testReadme } from './guides.ts';
 import { run, runOrThrow, stopAll } from './processes.ts';
 import { testPythonFaults } from './python-faults.ts';
 import { saveRecording } from './recordings.ts';
@@ -11,17 +13,22 @@ import { findDifferences, ROOT, STACKS, VARIANTS, type Stack, type Variant } fro
 
 const args = process.argv.slice(2);
 const isRecording = args.includes('--record');
-const names = args.filter((arg) => arg !== '--record');
-const unknown = names.find((name) => !STACKS.some((stack) => stack.name === name));
+const isGuidesOnly = args.includes('--guides');
+const names = args.filter((arg) => arg !== '--record' && arg !== '--guides');
+const pages = [...new Set(['getting-started', ...GUIDES, ...LIVE_GUIDES, 'readme'])];
+const unknown = names.find((name) => !pages.includes(name));
 if (unknown !== undefined) {
-  console.error(`Unknown example "${unknown}".`);
-  console.error(`Usage: npm run test:stacks -- [--record] [${STACKS.map(({ name }) => name).join('|')}]...`);
+  console.error(`Unknown name "${unknown}".`);
+  console.error(`Usage: npm run test:stacks -- [--record | --guides] [${pages.join('|')}]...`);
   console.log('0 passed, 1 failed');
   process.exit(2);
 }
 
 const project = mkdtempSync(join(tmpdir(), 'asdrawn-stacks-'));
 chmodSync(project, 0o711); // PostgreSQL may run as another user.
+// The caller's settings could name another database or telemetry backend.
+const cleanEnv = (): NodeJS.ProcessEnv =>
+  Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(PG|OTEL_|BUG$)/.test(name)));
 const counts = { passed: 0, failed: 0 };
 const interruption = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
@@ -32,8 +39,10 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
 
 await reportErrors('package', async () => {
   await installPackage();
-  for (const stack of STACKS.filter(({ name }) => names.length === 0 || names.includes(name)))
-    await reportErrors(stack.name, () => testStack(stack));
+  for (const name of names.length === 0 ? pages : names) {
+    const stack = STACKS.find((one) => one.name === name);
+    await reportErrors(name, () => (stack === undefined ? testPage(name, cleanEnv()) : testStack(stack)));
+  }
 });
 await stopAll();
 rmSync(project, { recursive: true, force: true });
@@ -42,10 +51,20 @@ process.exitCode = counts.failed > 0 ? 1 : 0;
 
 async function installPackage(): Promise<void> {
   console.log('installing the package');
-  const output = await runOrThrow(['npm', 'pack', '--silent', '--pack-destination', project], { cwd: ROOT });
+  const packed = process.env['PACKAGE_TARBALL'];
+  if (packed !== undefined) cpSync(packed, join(project, basename(packed)));
+  const pack = ['npm', 'pack', '--silent', '--pack-destination', project];
+  const output = packed === undefined ? await runOrThrow(pack, { cwd: ROOT }) : basename(packed);
   const tarball = join(project, output.trim().split('\n').at(-1) ?? '');
   writeFileSync(join(project, 'package.json'), '{"private":true}');
   await runOrThrow(['npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', tarball], { cwd: project });
+}
+
+async function testPage(name: string, env: NodeJS.ProcessEnv): Promise<void> {
+  const startMs = Date.now();
+  await (name === 'readme' ? testReadme({ project, env }) : testGuide(name, { project, env }));
+  counts.passed++;
+  console.log(`${name}: the commands work as documented, ${Math.round((Date.now() - startMs) / 1000)} s`);
 }
 
 async function testStack(stack: Stack): Promise<void> {
@@ -54,12 +73,13 @@ async function testStack(stack: Stack): Promise<void> {
   const cwd = join(project, stack.name);
   cpSync(join(project, 'node_modules/asdrawn/docs/examples', stack.name), cwd, { recursive: true });
   const env = {
-    // The caller's settings could name another database or telemetry backend.
-    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(PG|OTEL_|BUG$)/.test(name))),
+    ...cleanEnv(),
     ...(await startPostgres(project)),
     ...(stack.servers.includes('redis-server') && (await startRedis(project))),
     PATH: [join(cwd, '.venv/bin'), process.env['PATH']].join(delimiter),
   };
+  await reportErrors(`${stack.name}, guide`, () => testPage(stack.name, env));
+  if (isGuidesOnly) return;
   for (const command of stack.setUp) await runOrThrow(command, { cwd, env });
   for (const variant of VARIANTS)
     await reportErrors(`${stack.name}, ${variant}`, () => testVariant(stack, variant, { cwd, env }));
