@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
+import picomatch from 'picomatch';
 import { NONSTANDARD } from './vocabulary.ts';
 
 const filesIn = (folder: string) =>
@@ -14,7 +15,10 @@ const PAGES = [
   ...filesIn('docs').filter((file) => file.endsWith('.md')),
   ...['harness', 'reference-impl', 'specs'].flatMap(filesIn).filter((file) => file.endsWith('README.md')),
 ];
-const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> };
+const { scripts, files } = JSON.parse(readFileSync('package.json', 'utf8')) as {
+  scripts: Record<string, string>;
+  files: string[];
+};
 
 const withoutBlocks = (page: string) => readFileSync(page, 'utf8').replace(/^ *(`{3,})[^]*?^ *\1$/gm, '');
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1]!);
@@ -26,15 +30,19 @@ const anchorsOf = (page: string) =>
       .replaceAll(' ', '-'),
   );
 
+const linksOf = (page: string) =>
+  captures(withoutBlocks(page).replace(/`[^`\n]*`/g, ''), /\]\((?!https?:)([^)]+)\)/g).map((link) => {
+    const [path, anchor] = link.split('#');
+    return { page, target: path ? join(dirname(page), path) : page, anchor };
+  });
+const isBroken = ({ target, anchor }: { target: string; anchor: string | undefined }) =>
+  !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+
 describe.each(PAGES)('%s', (page) => {
   const text = withoutBlocks(page);
 
   test('refers only to pages, headings, source files and scripts that exist', () => {
-    const links = captures(text.replace(/`[^`\n]*`/g, ''), /\]\((?!https?:)([^)]+)\)/g).filter((link) => {
-      const [path, anchor] = link.split('#');
-      const target = path ? join(dirname(page), path) : page;
-      return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
-    });
+    const links = linksOf(page).filter(isBroken);
     const paths = captures(text, /`((?:harness|reference-impl|specs|bench)\/[\w./-]+)`/g).filter(
       (path) => !existsSync(path),
     );
@@ -53,8 +61,44 @@ describe.each(PAGES)('%s', (page) => {
   });
 });
 
-test('the README links to every page of the manual', () => {
-  const readme = readFileSync('README.md', 'utf8');
-  const manual = PAGES.filter((page) => /^docs.(?!examples)/.test(page));
-  expect(manual.filter((page) => !readme.includes(`(${page}`))).toEqual([]);
+const MANUAL = PAGES.filter((page) => /^docs.(?!examples|README)/.test(page));
+
+test('the index links to every page of the manual', () => {
+  const linked = linksOf('docs/README.md').map(({ target }) => target);
+  expect(MANUAL.filter((page) => !linked.includes(page))).toEqual([]);
+});
+
+test('the guides have fewer than 10,000 words', () => {
+  const words = filesIn('docs/guides').flatMap((page) => readFileSync(page, 'utf8').split(/\s+/));
+  expect(words.length).toBeLessThan(10_000);
+});
+
+test('pages in the package link only to files in the package', () => {
+  // As in npm, a pattern also selects what is below it, and the last one that matches decides.
+  const rules = ['README.md', 'LICENSE', 'package.json', ...files].map((rule) => {
+    const pattern = rule.replace(/^!/, '');
+    return { isIncluded: pattern === rule, matches: picomatch([pattern, `${pattern}/**`]) };
+  });
+  const isShipped = (file: string) => rules.findLast(({ matches }) => matches(file))?.isIncluded === true;
+  expect(['docs/README.md', 'specs/stacks/README.md', 'harness/index.ts'].map(isShipped)).toEqual([true, false, false]);
+  const links = PAGES.filter(isShipped).flatMap(linksOf);
+  expect(links.filter(({ target }) => !isShipped(target))).toEqual([]);
+});
+
+test('messages, comments and schemas name only pages and headings that exist', () => {
+  const names = MANUAL.map((page) => basename(page));
+  // Other paths, such as `docs/checkout.md` in an example command, stand for the user's own files.
+  const isOfManual = (path: string, before: string, after: string) =>
+    /^docs.(guides|reference|kubernetes|contributing|examples)\//.test(path) ||
+    /see $/i.test(before) ||
+    (names.includes(basename(path)) && after !== ' --');
+  const mentions = ['action.yml', ...['harness', 'reference-impl', 'specs', 'bench'].flatMap(filesIn)]
+    .filter((file) => /(?<!\.test)\.([cm]?[jt]s|ya?ml|schema\.json)$/.test(file))
+    .flatMap((file) =>
+      [...readFileSync(file, 'utf8').matchAll(/(?<=(.{0,4}))(docs\/[\w/-]+\.md)(?:#([\w-]+))?(?=(.{0,3}))/g)]
+        .filter(([, before = '', path = '', , after = '']) => isOfManual(path, before, after))
+        .map(({ 2: target = '', 3: anchor }) => ({ page: file, target, anchor })),
+    );
+  expect(mentions.length).toBeGreaterThan(20);
+  expect(mentions.filter(isBroken)).toEqual([]);
 });

@@ -26,10 +26,11 @@ test('docs/reference/cli.md is the help of every command', async () => {
   expect(readFileSync('docs/reference/cli.md', 'utf8').split(/\s+/)).toEqual(page.split(/\s+/));
 });
 
-test('docs/reference/diagnostics.md lists exactly the codes in the source', () => {
+test('the manual lists exactly the diagnostic codes in the source', () => {
   const codesIn = (file: string) => readFileSync(file, 'utf8').match(/\b(?!SHA|RFC)[A-Z]{3}\d{3}\b/g) ?? [];
   const inSource = readdirSync('harness', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts') && !/\.test\.|testing|testdata|generated/.test(file))
     .flatMap((file) => codesIn(join('harness', file)));
-  expect([...new Set(codesIn('docs/reference/diagnostics.md'))].sort()).toEqual([...new Set(inSource)].sort());
+  const documented = ['diagnostics', 'mermaid'].flatMap((page) => codesIn(`docs/reference/${page}.md`));
+  expect([...new Set(documented)].sort()).toEqual([...new Set(inSource)].sort());
 });

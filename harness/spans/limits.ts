@@ -1,4 +1,4 @@
-/** Default limits for span input. docs/reference/opentelemetry.md lists them with their flags. */
+/** Default limits for span input. docs/reference/limits.md lists them with their flags. */
 
 /** One line, list element or protobuf message of a file. */
 export const DOCUMENT_BYTES_MAX = 256 * 1024 * 1024;

@@ -61,7 +61,7 @@ export function compareJudges(testCase: JudgedCase): Compared {
     partial.outcome !== 'violates' && partial.instances.some(({ outcome }) => outcome === 'inconclusive');
   if (isPartialInconclusive && complete.outcome === EXPECTED[oracleClass].complete)
     return { traits: [...traits, 'inconclusive as a partial trace'], difference: null };
-  // An uncorrelated event after all instances have finished is only a warning (docs/reference/uncorrelated-events.md).
+  // An uncorrelated event after all instances have finished is only a warning (checker/correlation/README.md).
   const agrees = (which: keyof Outcomes, { outcome, remarks }: SpecVerdict): boolean =>
     outcome === EXPECTED[oracleClass][which] ||
     (remarks.some(isUnassignedWarning) &&
