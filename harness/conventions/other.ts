@@ -8,4 +8,8 @@ export const other: Convention = {
   peer: 'service',
   recognizes: () => true,
   labels: (_, spanName) => [spanName, /^[\w.]+(?:\.|::?)(\w+)$/u.exec(spanName)?.[1] ?? spanName],
+  /** Older tracers mark a query only by the name of its peer. */
+  isHousekeeping: (attributes, spanName) =>
+    /^(?:begin|commit|rollback)$/iu.test(spanName) &&
+    /^(?:mysql|mariadb|postgres(?:ql)?|oracle|mssql|sqlite)$/iu.test(String(attributes['peer.service'])),
 };

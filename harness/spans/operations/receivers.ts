@@ -2,7 +2,7 @@
 import { http } from '../../conventions/index.ts';
 import type { Span } from '../span.ts';
 import { timeSlice } from './batches.ts';
-import { isSameService, type SpanNode, type SpanTree } from './span-tree.ts';
+import { isMessageEnd, isSameService, type SpanNode, type SpanTree } from './span-tree.ts';
 
 const TARGET_KEY = /^(?:url\.|http\.(?:url|target|path)$)/u;
 
@@ -12,7 +12,7 @@ export function separateAttempts({ nodes }: SpanTree): void {
     if (client.role !== 'client' || client.receivers.length < 2) continue;
     client.receivers.sort((one, other) => one.span.startMs - other.span.startMs);
     const attempts = client.receivers.filter((receiver) => !isTransport(receiver, client));
-    for (const receiver of client.receivers) if (!attempts.includes(receiver)) receiver.role = 'ignored';
+    for (const receiver of client.receivers) if (!attempts.includes(receiver)) ignoreTransport(receiver);
     client.receivers = attempts;
     if (attempts.length < 2 || !attempts.slice(0, -1).every(isRedirectOrRefusal)) continue;
     for (const [index, receiver] of attempts.entries())
@@ -31,6 +31,16 @@ function isTransport(receiver: SpanNode, { receivers, convention }: SpanNode): b
     return receivers.some((one) => one.convention === convention && isSameService(one, receiver));
   const last = receivers.at(-1);
   return receiver !== last && Math.floor(statusOf(receiver) / 100) === 3 && pathOf(receiver) === pathOf(last);
+}
+
+/** A proxy's part in a redirect that is left out would otherwise look like a request of its own. Other calls stay. */
+function ignoreTransport(receiver: SpanNode): void {
+  const found = [receiver];
+  for (const node of found) {
+    if (node.role === 'client' || node.role === 'server' || node === receiver) node.role = 'ignored';
+    if (Math.floor(statusOf(receiver) / 100) !== 3) return;
+    found.push(...node.children.filter((child) => !isMessageEnd(child) || statusOf(child) === statusOf(receiver)));
+  }
 }
 
 /** The client span has the URL of one attempt only, and the outcome of the last. */
