@@ -100,7 +100,7 @@ module.exports = {
     // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
     mayOnlyUse('scaffold', 'contract', 'conventions', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics'),
     mayOnlyUse('requirements', 'contract', 'trace', 'checker'),
-    mayOnlyUse('record', 'scaffold', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
+    mayOnlyUse('record', 'scaffold', 'checker', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
     mayOnlyUse('update', 'checker', 'contract', 'diagnostics', 'diagram', 'dialects', 'trace', 'verdict'),
     mayOnlyUse('exchanges', 'conventions', 'spans', 'trace'),
     mayOnlyUse('spans', 'conventions', 'exchanges', 'trace', 'diagnostics'),

@@ -25,8 +25,7 @@ const total: Counts = { diagrams: 0, accepting: 0, calls: 0, deleted: 0, doubled
 for (const file of files.sort()) {
   const name = join(folder, file);
   const spans = (await readSpans({ name, read: () => createReadStream(name) })).value;
-  const ids = [...new Set(spans.map(({ traceId }) => traceId))];
-  const requests = ids.map((id) => spans.filter(({ traceId }) => traceId === id));
+  const requests = requestsOf(spans);
   const { diagrams, notes } = recordDiagrams(traceOfSpans(spans));
   const accepting = diagrams.filter(({ sample }) => sample.outcome === 'conforms').length;
   const row = { diagrams: diagrams.length, accepting, ...mutate(diagrams, requests), ...holdOut(requests) };
@@ -38,6 +37,17 @@ for (const file of files.sort()) {
   for (const one of diagrams) writeFileSync(join(out, `${file.replace(/\W+/gu, '-')}-${one.name}.mmd`), one.text);
 }
 console.table({ ...rows, total });
+
+/** A request may continue in a linked trace. Without that trace it would be incomplete, and so not a correct request. */
+function requestsOf(spans: readonly Span[]): readonly Request[] {
+  const origins = new Map(spans.flatMap(({ traceId, links }) => links.map((link) => [traceId, link.traceId] as const)));
+  const requests = new Map<string, Span[]>();
+  for (const span of spans) {
+    const id = origins.get(span.traceId) ?? span.traceId;
+    requests.set(id, [...(requests.get(id) ?? []), span]);
+  }
+  return [...requests.values()];
+}
 
 function contractsOf(diagrams: readonly RecordedDiagram[]): readonly Contract[] {
   return diagrams.flatMap(({ text }) =>
@@ -57,7 +67,8 @@ function mutate(
     const trace = traceOfSpans(spans);
     const passed = contracts.filter((contract) => check(contract, trace).outcome === 'conforms');
     if (passed.length === 0) continue;
-    const original = spans.map((span) => ({ ...span, traceId: 'f'.repeat(32) }));
+    const moved = <T extends { traceId: string }>(one: T): T => ({ ...one, traceId: `ffff${one.traceId.slice(4)}` });
+    const original = spans.map((span) => ({ ...moved(span), links: span.links.map(moved) }));
     const isCaught = (mutant: Request): boolean => {
       const both = traceOfSpans([...original, ...mutant]);
       return passed.some((contract) => check(contract, both).outcome === 'violates');

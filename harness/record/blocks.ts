@@ -60,30 +60,31 @@ export function eitherOf(usual: Sequence, other: Sequence): Sequence {
   return operands.length === 0 ? head : [...head, { kind: operands.length === 1 ? 'opt' : 'alt', operands }];
 }
 
-/** Labels the loops and joins plain statuses. The result has no `background` blocks. */
-export function simplify(blocks: Sequence, hasBounds: boolean): Sequence {
+/** Labels the loops and joins plain statuses. Without `sampleSize`, loops get no bounds. The result has no `background` blocks. */
+export function simplify(blocks: Sequence, sampleSize: number | undefined): Sequence {
   return placeBackground(
     blocks.map((block) => {
       if (!isFragment(block)) return block;
-      const operands = block.operands.map((operand) => simplify(operand, hasBounds));
+      const operands = block.operands.map((operand) => simplify(operand, sampleSize));
       if (block.kind !== 'loop') return joinStatuses({ ...block, operands });
-      const bounds = hasBounds ? boundsOf(block.iterations ?? []) : 'repeated';
+      const bounds = sampleSize === undefined ? 'repeated' : boundsOf(block.iterations ?? [], sampleSize);
       return { ...block, operands, guard: block.guard === undefined ? bounds : `${bounds}, ${block.guard}` };
     }),
   );
 }
 
-/** A count that fewer runs share may be a coincidence. */
-const AGREEING_RUNS_MIN = 3;
+/** A count that fewer runs share may be a coincidence. A smaller sample is drawn as it is, like a snapshot. */
+export const AGREEING_RUNS_MIN = 3;
 /** The checker unrolls a bounded loop. */
 const BOUND_MAX = 100;
 
-function boundsOf(iterations: readonly Run[]): string {
+function boundsOf(iterations: readonly Run[], sampleSize: number): string {
   const counts = new Map<Run | undefined, number>();
   for (const { outer } of iterations) counts.set(outer, (counts.get(outer) ?? 0) + 1);
   const fewest = [...counts.values()].reduce((a, b) => Math.min(a, b), Infinity);
   const agreeing = [...counts.values()].filter((count) => count === fewest).length;
-  if (fewest === 1 || fewest > BOUND_MAX || agreeing < AGREEING_RUNS_MIN) return 'at least once';
+  const isSupported = agreeing >= AGREEING_RUNS_MIN || (sampleSize < AGREEING_RUNS_MIN && agreeing === counts.size);
+  if (fewest === 1 || fewest > BOUND_MAX || !isSupported) return 'at least once';
   return agreeing === counts.size ? `${fewest} times` : `at least ${fewest} times`;
 }
 

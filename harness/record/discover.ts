@@ -1,9 +1,11 @@
-import { GRPC_STATUS_NAMES } from '../conventions/index.ts';
+import { isUnsuccessful } from '../checker/index.ts';
+import { conventionOf, GRPC_STATUS_NAMES } from '../conventions/index.ts';
 import { printShape, type CallTree } from '../scaffold/index.ts';
 import { EXTERNAL_CALLER, type TraceEvent } from '../trace/index.ts';
 import { runsIn, simplify, type ArrowBlock, type Run, type Sequence } from './blocks.ts';
 import { joinChoices } from './dependent-choices.ts';
-import { mine, type Execution, type Log, type ProcessTree } from './inductive-miner.ts';
+import { mine, unroll, type Execution, type Log, type ProcessTree } from './inductive-miner.ts';
+import { sharedWorkOf } from './shared-work.ts';
 
 /** One request: the events of a trace ID, or of one call tree. All numbers index `CallTree.events`. */
 export interface Request {
@@ -17,6 +19,8 @@ export interface Request {
 
 /** Ways to loosen a diagram. */
 export interface Layout {
+  /** Draw the calls from `sharedWorkOf` once, in parallel with the rest. */
+  readonly separatesSharedWork?: boolean;
   /** Draw all asynchronous work in parallel with the entire request, instead of below the message that starts it. */
   readonly detachesConsumers?: boolean;
   /** Draw calls that overlap each other without their replies and nested calls. */
@@ -38,7 +42,12 @@ export interface DiscoverOptions extends Layout {
   readonly hasInternal: boolean;
   /** Write `{id}` instead of `*`. Without trace IDs, the checker would take such a placeholder for the instance key. */
   readonly namesIds: boolean;
+  /** Each request is a run of a flow, whose roots come from several traces. */
+  readonly isFlow: boolean;
 }
+
+/** A request that each run repeats up to this often is drawn each time, because its replies may differ. */
+const UNROLLED_REQUESTS_MAX = 4;
 
 interface Step extends Execution {
   readonly index: number;
@@ -48,7 +57,8 @@ interface Step extends Execution {
 /** Mines the calls that each participant makes while it handles a message, level by level. */
 export function discover(tree: CallTree, requests: readonly Request[], options: DiscoverOptions): Sequence {
   const blocks = new Discovery(tree, requests, options).run();
-  return options.isPlain === true ? simplify(blocks, false) : simplify(joinChoices(blocks, runsIn(blocks)), true);
+  if (options.isPlain === true) return simplify(blocks, undefined);
+  return simplify(joinChoices(blocks, runsIn(blocks)), requests.length);
 }
 
 class Discovery {
@@ -60,25 +70,33 @@ class Discovery {
   readonly #runOf = new Map<number, Run>();
   readonly #callOf = new Map<number, number>();
   readonly #orphans: ReadonlySet<number>;
+  readonly #shared: ReadonlySet<number>;
 
   constructor(tree: CallTree, requests: readonly Request[], options: DiscoverOptions) {
     this.#tree = tree;
     this.#requests = requests;
     this.#options = options;
     this.#orphans = new Set(requests.flatMap(({ orphans }) => orphans));
+    this.#shared = options.separatesSharedWork === true ? sharedWorkOf(tree, requests) : new Set();
     const depths = new Map<number | undefined, number>();
+    // An arrow without a label would match any message, so the calls below an unnamed one move up.
+    const drawnParents = new Map<number | undefined, number>();
     for (const { events, roots, orphans, entry } of requests) {
       const run = { request: entry };
       for (const root of [...roots, ...orphans]) this.#runOf.set(root, run);
       for (const index of events) {
-        const { kind, span } = tree.events[index] ?? {};
+        const { kind, span, label } = tree.events[index] ?? {};
+        const parent = drawnParents.get(tree.parents[index]) ?? tree.parents[index];
         const isTool = span?.component?.names.includes('tool') === true;
-        const depth = (depths.get(tree.parents[index]) ?? -1) + 1;
+        const depth = (depths.get(parent) ?? -1) + 1;
         depths.set(index, depth);
         if (kind === 'reply' || (kind === 'self' && !options.hasInternal && !isTool)) continue;
         if (depth > (options.depth ?? Infinity)) continue;
-        const siblings = this.#children.get(tree.parents[index]) ?? [];
-        this.#children.set(tree.parents[index], siblings);
+        if (label === '' && parent !== undefined) drawnParents.set(index, parent);
+        if (this.#shared.has(index)) this.#runOf.set(index, run);
+        if (drawnParents.has(index) || this.#shared.has(index)) continue;
+        const siblings = this.#children.get(parent) ?? [];
+        this.#children.set(parent, siblings);
         siblings.push(index);
       }
     }
@@ -86,13 +104,17 @@ class Discovery {
 
   run(): Sequence {
     const runs = this.#requests.map(({ entry }) => this.#runOf.get(entry));
-    const main = this.#mine(this.#requests.map(({ roots }) => roots));
-    const orphans = this.#options.omitsOrphans === true ? [] : this.#mine(this.#requests.map((one) => one.orphans));
+    const steps = this.#stepsOf(this.#requests.map(({ roots }) => roots));
+    const main = this.#expand(mine(this.#options.isFlow ? unroll(steps, UNROLLED_REQUESTS_MAX) : steps));
+    const lost = this.#options.omitsOrphans === true ? [] : this.#requests.map((one) => one.orphans);
+    const shared = this.#mine(this.#requests.map(({ events }) => events.filter((index) => this.#shared.has(index))));
+    // Only the receiver's clock orders the calls of unknown senders.
+    const beside = [shared, ...this.#byReceiver(lost)].filter(({ length }) => length > 0);
     // The first arrow stays on top, so that an orphan does not start an instance.
     const known =
-      orphans.length === 0
+      beside.length === 0
         ? main
-        : [...main.slice(0, 1), ...parallel([main.slice(1), orphans].filter(({ length }) => length > 0))];
+        : [...main.slice(0, 1), ...parallel([main.slice(1), ...beside].filter(({ length }) => length > 0))];
     if (this.#options.detachesConsumers !== true) return known;
     const started = this.#requests.map(({ events }) =>
       events.flatMap((index) => (this.#startsWork(index) ? (this.#children.get(index) ?? []) : [])),
@@ -133,22 +155,30 @@ class Discovery {
   /** The consumers of a message run independently, whatever order the sample lists them in. */
   #byReceiver(log: Log<number>): readonly Sequence[] {
     const consumerOf = (index: number): string | undefined =>
-      this.#tree.events[index]?.[this.#isDelivery(index) ? 'to' : 'from'];
+      this.#tree.events[index]?.[this.#isDelivery(index) || this.#orphans.has(index) ? 'to' : 'from'];
     return [...new Set(log.flat().map(consumerOf))].map((consumer) =>
       this.#mine(log.map((events) => events.filter((index) => consumerOf(index) === consumer))),
     );
   }
 
   #mine(log: Log<number>): Sequence {
-    return this.#expand(
-      mine(log.map((events) => events.flatMap((index) => this.#stepOf(index)).sort((a, b) => a.start - b.start))),
-    );
+    return this.#expand(mine(this.#stepsOf(log)));
+  }
+
+  #stepsOf(log: Log<number>): Log<Step> {
+    return log.map((events) => events.flatMap((index) => this.#stepOf(index)).sort((a, b) => a.start - b.start));
   }
 
   #stepOf(index: number): readonly Step[] {
     const event = this.#tree.events[index];
     if (event === undefined) return [];
     const activity = [event.from, event.to, event.kind, this.#textOf(index, false)].join('\0');
+    // Positions are comparable only within a trace.
+    if (this.#options.isFlow && (this.#tree.parents[index] === undefined || event.span?.isExchange === true)) {
+      const { time: start = 0 } = event;
+      const { time: end = start } = this.#tree.events[this.#tree.replies.get(index) ?? -1] ?? {};
+      return [{ index, event, activity, start, end }];
+    }
     const work = this.#isDelivery(index) ? (this.#children.get(index) ?? []) : [];
     const end = work.reduce((latest, child) => Math.max(latest, this.#endOf(child)), this.#endOf(index));
     if (this.#options.ignoresOrder !== true) return [{ index, event, activity, start: event.seq, end }];
@@ -211,7 +241,8 @@ class Discovery {
   /** The arrow, followed by its nested calls and its reply, or by the work that it starts. */
   #withEffects(arrow: ArrowBlock, executions: readonly Step[]): Sequence {
     const log = executions.map(({ index }) => {
-      const reply = this.#tree.replies.get(index);
+      // A dashed arrow from a service to itself is read as another self-message.
+      const reply = arrow.from === arrow.to ? undefined : this.#tree.replies.get(index);
       if (reply !== undefined) this.#callOf.set(reply, index);
       const effects = [this.#children.get(index) ?? [], reply ?? []].flat();
       for (const effect of effects) this.#setRun(effect, this.#runOf.get(index));
@@ -229,7 +260,11 @@ const parallel = (operands: readonly Sequence[]): Sequence =>
   operands.length > 1 ? [{ kind: 'par', operands }] : operands.flat();
 
 /** The label of a native reply may hold its payload, so only the status is drawn. */
-function replyText({ span, label, status }: TraceEvent): string {
-  if (span !== undefined) return label;
+function replyText(reply: TraceEvent): string {
+  const { span, label, status } = reply;
+  // GraphQL and JSON-RPC send their errors under HTTP 200, which a drawn `200` would accept.
+  const hidesErrors = ['graphql', 'mcp', 'rpc'].includes(conventionOf(span).name) && label === '200';
+  if (label === '200' && span !== undefined && isUnsuccessful(reply)) return 'error';
+  if (span !== undefined) return hidesErrors ? 'OK' : label;
   return status === undefined ? 'reply' : (GRPC_STATUS_NAMES[status] ?? String(status));
 }

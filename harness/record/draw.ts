@@ -4,10 +4,10 @@ import { printMermaid } from '../diagram/index.ts';
 import { readDocument } from '../dialects/index.ts';
 import { hasSpanArrows, plural, verify, type CallTree, type SampleCheck } from '../scaffold/index.ts';
 import type { Trace } from '../trace/index.ts';
-import { arrowsIn, eitherOf, outlineOf, type Sequence } from './blocks.ts';
+import { AGREEING_RUNS_MIN, arrowsIn, eitherOf, outlineOf, type Sequence } from './blocks.ts';
 import { discover, type Layout, type Request } from './discover.ts';
 import type { EntryPoint } from './entry-points.ts';
-import { oddRequestOf } from './odd-requests.ts';
+import { oddRequestsOf } from './odd-requests.ts';
 import { toDiagram } from './to-diagram.ts';
 
 export interface Drawn {
@@ -23,6 +23,8 @@ export interface DrawOptions {
   readonly hasInternal: boolean;
   /** Requests of other entry points that the first arrow matches too. */
   readonly alsoMatched: readonly Request[];
+  /** The requests are the runs of a flow. */
+  readonly isFlow: boolean;
 }
 
 interface Candidate {
@@ -38,7 +40,8 @@ const RETRIED_ARROWS_MAX = 100;
 /** Checks the trace against each candidate, and returns the first that it conforms to, or else the best. */
 export function draw(entry: EntryPoint, options: DrawOptions): Drawn {
   const { label, receiver } = entry;
-  const { trace } = options;
+  const { trace, isFlow } = options;
+  const unit = isFlow ? 'run' : 'request';
   let best: Drawn | undefined;
   const tried = new Set<string>();
   for (const { blocks, notes, isCut = false } of candidatesOf(entry, options)) {
@@ -46,13 +49,13 @@ export function draw(entry: EntryPoint, options: DrawOptions): Drawn {
     if (tried.has(outline) || (best !== undefined && arrowsIn(blocks).length > RETRIED_ARROWS_MAX)) continue;
     tried.add(outline);
     // If the title is the first arrow's label, `check` does not compare placeholders, and may take a repeat for a second span.
-    const plain = toDiagram(blocks, label);
-    const strict = toDiagram(blocks, `${label} (${receiver})`);
+    const plain = toDiagram(blocks, label, unit);
+    const strict = toDiagram(blocks, `${label} (${receiver})`, unit);
     const hasSharedNames = compileContract(strict, []).value.placeholders !== undefined;
-    for (const diagram of hasSharedNames || hasSpanArrows(plain, trace) ? [strict, plain] : [plain]) {
+    for (const diagram of !isFlow && (hasSharedNames || hasSpanArrows(plain, trace)) ? [strict, plain] : [plain]) {
       const text = printMermaid(diagram);
       const sample = checkSample(text, trace);
-      if (sample.outcome === 'conforms') return { text, sample, notes };
+      if (sample.outcome === 'conforms') return { text, sample, notes: [...notes, ...countNotes(text, entry, unit)] };
       if (!isCut && sample.conforming > (best?.sample.conforming ?? -1)) best = { text, sample, notes };
     }
   }
@@ -60,10 +63,16 @@ export function draw(entry: EntryPoint, options: DrawOptions): Drawn {
   return best;
 }
 
+function countNotes(text: string, { requests: { length } }: EntryPoint, unit: string): readonly string[] {
+  if (length >= AGREEING_RUNS_MIN || !/^ *loop \d+ times/mu.test(text)) return [];
+  return [`its loop counts come from only ${plural(length, unit)}; write "at least once" where a count may vary`];
+}
+
 const LOOSE = { detachesConsumers: true, ignoresOrder: true };
 
 /** From the strictest and most readable to the loosest, each with what it gives up. */
 const LAYOUTS: readonly (readonly [Layout, string?])[] = [
+  [{ separatesSharedWork: true }],
   [{}],
   [{ detachesConsumers: true }],
   [{ omitsOrphans: true }, 'calls with a missing parent span are left out'],
@@ -74,36 +83,40 @@ const LAYOUTS: readonly (readonly [Layout, string?])[] = [
   [{ ...LOOSE, isPlain: true, omitsParallelEffects: true }, 'calls have no order, and repeated ones no replies'],
 ];
 
+/** A flow without its order says less than a diagram for each request. */
+const FLOW_LAYOUTS = 5;
 const DEPTHS = [4, 3, 2, 1, 0];
 const BECAUSE = 'because the sample does not conform otherwise';
 
 function* candidatesOf({ requests }: EntryPoint, options: DrawOptions): Generator<Candidate> {
-  const { tree, hasInternal, alsoMatched } = options;
-  const namesIds = requests.every(
-    ({ roots }) => roots.length === 1 && tree.events[roots[0] ?? -1]?.traceId !== undefined,
+  const { tree, hasInternal, alsoMatched, isFlow } = options;
+  const namesIds = requests.every(({ roots, entry }) =>
+    isFlow
+      ? tree.events[entry]?.span?.isExchange === true
+      : roots.length === 1 && tree.events[entry]?.traceId !== undefined,
   );
   const mined = (own: readonly Request[], layout: Layout): Sequence =>
-    discover(tree, own, { hasInternal, namesIds, ...layout });
+    discover(tree, own, { hasInternal, namesIds, isFlow, ...layout });
   const complete = requests.filter(({ orphans }) => orphans.length === 0);
   const partial = requests.filter(({ orphans }) => orphans.length > 0);
   const gaps = partial.length === 0 ? [] : [`parent spans are missing in ${plural(partial.length, 'request')}`];
-  const odd = oddRequestOf(tree, complete);
-  const usual = complete.filter((request) => request !== odd);
+  const odd = oddRequestsOf(tree, complete);
+  const usual = complete.filter((request) => !odd.includes(request));
   const all = [...requests, ...alsoMatched];
-  for (const [layout, loss] of LAYOUTS) {
+  for (const [layout, loss] of isFlow ? LAYOUTS.slice(0, FLOW_LAYOUTS) : LAYOUTS) {
     const notes = loss === undefined ? gaps : [...gaps, `${loss}, ${BECAUSE}`];
-    if (odd !== undefined || (usual.length > 0 && partial.length > 0)) {
+    if (odd.length > 0 || (usual.length > 0 && partial.length > 0)) {
       const blocks = mined(usual, layout);
       yield { blocks, notes };
-      const apart = odd === undefined ? [] : [`${nameOf(tree, odd)} is unlike the other ${usual.length}`];
+      const apart = odd.map((request) => `${nameOf(tree, request)} is unlike the other ${usual.length}`);
       const advice = [...apart, 'the last branch is for such requests; delete it if they are not correct'];
-      const unusual = odd === undefined ? partial : [odd, ...partial];
+      const unusual = [...odd, ...partial];
       yield { blocks: eitherOf(blocks, mined(unusual, layout)), notes: [...notes, ...advice] };
     }
     yield { blocks: mined(requests, layout), notes };
     if (alsoMatched.length > 0) yield { blocks: mined(all, layout), notes };
   }
-  for (const depth of DEPTHS) {
+  for (const depth of isFlow ? [] : DEPTHS) {
     const notes = [...gaps, `only ${plural(depth, 'level')} of nested calls drawn, ${BECAUSE}`];
     for (const layout of [{}, LOOSE])
       yield { blocks: mined(all, { ...layout, depth, omitsOrphans: true }), notes, isCut: true };

@@ -1,4 +1,6 @@
+import { conventionOf } from '../conventions/index.ts';
 import { printShape, type CallTree } from '../scaffold/index.ts';
+import type { TraceEvent } from '../trace/index.ts';
 import type { Request } from './discover.ts';
 
 /** The requests that start with the same message. */
@@ -14,6 +16,7 @@ export function requestsOf({ events, roots, parents }: CallTree): readonly Reque
   const requests = new Map<string | number, { readonly roots: number[]; readonly events: number[] }>();
   const causes = new Set(parents);
   for (const [index, root] of roots.entries()) {
+    if (isHeartbeat(events[root])) continue;
     const key = events[root]?.traceId ?? root;
     const request = requests.get(key) ?? { roots: [], events: [] };
     requests.set(key, request);
@@ -24,23 +27,21 @@ export function requestsOf({ events, roots, parents }: CallTree): readonly Reque
   return [...requests.values()].flatMap((request) => (request.roots.length > 0 ? [withEntry(events, request)] : []));
 }
 
+/** Housekeeping on a stream. MCP's notifications are housekeeping to `check`, but they are steps of its protocol. */
+const isHeartbeat = (event: TraceEvent | undefined): boolean =>
+  event?.span?.stream === 'message' &&
+  event.span.isHousekeeping === true &&
+  !(conventionOf(event.span).name === 'mcp' && event.label.startsWith('notifications/'));
+
 /** Finds the root through which a request entered. It may have a missing parent itself, if the caller sent no spans. */
 function withEntry(events: CallTree['events'], request: Pick<Request, 'roots' | 'events'>): Request {
   const isOrphan = (root: number): boolean => events[root]?.span?.gap === 'missing-parent';
   const known = request.roots.filter((root) => !isOrphan(root));
   const roots = known.length > 0 ? known : request.roots.slice(0, 1);
-  // A client span that followed a redirect is one call, and the proxy's first attempt is left without a parent. It is not drawn.
-  const isInner = (root: number): boolean =>
-    events[root]?.span !== undefined &&
-    roots.some(
-      (other) =>
-        other > root && events[other]?.to === events[root]?.from && events[other]?.label === events[root]?.label,
-    );
-  const outer = roots.filter((root) => !isInner(root));
   return {
     events: request.events,
-    roots: outer,
-    entry: outer[0] ?? -1,
+    roots,
+    entry: roots[0] ?? -1,
     orphans: request.roots.filter((root) => isOrphan(root) && root !== roots[0]),
   };
 }

@@ -112,20 +112,33 @@ function joinOptional(log: Log<Execution>, groups: Groups): Groups {
 
 /** An activity that always runs exactly twice is two steps. A loop would accept a third run. */
 function unrollPairs<T extends Execution>(log: Log<T>, overlaps: Relation): ProcessTree<T> | undefined {
+  const repeated = [...countsOf(log)].filter(([, own]) => Math.max(...own) > 1);
+  const arePairs = repeated.every(([activity, own]) => own.size === 1 && own.has(2) && !overlaps(activity, activity));
+  return repeated.length > 0 && arePairs ? mine(unroll(log, 2)) : undefined;
+}
+
+/** How often each activity runs in the cases that have it. */
+function countsOf(log: Log<Execution>): ReadonlyMap<string, ReadonlySet<number>> {
   const counts = new Map<string, Set<number>>();
-  const numbered = log.map((executions) => {
+  for (const executions of log) {
     const seen = new Map<string, number>();
-    const renamed = executions.map((execution) => {
+    for (const { activity } of executions) seen.set(activity, (seen.get(activity) ?? 0) + 1);
+    for (const [activity, count] of seen) counts.set(activity, (counts.get(activity) ?? new Set<number>()).add(count));
+  }
+  return counts;
+}
+
+/** Numbers the executions of each activity that always runs equally often, and at most `countMax` times. */
+export function unroll<T extends Execution>(log: Log<T>, countMax: number): Log<T> {
+  const fixed = new Map([...countsOf(log)].filter(([, own]) => own.size === 1 && Math.max(...own) <= countMax));
+  return log.map((executions) => {
+    const seen = new Map<string, number>();
+    return executions.map((execution) => {
       const count = (seen.get(execution.activity) ?? 0) + 1;
       seen.set(execution.activity, count);
-      return { ...execution, activity: `${execution.activity}\0${count}` };
+      return fixed.has(execution.activity) ? { ...execution, activity: `${execution.activity}\0${count}` } : execution;
     });
-    for (const [activity, count] of seen) counts.set(activity, (counts.get(activity) ?? new Set<number>()).add(count));
-    return renamed;
   });
-  const repeated = [...counts].filter(([, own]) => Math.max(...own) > 1);
-  const arePairs = repeated.every(([activity, own]) => own.size === 1 && own.has(2) && !overlaps(activity, activity));
-  return repeated.length > 0 && arePairs ? mine(numbered) : undefined;
 }
 
 /** Splits each case into iterations, at points where nothing is running. */

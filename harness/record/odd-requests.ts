@@ -3,21 +3,28 @@ import type { Request } from './discover.ts';
 
 /** In a smaller sample, every request may be the first of its kind. */
 const REQUESTS_MIN = 10;
+/** If more than one request and more than this share are unique, variety is normal. */
+const ODD_SHARE_MAX = 0.02;
 
-/** The one request whose messages, in their order, no other request has. With several of them, variety is normal. */
-export function oddRequestOf({ events, shapes }: CallTree, requests: readonly Request[]): Request | undefined {
-  if (requests.length < REQUESTS_MIN) return undefined;
-  const stepOf = (index: number): string => {
+/** The few requests that are unlike all others. Concurrent calls vary in their order, and loops in their counts, so each is also ignored in turn. */
+export function oddRequestsOf({ events, shapes }: CallTree, requests: readonly Request[]): readonly Request[] {
+  if (requests.length < REQUESTS_MIN) return [];
+  const stepOf = (index: number): readonly string[] => {
     const [event, shape] = [events[index], shapes[index]];
-    if (event === undefined || shape === undefined || event.kind === 'self') return '';
+    if (event === undefined || shape === undefined || event.kind === 'self') return [];
     const text = event.kind === 'reply' && event.span === undefined ? event.status : printShape(shape);
-    return `${event.from}\0${event.to}\0${text ?? ''}\n`;
+    return [`${event.from}\0${event.to}\0${text ?? ''}`];
   };
-  const variants = new Map<string, Request | null>();
-  for (const request of requests) {
-    const key = request.events.map(stepOf).join('');
-    variants.set(key, variants.has(key) ? null : request);
+  const steps = requests.map((request) => request.events.flatMap(stepOf));
+  const views = [steps, steps.map((own) => own.toSorted()), steps.map((own) => [...new Set(own)].sort())];
+  for (const view of views) {
+    const variants = new Map<string, Request | undefined>();
+    for (const [at, own] of view.entries()) {
+      const key = own.join('\n');
+      variants.set(key, variants.has(key) ? undefined : requests[at]);
+    }
+    const odd = [...variants.values()].filter((request) => request !== undefined);
+    if (odd.length <= Math.max(1, requests.length * ODD_SHARE_MAX)) return odd;
   }
-  const [odd, ...others] = [...variants.values()].filter((request) => request !== null);
-  return others.length === 0 ? odd : undefined;
+  return [];
 }

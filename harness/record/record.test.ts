@@ -123,6 +123,7 @@ test('any set of requests conforms to the diagram recorded from it, also if span
     http('a GET /a 404'),
     http('d PUT /d', redis('GET k')),
     http('d PUT /d 500', b, b),
+    http('api GET /own', a),
     sql('UPDATE t'),
     publish('t', { w: sql('UPDATE u') }),
   ];
@@ -152,7 +153,9 @@ test('any set of requests conforms to the diagram recorded from it, also if span
 
 test.each<[string, number[], number, number]>([
   ['at least once', [1, 2, 4], 6, 0],
-  ['at least once', [3], 1, 0],
+  ['at least once', [3, 4], 1, 0],
+  ['at least once', [3, 3, 5], 1, 0],
+  ['3 times', [3], 3, 4],
   ['at least 3 times', [3, 3, 3, 5], 6, 2],
   ['3 times', [3, 3, 3], 3, 4],
 ])('a loop is labelled "%s" after the counts %j', (label, counts, right, wrong) => {
@@ -167,7 +170,7 @@ test('each outcome stays with its calls, also in a loop', () => {
   const [read, write] = [sql('SELECT * FROM t'), sql('INSERT INTO t')];
   const save = (status: number, ...body: Action[]) => http(`d POST /d ${status}`, read, ...body);
   const [saved, refused] = [save(201, write), save(422)];
-  for (const { outcome } of [record([saved], [refused]), record([saved, refused, saved])]) {
+  for (const { outcome } of [record([saved], [refused]), record([saved, refused, saved], [saved])]) {
     const outcomes = [saved, refused, save(201), save(422, write)].map((one) => outcome(one));
     expect(outcomes).toEqual(['conforms', 'conforms', 'violates', 'violates']);
   }
@@ -189,7 +192,7 @@ test('independent choices stay independent', () => {
 test('one odd request is reported, and gets a branch that loosens nothing else', () => {
   const bodies = [...times(10, [a, b, c]), [a, c, b, b, b]];
   const { outcome } = record(...bodies);
-  expect([outcome(a, b, c), outcome(a, b, b, c), outcome(a, c, b)]).toEqual(['conforms', 'violates', 'conforms']);
+  expect([outcome(a, b, c), outcome(a, b, b, c), outcome(a, c, b)]).toEqual(['conforms', 'violates', 'violates']);
   expect(recordDiagrams(requests(...bodies)).notes).toEqual([expect.stringContaining('unlike the other 10')]);
   expect(recordDiagrams(requests(...times(10, [a, b, c]))).notes).toEqual([]);
 });
@@ -221,7 +224,7 @@ test('control characters in names are written as entity codes, and still match',
 
 test('overlapping calls are drawn with their nested calls', () => {
   const nested = http('a GET /a', sql('SELECT * FROM items'));
-  const { text, outcome } = record([par(nested, nested, nested)]);
+  const { text, outcome } = record([par(nested, nested, nested)], [nested]);
   expect(text).toContain('loop at least once, in parallel');
   expect([outcome(par(nested, nested)), outcome(par(nested, a))]).toEqual(['conforms', 'violates']);
 });
@@ -233,4 +236,62 @@ test('a name from two routes is compared only if its values agree in the sample'
   ];
   expect(record(calls(1, 1), calls(2, 2)).outcome(...calls(3, 4))).toBe('violates');
   expect(record(calls(1, 1), calls(2, 5)).outcome(...calls(3, 4))).toBe('conforms');
+});
+
+test('counts from fewer than three requests get a note', () => {
+  expect(recordDiagrams(requests([a, a, a])).notes).toEqual([expect.stringContaining('from only 1 request')]);
+  expect(recordDiagrams(requests(...times(3, [a, a, a]))).notes).toEqual([]);
+});
+
+test('an odd request is also found among requests whose counts vary', () => {
+  const bodies = [...Array.from({ length: 10 }, (_, at) => [...times(at + 1, a), b, c]), [a, c]];
+  expect(recordDiagrams(requests(...bodies)).notes).toEqual([expect.stringContaining('unlike the other 10')]);
+  expect(record(...bodies).outcome(a, a, c)).toBe('violates');
+});
+
+test('work that follows whichever call came last is drawn once, and required once', () => {
+  const save = sql('INSERT INTO t');
+  const parts = (text: Action[], user: Action[]) => [par(http('d PUT /text', ...text), http('d PUT /user', ...user))];
+  const { text, outcome } = record(parts([save], []), parts([], [save]));
+  expect(text.match(/INSERT/g)).toHaveLength(1);
+  const outcomes = [parts([], [save]), parts([], []), parts([save], [save])].map((body) => outcome(...body));
+  expect(outcomes).toEqual(['conforms', 'violates', 'violates']);
+});
+
+test('a call from a service to itself is checked', () => {
+  const own = http('api GET /own', a);
+  const { outcome } = record([own, b]);
+  expect([outcome(own, b), outcome(b)]).toEqual(['conforms', 'violates']);
+});
+
+test("a proxy's part in a redirect to a trailing slash is left out, but not a write of the same request", () => {
+  const attempt = (path: string, status: number, ...body: Action[]) =>
+    http(`edge GET ${path} ${status}`, http(`web GET ${path} ${status}`, ...body));
+  const redirected = (...body: Action[]) => {
+    const spans = spansOf([http('api POST /go', attempt('/data/', 308, ...body), attempt('/data', 200, a))]);
+    const [first, last] = spans.filter(({ kind, resource }) => kind === 'client' && resource.service === 'api');
+    return traceOfSpans(
+      spans.flatMap((span) => {
+        if (span === first) return [];
+        if (span === last) return [{ ...span, startMs: first!.startMs }];
+        return [span.parentSpanId === first!.spanId ? { ...span, parentSpanId: last!.spanId } : span];
+      }),
+    );
+  };
+  const { diagrams, notes } = recordDiagrams(redirected());
+  expect([notes, diagrams[0]!.text.match(/->>\w+: GET \S+/g)]).toEqual([
+    [],
+    ['->>edge: GET /data', '->>web: GET /data', '->>a: GET /a'],
+  ]);
+  expect(redirected(sql('INSERT INTO t')).events.map(({ event }) => event.label)).toContain('INSERT t');
+});
+
+test('a transaction of an older tracer is housekeeping, but a call with the same name to a service is not', () => {
+  const drawn = (peer: string) => {
+    const spans = spansOf([http('api POST /go', sql('COMMIT'), a)]).map((span) =>
+      span.name === 'query' ? { ...span, name: 'commit', attributes: { 'peer.service': peer } } : span,
+    );
+    return recordDiagrams(traceOfSpans(spans)).diagrams[0]!.text.includes('commit');
+  };
+  expect([drawn('mysql'), drawn('ledger')]).toEqual([false, true]);
 });

@@ -13,7 +13,7 @@ const at = { line: 1, column: 1 };
 const HEADS = { call: 'arrow', reply: 'arrow', self: 'arrow', async: 'open', lost: 'cross' } as const;
 
 /** Builds a diagram from simplified blocks. Its source locations mean nothing: print it and read it back. */
-export function toDiagram(blocks: Sequence, title: string): Diagram {
+export function toDiagram(blocks: Sequence, title: string, unit: 'request' | 'run'): Diagram {
   const participants = participantsOf(blocks);
   const idOf = (name: string): string => participants.get(name)?.id ?? name;
   const [messages, fragments]: [Message[], Fragment[]] = [[], []];
@@ -21,7 +21,7 @@ export function toDiagram(blocks: Sequence, title: string): Diagram {
     sequence.map((block) => {
       if (isFragment(block)) {
         const operands = block.operands.map((operand) => ({
-          guard: guardOf(block, operand),
+          guard: guardOf(block, operand, unit),
           at,
           items: itemsOf(operand),
         }));
@@ -69,10 +69,10 @@ function participantsOf(blocks: Sequence): ReadonlyMap<string, Participant> {
 }
 
 /** A trace does not record conditions, so a branch is named after its outcome and frequency. */
-function guardOf({ kind, guard, operands }: FragmentBlock, operand: Sequence): string {
+function guardOf({ kind, guard, operands }: FragmentBlock, operand: Sequence, unit: string): string {
   if (kind === 'loop') return guard ?? 'repeated';
   if (kind !== 'alt' && kind !== 'opt') return '';
-  const count = plural(requestsIn(operand).size, 'request');
+  const count = plural(requestsIn(operand).size, unit);
   const outcomeOf = (blocks: Sequence): string | undefined => {
     const last = blocks.at(-1);
     return last?.kind === 'reply' ? last.text : undefined;

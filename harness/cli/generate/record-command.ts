@@ -51,8 +51,10 @@ export async function recordCommand(io: Io, options: RecordFlags, print: Io['out
   });
 }
 
-const summaryOf = (heading: string, { requests, sample }: RecordedDiagram): string =>
-  paragraph(`${heading}, from ${plural(requests, 'request')}`, sampleLines(sample));
+function summaryOf(heading: string, { requests, runs, sample }: RecordedDiagram): string {
+  const joined = runs === undefined ? '' : ` in ${plural(runs, 'run')}`;
+  return paragraph(`${heading}, from ${plural(requests, 'request')}${joined}`, sampleLines(sample));
+}
 
 async function conflictIn(files: ReadonlyMap<string, RecordedDiagram>): Promise<Problem | null> {
   for (const [file, { text }] of files)
