@@ -1,25 +1,15 @@
 import type { Config } from 'jest';
 
 const config: Config = {
-  testEnvironment: '<rootDir>/harness/testing/environment.mjs',
+  // Jest's default runner loads and compiles the whole product again for each test file, which doubles the time of a run.
+  // Here the files of a worker share one process, so a test must restore what it changes, such as `process.env`.
+  runner: 'jest-light-runner/child-process',
   // Use all cores. By default Jest leaves one idle, which is half of a small machine.
   maxWorkers: '100%',
-  // Node never frees the ES modules of a finished test file, and collecting garbage in a large heap takes seconds.
-  workerIdleMemoryLimit: '500MB',
-  // Tests that start processes can take many seconds on a busy machine.
-  testTimeout: 60_000,
   testMatch: ['<rootDir>/{harness,reference-impl,specs}/**/*.test.ts'],
   globalSetup: '<rootDir>/harness/testing/global-setup.mjs',
-  setupFiles: ['<rootDir>/harness/testing/fixed-seed.ts'],
-  extensionsToTreatAsEsm: ['.ts'],
-  // Use Chevrotain's bundle, because importing its hundreds of modules one by one costs 200 ms per test file.
-  moduleNameMapper: { '^chevrotain$': '<rootDir>/node_modules/chevrotain/lib/chevrotain.mjs' },
-  transform: {
-    '^.+\\.ts$': [
-      '@swc/jest',
-      { jsc: { target: 'es2022', parser: { syntax: 'typescript' } }, module: { type: 'es6' }, sourceMaps: 'inline' },
-    ],
-  },
+  setupFiles: ['register-hooks.mjs', 'fixed-seed.ts', 'timeouts.ts'].map((file) => `<rootDir>/harness/testing/${file}`),
+  transform: {},
 };
 
 export default config;

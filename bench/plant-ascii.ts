@@ -237,10 +237,11 @@ function isRed(copy: string): boolean {
   const jest = join(copy, 'node_modules/jest/bin/jest.js');
   const args = [
     '--disable-warning=ExperimentalWarning',
-    '--experimental-vm-modules',
     jest,
     '--silent',
     '--bail',
+    // The copy has no CLI to build.
+    '--globalSetup=',
     '--maxWorkers=1',
     ...TESTS,
   ];
@@ -254,7 +255,7 @@ function main(): void {
       'harness/dialects',
       'harness/diagram',
       'harness/diagnostics',
-      'harness/testing/fixed-seed.ts',
+      'harness/testing',
       'specs/create-pod',
       'package.json',
       'tsconfig.json',

@@ -1,4 +1,4 @@
-import { describe, expect, jest, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { caseCount } from '../../testing/case-count.ts';
 import { readInteraction, type NamedInteraction } from '../../testing/hibou/parser.ts';
@@ -287,7 +287,6 @@ function logsOf({ terms, actions, lifelines, lifelineOf }: NamedInteraction, log
 
 const SEED = 20_260_102;
 // Enumerating all executions is slow, especially on a busy machine.
-jest.setTimeout(120_000);
 
 function compareWithBruteForce(
   cases: fc.Arbitrary<Case>,

@@ -105,6 +105,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   process.chdir(home);
+  delete process.env['GITHUB_STEP_SUMMARY'];
   rmSync(folder, { recursive: true });
 });
 
