@@ -12,7 +12,12 @@ export function firstText(attributes: Attributes, names: readonly string[]): str
 
 /** The values of all of these attributes, as text. */
 export function allTexts(attributes: Attributes, names: readonly string[]): string[] {
-  return names.map((name) => String(attributes[name] ?? '')).filter((text) => text !== '');
+  const texts: string[] = [];
+  for (const name of names) {
+    const value = attributes[name];
+    if (value !== undefined && value !== '') texts.push(String(value));
+  }
+  return texts;
 }
 
 /** The last part of a dotted name. */

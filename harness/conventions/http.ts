@@ -26,8 +26,10 @@ export const http: Convention = {
     const paths = allTexts(attributes, ['url.path', 'http.route', 'url.template']);
     if (paths.length === 0) return allTexts(attributes, ['url.full']).map((address) => `${method} ${address}`);
     const methods = attributes['http.request.method_original'] === undefined ? [method] : [method, '_OTHER'];
-    const requests = methods.flatMap((one) => paths.map((path) => `${one} ${path.startsWith('/') ? '' : '/'}${path}`));
-    return [...requests, ...paths];
+    const requests: string[] = [];
+    for (const one of methods)
+      for (const path of paths) requests.push(`${one} ${path.startsWith('/') ? '' : '/'}${path}`);
+    return requests.concat(paths);
   },
   effect: (attributes) =>
     effectOfRequest(

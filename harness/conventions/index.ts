@@ -4,7 +4,7 @@ export { isCache, UNKNOWN_JOINS } from './database.ts';
 export { effectOf } from './effect.ts';
 export { GRPC_STATUS_KEYS, GRPC_STATUS_NAMES, grpcStatusOf } from './grpc-status.ts';
 export { http } from './http.ts';
-export { memoize } from './memoize.ts';
+export { memoize, memoizeShared, memoizeSharedPair, sharedLike } from './memoize.ts';
 export { messaging, messagingOperationOf } from './messaging.ts';
 export { other } from './other.ts';
 export { peerOf } from './peers.ts';

@@ -7,6 +7,7 @@ import { documentsOf, HEAD_BYTES, type Document } from './framing/documents.ts';
 import { isHarHead } from './framing/har-splitter.ts';
 import { isProtobuf } from './framing/protobuf-splitter.ts';
 import { DOCUMENT_BYTES_MAX } from './limits.ts';
+import { SharingParsers } from './sharing/sharing-parsers.ts';
 import type { Span, SpanOrigin } from './span.ts';
 
 /** Options for reading span files. */
@@ -17,6 +18,8 @@ export interface SpanReadOptions extends DecoderOptions {
   readonly documentBytesMax?: number | undefined;
   /** The files may still be growing, so a truncated last document is a warning instead of an error. */
   readonly partial?: boolean | undefined;
+  /** Reads large OTLP files much faster. Spans and events with equal attributes then share one frozen object. */
+  readonly shareAttributes?: boolean | undefined;
 }
 
 /** Reads all spans of an OTLP, Jaeger, Zipkin or HAR input, gzipped or not, into memory. */
@@ -60,10 +63,12 @@ export class SpanReader {
   readonly #losses = new Set<string>();
   readonly #decoders = new Map<SpanFormat, SpanDecoder>();
   readonly #options: SpanReadOptions;
+  readonly #sharing: SharingParsers | undefined;
   #invalidSpans = 0;
 
   constructor(options: SpanReadOptions) {
     this.#options = options;
+    this.#sharing = options.shareAttributes === true ? new SharingParsers() : undefined;
   }
 
   /** One sentence for each reason why spans are known to be missing. */
@@ -78,8 +83,9 @@ export class SpanReader {
   /** Yields the spans of each document. Stops at the first error. */
   async *read(input: ByteInput): AsyncGenerator<readonly Span[]> {
     let origin = { source: input.name, line: 1 };
+    const bytesMax = this.#options.documentBytesMax ?? DOCUMENT_BYTES_MAX;
     try {
-      for await (const document of documentsOf(input, this.#options.documentBytesMax ?? DOCUMENT_BYTES_MAX)) {
+      for await (const document of documentsOf(input, bytesMax, this.#sharing)) {
         origin = { source: input.name, line: document.line };
         yield this.#spansOf(document, origin);
         if (hasErrors(this.diagnostics)) return;

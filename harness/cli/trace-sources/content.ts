@@ -76,6 +76,7 @@ async function openSpans(
       await openSpanSource(inputs, {
         formats: watchForUnnamedServices(options.formats ?? formats, unnamed),
         partial,
+        shareAttributes: true,
         temporaryFolder,
         documentBytesMax,
         bodyBytesMax: options.maxBodyKb === undefined ? undefined : options.maxBodyKb * 1024,

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Span, SpanAttributes, SpanKind } from '../span.ts';
-import { codeSiteOf, failureOf } from './code-sites.ts';
+import { failureOf, firstCodeSiteOf } from './code-sites.ts';
 
 const spanOf = (kind: SpanKind, attributes: SpanAttributes): Span =>
   ({ kind, attributes, name: 'work', status: 'error', resource: { service: 'shop' } }) as Span;
@@ -18,5 +18,5 @@ test.each<[SpanKind, string, boolean]>([
 test('the location of a library gives way to that of the application', () => {
   const library = spanOf('client', { 'code.file.path': '/go/pkg/mod/gorm.io/gorm@v1.25.0/callbacks.go' });
   const handler = spanOf('server', { 'code.file.path': 'orders.go', 'code.line.number': 7 });
-  expect(codeSiteOf([library, handler])?.location).toBe('orders.go:7');
+  expect(firstCodeSiteOf([library, handler])?.location).toBe('orders.go:7');
 });

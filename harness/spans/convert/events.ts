@@ -1,21 +1,29 @@
 /** Creates the events of one message from its spans. Positions are assigned later. */
-import {
-  http,
-  labelsOf,
-  memoize,
-  messaging,
-  other,
-  peerOf,
-  recognize,
-  rpc,
-  type Convention,
-} from '../../conventions/index.ts';
+import { messaging, other, type Convention } from '../../conventions/index.ts';
 import { EXTERNAL_CALLER, type SpanEvent, type SpanEnd, type SpanFacts } from '../../trace/index.ts';
 import { LATE_END_MS } from '../operations/late-ends.ts';
 import type { SpanNode } from '../operations/span-tree.ts';
 import type { Span, SpanAttributes } from '../span.ts';
 import { hostOf, type Clocks } from './clocks.ts';
-import { cancellationOf, codeSiteOf } from './code-sites.ts';
+import { cancellationOf, codeSiteOf, firstCodeSiteOf } from './code-sites.ts';
+import {
+  clientAttributes,
+  clientLabels,
+  consumerLabels,
+  conventionLabels,
+  conventionOfCall,
+  destinationLabels,
+  distinctLabels,
+  internalLabels,
+  joinLabels,
+  mergeAttributes,
+  ownLabels,
+  peerOfSpan,
+  publishLabels,
+  serverAttributes,
+  statusOf,
+  type Labels,
+} from './descriptions.ts';
 import { isMiss, noResponseOf } from './responses.ts';
 
 /** Where a message stands in its trace. */
@@ -28,7 +36,8 @@ export interface Context {
 }
 
 type Message = Pick<SpanEvent['event'], 'from' | 'to' | 'kind'> &
-  Pick<SpanFacts, 'labels' | 'sender' | 'receiver'> & {
+  Pick<SpanFacts, 'sender' | 'receiver'> & {
+    readonly labels: Labels;
     readonly convention: Convention;
     readonly attributes: SpanAttributes;
   };
@@ -40,7 +49,7 @@ const observed = ({ clock, host, tickMs }: SpanEnd, aliases = NONE): SpanEnd => 
 function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, message: Message): SpanEvent {
   const { span, isHousekeeping, hasTwin, batch } = node;
   const { from, to, kind, attributes, convention, sender, receiver } = message;
-  const [label = span.name, ...labels] = new Set(message.labels);
+  const { best: label = span.name, others: labels } = distinctLabels(message.labels);
   const event: SpanEvent['event'] = {
     seq: 0,
     from,
@@ -63,7 +72,10 @@ function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, mess
       hasTwin,
       batch,
       within,
-      code: codeSiteOf([kind === 'call' ? node.senders[0]?.span : undefined, span]) ?? codeSiteOf(node.merged),
+      code:
+        codeSiteOf(kind === 'call' ? node.senders[0]?.span : undefined) ??
+        codeSiteOf(span) ??
+        firstCodeSiteOf(node.merged),
       failed: (kind !== 'call' && span.status === 'error') || undefined,
     },
   };
@@ -71,29 +83,11 @@ function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, mess
   return { event, source: span.source, line: span.line };
 }
 
-/** The labels of a span by itself, including its name. */
-function ownLabels({ span: { attributes, name }, convention }: SpanNode): string[] {
-  const labels = labelsOf(convention, attributes, name);
-  return convention.isNameMisleading?.(attributes, name) === true ? labels : [...labels, name];
-}
-
-/** A call has the labels of all the layers that recorded it. */
-const clientLabels = (node: SpanNode): string[] =>
-  node.layers.length === 0 ? ownLabels(node) : [node, ...node.layers].flatMap(ownLabels);
-
-/** The transport of a call to a service often holds its address and status. */
-function clientAttributes({ span, layers, convention }: SpanNode): SpanAttributes {
-  const transport = convention.peer === 'store' ? undefined : layers.findLast((layer) => layer.convention === http);
-  return transport === undefined || convention === http
-    ? span.attributes
-    : { ...transport.span.attributes, ...span.attributes };
-}
-
 /** The call and reply of a client span whose server recorded no span. */
 export function outgoingCall(node: SpanNode, context: Context): [SpanEvent, SpanEvent] {
   const { span, convention } = node;
   const attributes = clientAttributes(node);
-  const peer = peerOf(convention, attributes, span.name);
+  const peer = peerOfSpan(attributes, span.name, convention);
   const [start, end] = [context.clocks.start(span), context.clocks.end(span)];
   const call = eventOf(node, context, {
     from: span.resource.service,
@@ -111,12 +105,14 @@ export function outgoingCall(node: SpanNode, context: Context): [SpanEvent, Span
 
 /** The call and reply of a server span, paired with its client span if there is one. */
 export function incomingCall(node: SpanNode, context: Context): [SpanEvent, SpanEvent] {
-  const { span, merged, parent } = node;
+  const { span, parent } = node;
   const { clocks } = context;
   const [sender] = node.senders;
   const client = sender?.span;
-  const attributes = Object.assign(applicationAttributes(merged), span.attributes, sender && clientAttributes(sender));
-  const convention = recognize(attributes, span.name);
+  const attributes =
+    sender === undefined ? serverAttributes(node) : mergeAttributes(serverAttributes(node), clientAttributes(sender));
+  const convention = conventionOfCall(attributes, span.name);
+  const labels = joinLabels(conventionLabels(attributes, span.name, convention), ownLabels(node));
   const caller = client ?? (parent?.span.resource.service === span.resource.service ? undefined : parent?.span);
   const [start, end] = [clocks.start(span), clocks.end(span)];
   const borrowed = client === undefined && caller !== undefined ? borrowedEnds(span, caller, clocks) : undefined;
@@ -126,11 +122,7 @@ export function incomingCall(node: SpanNode, context: Context): [SpanEvent, Span
     kind: 'call',
     convention,
     attributes,
-    labels: [
-      ...labelsOf(convention, attributes, span.name),
-      ...ownLabels(node),
-      ...(sender === undefined ? NONE : clientLabels(sender)),
-    ],
+    labels: sender === undefined ? labels : joinLabels(labels, clientLabels(sender)),
     sender: client === undefined ? (borrowed?.sent ?? observed(start)) : clocks.start(client),
     receiver: start,
   });
@@ -167,18 +159,6 @@ function borrowedEnds(
   };
 }
 
-const FRAMEWORK_ATTRIBUTE = /^(?:express|router|koa|fastify|hapi|connect|restify|asgi|http)\./u;
-const isFrameworkAttribute = memoize((name) => FRAMEWORK_ATTRIBUTE.test(name));
-
-/** Application code often sets its attributes on the active span, which is the framework's handler span. */
-function applicationAttributes(spans: readonly Span[]): Record<string, SpanAttributes[string]> {
-  const own: Record<string, SpanAttributes[string]> = {};
-  for (const { kind, attributes } of spans)
-    for (const name in attributes)
-      if (kind === 'server' || !isFrameworkAttribute(name)) own[name] = attributes[name] ?? '';
-  return own;
-}
-
 /** Marks a reply that only stands for the end of the caller's wait. */
 function withoutResponse(reply: SpanEvent, client: Span, noResponse: SpanFacts['noResponse']): SpanEvent {
   if (noResponse === undefined) return reply;
@@ -193,9 +173,9 @@ function withoutResponse(reply: SpanEvent, client: Span, noResponse: SpanFacts['
 function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiver: SpanEnd): SpanEvent {
   const { id = '', traceId = '', attributes = {} } = call;
   const { protocol, convention, isHousekeeping } = call.span;
-  const status = rpc.status?.(attributes) ?? http.status?.(attributes);
+  const status = statusOf(attributes);
   const failed = span.status === 'error' || attributes['http.response.status_code'] === 0;
-  const code = codeSiteOf([span]) ?? call.span.code;
+  const code = codeSiteOf(span) ?? call.span.code;
   const label = status?.label ?? (failed ? 'error' : 'OK');
   const event: SpanEvent['event'] = {
     seq: 0,
@@ -218,7 +198,7 @@ function replyTo({ event: call }: SpanEvent, span: Span, sender: SpanEnd, receiv
 export function publish(node: SpanNode, context: Context): SpanEvent {
   const { span, receivers } = node;
   const { attributes } = span;
-  const broker = peerOf(messaging, attributes, span.name);
+  const broker = peerOfSpan(attributes, span.name, messaging);
   const sender = context.clocks.start(span);
   return eventOf(node, context, {
     from: span.resource.service,
@@ -226,7 +206,7 @@ export function publish(node: SpanNode, context: Context): SpanEvent {
     kind: span.status === 'error' && receivers.length === 0 ? 'lost' : 'async',
     convention: messaging,
     attributes,
-    labels: [...messaging.labels(attributes, span.name), span.name],
+    labels: publishLabels(attributes, span.name),
     sender,
     receiver: observed(sender, broker.aliases),
   });
@@ -235,20 +215,19 @@ export function publish(node: SpanNode, context: Context): SpanEvent {
 /** The message from a broker to a consumer. No span records when the broker sent it. */
 export function delivery(node: SpanNode, producer: Span | undefined, context: Context): SpanEvent {
   const { span, role, children } = node;
-  const attributes = { ...producer?.attributes, ...span.attributes };
+  const attributes = producer === undefined ? span.attributes : mergeAttributes(producer.attributes, span.attributes);
   const published = producer?.attributes ?? attributes;
-  const broker = peerOf(messaging, published, span.name);
+  const broker = peerOfSpan(published, span.name, messaging);
   // A poll may start long before the message exists.
   const isPoll = role === 'receive' && children.length === 0;
   const receiver = isPoll ? context.clocks.end(span) : context.clocks.start(span);
-  const queue = span.name.replace(/^(?:process|receive) | (?:process|receive)$/u, '');
   const sourced = eventOf(node, context, {
     from: broker.name,
     to: span.resource.service,
     kind: 'async',
     convention: messaging,
     attributes,
-    labels: [...messaging.labels(published, span.name), ...messaging.labels(attributes, span.name), queue, span.name],
+    labels: joinLabels(destinationLabels(published, span.name), consumerLabels(attributes, span.name)),
     sender: observed(receiver, broker.aliases),
     receiver,
   });
@@ -269,7 +248,7 @@ export function selfMessage(node: SpanNode, context: Context): SpanEvent {
     kind: 'self',
     convention: names === undefined ? other : node.convention,
     attributes: span.attributes,
-    labels: names === undefined ? other.labels(span.attributes, span.name) : ownLabels(node),
+    labels: names === undefined ? internalLabels(span.attributes, span.name) : ownLabels(node),
     sender: at,
     receiver: at,
   });

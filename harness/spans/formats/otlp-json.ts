@@ -2,6 +2,7 @@
  * OTLP/JSON. Also accepts what real tools write besides the specification's form: base64 IDs, enum names, snake_case
  * fields, `instrumentationLibrarySpans`, and the wrappers of the Tempo and Jaeger query APIs.
  */
+import { memoizeShared, sharedLike } from '../../conventions/index.ts';
 import type { Attribute } from '../../trace/index.ts';
 import { withException } from './exceptions.ts';
 import { sharedResource } from './shared-resource.ts';
@@ -169,7 +170,12 @@ function linksOf(value: unknown): readonly SpanLink[] {
   });
 }
 
-function attributesOf(list: unknown): SpanAttributes {
+const attributesOf = (list: unknown): SpanAttributes =>
+  Array.isArray(list) ? attributesOfList(list) : decodeAttributes(list);
+
+const attributesOfList = memoizeShared((list: readonly unknown[]) => sharedLike(list, decodeAttributes(list)));
+
+function decodeAttributes(list: unknown): SpanAttributes {
   const attributes: Record<string, Attribute> = {};
   for (const { key, value } of objectsOf(list, 'attributes')) {
     const attribute = attributeOf(anyValueOf(value, 0));

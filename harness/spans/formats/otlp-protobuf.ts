@@ -1,10 +1,13 @@
 /** OTLP protobuf messages, translated to and from their OTLP/JSON form. Import this file lazily: it loads protobufjs. */
 import protobuf from 'protobufjs/light.js';
+import { AttributeLists, type Pair } from '../sharing/attribute-lists.ts';
+import { ByteCache } from '../sharing/byte-cache.ts';
 import { MalformedSpans, type JsonObject } from './fields.ts';
 
 const one = (id: number, type: string): protobuf.IField => ({ id, type });
 const many = (id: number, type: string): protobuf.IField => ({ id, type, rule: 'repeated' });
 
+const KEY_VALUE = { key: one(1, 'string'), value: one(2, 'AnyValue') };
 const ANY_VALUE = {
   stringValue: one(1, 'string'),
   boolValue: one(2, 'bool'),
@@ -16,11 +19,11 @@ const ANY_VALUE = {
 };
 
 /** Field numbers of opentelemetry-proto v1 (trace, common, resource, collector) and of google.rpc. */
-const root = protobuf.Root.fromJSON({
+const SCHEMA: protobuf.INamespace = {
   nested: {
     Request: { fields: { resourceSpans: many(1, 'ResourceSpans') } },
     ResourceSpans: { fields: { resource: one(1, 'Resource'), scopeSpans: many(2, 'ScopeSpans') } },
-    Resource: { fields: { attributes: many(1, 'KeyValue') } },
+    Resource: { fields: { attributes: many(1, 'Attribute') } },
     ScopeSpans: { fields: { scope: one(1, 'Scope'), spans: many(2, 'Span') } },
     Scope: { fields: { name: one(1, 'string'), version: one(2, 'string') } },
     Span: {
@@ -32,7 +35,7 @@ const root = protobuf.Root.fromJSON({
         kind: one(6, 'int32'),
         startTimeUnixNano: one(7, 'fixed64'),
         endTimeUnixNano: one(8, 'fixed64'),
-        attributes: many(9, 'KeyValue'),
+        attributes: many(9, 'Attribute'),
         events: many(11, 'Event'),
         links: many(13, 'Link'),
         droppedLinksCount: one(14, 'uint32'),
@@ -40,10 +43,12 @@ const root = protobuf.Root.fromJSON({
         flags: one(16, 'fixed32'),
       },
     },
-    Event: { fields: { timeUnixNano: one(1, 'fixed64'), name: one(2, 'string'), attributes: many(3, 'KeyValue') } },
-    Link: { fields: { traceId: one(1, 'bytes'), spanId: one(2, 'bytes'), attributes: many(4, 'KeyValue') } },
+    Event: { fields: { timeUnixNano: one(1, 'fixed64'), name: one(2, 'string'), attributes: many(3, 'Attribute') } },
+    Link: { fields: { traceId: one(1, 'bytes'), spanId: one(2, 'bytes'), attributes: many(4, 'Attribute') } },
     SpanStatus: { fields: { message: one(2, 'string'), code: one(3, 'int32') } },
-    KeyValue: { fields: { key: one(1, 'string'), value: one(2, 'AnyValue') } },
+    // The protocol has one type for these two. `createSharingParser` replaces the decoder of the first.
+    Attribute: { fields: KEY_VALUE },
+    KeyValue: { fields: KEY_VALUE },
     AnyValue: { oneofs: { value: { oneof: Object.keys(ANY_VALUE) } }, fields: ANY_VALUE },
     ArrayValue: { fields: { values: many(1, 'AnyValue') } },
     KeyValueList: { fields: { values: many(1, 'KeyValue') } },
@@ -51,8 +56,9 @@ const root = protobuf.Root.fromJSON({
     PartialSuccess: { fields: { rejectedSpans: one(1, 'int64'), errorMessage: one(2, 'string') } },
     Status: { fields: { code: one(1, 'int32'), message: one(2, 'string') } },
   },
-});
+};
 
+const root = protobuf.Root.fromJSON(SCHEMA);
 root.resolveAll();
 
 /** `ExportTraceServiceRequest`, `ExportTraceServiceResponse` and `google.rpc.Status`. */
@@ -106,14 +112,49 @@ const invalidProtobuf = (error: unknown): MalformedSpans =>
   new MalformedSpans(`invalid OTLP protobuf (${String(error)})`);
 
 /** Translates an `ExportTraceServiceRequest` or `TracesData` to OTLP/JSON. Throws `MalformedSpans` for other bytes. */
-export function otlpJsonOfProtobuf(bytes: Buffer): JsonObject {
+export const otlpJsonOfProtobuf = (bytes: Buffer): JsonObject =>
+  translate<WirePair>(otlpMessages.request, bytes, (pairs) => pairs.map(pairOf));
+
+/** Like `otlpJsonOfProtobuf`, but decodes each distinct attribute once. Its documents share values, so do not modify them. */
+export function createSharingParser(): (bytes: Buffer) => JsonObject {
+  const [cache, lists] = [new ByteCache<Pair>(), new AttributeLists()];
+  const types = protobuf.Root.fromJSON(SCHEMA);
+  // The generated decoders call this for each attribute, after they have read its length.
+  types.lookupType('Attribute').decode = (reader, length = 0) => {
+    if (!(reader instanceof protobuf.Reader)) throw new Error('an attribute is never decoded by itself');
+    const start = reader.pos;
+    const known = cache.find(start);
+    if (known?.length === length && start + length <= reader.len) {
+      reader.pos += length;
+      return known.value as unknown as protobuf.Message;
+    }
+    const pair = lists.createPair(pairOf(keyValue.decode(reader, length) as unknown as WirePair), length);
+    cache.add(start, length, pair);
+    return pair as unknown as protobuf.Message;
+  };
+  const request = types.lookupType('Request');
+  return (bytes) => {
+    cache.setInput(bytes);
+    return translate<Pair>(request, bytes, (pairs) => lists.listOf(pairs));
+  };
+}
+
+const keyValue = root.lookupType('KeyValue');
+
+/** Translates the attributes of a resource, span, event or link. */
+type ListOf<Attribute> = (attributes: readonly Attribute[]) => readonly unknown[];
+
+function translate<Attribute>(request: protobuf.Type, bytes: Buffer, listOf: ListOf<Attribute>): JsonObject {
   try {
     // The decoder guarantees the types of the schema above.
-    const { resourceSpans } = otlpMessages.request.decode(bytes) as unknown as WireRequest;
+    const { resourceSpans } = request.decode(bytes) as unknown as WireRequest<Attribute>;
     return {
       resourceSpans: resourceSpans.map(({ resource, scopeSpans }) => ({
-        resource: { attributes: resource?.attributes.map(pairOf) },
-        scopeSpans: scopeSpans.map(({ scope, spans }) => ({ scope: scope ?? undefined, spans: spans.map(spanOf) })),
+        resource: { attributes: resource === null ? undefined : listOf(resource.attributes) },
+        scopeSpans: scopeSpans.map(({ scope, spans }) => ({
+          scope: scope ?? undefined,
+          spans: spans.map((span) => spanOf(span, listOf)),
+        })),
       })),
     };
   } catch (error) {
@@ -121,30 +162,33 @@ export function otlpJsonOfProtobuf(bytes: Buffer): JsonObject {
   }
 }
 
-interface WireRequest {
+interface WireRequest<Attribute> {
   readonly resourceSpans: readonly {
-    readonly resource: WireAttributes | null;
-    readonly scopeSpans: readonly { readonly scope: object | null; readonly spans: readonly WireSpan[] }[];
+    readonly resource: WireAttributes<Attribute> | null;
+    readonly scopeSpans: readonly { readonly scope: object | null; readonly spans: readonly WireSpan<Attribute>[] }[];
   }[];
 }
 
-interface WireAttributes {
-  readonly attributes: readonly WirePair[];
+interface WireAttributes<Attribute> {
+  readonly attributes: readonly Attribute[];
 }
 
-interface WireLink extends WireAttributes {
+interface WireLink<Attribute> extends WireAttributes<Attribute> {
   readonly traceId: Buffer;
   readonly spanId: Buffer;
 }
 
-interface WireSpan extends WireLink {
+interface WireSpan<Attribute> extends WireLink<Attribute> {
   readonly parentSpanId: Buffer;
   readonly name: string;
   readonly kind: number;
   readonly startTimeUnixNano: protobuf.Long;
   readonly endTimeUnixNano: protobuf.Long;
-  readonly events: readonly (WireAttributes & { readonly timeUnixNano: protobuf.Long; readonly name: string })[];
-  readonly links: readonly WireLink[];
+  readonly events: readonly (WireAttributes<Attribute> & {
+    readonly timeUnixNano: protobuf.Long;
+    readonly name: string;
+  })[];
+  readonly links: readonly WireLink<Attribute>[];
   readonly status: object | null;
   readonly droppedLinksCount: number;
   readonly flags: number;
@@ -166,7 +210,7 @@ interface WireValue {
   readonly kvlistValue: { readonly values: readonly WirePair[] } | null;
 }
 
-function spanOf(span: WireSpan): JsonObject {
+function spanOf<Attribute>(span: WireSpan<Attribute>, listOf: ListOf<Attribute>): JsonObject {
   return {
     traceId: span.traceId.toString('hex'),
     spanId: span.spanId.toString('hex'),
@@ -175,16 +219,16 @@ function spanOf(span: WireSpan): JsonObject {
     kind: span.kind,
     startTimeUnixNano: decimalOf(span.startTimeUnixNano),
     endTimeUnixNano: decimalOf(span.endTimeUnixNano),
-    attributes: span.attributes.map(pairOf),
+    attributes: listOf(span.attributes),
     events: span.events.map(({ timeUnixNano, name, attributes }) => ({
       timeUnixNano: decimalOf(timeUnixNano),
       name,
-      attributes: attributes.map(pairOf),
+      attributes: listOf(attributes),
     })),
     links: span.links.map(({ traceId, spanId, attributes }) => ({
       traceId: traceId.toString('hex'),
       spanId: spanId.toString('hex'),
-      attributes: attributes.map(pairOf),
+      attributes: listOf(attributes),
     })),
     droppedLinksCount: span.droppedLinksCount || undefined,
     status: span.status ?? undefined,

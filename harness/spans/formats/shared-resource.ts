@@ -1,3 +1,4 @@
+import { memoizeShared } from '../../conventions/index.ts';
 import { createResource, type SpanAttributes, type SpanResource } from '../span.ts';
 
 const RECENT_MAX = 32;
@@ -6,7 +7,9 @@ const KEPT_CHARS_MAX = 16_384;
 const recent: { readonly resource: SpanResource; readonly size: number }[] = [];
 
 /** Like `createResource`, but reuses a recent equal resource. Every request of a process repeats the same one. */
-export function sharedResource(attributes: SpanAttributes): SpanResource {
+export const sharedResource = memoizeShared(findOrCreate);
+
+function findOrCreate(attributes: SpanAttributes): SpanResource {
   const keys = Object.keys(attributes);
   const service = attributes['service.name'];
   const known = recent.find(

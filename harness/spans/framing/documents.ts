@@ -1,6 +1,7 @@
 import { isAscii } from 'node:buffer';
 import { MalformedSpans } from '../formats/fields.ts';
 import { loadProtobuf } from '../formats/load-protobuf.ts';
+import type { SharingParsers } from '../sharing/sharing-parsers.ts';
 import { contentOf, headOf, type ByteInput } from './bytes.ts';
 import { FrameTooLarge, type Frame, type Splitter } from './frames.ts';
 import { HarSplitter, isHarHead } from './har-splitter.ts';
@@ -24,8 +25,12 @@ interface Framing {
 }
 
 /** Yields the documents of a JSON or OTLP protobuf input, the latter as OTLP/JSON. Read errors are thrown. */
-export async function* documentsOf(input: ByteInput, bytesMax: number): AsyncGenerator<Document> {
-  const { splitter, parse } = await framingOf(input, bytesMax);
+export async function* documentsOf(
+  input: ByteInput,
+  bytesMax: number,
+  sharing?: SharingParsers,
+): AsyncGenerator<Document> {
+  const { splitter, parse } = await framingOf(input, bytesMax, sharing);
   let line = 0;
   try {
     for await (const frames of framesOf(input, splitter))
@@ -47,11 +52,12 @@ async function* framesOf(input: ByteInput, splitter: Splitter): AsyncGenerator<I
   yield splitter.end();
 }
 
-async function framingOf(input: ByteInput, bytesMax: number): Promise<Framing> {
+async function framingOf(input: ByteInput, bytesMax: number, sharing?: SharingParsers): Promise<Framing> {
   const head = await headOf(contentOf(input), HEAD_BYTES);
   if (isProtobuf(head)) {
-    const { otlpJsonOfProtobuf } = await loadProtobuf();
-    return { splitter: createProtobufSplitter(head, bytesMax), parse: otlpJsonOfProtobuf };
+    const codec = await loadProtobuf();
+    const parse = sharing?.protobufParser(codec) ?? codec.otlpJsonOfProtobuf;
+    return { splitter: createProtobufSplitter(head, bytesMax), parse };
   }
   if (isHarHead(head.toString('latin1', 0, 1024))) return { splitter: new HarSplitter(bytesMax), parse: parseJson };
   const start = head.includes(0x0a)
@@ -59,7 +65,10 @@ async function framingOf(input: ByteInput, bytesMax: number): Promise<Framing> {
     : await headOf(contentOf(input), FIRST_LINE_BYTES_MAX, (chunk) => chunk.includes(0x0a));
   const firstLine = start.subarray(0, start.indexOf(0x0a) + 1);
   const isJsonLines = parseFrame({ bytes: firstLine, line: 1 }, parseJson)?.kind === 'parsed';
-  return { splitter: isJsonLines ? createLineSplitter(bytesMax) : new DocumentSplitter(bytesMax), parse: parseJson };
+  return {
+    splitter: isJsonLines ? createLineSplitter(bytesMax) : new DocumentSplitter(bytesMax),
+    parse: (bytes) => sharing?.parseJson(bytes) ?? parseJson(bytes),
+  };
 }
 
 function parseFrame({ bytes, line, isOpenEnded, isElement }: Frame, parse: Framing['parse']): Document | null {

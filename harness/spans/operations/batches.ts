@@ -1,9 +1,14 @@
 /** Splits a span that holds several operations, such as a Redis pipeline or a batch of SQL statements. */
-import type { Span } from '../span.ts';
+import { memoizeShared, sharedLike, type Convention } from '../../conventions/index.ts';
+import type { Span, SpanAttributes } from '../span.ts';
 import { nodeOf, type SpanNode, type SpanTree } from './span-tree.ts';
 
 /** A longer batch stays one operation, named after its first statement. */
 const OPERATIONS_MAX = 1_000;
+
+const partsOf = memoizeShared((attributes: SpanAttributes, convention: Convention) =>
+  convention.split?.(attributes)?.map((part) => sharedLike(attributes, part)),
+);
 
 /** Replaces each batch by its operations, one after another. The first keeps the span's name and its children. */
 export function splitBatches(tree: SpanTree): void {
@@ -11,7 +16,7 @@ export function splitBatches(tree: SpanTree): void {
   for (const node of tree.nodes) {
     const { span, parent } = node;
     const isCall = node.role === 'client' && node.receivers.length === 0;
-    const parts = isCall ? node.convention.split?.(span.attributes) : undefined;
+    const parts = isCall ? partsOf(span.attributes, node.convention) : undefined;
     if (parts === undefined || parts.length > OPERATIONS_MAX) continue;
     const [first, ...rest] = parts.map((attributes, index): SpanNode => {
       const part = nodeOf({ ...span, ...timeSlice(span, index, parts.length), attributes });

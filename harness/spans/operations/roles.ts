@@ -30,14 +30,17 @@ const FRAMEWORK_KEYS = [
 ];
 
 /** Whether the span is a web framework's middleware or handler. */
-export const isFramework = ({ kind, attributes }: Span): boolean =>
+export const isFramework = ({ kind, attributes }: Pick<Span, 'kind' | 'attributes'>): boolean =>
   kind === 'internal' && firstText(attributes, FRAMEWORK_KEYS) !== undefined;
 
 /** Whether the span opens or borrows a connection. */
 export const isConnectionSetUp = ({ name }: Pick<Span, 'name'>): boolean => CONNECTION_SET_UP.test(name);
 
 /** The messaging operation takes priority over the span kind, because `send` and `receive` spans may be of kind client. */
-export function roleOf({ kind, name, status, attributes }: Span, convention: Convention): Role {
+export function roleOf(
+  { kind, name, status, attributes }: Pick<Span, 'kind' | 'name' | 'status' | 'attributes'>,
+  convention: Convention,
+): Role {
   const messaging = messagingOperationOf(attributes);
   if (messaging !== undefined) return messaging === 'settle' ? 'ignored' : messaging;
   if (kind === 'producer') return 'publish';

@@ -1,6 +1,13 @@
 /** Builds the tree of a trace's spans. */
-import { normalizeAttributes, other, recognize, type Convention } from '../../conventions/index.ts';
-import type { Span, SpanLink } from '../span.ts';
+import {
+  memoizeShared,
+  normalizeAttributes,
+  other,
+  recognize,
+  sharedLike,
+  type Convention,
+} from '../../conventions/index.ts';
+import type { Span, SpanAttributes, SpanKind, SpanLink, SpanStatus } from '../span.ts';
 import { isFramework, roleOf, type Role } from './roles.ts';
 
 /** A span with its resolved references. The passes in `passes.ts` fill in and change the fields. */
@@ -74,14 +81,27 @@ function restartedFrom({ span }: SpanNode, find: SpanIndex): SpanNode | undefine
   return linked?.span.kind === 'server' && linked.span !== span && isWithin(span, linked.span) ? linked : undefined;
 }
 
+/** What a span is, apart from its place and time. */
+const classify = memoizeShared((recorded: SpanAttributes, name: string, kind: SpanKind, status: SpanStatus) => {
+  // Most spans of a web framework are middleware, whose attributes no convention reads.
+  if (isFramework({ kind, attributes: recorded }))
+    return { attributes: recorded, convention: other, role: 'framework' as const, componentNames: undefined };
+  const attributes = sharedLike(recorded, normalizeAttributes(recorded));
+  const convention = recognize(attributes, name);
+  const role = roleOf({ kind, name, status, attributes }, convention);
+  const componentNames = role === 'internal' ? convention.componentNames?.(attributes, name) : undefined;
+  return { attributes, convention, role, componentNames };
+});
+
 /** A node without references. */
 export function nodeOf(recorded: Span): SpanNode {
-  // Most spans of a web framework are middleware, whose attributes no convention reads.
-  const isSkipped = isFramework(recorded);
-  const span = isSkipped ? recorded : { ...recorded, attributes: normalizeAttributes(recorded.attributes) };
-  const convention = isSkipped ? other : recognize(span.attributes, span.name);
-
-  const role = isSkipped ? 'framework' : roleOf(span, convention);
+  const { attributes, convention, role, componentNames } = classify(
+    recorded.attributes,
+    recorded.name,
+    recorded.kind,
+    recorded.status,
+  );
+  const span = attributes === recorded.attributes ? recorded : { ...recorded, attributes };
   return {
     span,
     convention,
@@ -93,7 +113,7 @@ export function nodeOf(recorded: Span): SpanNode {
     senders: [],
     merged: [],
     layers: [],
-    componentNames: role === 'internal' ? convention.componentNames?.(span.attributes, span.name) : undefined,
+    componentNames,
     batch: undefined,
     isHousekeeping: false,
     hasTwin: undefined,

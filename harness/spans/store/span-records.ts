@@ -1,6 +1,6 @@
 /**
  * A compact binary form of spans, about a fifth of their size as JSON. A record starts with its length and its trace
- * number. Resources and repeated strings are indexes into tables that stay in memory.
+ * number. Resources, shared attributes and repeated strings are indexes into tables that stay in memory.
  */
 import type { Attribute } from '../../trace/index.ts';
 import { NONE } from '../formats/fields.ts';
@@ -16,6 +16,10 @@ const SHARED_STRING_CHARS_MAX = 256;
 const SHORT_TEXT_CHARS_MAX = 32;
 /** Many values are unique. They may fill only part of the table, which leaves room for the names in later files. */
 const SHARED_VALUES_MAX = 4096;
+/** Shared attributes are stored as an index into a table, up to this many. */
+const SHARED_ATTRIBUTES_MAX = 16_384;
+/** Attributes start with their count, or with this plus their index. */
+const SHARED_ATTRIBUTES = 0x2000_0000;
 const NAME = { isName: true };
 const VALUE = { isName: false };
 const FIXED_BYTES_MAX = 64;
@@ -29,7 +33,9 @@ const viewOf = (bytes: Buffer): DataView => new DataView(bytes.buffer, bytes.byt
 export class RecordWriter {
   readonly strings: string[] = [];
   readonly resources: SpanResource[] = [];
+  readonly attributes: SpanAttributes[] = [];
   length = 0;
+  readonly #attributesIndexes = new Map<SpanAttributes, number>();
   readonly #stringIndexes = new Map<string, number>();
   readonly #resourceIndexes = new Map<string, number>();
   readonly #knownResources = new WeakMap<SpanResource, number>();
@@ -67,7 +73,20 @@ export class RecordWriter {
     return records;
   }
 
+  #indexOfAttributes(attributes: SpanAttributes): number | undefined {
+    const known = this.#attributesIndexes.get(attributes);
+    if (known !== undefined || this.attributes.length === SHARED_ATTRIBUTES_MAX || !Object.isFrozen(attributes))
+      return known;
+    this.#attributesIndexes.set(attributes, this.attributes.length);
+    return this.attributes.push(attributes) - 1;
+  }
+
   #attributes(attributes: SpanAttributes): void {
+    const index = this.#indexOfAttributes(attributes);
+    if (index !== undefined) {
+      this.#integer(SHARED_ATTRIBUTES + index);
+      return;
+    }
     const start = this.length;
     let count = 0;
     this.#integer(0);
@@ -180,8 +199,10 @@ export class RecordReader {
   }
 
   #attributes(): SpanAttributes {
+    let count = this.#integer();
+    if (count >= SHARED_ATTRIBUTES) return this.#tables.attributes[count - SHARED_ATTRIBUTES] ?? {};
     const attributes: Record<string, Attribute> = {};
-    for (let count = this.#integer(); count > 0; count--) attributes[String(this.#value())] = this.#value();
+    for (; count > 0; count--) attributes[String(this.#value())] = this.#value();
     return attributes;
   }
 
