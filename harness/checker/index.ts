@@ -1,6 +1,6 @@
 export { check, checkWithoutHints, checkWithUnmatched } from './driver/check.ts';
 export { checkStream, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
-export { createBatchChecker, type BatchChecker } from './driver/contract-checker.ts';
+export { createBatchChecker, type BatchChecker } from './driver/batch-checker.ts';
 export type { CheckOptions, PartitionOptions, Progress } from './driver/options.ts';
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';

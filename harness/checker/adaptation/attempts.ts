@@ -40,6 +40,13 @@ export function nextAttempts(contract: Contract, drafts: readonly Draft[]): Read
   return next;
 }
 
+/** Whether some times would make one call the retry of another. */
+export function mayHaveRetries(contract: Contract, drafts: readonly Draft[]): boolean {
+  const failed = allowsRetries(contract) ? drafts.filter(isRetryableReply).flatMap(({ cause }) => cause ?? []) : [];
+  const isAlike = (one: Draft, other: Draft): boolean => one !== other && operationKeyOf(one) === operationKeyOf(other);
+  return failed.some((call) => drafts.some((other) => isAlike(call, other)));
+}
+
 const startOf = ({ event }: Draft): number => event.span.sender.tickMs;
 
 const latenessOf = ({ returnedMs = Infinity }: Draft, later: Draft): number => returnedMs - startOf(later);

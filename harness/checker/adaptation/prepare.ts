@@ -28,7 +28,7 @@ export interface Prepared extends Batch {
 
 /** Renames, scopes and orders events. They must include every event of each of their trace IDs. */
 export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[], statesMax?: number): Prepared {
-  const batch: Batch = { plan, statesMax, warnings: new Warnings(), gaps: new Map() };
+  const batch = newBatch(plan, statesMax);
   if (plan.spans !== null)
     return { events: (plan.joining === undefined ? prepareSpans : prepareRuns)(batch, plan.spans, events), ...batch };
   if (plan.shape === 'flow') return { events, ...batch };
@@ -36,22 +36,55 @@ export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[], 
   return { ...batch, events: plan.shape === 'tree' ? scopeTraces(batch, traced) : traced };
 }
 
+/** A batch without warnings and gaps. */
+export const newBatch = (plan: CheckPlan, statesMax: number | undefined): Batch => ({
+  plan,
+  statesMax,
+  warnings: new Warnings(),
+  gaps: new Map(),
+});
+
+/** Whether the events of different traces are put into one order. */
+export const isAcrossTraces = ({ shape, contract }: CheckPlan): boolean =>
+  shape === 'flow' || contract.exclusive === true || contract.standing.length > 0;
+
 function prepareSpans(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
-  const { contract, drawing, shape } = batch.plan;
-  const isAcrossTraces = shape === 'flow' || contract.exclusive === true || contract.standing.length > 0;
+  const { contract, shape } = batch.plan;
+  const isMerged = isAcrossTraces(batch.plan);
   const prepared = [...groupBy(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
-    const fitted = fitEvents(drawing, trace);
-    const drafts = draftsOf(arrowIndexOf(contract), presence, fitted);
-    if (!inspect(batch, presence, drafts)) return drafts;
-    const isChanged = correctTimes(batch, drafts) || fitted.some(({ original }) => original !== undefined);
-    return isAcrossTraces ? drafts : withDomainsIfNeeded(batch, isChanged ? resequence(batch, drafts) : drafts);
+    const scoped = scopeTrace(batch, presence, trace);
+    if (scoped.isInScope && !isMerged) return withDomainsIfNeeded(batch, orderTrace(batch, scoped));
+    if (scoped.isInScope) correctTimes(batch, scoped.drafts);
+    return scoped.drafts;
   });
-  if (!isAcrossTraces) return prepared;
+  if (!isMerged) return prepared;
   markUntimedMessages(prepared);
   const merged = withDomainsIfNeeded(batch, resequence(batch, prepared));
   // Without a key, trace IDs would split the flow into its requests.
   if (shape === 'flow' && contract.key.length === 0) for (const { event } of merged) delete event.traceId;
   return merged;
+}
+
+/** The drafts of one trace, before their times are corrected. */
+export interface ScopedTrace {
+  readonly drafts: readonly Draft[];
+  /** Fitting changed its events. */
+  readonly isRewritten: boolean;
+  /** Some of its events belong to an entry request. */
+  readonly isInScope: boolean;
+}
+
+/** Fits, renames and scopes the events of one trace. */
+export function scopeTrace(batch: Batch, presence: Presence, trace: readonly SourcedEvent[]): ScopedTrace {
+  const fitted = fitEvents(batch.plan.drawing, trace);
+  const drafts = draftsOf(arrowIndexOf(batch.plan.contract), presence, fitted);
+  const isRewritten = fitted.some(({ original }) => original !== undefined);
+  return { drafts, isRewritten, isInScope: inspect(batch, presence, drafts) };
+}
+
+/** Corrects the times of a trace that is in scope, and returns its events in their final order. */
+export function orderTrace(batch: Batch, { drafts, isRewritten }: ScopedTrace): readonly Draft[] {
+  return correctTimes(batch, drafts) || isRewritten ? resequence(batch, drafts) : drafts;
 }
 
 /** Scopes the drafts of one trace or run, and notes their gaps and retries. Returns whether any of them is in scope. */

@@ -11,33 +11,38 @@ export function draftsOf(index: ArrowIndex, presence: Presence, events: readonly
   const byId = new Map<string | undefined, Draft>();
   const drafts: Draft[] = [];
   for (const fitted of events) {
-    const { source, line, original = fitted } = fitted;
     const { span, id, replyTo, parent } = fitted.event;
     if (span === undefined) continue;
     const cause = byId.get(replyTo ?? parent);
-    const draft: Draft = {
-      event: copyOf(fitted.event, span),
-      source,
-      line,
-      original,
-      cause,
-      messages: [],
-      assumed: undefined,
-      returnedMs: undefined,
-      entry: undefined,
-    };
+    const draft = draftOf(fitted, span, cause);
     const { event } = draft;
     if (event.kind !== 'reply') renameRequest(index, presence, draft);
     else if (cause !== undefined) {
       event.from = cause.event.to;
       event.to = cause.event.from;
-      cause.returnedMs = span.receiver.tickMs;
       draft.messages = index.replying(event, cause.messages);
     }
     if (id !== undefined) byId.set(id, draft);
     drafts.push(draft);
   }
   return drafts;
+}
+
+/** Copies an event. A reply also tells its call when it returned. */
+export function draftOf(fitted: FittedEvent, span: SpanFacts, cause: Draft | undefined): Draft {
+  const { source, line, original = fitted } = fitted;
+  if (fitted.event.kind === 'reply' && cause !== undefined) cause.returnedMs = span.receiver.tickMs;
+  return {
+    event: copyOf(fitted.event, span),
+    source,
+    line,
+    original,
+    cause,
+    messages: [],
+    assumed: undefined,
+    returnedMs: undefined,
+    entry: undefined,
+  };
 }
 
 /** Copies field by field, so that all copies have one object shape. A spread makes every later step slower. */

@@ -89,7 +89,8 @@ function enclosingCalls(
   return found;
 }
 
-function isSentBeforeReceipt(reply: TraceEvent, result: TraceEvent): boolean {
+/** Whether a reply left before the result of a nested call arrived. */
+export function isSentBeforeReceipt(reply: TraceEvent, result: TraceEvent): boolean {
   // The position of a span reply may have been moved forward, so its recorded end is compared.
   if (reply.span !== undefined && result.span !== undefined)
     return (

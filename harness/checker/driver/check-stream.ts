@@ -15,9 +15,10 @@ import { projectionOf } from '../partition/projection.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { restoreQuotes } from '../results/restore-quotes.ts';
 import { verdictOfResult } from '../results/result-verdict.ts';
+import { createBatchChecker } from './batch-checker.ts';
+import { checkSeveral } from './check-several.ts';
 import { checkSpans } from './check-spans.ts';
-import { check } from './check.ts';
-import { ContractChecker, createBatchChecker } from './contract-checker.ts';
+import { ContractChecker } from './contract-checker.ts';
 import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from './options.ts';
 
 /** Options of `checkStream`. */
@@ -101,7 +102,7 @@ function checkSmall(
   const [trace, options] = [{ ...summary, events }, resolve(given, summary)];
   let results: PartitionResult[] | undefined;
   return {
-    verdicts: contracts.map((contract) => check(contract, trace, options)),
+    verdicts: checkSeveral(contracts, trace, options),
     get results() {
       return (results ??= createBatchChecker(contracts, options).check(trace));
     },

@@ -2,7 +2,7 @@ import { ExpressionErrors, type Contract } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { planCheck } from '../adaptation/plan.ts';
-import { prepareEvents } from '../adaptation/prepare.ts';
+import { prepareEvents, type Prepared } from '../adaptation/prepare.ts';
 import { TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
 import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
@@ -35,7 +35,11 @@ export function checkWithUnmatched(
 
 function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Findings {
   const plan = planCheck(contract, trace);
-  const prepared = prepareEvents(plan, trace.events, options.orderStatesMax);
+  return findingsOfPrepared(prepareEvents(plan, trace.events, options.orderStatesMax), trace, options);
+}
+
+/** The findings for events that are adapted already. */
+export function findingsOfPrepared(prepared: Prepared, trace: Omit<Trace, 'events'>, options: CheckOptions): Findings {
   const errors = new ExpressionErrors();
   const findings = errors.collect(() =>
     checkPartition(prepared, { begun: trace.begun, complete: options.complete ?? trace.ended }, options),

@@ -1,66 +1,84 @@
 import type { Contract } from '../../contract/index.ts';
 import { indexEvents, type Projection, type SourcedEvent, type Trace, type TraceIndex } from '../../trace/index.ts';
+import type { Outcome } from '../../verdict/index.ts';
 import { arrowIndexOf } from '../adaptation/arrow-index.ts';
 import { matchingKeyOf, planningKeyOf } from '../adaptation/cache-keys.ts';
 import { drawingOf, fitEvents } from '../adaptation/fitting/passes.ts';
 import { planCheck, planFitted, type CheckPlan } from '../adaptation/plan.ts';
-import { prepareEvents } from '../adaptation/prepare.ts';
+import type { Prepared } from '../adaptation/prepare.ts';
+import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { withinLimits } from '../automaton/compile.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
+import { hasParents } from '../matching/matcher.ts';
 import { EventClasses } from '../partition/event-classes.ts';
 import { projectionOf } from '../partition/projection.ts';
-import type { PartitionResult } from '../results/partition-result.ts';
-import { ResultBuilder } from '../results/result-builder.ts';
+import { emptyResult, type PartitionResult } from '../results/partition-result.ts';
+import { ResultBuilder, TIMELINES_MAX } from '../results/result-builder.ts';
+import { shapeKeysOf, type ShapeKey } from './routing/shape-key.ts';
+import type { ShapedTrace } from './routing/trace-shapes.ts';
+import { addWithRepeats } from './routing/add-repeats.ts';
 import { checkIndex } from './check-index.ts';
 import type { PartitionOptions } from './options.ts';
 import { PartitionChecker, type IndexedInput } from './partition-checker.ts';
+import { Router } from './routing/router.ts';
 import { VariantCache } from './variants.ts';
 
 type TraceFacts = Omit<Trace, 'events'>;
 
-/** Checks batches of complete traces as they arrive. Combine its results with `mergeResults`. */
-export interface BatchChecker {
-  /** Returns one result per contract. */
-  readonly check: (batch: Trace) => PartitionResult[];
-  /** How each contract is checked, given the batches so far. */
-  readonly plans: () => CheckPlan[];
+/** A part of a trace, whose events are also grouped by trace ID. */
+export interface ShapedBatch extends Trace {
+  readonly traces: readonly ShapedTrace[];
 }
 
-/** Creates a checker that reuses compiled contracts and conforming variants across batches. */
-export function createBatchChecker(contracts: readonly Contract[], options: PartitionOptions = {}): BatchChecker {
-  const checkers = contracts.map((contract) => new ContractChecker(contract, options));
-  return {
-    check: (batch) =>
-      checkers.map((checker) => {
-        const builder = new ResultBuilder(options.listAll);
-        checker.observe(batch);
-        checker.checkBatch(batch, builder);
-        return builder.build();
-      }),
-    plans: () => checkers.map(({ plan }) => plan),
-  };
+/** What earlier checks with the same plan and the same facts have found. */
+interface Caches {
+  readonly variants: VariantCache;
+  readonly router: Router;
 }
+
+/** Limits on the shapes that a plan is known to cover, and on the kinds of data loss that have caches. */
+const OBSERVED_MAX = 10_000;
+const CACHES_MAX = 8;
+
+/** Stands for earlier results that have used up all alignments and timelines. */
+const NO_EXTRAS: IndexedInput['earlier'] = { listedCount: () => Infinity, hasRoomFor: () => true };
 
 /** Checks one contract against successive parts of a trace. */
 export class ContractChecker {
-  plan: CheckPlan;
   readonly #contract: Contract;
   readonly #options: PartitionOptions;
   readonly #projection: Projection;
   /** One event of each kind that a plan depends on. */
   readonly #examples = new Map<string, SourcedEvent>();
+  readonly #observed = new Set<ShapeKey>();
+  readonly #caches = new Map<string, Caches>();
+  #plan: CheckPlan;
   #planKey = '';
-  #cacheKey = '';
-  #cache = new VariantCache();
 
   constructor(contract: Contract, options: PartitionOptions) {
     this.#contract = contract;
     this.#options = options;
     this.#projection = projectionOf([contract]);
-    this.plan = planCheck(contract, { events: [] });
+    this.#plan = planCheck(contract, { events: [] });
   }
 
-  /** Updates the plan for further events. `plan` stays the same object unless they change it. */
-  observe({ events, unobservable = [] }: Pick<Trace, 'events' | 'unobservable'>): void {
+  /** It stays the same object unless further events change it. */
+  get plan(): CheckPlan {
+    return this.#plan;
+  }
+
+  set plan(plan: CheckPlan) {
+    this.#plan = plan;
+    this.#caches.clear();
+  }
+
+  /** Updates the plan for further events. A trace whose shape was observed before adds nothing. */
+  observe(batch: ShapedBatch): void {
+    if (this.#observed.size > OBSERVED_MAX) this.#observed.clear();
+    this.#observe({ ...batch, events: eventsOfNewShapes(this.#contract, batch, this.#observed) });
+  }
+
+  #observe({ events, unobservable = [] }: Pick<Trace, 'events' | 'unobservable'>): void {
     const known = this.#examples.size;
     const arrows = arrowIndexOf(this.#contract);
     for (const { event, source, line } of fitEvents(drawingOf(this.#contract), events)) {
@@ -82,49 +100,124 @@ export class ContractChecker {
       plan.doubt,
       plan.streamed,
     ]);
-    if (key !== this.#planKey) [this.plan, this.#planKey, this.#cache] = [plan, key, new VariantCache()];
+    if (key !== this.#planKey) [this.plan, this.#planKey] = [plan, key];
   }
 
   /** Checks observed events that are in memory, and adds the result to `builder`. */
-  checkBatch(batch: Trace, builder: ResultBuilder): void {
-    const plan = this.#planFor(batch);
-    const prepared = plan.spans === null ? null : prepareEvents(plan, batch.events, this.#options.orderStatesMax);
-    const index = indexEvents(prepared?.events ?? batch.events, this.#projection, matchingKeyOf);
-    const cacheKey = JSON.stringify([batch.begun, batch.ended, plan.losses]);
-    if (cacheKey !== this.#cacheKey) [this.#cacheKey, this.#cache] = [cacheKey, new VariantCache()];
-    for (const warning of prepared?.warnings.list ?? []) builder.count('warnings', warning.key, warning, warning.count);
-    const classes = new EventClasses(plan.contract, index, this.#cache.classIds);
-    this.#check({ classes, ...(prepared && { gaps: prepared.gaps }) }, batch, builder);
+  checkBatch(batch: ShapedBatch, builder: ResultBuilder): void {
+    const { contract, spans } = this.plan;
+    const { variants, router } = this.#cachesFor(batch);
+    if (spans === null) builder.add(this.#checkEvents(batch, { earlier: builder }, batch, variants));
+    else {
+      const routed = router.route(batch.traces, this.#reusableOutcomes(builder));
+      const { prepared, repeats } = routed;
+      for (const warning of prepared.warnings.list) builder.count('warnings', warning.key, warning, warning.count);
+      const input = {
+        gaps: prepared.gaps,
+        earlier: builder,
+        hasParents: repeats.length > 0 && hasParents(batch.events),
+      };
+      const isEmpty = prepared.events.length === 0;
+      addWithRepeats(
+        builder,
+        contract,
+        isEmpty ? emptyResult() : this.#checkEvents(prepared, input, batch, variants),
+        routed,
+      );
+    }
+    this.#addFacts(batch, builder);
+  }
+
+  /** A router for the current plan that has seen no trace yet. */
+  createRouter(facts: TraceFacts): Router {
+    return this.#createCaches(facts).router;
   }
 
   /** Checks an entire indexed trace of native events. */
   checkIndexed(index: TraceIndex, facts: TraceFacts): PartitionResult {
     // Native events can change only the plan's key, on which classes do not depend.
     const classes = new EventClasses(planCheck(this.#contract, { ...facts, events: [] }).contract, index, new Map());
-    this.observe({ ...facts, events: classes.all.map(({ firstEvent }) => index.eventAt(firstEvent)) });
+    this.#observe({ ...facts, events: classes.all.map(({ firstEvent }) => index.eventAt(firstEvent)) });
     const builder = new ResultBuilder(this.#options.listAll);
-    this.#check({ classes }, facts, builder);
+    builder.add(this.#check({ classes, earlier: builder }, facts, new VariantCache()));
+    this.#addFacts(facts, builder);
     return builder.build();
   }
 
-  #planFor({ losses = [] }: TraceFacts): CheckPlan {
-    return { ...this.plan, losses };
+  /** The first failing instances get an alignment, and the first conforming ones a timeline. */
+  #reusableOutcomes(builder: ResultBuilder): Outcome[] {
+    const { timelines, alignment = ALIGNMENT_BOUNDS } = this.#options;
+    return [
+      ...(timelines === true && builder.listedCount('conforms') < TIMELINES_MAX ? [] : ['conforms' as const]),
+      ...(builder.listedCount('violates') < alignment.instancesMax ? [] : ['violates' as const]),
+    ];
   }
 
-  #check(indexed: Pick<IndexedInput, 'classes' | 'gaps'>, facts: TraceFacts, builder: ResultBuilder): void {
-    const { begun, ended, unobservable = [] } = facts;
-    const input = {
-      ...indexed,
-      plan: this.#planFor(facts),
-      begun,
-      complete: this.#options.complete ?? ended,
-      earlier: builder,
+  #cachesFor(facts: TraceFacts): Caches {
+    if (this.#caches.size > CACHES_MAX) this.#caches.clear();
+    const key = JSON.stringify([facts.begun, facts.ended, facts.losses ?? []]);
+    return getOrCompute(this.#caches, key, () => this.#createCaches(facts));
+  }
+
+  #createCaches({ begun, ended, losses = [] }: TraceFacts): Caches {
+    const variants = new VariantCache();
+    const checkAlone = (prepared: Prepared): PartitionResult => {
+      const builder = new ResultBuilder();
+      for (const warning of prepared.warnings.list) builder.count('warnings', warning.key, warning, warning.count);
+      builder.add(
+        this.#checkEvents(prepared, { gaps: prepared.gaps, earlier: NO_EXTRAS }, { begun, ended, losses }, variants),
+      );
+      return builder.build();
     };
-    const result = withinLimits(() => checkIndex(new PartitionChecker(input, this.#options), this.#cache));
-    if (typeof result === 'string') builder.addReason(result);
-    else builder.add(result);
+    const [plan, statesMax] = [{ ...this.plan, losses }, this.#options.orderStatesMax];
+    return {
+      variants,
+      router: new Router({ plan, statesMax, keyOf: shapeKeysOf(this.#contract), checkAlone }),
+    };
+  }
+
+  #checkEvents(
+    { events }: Pick<Trace, 'events'>,
+    input: Pick<IndexedInput, 'gaps' | 'earlier' | 'hasParents'>,
+    facts: TraceFacts,
+    cache: VariantCache,
+  ): PartitionResult {
+    const index = indexEvents(events, this.#projection, matchingKeyOf);
+    return this.#check(
+      { ...input, classes: new EventClasses(this.plan.contract, index, cache.classIds) },
+      facts,
+      cache,
+    );
+  }
+
+  #check(
+    indexed: Pick<IndexedInput, 'classes' | 'gaps' | 'earlier' | 'hasParents'>,
+    { begun, ended, losses = [] }: TraceFacts,
+    cache: VariantCache,
+  ): PartitionResult {
+    const input = { ...indexed, plan: { ...this.plan, losses }, begun, complete: this.#options.complete ?? ended };
+    const result = withinLimits(() => checkIndex(new PartitionChecker(input, this.#options), cache));
+    if (typeof result !== 'string') return result;
+    return { ...emptyResult(), tables: { reasons: [{ key: result, count: 1, first: result }] } };
+  }
+
+  #addFacts({ begun, unobservable = [] }: TraceFacts, builder: ResultBuilder): void {
     builder.addTotal('begun', Number(begun));
     for (const [kind, example] of this.#examples) builder.count('planned', kind, example);
     for (const one of unobservable) builder.count('unobservable', one.participant, one);
   }
+}
+
+/** The events without those of traces whose shape is in `observed` or occurs earlier. Adds the new shapes to `observed`. */
+export function eventsOfNewShapes(
+  contract: Contract,
+  batch: ShapedBatch,
+  observed: Set<ShapeKey>,
+): readonly SourcedEvent[] {
+  const keyOf = shapeKeysOf(contract);
+  const traces = batch.traces.filter((trace) => {
+    const key = keyOf(trace);
+    return key === undefined || observed.size < observed.add(key).size;
+  });
+  return traces.length === batch.traces.length ? batch.events : traces.flatMap(({ events }) => events);
 }

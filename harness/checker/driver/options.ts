@@ -25,6 +25,8 @@ export interface PartitionOptions extends CheckOptions {
   readonly batchEvents?: number;
   /** List every instance, instead of counting those beyond the listing limits. */
   readonly listAll?: boolean;
+  /** Reuse the result of a trace of spans for later traces of its shape. Verdicts are the same either way. Default: true. */
+  readonly reusesResults?: boolean;
   /** Called repeatedly during a long check. */
   readonly onProgress?: (progress: Progress) => void;
 }

@@ -17,7 +17,9 @@ export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete'> {
   /** Span events are adapted before they are indexed. These are the gaps found then. */
   readonly gaps?: Prepared['gaps'];
   /** The results of earlier batches, which count towards the listing and alignment limits. */
-  readonly earlier: ResultBuilder;
+  readonly earlier: Pick<ResultBuilder, 'listedCount' | 'hasRoomFor'>;
+  /** True if events that were left out of the index record their parents. */
+  readonly hasParents?: boolean;
 }
 
 /** Skips the search for fixes, in a check whose failures are not reported. */
@@ -38,7 +40,7 @@ export class PartitionChecker {
     this.input = input;
     this.options = options;
     this.eventsMax = options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
-    this.partitions = new Partitions(plan, classes);
+    this.partitions = new Partitions(plan, classes, input.hasParents);
     const context = (this.context = new TraceContext(plan.contract, this.partitions));
     this.#surroundings = {
       begun,

@@ -32,12 +32,12 @@ export class Partitions {
   /** The next member of the same partition, or 0. */
   readonly #next: Int32Array;
 
-  constructor(plan: CheckPlan, classes: EventClasses) {
+  constructor(plan: CheckPlan, classes: EventClasses, hasOtherParents = false) {
     const { index } = classes;
     const { contract } = plan;
     this.index = index;
     this.classes = classes;
-    this.hasParents = classes.all.some(({ flags }) => flags & HAS.parent);
+    this.hasParents = hasOtherParents || classes.all.some(({ flags }) => flags & HAS.parent);
     this.hasSeveralClocks = hasSeveralDomains(index);
     this.unlinked = new UnlinkedReplies(classes);
     this.isMember = new Uint8Array(index.size);

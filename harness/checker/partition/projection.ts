@@ -16,10 +16,25 @@ export const relayLinksOf = ({ messages }: Contract): readonly string[] => [
 
 /** The attributes that checking these contracts can read. An index that keeps them gives the same verdicts as the trace. */
 export function projectionOf(contracts: readonly Contract[]): Projection {
+  const { identifiers, prefixes, ...read } = attributesRead(contracts);
+  const frames = contracts.flatMap(({ messages }) => messages.flatMap(({ match }) => match.frame ?? []));
+  const matched = new Set([...MATCHED_ATTRIBUTES, ...frames.flatMap(frameAttributes), ...read.matched]);
+  return {
+    isMatched: (attribute) => matched.has(attribute) || prefixes.some((prefix) => attribute.startsWith(prefix)),
+    identifiers: [...identifiers],
+    readsPosition: matched.has('seq') || matched.has('time'),
+  };
+}
+
+/** What the bindings read: values that they test, values that they only compare or look for, and groups of attributes. */
+export function attributesRead(contracts: readonly Contract[]): {
+  readonly matched: ReadonlySet<string>;
+  readonly identifiers: ReadonlySet<string>;
+  readonly prefixes: readonly string[];
+} {
   const parameters = contracts.flatMap((contract) => contract.parameters.flatMap(({ from }) => from ?? []));
   const identifiers = new Set([...parameters.filter(isAttributeName), ...contracts.flatMap(relayLinksOf)]);
-  const frames = contracts.flatMap(({ messages }) => messages.flatMap(({ match }) => match.frame ?? []));
-  const matched = new Set([...MATCHED_ATTRIBUTES, ...frames.flatMap(frameAttributes)]);
+  const matched = new Set<string>();
   const prefixes: string[] = [];
   for (const expression of [...parameters.filter((from) => !isAttributeName(from)), ...conditionsIn(contracts)]) {
     const compiled = compileExpression(expression);
@@ -29,11 +44,7 @@ export function projectionOf(contracts: readonly Contract[]): Projection {
       if (readsPrefixes) prefixes.push(`${name}.`);
     }
   }
-  return {
-    isMatched: (attribute) => matched.has(attribute) || prefixes.some((prefix) => attribute.startsWith(prefix)),
-    identifiers: [...identifiers],
-    readsPosition: matched.has('seq') || matched.has('time'),
-  };
+  return { matched, identifiers, prefixes };
 }
 
 /** Searches every field, so that the conditions of a new binding feature are found without a change here. */

@@ -24,7 +24,8 @@ export function assemble(findings: Findings, { hints = true }: { readonly hints?
   const { contract, trace, instances, reason, tally } = findings;
   const unlisted = tally?.unlisted ?? [];
   const left = unlisted.reduce((sum, { count }) => sum + count, 0);
-  const [events, inside] = [tally?.events ?? trace.events.length, tally?.inside ?? findings.inside.length];
+  const events = tally?.events ?? trace.events.length + (findings.repeats?.events ?? 0);
+  const inside = tally?.inside ?? findings.inside.length;
   const latencies = tally?.latencies ?? latenciesOf(contract, findings.inside);
   const arrows = arrowVerdicts(findings, latencies);
   const isVacuous = !instances.some(

@@ -28,6 +28,14 @@ export class Warnings {
     };
     this.#byKey.set(warning.key, { ...known, count: known.count + 1 });
   }
+
+  /** Adds a warning that was counted elsewhere. `at` replaces its location. */
+  merge(warning: Counted, at?: SourcedEvent): void {
+    const known = this.#byKey.get(warning.key);
+    if (known !== undefined) this.#byKey.set(warning.key, { ...known, count: known.count + warning.count });
+    else
+      this.#byKey.set(warning.key, at && warning.first !== undefined ? { ...warning, first: locationOf(at) } : warning);
+  }
 }
 
 const locationOf = ({ event, source, line }: SourcedEvent): string =>

@@ -35,6 +35,8 @@ export interface Findings {
   readonly isGuessed?: boolean;
   /** The events come from one trace, not from separate logs. */
   readonly isSingleTrace?: true;
+  /** Traces that repeat one which matches nothing are left out of `trace`. These are their size and their part of `unmatched`. */
+  readonly repeats?: { readonly events: number; readonly unmatched: ReadonlySet<SourcedEvent> };
   /** Present if the events above are only examples. */
   readonly tally?: Tally;
 }

@@ -48,7 +48,13 @@ export function warningsOf(
   if (findings.isSingleTrace === true && isAsked)
     remarks.push(
       ...(tally?.dangling ??
-        danglingIdWarnings([...inside.map(({ sourced }) => sourced), ...findings.unmatched], trace.events)),
+        danglingIdWarnings(
+          [
+            ...inside.map(({ sourced }) => sourced),
+            ...findings.unmatched.filter((one) => findings.repeats?.unmatched.has(one) !== true),
+          ],
+          trace.events,
+        )),
     );
   return [
     ...remarks,

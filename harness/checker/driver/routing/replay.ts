@@ -1,0 +1,176 @@
+/** Applies the result of one trace to another trace that is known to give the same result. */
+import type { Contract } from '../../../contract/index.ts';
+import type { SourcedEvent } from '../../../trace/index.ts';
+import type { InstanceVerdict, QuotedEvent, UndrawnWrite } from '../../../verdict/index.ts';
+import type { Prepared } from '../../adaptation/prepare.ts';
+import type { PartitionResult, Row } from '../../results/partition-result.ts';
+import type { Shape, ShapedTrace } from './trace-shapes.ts';
+import { TRACE_KEY } from '../../slicing/slices.ts';
+import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../../summary/undrawn-writes.ts';
+import { isQuoted, quote } from '../../violations/excerpt.ts';
+
+/** The result of one trace, split into what is equal for all traces like it and what refers to its own events. */
+export interface KnownResult {
+  readonly traceId: string;
+  readonly eventCount: number;
+  /** Without unmatched events and undrawn writes. */
+  readonly tables: PartitionResult['tables'];
+  readonly unmatched: readonly UnmatchedRow[];
+  readonly instance: InstanceVerdict | undefined;
+  /** The position of each quoted event among the prepared ones. */
+  readonly quotes: ReadonlyMap<QuotedEvent, number>;
+  /** The code locations and exceptions that a failing instance was chosen from. */
+  readonly codeSites: string | undefined;
+}
+
+interface UnmatchedRow {
+  readonly row: Row<SourcedEvent>;
+  /** The rank of the recorded event in its tree. */
+  readonly rank: number;
+  /** The row's key, before and after the label. */
+  readonly key: readonly [string, string];
+  readonly isWrite: boolean;
+}
+
+/** A trace whose result is known. `prepared` has its events if it has an instance. */
+export interface Repeat {
+  readonly known: KnownResult;
+  readonly trace: ShapedTrace;
+  readonly prepared: Prepared['events'];
+}
+
+/** Returns null if the result says something about its trace that cannot be carried over to another. */
+export function knownResultOf(
+  contract: Contract,
+  { instances, tables, latencies }: PartitionResult,
+  trace: ShapedTrace,
+  prepared: Prepared['events'],
+): KnownResult | null {
+  const { unmatched = [], undrawnWrites = [], ...shared } = tables;
+  const [[instance, another], { shape, traceId }] = [instances, trace];
+  if (shape === undefined || traceId === undefined || another !== undefined || latencies.length > 0) return null;
+  if ((shared.reasons ?? shared.dangling ?? shared.unlisted ?? shared.preconditions) !== undefined) return null;
+  if (instance !== undefined && !isTransferable(contract, instance, trace)) return null;
+  const rows = unmatched.flatMap((row) => unmatchedRowOf(row, trace, shape, prepared) ?? []);
+  const known = {
+    traceId,
+    eventCount: prepared.length,
+    tables: shared,
+    unmatched: rows,
+    instance,
+    quotes: new Map(quotesIn(instance).map((quoted) => [quoted, prepared.findIndex((one) => isQuoted(one, quoted))])),
+    codeSites: instance?.outcome === 'violates' ? codeSitesIn(prepared) : undefined,
+  };
+  // Replaying the trace itself must give its own result.
+  const repeat = { known, trace, prepared };
+  const writes = (all: readonly Row<UndrawnWrite>[]): string[] =>
+    all.flatMap(({ key, count }) => new Array<string>(count).fill(key)).sort();
+  const isExact =
+    isSameJson(
+      unmatchedOf(repeat).map(({ key }) => key),
+      unmatched.map(({ key }) => key),
+    ) &&
+    isSameJson(writes(undrawnWritesOf(contract, repeat)), writes(undrawnWrites)) &&
+    isSameJson(instanceOf(repeat), instance);
+  return isExact ? known : null;
+}
+
+const isSameJson = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+
+function unmatchedRowOf(
+  row: Row<SourcedEvent>,
+  { events }: ShapedTrace,
+  { ranks }: Shape,
+  prepared: Prepared['events'],
+): UnmatchedRow | undefined {
+  const { from, to, kind, label } = row.first.event;
+  const original = prepared.find(({ event }) => event === row.first.event)?.original;
+  const rank = original && ranks[events.indexOf(original)];
+  if (rank === undefined) return undefined;
+  const before = `${JSON.stringify([from, to, kind]).slice(0, -1)},`;
+  const after = row.key.slice(before.length + JSON.stringify(label).length);
+  return { row, rank, key: [before, after], isWrite: isUndrawnWrite(row.first.event) };
+}
+
+/** Whether the instance is that of its trace ID, and its texts name only arrows and what the shape includes. */
+function isTransferable(
+  { drawn }: Contract,
+  instance: InstanceVerdict,
+  { traceId = '', shape, events }: ShapedTrace,
+): boolean {
+  const { key, outcome, violations, alignment, reason = '' } = instance;
+  if (!isSameJson(key, { [TRACE_KEY]: traceId }) || alignment?.kind === 'found') return false;
+  if (outcome !== 'conforms' && outcome !== 'violates') return false;
+  if (violations.some(({ kind }) => kind === 'wrong-value' || kind === 'too-late')) return false;
+  const text = drawn.reduceRight(
+    (rest, { file, line }) => rest.replaceAll(`(${file}:${line})`, ''),
+    [reason, ...violations.map((violation) => violation.text)].join('\n'),
+  );
+  const words = new Set(text.toLowerCase().split(/[^a-z\d]+/u));
+  return (
+    !/\blines? \d/u.test(text) &&
+    !text.includes(traceId) &&
+    !events.some(({ source }) => text.includes(`${source}:`)) &&
+    shape?.values.some((value) => words.has(value.toLowerCase())) === false
+  );
+}
+
+const quotesIn = (instance: InstanceVerdict | undefined): QuotedEvent[] =>
+  instance === undefined
+    ? []
+    : [...instance.violations, ...instance.excerpt, ...(instance.timeline ?? [])].flatMap(({ event }) => event ?? []);
+
+/** Equal for events of one variant if a failing instance gets the same code sites from them. */
+export const codeSitesIn = (events: readonly SourcedEvent[]): string =>
+  JSON.stringify(events.map(({ event: { span } }) => [span?.code, span?.failures]));
+
+/** The instance of a repeat, with its own trace ID and events. */
+export function instanceOf({ known: { instance, quotes }, trace, prepared }: Repeat): InstanceVerdict | undefined {
+  if (instance === undefined) return undefined;
+  const key = { [TRACE_KEY]: trace.traceId ?? '' };
+  if (quotes.size === 0) return { ...instance, key };
+  const own: QuotedEvent[] = [];
+  const requote = <Item extends { readonly event: QuotedEvent | null }>(item: Item): Item => {
+    const at = item.event === null ? -1 : (quotes.get(item.event) ?? -1);
+    const sourced = prepared[at];
+    return { ...item, event: sourced === undefined ? null : (own[at] ??= quote(sourced)) };
+  };
+  const { violations, excerpt, timeline } = instance;
+  return {
+    ...instance,
+    key,
+    violations: violations.map(requote),
+    excerpt: excerpt.map(requote),
+    ...(timeline && { timeline: timeline.map(requote) }),
+  };
+}
+
+/** The unmatched events of a repeat, with their own labels. */
+export const unmatchedOf = ({ known, trace }: Repeat): Row<SourcedEvent>[] =>
+  known.unmatched.map((row) => ownRowOf(row, trace));
+
+/** The undrawn writes among them. */
+export const undrawnWritesOf = (contract: Contract, { known, trace }: Repeat): Row<UndrawnWrite>[] =>
+  known.unmatched
+    .filter(({ isWrite }) => isWrite)
+    .map((row) => {
+      const first = undrawnWriteOf(contract, ownRowOf(row, trace).first);
+      return { key: undrawnWriteKey(first), count: row.row.count, first };
+    });
+
+function ownRowOf(
+  { row, rank, key: [before, after] }: UnmatchedRow,
+  { events, shape }: ShapedTrace,
+): Row<SourcedEvent> {
+  const { from, to, kind, label } = row.first.event;
+  const own = events[shape?.positions[rank] ?? -1];
+  // The label of a reply is part of the shape, even if fitting took it from another event.
+  if (own === undefined || kind === 'reply') return row;
+  const { event, source, line } = own;
+  const isRenamed = event.from !== from || event.to !== to || event.kind !== kind;
+  return {
+    key: event.label === label ? row.key : before + JSON.stringify(event.label) + after,
+    count: row.count,
+    first: isRenamed ? { event: { ...event, from, to, kind }, source, line } : own,
+  };
+}

@@ -1,0 +1,172 @@
+/**
+ * Decides which traces of a batch one contract has to check. The first trace of a shape is always checked with the batch. The
+ * second is checked alone, and its result then stands for all later ones.
+ */
+import type { SourcedEvent } from '../../../trace/index.ts';
+import type { Outcome } from '../../../verdict/index.ts';
+import type { Batch, Draft } from '../../adaptation/batch.ts';
+import { withDomainsIfNeeded } from '../../adaptation/clock-domains.ts';
+import type { Presence } from '../../adaptation/participants.ts';
+import type { CheckPlan } from '../../adaptation/plan.ts';
+import {
+  isAcrossTraces,
+  newBatch,
+  orderTrace,
+  prepareEvents,
+  scopeTrace,
+  type Prepared,
+} from '../../adaptation/prepare.ts';
+import { scopeLike, templateOf, type ScopeTemplate } from '../../adaptation/scope-template.ts';
+import type { PartitionResult } from '../../results/partition-result.ts';
+import type { ShapeKey } from './shape-key.ts';
+import type { Shape, ShapedTrace } from './trace-shapes.ts';
+import { variantKeyOf } from './variant-key.ts';
+import { misdirectedEvents } from '../../violations/misdirected.ts';
+import type { RoutedTraces } from './add-repeats.ts';
+import { codeSitesIn, knownResultOf, type KnownResult, type Repeat } from './replay.ts';
+
+/** What a router needs from the checker of its contract. */
+export interface RouterContext {
+  readonly plan: CheckPlan;
+  readonly statesMax: number | undefined;
+  readonly keyOf: (trace: ShapedTrace) => ShapeKey | undefined;
+  /** Checks one prepared trace, as if the limits on alignments and timelines had been reached. */
+  readonly checkAlone: (prepared: Prepared) => PartitionResult;
+}
+
+/** `prepared` has the events of the traces that are no repeats. */
+export interface Routed extends RoutedTraces {
+  readonly prepared: Prepared;
+}
+
+/** `seen`: once. `unique`: its result cannot be reused. */
+type Memory = KnownResult | 'seen' | 'unique';
+
+/** Traces that enter the diagram, and that have one shape and one order of events. */
+interface Entering {
+  readonly template: ScopeTemplate;
+  readonly variants: Map<string, Memory>;
+}
+
+/** A router forgets everything when it holds on to this many events. */
+const EVENTS_MAX = 30_000;
+
+/** Remembers the results of traces for one contract and one plan. */
+export class Router {
+  readonly #context: RouterContext;
+  /** The shapes that do not enter the diagram. Those that do are `unique` here, since their times matter. */
+  readonly #outside = new Map<ShapeKey, Memory>();
+  readonly #entering = new Map<string, Entering | null>();
+  #events = 0;
+
+  constructor(context: RouterContext) {
+    this.#context = context;
+  }
+
+  /** Only instances with one of the `reusable` outcomes are taken from earlier traces. */
+  route(traces: readonly ShapedTrace[], reusable: readonly Outcome[]): Routed {
+    const { plan, statesMax } = this.#context;
+    const batch = newBatch(plan, statesMax);
+    const presence = plan.byTrace && plan.contract.timings === undefined ? plan.spans : null;
+    const [repeats, events]: [Repeat[], SourcedEvent[]] = [[], []];
+    for (const trace of traces) {
+      const key = this.#context.keyOf(trace);
+      const known = this.#outsideResult(key, trace);
+      let found: Repeat | readonly SourcedEvent[] = trace.events;
+      if (known !== undefined) found = { known, trace, prepared: [] };
+      else if (presence !== null) found = this.#prepare(batch, presence, { trace, key }, reusable);
+      if ('known' in found) repeats.push(found);
+      else for (const event of found) events.push(event);
+    }
+    return {
+      traces,
+      repeats,
+      prepared: presence === null ? prepareEvents(plan, events, statesMax) : { ...batch, events },
+    };
+  }
+
+  /** Whether the trace is known to match nothing in the diagram. */
+  isOutside(trace: ShapedTrace): boolean {
+    return this.#outsideResult(this.#context.keyOf(trace), trace) !== undefined;
+  }
+
+  #outsideResult(key: ShapeKey | undefined, trace: ShapedTrace): KnownResult | undefined {
+    if (this.#events > EVENTS_MAX) this.#clear();
+    if (key === undefined || !mayLeaveOut(this.#context.plan, trace)) return undefined;
+    return this.#recall(this.#outside, key, () => {
+      const { plan, statesMax } = this.#context;
+      const prepared = prepareEvents(plan, trace.events, statesMax);
+      if (prepared.events.some((event) => 'entry' in event && event.entry !== undefined)) return null;
+      const known = this.#learn(trace, prepared);
+      if (known === null || known.instance !== undefined || known.tables.matched !== undefined) return null;
+      // With a key, an unmatched request may explain what the instance of another trace lacks.
+      const unmatched = plan.contract.key.length === 0 ? [] : known.unmatched.map(({ row }) => row.first);
+      return misdirectedEvents(plan.contract, unmatched).length > 0 ? null : known;
+    });
+  }
+
+  /** Prepares a trace that is its own instance. Returns its events, unless an earlier trace had the same variant. */
+  #prepare(
+    batch: Batch,
+    presence: Presence,
+    { trace, key }: { readonly trace: ShapedTrace; readonly key: ShapeKey | undefined },
+    reusable: readonly Outcome[],
+  ): Repeat | readonly Draft[] {
+    const { plan, statesMax } = this.#context;
+    const listing = key === undefined || trace.shape === undefined ? undefined : listingKeyOf(key, trace.shape);
+    let entering = listing === undefined ? null : this.#entering.get(listing);
+    const own = entering === undefined ? newBatch(plan, statesMax) : batch;
+    const scoped = entering
+      ? scopeLike(batch, entering.template, trace.events)
+      : scopeTrace(own, presence, trace.events);
+    if (entering === undefined) {
+      const template = scoped.isInScope ? templateOf(own, scoped, trace.events) : null;
+      this.#entering.set(listing ?? '', (entering = template && { template, variants: new Map() }));
+      this.#events += template?.drafts.length ?? 1;
+      for (const warning of own.warnings.list) batch.warnings.merge(warning);
+      for (const [traceId, gap] of own.gaps) batch.gaps.set(traceId, gap);
+    }
+    if (!scoped.isInScope) return scoped.drafts;
+    const ordered = orderTrace(batch, scoped);
+    if (entering === null || reusable.length === 0 || batch.gaps.has(trace.traceId))
+      return withDomainsIfNeeded(batch, ordered);
+    let events: readonly Draft[] | undefined;
+    const known = this.#recall(entering.variants, variantKeyOf(plan.contract, scoped.drafts, ordered), () => {
+      events = withDomainsIfNeeded(batch, ordered);
+      return events === ordered ? this.#learn(trace, { ...newBatch(plan, statesMax), events }) : null;
+    });
+    const isReusable =
+      known !== undefined &&
+      reusable.includes(known.instance?.outcome ?? 'conforms') &&
+      (known.codeSites === undefined || known.codeSites === codeSitesIn(ordered));
+    return isReusable ? { known, trace, prepared: ordered } : (events ?? withDomainsIfNeeded(batch, ordered));
+  }
+
+  #recall<Key>(memories: Map<Key, Memory>, key: Key, learn: () => KnownResult | null): KnownResult | undefined {
+    let memory = memories.get(key);
+    if (memory === undefined || memory === 'seen') {
+      memories.set(key, (memory = memory === undefined ? 'seen' : (learn() ?? 'unique')));
+      this.#events += typeof memory === 'string' ? 1 : memory.eventCount;
+    }
+    return typeof memory === 'string' ? undefined : memory;
+  }
+
+  #learn(trace: ShapedTrace, prepared: Prepared): KnownResult | null {
+    return knownResultOf(this.#context.plan.contract, this.#context.checkAlone(prepared), trace, prepared.events);
+  }
+
+  #clear(): void {
+    this.#outside.clear();
+    this.#entering.clear();
+    this.#events = 0;
+  }
+}
+
+const listingKeyOf = (key: ShapeKey, { ranks }: Shape): string => `${key} ${String.fromCharCode(...ranks)}`;
+
+/** Whether a trace that does not enter the diagram has no effect on the instances of other traces. */
+function mayLeaveOut(plan: CheckPlan, { traceId = '' }: ShapedTrace): boolean {
+  // Any event may show that a deadline has passed.
+  if (plan.spans === null || plan.contract.timings !== undefined) return false;
+  return plan.joining === undefined ? !isAcrossTraces(plan) : plan.runs?.has(traceId) === false;
+}

@@ -1,0 +1,43 @@
+/** Describes what the verdict of a prepared trace depends on besides its shape. */
+import type { Contract } from '../../../contract/index.ts';
+import type { Draft } from '../../adaptation/batch.ts';
+import { blockingCalls, isSentBeforeReceipt } from '../../adaptation/unawaited.ts';
+import { placeholderValues } from '../../matching/placeholder-values.ts';
+import { numberIn } from './trace-shapes.ts';
+
+/** `scoped` and `ordered` have the same drafts, before and after their times were corrected. */
+export function variantKeyOf(contract: Contract, scoped: readonly Draft[], ordered: readonly Draft[]): string {
+  const firstSeq = ordered[0]?.event.seq ?? 0;
+  const numbers = [ordered.length];
+  for (const { event } of scoped)
+    numbers.push(event.seq - firstSeq, event.receivedSeq === undefined ? -1 : event.receivedSeq - firstSeq);
+  if (contract.placeholders !== undefined) describeValues(contract, scoped, numbers);
+  if (blockingCalls(contract).size > 0) describeOpenCalls(contract, scoped, numbers);
+  return numbers.join();
+}
+
+/** Placeholders are compared after normalizing, so two different words may be one value. */
+function describeValues(contract: Contract, drafts: readonly Draft[], numbers: number[]): void {
+  const known: string[] = [];
+  for (const { event, messages } of drafts)
+    for (const { index } of messages)
+      for (const { placeholder, forms } of placeholderValues(contract, index, event)) {
+        numbers.push(-2 - placeholder);
+        for (const form of forms) numbers.push(numberIn(known, form));
+      }
+}
+
+/** The search for a missing `await` compares timestamps. */
+function describeOpenCalls(contract: Contract, drafts: readonly Draft[], numbers: number[]): void {
+  const blocking = blockingCalls(contract);
+  for (const { event: result, cause: call } of drafts) {
+    if (result.kind !== 'reply' || call?.messages.some(({ index }) => blocking.has(index)) !== true) continue;
+    for (const { event } of drafts)
+      if (
+        event.kind === 'reply' &&
+        event.seq > call.event.seq &&
+        event.span.sender.clock === result.span.receiver.clock
+      )
+        numbers.push(Number(isSentBeforeReceipt(event, result)));
+  }
+}
