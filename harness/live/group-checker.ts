@@ -7,7 +7,8 @@ import {
 } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
 import { traceOfGroups, type Span } from '../spans/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import type { Trace } from '../trace/index.ts';
+import type { InstanceVerdict, SpecVerdict } from '../verdict/index.ts';
 import { spansTraces, specResultOf, withSplitInstances, type SpecResult } from './spec-result.ts';
 
 /** The result of a few traces for one contract. It lists every instance. */
@@ -20,6 +21,15 @@ export interface GroupCheckOptions extends PartitionOptions {
   /** Removes from each verdict the instances that belong to an alternative diagram. */
   readonly resolveAlternatives?: ((verdicts: readonly SpecVerdict[]) => readonly SpecVerdict[]) | undefined;
 }
+
+/** Groups that conform, with their combined result for each contract. */
+export interface Conforming<Group> {
+  readonly groups: readonly Group[];
+  readonly results: readonly Checked[];
+}
+
+/** A result may not name every failing trace. If some are left after this many checks, all groups are checked one by one. */
+const ROUNDS_MAX = 3;
 
 /** Checks groups of linked traces against all contracts. */
 export class GroupChecker {
@@ -35,7 +45,7 @@ export class GroupChecker {
 
   /** With a `doubt`, a pass or a missing message is inconclusive for that reason. */
   check(spans: readonly Span[], doubt?: string): readonly Checked[] {
-    const results = this.#check([spans], doubt === undefined ? [] : [doubt]);
+    const results = this.#check(traceOfGroups([spans], doubt === undefined ? [] : [doubt]));
     const { resolveAlternatives } = this.#options;
     if (resolveAlternatives === undefined || results.every(isUnremarkable)) return results;
     const verdicts = resolveAlternatives(
@@ -47,14 +57,30 @@ export class GroupChecker {
     }));
   }
 
-  /** Returns null if any of the groups must be looked at on its own. */
-  checkIfConforming(groups: readonly (readonly Span[])[]): readonly Checked[] | null {
-    const results = this.#check(groups, []);
-    return results.every(isUnremarkable) ? results : null;
+  /** Checks the groups together, and leaves out those that must be looked at on their own. */
+  checkConforming<Group extends { readonly spans: readonly Span[] }>(all: readonly Group[]): Conforming<Group> {
+    let groups = all;
+    let trace = traceOfGroups(
+      groups.map(({ spans }) => spans),
+      [],
+    );
+    for (let round = 0; round < ROUNDS_MAX && groups.length > 0; round++) {
+      const results = this.#check(trace);
+      if (results.every(isUnremarkable)) return { groups, results };
+      const named = new Set(results.flatMap(remarkableInstances).flatMap(traceIdsOf));
+      const suspects = new Set(groups.filter(({ spans }) => spans.some(({ traceId }) => named.has(traceId))));
+      if (suspects.size === 0) break;
+      const removed = new Set<string | undefined>(
+        [...suspects].flatMap(({ spans }) => spans.map(({ traceId }) => traceId)),
+      );
+      groups = groups.filter((group) => !suspects.has(group));
+      trace = { ...trace, events: trace.events.filter(({ event }) => !removed.has(event.traceId)) };
+    }
+    return { groups: [], results: [] };
   }
 
-  #check(groups: readonly (readonly Span[])[], losses: readonly string[]): readonly Checked[] {
-    const partitions = this.#checker.check(traceOfGroups(groups, losses));
+  #check(trace: Trace): readonly Checked[] {
+    const partitions = this.#checker.check(trace);
     return this.#checker.plans().map((plan, index) => {
       const partition = partitions[index] ?? emptyResult();
       const isSplit = spansTraces(plan);
@@ -66,5 +92,13 @@ export class GroupChecker {
   }
 }
 
-const isUnremarkable = ({ partition, spansTraces: isSplit }: Checked): boolean =>
-  partition.instances.every(({ outcome }) => (isSplit ? outcome !== 'violates' : outcome === 'conforms'));
+const remarkableInstances = ({ partition, spansTraces: isSplit }: Checked): InstanceVerdict[] =>
+  partition.instances.filter(({ outcome }) => (isSplit ? outcome === 'violates' : outcome !== 'conforms'));
+
+const isUnremarkable = (checked: Checked): boolean => remarkableInstances(checked).length === 0;
+
+/** The traces that an instance names. A further instance in one trace has a number after the trace ID. */
+const traceIdsOf = ({ key, violations, excerpt }: InstanceVerdict): string[] =>
+  [...Object.values(key), ...[...violations, ...excerpt].flatMap(({ event }) => event?.traceId ?? [])].map((id) =>
+    id.replace(/#\d+$/u, ''),
+  );

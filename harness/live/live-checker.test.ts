@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract, type Contract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
@@ -84,7 +84,7 @@ test('a wrong message is reported at once, and a missing one after the late peri
   const { live, log, wait, verdict } = listener();
   live.accept([...request('a'), child('a', 40), root('b'), ...request('c')]);
   wait(QUIET_MS);
-  expect(log.splice(0)).toEqual(['reported violates', 'pending violates', 'reported conforms']);
+  expect(log.splice(0)).toEqual(['reported conforms', 'reported violates', 'pending violates']);
   const outcomes = () =>
     verdict()
       .instances.map(({ outcome }) => outcome)
@@ -107,6 +107,20 @@ test.each([
   }
   expect(stop()).toMatchObject({ outcome: 'conforms', instances: { length: 1 } });
   expect([log.at(-1), live.counts]).toMatchObject([last, { late: 1, dropped: 0, checked: 2 }]);
+});
+
+test('only the failing traces of a batch are checked on their own', () => {
+  const { live, wait, stop } = listener();
+  const check = jest.spyOn(GroupChecker.prototype, 'check');
+  live.accept([...['a', 'b', 'c', 'd', 'e'].flatMap(request), child('c', 40)]);
+  wait(QUIET_MS);
+  expect(check.mock.calls.map(([spans]) => spans[0]!.traceId)).toEqual(['c']);
+  check.mockRestore();
+  expect(
+    stop()
+      .instances.map(({ key, outcome }) => `${key['trace']} ${outcome}`)
+      .sort(),
+  ).toEqual(['a conforms', 'b conforms', 'c violates', 'd conforms', 'e conforms']);
 });
 
 test('a span of a freed trace is counted as dropped and prevents a pass', () => {

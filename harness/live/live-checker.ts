@@ -48,7 +48,7 @@ export class LiveChecker {
   readonly #ledger: ResultLedger;
   /** Traces with a span that was rejected for good. */
   readonly #damaged: RecentSet<string>;
-  /** Groups of a batch that did not conform. They are checked one by one in the next steps. */
+  /** Groups that did not conform in a batch. They are checked one by one in the next steps. */
   readonly #suspects = new WeakSet<Group>();
   /** The last check of each waiting group. */
   readonly #pending = new WeakMap<Group, readonly Checked[]>();
@@ -157,9 +157,9 @@ export class LiveChecker {
       if (group.missingParents > 0 || this.#needsSingleCheck(group)) this.#checkAlone(group);
       else usual.push(group);
     }
-    const together = usual.length > 1 ? this.#checker.checkIfConforming(usual.map(({ spans }) => spans)) : null;
-    if (together === null) for (const group of usual) this.#suspects.add(group);
-    else this.#settle(usual, together, 'complete');
+    const conforming = this.#checker.checkConforming(usual.length > 1 ? usual : []);
+    this.#settle(conforming.groups, conforming.results, 'complete');
+    for (const group of usual) if (group.stage === 'open') this.#suspects.add(group);
   }
 
   readonly #needsSingleCheck = (group: Group): boolean =>

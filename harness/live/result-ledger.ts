@@ -78,9 +78,10 @@ export class ResultLedger {
     const groups = entry.isStale ? [...entry.groups] : [];
     for (let start = 0; start < groups.length; start += PART_GROUPS) {
       const part = groups.slice(start, start + PART_GROUPS);
-      const together = this.#checker.checkIfConforming(part.map(({ spans }) => spans));
-      if (together !== null) this.record(part, together);
-      else for (const group of part) this.record([group], this.#checker.check(group.spans));
+      const conforming = this.#checker.checkConforming(part);
+      this.record(conforming.groups, conforming.results);
+      for (const group of part)
+        if (!conforming.groups.includes(group)) this.record([group], this.#checker.check(group.spans));
     }
   }
 }
