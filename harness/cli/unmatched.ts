@@ -1,6 +1,6 @@
 import { printable } from '../diagnostics/index.ts';
 import { isLargeRun, specNames, type Suggestion } from '../report/index.ts';
-import { unmatchedText } from '../scaffold/index.ts';
+import { unmatchedText, withFewRepeats } from '../scaffold/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { neverSeen, type RunVerdict } from '../verdict/index.ts';
 import { bindingFileOf } from './binding-file.ts';
@@ -30,10 +30,12 @@ export function suggestBindings(
     })
     .sort((a, b) => Number(a.conforms) - Number(b.conforms));
   const limit = isLargeRun(specs) ? SPECS_IN_SUMMARY_MAX : SPECS_MAX;
+  // Suggestions for a diagram with a binding count the events, so they need all of them.
+  const unbound = isLargeRun(specs) ? withFewRepeats(trace) : trace;
   const suggestions = unmatched.slice(0, limit).flatMap(({ diagram, contract, index, unseen }) => {
     const file = contract.spec.file;
     const command = `${io.command} bind ${shellWord(file)} ${traceArguments(options)}`;
-    const text = unmatchedText(diagram, contract, trace, {
+    const text = unmatchedText(diagram, contract, contract.binding === null ? unbound : trace, {
       unseen,
       ...(names[index] === undefined ? {} : { name: names[index] }),
       bindingFile: options.binding ?? contract.binding ?? bindingFileOf(file),

@@ -1,7 +1,7 @@
 export { bindingFor, firstBinding, rulesFor, type BindingText, type BindingTextOptions } from './first-binding.ts';
 export { printShape, type LabelShape } from './label-shapes.ts';
 export { mergeBindings } from './merge-bindings.ts';
-export { firstEvents, SAMPLE_EVENTS, sampleOf, type Sample } from './sample.ts';
+export { firstEvents, SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';
 export type { CallTree } from './structure/call-tree.ts';
 export { isHealthCheck } from './structure/scoring.ts';
 export { unmatchedText, type UnmatchedOptions } from './unmatched-text.ts';

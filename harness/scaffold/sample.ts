@@ -2,6 +2,7 @@ import { maskData } from '../secrets/index.ts';
 import type { Trace, TraceEvent } from '../trace/index.ts';
 import { callTreeOf, type CallTree } from './structure/call-tree.ts';
 import { withoutHousekeeping } from './structure/fittings.ts';
+import { cached } from './structure/occurrences.ts';
 
 /** The part of a trace that inference reads. */
 export interface Sample {
@@ -30,6 +31,23 @@ export function firstEvents(trace: Trace, count = SAMPLE_EVENTS): Trace {
   return unfinished.has(undefined) || complete.length === 0
     ? { ...trace, events, ended: false }
     : { ...trace, events: complete };
+}
+
+/** Traces that make the same calls are kept this often, so that their IDs can be told from their fixed words. */
+const REPEATS_MAX = 3;
+
+/** Leaves out most of the span traces that repeat earlier ones, apart from the numbers in their labels. */
+export function withFewRepeats(trace: Trace): Trace {
+  if (!trace.events.every(({ event }) => event.span !== undefined && event.span.isExchange !== true)) return trace;
+  const calls = new Map<string | undefined, Set<string>>();
+  for (const { event } of trace.events) {
+    const label = event.kind === 'reply' ? event.label : event.label.replace(/[\da-f-]{16,}|\d+/giu, '0');
+    cached(calls, event.traceId, () => new Set()).add(`${event.from} ${event.to} ${label}`);
+  }
+  const alike = new Map<string, (string | undefined)[]>();
+  for (const [traceId, own] of calls) cached(alike, [...own].sort().join('\n'), () => []).push(traceId);
+  const kept = new Set([...alike.values()].flatMap((traceIds) => traceIds.slice(0, REPEATS_MAX)));
+  return { ...trace, events: trace.events.filter(({ event }) => kept.has(event.traceId)) };
 }
 
 /** Takes the first events of a trace, and masks their secrets. */
