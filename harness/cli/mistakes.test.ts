@@ -37,10 +37,10 @@ const MISTAKES: readonly Mistake[] = [
   },
   {
     claim: 'a trace with no valid line, reported by its first errors and the number of the rest',
-    files: { 'd.mmd': DRAWING, 't.ndjson': '{"kind":"call"}\n'.repeat(500) },
+    files: { 'd.mmd': DRAWING, 't.ndjson': '{"from":"A","kind":"call"}\n'.repeat(500) },
     args: check(),
     code: 2,
-    says: /and 1480 more in this trace/,
+    says: /and 980 more in this trace/,
     at: /t\.ndjson:1:1/,
   },
   {

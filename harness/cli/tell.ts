@@ -39,7 +39,9 @@ export function printHeldWarningsBriefly(io: Io): void {
 /** Prints diagnostics of every severity, errors first. Repeats are printed once, with their count and locations. */
 export function tellAll(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
   const diagnostics = withoutPrivateText(all);
-  const errorsFirst = diagnostics.toSorted((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'));
+  const errorsFirst = withoutConsequences(diagnostics).toSorted(
+    (a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'),
+  );
   const groups = groupBy(errorsFirst, ({ code, severity, message, hint }) =>
     JSON.stringify([code, severity, message, hint]),
   );
@@ -51,6 +53,12 @@ export function tellAll(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap
     io.err(`… and ${rest.length} more ${rest[0].code} at ${locationsOf(rest)}\n`);
   io.onErrors?.(diagnostics.filter(({ severity }) => severity === 'error'));
   return hasErrors(diagnostics);
+}
+
+/** A file in an unknown format is also read as a native trace, whose errors would only repeat that. */
+function withoutConsequences(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const unknown = new Set(diagnostics.filter(({ code }) => code === 'CLI406').map(({ file }) => file));
+  return diagnostics.filter(({ code, file }) => !(unknown.has(file) && code.startsWith('TRC')));
 }
 
 /** Names every file, so that no unchecked diagram goes unmentioned. */

@@ -140,6 +140,11 @@ describe('-- COMMAND', () => {
   });
 });
 
+test('a trace in an unknown format gets one error', async () => {
+  const { code, err } = await check(spec, '--trace', write('foreign.json', '{"context": {"trace_id": "0x1"}}\n'));
+  expect([code, err.match(/\b[A-Z]{3}\d{3}\b/g)]).toEqual([2, ['CLI406']]);
+});
+
 test.each([
   ['CLI401', '--trace', dirname(write('none/notes.txt', 'text'))],
   ['CLI403', '--trace', good, write('native.ndjson', ASK)],
