@@ -26,6 +26,10 @@ test('conforming events pass, and a missing one fails with the report', () => {
   expect(message()).toContain('flow.mmd:2');
 });
 
+test('the verbose option prints the full report', () => {
+  expect(matcher.call({}, events('two'), spec, { verbose: true }).message()).toContain('smallest fix');
+});
+
 test('an empty trace fails with and without .not', () => {
   for (const isNot of [true, false]) expect(matcher.call({ isNot }, [], spec).pass).toBe(isNot);
 });

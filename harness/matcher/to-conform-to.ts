@@ -12,6 +12,8 @@ export interface ConformOptions {
   readonly minCoverage?: number;
   /** Fail if anything was guessed or could not be checked. */
   readonly sure?: boolean;
+  /** On failure, show every note and cause, and several examples in full. */
+  readonly verbose?: boolean;
   /** Also write an HTML report to this file. */
   readonly html?: string;
   /** How long the check may take. Default: 60,000. */
@@ -37,6 +39,7 @@ const FLAGS = new Map([
   ['order', '--order'],
   ['minCoverage', '--min-coverage'],
   ['sure', '--sure'],
+  ['verbose', '--verbose'],
   ['html', '--html'],
 ]);
 
@@ -105,5 +108,5 @@ function run(
   // Node also exits with 1 if it cannot start the CLI, but then there is no report.
   if (![0, 1, 3, 4].includes(status) || stdout === '')
     throw new Error(`toConformTo could not check the trace\n\n${stderr}`);
-  return { status, output: stderr + stdout };
+  return { status, output: (stderr + stdout).replaceAll('(use --verbose)', '(use { verbose: true })') };
 }
