@@ -8,7 +8,7 @@ import { GROUP_SPANS_MAX, TRACES_MAX } from './limits.ts';
 import { SpanReader, type SpanReadOptions } from './span-reader.ts';
 import type { Span } from './span.ts';
 import { SpanStore, type SortedSpans, type StoreOptions } from './store/span-store.ts';
-import { groupSpans } from './store/trace-index.ts';
+import { groupSpans } from './store/trace-groups.ts';
 
 /** Options for `openSpanSource`. */
 export interface SpanSourceOptions extends SpanReadOptions, StoreOptions {

@@ -1,7 +1,7 @@
 import type { Span } from '../span.ts';
 import { recordLength, RecordReader, recordTrace, RecordWriter } from './span-records.ts';
 import { TemporaryFile } from './temporary-file.ts';
-import { TraceIndex } from './trace-index.ts';
+import { TraceGroups } from './trace-groups.ts';
 
 /** Options for the external sort of spans. */
 export interface StoreOptions {
@@ -35,7 +35,7 @@ export interface SortedSpans {
  */
 export class SpanStore {
   spanCount = 0;
-  readonly #index = new TraceIndex();
+  readonly #groups = new TraceGroups();
   readonly #writer = new RecordWriter();
   readonly #spilled: { readonly file: TemporaryFile; readonly position: number; readonly length: number }[] = [];
   readonly #options: StoreOptions;
@@ -46,13 +46,13 @@ export class SpanStore {
   }
 
   get traceCount(): number {
-    return this.#index.traceIds.length;
+    return this.#groups.traceIds.length;
   }
 
   /** Wait for each call before making the next. */
   async add(spans: readonly Span[]): Promise<void> {
     this.spanCount += spans.length;
-    for (const span of spans) this.#writer.write(span, this.#index.add(span));
+    for (const span of spans) this.#writer.write(span, this.#groups.add(span));
     if (this.#writer.length < (this.#options.bufferBytes ?? BUFFER_BYTES)) return;
     const file = (this.#file ??= await TemporaryFile.create(this.#options.temporaryFolder));
     this.#spilled.push({ file, position: file.size, length: this.#writer.length });
@@ -61,7 +61,7 @@ export class SpanStore {
 
   /** Call once, after the last `add`. */
   async sort(): Promise<SortedSpans> {
-    const { groupOfTrace, sizes } = this.#index.order();
+    const { groupOfTrace, sizes } = this.#groups.order();
     const batchOfGroup = assignBatches(sizes, this.#options.batchSpans ?? BATCH_SPANS);
     const batchOfTrace = groupOfTrace.map((group) => batchOfGroup[group] ?? 0);
     const batchCount = (batchOfGroup.at(-1) ?? -1) + 1;
@@ -102,7 +102,9 @@ export class SpanStore {
     const groups: Span[][] = [];
     for (let at = 0; at < records.length; at += recordLength(records, at)) {
       const trace = recordTrace(records, at);
-      (groups[(groupOfTrace[trace] ?? 0) - firstGroup] ??= []).push(reader.read(at, this.#index.traceIds[trace] ?? ''));
+      (groups[(groupOfTrace[trace] ?? 0) - firstGroup] ??= []).push(
+        reader.read(at, this.#groups.traceIds[trace] ?? ''),
+      );
     }
     return groups;
   }

@@ -1,4 +1,4 @@
-import { linkedTraceIds } from '../convert/index.ts';
+import { linkedTraceIds } from '../operations/messaging.ts';
 import type { Span } from '../span.ts';
 
 /** The order in which groups are converted. A group is a trace together with the traces that span links join to it. */
@@ -10,7 +10,7 @@ export interface GroupOrder {
 }
 
 /** Numbers the traces of a set of spans, and joins linked traces with union-find. */
-export class TraceIndex {
+export class TraceGroups {
   readonly traceIds: string[] = [];
   readonly #numbers = new Map<string, number>();
   readonly #parents: number[] = [];
@@ -78,9 +78,9 @@ export class TraceIndex {
 
 /** Groups spans in memory, in the same way and order as `SpanStore`. */
 export function groupSpans(spans: readonly Span[]): readonly (readonly Span[])[] {
-  const index = new TraceIndex();
-  const traces = spans.map((span) => index.add(span));
-  const { groupOfTrace, sizes } = index.order();
+  const grouping = new TraceGroups();
+  const traces = spans.map((span) => grouping.add(span));
+  const { groupOfTrace, sizes } = grouping.order();
   const groups = sizes.map((): Span[] => []);
   spans.forEach((span, at) => groups[groupOfTrace[traces[at] ?? 0] ?? 0]?.push(span));
   return groups;
