@@ -148,11 +148,6 @@ const NAME_ATTRIBUTE: ReadonlyMap<string, string> = new Map([
   ['namespaces', 'k8s.namespace.name'],
 ]);
 
-/** The attributes that can be derived from a request's path, without its query. */
-export function attributesOfPath(path: string): ObjectAttributes {
-  return addPath({}, parseObjectPath(path));
-}
-
 function addPath(attributes: Draft, path: ObjectPath | undefined): Draft {
   if (path === undefined) return attributes;
   const nameAttribute = NAME_ATTRIBUTE.get(path.resource);

@@ -1,4 +1,4 @@
-export { attributesOf, attributesOfWrite, attributesOfPath, describeRequest } from './attributes.ts';
+export { attributesOf, attributesOfWrite, describeRequest } from './attributes.ts';
 export type { ObjectAttributes, RequestDescription } from './attributes.ts';
 export { columnsOf } from './columns.ts';
 export { decodeProtobuf, isProtobuf } from './protobuf/decode.ts';
