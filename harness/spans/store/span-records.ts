@@ -120,12 +120,16 @@ export class RecordWriter {
 
   #text(text: string): void {
     this.#reserve(text.length * 3);
-    const [bytes, start] = [this.#bytes, this.length + 4];
+    const bytes = this.#bytes;
+    const start = this.length + 4;
     let length = 0;
     // For short ASCII text, such as an ID, a loop is faster than a call into Node.
     if (text.length <= SHORT_TEXT_CHARS_MAX)
-      for (; length < text.length && text.charCodeAt(length) < 0x80; length++)
-        bytes[start + length] = text.charCodeAt(length);
+      for (; length < text.length; length++) {
+        const code = text.charCodeAt(length);
+        if (code >= 0x80) break;
+        bytes[start + length] = code;
+      }
     if (length < text.length) length = bytes.write(text, start);
     this.#integer(length);
     this.length += length;
@@ -167,16 +171,19 @@ export class RecordReader {
   readonly #bytes: Buffer;
   readonly #view: DataView;
   readonly #tables: RecordWriter;
+  readonly #traceIds: readonly string[];
   #at = 0;
 
-  constructor(records: Buffer, tables: RecordWriter) {
+  constructor(records: Buffer, tables: RecordWriter, traceIds: readonly string[]) {
+    this.#traceIds = traceIds;
     this.#bytes = records;
     this.#view = viewOf(records);
     this.#tables = tables;
   }
 
-  read(at: number, traceId: string): Span {
-    this.#at = at + 8;
+  read(at: number): Span {
+    this.#at = at + 4;
+    const traceId = this.#traceIds[this.#integer()] ?? '';
     const resource = this.#tables.resources[this.#integer()];
     if (resource === undefined) throw new Error('a span record refers to a resource that was never stored');
     const codes = this.#integer();
@@ -221,6 +228,7 @@ export class RecordReader {
 
   #text(): string {
     const bytes = this.#integer();
+    if (bytes === 0) return '';
     this.#at += bytes;
     return this.#bytes.toString(undefined, this.#at - bytes, this.#at);
   }

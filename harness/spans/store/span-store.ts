@@ -9,14 +9,17 @@ export interface StoreOptions {
   readonly temporaryFolder?: string | undefined;
   /** The size of the sort buffer. Default: 16 MiB. */
   readonly bufferBytes?: number;
-  /** The approximate number of spans in a batch. Default: 2,000. */
+  /** The approximate number of spans in a batch. Default: 250. */
   readonly batchSpans?: number;
 }
 
 const BUFFER_BYTES = 16 * 1024 * 1024;
-const BATCH_SPANS = 2000;
+/** The objects of a small batch are garbage before the collector has to copy them. */
+const BATCH_SPANS = 250;
+/** A block is the unit in which records are sorted and read. */
+const BATCHES_PER_BLOCK = 16;
 
-/** One buffer of records, sorted by batch. Batch `n` lies between `offsets[n]` and `offsets[n + 1]`. */
+/** One buffer of records, sorted by block. Block `n` lies between `offsets[n]` and `offsets[n + 1]`. */
 interface SortedRun {
   readonly offsets: Uint32Array;
   readonly read: (start: number, end: number) => Promise<Buffer> | Buffer;
@@ -39,10 +42,12 @@ export class SpanStore {
   readonly #writer = new RecordWriter();
   readonly #spilled: { readonly file: TemporaryFile; readonly position: number; readonly length: number }[] = [];
   readonly #options: StoreOptions;
+  readonly #batchSpans: number;
   #file: TemporaryFile | null = null;
 
   constructor(options: StoreOptions = {}) {
     this.#options = options;
+    this.#batchSpans = options.batchSpans ?? BATCH_SPANS;
   }
 
   get traceCount(): number {
@@ -62,20 +67,20 @@ export class SpanStore {
   /** Call once, after the last `add`. */
   async sort(): Promise<SortedSpans> {
     const { groupOfTrace, sizes } = this.#groups.order();
-    const batchOfGroup = assignBatches(sizes, this.#options.batchSpans ?? BATCH_SPANS);
-    const batchOfTrace = groupOfTrace.map((group) => batchOfGroup[group] ?? 0);
-    const batchCount = (batchOfGroup.at(-1) ?? -1) + 1;
+    const blockOfGroup = assignBlocks(sizes, this.#batchSpans * BATCHES_PER_BLOCK);
+    const blockOfTrace = groupOfTrace.map((group) => blockOfGroup[group] ?? 0);
+    const blockCount = (blockOfGroup.at(-1) ?? -1) + 1;
     const runs: SortedRun[] = [];
     for (const { file, position, length } of this.#spilled) {
-      const { sorted, offsets } = sortRecords(await file.read(position, length), batchOfTrace, batchCount);
+      const { sorted, offsets } = sortRecords(await file.read(position, length), blockOfTrace, blockCount);
       await file.write(sorted, position);
       runs.push({ offsets, read: (start, end) => file.read(position + start, end - start) });
     }
-    const last = sortRecords(this.#writer.take(), batchOfTrace, batchCount);
+    const last = sortRecords(this.#writer.take(), blockOfTrace, blockCount);
     runs.push({ offsets: last.offsets, read: (start, end) => last.sorted.subarray(start, end) });
     return {
       largestGroup: sizes.reduce((a, b) => Math.max(a, b), 0),
-      batches: () => this.#batches(runs, batchCount, groupOfTrace),
+      batches: () => this.#batches(runs, blockCount, groupOfTrace),
     };
   }
 
@@ -85,62 +90,71 @@ export class SpanStore {
 
   async *#batches(runs: readonly SortedRun[], count: number, groupOfTrace: Uint32Array): AsyncGenerator<Span[][]> {
     let firstGroup = 0;
-    for (let batch = 0; batch < count; batch++) {
+    for (let block = 0; block < count; block++) {
       const parts: Buffer[] = [];
       for (const { offsets, read } of runs) {
-        const [start = 0, end = 0] = offsets.subarray(batch, batch + 2);
+        const start = offsets[block] ?? 0;
+        const end = offsets[block + 1] ?? 0;
         if (start < end) parts.push(await read(start, end));
       }
-      const groups = this.#readGroups(Buffer.concat(parts), groupOfTrace, firstGroup);
+      const records = Buffer.concat(parts);
+      const groups: number[][] = [];
+      for (let at = 0; at < records.length; at += recordLength(records, at))
+        (groups[(groupOfTrace[recordTrace(records, at)] ?? 0) - firstGroup] ??= []).push(at);
       firstGroup += groups.length;
-      yield groups;
+      yield* this.#readBatches(records, groups);
     }
   }
 
-  #readGroups(records: Buffer, groupOfTrace: Uint32Array, firstGroup: number): Span[][] {
-    const reader = new RecordReader(records, this.#writer);
-    const groups: Span[][] = [];
-    for (let at = 0; at < records.length; at += recordLength(records, at)) {
-      const trace = recordTrace(records, at);
-      (groups[(groupOfTrace[trace] ?? 0) - firstGroup] ??= []).push(
-        reader.read(at, this.#groups.traceIds[trace] ?? ''),
-      );
+  /** `groups` has the positions of each group's records. */
+  *#readBatches(records: Buffer, groups: readonly (readonly number[])[]): Generator<Span[][]> {
+    const reader = new RecordReader(records, this.#writer, this.#groups.traceIds);
+    let batch: Span[][] = [];
+    let spanCount = 0;
+    for (const positions of groups) {
+      const spans: Span[] = [];
+      for (const at of positions) spans.push(reader.read(at));
+      batch.push(spans);
+      spanCount += spans.length;
+      if (spanCount < this.#batchSpans) continue;
+      yield batch;
+      [batch, spanCount] = [[], 0];
     }
-    return groups;
+    if (batch.length > 0) yield batch;
   }
 }
 
-function assignBatches(sizes: readonly number[], batchSpans: number): readonly number[] {
-  let batch = 0;
+function assignBlocks(sizes: readonly number[], blockSpans: number): readonly number[] {
+  let block = 0;
   let spans = 0;
   return sizes.map((size) => {
-    if (spans >= batchSpans) [batch, spans] = [batch + 1, 0];
+    if (spans >= blockSpans) [block, spans] = [block + 1, 0];
     spans += size;
-    return batch;
+    return block;
   });
 }
 
-/** A stable counting sort by batch. */
+/** A stable counting sort by block. */
 function sortRecords(
   records: Buffer,
-  batchOfTrace: Uint32Array,
-  batchCount: number,
+  blockOfTrace: Uint32Array,
+  blockCount: number,
 ): { readonly sorted: Buffer; readonly offsets: Uint32Array } {
-  const batchAt = (at: number): number => batchOfTrace[recordTrace(records, at)] ?? 0;
-  const offsets = new Uint32Array(batchCount + 1);
+  const blockAt = (at: number): number => blockOfTrace[recordTrace(records, at)] ?? 0;
+  const offsets = new Uint32Array(blockCount + 1);
   for (let at = 0; at < records.length; at += recordLength(records, at)) {
-    const slot = batchAt(at) + 1;
+    const slot = blockAt(at) + 1;
     offsets[slot] = (offsets[slot] ?? 0) + recordLength(records, at);
   }
-  for (let batch = 1; batch <= batchCount; batch++) offsets[batch] = (offsets[batch] ?? 0) + (offsets[batch - 1] ?? 0);
+  for (let block = 1; block <= blockCount; block++) offsets[block] = (offsets[block] ?? 0) + (offsets[block - 1] ?? 0);
   const next = offsets.slice();
   const sorted = Buffer.allocUnsafe(records.length);
   for (let start = 0, end = 0; start < records.length; start = end) {
-    // Neighboring records usually belong to one batch, and are copied together.
-    const batch = batchAt(start);
-    while (end < records.length && batchAt(end) === batch) end += recordLength(records, end);
-    const target = next[batch] ?? 0;
-    next[batch] = target + records.copy(sorted, target, start, end);
+    // Neighboring records usually belong to one block, and are copied together.
+    const block = blockAt(start);
+    while (end < records.length && blockAt(end) === block) end += recordLength(records, end);
+    const target = next[block] ?? 0;
+    next[block] = target + records.copy(sorted, target, start, end);
   }
   return { sorted, offsets };
 }
