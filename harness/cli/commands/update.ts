@@ -1,0 +1,42 @@
+import type { Command } from 'commander';
+import { positiveCount } from '../trace-sources/receiver-options.ts';
+import type { UpdateFlags } from '../update/update-command.ts';
+import { examples, type CommandContext } from './definition.ts';
+import { addLimitOptions } from './limit-options.ts';
+import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
+import { addTraceOptions } from './trace-options.ts';
+
+const EXIT_CODES = `
+Exit codes:
+  0  each diagram is up to date, or an edit was found
+  1  no edit was found
+  2  error in a diagram, binding, trace, config or command line
+  3  the trace is incomplete
+  4  the trace shows another flow`;
+
+/** Adds `asdrawn update`. */
+export function addUpdateCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
+  const command = program
+    .command('update')
+    .description('edit diagrams so that they describe a trace')
+    .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`)
+    .option('--write', 'apply the diff, instead of only printing it')
+    .option('--no-undrawn-writes', 'do not add the undrawn writes that "check" only lists');
+  addConfigOptions(command);
+  addTraceOptions(command);
+  addSpecOptions(command);
+  command
+    .optionsGroup('Limits:')
+    .option('--max-candidates <n>', 'candidate edits to check for one diagram (default: 2000)', positiveCount);
+  addLimitOptions(command);
+  command
+    .addHelpText(
+      'after',
+      examples('update docs/checkout.md --trace spans.jsonl', 'update docs/ --write -- npm run test:integration'),
+    )
+    .addHelpText('after', EXIT_CODES)
+    .action(async (paths: string[], flags: UpdateFlags) => {
+      const { updateCommand } = await import('../update/update-command.ts');
+      await exitWith(updateCommand(io, paths, flags, unmaskedOut));
+    });
+}

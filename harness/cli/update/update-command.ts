@@ -1,0 +1,164 @@
+import { isAbsolute, relative } from 'node:path';
+import { printable, printableLines, withoutWorkflowCommands, type Diagnostic } from '../../diagnostics/index.ts';
+import { collectTrace, type Trace } from '../../trace/index.ts';
+import { editLines, unifiedDiff, type Refusal } from '../../update/index.ts';
+import { limitOptions } from '../commands/limit-options.ts';
+import { outputProblem, problem } from '../files.ts';
+import type { CheckFlags } from '../gate/check-flags.ts';
+import { findConfig, loadConfig } from '../gate/load-config.ts';
+import { mergeConfig } from '../gate/merge-config.ts';
+import { hasLostEvents } from '../input/conclude.ts';
+import { traceReadOptions } from '../input/trace-flags.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { loadSpecs, type LoadedSpecs } from '../specs.ts';
+import { tell } from '../tell.ts';
+import { withTrace, type OpenedTrace } from '../trace-input.ts';
+import { mergeChanges, planUpdates, type FileChange, type PlannedUpdate } from './plan.ts';
+import { withByteOrderMark, writeChanges } from './write-changes.ts';
+
+/** The options of `asdrawn update`. */
+export interface UpdateFlags extends Omit<CheckFlags, 'logs'> {
+  readonly write?: boolean;
+  readonly undrawnWrites?: boolean;
+  readonly maxCandidates?: number;
+}
+
+interface Run {
+  readonly io: Io;
+  /** The diff quotes the user's own document, and must apply to it. */
+  readonly unmaskedOut: Io['out'];
+  readonly loaded: LoadedSpecs;
+  readonly options: UpdateFlags;
+}
+
+/** The diagnostic code and the exit code of each refusal. The exit codes are those of `check`. */
+const REFUSALS: Readonly<Record<Refusal['kind'], readonly [string, number]>> = {
+  'no-edit': ['CLI601', 1],
+  limit: ['CLI602', 1],
+  incomplete: ['CLI603', 3],
+  'no-match': ['CLI604', 4],
+  'other-flow': ['CLI604', 4],
+};
+
+const EVENTS_MAX = 1_000_000;
+
+/** `asdrawn update`: prints or writes the edits that make the diagrams describe a trace. Returns the exit code. */
+export async function updateCommand(
+  io: Io,
+  named: readonly string[],
+  flags: UpdateFlags,
+  unmaskedOut: Io['out'],
+): Promise<number> {
+  const file = findConfig(flags.config);
+  const config = file === undefined ? undefined : (await loadConfig(io, file)).loaded;
+  if (config === null) return EXIT_AUTHOR_ERROR;
+  const { paths, options } =
+    config === undefined ? { paths: named, options: flags } : mergeConfig(config, named, { ...flags, logs: [] });
+  if (paths.length === 0) {
+    io.err("asdrawn update: missing required argument 'spec'\nhint: name a file or folder with diagrams\n");
+    return EXIT_AUTHOR_ERROR;
+  }
+  const loaded = await loadSpecs(paths, options);
+  if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  const blocked = await outputProblem([options.saveTrace], loaded.sources.keys(), { replaces: 'trace' });
+  if (blocked !== null && tell(io, [blocked.problem], loaded.sources)) return EXIT_AUTHOR_ERROR;
+  const readOptions = {
+    ...traceReadOptions(
+      options,
+      loaded.specs.map(({ contract }) => contract),
+    ),
+    ...limitOptions(options),
+  };
+  const run = { io, unmaskedOut, loaded, options: { ...flags, ...options } };
+  return withTrace(io, { ...options, readOptions }, (opened) => updateFrom(run, opened));
+}
+
+async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {
+  const { io, options, loaded } = run;
+  const { maxPartitionEvents = EVENTS_MAX } = options;
+  const { value: trace, diagnostics } = await collectTrace(opened.source, maxPartitionEvents + 1);
+  if (tell(io, diagnostics, opened.sources)) return EXIT_AUTHOR_ERROR;
+  const refusal =
+    trace.events.length > maxPartitionEvents
+      ? ({
+          kind: 'limit',
+          reason: `the trace has more than ${maxPartitionEvents} events`,
+          hint: 'use a shorter trace, or raise --max-partition-events',
+        } as const)
+      : refuseIncomplete(opened, diagnostics);
+  if (refusal !== null) {
+    tell(io, [errorOf(refusal, loaded.specs[0]?.diagram.file ?? '', 'nothing was updated')], new Map());
+    return REFUSALS[refusal.kind][1];
+  }
+  return conclude(run, await plan(run, trace, opened.isOver));
+}
+
+/** An edit that is based on part of a run would remove arrows that are true. */
+function refuseIncomplete({ errors }: OpenedTrace, diagnostics: readonly Diagnostic[]): Refusal | null {
+  if (errors.length > 0)
+    return {
+      kind: 'incomplete',
+      reason: 'the command failed, so its trace may be incomplete',
+      hint: 'make the command succeed, or keep its trace with --save-trace and pass that to --trace',
+    };
+  const loss = diagnostics.find((one) => hasLostEvents([one]));
+  return loss === undefined
+    ? null
+    : { kind: 'incomplete', reason: `the trace is incomplete: ${loss.message}`, hint: 'record the trace again' };
+}
+
+function plan({ loaded, options }: Run, trace: Trace, isOver: boolean): Promise<PlannedUpdate[]> {
+  const check = { ...limitOptions(options), complete: isOver && options.partial !== true };
+  const update = { check, writes: options.undrawnWrites, candidatesMax: options.maxCandidates };
+  return planUpdates(loaded, trace, { ...options, update });
+}
+
+async function conclude(run: Run, planned: readonly PlannedUpdate[]): Promise<number> {
+  const { io, options, loaded } = run;
+  const changes = mergeChanges(planned);
+  for (const change of changes) run.unmaskedOut(await diffOf(change));
+  for (const one of planned) io.err(summaryOf(one));
+  const refusals = planned.flatMap(({ spec, update }) =>
+    update.kind === 'refused' ? [{ ...update.refusal, spec }] : [],
+  );
+  const errors = refusals.map(({ spec: { diagram }, ...refusal }) =>
+    errorOf(
+      { line: diagram.messages.find(({ at }) => at.file === undefined)?.at.line, ...refusal },
+      diagram.file,
+      `"${diagram.name}" was not updated`,
+    ),
+  );
+  tell(io, errors, loaded.sources);
+  if (planned.length === 0) io.err('Nothing to update: every diagram is unexercised or expected to fail.\n');
+  if (changes.length > 0) {
+    const failed = options.write === true ? await writeChanges(changes) : null;
+    if (failed !== null && tell(io, [failed.problem], new Map())) return EXIT_AUTHOR_ERROR;
+    const files = changes.map(({ file }) => printable(file)).join(', ');
+    io.err(options.write === true ? `Wrote ${files}.\n` : 'To apply this diff, run the command again with --write.\n');
+  }
+  return refusals.length === 0 ? 0 : Math.min(...refusals.map(({ kind }) => REFUSALS[kind][1]));
+}
+
+async function diffOf(change: FileChange): Promise<string> {
+  const { file, before, after } = await withByteOrderMark(change);
+  const near = isAbsolute(file) ? relative('', file) : file;
+  const diff = unifiedDiff(near.startsWith('..') ? file : near, before, after);
+  // Tabs, line ends and the byte order mark must stay for the diff to apply. Other control characters are escaped.
+  return withoutWorkflowCommands(diff.replace(/[^\t\r\n\ufeff]+/gu, printableLines));
+}
+
+function summaryOf({ spec: { diagram }, update }: PlannedUpdate): string {
+  if (update.kind === 'refused') return '';
+  const head = update.kind === 'current' ? 'up to date' : `with this edit, the trace conforms`;
+  const left =
+    update.writesLeft === 0 ? [] : ['warning: no place was found for some undrawn writes; "check" lists them'];
+  const lines = [...(update.kind === 'edited' ? editLines(update.edits) : []), ...left].map(
+    (line) => `  ${printable(line)}\n`,
+  );
+  return `${printable(diagram.name)} (${printable(diagram.file)}): ${head}\n${lines.join('')}`;
+}
+
+const errorOf = ({ kind, reason, hint, line = 1 }: Refusal, file: string, subject: string): Diagnostic => ({
+  ...problem(REFUSALS[kind][0], file, `${subject}: ${reason}`, hint).problem,
+  line,
+});

@@ -1,0 +1,68 @@
+/** Binding entries for what a diagram cannot say, and for text art, which is never edited. */
+import { arrowsOf } from '../deviation.ts';
+import {
+  callOf,
+  droppable,
+  nameArrows,
+  neverTaken,
+  withReplies,
+  type Context,
+  type Edit,
+  type Proposer,
+} from './edit.ts';
+import { addressOf, chain, setFields, setInBinding, type Fields } from './entries.ts';
+
+function declare(context: Context, some: readonly number[], fields: Fields, what: string): Edit[] {
+  const arrows = some.filter((arrow) => callOf(context, arrow) === undefined);
+  const rebind = chain(arrows.map((arrow) => setFields(context.draft, arrow, fields)));
+  return [{ summary: `declare ${nameArrows(context, arrows)} ${what}`, arrows, splices: [], rebind }];
+}
+
+/** Declares the arrows that no request took. */
+export const declareAbsent: Proposer = (context) =>
+  declare(context, neverTaken(context), { absent: 'the system does not send it' }, 'absent');
+
+/** Lets arrows be skipped or repeated. `times` does not apply to a call with a reply arrow. */
+export const declareTimes: Proposer = (context) => {
+  const repeated = arrowsOf(context.steps.filter(({ role }) => role === 'extra'));
+  return [
+    ...declare(context, droppable(context), { times: '0..1' }, 'optional'),
+    ...declare(context, repeated, { times: '1+' }, 'repeatable'),
+    ...declare(context, [...droppable(context), ...repeated], { times: '0+' }, 'optional and repeatable'),
+  ];
+};
+
+/** Lifts the order of the arrows that occurred the other way round. */
+export const declareUnordered: Proposer = (context) => {
+  const { draft, inversions } = context;
+  const early = [...new Set(inversions.map(([one]) => one))];
+  const late = [...new Set(inversions.map(([, other]) => other))];
+  const count = draft.binding?.content.unordered?.length ?? 0;
+  return [
+    [early, late],
+    [withReplies(context, early), withReplies(context, late)],
+  ].map(([firsts = [], others = []]) => {
+    const lists = firsts
+      .map((first) => [first, ...others.filter((other) => other > first)])
+      .filter(({ length }) => length > 1);
+    const changes = lists.map(
+      (arrows, at) => (text: string) =>
+        setInBinding(
+          draft,
+          text,
+          ['unordered', count + at],
+          arrows.map((arrow) => addressOf(draft, arrow)),
+        ),
+    );
+    const summary = `declare that ${nameArrows(context, early)} need not precede ${nameArrows(context, late)}`;
+    return { summary, arrows: inversions.flat(), splices: [], rebind: chain(changes) };
+  });
+};
+
+/** Even in a `par` with its sender's reply, a message must precede that reply. Only the binding can lift this. */
+export const declareDetached: Proposer = (context) => {
+  const late = context.violations.flatMap(({ kind, arrow, expected }) =>
+    kind === 'unexpected' && arrow !== null && expected.includes(arrow) ? [arrow] : [],
+  );
+  return declare(context, late, { inside: false }, 'free to follow the reply');
+};

@@ -1,0 +1,167 @@
+/** Edits that add a fragment, for requests that differ from each other. Existing lines keep their indentation. */
+import { readLoopLabel } from '../../contract/index.ts';
+import { arrowsOf, blocksOf, type Step } from '../deviation.ts';
+import type { Line, Splice } from '../text/lines.ts';
+import { arrowsIn, extentOf, type Range } from '../text/outline.ts';
+import { indented, statementOf } from './arrows.ts';
+import { callOf, droppable, nameArrows, withReplies, type Context, type Edit, type Proposer } from './edit.ts';
+import { isError, statusEdit, statusText } from './labels.ts';
+
+/** Puts a line above each of these adjacent ranges, and `tail` and `end` below the last. Empty if one cannot be edited. */
+function wrap(operands: readonly (readonly [head: string, range: Range])[], tail: readonly Line[] = []): Splice[] {
+  const parts = operands.flatMap(([head, range]) => {
+    const extent = extentOf(range);
+    // A diagram whose first arrow is optional or repeated no longer says which requests it describes.
+    return extent === null || arrowsIn(range).includes(0) ? [] : [{ head, ...extent }];
+  });
+  const { last = 0, prefix = '' } = parts.at(-1) ?? {};
+  if (parts.length < operands.length) return [];
+  return [
+    ...parts.map(({ head, first }) => ({ at: first, remove: 0, insert: [{ text: prefix + head }] })),
+    { at: last + 1, remove: 0, insert: indented(prefix, [...tail, { text: 'end' }]) },
+  ];
+}
+
+/** Makes the missing arrows optional: all together, and then each range alone. */
+export const addOpt: Proposer = (context) => {
+  const ranges = context.outline.rangesOf(withReplies(context, droppable(context)));
+  return [ranges, ...ranges.map((range) => [range])].map((some) => {
+    const arrows = some.flatMap(arrowsIn);
+    const splices = some.flatMap((range) => wrap([['opt sometimes', range]]));
+    return { summary: `put ${nameArrows(context, arrows)} in an opt`, arrows, splices };
+  });
+};
+
+/** How often an arrow occurred in each request that is looked at. */
+const countsOf = ({ all }: Context, arrow: number): number[] =>
+  all.map(({ steps }) => steps.filter((step) => step.arrow === arrow).length);
+
+/** Lets arrows repeat. The loop runs at least once, and keeps an upper bound if no request exceeds two iterations. */
+export const addLoop: Proposer = (context) => {
+  const extra = context.steps.filter(({ role }) => role === 'extra');
+  return [extra, ...blocksOf(context.steps, 'extra')].flatMap((block) => {
+    const arrows = arrowsOf(block);
+    const repeats = (arrow: number): boolean => context.steps.filter((step) => step.arrow === arrow).length > 1;
+    if (arrows.length === 0 || !arrows.every(repeats)) return [];
+    const label =
+      Math.max(...arrows.flatMap((arrow) => countsOf(context, arrow))) > 2 ? 'at least once' : '1 to 2 times';
+    const summary = `put ${nameArrows(context, arrows)} in a loop`;
+    return [withReplies(context, arrows), arrows].flatMap((some) =>
+      [label, `${label}, in parallel`].map((text) => ({
+        summary,
+        arrows,
+        splices: wrap([[`loop ${text}`, context.outline.cover(some)]]),
+      })),
+    );
+  });
+};
+
+/** Changes a bound in the label of a loop to the number of iterations that occurred. */
+export const changeLoop: Proposer = (context) => {
+  const { outline, lines, steps, missing } = context;
+  return [...arrowsOf(steps.filter(({ role }) => role === 'extra')), ...missing].flatMap((arrow) => {
+    const { line } = outline.pathOf(arrow).find(({ kind }) => kind === 'loop')?.extent ?? {};
+    if (line === undefined) return [];
+    const [, head = '', label = ''] = /^([\s>]*loop\s*)(.*)/iu.exec(lines.at(line)) ?? [];
+    const count = steps.filter((step) => step.arrow === arrow).length;
+    const { min, max } = readLoopLabel(label);
+    if (count === 0 || (count >= min && count <= (max ?? Infinity))) return [];
+    const bound = count < min ? min : (max ?? 0);
+    // A number of retries is one less than the number of iterations.
+    const changed = label.replace(/\d+/gu, (old) =>
+      [0, 1].includes(bound - Number(old)) && Number(old) > 0 && !label.includes(` to ${Number(old) + 1}`)
+        ? String(count - bound + Number(old))
+        : old,
+    );
+    const range = max === null ? `at least ${count} times` : `${Math.min(min, count)} to ${Math.max(max, count)} times`;
+    return [changed, range].map((text) => ({
+      summary: `change the loop "${label}" to "${text}"`,
+      arrows: [arrow],
+      splices: [{ at: line, remove: 1, insert: [{ text: head + text, origin: line }] }],
+    }));
+  });
+};
+
+/** Lets arrows that occurred out of order run concurrently. The shortest range comes first. */
+export const addPar: Proposer = (context) => {
+  const { outline, inversions } = context;
+  const groups = inversions.length === 0 ? [] : [inversions, inversions.slice(0, 1)];
+  return groups.flatMap((pairs) => {
+    const arrows = pairs.flat();
+    const calls = arrows.map((arrow) => callOf(context, arrow) ?? arrow).filter((arrow) => arrow > 0);
+    const choices = [[...new Set([...arrows, ...calls])], arrows].flatMap((some) => [withReplies(context, some), some]);
+    const firstLate = Math.min(...pairs.map(([, late]) => late));
+    const lastEarly = Math.max(...pairs.map(([early]) => early));
+    return choices.flatMap((some) => {
+      const range = outline.cover(some);
+      const splits = range.flatMap(({ arrows: [first = -1] }, at) =>
+        at > 0 && ((first > lastEarly && first < firstLate) || range[at]?.arrows.includes(firstLate) === true)
+          ? [at]
+          : [],
+      );
+      return splits.map((at) => {
+        const [one, other] = [range.slice(0, at), range.slice(at)];
+        const summary = `put ${nameArrows(context, arrowsIn(one))} in a par with ${nameArrows(context, arrowsIn(other))}`;
+        return {
+          summary,
+          arrows,
+          splices: wrap([
+            ['par', one],
+            [context.syntax.and, other],
+          ]),
+        };
+      });
+    });
+  });
+};
+
+/** Draws what the request did as a branch of its own, in an existing `alt` or a new one. */
+export const addBranch: Proposer = (context) => {
+  const { steps, outline } = context;
+  const differing = [...arrowsOf(steps.filter(({ role }) => role !== 'drawn')), ...context.missing].sort(
+    (a, b) => a - b,
+  );
+  const [first, ...rest] = differing;
+  if (first === undefined) return [];
+  const enclosing = outline
+    .pathOf(first)
+    .filter(({ kind, arrows }) => kind === 'alt' && differing.every((one) => arrows.includes(one)));
+  const edits = [...enclosing.map((alt) => branch(context, [alt])), branch(context, outline.cover(differing))].flat();
+  // The reply that decides the branch may stay above it, and list both statuses.
+  const cause = steps.find(({ role, arrow }) => role === 'status' && arrow === first);
+  if (cause === undefined || rest.length === 0 || outline.cover(rest).some(({ arrows }) => arrows.includes(first)))
+    return edits;
+  const status = statusEdit(context, [cause], 'add');
+  const below = branch(context, outline.cover(rest));
+  return [...edits, ...below.map((edit) => ({ ...status, ...edit, splices: [...status.splices, ...edit.splices] }))];
+};
+
+function branch(context: Context, range: Range): Edit[] {
+  const arrows = arrowsIn(range);
+  const isInside = ({ arrow }: Step): boolean => arrows.includes(arrow ?? -1);
+  const steps = context.steps.slice(context.steps.findIndex(isInside), context.steps.findLastIndex(isInside) + 1);
+  const own = steps.filter((step) => step.arrow === null || isInside(step));
+  const [extent, [only]] = [extentOf(range), range];
+  if (extent === null || own.length === 0) return [];
+  const status = own.find((step) => step.role === 'status');
+  const outcome = status === undefined || status.arrow === null ? undefined : statusText(status.event);
+  const lines = own.map((step) => statementOf(context, step));
+  const summary = `add a branch ${outcome === undefined ? 'beside' : `for ${outcome} beside`} ${nameArrows(context, arrows)}`;
+  const head = { text: 'else otherwise' };
+  if (range.length > 1 || only?.kind !== 'alt')
+    return [{ summary, arrows, splices: wrap([['alt usually', range]], [head, ...lines]) }];
+  const prefix = only.branches[0]?.nodes[0]?.extent?.prefix ?? extent.prefix;
+  const insert = [...indented(extent.prefix, [head]), ...indented(prefix, lines)];
+  return [{ summary, arrows, splices: [{ at: extent.last, remove: 0, insert }] }];
+}
+
+const statusesOf = ({ steps }: Context): string[] =>
+  steps.flatMap((step) => (step.role === 'status' && step.arrow !== null ? [statusText(step.event)] : []));
+
+/** A request that ended early with an error is a new case. The successful case stays, even if this trace lacks it. */
+export const addErrorBranch: Proposer = (context) =>
+  context.missing.length > 0 && statusesOf(context).some(isError) ? addBranch(context) : [];
+
+/** Keeps another status together with its calls, which `opt` and `201 or 200` would not. */
+export const addOutcomeBranch: Proposer = (context) =>
+  context.missing.length > 0 && statusesOf(context).length > 0 ? addBranch(context) : [];

@@ -1,0 +1,4 @@
+export { unifiedDiff } from './diff.ts';
+export { draftOf, type Subject, type Texts } from './draft.ts';
+export type { Refusal } from './refusals.ts';
+export { editLines, updateDiagram, type SupportedEdit, type Update, type UpdateOptions } from './update.ts';
