@@ -1,4 +1,5 @@
 import { check, checkStream, type StreamedCheck } from '../checker/index.ts';
+import type { ProposedUpdate } from '../report/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { judgeRun, neverSeen, type RunVerdict } from '../verdict/index.ts';
 import { eventsThatFit, limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
@@ -55,7 +56,10 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
       const { saveCheckResult } = await import('./live/save-result.ts');
       errors.push(...(await saveCheckResult(io, options.saveResult, loaded, { ...checked, errors })));
     }
-    const code = await conclude(io, loaded, { verdicts, sources, errors, ...(needsSample && { example }) }, options);
+    const proposeUpdates = async (run: RunVerdict): Promise<readonly (ProposedUpdate | null)[]> =>
+      (await import('./update/report-diffs.ts')).reportDiffs(run, loaded, opened, options);
+    const conclusion = { verdicts, sources, errors, proposeUpdates, ...(needsSample && { example }) };
+    const code = await conclude(io, loaded, conclusion, options);
     for (const hint of limitHints(verdicts)) io.err(hint);
     return hasSpecErrors ? EXIT_AUTHOR_ERROR : code;
   });

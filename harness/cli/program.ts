@@ -12,6 +12,7 @@ import { addInitCommand } from './commands/init.ts';
 import { addListenCommand, addMergeCommand } from './commands/live.ts';
 import { addParseCommand } from './commands/parse.ts';
 import { addRecordCommand } from './commands/record.ts';
+import { addUpdateCommand } from './commands/update.ts';
 import { addValidateCommand } from './commands/validate.ts';
 import { examples, type CommandContext } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
@@ -24,6 +25,7 @@ const COMMANDS = [
   addInitCommand,
   addBindCommand,
   addRecordCommand,
+  addUpdateCommand,
   addExplainCommand,
   addParseCommand,
   addConvertCommand,

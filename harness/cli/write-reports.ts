@@ -1,7 +1,7 @@
 import type { Lifeline } from '../contract/index.ts';
 import { appendFile } from 'node:fs/promises';
 import { type Diagnostic, type Read } from '../diagnostics/index.ts';
-import { reporters, reportExitCode, type ReportInput, type Suggestion } from '../report/index.ts';
+import { reporters, reportExitCode, type ProposedUpdate, type ReportInput, type Suggestion } from '../report/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { judgeRun, neverSeen, type RunVerdict, type SpecVerdict } from '../verdict/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from './files.ts';
@@ -45,6 +45,8 @@ interface Conclusion {
   readonly sources: ReadonlyMap<string, string>;
   /** The trace or a sample of it, from which binding entries are suggested. */
   readonly example?: () => Promise<Trace>;
+  /** Computes the diffs for the HTML and Markdown reports. */
+  readonly proposeUpdates?: (run: RunVerdict) => Promise<readonly (ProposedUpdate | null)[]>;
   /** Errors other than those in the specs, already printed. They make the exit code 2. */
   readonly errors?: readonly Diagnostic[];
 }
@@ -53,7 +55,7 @@ interface Conclusion {
 export async function conclude(
   io: Io,
   loaded: LoadedSpecs,
-  { verdicts, sources, example, errors: otherErrors = [] }: Conclusion,
+  { verdicts, sources, example, proposeUpdates, errors: otherErrors = [] }: Conclusion,
   options: SpecOptions & TraceOptions & ReportFiles & Gate,
 ): Promise<number> {
   const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
@@ -67,7 +69,11 @@ export async function conclude(
     commandsFor: nextCommands(io, run.specs, options),
     suggestions: canSuggest ? await suggestionsFor(io, loaded, { run, example }, options) : [],
   };
-  return report(io, { run, diagrams: loaded.specs.map(({ diagram }) => diagram), sources, errors, text }, options);
+  const showsDiffs = (options.html ?? options.markdown) !== undefined || options.github === true;
+  const updates =
+    showsDiffs && run.outcome === 'violates' && errors.length === 0 ? await proposeUpdates?.(run) : undefined;
+  const diagrams = loaded.specs.map(({ diagram }) => diagram);
+  return report(io, { run, diagrams, sources, errors, text, ...(updates && { updates }) }, options);
 }
 
 async function suggestionsFor(

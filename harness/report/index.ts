@@ -11,3 +11,4 @@ export { faultsHtml } from './faults/html.ts';
 export { faultsJunit } from './faults/junit.ts';
 export { faultsText } from './faults/text.ts';
 export { isLargeRun } from './large-run.ts';
+export type { ProposedUpdate } from './types.ts';

@@ -19,6 +19,7 @@ function maskSecrets(input: ReportInput): ReportInput {
     run: maskData(input.run),
     ...(input.scenario && { scenario: maskData(input.scenario) }),
     errors: maskData(input.errors ?? []),
+    updates: maskData(input.updates ?? []),
     ...maskData({ diagrams: input.diagrams }),
     sources: new Map(quoted.map(([file, text]) => [file, maskText(text)])),
   };

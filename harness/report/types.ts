@@ -9,6 +9,8 @@ export interface ReportInput {
   readonly diagrams: readonly (Diagram | null)[];
   /** The text of each spec file, by path. */
   readonly sources: ReadonlyMap<string, string>;
+  /** In the order of `run.specs`: the edit that `asdrawn update` would make, for the HTML and Markdown reports. */
+  readonly updates?: readonly (ProposedUpdate | null)[];
   /** The scenario that produced the trace. With it, the text and HTML reports start with the cause of a failure. */
   readonly scenario?: ScenarioView;
   /** Use terminal colours in the text report. Default: false. */
@@ -44,6 +46,12 @@ export interface TextOptions {
 export interface Suggestion {
   readonly lines: readonly string[];
   readonly brief: readonly string[];
+}
+
+/** An edit after which the trace conforms: a unified diff, and one line for each change and each warning. */
+export interface ProposedUpdate {
+  readonly diff: string;
+  readonly notes: readonly string[];
 }
 
 /** A report format. `render` is a pure function; `extension` is the usual file extension, without the dot. */

@@ -26,11 +26,20 @@ export interface Progress {
   readonly others: number;
 }
 
-/** What all steps of a search share. `budget.checks` counts down. */
+/** What all steps of a search share. The budget counts down. */
 export interface Search extends MeasureOptions {
   readonly subject: Subject;
   readonly trace: Trace;
-  readonly budget: { checks: number };
+  readonly budget: { checks: number; events: number };
+}
+
+/** Whether the search may check another candidate. */
+export const hasBudget = ({ budget }: Search): boolean => budget.checks > 0 && budget.events > 0;
+
+function measureCandidate(search: Search, { contract }: Draft, trace: Trace): Measurement {
+  search.budget.checks -= 1;
+  search.budget.events -= trace.events.length;
+  return measure(contract, trace, search);
 }
 
 /** Candidates are tried on one request of this many variants, and proposed for the first few. */
@@ -50,7 +59,7 @@ interface Sample {
 }
 
 function nextEdit(search: Search, state: State): Progress | null {
-  if ([...state.requests.values()].every(({ distance }) => distance === 0)) return null;
+  if (!hasBudget(search) || [...state.requests.values()].every(({ distance }) => distance === 0)) return null;
   const sample = sampleOf(search, state);
   const contexts = contextsOf(state, sample);
   const tried = new Set<string>();
@@ -116,11 +125,10 @@ interface Candidate {
 function* ranked(search: Search, state: State, sample: Sample, edits: readonly Edit[]): Generator<Candidate> {
   const helpful: Candidate[] = [];
   for (const edit of edits) {
-    if (search.budget.checks <= 0) break;
+    if (!hasBudget(search)) break;
     const draft = applyEdit(search.subject, state.draft, edit);
     if (draft === null) continue;
-    search.budget.checks -= 1;
-    const after = measure(draft.contract, sample.trace, search);
+    const after = measureCandidate(search, draft, sample.trace);
     const gains = [...(gainsOf(sample.measurement, after) ?? [])];
     const gain = gains.reduce((sum, [key, one]) => sum + one * (sample.weights.get(key) ?? 1), 0);
     if (gain === 0) continue;
@@ -135,8 +143,7 @@ const uncheckedCount = ({ verdict }: Measurement): number =>
 
 /** Checks the entire trace. An edit may not succeed by leaving an arrow unchecked. */
 function confirm(search: Search, before: State, edit: Edit, draft: Draft): Progress | null {
-  search.budget.checks -= 1;
-  const state = { ...measure(draft.contract, search.trace, search), draft };
+  const state = { ...measureCandidate(search, draft, search.trace), draft };
   const gains = gainsOf(before, state);
   if (gains === null || gains.size === 0 || uncheckedCount(state) > uncheckedCount(before)) return null;
   const requests = [...before.requests];

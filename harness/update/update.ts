@@ -3,7 +3,7 @@ import type { Trace } from '../trace/index.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
 import { refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
 import { measure, recordedError } from './requests.ts';
-import { improve, type Progress, type State } from './search.ts';
+import { hasBudget, improve, type Progress, type State } from './search.ts';
 
 /** Options for `updateDiagram`. */
 export interface UpdateOptions {
@@ -12,6 +12,8 @@ export interface UpdateOptions {
   readonly writes?: boolean | undefined;
   /** How many versions of the diagram may be checked. Default: 2,000. */
   readonly candidatesMax?: number | undefined;
+  /** How many events those checks may read in total. Default: no limit. */
+  readonly eventsMax?: number;
 }
 
 /** One edit, and the evidence for it. */
@@ -38,10 +40,10 @@ export type Update =
 
 /** Finds a small edit of a diagram, or of its binding, after which the trace conforms. The texts must compile. */
 export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, options: UpdateOptions = {}): Update {
-  const { check = {}, writes = true, candidatesMax = 2_000 } = options;
+  const { check = {}, writes = true, candidatesMax = 2_000, eventsMax = Infinity } = options;
   const draft = draftOf(subject, texts);
   if (draft === null) throw new Error('The caller has compiled these texts.');
-  const search = { subject, trace, check, budget: { checks: candidatesMax }, wantsWrites: false };
+  const search = { subject, trace, check, budget: { checks: candidatesMax, events: eventsMax }, wantsWrites: false };
   const start: State = { ...measure(draft.contract, trace, search), draft };
   const refusal = refuseTrace(start);
   if (refusal !== null) return { kind: 'refused', refusal };
@@ -50,7 +52,7 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   if (state.verdict.outcome !== 'conforms')
     return {
       kind: 'refused',
-      refusal: search.budget.checks > 0 ? refuseViolation(start, state) : limitRefusal(candidatesMax),
+      refusal: hasBudget(search) ? refuseViolation(start, state) : limitRefusal(candidatesMax),
     };
   if (writes) {
     // The undrawn writes come last, so that one which cannot be placed does not prevent the other edits.

@@ -1,8 +1,10 @@
 /** Updates the loaded diagrams one after the other, in memory. Several may share a document or a binding file. */
+import { isAbsolute, relative } from 'node:path';
 import { check } from '../../checker/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import {
   draftOf,
+  unifiedDiff,
   updateDiagram,
   type Subject,
   type Texts,
@@ -129,4 +131,10 @@ export function mergeChanges(planned: readonly PlannedUpdate[]): FileChange[] {
   for (const change of planned.flatMap(({ changes }) => changes))
     merged.set(change.file, { ...(merged.get(change.file) ?? change), after: change.after });
   return [...merged.values()];
+}
+
+/** The unified diff of a change. A file below the current folder gets a relative path. */
+export function diffOf({ file, before, after }: FileChange): string {
+  const near = isAbsolute(file) ? relative('', file) : file;
+  return unifiedDiff(near.startsWith('..') ? file : near, before, after);
 }

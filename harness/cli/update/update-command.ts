@@ -1,7 +1,6 @@
-import { isAbsolute, relative } from 'node:path';
 import { printable, printableLines, withoutWorkflowCommands, type Diagnostic } from '../../diagnostics/index.ts';
 import { collectTrace, type Trace } from '../../trace/index.ts';
-import { editLines, unifiedDiff, type Refusal } from '../../update/index.ts';
+import { editLines, type Refusal } from '../../update/index.ts';
 import { limitOptions } from '../commands/limit-options.ts';
 import { outputProblem, problem } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';
@@ -13,7 +12,7 @@ import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadSpecs, type LoadedSpecs } from '../specs.ts';
 import { tell } from '../tell.ts';
 import { withTrace, type OpenedTrace } from '../trace-input.ts';
-import { mergeChanges, planUpdates, type FileChange, type PlannedUpdate } from './plan.ts';
+import { diffOf, mergeChanges, planUpdates, type FileChange, type PlannedUpdate } from './plan.ts';
 import { withByteOrderMark, writeChanges } from './write-changes.ts';
 
 /** The options of `asdrawn update`. */
@@ -116,7 +115,7 @@ function plan({ loaded, options }: Run, trace: Trace, isOver: boolean): Promise<
 async function conclude(run: Run, planned: readonly PlannedUpdate[]): Promise<number> {
   const { io, options, loaded } = run;
   const changes = mergeChanges(planned);
-  for (const change of changes) run.unmaskedOut(await diffOf(change));
+  for (const change of changes) run.unmaskedOut(await printableDiff(change));
   for (const one of planned) io.err(summaryOf(one));
   const refusals = planned.flatMap(({ spec, update }) =>
     update.kind === 'refused' ? [{ ...update.refusal, spec }] : [],
@@ -139,10 +138,8 @@ async function conclude(run: Run, planned: readonly PlannedUpdate[]): Promise<nu
   return refusals.length === 0 ? 0 : Math.min(...refusals.map(({ kind }) => REFUSALS[kind][1]));
 }
 
-async function diffOf(change: FileChange): Promise<string> {
-  const { file, before, after } = await withByteOrderMark(change);
-  const near = isAbsolute(file) ? relative('', file) : file;
-  const diff = unifiedDiff(near.startsWith('..') ? file : near, before, after);
+async function printableDiff(change: FileChange): Promise<string> {
+  const diff = diffOf(await withByteOrderMark(change));
   // Tabs, line ends and the byte order mark must stay for the diff to apply. Other control characters are escaped.
   return withoutWorkflowCommands(diff.replace(/[^\t\r\n\ufeff]+/gu, printableLines));
 }

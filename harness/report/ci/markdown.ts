@@ -3,7 +3,8 @@ import type { SpecVerdict } from '../../verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
 import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
-import type { ReportInput } from '../types.ts';
+import type { ProposedUpdate, ReportInput } from '../types.ts';
+import { diffLines, UPDATE_HINT, UPDATE_TITLE } from '../proposed-update.ts';
 import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import { findingsOf, type Finding } from './findings.ts';
 
@@ -27,6 +28,7 @@ export function renderMarkdown(input: ReportInput): string {
     ['<!-- asdrawn report -->'],
     [`### ${resultLine(input)}`],
     limited(findingsOf(input).map(findingItem), ITEMS_MAX),
+    ...(input.updates ?? []).map((update, index) => (update === null ? [] : updateBlock(update, names[index] ?? ''))),
     rows.length === 0 ? [] : [...TABLE_HEAD, ...limited(rows, ROWS_MAX)],
     writes.length === 0
       ? []
@@ -55,6 +57,23 @@ function writeItems(spec: SpecVerdict, name: string): string[] {
   const { writes, more } = undrawnWritesOf(spec, WRITES_MAX);
   const items = writes.map((write) => `${write.events} × ${code(writeText(write))}`);
   return [...items, ...(more === 0 ? [] : [`and ${more} more`])].map((item) => `- ${code(name)}: ${item}`);
+}
+
+function updateBlock(update: ProposedUpdate, name: string): string[] {
+  const lines = diffLines(update);
+  const fence = '`'.repeat(Math.max(2, ...(lines.join().match(/`+/g) ?? []).map((run) => run.length)) + 1);
+  const notes = update.notes.map((note) => `${note.startsWith(' ') ? '  ' : ''}- ${code(note.trim())}`);
+  return [
+    `#### ${UPDATE_TITLE}: ${code(name)}`,
+    '',
+    `${UPDATE_HINT}.`,
+    '',
+    ...notes,
+    '',
+    `${fence}diff`,
+    ...lines,
+    fence,
+  ];
 }
 
 function findingItem({ level, message, detail = '', sites = [], location }: Finding): string {

@@ -14,6 +14,7 @@ import {
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import { section, table, type Tone } from './elements.ts';
 import type { SpecView } from './spec-view.ts';
+import { updateSection } from './update-section.ts';
 
 const SOURCE_LINES_MAX = 600;
 const SOURCE_MARGIN = 4;
@@ -35,6 +36,7 @@ const CHOICE_STATUS: Readonly<Record<ChoiceCoverage['status'], ArrowVerdict['sta
 
 /** The collapsible sections about a spec over all its instances. */
 export const specTables = (view: SpecView, marks: ReadonlyMap<number, Mark>): readonly Markup[] => [
+  updateSection(view.update),
   notes(view.spec),
   undrawnWritesTable(view.spec),
   differences(view.spec),

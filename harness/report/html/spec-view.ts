@@ -2,7 +2,7 @@ import type { Diagram, Message, Place } from '../../diagram/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { instanceCounts, OUTCOMES, specHead, specNames } from '../summary.ts';
-import type { ReportInput } from '../types.ts';
+import type { ProposedUpdate, ReportInput } from '../types.ts';
 
 /** A verdict together with everything that the page derives from it. */
 export interface SpecView {
@@ -11,6 +11,7 @@ export interface SpecView {
   readonly spec: SpecVerdict;
   readonly diagram: Diagram | null;
   readonly source: string | undefined;
+  readonly update: ProposedUpdate | null;
   readonly causes: readonly Cause[];
   /** For each arrow, its message in the diagram. */
   readonly messages: readonly (Message | undefined)[];
@@ -19,7 +20,7 @@ export interface SpecView {
 }
 
 /** One view per spec, failures first. */
-export function specViewsOf({ run, diagrams, sources }: ReportInput): readonly SpecView[] {
+export function specViewsOf({ run, diagrams, sources, updates }: ReportInput): readonly SpecView[] {
   const names = specNames(run.specs);
   const rank = ({ spec }: SpecView): number =>
     spec.waiver?.kind === 'unexercised' ? OUTCOMES.length : OUTCOMES.indexOf(specHead(spec).tone);
@@ -30,6 +31,7 @@ export function specViewsOf({ run, diagrams, sources }: ReportInput): readonly S
       spec,
       diagram: diagrams[index] ?? null,
       source: sources.get(spec.spec.file),
+      update: updates?.[index] ?? null,
       causes: causesOf(spec),
       messages: messagesOf(spec, diagrams[index]?.messages ?? []),
       failuresByArrow: countFailures(spec),
