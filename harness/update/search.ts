@@ -99,7 +99,7 @@ function sampleOf(search: Search, state: State): Sample {
     : { trace: search.trace, measurement: state, weights: new Map([...weights.keys()].map((key) => [key, 1])) };
 }
 
-function contextsOf({ draft, verdict }: State, { measurement, weights }: Sample): Context[] {
+function contextsOf({ draft, verdict }: State, { trace, measurement, weights }: Sample): Context[] {
   const lines = new Lines(draft.texts.document);
   const shared = {
     draft,
@@ -112,7 +112,7 @@ function contextsOf({ draft, verdict }: State, { measurement, weights }: Sample)
     .flatMap((key) => measurement.requests.get(key) ?? [])
     .filter(({ distance }) => distance > 0)
     .map(deviationOf);
-  return all.slice(0, PROPOSED_MAX).map((deviation) => ({ ...deviation, ...shared, all }));
+  return all.slice(0, PROPOSED_MAX).map((deviation) => ({ ...deviation, ...shared, trace, all }));
 }
 
 interface Candidate {

@@ -1,6 +1,7 @@
 import type { CheckOptions } from '../checker/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
+import { isEditable } from './edits/labels.ts';
 import { refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
 import { measure, recordedError } from './requests.ts';
 import { hasBudget, improve, type Progress, type State } from './search.ts';
@@ -54,7 +55,7 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
       kind: 'refused',
       refusal: hasBudget(search) ? refuseViolation(start, state) : limitRefusal(candidatesMax),
     };
-  if (writes) {
+  if (writes && isEditable(state)) {
     // The undrawn writes come last, so that one which cannot be placed does not prevent the other edits.
     const withWrites = { ...search, wantsWrites: true };
     state = { ...measure(state.draft.contract, trace, withWrites), draft: state.draft };
@@ -85,6 +86,7 @@ function supportOf({ edit, helped, others }: Progress): SupportedEdit {
   const error = recordedError(helped.flatMap(({ runs }) => runs));
   const warnings = [
     ...(helped.length < others ? ['only a minority of the requests does this, which is often a bug'] : []),
+    ...(edit.isFailure === true ? ['the new status is an error; make sure that the system was healthy'] : []),
     ...(error === undefined ? [] : [`these requests recorded an error, which is often a bug: ${error}`]),
   ];
   return { summary: edit.summary, requests: helped.length, reached: helped.length + others, warnings };

@@ -2,7 +2,7 @@
 import { arrowsOf, blocksOf, involves, type Step } from '../deviation.ts';
 import type { Line, Splice } from '../text/lines.ts';
 import { arrowsIn, extentOf, type Branch, type Node, type Range } from '../text/outline.ts';
-import { withLabel } from '../text/syntax.ts';
+import { escaped, withLabel } from '../text/syntax.ts';
 import {
   callOf,
   nameArrows,
@@ -106,7 +106,7 @@ export function indentStep({ outline }: Context): string {
 }
 
 const labelOf = ({ draft }: Context, { arrow, undrawn }: Step): string =>
-  undrawn?.label ?? draft.contract.drawn[arrow ?? -1]?.text ?? '';
+  undrawn === undefined ? (draft.contract.drawn[arrow]?.text ?? '') : escaped(undrawn.label);
 
 /** A block up to its sender's second message: one call with its effects. */
 function firstCall(block: readonly Step[]): readonly Step[] {

@@ -10,7 +10,7 @@ import {
   type Edit,
   type Proposer,
 } from './edit.ts';
-import { addressOf, chain, setFields, setInBinding, type Fields } from './entries.ts';
+import { addressOf, chain, fieldsOf, setFields, setInBinding, type Fields } from './entries.ts';
 
 function declare(context: Context, some: readonly number[], fields: Fields, what: string): Edit[] {
   const arrows = some.filter((arrow) => callOf(context, arrow) === undefined);
@@ -25,10 +25,11 @@ export const declareAbsent: Proposer = (context) =>
 /** Lets arrows be skipped or repeated. `times` does not apply to a call with a reply arrow. */
 export const declareTimes: Proposer = (context) => {
   const repeated = arrowsOf(context.steps.filter(({ role }) => role === 'extra'));
+  const widen = (arrow: number, times: '0..1' | '1+', what: string): Edit[] =>
+    declare(context, [arrow], { times: (fieldsOf(context.draft, arrow).times ?? 1) === 1 ? times : '0+' }, what);
   return [
-    ...declare(context, droppable(context), { times: '0..1' }, 'optional'),
-    ...declare(context, repeated, { times: '1+' }, 'repeatable'),
-    ...declare(context, [...droppable(context), ...repeated], { times: '0+' }, 'optional and repeatable'),
+    ...droppable(context).flatMap((arrow) => widen(arrow, '0..1', 'optional')),
+    ...repeated.flatMap((arrow) => widen(arrow, '1+', 'repeatable')),
   ];
 };
 

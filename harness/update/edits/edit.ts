@@ -1,4 +1,5 @@
 /** A candidate edit, and what the functions that propose one may read. */
+import type { Trace } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import type { Deviation } from '../deviation.ts';
 import type { Draft } from '../draft.ts';
@@ -15,6 +16,8 @@ export interface Edit {
   readonly splices: readonly Splice[];
   /** Changes the binding's text, before its keys are adjusted to the splices. */
   readonly rebind?: (text: string) => string;
+  /** It draws a server's failure, or an error in place of the drawn status. */
+  readonly isFailure?: boolean;
 }
 
 /** One request that differs from the current version of the diagram. */
@@ -24,6 +27,8 @@ export interface Context extends Deviation {
   readonly verdict: SpecVerdict;
   /** The deviations that are looked at together, including this one. */
   readonly all: readonly Deviation[];
+  /** The requests that candidates are tried on. */
+  readonly trace: Trace;
   readonly lines: Lines;
   readonly outline: Outline;
   readonly syntax: Syntax;

@@ -5,7 +5,7 @@ import type { Line, Splice } from '../text/lines.ts';
 import { arrowsIn, extentOf, type Range } from '../text/outline.ts';
 import { indented, statementOf } from './arrows.ts';
 import { callOf, droppable, nameArrows, withReplies, type Context, type Edit, type Proposer } from './edit.ts';
-import { isError, statusEdit, statusText } from './labels.ts';
+import { isError, isFailure, statusEdit, statusText } from './labels.ts';
 
 /** Puts a line above each of these adjacent ranges, and `tail` and `end` below the last. Empty if one cannot be edited. */
 function wrap(operands: readonly (readonly [head: string, range: Range])[], tail: readonly Line[] = []): Splice[] {
@@ -148,11 +148,12 @@ function branch(context: Context, range: Range): Edit[] {
   const lines = own.map((step) => statementOf(context, step));
   const summary = `add a branch ${outcome === undefined ? 'beside' : `for ${outcome} beside`} ${nameArrows(context, arrows)}`;
   const head = { text: 'else otherwise' };
+  const edit = { summary, arrows, isFailure: statusesOf(context).some(isFailure) };
   if (range.length > 1 || only?.kind !== 'alt')
-    return [{ summary, arrows, splices: wrap([['alt usually', range]], [head, ...lines]) }];
+    return [{ ...edit, splices: wrap([['alt usually', range]], [head, ...lines]) }];
   const prefix = only.branches[0]?.nodes[0]?.extent?.prefix ?? extent.prefix;
   const insert = [...indented(extent.prefix, [head]), ...indented(prefix, lines)];
-  return [{ summary, arrows, splices: [{ at: extent.last, remove: 0, insert }] }];
+  return [{ ...edit, splices: [{ at: extent.last, remove: 0, insert }] }];
 }
 
 const statusesOf = ({ steps }: Context): string[] =>

@@ -3,7 +3,7 @@ import { foldName, printStatusRule, readStatusRule, REASON_PHRASES } from '../..
 import type { QuotedEvent } from '../../verdict/index.ts';
 import type { Step } from '../deviation.ts';
 import type { Splice } from '../text/lines.ts';
-import { escaped, newArrowOf, withLabel } from '../text/syntax.ts';
+import { escaped, labelIn, newArrowOf, withLabel, type NewArrow } from '../text/syntax.ts';
 import { callOf, nameArrows, withReplies, type Context, type Edit, type Proposer } from './edit.ts';
 import { chain, fieldsOf, setFields } from './entries.ts';
 
@@ -20,6 +20,10 @@ export function statusText({ status, label }: Pick<QuotedEvent, 'status' | 'labe
 
 /** Whether a status is a refusal or a failure. */
 export const isError = (status: string): boolean => !/^(?:[123]|ok|success)/iu.test(status);
+
+/** Whether a status says that the server failed. */
+export const isFailure = (status: string): boolean =>
+  /^(?:5|error|INTERNAL|UNKNOWN|UNAVAILABLE|DEADLINE)/u.test(status);
 
 function withPhrase(status: string, like: string): string {
   const phrase = [...REASON_PHRASES].find(([, code]) => String(code) === status)?.[0];
@@ -77,6 +81,7 @@ export function statusEdit(context: Context, replies: readonly Step[], mode: 're
     arrows,
     splices: parts.flatMap(({ splices }) => splices),
     rebind: chain(parts.flatMap(({ rebinds }) => rebinds)),
+    isFailure: parts.some(({ status }) => isFailure(status) || (mode === 'replace' && isError(status))),
   };
 }
 
@@ -148,30 +153,42 @@ export function isSameProcess({ draft: { contract } }: Context, lifeline: number
   return contract.lifelines[lifeline ?? -1]?.traced.some(({ name }) => names.includes(foldName(name))) === true;
 }
 
-/** Moves an end of an arrow, and of its replies, to the participant that the trace shows. */
+/** Moves one end of a missing arrow, and of its replies, to a participant that a similar message has in the trace. */
 export const changeParticipant: Proposer = (context) =>
-  context.violations.flatMap(({ kind, arrow, event }): Edit[] => {
-    const { draft, outline, syntax } = context;
-    const message = draft.diagram.messages[arrow ?? -1];
-    if (kind !== 'wrong-participant' || arrow === null || event === null || message === undefined) return [];
-    if (context.verdict.arrows[arrow]?.events !== 0 || event.kind === 'reply') return [];
+  context.missing.flatMap((arrow) => {
+    const { draft, verdict, trace } = context;
+    const { from = null, to = null, text = '' } = draft.diagram.messages[arrow] ?? {};
+    if (verdict.arrows[arrow]?.events !== 0 || callOf(context, arrow) !== undefined) return [];
+    const words = wordsOf(fieldsOf(draft, arrow).match ?? text);
     const idOf = (name: string, drawn: string | null): string => {
       const known = draft.contract.lifelines.filter(({ traced }) =>
         traced.some((one) => foldName(one.name) === foldName(name)),
       );
       return (known.find(({ id }) => id === drawn) ?? known[0])?.id ?? name.replace(/[^\p{L}\p{N}]+/gu, '_');
     };
-    const [from, to] = [idOf(event.from, message.from), idOf(event.to, message.to)];
-    const splices = withReplies(context, [arrow]).flatMap((one) => {
-      const [{ line, prefix = '' } = {}, old] = [
-        outline.pathOf(one)[0]?.extent ?? undefined,
-        draft.diagram.messages[one],
-      ];
-      if (line === undefined || old === undefined) return [];
-      let label = '';
-      withLabel(context.lines.at(line), (text) => (label = text));
-      const moved = syntax.arrow({ ...newArrowOf(old), ...(one === arrow ? { from, to } : { from: to, to: from }) });
-      return [{ at: line, remove: 1, insert: [{ text: prefix + withLabel(moved, () => label), origin: line }] }];
-    });
-    return [{ summary: `draw ${nameArrows(context, [arrow])} from ${from} to ${to}`, arrows: [arrow], splices }];
+    const similar = trace.events.filter(
+      ({ event }) => event.kind !== 'reply' && wordsOf(event.label).some((word) => words.includes(word)),
+    );
+    const distinct = new Map(similar.map(({ event }) => [`${event.from}\n${event.to}`, event]));
+    return [...distinct.values()]
+      .map((event) => ({ from: idOf(event.from, from), to: idOf(event.to, to) }))
+      .filter((ends) => (ends.from === from) !== (ends.to === to))
+      .map((ends) => ({
+        summary: `draw ${nameArrows(context, [arrow])} from ${ends.from} to ${ends.to}`,
+        arrows: [arrow],
+        splices: withReplies(context, [arrow]).flatMap((one) =>
+          withEnds(context, one, one === arrow ? ends : { from: ends.to, to: ends.from }),
+        ),
+      }));
   });
+
+function withEnds(
+  { draft, outline, lines, syntax }: Context,
+  arrow: number,
+  ends: Pick<NewArrow, 'from' | 'to'>,
+): Splice[] {
+  const [extent = null, message] = [outline.pathOf(arrow)[0]?.extent, draft.diagram.messages[arrow]];
+  if (extent === null || message === undefined) return [];
+  const text = withLabel(syntax.arrow({ ...newArrowOf(message), ...ends }), () => labelIn(lines.at(extent.line)));
+  return [{ at: extent.line, remove: 1, insert: [{ text: extent.prefix + text, origin: extent.line }] }];
+}

@@ -19,8 +19,11 @@ export interface Spliced {
   readonly origins: readonly (number | undefined)[];
 }
 
-/** In HTML, the tag that closes a diagram may stand on its last line. */
-const CLOSING_TAG = /<\/(?:pre|div|code|script)\b.*/iu;
+/** In HTML, the tag that closes a diagram may stand on its last line. A tag that the line itself opens is part of a label. */
+function withoutClosingTag(text: string): string {
+  const tags = [...text.matchAll(/<\/(pre|div|code|script)\b/giu)];
+  return text.slice(0, tags.find((tag) => !text.slice(0, tag.index).includes(`<${tag[1] ?? ''}`))?.index);
+}
 
 /** The lines of a document. */
 export class Lines {
@@ -39,7 +42,7 @@ export class Lines {
 
   /** The text of a line, without a closing tag. */
   at(line: number): string {
-    return (this.#texts[line - 1] ?? '').replace(CLOSING_TAG, '');
+    return withoutClosingTag(this.#texts[line - 1] ?? '');
   }
 
   /** The lines from `first` to `last`, inclusive. */

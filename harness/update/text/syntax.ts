@@ -61,9 +61,15 @@ export const newArrowOf = ({ from, to, line, head, text }: Message): NewArrow =>
   label: text,
 });
 
+/** An arrow's statement: the part before its label, the label, and trailing space. */
+const STATEMENT = /^([\s>]*return\b\s*|(?:"[^"]*"|[^:"])*:\s*)(.*?)(\s*)$/u;
+
+/** The label of an arrow's statement, as it is written. */
+export const labelIn = (statement: string): string => STATEMENT.exec(statement)?.[2] ?? '';
+
 /** Changes the label of an arrow's statement. */
 export function withLabel(statement: string, change: (label: string) => string): string {
-  const parts = /^([\s>]*return\b\s*|(?:"[^"]*"|[^:"])*:\s*)(.*?)(\s*)$/u.exec(statement);
+  const parts = STATEMENT.exec(statement);
   if (parts === null) return `${statement.trimEnd()}: ${change('')}`;
   const [, head = '', label = '', tail = ''] = parts;
   return head + change(label) + tail;
