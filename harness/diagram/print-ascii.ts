@@ -22,7 +22,7 @@ const COLUMNS_MAX = 4_000;
 const LINES_MAX = 10_000;
 
 /**
- * Prints a diagram with Unicode box-drawing characters, or returns null if it is too large. `cellsOf` measures
+ * Prints a diagram with Unicode line characters, or returns null if it is too large. `cellsOf` measures
  * character widths.
  *
  * The output reads back as the same diagram, apart from source positions and ids. Empty notes, blank lines inside a

@@ -158,7 +158,7 @@ function describe(canvas: Canvas, extent: { top: number; bottom: number; left: n
   }
   const bottomTee = teeOf(canvas, bottom, left, right);
   const topTee = teeOf(canvas, top, left, right);
-  // PlantUML fills the bars of -txt drawings with the letter X.
+  // In `-txt` output, PlantUML fills activation bars with the letter X.
   const isBar = right - left === 2 && bottomTee === null && lines.every((line) => line === 'X');
   return lines.length === 0 || isBar ? null : { ...extent, lines, bottomTee, topTee };
 }

@@ -16,5 +16,5 @@ export function cellsOf(text: string): readonly string[] {
 export const graphemeWidth = (grapheme: string): 1 | 2 =>
   /[\ufe0f\u200d]/u.test(grapheme) ? 2 : codePointWidth(grapheme.codePointAt(0) ?? 0x20);
 
-/** The columns of a code point (Unicode UAX 11). Ambiguous characters, such as box drawing and arrows, take one. */
+/** The columns of a code point (Unicode UAX 11). Ambiguous characters, such as lines and arrows, take one. */
 export const codePointWidth = (codePoint: number): 1 | 2 => (codePoint < 0x1100 ? 1 : eastAsianWidth(codePoint));
