@@ -34,12 +34,12 @@ export default tseslint.config(
   },
   {
     files: ['harness/**/*.ts'],
-    ignores: ['harness/cli/**', 'harness/testing/**', 'harness/dialects/mermaid/oracle/**', '**/*.test.ts'],
+    ignores: ['harness/cli/**', '**/testing/**', '**/*.test.ts'],
     rules: { 'no-console': 'error' },
   },
   {
     files: ['harness/{diagram,diagnostics,dialects,contract,verdict,checker,scaffold,report}/**/*.ts'],
-    ignores: ['**/*.test.ts', 'harness/dialects/mermaid/oracle/**'],
+    ignores: ['**/*.test.ts', '**/testing/**'],
     rules: {
       'no-restricted-globals': ['error', 'setTimeout', 'fetch', 'process'],
       'no-restricted-properties': [
@@ -53,7 +53,7 @@ export default tseslint.config(
     files: ['reference-impl/{api,apiserver,client,controllers,scheduler,kubelet,simulation}/**/*.ts'],
     ignores: [
       '**/*.test.ts',
-      '**/test-*.ts',
+      '**/testing/**',
       'reference-impl/apiserver/host.ts',
       'reference-impl/client/clock.ts',
       'reference-impl/simulation/event-loop.ts',

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { differenceFrom, MERMAID_12 } from '../harness/dialects/mermaid/oracle/comparable.ts';
-import { askMermaid } from '../harness/dialects/mermaid/oracle/mermaid.ts';
+import { differenceFrom, MERMAID_12 } from '../harness/dialects/mermaid/testing/comparable.ts';
+import { askMermaid } from '../harness/dialects/mermaid/testing/mermaid.ts';
 
 /**
  * `npm run corpus:mermaid` parses the diagrams of an external corpus with both our parser and Mermaid, and compares

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import request from 'supertest';
 import { caseCount } from '../harness/testing/index.ts';
 import type { KubernetesObject, Pod } from './api/index.ts';
-import { deploymentNamed, DEPLOYMENTS, PODS } from './apiserver/test-server.ts';
-import { Daemon, waitUntil } from './programs/index.ts';
+import { deploymentNamed, DEPLOYMENTS, PODS } from './apiserver/testing/test-server.ts';
+import { Daemon, waitUntil } from './testing/index.ts';
 
 const KILLS = caseCount(2, 20);
 const NAMESPACES = '/api/v1/namespaces';

@@ -7,10 +7,10 @@ import { promisify } from 'node:util';
 import request from 'supertest';
 import { PLAIN_START } from '../harness/system/index.ts';
 import type { KubernetesEvent } from './api/index.ts';
-import { deploymentNamed, DEPLOYMENTS, podNamed, PODS } from './apiserver/test-server.ts';
-import { TestWatch } from './apiserver/test-watch.ts';
+import { deploymentNamed, DEPLOYMENTS, podNamed, PODS } from './apiserver/testing/test-server.ts';
+import { TestWatch } from './apiserver/testing/test-watch.ts';
 import { type Cluster, startCluster } from './cluster.ts';
-import { findProgram, waitUntil } from './programs/index.ts';
+import { findProgram, waitUntil } from './testing/index.ts';
 import { localImages } from './runtime/index.ts';
 
 const TABLE = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json' };

@@ -4,7 +4,7 @@ import { captureIo } from '../harness/testing/capture-io.ts';
 import { openBackends } from '../reference-impl/backends.ts';
 import { startCluster } from '../reference-impl/cluster.ts';
 import { parseCommandLine } from '../reference-impl/options.ts';
-import { type DockerEngine, findProgram, startDockerEngine, startEtcd } from '../reference-impl/programs/index.ts';
+import { type DockerEngine, findProgram, startDockerEngine, startEtcd } from '../reference-impl/testing/index.ts';
 
 const docker = await startDockerEngine();
 afterAll(() => (typeof docker === 'string' ? undefined : docker.stop()));

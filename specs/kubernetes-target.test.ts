@@ -12,9 +12,9 @@ import request from 'supertest';
 import { runProgram } from '../harness/cli/index.ts';
 import { PLAIN_START } from '../harness/system/index.ts';
 import { captureIo } from '../harness/testing/capture-io.ts';
-import { podNamed, PODS } from '../reference-impl/apiserver/test-server.ts';
+import { podNamed, PODS } from '../reference-impl/apiserver/testing/test-server.ts';
 import { type Cluster, startCluster } from '../reference-impl/cluster.ts';
-import { findProgram, freePorts } from '../reference-impl/programs/index.ts';
+import { findProgram, freePorts } from '../reference-impl/testing/index.ts';
 import { writeCertificate, writeKubeconfig } from './kubernetes-cluster/files.ts';
 
 const CREATE = { do: 'create', kind: 'pod', name: 'web' };

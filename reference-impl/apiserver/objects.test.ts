@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
-import { DEPLOYMENTS, deploymentNamed, PODS, podNamed, TestServer } from './test-server.ts';
+import { DEPLOYMENTS, deploymentNamed, PODS, podNamed, TestServer } from './testing/test-server.ts';
 
 let server: TestServer;
 beforeEach(async () => {

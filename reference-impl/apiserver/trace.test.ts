@@ -7,7 +7,7 @@ import { createRecorder } from '../tracing/index.ts';
 import type { TraceEvent } from '../tracing/index.ts';
 import { API_SERVER_MUTANTS, createApiServer } from './index.ts';
 import { createMemStore } from '../store/index.ts';
-import { DEPLOYMENTS, deploymentNamed, PODS, podNamed, REPLICASETS, TestServer } from './test-server.ts';
+import { DEPLOYMENTS, deploymentNamed, PODS, podNamed, REPLICASETS, TestServer } from './testing/test-server.ts';
 
 let server: TestServer;
 afterEach(async () => {

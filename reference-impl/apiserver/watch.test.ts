@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from '@jest/globals';
-import { DEPLOYMENTS, deploymentNamed, PODS, podNamed, TestServer } from './test-server.ts';
+import { DEPLOYMENTS, deploymentNamed, PODS, podNamed, TestServer } from './testing/test-server.ts';
 
 let server: TestServer;
 afterEach(async () => {

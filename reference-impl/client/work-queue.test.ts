@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { currentCause } from '../tracing/index.ts';
-import { manualClock } from './manual-clock.ts';
+import { manualClock } from './testing/manual-clock.ts';
 import { type Cause, WorkQueue } from './work-queue.ts';
 
 interface Job {

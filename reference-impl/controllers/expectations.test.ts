@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { manualClock } from '../client/index.ts';
+import { manualClock } from '../client/testing/manual-clock.ts';
 import { Expectations } from './expectations.ts';
 
 test('expected creations are met when each was observed or has failed', () => {

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import { type DockerEngine, startDockerEngine, waitUntil } from '../programs/index.ts';
+import { type DockerEngine, startDockerEngine, waitUntil } from '../testing/index.ts';
 import { connectToDocker, type ContainerConfig, type ContainerEvent, DockerRuntime } from './index.ts';
 
 const engineOrReason = await startDockerEngine();

@@ -3,7 +3,7 @@ import { appendFile, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/prom
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { storeContract } from './contract-suite.ts';
+import { storeContract } from './testing/contract-suite.ts';
 import { createMemStore, openDurableStore, prefixRange } from './index.ts';
 import type { Operation, Store } from './index.ts';
 

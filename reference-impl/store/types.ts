@@ -1,6 +1,6 @@
 /**
  * etcd's data model. Keys are printable ASCII in byte order, and values are strings. The semantics are those of etcd
- * v3, as tested by contract-suite.ts.
+ * v3, as tested by testing/contract-suite.ts.
  */
 export interface Store {
   /** Reads keys, now or at a past revision. */

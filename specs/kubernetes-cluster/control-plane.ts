@@ -8,7 +8,7 @@ import { httpTransport } from '../../reference-impl/client/http-exchange.ts';
 import { ApiClient, type Environment, NAMESPACES, NODES, systemClock } from '../../reference-impl/client/index.ts';
 import { Kubelet } from '../../reference-impl/kubelet/index.ts';
 import { podAddresses } from '../../reference-impl/nodes.ts';
-import { Daemon, freePorts, startEtcd } from '../../reference-impl/programs/index.ts';
+import { Daemon, freePorts, startEtcd } from '../../reference-impl/testing/index.ts';
 import { ProcessRuntime } from '../../reference-impl/runtime/index.ts';
 import { createRecorder } from '../../reference-impl/tracing/index.ts';
 import { addToken, writeAuditPolicy, writeCertificate, writeKubeconfig, writeTracingConfig } from './files.ts';

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
-import { findProgram } from '../../reference-impl/programs/index.ts';
+import { findProgram } from '../../reference-impl/testing/index.ts';
 import { ControlPlane, PROGRAMS, type Recordings } from './control-plane.ts';
 
 const FOLDER = 'reports/kubernetes';

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { askMermaid } from '../../dialects/mermaid/oracle/mermaid.ts';
+import { askMermaid } from '../../dialects/mermaid/testing/mermaid.ts';
 import { captureIo } from '../../testing/index.ts';
 import { runProgram } from '../index.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { printAscii } from '../../diagram/index.ts';
 import { cellsOf } from './index.ts';
 import { looksLikeAscii } from './read-ascii.ts';
-import { arrows, arrowsOf, read, said, treeOf } from './what-is-read.ts';
+import { arrows, arrowsOf, read, said, treeOf } from './testing/read-helpers.ts';
 
 interface Case {
   readonly what: string;

@@ -2,7 +2,7 @@
  * Hand-drawn frames around lifelines must be read as frames or rejected, never read as notes that hide their arrows.
  */
 import { describe, expect, test } from '@jest/globals';
-import { arrowsOf, isRefused, read, treeOf } from './what-is-read.ts';
+import { arrowsOf, isRefused, read, treeOf } from './testing/read-helpers.ts';
 
 const HEAD = `
    +-----+          +------+         +------+

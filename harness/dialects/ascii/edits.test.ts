@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import type { Diagram } from '../../diagram/index.ts';
-import { isRefused, read } from './what-is-read.ts';
+import { isRefused, read } from './testing/read-helpers.ts';
 import { caseCount } from '../../testing/case-count.ts';
 
 const FIXTURES = new URL('testdata/plantuml/', import.meta.url);

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from '@jest/globals';
 import type { Diagram } from '../../diagram/index.ts';
-import { read, treeOf } from './what-is-read.ts';
+import { read, treeOf } from './testing/read-helpers.ts';
 
 interface Case {
   readonly family: string;

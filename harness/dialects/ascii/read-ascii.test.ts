@@ -8,7 +8,7 @@ import { CHARACTERS_MAX, COLUMNS_MAX, LINES_MAX } from './cells/cells.ts';
 import { looksLikeAscii, readAscii, seemsDrawn } from './index.ts';
 import { LIFELINES_MAX } from './lifelines/lifelines.ts';
 import { CATALOGUE } from './reports.ts';
-import { arrowsOf, isRefused, read, said } from './what-is-read.ts';
+import { arrowsOf, isRefused, read, said } from './testing/read-helpers.ts';
 
 const drawing = (...rows: string[]): string => rows.join('\n');
 

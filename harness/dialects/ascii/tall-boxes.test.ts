@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { looksLikeAscii } from './index.ts';
-import { arrows, read, said } from './what-is-read.ts';
+import { arrows, read, said } from './testing/read-helpers.ts';
 
 /** One box on the left, three stacked on the right, labels in the shafts. */
 const STACKED = `

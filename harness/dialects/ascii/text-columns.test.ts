@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { looksLikeAscii, seemsDrawn } from './index.ts';
-import { arrows, isRefused, read, said } from './what-is-read.ts';
+import { arrows, isRefused, read, said } from './testing/read-helpers.ts';
 
 const FLIGHTS = `
       Phone                                       Tower

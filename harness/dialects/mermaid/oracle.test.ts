@@ -5,10 +5,10 @@ import { expect, test } from '@jest/globals';
 import { hasErrors } from '../../diagnostics/index.ts';
 import { type Diagram, printMermaid, wholeFile } from '../../diagram/index.ts';
 import { readMermaid } from './index.ts';
-import { arbitraryDiagram } from './oracle/arbitrary-diagram.ts';
-import { editedText, mermaidText, RULES } from './oracle/arbitrary-text.ts';
-import { differenceFrom, MERMAID_12 } from './oracle/comparable.ts';
-import { askMermaid, type MermaidAnswer } from './oracle/mermaid.ts';
+import { arbitraryDiagram } from './testing/arbitrary-diagram.ts';
+import { editedText, mermaidText, RULES } from './testing/arbitrary-text.ts';
+import { differenceFrom, MERMAID_12 } from './testing/comparable.ts';
+import { askMermaid, type MermaidAnswer } from './testing/mermaid.ts';
 
 /**
  * Compares our parser with Mermaid itself, which runs in one child process for all texts of this file. `MERMAID_RUNS`

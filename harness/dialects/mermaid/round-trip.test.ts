@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from '@jest/globals';
 import { type Fragment, type Diagram, printMermaid, wholeFile } from '../../diagram/index.ts';
 import { readMermaid } from './index.ts';
-import { arbitraryDiagram, TRAPS, trappyText } from './oracle/arbitrary-diagram.ts';
+import { arbitraryDiagram, TRAPS, trappyText } from './testing/arbitrary-diagram.ts';
 import { caseCount } from '../../testing/case-count.ts';
 
 /** Removes source positions, which printing does not preserve. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { DEVIATIONS, differenceFrom, MERMAID_12 } from './oracle/comparable.ts';
-import type { MermaidAnswer } from './oracle/mermaid.ts';
+import { DEVIATIONS, differenceFrom, MERMAID_12 } from './testing/comparable.ts';
+import type { MermaidAnswer } from './testing/mermaid.ts';
 
 /**
  * Mermaid 11.17.2's results for about 750 short texts, recorded in `testdata/probes.jsonl` so that this test does not

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
-import { findProgram, freePorts, startEtcd, waitUntil } from '../../programs/index.ts';
-import { storeContract } from '../contract-suite.ts';
+import { findProgram, freePorts, startEtcd, waitUntil } from '../../testing/index.ts';
+import { storeContract } from '../testing/contract-suite.ts';
 import { openEtcdStore, prefixRange } from '../index.ts';
 
 const withEtcd = findProgram('etcd') === undefined ? describe.skip : describe;

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { prefixRange } from './mvcc.ts';
-import type { Compare, Operation, Store, WatchMessage, WatchRequest, Watcher } from './types.ts';
+import { prefixRange } from '../mvcc.ts';
+import type { Compare, Operation, Store, WatchMessage, WatchRequest, Watcher } from '../types.ts';
 
 /** Opens an empty store. `release` frees its resources. */
 export type OpenStore = () => Promise<{ readonly store: Store; readonly release: () => Promise<void> }>;

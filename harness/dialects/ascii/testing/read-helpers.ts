@@ -1,7 +1,7 @@
 /** Test helpers that read an ASCII diagram and summarize the result in forms that are easy to compare. */
-import type { Diagram, Item } from '../../diagram/index.ts';
-import { wholeFile } from '../../diagram/index.ts';
-import { readAscii } from './read-ascii.ts';
+import type { Diagram, Item } from '../../../diagram/index.ts';
+import { wholeFile } from '../../../diagram/index.ts';
+import { readAscii } from '../read-ascii.ts';
 
 /** Reads a text as a whole file. */
 export const read = (text: string): ReturnType<typeof readAscii> =>

@@ -1,11 +1,11 @@
 import request from 'supertest';
 import type { Test } from 'supertest';
-import { createMemStore } from '../store/index.ts';
-import type { EngineOptions, Store } from '../store/index.ts';
-import { createRecorder } from '../tracing/index.ts';
-import type { Recorder, TraceEvent } from '../tracing/index.ts';
-import { createApiServer } from './index.ts';
-import type { ApiServerOptions } from './index.ts';
+import { createMemStore } from '../../store/index.ts';
+import type { EngineOptions, Store } from '../../store/index.ts';
+import { createRecorder } from '../../tracing/index.ts';
+import type { Recorder, TraceEvent } from '../../tracing/index.ts';
+import { createApiServer } from '../index.ts';
+import type { ApiServerOptions } from '../index.ts';
 import { TestWatch } from './test-watch.ts';
 
 export const PODS = '/api/v1/namespaces/default/pods';

@@ -1,7 +1,7 @@
 import { get } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
-import type { JsonObject, WatchEvent } from '../api/index.ts';
+import type { JsonObject, WatchEvent } from '../../api/index.ts';
 
 /** A watch client for tests, which reads raw HTTP line by line. */
 export class TestWatch {
