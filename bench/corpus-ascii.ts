@@ -3,13 +3,14 @@ import { join } from 'node:path';
 import { hasErrors, type Diagnostic } from '../harness/diagnostics/index.ts';
 import { wholeFile, type Diagram } from '../harness/diagram/index.ts';
 import { readAscii } from '../harness/dialects/ascii/index.ts';
+import { externalData } from '../harness/testing/external-data.ts';
 
 /**
  * `npm run corpus:ascii [-- NAME]` reads the diagrams of an external corpus and compares them with their lists of
  * expected messages, by family. The corpus contains third-party texts, so it is not in this repository. `ASCII_CORPUS`
  * sets its folder.
  */
-const CORPUS = process.env['ASCII_CORPUS'] ?? join(import.meta.dirname, '../../shared/corpus/ascii');
+const CORPUS = process.env['ASCII_CORPUS'] ?? externalData('corpus/ascii');
 
 /** Families without lifelines: arrows between tall boxes, columns of text, slanted lines. */
 const WITHOUT_LIFELINES = /^(?:ietf-tallbox|handwritten-tallbox|ietf-columns|ietf-tcp|ietf-slanted|linux-two-column)$/;
@@ -20,7 +21,7 @@ const BROKEN: Readonly<Record<string, readonly [row: number, reason: string]>> =
   'linux_fuse_two_columns.txt': [1, 'holds no arrow'],
   'playwright_socks_https.txt': [
     22,
-    'two heads over a visible lifeline, with a text of its own on each side of it: one message or two, which nobody can tell',
+    'a two-headed arrow crosses a lifeline with a label on each side, so it could be one message or two',
   ],
   'quic_tls_interactions.txt': [9, 'arrows that point up and down, to a box below: half of it is a flow chart'],
   'rfc3261_fig1_trapezoid.txt': [1, 'two participants are called "proxy"; the row that told them apart was cut off'],
@@ -31,11 +32,11 @@ const BROKEN: Readonly<Record<string, readonly [row: number, reason: string]>> =
 const AMENDED: Readonly<Record<string, readonly [amend: (list: readonly Expected[]) => Expected[], reason: string]>> = {
   'diagon_interleaved_complex.txt': [
     ([second, first, fifth, fourth, third]) => [first, second, third, fourth, fifth].filter((one) => one !== undefined),
-    'is in the order of the receipts; messages that overtake each other stand in that of their sendings',
+    'is ordered by receipt, but messages that overtake each other are listed by send',
   ],
   'diagon_interleaved_dashed.txt': [
     ([second, first, third]) => [first, second, third].filter((one) => one !== undefined),
-    'is in the order of the receipts; messages that overtake each other stand in that of their sendings',
+    'is ordered by receipt, but messages that overtake each other are listed by send',
   ],
   'psc_basic.txt': [(list) => list.slice(0, -1), 'the text ends before the last message of the list'],
   'rfc8446_fig2_tls13_hrr.txt': [
@@ -105,10 +106,6 @@ function outcomeOf(file: string, isExact: boolean, diagnostics: readonly Diagnos
 }
 
 function main(only: string | undefined): void {
-  if (!existsSync(CORPUS)) {
-    console.log('The corpus of drawings is not here (../shared/corpus/ascii): nothing was compared.');
-    return;
-  }
   const families = new Map(
     readFileSync(join(CORPUS, 'index.tsv'), 'utf8')
       .split('\n')
@@ -118,6 +115,7 @@ function main(only: string | undefined): void {
   const files = readdirSync(CORPUS).filter(
     (file) => file.endsWith('.txt') && (only === undefined || file.includes(only)),
   );
+  if (files.length === 0) throw new Error(`Nothing was compared: ${CORPUS} has no matching .txt file.`);
   const table = new Map<string, Map<string, string[]>>();
   for (const file of files) {
     const listed = join(CORPUS, file.replace(/\.txt$/, '.expected.json'));
@@ -140,6 +138,7 @@ function main(only: string | undefined): void {
   }
   report(table);
   summarise(table);
+  if ([...table.values()].some((row) => row.has('WRONG, SILENTLY'))) process.exitCode = 1;
 }
 
 function report(table: ReadonlyMap<string, ReadonlyMap<string, readonly string[]>>): void {

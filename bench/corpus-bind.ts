@@ -21,7 +21,8 @@ import {
 } from '../harness/index.ts';
 
 const RUNS = 12;
-const [folder = '.', ...rest] = process.argv.slice(2);
+const [folder, ...rest] = process.argv.slice(2);
+if (folder === undefined) throw new Error('Usage: npm run corpus:bind -- FOLDER [--list | FILE...]');
 const selected = rest.filter((argument) => argument !== '--list');
 
 /** The arrows of one random run. */
@@ -125,4 +126,5 @@ for (const file of selected.length > 0 ? selected : readdirSync(folder).filter((
   if (rest.length > 0 && (!conforms || right.size < exercised.size))
     console.log(`${file}: ${right.size} of ${exercised.size} right; ${sample?.problem ?? sample?.outcome ?? ''}`);
 }
+if (totals.diagrams === 0) throw new Error(`Nothing was measured: ${folder} has no usable .mmd diagram.`);
 console.log(totals);

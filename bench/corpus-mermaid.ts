@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { differenceFrom, MERMAID_12 } from '../harness/dialects/mermaid/testing/comparable.ts';
 import { askMermaid } from '../harness/dialects/mermaid/testing/mermaid.ts';
+import { externalData } from '../harness/testing/external-data.ts';
 
 /**
  * `npm run corpus:mermaid` parses the diagrams of an external corpus with both our parser and Mermaid, and compares
@@ -9,15 +10,12 @@ import { askMermaid } from '../harness/dialects/mermaid/testing/mermaid.ts';
  * not in this repository. `ASDRAWN_MERMAID_CORPUS` sets its folder, which needs an `index.tsv` whose first column is a
  * file.
  */
-const CORPUS = process.env['ASDRAWN_MERMAID_CORPUS'] ?? join(import.meta.dirname, '../../shared/corpus/mermaid');
+const CORPUS = process.env['ASDRAWN_MERMAID_CORPUS'] ?? externalData('corpus/mermaid');
 
 function main(): number {
   const index = join(CORPUS, 'index.tsv');
-  if (!existsSync(index)) {
-    console.log('The corpus of Mermaid diagrams is not here (../shared/corpus/mermaid): nothing was compared.');
-    return 0;
-  }
   const rows = readFileSync(index, 'utf8').trim().split('\n').slice(1);
+  if (rows.length === 0) throw new Error(`Nothing was compared: ${index} lists no diagram.`);
   const files = rows.map((row) => row.split('\t', 1)[0] ?? '');
   const texts = files.map((file) => readFileSync(join(CORPUS, file), 'utf8'));
   const answers = askMermaid(texts);

@@ -13,16 +13,8 @@ import {
   type TraceEvent,
 } from '../harness/index.ts';
 import { MUTANTS, PodTrace, type MutantName } from './testing/kubernetes-mutants.ts';
-import {
-  convertRecording,
-  countedOrderings,
-  CREATIONS,
-  DELETIONS,
-  hasTaps,
-  loadRecording,
-  recordingText,
-  rewriteRecording,
-} from './testing/kubernetes-recordings.ts';
+import { GETS, ORDERS } from './testing/kubernetes-orders.ts';
+import { CREATIONS, DELETIONS, loadRecording, recordingText } from './testing/kubernetes-recordings.ts';
 import { loadContract, SEED_FILES, SPEC_NAMES } from './testing/load-specs.ts';
 import { demandOnly, podOnTheWire } from './testing/pod-on-the-wire.ts';
 
@@ -47,24 +39,6 @@ const traces = new Map<string, Trace>([...CREATIONS, ...DELETIONS].map((name) =>
 const traceOf = (recording: string): Trace => present(traces.get(recording));
 
 describe('the recordings of a real Kubernetes 1.20 in this repository', () => {
-  if (process.env['REWRITE'] === '1' && hasTaps) [...CREATIONS, ...DELETIONS].forEach(rewriteRecording);
-
-  const testWithTaps = hasTaps ? test : test.skip;
-  const absent = hasTaps ? '' : ' (needs the raw tap recordings, which are not in this repository)';
-
-  testWithTaps.each([...CREATIONS, ...DELETIONS])(`%s is what its taps recorded${absent}`, (name) => {
-    expect(recordingText(name)).toBe(convertRecording(name));
-  });
-
-  testWithTaps(`the counted orders are those that the recording script counted${absent}`, () => {
-    const lines = (countedOrderings() ?? '').split('\n').filter((line) => / < | GETs /.test(line));
-    const counts = lines.map((line) => (/((?:\s+\d+)+)$/.exec(line)?.[1] ?? '').trim().split(/\s+/).map(Number));
-    const orders = lines.map((line) => /(\w+ < \w+)/.exec(line)?.[1]).filter((order) => order !== undefined);
-    expect(ORDERS.map(([earlier, later]) => `${earlier} < ${later}`)).toEqual(orders);
-    expect(ORDERS.map(([, , ...counted]) => counted)).toEqual(counts.slice(0, ORDERS.length));
-    expect(GETS.map(([, , ...counted]) => [...counted, 0])).toEqual(counts.slice(ORDERS.length));
-  });
-
   test('contain no tokens, bodies or email addresses', () => {
     for (const name of [...CREATIONS, ...DELETIONS]) expect(recordingText(name)).not.toMatch(/eyJ|"body"|@\w/);
   });
@@ -211,49 +185,6 @@ describe('the reference diagrams on a real Kubernetes', () => {
     expect(outcomes).toHaveLength(21);
   });
 });
-
-/**
- * Each row has two messages, then the number of pods for which the order held, was broken, or lacked one of the two.
- */
-const ORDERS: readonly (readonly [string, string, number, number, number])[] = [
-  ['createReq', 'createTxn', 21, 0, 0],
-  ['createTxn', 'createAck', 21, 0, 0],
-  ['createAck', 'createReply', 21, 0, 0],
-  ['createTxn', 'etcdWatchNew', 21, 0, 0],
-  ['etcdWatchNew', 'watchSched', 21, 0, 0],
-  ['watchSched', 'bindReq', 20, 0, 1],
-  ['bindReq', 'bindTxn', 20, 0, 1],
-  ['bindTxn', 'bindAck', 20, 0, 1],
-  ['bindAck', 'bindReply', 20, 0, 1],
-  ['bindTxn', 'etcdWatchBound', 20, 0, 1],
-  ['etcdWatchBound', 'watchKubelet', 20, 0, 1],
-  ['watchKubelet', 'sandboxCreate', 20, 0, 1],
-  ['sandboxCreate', 'sandboxCreated', 20, 0, 1],
-  ['sandboxCreated', 'sandboxStart', 20, 0, 1],
-  ['sandboxStart', 'sandboxStarted', 20, 0, 1],
-  ['sandboxStarted', 'appCreate', 20, 0, 1],
-  ['appCreate', 'appCreated', 20, 0, 1],
-  ['appCreated', 'appStart', 20, 0, 1],
-  ['appStart', 'appStarted', 20, 0, 1],
-  ['appStarted', 'statusReq', 20, 0, 1],
-  ['statusReq', 'statusTxn', 20, 0, 1],
-  ['statusTxn', 'statusAck', 20, 0, 1],
-  ['statusAck', 'statusReply', 20, 0, 1],
-  ['createAck', 'watchSched', 21, 0, 0],
-  ['createReply', 'watchSched', 6, 15, 0],
-  ['createReply', 'bindReq', 15, 5, 1],
-  ['bindAck', 'watchKubelet', 20, 0, 1],
-  ['bindReply', 'watchKubelet', 4, 16, 1],
-  ['createAck', 'etcdWatchNew', 17, 4, 0],
-  ['bindReply', 'sandboxCreate', 20, 0, 1],
-  ['sandboxCreate', 'firstStatus', 0, 20, 1],
-];
-
-/** Each row has a read and the message drawn after it, then the number of pods that read first and that did not. */
-const GETS: readonly (readonly [string, string, number, number])[] = [
-  ['schedulerGet', 'bindReq', 0, 21],
-  ['kubeletGet', 'sandboxCreate', 20, 1],
-];
 
 describe('one order at a time', () => {
   const drawing = podOnTheWire();

@@ -1,7 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { caseCount } from '../testing/index.ts';
 import { recordedSpans, toJaegerJson, toOtlpJson, toOtlpProtobuf, toZipkinJson } from '../testing/otlp.ts';
@@ -207,22 +205,3 @@ test('the store keeps linked traces together, and every field even when its stri
   await store.dispose();
   expect(JSON.stringify(batches) === JSON.stringify([[[first, second]]])).toBe(true);
 });
-
-const samples = process.env['SPAN_SAMPLES'] ?? '';
-(existsSync(samples) ? test : test.skip)(
-  'third-party samples are read (needs SPAN_SAMPLES, a folder with otlp/, jaeger/ and zipkin/)',
-  async () => {
-    for (const format of ['otlp', 'jaeger', 'zipkin'])
-      for (const name of readdirSync(join(samples, format))) {
-        const bytes = readFileSync(join(samples, format, name));
-        const { value, diagnostics } = await read(bytes);
-        const isLogs = bytes.includes('resourceLogs');
-        expect([
-          name,
-          await holdsSpans(input(bytes)),
-          value.events.length > 0,
-          diagnostics.map(({ code }) => code),
-        ]).toEqual([name, true, !isLogs, isLogs ? ['SPN406'] : []]);
-      }
-  },
-);

@@ -1,12 +1,9 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
-import { readTraceText, toNdjson, type Trace } from '../../harness/index.ts';
-import { readTap } from './kubernetes-tap.ts';
+import { gunzipSync } from 'node:zlib';
+import { readTraceText, type Trace } from '../../harness/index.ts';
 
 const FOLDER = join(import.meta.dirname, '../kubernetes-recordings');
-/** The raw tap recordings, which are not in this repository. */
-const TAPS = join(import.meta.dirname, '../../../shared/recordings/kubernetes');
 
 /** The recordings that create pods: 21 pods, of which 12 belong to a replica set, and 9 of those to a deployment. */
 export const CREATIONS = [
@@ -36,8 +33,6 @@ export const DELETIONS = [
   'repeat-d5-e-pod-delete',
 ] as const;
 
-export const hasTaps = existsSync(TAPS);
-
 /** Loads a committed recording as a trace. */
 export function loadRecording(name: string): Trace {
   const { value, diagnostics } = readTraceText(recordingText(name), `${name}.ndjson`);
@@ -46,22 +41,7 @@ export function loadRecording(name: string): Trace {
 }
 
 export function recordingText(name: string): string {
-  return gunzipSync(readFileSync(fileOf(name))).toString();
+  return gunzipSync(readFileSync(recordingFile(name))).toString();
 }
 
-/** Converts a raw tap recording to the text of its committed trace. */
-export function convertRecording(name: string): string {
-  return toNdjson(readTap(gunzipSync(readFileSync(join(TAPS, name, 'tap.jsonl.gz'))).toString(), name));
-}
-
-export function rewriteRecording(name: string): void {
-  writeFileSync(fileOf(name), gzipSync(convertRecording(name), { level: 9 }));
-}
-
-/** The recording script's own counts of how often each order held, or null if the file is absent. */
-export function countedOrderings(): string | null {
-  const file = join(TAPS, 'orderings.txt');
-  return existsSync(file) ? readFileSync(file, 'utf8') : null;
-}
-
-const fileOf = (name: string): string => join(FOLDER, `${name}.ndjson.gz`);
+export const recordingFile = (name: string): string => join(FOLDER, `${name}.ndjson.gz`);

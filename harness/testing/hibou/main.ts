@@ -2,14 +2,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { gunzipSync } from 'node:zlib';
+import { externalData } from '../external-data.ts';
 import { compareWithHibou, describeComparison } from './corpus.ts';
 
 /*
  * `npm run oracle:hibou [-- [FOLDER] [--cut]]` compares the multi-trace checker with HIBOU's labels for 115,561
- * multi-traces. The corpus belongs to another project and is not included. Without it, the comparison is skipped.
+ * multi-traces. The corpus belongs to another project and is not included. Without it, the script fails.
  */
 const { argv } = process;
-const folder = argv.slice(2).find((argument) => !argument.startsWith('-')) ?? join('..', 'shared', 'oracles', 'hibou');
+const folder = argv.slice(2).find((argument) => !argument.startsWith('-')) ?? externalData('oracles/hibou');
 const interactions = join(folder, 'hibou_interactions.json');
 const corpus = join(folder, 'hibou_multitrace_corpus.ndjson.gz');
 
@@ -24,5 +25,6 @@ if (existsSync(interactions) && existsSync(corpus)) {
   console.log(describeComparison(comparison));
   process.exitCode = comparison.different.length === 0 ? 0 : 1;
 } else {
-  console.log(`skipped: no corpus in ${folder}`);
+  console.error(`Nothing was compared: ${interactions} and ${corpus} must both exist.`);
+  process.exitCode = 1;
 }

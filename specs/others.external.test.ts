@@ -1,10 +1,12 @@
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from '@jest/globals';
 import { check, type Contract, type SpecVerdict, type Trace } from '../harness/index.ts';
 import { caseCount } from '../harness/testing/case-count.ts';
+import { externalData } from '../harness/testing/external-data.ts';
 import { loadContract } from './testing/load-specs.ts';
 import { randomEdits, type Edit, type EditableLog } from './testing/others-edits.ts';
 import { lockRecordOf, readLockServerLog, type LockRecord } from './testing/others-lock-server.ts';
-import { loadLog } from './testing/others-logs.ts';
 import { identityOf, isSending, raftRecordOf, readRaftTrace, type RaftRecord } from './testing/others-raft.ts';
 
 const SEED = 20240405;
@@ -14,15 +16,11 @@ const EDITS = caseCount(20, 100);
 /** The number of logs of each kind. A log with a single lock is one long instance, which is slow to check. */
 const LOGS = caseCount(1, 2);
 
-const isAbsent = loadLog('pobserve_lockserver/1_happy.txt') === null || loadLog('etcd_raft/example.ndjson') === null;
-const testWithLogs = isAbsent ? test.skip : test;
-const unlessAbsent = isAbsent ? ' (not tested: the logs of other projects are absent)' : '';
-
-function linesOf(name: string): readonly string[] {
-  const lines = loadLog(name);
-  if (lines === null) throw new Error(`${name} is not there, though this test was not skipped`);
-  return lines;
-}
+/** The lines of a log that another project publishes for its own checker. */
+const linesOf = (name: string): readonly string[] =>
+  gunzipSync(readFileSync(externalData(`oracles/${name}.gz`)))
+    .toString()
+    .split('\n');
 
 const contractsOf = (folder: string): readonly Contract[] =>
   loadContract(
@@ -102,8 +100,8 @@ describe("a lock server's logs, written for another checker", () => {
     ['1_happy', 1, 5],
   ] as const;
 
-  testWithLogs.each(HAPPY.slice(0, LOGS))(
-    `%s conforms, and every request, grant, release and refusal matches an arrow${unlessAbsent}`,
+  test.each(HAPPY.slice(0, LOGS))(
+    '%s conforms, and every request, grant, release and refusal matches an arrow',
     (name, locks, pairs) => {
       const trace = readLockServerLog(linesOf(`pobserve_lockserver/${name}.txt`), name);
       expect(judge(lockContracts, trace).map(summaryOf)).toEqual([
@@ -125,24 +123,21 @@ describe("a lock server's logs, written for another checker", () => {
     ['5_error', '5_happy', [52, 502], ['repeated', 'repeated']],
   ] as const;
 
-  testWithLogs.each(FAULTS.slice(-LOGS))(
-    `%s violates at exactly the lines that are not in %s${unlessAbsent}`,
-    (name, happy, ...rest) => {
-      const [lines, kinds] = rest;
-      const log = linesOf(`pobserve_lockserver/${name}.txt`);
-      expect(newLines(log, linesOf(`pobserve_lockserver/${happy}.txt`))).toEqual(lines);
-      const [life, client] = judge(lockContracts, readLockServerLog(log, name));
-      expect([life?.outcome, client?.outcome]).toEqual(['violates', 'violates']);
-      const blamed = normativeViolations(life);
-      expect(blamed.map(({ event }) => event?.line)).toEqual(lines);
-      expect(blamed.map(({ kind }) => kind)).toEqual(kinds);
-      // Each client has its own first violation, at a fault that concerns it.
-      for (const { event } of normativeViolations(client)) expect(lines).toContain(event?.line);
-    },
-  );
+  test.each(FAULTS.slice(-LOGS))('%s violates at exactly the lines that are not in %s', (name, happy, ...rest) => {
+    const [lines, kinds] = rest;
+    const log = linesOf(`pobserve_lockserver/${name}.txt`);
+    expect(newLines(log, linesOf(`pobserve_lockserver/${happy}.txt`))).toEqual(lines);
+    const [life, client] = judge(lockContracts, readLockServerLog(log, name));
+    expect([life?.outcome, client?.outcome]).toEqual(['violates', 'violates']);
+    const blamed = normativeViolations(life);
+    expect(blamed.map(({ event }) => event?.line)).toEqual(lines);
+    expect(blamed.map(({ kind }) => kind)).toEqual(kinds);
+    // Each client has its own first violation, at a fault that concerns it.
+    for (const { event } of normativeViolations(client)) expect(lines).toContain(event?.line);
+  });
 
-  testWithLogs.each(['5_happy', '1_happy'].slice(0, LOGS))(
-    `of ${EDITS} single edits of %s, at least 95 % are caught${unlessAbsent}`,
+  test.each(['5_happy', '1_happy'].slice(0, LOGS))(
+    `of ${EDITS} single edits of %s, at least 95 % are caught`,
     (name) => {
       // Edit only the first 150 transactions, and check each edited log against all three diagrams.
       const lines = linesOf(`pobserve_lockserver/${name}.txt`).slice(0, 301);
@@ -201,26 +196,23 @@ function whyNoLockFault({ kind, touched }: Edit): string | null {
 }
 
 describe('a trace of etcd raft, written for a model checker', () => {
-  testWithLogs(
-    `conforms, and 97 % of its messages match an arrow, with both ends where both are recorded${unlessAbsent}`,
-    () => {
-      const trace = readRaftTrace(linesOf('etcd_raft/example.ndjson'), 'example.ndjson');
-      const verdicts = judge(raftContracts, trace);
-      expect(verdicts.map(summaryOf)).toEqual([
-        ['A follower', 'conforms', 8, 1614, 1787],
-        ['A vote', 'conforms', 4, 8, 1787],
-        ['A node and itself', 'conforms', 125, 125, 1787],
-      ]);
-      // The only unmatched events are the 40 requests that the network lost. 126 messages are recorded at one end only.
-      const unanswerable = trace.events.filter(
-        ({ event: { label, point } }) => point === 'send' && !label.endsWith('Resp'),
-      );
-      expect(unanswerable).toHaveLength(1787 - (1614 + 8 + 125));
-      expect(trace.events.filter(({ event }) => event.receivedSeq !== undefined)).toHaveLength(1787 - 126);
-    },
-  );
+  test('conforms, and 97 % of its messages match an arrow, with both ends where both are recorded', () => {
+    const trace = readRaftTrace(linesOf('etcd_raft/example.ndjson'), 'example.ndjson');
+    const verdicts = judge(raftContracts, trace);
+    expect(verdicts.map(summaryOf)).toEqual([
+      ['A follower', 'conforms', 8, 1614, 1787],
+      ['A vote', 'conforms', 4, 8, 1787],
+      ['A node and itself', 'conforms', 125, 125, 1787],
+    ]);
+    // The only unmatched events are the 40 requests that the network lost. 126 messages are recorded at one end only.
+    const unanswerable = trace.events.filter(
+      ({ event: { label, point } }) => point === 'send' && !label.endsWith('Resp'),
+    );
+    expect(unanswerable).toHaveLength(1787 - (1614 + 8 + 125));
+    expect(trace.events.filter(({ event }) => event.receivedSeq !== undefined)).toHaveLength(1787 - 126);
+  });
 
-  testWithLogs(`of ${EDITS} single edits, at least 95 % are caught${unlessAbsent}`, () => {
+  test(`of ${EDITS} single edits, at least 95 % are caught`, () => {
     // In its first 1245 lines a leader is elected, nodes fail, and every request that arrived was answered.
     const lines = linesOf('etcd_raft/example.ndjson').slice(0, 1245);
     expect(conforms(raftContracts, readRaftTrace(lines, 'example.ndjson'))).toBe(true);
