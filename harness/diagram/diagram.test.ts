@@ -100,7 +100,7 @@ describe('comparing diagrams', () => {
       [],
     ],
     [
-      'names that are said to differ',
+      'an explicit mapping of names that does not match',
       ab,
       new Map([['A', 'B']]),
       [
@@ -124,7 +124,7 @@ describe('comparing diagrams', () => {
       ],
     ],
     [
-      'a message less',
+      'one message fewer',
       diagram({ messages: [message('A', 'B')] }),
       undefined,
       ['only d.mmd:3:5 continues with B --> A "ok"'],
@@ -258,7 +258,7 @@ describe('messages that overtake each other', () => {
       ['s0 s1 s2 r2 r1 r0'],
     ],
     [
-      'chains that overlap are one group, others are not',
+      'overlapping messages form one group, and others do not',
       [
         message('A', 'B', 'x', late(1)),
         message('A', 'B', 'y', late(2)),
@@ -268,7 +268,7 @@ describe('messages that overtake each other', () => {
       ],
       ['s0 s1 r0 s2 r2 r1', 's3 s4 r4 r3'],
     ],
-    ['a message that waits for nothing is like any other', [message('A', 'B', 'x', late(0)), message('A', 'B')], []],
+    ['a receipt directly after its send forms no group', [message('A', 'B', 'x', late(0)), message('A', 'B')], []],
   ])('%s', (_, messages, expected) => {
     expect(groups(...messages)).toEqual(expected);
   });

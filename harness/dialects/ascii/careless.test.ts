@@ -21,7 +21,7 @@ const titled = (...above: readonly string[]): string =>
 
 const CASES: readonly Case[] = [
   {
-    what: 'a title right above the first name is no part of it',
+    what: 'a title directly above the first name is not part of it',
     text: titled('Log in'),
     participants: 'Alice|Bob',
     arrows: ['Alice -> Bob: x'],
@@ -29,7 +29,7 @@ const CASES: readonly Case[] = [
     said: ['ASC141 1:1'],
   },
   {
-    what: 'a title that stands in the middle is no part of the nearest name',
+    what: 'a centered title is not part of the nearest name',
     text: titled('     Log in'),
     participants: 'Alice|Bob',
     arrows: ['Alice -> Bob: x'],
@@ -37,28 +37,28 @@ const CASES: readonly Case[] = [
     said: ['ASC141 1:6'],
   },
   {
-    what: 'a sentence right above the names is neither title nor name',
+    what: 'a sentence directly above the names is neither a title nor a name',
     text: titled('This is how it goes:'),
     participants: 'Alice|Bob',
     arrows: ['Alice -> Bob: x'],
     said: ['ASC141 1:1'],
   },
   {
-    what: 'one word in the middle above one of several names is a part of it, and said so',
+    what: 'one word centered above one of the names is read as part of it, with a diagnostic',
     text: ['  Web', 'Client        Shop', '  |            |', '  |----------->|'].join('\n'),
     participants: 'Web Client|Shop',
     arrows: ['Web Client -> Shop'],
     said: ['ASC142 1:3'],
   },
   {
-    what: 'a second row of all names is a part of them',
+    what: 'a second row above all names is part of them',
     text: [' Web          Sales', 'Client        Shop', '  |            |', '  |----------->|'].join('\n'),
     participants: 'Web Client|Sales Shop',
     arrows: ['Web Client -> Sales Shop'],
     said: [],
   },
   {
-    what: 'a time beside the first name is no part of it',
+    what: 'a time beside the first name is not part of it',
     text: ['t=0   A             B', '      |             |', 't=1   |------------>|', 't=2   |<------------|'].join(
       '\n',
     ),
@@ -67,34 +67,34 @@ const CASES: readonly Case[] = [
     said: ['ASC142 3:1'],
   },
   {
-    what: 'a picture before a name is a part of it',
+    what: 'an emoji before a name is part of it',
     text: ['👩 Alice      🤖 Bot', '    |           |', '    | hi 🎉     |', '    |---------->|'].join('\n'),
     participants: '👩 Alice|🤖 Bot',
     arrows: ['👩 Alice -> 🤖 Bot: hi 🎉'],
     said: [],
   },
   {
-    what: 'a quotation in a quotation is a prefix as one',
+    what: 'nested quote markers are stripped as one prefix',
     text: ['> > A        B', '> > |        |', '> > |  x     |', '> > |------->|'].join('\n'),
     participants: 'A|B',
     arrows: ['A -> B: x'],
     said: [],
   },
   {
-    what: 'a tag in a comment names nobody',
+    what: 'a tag in a comment is not a participant',
     text: ['/**', ' * <pre>', ' *   A        B', ' *   |        |', ' *   |------->|', ' * </pre>', ' */'].join('\n'),
     participants: 'A|B',
     arrows: ['A -> B'],
     said: [],
   },
   {
-    what: 'a lifeline that has moved to the end of a text is no sign of it',
+    what: 'a lifeline that has shifted to the end of a text is not part of the text',
     text: between('| hello all|', '|---------->|'),
     arrows: ['A -> B: hello all'],
     said: [],
   },
   {
-    what: 'shafts of middle dots, of dots and dashes, of low lines and of heads are shafts, and in no label',
+    what: 'lines of middle dots, dots and dashes, underscores or arrowheads are arrows, not labels',
     text: between(
       '|  one      |',
       '|---------->|',
@@ -124,7 +124,7 @@ const CASES: readonly Case[] = [
     said: [],
   },
   {
-    what: 'dashes of text processors are shafts, with labels in them too',
+    what: 'typographic dashes form arrows, also with inline labels',
     text: between(
       '|  one      |',
       '|——————————>|',
@@ -137,13 +137,13 @@ const CASES: readonly Case[] = [
     arrows: ['A -> B: one', 'B -> A: two', 'A --> B: three', 'A -> B', 'B -> A'],
   },
   {
-    what: 'an arrow of signs that nobody knows is in no label, and told',
+    what: 'an arrow of unknown characters is reported, and is not read as a label',
     text: between('|  one      |', '|---------->|', '|  two      |', '|<≈≈≈≈≈≈≈≈≈|', '|  three    |', '|<----------|'),
     arrows: ['A -> B: one / two', 'B -> A: three'],
     said: ['ASC122 5:4', 'ASC120 6:2'],
   },
   {
-    what: 'a state over the lifeline at the right end is no label',
+    what: 'a state on the right lifeline is not a label',
     text: [
       ...['CLIENT             SERVER', '  |                  |', '  | SYN              |', '  |----------------->|'],
       ...['  |               SYN-RCVD', '  | ACK              |', '  |----------------->|', '  |                  |'],
@@ -154,60 +154,60 @@ const CASES: readonly Case[] = [
     said: ['ASC143 5:19'],
   },
   {
-    what: 'a lifeline that a text has pushed aside is no part of it',
+    what: 'a lifeline that a text has pushed aside is not part of the text',
     text: between('| too long a text |', '|---------->|', '|           |'),
     arrows: ['A -> B: too long a text'],
     said: ['ASC123 3:19'],
   },
   {
-    what: 'signs of time and tips on the lifelines are lifelines',
+    what: 'delay marks and arrowheads on lifelines are part of the lifelines',
     text: between('▼           ▼', '| put       |', '|---------->|', '⋮           ⋮', '|<----------|'),
     arrows: ['A -> B: put', 'B -> A'],
     said: [],
   },
   {
-    what: 'a piece of a shaft is no label',
+    what: 'a piece of an arrow is not a label',
     text: between('| -- put    |', '|---------->|', '|    got --- |', '|<----------|'),
     arrows: ['A -> B', 'B -> A'],
   },
   {
-    what: 'a text between dashes over all lifelines is a divider',
+    what: 'text between dashes that spans all lifelines is a divider',
     text: between('| put       |', '|---------->|', '--- phase 2 ---', '| got       |', '|<----------|'),
     arrows: ['A -> B: put', 'B -> A: got'],
     notes: ['phase 2'],
     said: [],
   },
   {
-    what: 'and none if it speaks of a frame, or does not run over all of them',
+    what: 'text between dashes is not a divider if it starts with a frame keyword, or does not span all lifelines',
     text: between('--- loop 3x ---', '| put       |', '|---------->|', '--- got ---', '|<----------|'),
     arrows: ['A -> B: put', 'B -> A'],
   },
   {
-    what: 'signs that may be shafts stay signs in a text',
+    what: 'characters that can form arrows stay text inside a label',
     text: between('| a·b __x_ >|', '|---------->|', '| ... x->y  |', '|<----------|'),
     arrows: ['A -> B: a·b __x_ >', 'B -> A: ... x->y'],
     said: [],
   },
   {
-    what: 'an arrow that floats in the middle between two lifelines is one between them',
+    what: 'an arrow centered between two lifelines connects them without touching them',
     text: between('|  put      |', '|  ------>  |', '|  got      |', '|   <-----  |', '| -- ok --> |', '|           |'),
     arrows: ['A -> B: put', 'B -> A: got', 'A -> B: ok'],
     said: ['ASC152 4:4', 'ASC152 6:5'],
   },
   {
-    what: 'one that floats far from the middle, or is short, is refused',
+    what: 'an arrow that touches no lifeline is rejected if it is off center or short',
     text: between('|           |', '|     --->  |', '|    ->     |', '|           |', '|---------->|'),
     arrows: ['A -> B'],
     said: ['ASC112 4:7', 'ASC112 5:6'],
   },
   {
-    what: 'a cross in the middle loses the message on its way',
+    what: 'an arrow that stops at a cross is a lost message',
     text: between('| put       |', '|------X    |', '| got       |', '|    x------|', '|           |'),
     arrows: ['A -> B: put', 'B -> A: got'],
     said: ['ASC152 4:2', 'ASC152 6:6'],
   },
   {
-    what: 'dots in the middle say that time passes, as waves on the lifelines do',
+    what: 'dots between lifelines, and waves on them, show a delay',
     text: between(
       '| put       |',
       '|---------->|',
@@ -223,42 +223,42 @@ const CASES: readonly Case[] = [
     said: ['ASC153 5:6'],
   },
   {
-    what: 'a loop of two rows, its label right beside it',
+    what: 'a self-message of two rows, with its label directly beside it',
     text: between('|---+ work |', '|<--+      |', '|-.        |', '| | rest   |', "|<'        |", '|---------->|'),
     arrows: ['A -> A: work', 'A -> A: rest', 'A -> B'],
   },
   {
-    what: 'a loop of one cell',
+    what: 'a self-message that is one cell wide',
     text: ['A           B', '│           │', '│─╮ work    │', '│◄╯         │', '│──────────►│'].join('\n'),
     arrows: ['A -> A: work', 'A -> B'],
     said: [],
   },
   {
-    what: 'a frame in words is told once, in brackets',
+    what: 'frame keywords in brackets without a frame are reported once',
     text: between('[alt it is]', '| x         |', '|---------->|', '[else]', '| y         |', '|<----------|', '[end]'),
     arrows: ['A -> B: x', 'B -> A: y'],
     said: ['ASC135 3:1', 'ASC128 3:12', 'ASC128 6:7'],
   },
   {
-    what: 'a frame in words is told once, over labels in shafts',
+    what: 'frame keywords without a frame are reported once above inline labels',
     text: between('| alt: ok   |', '|--- x ---->|', '| else: bad |', '|--- y ---->|', '| end       |'),
     arrows: ['A -> B: alt: ok / x / else: bad', 'A -> B: y / end'],
     said: ['ASC135 3:3', 'ASC122 5:3', 'ASC122 7:3'],
   },
   {
-    what: 'a loop in words is told',
+    what: 'a loop keyword without a frame is reported',
     text: between('| loop 3 times', '| x         |', '|---------->|', '| end loop'),
     arrows: ['A -> B: loop 3 times / x / end loop'],
     said: ['ASC135 3:3', 'ASC122 6:3'],
   },
   {
-    what: 'nobody sends an else',
+    what: 'the word else is not read as a label',
     text: between('| alt ok    |', '|---------->|', '| else      |', '|---------->|'),
     arrows: ['A -> B: alt ok', 'A -> B: else'],
     said: ['ASC135 5:3'],
   },
   {
-    what: 'text around a drawing is told once, however long it is',
+    what: 'text around a diagram is reported once, however long it is',
     text: [
       ...['# Design', '', 'We do this.', ''],
       ...['A        B', '|        |', '|------->|', '|<-------|', ''],
@@ -268,7 +268,7 @@ const CASES: readonly Case[] = [
     said: ['ASC141 1:1', 'ASC141 10:1'],
   },
   {
-    what: 'a second drawing is told once, under the same lifelines',
+    what: 'a second diagram is reported once, with the same lifelines',
     text: between(
       '| x         |',
       '|---------->|',
@@ -282,7 +282,7 @@ const CASES: readonly Case[] = [
     said: ['ASC107 7:1'],
   },
   {
-    what: 'a second drawing is told once, under other ones',
+    what: 'a second diagram is reported once, with other lifelines',
     text: between(
       '| x         |',
       '|---------->|',
@@ -296,7 +296,7 @@ const CASES: readonly Case[] = [
     said: ['ASC107 6:5'],
   },
   {
-    what: 'a second drawing is told once, with boxes',
+    what: 'a second diagram is reported once, with boxes',
     text: [
       ...['+---+    +---+', '| A |    | B |', '+---+    +---+', '  |        |', '  |------->|', '  |        |', ''],
       ...['     +---+       +---+', '     | C |       | D |', '     +---+       +---+', '       |           |'],
@@ -306,12 +306,12 @@ const CASES: readonly Case[] = [
     said: ['ASC107 8:6'],
   },
   {
-    what: 'names that are repeated on the next page are no second drawing',
+    what: 'names that are repeated on the next page are not a second diagram',
     text: between('| x         |', '|---------->|', '', '', 'A           B', '|           |', '|<----------|'),
     arrows: ['A -> B: x', 'B -> A'],
   },
   {
-    what: 'a hop over a lifeline is no end',
+    what: 'a hop over a lifeline does not end an arrow',
     text: [
       ...['A       B       C', '|       |       |', '| x     |       |', '|-------)------>|'],
       ...['| y     |       |', '|<------(-------|', '|       |       |'],
@@ -354,7 +354,7 @@ describe('sloppy frames', () => {
       tree: [['opt', ['x', 0]]],
     },
     {
-      what: 'stars for lines',
+      what: 'borders of asterisks',
       rows: [
         '** loop [x] ******',
         '| x         |    *',
@@ -423,7 +423,7 @@ describe('a reference', () => {
 
   test.each([
     {
-      what: 'has its word in the first row',
+      what: 'has its keyword in the first row',
       rows: [
         '  |        +----------------+',
         '  |        | ref            |',
@@ -432,11 +432,11 @@ describe('a reference', () => {
       ],
     },
     {
-      what: 'has its word in the upper border, and the name inside',
+      what: 'has its keyword in the top border, and the name inside',
       rows: ['  |        +-- ref ---+     |', '  |        | Pay      |     |', '  |        +----------+     |'],
     },
     {
-      what: 'has its word in a tab, and tees where lifelines go on',
+      what: 'has its keyword in a tab, and junctions where lifelines continue',
       rows: [
         '  |       +-----+-------------+',
         '  |       | ref |             |',
@@ -445,7 +445,7 @@ describe('a reference', () => {
       ],
     },
     {
-      what: 'has all in its upper border, and lifelines in it',
+      what: 'has its keyword and name in the top border, and lifelines inside',
       rows: [
         '  |        +-- ref Pay -----|--+',
         '  |        |   |            |  |',

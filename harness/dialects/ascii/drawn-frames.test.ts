@@ -50,7 +50,7 @@ const FRAMES: readonly Frame[] = [
     tree: PAID,
   },
   {
-    style: 'the keyword in the border, between blanks',
+    style: 'the keyword in the border, between spaces',
     text: `
   +-- opt [card] --------------------------+
   |   |                |  pay           |  |
@@ -69,7 +69,7 @@ const FRAMES: readonly Frame[] = [
     tree: PAID,
   },
   {
-    style: 'box drawing with crossings, a tab with a wall',
+    style: 'Unicode lines with crossings, a tab with a right edge',
     text: `
   ┌───┼────────────────┼────────────────┼──┐
   │opt│ [card]         |                |  │
@@ -89,7 +89,7 @@ const FRAMES: readonly Frame[] = [
     tree: PAID,
   },
   {
-    style: 'heavy lines, a tab with a foot',
+    style: 'heavy lines, a tab with a bottom edge',
     text: `
   ┏━━━━━━━┳━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
   ┃ opt   ┃ [card]     |                |  ┃
@@ -100,7 +100,7 @@ const FRAMES: readonly Frame[] = [
     tree: PAID,
   },
   {
-    style: 'two compartments, the guard under the line',
+    style: 'two operands, the guard under the separator',
     text: `
   +----------------------------------------+
   | alt  [accepted]    |                |  |
@@ -114,7 +114,7 @@ const FRAMES: readonly Frame[] = [
     tree: EITHER,
   },
   {
-    style: 'two compartments, the guard in the line, after else',
+    style: 'two operands, the guard in the separator, after else',
     text: `
   ┌─────── alt accepted ───────────────────┐
   │   |                |  200           |  │
@@ -126,7 +126,7 @@ const FRAMES: readonly Frame[] = [
     tree: EITHER,
   },
   {
-    style: 'two compartments, dashes between them',
+    style: 'two operands, with a dashed separator',
     text: `
   +----------------------------------------+
   | alt accepted       |                |  |
@@ -140,7 +140,7 @@ const FRAMES: readonly Frame[] = [
     tree: EITHER,
   },
   {
-    style: 'one in the other',
+    style: 'nested frames',
     text: `
   +-- loop until paid ---------------------+
   |   |                |  pay           |  |
@@ -223,7 +223,7 @@ const REFUSALS: readonly Refusal[] = [
     at: '8:3',
   },
   {
-    why: 'a frame with a word that is none',
+    why: 'a frame with an unknown keyword',
     text: box('  | maybe              |                |  |', '  |   |                |--------------->|  |'),
     code: 'ASC132',
     at: '8:3',
@@ -235,7 +235,7 @@ const REFUSALS: readonly Refusal[] = [
     at: '10:25',
   },
   {
-    why: 'an arrow in a note beside a lifeline that shows',
+    why: 'an arrow in a note beside a visible lifeline',
     text: box(
       '  | then                                   |',
       '  | and                                    |',
@@ -323,12 +323,12 @@ describe('a hand-drawn frame under plain names is read, even with its left borde
       tree: ['opt', ['new', 1]],
     },
     {
-      style: 'all in brackets, a colon',
+      style: 'keyword and guard in brackets, with a colon',
       rows: opt('   +--[opt: new]------------+', '   +------------------------+'),
       tree: ['opt', ['new', 1]],
     },
     {
-      style: 'all in brackets, blanks',
+      style: 'keyword and guard in brackets, with spaces',
       rows: opt('   +--[ opt new ]-----------+', '   +------------------------+'),
       tree: ['opt', ['new', 1]],
     },
@@ -338,17 +338,17 @@ describe('a hand-drawn frame under plain names is read, even with its left borde
       tree: ['opt', ['new', 1]],
     },
     {
-      style: 'lifelines that pass',
+      style: 'lifelines cross the borders',
       rows: opt('   +--|-- opt [new] ----|---+', '   +--|-----------------|---+'),
       tree: ['opt', ['new', 1]],
     },
     {
-      style: 'a lifeline that passes behind the title',
+      style: 'a lifeline crosses the border after the title',
       rows: opt('   +- opt [new] --------|---+', '   +--|-----------------|---+'),
       tree: ['opt', ['new', 1]],
     },
     {
-      style: 'lifelines that pass, the keyword inside',
+      style: 'lifelines cross the borders, the keyword inside',
       rows: opt('   +--|-----------------|---+', '   +--|-----------------|---+', [
         '   | opt [new]          |   |',
         ...body,
@@ -361,12 +361,12 @@ describe('a hand-drawn frame under plain names is read, even with its left borde
       tree: ['opt', ['new', 1]],
     },
     {
-      style: 'drawn lifelines that pass',
+      style: 'Unicode lifelines cross the borders',
       rows: opt('   ╭──│── opt [new] ────│───╮', '   ╰──│─────────────────│───╯', unicode(body)),
       tree: ['opt', ['new', 1]],
     },
     {
-      style: 'two compartments, lifelines that pass, the guard under the line',
+      style: 'two operands, crossing lifelines, the guard under the separator',
       rows: opt('   +--|--- alt [new] ---|---+', '   +--|-----------------|---+', [
         ...body,
         '   |--|-----------------|---|',
@@ -376,7 +376,7 @@ describe('a hand-drawn frame under plain names is read, even with its left borde
       tree: ['alt', ['new', 1], ['old', 2]],
     },
     {
-      style: 'two compartments, lifelines that pass, the guard in the line',
+      style: 'two operands, crossing lifelines, the guard in the separator',
       rows: opt('   +--|--- alt [new] ---|---+', '   +--|-----------------|---+', [
         ...body,
         '   +--|--- else [old] --|---+',
@@ -385,7 +385,7 @@ describe('a hand-drawn frame under plain names is read, even with its left borde
       tree: ['alt', ['new', 1], ['old', 2]],
     },
     {
-      style: 'one in another, lifelines that pass',
+      style: 'nested frames with crossing lifelines',
       rows: [
         '  +---|-- loop [3] -----|----+',
         ...opt(

@@ -27,7 +27,7 @@ const arrowsOf = (diagram: Diagram): string[] =>
 
 const CASES: readonly Case[] = [
   {
-    family: 'a ladder, whose label rows are arrow rows of other gaps, under names without boxes',
+    family: 'plain names, with labels on the same rows as the arrows of other gaps',
     text: `
    Phone           Proxy            Desk
      |               |                |
@@ -54,7 +54,7 @@ const CASES: readonly Case[] = [
     said: ['ASC118'],
   },
   {
-    family: 'tees at the tail, heavy bars, filled heads, shafts without heads, and a cross that loses the message',
+    family: 'junctions at the tail, heavy bars, filled arrowheads, lines without heads, and a lost message',
     text: `
 ┌──────┐     ┌───────┐
 │ Cart │     │ Store │
@@ -110,7 +110,7 @@ const CASES: readonly Case[] = [
     tree: [['alt', ['there is room', 0], ['full', 1]]],
   },
   {
-    family: 'the same in ASCII, where corners and tees are all plus signs and dots are dashes',
+    family: 'the same in ASCII, with plus signs for corners and junctions, and dots for dashed lines',
     text: `
 +---+        +---+
 | A |        | B |
@@ -131,7 +131,7 @@ const CASES: readonly Case[] = [
     tree: [['loop', ['each minute', 0, 1]]],
   },
   {
-    family: 'heads on the lifeline, small titles, footers that repeat the names',
+    family: 'arrowheads on the lifeline, small titles, footers that repeat the names',
     text: `
  ┌───┐     ┌───┐
  │ A │     │ B │
@@ -154,7 +154,7 @@ const CASES: readonly Case[] = [
     tree: [['opt', ['hot', 0, 1]]],
   },
   {
-    family: 'hyphens for dashed shafts among drawn solid ones',
+    family: 'hyphens for dashed arrows among solid Unicode ones',
     text: `
 ┌─┐      ┌─┐
 │A│      │B│
@@ -173,7 +173,7 @@ const CASES: readonly Case[] = [
     said: ['ASC145'],
   },
   {
-    family: 'labels inside the shafts, in a comment, with an arrow that passes over a visible lifeline',
+    family: 'inline labels, in a comment, with an arrow that crosses a visible lifeline',
     text: `
 \t// Writer           Queue                Disk
 \t// |                  |                    |
@@ -210,7 +210,7 @@ const CASES: readonly Case[] = [
     said: ['ASC122'],
   },
   {
-    family: 'boxes without tees, lifelines that waver by a column, long labels',
+    family: 'boxes without junctions, lifelines that are off by a column, long labels',
     text: `
 +--------+            +--------+
 |  User  |            |  Shop  |
@@ -227,7 +227,7 @@ const CASES: readonly Case[] = [
     arrows: ['User ->Shop: I want to buy this', 'Shop -->User: you have paid'],
   },
   {
-    family: 'crossing messages, whose sending and receipt stand on rows of their own',
+    family: 'crossing messages, whose send and receipt are on separate rows',
     text: `
 ┌─┐        ┌─┐
 │A│        │B│
@@ -251,7 +251,7 @@ const CASES: readonly Case[] = [
     received: [{ after: 1, nth: 0 }, undefined, undefined],
   },
   {
-    family: 'three messages on their way at once, received in the opposite order',
+    family: 'three messages in flight at once, received in reverse order',
     text: `
 ┌─┐         ┌─┐
 │A│         │B│
@@ -298,7 +298,7 @@ const CASES: readonly Case[] = [
     ],
   },
   {
-    family: 'a frame that begins while a message is on its way: no order that a diagram could say',
+    family: 'a frame that begins while a message is in flight, which makes the messages unordered',
     text: `
   ┌─┐         ┌─┐
   │A│         │B│
@@ -340,7 +340,7 @@ const CASES: readonly Case[] = [
     said: ['ASC144'],
   },
   {
-    family: 'states in the place of a lifeline, breaks, arrows that end at them',
+    family: 'states on a lifeline, delays, and arrows that end at them',
     text: `
 .--------.         .-------.
 | Sensor |         | Judge |
@@ -363,7 +363,7 @@ const CASES: readonly Case[] = [
     said: ['ASC122'],
   },
   {
-    family: 'heads of bars only, shafts that begin on the lifeline, state boxes, a legend above',
+    family: 'boxes with bars for corners, arrows that start on the lifeline, state boxes, a legend above',
     text: `
           B2 = second B
        |-----|         |---|          |---|        |----|
@@ -384,7 +384,7 @@ const CASES: readonly Case[] = [
     said: ['ASC141', 'ASC125', 'ASC128'],
   },
   {
-    family: 'rows off by one, arrows between the heads, local actions, payloads under arrows',
+    family: 'rows off by one, arrows between the headers, local actions, payloads under arrows',
     text: `
 ┌──────┐    ┌───────┐    ┌────────┐
 │ User │───>│  App  │───>│ Ledger │
@@ -409,7 +409,7 @@ const CASES: readonly Case[] = [
     said: ['ASC142', 'ASC142', 'ASC122', 'ASC143', 'ASC143'],
   },
   {
-    family: 'a remark in parentheses between call and return, an arrow with two heads that begins on the right',
+    family: 'a note in parentheses between call and return, and a bidirectional arrow that starts on the right',
     text: `
 ┌─────┐         ┌────┐
 │ Job │         │ DB │
@@ -430,7 +430,7 @@ const CASES: readonly Case[] = [
     said: ['ASC143', 'ASC118'],
   },
   {
-    family: 'bars of hashes, loops of dots',
+    family: 'activation bars of hashes, self-messages of dots',
     text: `
 +-------+     +-----+
 | Alice |     | Bob |
@@ -468,7 +468,7 @@ const CASES: readonly Case[] = [
     arrows: ['Client ->Server: 1. ask'],
   },
   {
-    family: 'a drawing over two pages of an RFC',
+    family: 'a diagram that spans two pages of an RFC',
     text: `
       Left                 Right
         |                    |
@@ -489,7 +489,7 @@ RFC 9999                     Saying Hello                    October 2025
     arrows: ['Left ->Right: HELLO', 'Right ->Left: BYE'],
   },
   {
-    family: 'loops of dashes whose corners fall on gaps, on the row of another arrow, on both sides',
+    family: 'dashed self-messages whose corners fall on gaps, on the row of another arrow, on both sides',
     text: `
 //         ┌─────┐        ┌──────┐       ┌───────┐
 //         │ Key │        │ Page │       │ Store │
@@ -517,8 +517,7 @@ RFC 9999                     Saying Hello                    October 2025
     ],
   },
   {
-    family:
-      'numbers in shafts, which go on behind them or show between words; text under them belongs to the upper one',
+    family: 'step numbers inside arrows, lines that show between words, and labels that continue below',
     text: `
 ┌──────┐               ┌──────┐
 │ Shop │               │ Bank │
@@ -533,7 +532,7 @@ RFC 9999                     Saying Hello                    October 2025
     said: ['ASC122'],
   },
   {
-    family: 'a remark in the middle, set apart from the label below it, which hugs a lifeline',
+    family: 'a centered note above a label that is next to a lifeline',
     text: `
  Left                                    Right
   |                                        |
@@ -549,7 +548,7 @@ RFC 9999                     Saying Hello                    October 2025
     said: ['ASC143'],
   },
   {
-    family: 'TABs, a lifeline that wavers from its first row on, states under the last row',
+    family: 'tabs, a lifeline that is off by a column from its first row, states under the last row',
     text: 'Left                            Right\n\t | hi                   |\n\t |--------------------->|\n\t | ho                  |\n\t |<--------------------|\n CLOSED                        CLOSED\n',
     participants: 'Left|Right',
     arrows: ['Left ->Right: hi', 'Right ->Left: ho'],
@@ -582,7 +581,7 @@ const BY_HAND: readonly Family[] = [
     said: ['ASC122', 'ASC122', 'ASC122'],
   },
   {
-    family: "a label between two arrows that may be either one's",
+    family: 'a label that could belong to the arrow above or below it',
     text: `
   Client          Server
     |               |
@@ -606,7 +605,7 @@ const BY_HAND: readonly Family[] = [
     said: ['ASC142', 'ASC122', 'ASC122'],
   },
   {
-    family: 'lines of colons',
+    family: 'lifelines of colons',
     text: `
   Client          Server
     :               :
@@ -619,7 +618,7 @@ const BY_HAND: readonly Family[] = [
     arrows: ['Client ->Server: at: once', 'Server ->Client: 12:30'],
   },
   {
-    family: 'lines that break, with dots or colons',
+    family: 'lifelines that are interrupted by dots or colons',
     text: `
    A             B
    |             |
@@ -632,7 +631,7 @@ const BY_HAND: readonly Family[] = [
     arrows: ['A ->B: x', 'B ->A: y', 'A ->B: z'],
   },
   {
-    family: 'double heads, double shafts, waves',
+    family: 'double arrowheads, double lines, waves',
     text: `
  Alice              Bob
    |                 |
@@ -646,7 +645,7 @@ const BY_HAND: readonly Family[] = [
     said: ['ASC149'],
   },
   {
-    family: 'dashed and dotted shafts with their labels in them',
+    family: 'dashed and dotted arrows with inline labels',
     text: `
    A             B
    |             |
@@ -682,7 +681,7 @@ const BY_HAND: readonly Family[] = [
     ],
   },
   {
-    family: 'bars drawn as little boxes, or as brackets in the place of the line',
+    family: 'activation bars drawn as small boxes, or as brackets on the lifeline',
     text: `
    A             B            C
    |             |            |
@@ -697,7 +696,7 @@ const BY_HAND: readonly Family[] = [
     arrows: ['A ->B: x', 'B ->C: y', 'C ->B: z', 'B ->A: w'],
   },
   {
-    family: 'heads with double lines',
+    family: 'participant boxes with double lines',
     text: `
 ╔════════╗        ╔════════╗
 ║ Client ║        ║ Server ║
@@ -709,7 +708,7 @@ const BY_HAND: readonly Family[] = [
     arrows: ['Client ->Server: request'],
   },
   {
-    family: 'lines that begin as arrows down, a free row under the names',
+    family: 'lifelines that start as downward arrows, and a blank row under the names',
     text: `
    Server          Client
   (primary)

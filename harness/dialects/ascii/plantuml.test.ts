@@ -31,7 +31,7 @@ const LOSSY: readonly { readonly files: RegExp; readonly answer: 'second' | Code
     answer: 'ASC132',
     why: 'a keyword that does not fit is left out',
   },
-  { files: /^notes\.v2026_8\.u?txt$/, answer: 'ASC102', why: 'a stack trace instead of a drawing' },
+  { files: /^notes\.v2026_8\.u?txt$/, answer: 'ASC102', why: 'a stack trace instead of a diagram' },
   {
     files: /^partition_over\.(?:v2020\.)?u?txt$/,
     answer: 'ASC102',

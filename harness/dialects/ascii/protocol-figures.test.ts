@@ -18,7 +18,7 @@ const HOOK = ` ◄${'─'.repeat(26)}┘`;
 
 test.each<[string, string[], string[]]>([
   ['tails', [' a', `>${RIGHT.slice(1)}`, ' b', `${LEFT.slice(0, -1)}<`], ['A>B a', 'B>A b']],
-  ['a reply that hangs from its call', [' a', CALL, HOOK, ' b'], ['A>B a', 'B>A b']],
+  ['a reply attached to the arrowhead of its call', [' a', CALL, HOOK, ' b'], ['A>B a', 'B>A b']],
   ['a slow reply', [' a', CALL, `${' '.repeat(28)}.`, HOOK, ' b'], ['A>B a', 'B>A b']],
   ['a request with a body', [' PUT /a', ' If-Match: 1', '', ' rows', RIGHT], ['A>B PUT /a\nIf-Match: 1\nrows']],
   ['a body without headers', [' PUT /a', '', ' {"n":1}', RIGHT], ['A>B PUT /a\n{"n":1}']],
@@ -31,7 +31,11 @@ test.each<[string, string[], string[]]>([
     ['B>A 200 OK\nETag: 1', 'A>B [next]'],
   ],
   ['an interruption', [' a', RIGHT, '', 'X------------ lost ----------X'], ['A>B a']],
-  ['a remark in dots', [' a', RIGHT, '', ' (... a long time passes ...)', '', ' b', LEFT], ['A>B a', 'B>A b']],
+  [
+    'an annotation between dots',
+    [' a', RIGHT, '', ' (... a long time passes ...)', '', ' b', LEFT],
+    ['A>B a', 'B>A b'],
+  ],
   ['a heading', ['       *** Opening ***', '', ' a', RIGHT], ['A>B a']],
   ['a heading that is a keyword', [' a', RIGHT, '', '        --- else ---', '', ' b', RIGHT], ['ASC135']],
   [
@@ -45,7 +49,7 @@ test.each<[string, string[], string[]]>([
 
 test.each([
   ['two tails and no head', `>${'-'.repeat(28)}<`],
-  ['a corner that hangs from nothing', HOOK],
+  ['a corner without a call above it', HOOK],
   ['a labelled line without a head', '--------- a message ----------'],
 ])('rejects %s', (_, row) => {
   expect(read(ladder(' a', RIGHT, '', row))).toContainEqual(expect.stringMatching(/^ASC1[12]/));

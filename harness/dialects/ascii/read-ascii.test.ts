@@ -285,19 +285,19 @@ const REFUSALS: readonly Refusal[] = [
   },
   {
     code: 'ASC110',
-    why: 'a shaft without a head',
+    why: 'an arrow without a head',
     text: body(...PLAIN, ' │            │            │', ' │            │────────────│'),
     at: '7:16',
   },
   {
     code: 'ASC111',
-    why: 'a head that points into its shaft',
+    why: 'an arrowhead that points into its line',
     text: body(...PLAIN, ' │            │            │', ' │            │>───────────│'),
     at: '7:16',
   },
   {
     code: 'ASC111',
-    why: 'a shaft with a hole',
+    why: 'an arrow with a hole',
     text: body(...PLAIN, ' │            │            │', ' │──── ──────>│            │'),
     at: '7:3',
   },
@@ -346,7 +346,7 @@ const REFUSALS: readonly Refusal[] = [
   },
   {
     code: 'ASC119',
-    why: 'a loop that does not come back',
+    why: 'a self-message that does not return',
     text: body(
       ...PLAIN,
       ' │            │            │',
@@ -357,7 +357,7 @@ const REFUSALS: readonly Refusal[] = [
   },
   {
     code: 'ASC119',
-    why: 'a loop without a head',
+    why: 'a self-message without an arrowhead',
     text: body(
       ...PLAIN,
       ' │            │            │',
@@ -380,13 +380,13 @@ const REFUSALS: readonly Refusal[] = [
   },
   {
     code: 'ASC121',
-    why: 'a line that is no lifeline',
+    why: 'a line that is not a lifeline',
     text: body(...PLAIN, ' │            │     │      │'),
     at: '6:21',
   },
   {
     code: 'ASC135',
-    why: 'a frame in words beside a lifeline',
+    why: 'a frame keyword without a frame, beside a lifeline',
     text: body(
       ...PLAIN,
       ' │            │            │',
@@ -398,7 +398,7 @@ const REFUSALS: readonly Refusal[] = [
   },
   {
     code: 'ASC135',
-    why: 'a frame in words above a label',
+    why: 'a frame keyword without a frame, above a label',
     text: body(
       ...PLAIN,
       ' │            │            │',
@@ -537,7 +537,7 @@ describe('ambiguous input is read, with a diagnostic', () => {
     },
     {
       code: 'ASC116',
-      why: 'an arrow into the void',
+      why: 'an arrow that ends beyond the last lifeline',
       text: body(...PLAIN, ' │            │            │          ', ' │            │            │ ──>      '),
       at: '7:30',
     },
@@ -562,7 +562,7 @@ describe('ambiguous input is read, with a diagnostic', () => {
     },
     {
       code: 'ASC141',
-      why: 'text below the drawing',
+      why: 'text below the diagram',
       text: drawing(body(...PLAIN, ' │            │            │'), '', 'Figure 1'),
       at: '8:1',
     },
@@ -722,8 +722,8 @@ describe('dots on a lifeline', () => {
   const BOTH = ['App -> Shop: order', 'Shop -> App: ok'];
 
   test.each([
-    ['right behind a word', ' up...               |', 'up...'],
-    ['a blank behind a word', 'up ...               |', 'up ...'],
+    ['directly after a word', ' up...               |', 'up...'],
+    ['one space after a word', 'up ...               |', 'up ...'],
     ['right before a word', '   ...up             |', '...up'],
     ['between two words', ' up . to              |', 'up . to'],
   ])('belong to the text %s', (_, row, note) => {
@@ -774,12 +774,12 @@ describe('the title of a diagram', () => {
 
   test.each([
     ['text above it', `  Log in\n\n${plain}`, 'Log in', []],
-    ['no sentence above it', `  A client logs in as shown in Figure 3.\n\n${plain}`, undefined, ['ASC141 1:3']],
-    ['no text that leads to it', `  This is how it goes:\n\n${plain}`, undefined, ['ASC141 1:3']],
-    ['no long text', `  ${'word '.repeat(13)}\n\n${plain}`, undefined, ['ASC141 1:3']],
+    ['not a sentence above it', `  A client logs in as shown in Figure 3.\n\n${plain}`, undefined, ['ASC141 1:3']],
+    ['not a text that introduces it', `  This is how it goes:\n\n${plain}`, undefined, ['ASC141 1:3']],
+    ['not a long text', `  ${'word '.repeat(13)}\n\n${plain}`, undefined, ['ASC141 1:3']],
     ['the caption below it', `${plain}\n\n     Figure 3: Log in via a relay`, 'Log in via a relay', []],
-    ['the text above it before a caption', `  Log in\n\n${plain}\n\n  Figure 3: Relay`, 'Log in', ['ASC141 8:3']],
-    ['no other text below it', `${plain}\n\n  as said in Figure 3: no relay`, undefined, ['ASC141 6:3']],
+    ['the text above it, rather than a caption', `  Log in\n\n${plain}\n\n  Figure 3: Relay`, 'Log in', ['ASC141 8:3']],
+    ['not any other text below it', `${plain}\n\n  as said in Figure 3: no relay`, undefined, ['ASC141 6:3']],
   ])('is %s', (_, text, title, said) => {
     const { value, diagnostics } = readAscii(text, wholeFile('d.txt', 'd'));
     expect(value.title).toBe(title);
@@ -870,13 +870,13 @@ describe('follow-on errors are suppressed', () => {
     ['the arrows and the footer of a box without a name', BOXES, ['ASC106 4:15']],
     ['the sides, guards and separators of a frame without an end', OPEN, ['ASC130 4:3']],
     ['the pieces of a box that is not closed, and of its footer', UNCLOSED, ['ASC106 2:13']],
-    ['the arrows at it, however short its lifeline is', UNCLOSED.toSpliced(3, 2), ['ASC106 2:13']],
-    ['the pieces of heads right above their footers', NOTHING, ['ASC104 1:2']],
-    ['the rest of a loop that does not come back', LOOP.with(4, '    |  |       |'), ['ASC119 3:6']],
-    ['the rest of a loop whose corner is missing', LOOP.with(4, '    |<--       |'), ['ASC119 3:6']],
+    ['the arrows of an unclosed box, however short its lifeline is', UNCLOSED.toSpliced(3, 2), ['ASC106 2:13']],
+    ['the pieces of headers directly above their footers', NOTHING, ['ASC104 1:2']],
+    ['the rest of a self-message that does not return', LOOP.with(4, '    |  |       |'), ['ASC119 3:6']],
+    ['the rest of a self-message whose corner is missing', LOOP.with(4, '    |<--       |'), ['ASC119 3:6']],
     ['the sides and separators of a drawn frame without a lower border', FRAMED.with(7, ''), ['ASC130 3:2']],
-    ['the left side and the foot of one without a right border', FRAMED.map(withoutRight), ['ASC130 3:2']],
-    ['the right side and the foot of one without a left border', FRAMED.map(withoutLeft), ['ASC130 3:2']],
+    ['the left side and bottom of a frame without a right border', FRAMED.map(withoutRight), ['ASC130 3:2']],
+    ['the right side and bottom of a frame without a left border', FRAMED.map(withoutLeft), ['ASC130 3:2']],
   ])('%s', (_, rows, expected) => {
     expect(errorsIn(...rows)).toEqual(expected);
   });

@@ -99,12 +99,12 @@ describe('two columns of text are rejected', () => {
       at: 'ASC111 6:19',
     },
     {
-      why: 'where stubs point in two ways',
+      why: 'where the two parts of an arrow point in opposite directions',
       text: STUBS.replace('--> CALLED', '<-- CALLED'),
       at: 'ASC111 6:19',
     },
     {
-      why: 'where one stub is missing',
+      why: 'where one part of an arrow is missing',
       text: STUBS.replace('--> CALLED', '    CALLED'),
       at: 'ASC111 6:19',
     },
@@ -119,7 +119,7 @@ describe('two columns of text are rejected', () => {
       at: 'ASC120 8:51',
     },
     {
-      why: 'where a text stands in neither column',
+      why: 'where a text is in neither column',
       text: FLIGHTS.replace('      {Done}                  -', '                {Done}        -'),
       at: 'ASC120 11:17',
     },

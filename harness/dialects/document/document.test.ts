@@ -88,15 +88,15 @@ describe('diagrams in a Markdown document', () => {
       ['H: mermaid, 1', 'H (2): mermaid, 1', 'K: mermaid, 1'],
     ],
     [
-      'two headings of one text',
+      'two headings with the same text',
       `# H\n${fence(SEQUENCE)}# H\n${fence(SEQUENCE)}`,
       ['H: mermaid, 1', 'H (2): mermaid, 1'],
     ],
     ['a fence under a file name', `# H\n\nflow.mmd\n\n${fence(SEQUENCE)}`, ['flow.mmd: mermaid, 1']],
-    ['a plain fence with a drawing', `# H\n${fence(DRAWN, '')}`, ['H: ascii, 1']],
+    ['a plain fence with an ASCII diagram', `# H\n${fence(DRAWN, '')}`, ['H: ascii, 1']],
     ['a fence of another language beside it', `${fence('let a;', 'js')}${fence(SEQUENCE)}`, ['d.md: mermaid, 1']],
     ['a flow chart beside it', `${fence('graph TD\nA-->B')}${fence(SEQUENCE)}`, ['d.md: mermaid, 1']],
-    ['front matter that is no heading', `---\ntitle: x\n---\n\n${fence(SEQUENCE)}`, ['d.md: mermaid, 1']],
+    ['front matter, which is not a heading', `---\ntitle: x\n---\n\n${fence(SEQUENCE)}`, ['d.md: mermaid, 1']],
     ['no fence, up to a heading', `a.md\n${SEQUENCE}\n\nA->>B: y\n# Next\nprose`, ['a.md: mermaid, 2']],
     ['no fence, up to a fence', `${SEQUENCE}\n${fence(SEQUENCE)}`, ['d.md: mermaid, 1', 'd.md (2): mermaid, 1']],
     ['no fence, one after the other', `${SEQUENCE}\n${SEQUENCE}`, ['d.md: mermaid, 1', 'd.md (2): mermaid, 1']],
@@ -107,7 +107,7 @@ describe('diagrams in a Markdown document', () => {
 
   test.each([
     ['Azure DevOps', `# H\n\n::: mermaid\n${SEQUENCE}\n:::\n\nprose\n`],
-    ['Azure DevOps, glued', `# H\n\n:::mermaid\n${SEQUENCE}\n:::\n`],
+    ['Azure DevOps, without a space', `# H\n\n:::mermaid\n${SEQUENCE}\n:::\n`],
     ['Hugo', `# H\n\n{{< mermaid >}}\n${SEQUENCE}\n{{< /mermaid >}}\n\nprose\n`],
     ['Hugo, with parameters', `# H\n\n{{<mermaid align="left">}}\n${SEQUENCE}\n{{</mermaid>}}\n`],
     ['Hugo, with Markdown inside', `# H\n\n{{% mermaid %}}\n${SEQUENCE}\n{{% /mermaid %}}\n`],
@@ -175,9 +175,9 @@ describe('files of other kinds', () => {
   ].join('\n');
   const WORDED = '// User -> Gateway: POST /orders\n// Gateway -> Orders: create\n';
   test.each([
-    ['a ladder of three columns', 'd.txt', LADDER, 'lifelines: draw |'],
-    ['a ladder in a fence', 'd.md', `\`\`\`\n${LADDER}\n\`\`\`\n`, 'lifelines: draw |'],
-    ['arrows in words', 'd.txt', WORDED, 'A->>B: x'],
+    ['three names and arrows without lifelines', 'd.txt', LADDER, 'lifelines: draw |'],
+    ['names and arrows without lifelines, in a fence', 'd.md', `\`\`\`\n${LADDER}\n\`\`\`\n`, 'lifelines: draw |'],
+    ['arrows written as text', 'd.txt', WORDED, 'A->>B: x'],
     ['prose with a dash', 'd.md', 'Just prose - of some: kind.\n\n---\n\nMore --- prose.\n', 'draw one in'],
   ])('%s gets a hint about what is missing', (_, file, text, part) => {
     const [{ code, hint } = {}] = readDocument(text, file).diagnostics;
@@ -278,16 +278,16 @@ describe('fences that are not read', () => {
   test.each([
     ['a misspelt header', fence('sequenceDiagrm\nA->>B: x'), '1:1 DOC108', 'error'],
     ['no header at all', fence('A->>B: x\nB-->>A: y'), '1:1 DOC108', 'error'],
-    ['no kind of diagram', fence('sankey-gamma\na,b,1'), '1:1 DOC108', 'warning'],
+    ['an unknown diagram type', fence('sankey-gamma\na,b,1'), '1:1 DOC108', 'warning'],
     ['an empty Mermaid fence', fence(''), '1:1 DOC108', 'warning'],
     ['broken PlantUML', `# H\n\n${fence('@startuml\nA -> B x\n@enduml', 'plantuml')}`, '5:8 PUM101', 'error'],
     ['another tool', fence('Alice->Bob: Hello', 'sequence'), '1:1 DOC107', 'warning'],
     ['a cat', fence(' /\\_/\\\n( o.o )', 'ascii'), '1:1 DOC109', 'info'],
     ['arrows that touch no line', fence(NAMED, ''), '5:5 ASC126', 'error'],
     ['lines without names', `# H\n\n${fence(NAMELESS, 'text')}`, '4:3 ASC103', 'error'],
-    ['a shaft without a head', fence(HALF, ''), '4:4 ASC112', 'error'],
+    ['a line without an arrowhead', fence(HALF, ''), '4:4 ASC112', 'error'],
     ['arrows without heads', `# H\n\n${fence(HEADLESS, 'text')}`, '3:1 DOC110', 'warning'],
-    ['lines without names that are called a diagram', fence(NAMELESS, 'diagram'), '2:3 ASC103', 'error'],
+    ['lines without names in a diagram fence', fence(NAMELESS, 'diagram'), '2:3 ASC103', 'error'],
   ])('%s is reported at its position, and the other diagram is still read', (_, text, expected, severity) => {
     const both = `${text}\n${fence(SEQUENCE)}`;
     expect(told(both, 'd.md')).toContain(expected);

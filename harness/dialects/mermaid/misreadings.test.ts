@@ -226,25 +226,25 @@ const ROWS: readonly Row[] = [
     'name the sender',
   ],
   [
-    'beside those: a create without a message',
+    'other: a create without a message',
     'create participant C\ncreate participant D\nA->>D: x',
     '2:1 MER157 no message creates "C": another create comes first',
     'directly below its create',
   ],
   [
-    'beside those: an unknown type',
+    'other: an unknown type',
     'participant A@{ "type": "robot" }',
     '2:16 MER170 Mermaid has no participant type "robot"',
     'use one of participant, actor',
   ],
   [
-    'beside those: a name for Mermaid 12 only',
+    'other: a name for Mermaid 12 only',
     'A->>links: x',
     '2:5 MER171 Mermaid 12 reads this, Mermaid 11 rejects it: "links" begins a statement there',
     'choose another name',
   ],
   [
-    'beside those: settings for Mermaid 12 only',
+    'other: metadata for Mermaid 12 only',
     'participant a-b @{ "type": "queue" }',
     '2:13 MER171 Mermaid 12 reads this, Mermaid 11 rejects it: "a-b" has a dash or = in it, or a space after it, and @{ follows there',
     'choose another name',
@@ -297,14 +297,14 @@ describe('the only participant that is not declared', () => {
   test.each([
     ['is told', 'participant A\nparticipant S\nA->>S: x\nS-->>B: y', '5:6 MER172', 'info', 'participant B'],
     [
-      'is warned of where it is nearly another',
+      'gets a warning if it resembles another name',
       'participant Shop\nactor User\nUser->>Shpo: x',
       '4:8 MER172',
       'warning',
       'did you mean "Shop"?',
     ],
     [
-      'is warned of where it lacks a letter',
+      'gets a warning if it lacks a letter',
       'participant Shop\nactor User\nUser->>Sho: x',
       '4:8 MER172',
       'warning',
@@ -319,9 +319,9 @@ describe('the only participant that is not declared', () => {
   });
 
   test.each([
-    ['two are not', 'participant A\nparticipant S\nC->>B: x'],
-    ['hardly any is declared', 'participant A\nA->>B: x'],
-    ['all are, one by a create', 'participant A\nparticipant S\ncreate participant B\nA->>B: x'],
+    ['two are undeclared', 'participant A\nparticipant S\nC->>B: x'],
+    ['hardly any are declared', 'participant A\nA->>B: x'],
+    ['all are declared, one of them by create', 'participant A\nparticipant S\ncreate participant B\nA->>B: x'],
   ])('is not reported if %s', (_, text) => {
     expect(read(text).diagnostics).toEqual([]);
   });
