@@ -3,7 +3,7 @@ const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', f
 const folder = (r) => `^harness/${r}/`;
 const TEST = '[.]test[.]ts$';
 /** Test code that runs Mermaid itself. It is not part of the dialect. */
-const ORACLE = '^harness/dialects/mermaid/oracle/';
+const ORACLE = '^harness/dialects/mermaid/testing/';
 const mayOnlyUse = (r, ...allowed) =>
   rule(
     `${r}-imports`,
@@ -165,6 +165,12 @@ module.exports = {
       'Mermaid itself is a development dependency: only tests and the scripts beside it may ask it.',
       { pathNot: [TEST, ORACLE, '^bench/'] },
       { path: [ORACLE, 'node_modules/mermaid/'] },
+    ),
+    rule(
+      'test-support-is-for-tests',
+      'Only tests and other test support may import from a testing/ folder. Move shared code out of it.',
+      { path: '^(harness|reference-impl)/', pathNot: [TEST, '/testing/'] },
+      { path: '/testing/', pathNot: 'node_modules/' },
     ),
     rule(
       'tests-are-leaves',

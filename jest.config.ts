@@ -7,6 +7,8 @@ const config: Config = {
   // Use all cores. By default Jest leaves one idle, which is half of a small machine.
   maxWorkers: '100%',
   testMatch: ['<rootDir>/{harness,reference-impl,specs}/**/*.test.ts'],
+  // These need third-party data that is not in the repository. `npm run test:external` runs them.
+  testPathIgnorePatterns: ['/node_modules/', '\\.external\\.test\\.ts$'],
   globalSetup: '<rootDir>/harness/testing/global-setup.mjs',
   setupFiles: ['register-hooks.mjs', 'fixed-seed.ts', 'timeouts.ts'].map((file) => `<rootDir>/harness/testing/${file}`),
   transform: {},

@@ -88,9 +88,7 @@ function plantEdits(
 function tell(name: string, { caught, missed, noFaults }: Planted): void {
   const allowed = [...noFaults].map(([reason, count]) => `${count}: ${reason}`).join('; ') || 'none';
   console.info(
-    [`${name}: ${caught} of ${EDITS} faults caught. No faults, and none told: ${allowed}.`, ...missed].join(
-      '\n  missed: ',
-    ),
+    [`${name}: ${caught} of ${EDITS} faults caught. Harmless edits: ${allowed}.`, ...missed].join('\n  missed: '),
   );
 }
 
@@ -281,7 +279,7 @@ function whyNoRaftFault({ kind, touched }: Edit, unreceived: ReadonlySet<string>
   if (from === to || type.startsWith('MsgVote')) return null;
   if (kind === 'drop' && isAnswer(one) && !isSending(one)) return 'an answer got lost on its way';
   if (!isSending(one) || !unreceived.has(identityOf(one))) return null;
-  if (!isAnswer(one)) return 'a request that nobody received was not sent, or was another one';
+  if (!isAnswer(one)) return 'an undelivered request was dropped or changed';
   const isToAnother = other?.msg.from !== from || other.msg.to !== to;
-  return kind === 'drop' || isToAnother ? null : 'an answer that nobody received was another one';
+  return kind === 'drop' || isToAnother ? null : 'an undelivered reply was changed';
 }
