@@ -66,11 +66,18 @@ export function simplify(blocks: Sequence, sampleSize: number | undefined): Sequ
     blocks.map((block) => {
       if (!isFragment(block)) return block;
       const operands = block.operands.map((operand) => simplify(operand, sampleSize));
+      if (block.kind === 'par') return { ...block, operands: operands.flatMap(branchesOf) };
       if (block.kind !== 'loop') return joinStatuses({ ...block, operands });
       const bounds = sampleSize === undefined ? 'repeated' : boundsOf(block.iterations ?? [], sampleSize);
       return { ...block, operands, guard: block.guard === undefined ? bounds : `${bounds}, ${block.guard}` };
     }),
   );
+}
+
+/** A branch of a `par` that is only another `par` gives its branches to the outer one. */
+function branchesOf(operand: Sequence): readonly Sequence[] {
+  const [only] = operand;
+  return operand.length === 1 && only?.kind === 'par' ? only.operands : [operand];
 }
 
 /** A count that fewer runs share may be a coincidence. A smaller sample is drawn as it is, like a snapshot. */

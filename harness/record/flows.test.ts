@@ -7,7 +7,7 @@ import { compileContract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
 import { exchangesToSpans, type Exchange } from '../exchanges/index.ts';
 import { readSpans, traceOfSpans } from '../spans/index.ts';
-import { caseCount } from '../testing/index.ts';
+import { caseCount, simulatedSpans } from '../testing/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { recordDiagrams } from './index.ts';
 
@@ -96,6 +96,20 @@ test.each([
   ],
 ])('requests that %s are no flow', (_, runs) => {
   expect(recordDiagrams(traceOf(runs)).diagrams.map((diagram) => diagram.runs)).toEqual([undefined, undefined]);
+});
+
+test('spans form a flow by an ID in their paths, and a request with calls keeps its own diagram too', () => {
+  const { http, sql } = simulatedSpans;
+  const order = (run: number) => [
+    http(`api PUT /orders/7f3a9c1e5b2d4${run}86`, sql('INSERT INTO orders')),
+    http(`api POST /orders/7f3a9c1e5b2d4${run}86/pay`),
+  ];
+  const { diagrams } = recordDiagrams(simulatedSpans.traceOf([1, 2, 3].flatMap(order)));
+  expect(diagrams).toMatchObject([{ runs: 3, text: expect.stringContaining('INSERT') }, { name: 'put-orders-id' }]);
+  const outcomes = [order(5), order(5).toReversed(), order(5).slice(0, 1)].map((run) =>
+    outcomeOf(diagrams[0]!.text, simulatedSpans.traceOf([...order(4), ...run])),
+  );
+  expect(outcomes).toEqual(['conforms', 'violates', 'violates']);
 });
 
 test('any set of runs conforms to the diagrams recorded from it', () => {

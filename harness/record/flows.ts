@@ -15,7 +15,8 @@ export interface Flow extends EntryPoint {
 
 /** A longer run is a whole session, such as a test suite with one login. */
 const RUN_REQUESTS_MAX = 30;
-const ALIKE_SHARE_MIN = 0.8;
+/** The share of a flow's runs that start alike, and the share that has more than one request. */
+const [ALIKE_SHARE_MIN, JOINED_SHARE_MIN] = [0.8, 0.25];
 
 /** The flows among the `drawn` entry points. Each entry point is in at most one. */
 export function flowsOf(tree: CallTree, entries: readonly EntryPoint[], drawn: ReadonlySet<EntryPoint>): Flow[] {
@@ -42,9 +43,10 @@ function areAlike(runs: readonly Group[]): boolean {
     const key = isOneEntry ? run.length : run[0]?.entry;
     counts.set(key, (counts.get(key) ?? 0) + 1);
   }
-  const isShort = runs.every(({ length }) => length <= RUN_REQUESTS_MAX);
+  if (joined.length < runs.length * JOINED_SHARE_MIN || runs.some(({ length }) => length > RUN_REQUESTS_MAX))
+    return false;
   const isRepeated = !isOneEntry || (runs.length >= RUNS_MIN && runs.flat().length > runs.length * 1.5);
-  return isShort && isRepeated && [...counts.values()].some((count) => count >= runs.length * ALIKE_SHARE_MIN);
+  return isRepeated && [...counts.values()].some((count) => count >= runs.length * ALIKE_SHARE_MIN);
 }
 
 function flowOf(tree: CallTree, runs: readonly Group[]): Flow[] {

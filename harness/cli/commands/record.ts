@@ -9,7 +9,7 @@ import { once } from './option-values.ts';
 export function addRecordCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
   const command = program
     .command('record')
-    .description('write a Mermaid diagram for each entry point of a trace')
+    .description('write a Mermaid diagram for each entry point or flow of a trace')
     .option('--out <folder>', 'folder for the .mmd files (default: print them as Markdown)', once)
     .option('--entry <text>', 'record only entry points whose service or label contains this text', once)
     .option('--internal', 'also draw internal spans, as self-messages')
