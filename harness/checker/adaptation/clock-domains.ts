@@ -9,11 +9,17 @@ import type { Batch, Draft } from './batch.ts';
 import { resequence } from './tie-order.ts';
 
 /** Returns the events unchanged if their sequence is safe to check, and otherwise with clock domains. */
-export function withDomainsIfNeeded(batch: Batch, drafts: readonly Draft[]): readonly Draft[] {
-  const isStrict = comparesAcrossLifelines(batch.plan.contract);
-  if (!isStrict && (hasOneClockPerLifeline(drafts) || isEachLifelineOrdered(drafts.map(withDomains)))) return drafts;
-  return (shareHostClocks(drafts) ? resequence(batch, drafts) : drafts).map(withDomains);
-}
+export const withDomainsIfNeeded = (batch: Batch, drafts: readonly Draft[]): readonly Draft[] =>
+  needsDomains(batch.plan.contract, drafts) ? withClockDomains(batch, drafts) : drafts;
+
+/** This depends on the order of the events and on their clocks, but not on their times. */
+export const needsDomains = (contract: Contract, drafts: readonly Draft[]): boolean =>
+  comparesAcrossLifelines(contract) ||
+  !(hasOneClockPerLifeline(drafts) || isEachLifelineOrdered(drafts.map(withDomains)));
+
+/** Returns copies with clock domains. The drafts themselves may get other clocks and positions. */
+export const withClockDomains = (batch: Batch, drafts: readonly Draft[]): readonly Draft[] =>
+  (shareHostClocks(drafts) ? resequence(batch, drafts) : drafts).map(withDomains);
 
 /** Gives the processes of one host the same clock. Returns false if no two of them share a host. */
 function shareHostClocks(drafts: readonly Draft[]): boolean {

@@ -20,10 +20,12 @@ import { addWithRepeats } from './routing/add-repeats.ts';
 import { checkIndex } from './check-index.ts';
 import type { PartitionOptions } from './options.ts';
 import { PartitionChecker, type IndexedInput } from './partition-checker.ts';
+import type { TraceResult } from './routing/replay.ts';
 import { Router } from './routing/router.ts';
 import { VariantCache } from './variants.ts';
 
 type TraceFacts = Omit<Trace, 'events'>;
+type Indexed = Omit<IndexedInput, 'plan' | 'begun' | 'complete'>;
 
 /** A part of a trace, whose events are also grouped by trace ID. */
 export interface ShapedBatch extends Trace {
@@ -160,14 +162,14 @@ export class ContractChecker {
   }
 
   #createCaches({ begun, ended, losses = [] }: TraceFacts): Caches {
-    const variants = new VariantCache();
-    const checkAlone = (prepared: Prepared): PartitionResult => {
-      const builder = new ResultBuilder();
+    // A variant names the trace that it was found in, and a trace is checked alone before the earlier ones of its batch.
+    const [variants, variantsAlone] = [new VariantCache(), new VariantCache()];
+    const checkAlone = (prepared: Prepared): TraceResult => {
+      const [builder, timed] = [new ResultBuilder(), new Map<number, readonly number[]>()];
       for (const warning of prepared.warnings.list) builder.count('warnings', warning.key, warning, warning.count);
-      builder.add(
-        this.#checkEvents(prepared, { gaps: prepared.gaps, earlier: NO_EXTRAS }, { begun, ended, losses }, variants),
-      );
-      return builder.build();
+      const input = { gaps: prepared.gaps, earlier: NO_EXTRAS, onLatency: timed.set.bind(timed) };
+      builder.add(this.#checkEvents(prepared, input, { begun, ended, losses }, variantsAlone));
+      return { ...builder.build(), timed };
     };
     const [plan, statesMax] = [{ ...this.plan, losses }, this.#options.orderStatesMax];
     return {
@@ -178,7 +180,7 @@ export class ContractChecker {
 
   #checkEvents(
     { events }: Pick<Trace, 'events'>,
-    input: Pick<IndexedInput, 'gaps' | 'earlier' | 'hasParents'>,
+    input: Omit<Indexed, 'classes'>,
     facts: TraceFacts,
     cache: VariantCache,
   ): PartitionResult {
@@ -190,11 +192,7 @@ export class ContractChecker {
     );
   }
 
-  #check(
-    indexed: Pick<IndexedInput, 'classes' | 'gaps' | 'earlier' | 'hasParents'>,
-    { begun, ended, losses = [] }: TraceFacts,
-    cache: VariantCache,
-  ): PartitionResult {
+  #check(indexed: Indexed, { begun, ended, losses = [] }: TraceFacts, cache: VariantCache): PartitionResult {
     const input = { ...indexed, plan: { ...this.plan, losses }, begun, complete: this.#options.complete ?? ended };
     const result = withinLimits(() => checkIndex(new PartitionChecker(input, this.#options), cache));
     if (typeof result !== 'string') return result;

@@ -20,6 +20,8 @@ export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete'> {
   readonly earlier: Pick<ResultBuilder, 'listedCount' | 'hasRoomFor'>;
   /** True if events that were left out of the index record their parents. */
   readonly hasParents?: boolean;
+  /** Called for each latency that is recorded. */
+  readonly onLatency?: (event: number, arrows: readonly number[]) => void;
 }
 
 /** Skips the search for fixes, in a check whose failures are not reported. */
@@ -87,8 +89,9 @@ export class PartitionChecker {
   /** Records an event's time from send to receipt, if one clock measured both. */
   addLatency(builder: ResultBuilder, event: number, arrows: readonly number[]): void {
     const { index } = this.partitions;
-    if (this.hasLatency(event))
-      for (const arrow of arrows) builder.latenciesOf(arrow).add(index.receivedTime.get(event) - index.time.get(event));
+    if (!this.hasLatency(event)) return;
+    this.input.onLatency?.(event, arrows);
+    for (const arrow of arrows) builder.latenciesOf(arrow).add(index.receivedTime.get(event) - index.time.get(event));
   }
 
   hasLatency(event: number): boolean {

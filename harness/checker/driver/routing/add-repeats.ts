@@ -28,6 +28,7 @@ export function addWithRepeats(
     const known = counts.get(repeat.known);
     if (known === undefined) counts.set(repeat.known, { first: repeat, count: 1 });
     else known.count++;
+    if (repeat.known.timed.size > 0) addLatencies(builder, repeat);
   }
   const isListed = ({ instance }: KnownResult): boolean =>
     instance !== undefined && builder.hasRoomFor(instance.outcome);
@@ -35,8 +36,11 @@ export function addWithRepeats(
     builder.addTables(tablesOf(first), count);
     if (known.instance !== undefined && !isListed(known)) builder.addUnlisted(known.instance, count);
   }
+  // Most diagrams get no instance and no write from any repeat.
+  const having = (has: (known: KnownResult) => boolean): RoutedTraces =>
+    [...counts.keys()].some(has) ? routed : { traces: [], repeats: [] };
   const instances = inTraceOrder(
-    routed,
+    having(isListed),
     checked.instances,
     ({ key }) => key[TRACE_KEY],
     (repeat) => (isListed(repeat.known) ? [instanceOf(repeat) ?? []].flat() : []),
@@ -44,9 +48,14 @@ export function addWithRepeats(
   for (const instance of instances) builder.addInstance(instance);
   builder.addTables(
     {
-      unmatched: inTraceOrder(routed, unmatched, ({ first }) => first.event.traceId, unmatchedOf),
+      unmatched: inTraceOrder(
+        having((known) => known.unmatched.length > 0),
+        unmatched,
+        ({ first }) => first.event.traceId,
+        unmatchedOf,
+      ),
       undrawnWrites: inTraceOrder(
-        routed,
+        having(({ writes }) => writes.length > 0),
         undrawnWrites,
         ({ first }) => first.first.traceId,
         (repeat) => undrawnWritesOf(contract, repeat),
@@ -54,6 +63,13 @@ export function addWithRepeats(
     },
     1,
   );
+}
+
+function addLatencies(builder: ResultBuilder, { known, prepared }: Repeat): void {
+  for (const [at, arrows] of known.timed) {
+    const { time = 0, receivedTime = 0 } = prepared[at]?.event ?? {};
+    for (const arrow of arrows) builder.latenciesOf(arrow).add(receivedTime - time);
+  }
 }
 
 /** The same for the findings of a check in memory, whose repeats have no instances. */
@@ -101,8 +117,9 @@ function inTraceOrder<Item>(
   const merged: Item[] = [];
   let next = 0;
   for (const repeat of repeats) {
-    for (let item = checked[next]; item !== undefined; item = checked[++next]) {
-      if (positionOf(traceIdOf(item)) > positionOf(repeat.trace.traceId)) break;
+    for (; next < checked.length; next++) {
+      const item = checked[next];
+      if (item === undefined || positionOf(traceIdOf(item)) > positionOf(repeat.trace.traceId)) break;
       merged.push(item);
     }
     for (const item of itemsOf(repeat)) merged.push(item);

@@ -9,13 +9,21 @@ import { TRACE_KEY } from '../../slicing/slices.ts';
 import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../../summary/undrawn-writes.ts';
 import { isQuoted, quote } from '../../violations/excerpt.ts';
 
+/** The result of checking one trace alone. */
+export interface TraceResult extends PartitionResult {
+  /** By position among the prepared events: the arrows whose latency an event measured. */
+  readonly timed: ReadonlyMap<number, readonly number[]>;
+}
+
 /** The result of one trace, split into what is equal for all traces like it and what refers to its own events. */
-export interface KnownResult {
+export interface KnownResult extends Pick<TraceResult, 'timed'> {
   readonly traceId: string;
   readonly eventCount: number;
   /** Without unmatched events and undrawn writes. */
   readonly tables: PartitionResult['tables'];
   readonly unmatched: readonly UnmatchedRow[];
+  /** Those of the unmatched rows that are undrawn writes. */
+  readonly writes: readonly UnmatchedRow[];
   readonly instance: InstanceVerdict | undefined;
   /** The position of each quoted event among the prepared ones. */
   readonly quotes: ReadonlyMap<QuotedEvent, number>;
@@ -29,7 +37,8 @@ interface UnmatchedRow {
   readonly rank: number;
   /** The row's key, before and after the label. */
   readonly key: readonly [string, string];
-  readonly isWrite: boolean;
+  /** Equal for rows of any contracts that give the same row for one trace. */
+  readonly name: string;
 }
 
 /** A trace whose result is known. `prepared` has its events if it has an instance. */
@@ -42,22 +51,24 @@ export interface Repeat {
 /** Returns null if the result says something about its trace that cannot be carried over to another. */
 export function knownResultOf(
   contract: Contract,
-  { instances, tables, latencies }: PartitionResult,
+  { instances, tables, timed }: TraceResult,
   trace: ShapedTrace,
   prepared: Prepared['events'],
 ): KnownResult | null {
   const { unmatched = [], undrawnWrites = [], ...shared } = tables;
   const [[instance, another], { shape, traceId }] = [instances, trace];
-  if (shape === undefined || traceId === undefined || another !== undefined || latencies.length > 0) return null;
+  if (shape === undefined || traceId === undefined || another !== undefined) return null;
   if ((shared.reasons ?? shared.dangling ?? shared.unlisted ?? shared.preconditions) !== undefined) return null;
-  if (instance !== undefined && !isTransferable(contract, instance, trace)) return null;
+  if (instance !== undefined && !isTransferable(contract, instance, trace, prepared)) return null;
   const rows = unmatched.flatMap((row) => unmatchedRowOf(row, trace, shape, prepared) ?? []);
   const known = {
     traceId,
     eventCount: prepared.length,
     tables: shared,
     unmatched: rows,
+    writes: rows.filter(({ row }) => isUndrawnWrite(row.first.event)),
     instance,
+    timed,
     quotes: new Map(quotesIn(instance).map((quoted) => [quoted, prepared.findIndex((one) => isQuoted(one, quoted))])),
     codeSites: instance?.outcome === 'violates' ? codeSitesIn(prepared) : undefined,
   };
@@ -89,14 +100,15 @@ function unmatchedRowOf(
   if (rank === undefined) return undefined;
   const before = `${JSON.stringify([from, to, kind]).slice(0, -1)},`;
   const after = row.key.slice(before.length + JSON.stringify(label).length);
-  return { row, rank, key: [before, after], isWrite: isUndrawnWrite(row.first.event) };
+  return { row, rank, key: [before, after], name: `${rank} ${row.count} ${before}${after}` };
 }
 
 /** Whether the instance is that of its trace ID, and its texts name only arrows and what the shape includes. */
 function isTransferable(
   { drawn }: Contract,
   instance: InstanceVerdict,
-  { traceId = '', shape, events }: ShapedTrace,
+  { traceId = '', shape }: ShapedTrace,
+  events: readonly SourcedEvent[],
 ): boolean {
   const { key, outcome, violations, alignment, reason = '' } = instance;
   if (!isSameJson(key, { [TRACE_KEY]: traceId }) || alignment?.kind === 'found') return false;
@@ -111,6 +123,7 @@ function isTransferable(
     !/\blines? \d/u.test(text) &&
     !text.includes(traceId) &&
     !events.some(({ source }) => text.includes(`${source}:`)) &&
+    !/\b(?:clock|domain)/u.test(text) &&
     shape?.values.some((value) => words.has(value.toLowerCase())) === false
   );
 }
@@ -151,26 +164,27 @@ export const unmatchedOf = ({ known, trace }: Repeat): Row<SourcedEvent>[] =>
 
 /** The undrawn writes among them. */
 export const undrawnWritesOf = (contract: Contract, { known, trace }: Repeat): Row<UndrawnWrite>[] =>
-  known.unmatched
-    .filter(({ isWrite }) => isWrite)
-    .map((row) => {
-      const first = undrawnWriteOf(contract, ownRowOf(row, trace).first);
-      return { key: undrawnWriteKey(first), count: row.row.count, first };
-    });
+  known.writes.map((row) => {
+    const first = undrawnWriteOf(contract, ownRowOf(row, trace).first);
+    return { key: undrawnWriteKey(first), count: row.row.count, first };
+  });
 
-function ownRowOf(
-  { row, rank, key: [before, after] }: UnmatchedRow,
-  { events, shape }: ShapedTrace,
-): Row<SourcedEvent> {
+/** Most diagrams of a service list the same unmatched requests, so they share the rows of a trace. */
+function ownRowOf(unmatched: UnmatchedRow, { events, shape }: ShapedTrace): Row<SourcedEvent> {
+  const { row, rank, key, name } = unmatched;
   const { from, to, kind, label } = row.first.event;
   const own = events[shape?.positions[rank] ?? -1];
   // The label of a reply is part of the shape, even if fitting took it from another event.
-  if (own === undefined || kind === 'reply') return row;
+  if (shape === undefined || own === undefined || kind === 'reply') return row;
+  let ownRow = (shape.rows ??= new Map<string, Row<SourcedEvent>>()).get(name);
+  if (ownRow !== undefined) return ownRow;
   const { event, source, line } = own;
   const isRenamed = event.from !== from || event.to !== to || event.kind !== kind;
-  return {
-    key: event.label === label ? row.key : before + JSON.stringify(event.label) + after,
+  ownRow = {
+    key: event.label === label ? row.key : key.join(JSON.stringify(event.label)),
     count: row.count,
     first: isRenamed ? { event: { ...event, from, to, kind }, source, line } : own,
   };
+  shape.rows.set(name, ownRow);
+  return ownRow;
 }

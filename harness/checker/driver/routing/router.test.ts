@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import type { Contract } from '../../../contract/index.ts';
-import { traceOfSpans, type Span } from '../../../spans/index.ts';
+import { createResource, traceOfSpans, type Span } from '../../../spans/index.ts';
 import { caseCount } from '../../../testing/index.ts';
 import { recordedSpans, recordingPath } from '../../../testing/otlp.ts';
 import { tryCompile } from '../../../testing/stream-cases.ts';
@@ -126,6 +126,16 @@ describe.each(recordings)('the repeated spans of %s', (name, system) => {
   test('get the same verdicts in memory with and without reuse', async () => {
     await verdictsOf(contracts, trace(), { batchEvents: Infinity });
   });
+});
+
+test('traces that need clock domains get the same verdicts and latencies with and without reuse', async () => {
+  const onOneHost = firstTraces(recordedSpans('shop/bug-swapped-order'), isDeep ? 20 : 2).map((span) => ({
+    ...span,
+    resource: createResource({ ...span.resource.attributes, 'host.name': 'one' }),
+  }));
+  const trace = traceOfSpans(repeated(onOneHost));
+  const [verdict] = await verdictsOf([compile(arrowsOf('shop'), 'order: strict')], trace, { batchEvents: 0 });
+  expect(verdict!.arrows.some(({ latencyMs }) => latencyMs !== undefined)).toBe(true);
 });
 
 describe('one correct checkout', () => {

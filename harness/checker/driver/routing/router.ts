@@ -5,7 +5,7 @@
 import type { SourcedEvent } from '../../../trace/index.ts';
 import type { Outcome } from '../../../verdict/index.ts';
 import type { Batch, Draft } from '../../adaptation/batch.ts';
-import { withDomainsIfNeeded } from '../../adaptation/clock-domains.ts';
+import { needsDomains, withClockDomains, withDomainsIfNeeded } from '../../adaptation/clock-domains.ts';
 import type { Presence } from '../../adaptation/participants.ts';
 import type { CheckPlan } from '../../adaptation/plan.ts';
 import {
@@ -15,15 +15,16 @@ import {
   prepareEvents,
   scopeTrace,
   type Prepared,
+  type ScopedTrace,
 } from '../../adaptation/prepare.ts';
 import { scopeLike, templateOf, type ScopeTemplate } from '../../adaptation/scope-template.ts';
-import type { PartitionResult } from '../../results/partition-result.ts';
+import { getOrCompute } from '../../base/get-or-compute.ts';
 import type { ShapeKey } from './shape-key.ts';
 import type { Shape, ShapedTrace } from './trace-shapes.ts';
 import { variantKeyOf } from './variant-key.ts';
 import { misdirectedEvents } from '../../violations/misdirected.ts';
 import type { RoutedTraces } from './add-repeats.ts';
-import { codeSitesIn, knownResultOf, type KnownResult, type Repeat } from './replay.ts';
+import { codeSitesIn, knownResultOf, type KnownResult, type Repeat, type TraceResult } from './replay.ts';
 
 /** What a router needs from the checker of its contract. */
 export interface RouterContext {
@@ -31,7 +32,7 @@ export interface RouterContext {
   readonly statesMax: number | undefined;
   readonly keyOf: (trace: ShapedTrace) => ShapeKey | undefined;
   /** Checks one prepared trace, as if the limits on alignments and timelines had been reached. */
-  readonly checkAlone: (prepared: Prepared) => PartitionResult;
+  readonly checkAlone: (prepared: Prepared) => TraceResult;
 }
 
 /** `prepared` has the events of the traces that are no repeats. */
@@ -45,6 +46,8 @@ type Memory = KnownResult | 'seen' | 'unique';
 /** Traces that enter the diagram, and that have one shape and one order of events. */
 interface Entering {
   readonly template: ScopeTemplate;
+  /** Both are by `variantKeyOf`, the first before clock domains are added and the second after. */
+  readonly needsDomains: Map<string, boolean>;
   readonly variants: Map<string, Memory>;
 }
 
@@ -113,33 +116,49 @@ export class Router {
     reusable: readonly Outcome[],
   ): Repeat | readonly Draft[] {
     const { plan, statesMax } = this.#context;
-    const listing = key === undefined || trace.shape === undefined ? undefined : listingKeyOf(key, trace.shape);
-    let entering = listing === undefined ? null : this.#entering.get(listing);
-    const own = entering === undefined ? newBatch(plan, statesMax) : batch;
-    const scoped = entering
-      ? scopeLike(batch, entering.template, trace.events)
-      : scopeTrace(own, presence, trace.events);
-    if (entering === undefined) {
-      const template = scoped.isInScope ? templateOf(own, scoped, trace.events) : null;
-      this.#entering.set(listing ?? '', (entering = template && { template, variants: new Map() }));
-      this.#events += template?.drafts.length ?? 1;
-      for (const warning of own.warnings.list) batch.warnings.merge(warning);
-      for (const [traceId, gap] of own.gaps) batch.gaps.set(traceId, gap);
-    }
+    const { scoped, entering } = this.#scope(batch, presence, trace, key);
     if (!scoped.isInScope) return scoped.drafts;
     const ordered = orderTrace(batch, scoped);
-    if (entering === null || reusable.length === 0 || batch.gaps.has(trace.traceId))
-      return withDomainsIfNeeded(batch, ordered);
-    let events: readonly Draft[] | undefined;
-    const known = this.#recall(entering.variants, variantKeyOf(plan.contract, scoped.drafts, ordered), () => {
-      events = withDomainsIfNeeded(batch, ordered);
-      return events === ordered ? this.#learn(trace, { ...newBatch(plan, statesMax), events }) : null;
+    if (entering === null || reusable.length === 0) return withDomainsIfNeeded(batch, ordered);
+    const order = variantKeyOf(plan.contract, scoped.drafts, ordered);
+    const hasDomains = getOrCompute(entering.needsDomains, order, () => {
+      this.#events++;
+      return needsDomains(plan.contract, ordered);
     });
+    const events = hasDomains ? withClockDomains(batch, ordered) : ordered;
+    if (batch.gaps.has(trace.traceId)) return events;
+    const variant = hasDomains ? variantKeyOf(plan.contract, scoped.drafts, events) : order;
+    const known = this.#recall(entering.variants, variant, () =>
+      this.#learn(trace, { ...newBatch(plan, statesMax), events }),
+    );
     const isReusable =
       known !== undefined &&
       reusable.includes(known.instance?.outcome ?? 'conforms') &&
-      (known.codeSites === undefined || known.codeSites === codeSitesIn(ordered));
-    return isReusable ? { known, trace, prepared: ordered } : (events ?? withDomainsIfNeeded(batch, ordered));
+      (known.codeSites === undefined || known.codeSites === codeSitesIn(events));
+    return isReusable ? { known, trace, prepared: events } : events;
+  }
+
+  /** Scopes a trace, from the template of its shape and order if there is one. */
+  #scope(
+    batch: Batch,
+    presence: Presence,
+    trace: ShapedTrace,
+    key: ShapeKey | undefined,
+  ): { readonly scoped: ScopedTrace; readonly entering: Entering | null } {
+    const { shape, events } = trace;
+    const listing = key === undefined || shape === undefined ? '' : listingKeyOf(key, shape);
+    const known = listing === '' ? null : this.#entering.get(listing);
+    if (known === null) return { scoped: scopeTrace(batch, presence, events), entering: null };
+    if (known !== undefined) return { scoped: scopeLike(batch, known.template, events), entering: known };
+    const own = newBatch(batch.plan, batch.statesMax);
+    const scoped = scopeTrace(own, presence, events);
+    for (const warning of own.warnings.list) batch.warnings.merge(warning);
+    for (const [traceId, gap] of own.gaps) batch.gaps.set(traceId, gap);
+    const template = scoped.isInScope ? templateOf(own, scoped, events) : null;
+    const entering = template && { template, needsDomains: new Map(), variants: new Map() };
+    this.#entering.set(listing, entering);
+    this.#events += template?.drafts.length ?? 1;
+    return { scoped, entering };
   }
 
   #recall<Key>(memories: Map<Key, Memory>, key: Key, learn: () => KnownResult | null): KnownResult | undefined {

@@ -3,11 +3,11 @@
  * operations, apart from their times, their IDs and the words that no diagram knows.
  */
 import type { Contract } from '../../../contract/index.ts';
-import { effectOf, isUndo } from '../../../conventions/index.ts';
-import { NumberLists, type SourcedEvent, type SpanEnd, type SpanFacts, type TraceEvent } from '../../../trace/index.ts';
-import { isFromBrowser } from '../../adaptation/http-clients.ts';
+import { NumberLists, type SourcedEvent } from '../../../trace/index.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { STATUS_ATTRIBUTES } from '../../matching/status.ts';
+import type { Row } from '../../results/partition-result.ts';
+import { EventContents } from './event-contents.ts';
+import { EventOutlines } from './event-outlines.ts';
 import { treeOrderOf, type TreeOrder } from './tree-order.ts';
 import { Vocabulary } from './vocabulary.ts';
 
@@ -20,139 +20,67 @@ export interface ShapedTrace {
 }
 
 /** The shape of one trace. */
-export interface Shape extends TreeOrder {
+export interface Shape extends Omit<TreeOrder, 'causes'> {
   readonly id: number;
   /** The words that the shape leaves out. */
   readonly values: readonly string[];
+  /** Caches the rows that list this trace's events as unmatched. */
+  rows: Map<string, Row<SourcedEvent>> | undefined;
 }
 
 /** Larger traces rarely repeat. */
 const EVENTS_MAX = 1_000;
 /** The tables are emptied at these sizes. Shapes that recur then get new IDs. */
-const TEXTS_MAX = 50_000;
+const PARTS_MAX = 50_000;
 const NUMBERS_MAX = 4_000_000;
-const LABELS_CACHED_MAX = 5_000;
 
 /** Describes traces for a fixed set of contracts. */
 export class TraceShapes {
   readonly #vocabulary: Vocabulary;
-  readonly #texts = new Map<unknown, number>();
-  readonly #labels = new Map<string, { readonly pattern: number; readonly values: readonly string[] }>();
+  #outlines = new EventOutlines();
+  #contents: EventContents;
   #shapes = new NumberLists();
   #firstId = 0;
   #items = new Int32Array(1024);
   #length = 0;
   #values: string[] = [];
-  /** The clocks and batches of the current trace. Like values, they count only as equal or different. */
+  /** The clocks, batches and queries of the current trace. Like values, they count only as equal or different. */
   #names: string[] = [];
 
   constructor(contracts: readonly Contract[]) {
     this.#vocabulary = new Vocabulary(contracts);
+    this.#contents = new EventContents(this.#vocabulary);
   }
 
   split(events: readonly SourcedEvent[]): ShapedTrace[] {
-    return tracesOf(events).map((trace) => ({ ...trace, shape: this.#shapeOf(trace.events) }));
+    return tracesOf(events).map(({ traceId, events: own }) => ({ traceId, events: own, shape: this.#shapeOf(own) }));
   }
 
   #shapeOf(events: readonly SourcedEvent[]): Shape | undefined {
     const tree = events.length > EVENTS_MAX || !events.every(isDescribable) ? undefined : treeOrderOf(events);
     if (tree === undefined) return undefined;
-    if (this.#texts.size > TEXTS_MAX || this.#shapes.totalLength > NUMBERS_MAX) this.#clear();
+    if (this.#outlines.size + this.#contents.size > PARTS_MAX || this.#shapes.totalLength > NUMBERS_MAX) this.#clear();
     [this.#length, this.#values, this.#names] = [0, [], []];
-    for (const position of tree.positions) {
-      const [event, cause] = [events[position]?.event, tree.causes[position] ?? -1];
+    const { positions, ranks, causes } = tree;
+    for (const position of positions) {
+      const event = events[position]?.event;
       if (event?.span === undefined) return undefined;
-      this.#push(tree.ranks[cause] ?? -1);
-      this.#describeEvent(event);
-      if (event.kind !== 'reply' || event.attributes !== events[cause]?.event.attributes)
-        this.#describeAttributes(event);
-      this.#describeSpan(event.span);
-      const { within } = event.span;
-      if (within !== undefined) this.#push(tree.ranks[events.findIndex((one) => one.event.id === within)] ?? -1);
+      const { sender, receiver, within, batch } = event.span;
+      const cause = causes[position] ?? -1;
+      const outline = this.#outlines.numberOf(event, event.span);
+      const { id, values, query } = this.#contents.of(event, outline, events[cause]?.event);
+      this.#push(cause < 0 ? -1 : (ranks[cause] ?? -1));
+      this.#push(outline);
+      this.#push(id);
+      for (const value of values) this.#push(numberIn(this.#values, value));
+      this.#push(numberIn(this.#names, sender.clock));
+      this.#push(numberIn(this.#names, receiver.clock));
+      if (query !== undefined) this.#push(numberIn(this.#names, query));
+      if (batch !== undefined) this.#push(numberIn(this.#names, batch));
+      if (within !== undefined) this.#push(ranks[events.findIndex((one) => one.event.id === within)] ?? -1);
     }
-    return { ...tree, id: this.#firstId + this.#shapes.find(this.#items, this.#length), values: this.#values };
-  }
-
-  #describeEvent(event: TraceEvent): void {
-    const { kind, point, status, from, to, label } = event;
-    this.#pushExact(kind);
-    this.#pushExact(from);
-    this.#pushExact(to);
-    this.#pushExact(status);
-    this.#pushExact(point);
-    // The label of a reply is its status.
-    if (kind === 'reply') this.#pushExact(label);
-    else {
-      this.#pushLabel(label);
-      this.#pushExact(effectOf(event));
-      this.#push(Number(isFromBrowser(event)));
-    }
-  }
-
-  #describeAttributes({ attributes = {} }: TraceEvent): void {
-    const { 'http.request.method': method, 'url.path': path, 'url.query': query } = attributes;
-    this.#push(-2);
-    this.#pushExact(method);
-    this.#pushLabel(path);
-    if (this.#vocabulary.readsQuery || typeof query !== 'string') this.#pushLabel(query);
-    else this.#push(-1 - numberIn(this.#names, query));
-    for (const name of STATUS_ATTRIBUTES) this.#pushExact(attributes[name]);
-  }
-
-  /** A field without a case is compared by identity, so a new field of `SpanFacts` can only make shapes more specific. */
-  #describeSpan(span: SpanFacts): void {
-    this.#describeEnd(span.sender);
-    this.#describeEnd(span.receiver);
-    this.#push(span.labels.length);
-    for (const label of span.labels) this.#pushLabel(label);
-    let field: keyof SpanFacts;
-    for (field in span) {
-      const value = span[field];
-      if (value === undefined || field === 'sender' || field === 'receiver' || field === 'labels') continue;
-      // Code sites appear only in failing instances, and `replay.ts` compares them there.
-      if (field === 'code') continue;
-      this.#pushExact(field);
-      if (field === 'failures') this.#push(span.failures?.length ?? 0);
-      else if (field === 'batch') this.#push(numberIn(this.#names, span.batch ?? ''));
-      else if (field === 'component') this.#pushExact(JSON.stringify([span.component?.names, span.component?.failed]));
-      else if (field !== 'within') this.#pushExact(value);
-    }
-    this.#push(-1);
-  }
-
-  #describeEnd({ clock, aliases }: SpanEnd): void {
-    this.#push(numberIn(this.#names, clock));
-    this.#push(aliases?.length ?? -1);
-    if (aliases !== undefined) for (const alias of aliases) this.#pushExact(alias);
-  }
-
-  #pushLabel(label: unknown): void {
-    if (typeof label !== 'string') {
-      this.#push(-1);
-      this.#pushExact(label);
-      return;
-    }
-    let known = this.#labels.get(label);
-    if (known === undefined) {
-      const { pattern, values } = this.#vocabulary.generalize(label);
-      if (this.#labels.size >= LABELS_CACHED_MAX) this.#labels.clear();
-      this.#labels.set(
-        label,
-        (known = { pattern: 2 * this.#numberOf(`label ${pattern}`) + Number(isUndo({ label })), values }),
-      );
-    }
-    this.#push(known.pattern);
-    for (const value of known.values) this.#push(numberIn(this.#values, value));
-  }
-
-  #pushExact(value: unknown): void {
-    this.#push(value === undefined ? 0 : this.#numberOf(value));
-  }
-
-  #numberOf(value: unknown): number {
-    let number = this.#texts.get(value);
-    if (number === undefined) this.#texts.set(value, (number = this.#texts.size + 1));
-    return number;
+    const id = this.#firstId + this.#shapes.find(this.#items, this.#length);
+    return { id, positions, ranks, values: this.#values, rows: undefined };
   }
 
   #push(item: number): void {
@@ -167,8 +95,8 @@ export class TraceShapes {
   #clear(): void {
     this.#firstId += this.#shapes.size;
     this.#shapes = new NumberLists();
-    this.#texts.clear();
-    this.#labels.clear();
+    this.#outlines = new EventOutlines();
+    this.#contents = new EventContents(this.#vocabulary);
   }
 }
 

@@ -5,15 +5,24 @@ import { blockingCalls, isSentBeforeReceipt } from '../../adaptation/unawaited.t
 import { placeholderValues } from '../../matching/placeholder-values.ts';
 import { numberIn } from './trace-shapes.ts';
 
-/** `scoped` and `ordered` have the same drafts, before and after their times were corrected. */
+/** `scoped` and `ordered` are the same events, before and after they were put into their final order. */
 export function variantKeyOf(contract: Contract, scoped: readonly Draft[], ordered: readonly Draft[]): string {
   const firstSeq = ordered[0]?.event.seq ?? 0;
   const numbers = [ordered.length];
   for (const { event } of scoped)
     numbers.push(event.seq - firstSeq, event.receivedSeq === undefined ? -1 : event.receivedSeq - firstSeq);
+  if (ordered[0]?.event.domain !== undefined) describeClocks(scoped, numbers);
   if (contract.placeholders !== undefined) describeValues(contract, scoped, numbers);
   if (blockingCalls(contract).size > 0) describeOpenCalls(contract, scoped, numbers);
   return numbers.join();
+}
+
+/** With clock domains, the processes of one host have one clock. */
+function describeClocks(drafts: readonly Draft[], numbers: number[]): void {
+  const known: string[] = [];
+  numbers.push(-1);
+  for (const { event } of drafts)
+    numbers.push(numberIn(known, event.span.sender.clock), numberIn(known, event.span.receiver.clock));
 }
 
 /** Placeholders are compared after normalizing, so two different words may be one value. */
