@@ -3,7 +3,7 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { askMermaid } from '../../dialects/mermaid/oracle/mermaid.ts';
+import { askMermaid } from '../../dialects/mermaid/testing/mermaid.ts';
 import { captureIo, isDeepRun } from '../../testing/index.ts';
 import { runProgram } from '../index.ts';
 
