@@ -44,11 +44,11 @@ async function run(name: string, text: string, ...args: string[]): Promise<{ cod
 }
 
 describe('asdrawn convert', () => {
-  test('prints a drawing as Mermaid', async () => {
+  test('prints an ASCII diagram as Mermaid', async () => {
     expect(await run('a.txt', ART, '--to', 'mermaid')).toEqual({ code: 0, out: MERMAID, err: '' });
   });
 
-  test('ends a row of a drawing where Mermaid breaks one', async () => {
+  test('starts a new row at each Mermaid line break', async () => {
     const text = 'sequenceDiagram\nparticipant A as The<br>App\nA->>B: one<br/>two\nnote over B: three<BR />four\n';
     const { code, out, err } = await run('br.mmd', text, '--to', 'ascii');
     expect([code, err]).toEqual([0, '']);
@@ -63,7 +63,7 @@ describe('asdrawn convert', () => {
     expect((await run('b.txt', drawn.out, '--to', 'mermaid')).out).toBe(MERMAID);
   });
 
-  test('reads drawings in fences, source comments and RFC text, each under its own name', async () => {
+  test('reads ASCII diagrams in fences, source comments and RFC text, each under its own name', async () => {
     const commented = ART.split('\n')
       .map((row) => ` * ${row}`)
       .join('\n');
@@ -73,7 +73,7 @@ describe('asdrawn convert', () => {
     expect(both.out).toBe(`%% Pay\n${MERMAID}\n%% Again\n${MERMAID}`);
   });
 
-  test('prints nothing of a drawing with an error, but the error, its row and a caret', async () => {
+  test('for a diagram with an error, prints only the error, its row and a caret', async () => {
     const broken = ART.replace('|------------>|', '|-------------|');
     const { code, out, err } = await run('e.txt', broken, '--to', 'mermaid');
     expect({ code, out }).toEqual({ code: 2, out: '' });
@@ -82,7 +82,7 @@ describe('asdrawn convert', () => {
     expect(err).toContain('hint: ');
   });
 
-  test('says what Mermaid has no word for', async () => {
+  test('reports what Mermaid cannot express', async () => {
     const group = await run('g.txt', ART.replace('opt [card]', 'group [ok]'), '--to', 'mermaid');
     expect(group.err).toMatch(/g\.txt:6:1 CLI143 warning: Mermaid has no group: "ok" becomes a rect without a name/);
     const found = await run(
@@ -106,7 +106,7 @@ describe('asdrawn convert', () => {
    |               |
 `;
 
-  test('says that Mermaid cannot draw who overtakes whom, and prints them in the order in which they are sent', async () => {
+  test('reports that Mermaid cannot show overtaking messages, and prints them in send order', async () => {
     const { code, out, err } = await run('j.txt', OVERTAKING, '--to', 'mermaid');
     expect(code).toBe(0);
     expect(out).toMatch(/App->>Shop: first\n.*App->>Shop: second/);
@@ -115,7 +115,7 @@ describe('asdrawn convert', () => {
     );
   });
 
-  test('parse says what is sent while a message is on its way', async () => {
+  test('parse reports what is sent while a message is in flight', async () => {
     const file = join(folder, 'k.txt');
     writeFileSync(file, OVERTAKING);
     const io = captureIo();
@@ -125,7 +125,7 @@ describe('asdrawn convert', () => {
     );
   });
 
-  test('draws who overtakes whom, which reads back', async () => {
+  test('draws overtaking messages so that they read back', async () => {
     const { code, out, err } = await run('j.txt', OVERTAKING, '--to', 'ascii');
     expect({ code, err }).toEqual({ code: 0, err: '' });
     const [{ messages } = { messages: [] }] = readDocument(out, 'j.txt').value;
@@ -135,14 +135,14 @@ describe('asdrawn convert', () => {
     ]);
   });
 
-  test('says what a drawing loses beside its messages', async () => {
+  test('reports what the ASCII form loses apart from messages', async () => {
     const text = 'sequenceDiagram\n  title ──>\n  A->>B: x\n';
     const { code, err } = await run('i.mmd', text, '--to', 'ascii');
     expect(code).toBe(0);
     expect(err).toMatch(/CLI141 warning: .*: the title is lost or changed/);
   });
 
-  test('says which text cannot be drawn so that it reads back', async () => {
+  test('reports text that would not read back from the ASCII form', async () => {
     const { code, err } = await run('f.mmd', 'sequenceDiagram\n  A->>B: ------->\n', '--to', 'ascii');
     expect(code).toBe(0);
     expect(err).toMatch(/CLI141 warning: the text rendering of "f\.mmd" does not read back/);
@@ -175,7 +175,7 @@ describe('asdrawn convert', () => {
     );
   });
 
-  test('refuses what is too large, and what is no diagram', async () => {
+  test('refuses input that is too large or is not a diagram', async () => {
     const many = Array.from({ length: 500 }, (_, index) => `  P${index}->>P${index + 1}: x`).join('\n');
     expect((await run('g.mmd', `sequenceDiagram\n${many}\n`, '--to', 'ascii')).err).toMatch(/CLI140/);
     expect((await run('h.txt', '1. First do it.\n2. Then that.\n3. Then rest.\n', '--to', 'ascii')).err).toMatch(
@@ -184,7 +184,7 @@ describe('asdrawn convert', () => {
     expect((await run('i.txt', ART, '--to', 'ditaa')).code).toBe(2);
   });
 
-  test('reads the examples of the guide as what they are', async () => {
+  test('reads the examples of the guide correctly', async () => {
     const io = captureIo();
     expect(await runProgram(io, ['convert', 'docs/reference/ascii.md', '--to', 'mermaid'], '0')).toBe(0);
     expect(io.complained()).toMatch(/^docs\/reference\/ascii\.md:\d+:\d+ CLI145 [^\n]*\nhint: [^\n]*\n$/);
