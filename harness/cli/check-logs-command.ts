@@ -101,7 +101,7 @@ async function readLogs(
   return { logs, diagnostics, sources };
 }
 
-/** A name must be drawn in one of the specs at least, and no participant may have two logs. */
+/** Each name must be a participant of at least one spec, and no participant may have two logs. */
 function problemOf({ specs }: LoadedSpecs, names: readonly string[]): string | null {
   for (const name of names) {
     const problems = specs.map(({ contract }) => problemOfLogs(contract, [name]));

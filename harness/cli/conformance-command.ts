@@ -36,7 +36,7 @@ import { report, reportFiles, type Gate, type ReportFiles } from './write-report
 export interface ConformanceOptions extends SpecOptions, TargetOptions, ReportFiles, Gate {
   readonly system?: string;
   readonly scenario?: string;
-  /** Milliseconds. */
+  /** In milliseconds. */
   readonly waitTimeout?: number;
 }
 

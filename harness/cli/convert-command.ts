@@ -18,13 +18,13 @@ import { tell } from './tell.ts';
 
 export interface ConvertOptions {
   readonly to: 'mermaid' | 'ascii';
-  /** Only the diagram of this name. */
+  /** Convert only the diagram with this name. */
   readonly diagram?: string;
 }
 
 /**
- * `asdrawn convert SPEC… --to mermaid|ascii`: prints what was read in another notation. A diagram with errors is not printed,
- * since it would say something else than its author drew.
+ * `asdrawn convert SPEC… --to mermaid|ascii`: prints diagrams in another notation. A diagram with errors is not
+ * printed, since the result would differ from what its author drew.
  */
 export async function convertCommand(io: Io, paths: readonly string[], options: ConvertOptions): Promise<number> {
   const { diagrams, diagnostics, sources } = await readDiagrams(paths, options.diagram);
@@ -46,7 +46,7 @@ interface Printed {
   readonly told: readonly Diagnostic[];
 }
 
-/** Several diagrams are told apart by their names. */
+/** A caption that identifies the diagram when several are printed. */
 const captionOf = ({ name }: Diagram, to: ConvertOptions['to']): string =>
   to === 'mermaid' ? `%% ${name.replace(/[\r\n]/g, ' ')}\n` : `${name.replace(/[\r\n]/g, ' ')}\n\n`;
 
@@ -88,7 +88,7 @@ function asMermaid(diagram: Diagram): Printed {
   return { text: printMermaid(diagram), told };
 }
 
-/** A drawing is read back before it is believed: a text with lines in it may look like an arrow. */
+/** Prints ASCII art and verifies it by parsing it again, because a label that contains lines may look like an arrow. */
 function asArt(diagram: Diagram): Printed {
   if (diagram.dialect === 'steps') return stepsRefused(diagram);
   const shown = withBreaks(diagram);
@@ -112,7 +112,7 @@ function asArt(diagram: Diagram): Printed {
 
 const BREAK = /\s*<br\s*\/?>\s*/gi;
 
-/** Mermaid writes the end of a row as `<br/>`; where a drawing has one row only, it is a blank. */
+/** Converts Mermaid's `<br/>` to a line break, or to a space where ASCII art has room for only one row. */
 function withBreaks(diagram: Diagram): Diagram {
   const inRows = <Texted extends { readonly text: string }>(one: Texted): Texted => ({
     ...one,
@@ -132,7 +132,10 @@ function withBreaks(diagram: Diagram): Diagram {
   };
 }
 
-/** The first of the things that order nothing and yet are not the same in both; undefined where all are. */
+/**
+ * The first detail, such as a title or note, that differs between the two diagrams without affecting order. Undefined
+ * if none does.
+ */
 function detailLost(drawn: Diagram, read: Diagram): string | undefined {
   const details = ({ title, participants, messages, notes, activations }: Diagram) => {
     const labels = new Map(participants.map(({ id, label }) => [id, label]));

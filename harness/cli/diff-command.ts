@@ -15,14 +15,17 @@ export interface DiffOptions {
   /** `NAME_IN_A=NAME_IN_B`. */
   readonly rename?: readonly string[];
   readonly ignoreText?: boolean;
-  /** With the bindings beside the specs: what a binding takes out, or leaves unordered, counts. */
+  /** Apply the bindings next to the specs, so that the arrows they remove or leave unordered affect the comparison. */
   readonly bound?: boolean;
 }
 
 const EXIT_DIFFERENT = 1;
 const EXIT_UNDECIDED = 3;
 
-/** `asdrawn diff SPEC_A SPEC_B`: do two drawings demand the same order of the same messages? If not, a shortest trace that shows it. */
+/**
+ * `asdrawn diff SPEC_A SPEC_B`: checks whether two diagrams allow the same message orders. If not, it prints a shortest
+ * trace that shows the difference.
+ */
 export async function diffCommand(io: Io, fileA: string, fileB: string, options: DiffOptions): Promise<number> {
   const [a, b] = [await loadOne(fileA, options.diagramA, options), await loadOne(fileB, options.diagramB, options)];
   const sources = new Map([...a.sources, ...b.sources]);
@@ -62,7 +65,7 @@ interface LoadedOne {
   readonly sources: ReadonlyMap<string, string>;
 }
 
-/** The one diagram of a file, or the one of that name. */
+/** Loads the only diagram of a file, or the one with the given name. */
 async function loadOne(file: string, diagram: string | undefined, options: DiffOptions): Promise<LoadedOne> {
   const { contracts, diagnostics, sources } = await compileAll(file, diagram, options);
   const [contract = null, second] = contracts;

@@ -4,7 +4,7 @@ import { printable } from '../diagnostics/index.ts';
 
 type Both = readonly [Contract, Contract];
 
-/** A comparison for a terminal. */
+/** Formats a comparison for the terminal. */
 export function printComparison(
   both: Both,
   comparison: Comparison,
@@ -67,7 +67,9 @@ function differenceLines(both: Both, difference: Comparison & { readonly kind: '
 
 const END_WORDS = { both: '', send: ' (sent)', receive: ' (received)' } as const;
 
-/** Mark, the message in the words of the first side that has it, and where either side draws it. */
+/**
+ * The cells of one step: a marker, the message as the first diagram that has it words it, and its line in each diagram.
+ */
 function stepCells(both: Both, { end, arrows }: ComparedStep, isLast: boolean): readonly string[] {
   const side = arrows[0].length > 0 ? 0 : 1;
   const drawn = both[side].drawn[arrows[side][0] ?? -1];

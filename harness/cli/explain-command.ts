@@ -6,7 +6,7 @@ import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type SpecOptions } from './specs.ts';
 import { tell } from './tell.ts';
 
-/** `asdrawn explain SPEC`: the contract in words, and what the drawing does not enforce. */
+/** `asdrawn explain SPEC`: describes the contract in words, and what the diagram does not enforce. */
 export async function explainCommand(io: Io, paths: readonly string[], flags: SpecOptions): Promise<number> {
   const options = await withProjectSettings(io, flags);
   if (options === null) return EXIT_AUTHOR_ERROR;

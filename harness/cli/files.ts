@@ -6,7 +6,7 @@ import { TextDecoder } from 'node:util';
 import type { Diagnostic } from '../diagnostics/index.ts';
 import type { InputKind } from './input/protected-files.ts';
 
-/** A file is read whole; larger ones are refused, by name. Below what one string of V8 can hold. */
+/** Files are read whole, so larger ones are refused. The limit is below V8's maximum string length. */
 export const FILE_BYTES_MAX = 500 * 1024 * 1024;
 /** The default limit on the files below one folder. */
 const WALK_FILES_MAX = 1_000_000;
@@ -15,7 +15,7 @@ export interface Problem {
   readonly problem: Diagnostic;
 }
 
-/** Reads a text file; what goes wrong comes back as a diagnostic. */
+/** Reads a text file. A failure is returned as a diagnostic. */
 export async function readText(file: string): Promise<string | Problem> {
   try {
     return await textOf(createReadStream(file), file);
@@ -30,8 +30,8 @@ export async function readText(file: string): Promise<string | Problem> {
 }
 
 /**
- * The text of a stream of bytes: UTF-8, or UTF-16 where a byte order mark says so. Counted as it arrives, since devices
- * and pipes have no size; bytes that are no text are told with their place, not replaced in silence.
+ * Decodes a stream as UTF-8, or as UTF-16 if it has that byte order mark. Bytes are counted as they arrive, since
+ * devices and pipes have no size. Invalid bytes are reported with their position rather than silently replaced.
  */
 export async function textOf(
   stream: AsyncIterable<Buffer>,
@@ -60,13 +60,13 @@ export async function textOf(
   return parts.join('');
 }
 
-/** By the byte order mark, which an editor or a shell that writes UTF-16 puts first. */
+/** Detects the encoding from the byte order mark, which editors and shells write at the start of UTF-16. */
 function encodingOf(start: Buffer): 'utf-8' | 'utf-16le' | 'utf-16be' {
   if (start[0] === 0xff && start[1] === 0xfe) return 'utf-16le';
   return start[0] === 0xfe && start[1] === 0xff ? 'utf-16be' : 'utf-8';
 }
 
-/** The next characters; at the end (null) what is left. Null: these bytes are no text. */
+/** Decodes the next chunk, or flushes the decoder if `chunk` is null. Returns null for invalid bytes. */
 function decoded(decoder: TextDecoder, chunk: Buffer | null): string | null {
   try {
     return chunk === null ? decoder.decode() : decoder.decode(chunk, { stream: true });
@@ -97,8 +97,8 @@ function newlines(text: string): number {
 }
 
 /**
- * Writes a whole file or none: a process that is killed while it writes leaves no half a report under its name. What is no
- * plain file (a device, a pipe) cannot be replaced, and is written to.
+ * Writes a file atomically, so that a killed process leaves no partial report under its name. A device or pipe cannot
+ * be replaced, so it is written to directly.
  */
 export async function writeText(file: string, text: string): Promise<Problem | null> {
   try {
@@ -114,8 +114,8 @@ export async function writeText(file: string, text: string): Promise<Problem | n
 }
 
 /**
- * A folder and those above it, one by one. Asked to make them all, Node never comes to an end where a folder exists and
- * takes nothing, as all of /proc: there "no such file" does not mean that the one above is missing.
+ * Creates a folder and its parents one by one. Node's recursive `mkdir` loops forever under a folder such as /proc,
+ * where "no such file" does not mean that the parent is missing.
  */
 async function makeFolder(folder: string): Promise<void> {
   const missing: string[] = [];
@@ -165,7 +165,7 @@ export async function outputProblem(
     const isFile = (await stat(place).catch(() => null))?.isFile();
     const use = taken.get(place) ?? (isFile === true ? await protectedContent(place, replaces) : undefined);
     if (use !== undefined) return problem('CLI109', file, `cannot be written: ${use}`, 'choose another output file');
-    // Standard output and the like may take more than one.
+    // Several outputs may share a device, such as standard output.
     if (isFile !== false) taken.set(place, 'another report uses the same path');
   }
   return null;
@@ -203,17 +203,18 @@ export async function exists(file: string): Promise<boolean> {
   );
 }
 
-/** What a path means: itself, or all files below a directory. */
+/** The files that a path expands to: the path itself, or all files below a directory. */
 export interface FilesBelow {
   readonly isFolder: boolean;
   readonly files: readonly string[];
-  /** Links that were not followed, since they lead nowhere or out of the directory. */
+  /** Links that were not followed, because they are broken or point outside the directory. */
   readonly strayLinks: readonly string[];
 }
 
 /**
- * The files that a path means, in alphabetical order; dot folders and node_modules are left out. A link to a file of the same
- * directory is read if that file is not read already; one to a directory never, since links may lead in circles.
+ * Expands a path to its files, in alphabetical order, skipping dot folders and node_modules. A link to a file inside
+ * the directory is followed unless that file is already listed. Links to directories are never followed, since they may
+ * form cycles.
  */
 export async function filesBelow(path: string, filesMax = WALK_FILES_MAX): Promise<FilesBelow | Problem> {
   try {
@@ -250,7 +251,7 @@ export async function filesBelow(path: string, filesMax = WALK_FILES_MAX): Promi
   }
 }
 
-/** Adds the files that links lead to inside the directory; hands back the links that lead elsewhere. */
+/** Adds the link targets inside the directory to `found`, and returns the links that point elsewhere. */
 async function followLinks(root: string, links: readonly string[], found: string[]): Promise<readonly string[]> {
   const inside = `${await realpath(root)}${sep}`;
   const read = new Set(found.map((file) => join(inside, relative(root, file))));
@@ -290,7 +291,10 @@ const REASONS: ReadonlyMap<string, string> = new Map([
   ['EPERM', 'permission denied'],
 ]);
 
-/** By shape, not by `instanceof`: an error of Node may belong to another realm than ours (a worker, a test runner). */
+/**
+ * Tests the shape instead of using `instanceof`, because Node's errors may come from another realm (a worker, a test
+ * runner).
+ */
 export function reasonOf(error: unknown): string {
   if (typeof error !== 'object' || error === null) return String(error);
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';

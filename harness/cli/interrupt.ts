@@ -4,12 +4,12 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Under npm, one Ctrl-C arrives twice: from the terminal, and forwarded by npm. */
 const DUPLICATE_MS = 500;
 
-/** The exit code of a shell for a program that a signal ended. */
+/** The exit code that a shell reports for a program killed by this signal. */
 const codeOf = (name: (typeof SIGNALS)[number]): number => 128 + constants.signals[name];
 
 export interface Interruption {
   readonly signal: AbortSignal;
-  /** The exit code if there was one, or null. */
+  /** The exit code for the first signal, or null if there was none. */
   readonly code: () => number | null;
   /** The first signal, or null. */
   readonly name: () => NodeJS.Signals | null;

@@ -5,7 +5,7 @@ import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { readDiagrams } from './specs.ts';
 import { tellAll } from './tell.ts';
 
-/** `asdrawn parse SPEC… [--json]`: what was read, so that nobody has to guess. */
+/** `asdrawn parse SPEC… [--json]`: prints the diagrams as they were parsed. */
 export async function parseCommand(
   io: Io,
   paths: readonly string[],
@@ -23,7 +23,7 @@ export async function parseCommand(
   return hasErrors(diagnostics) ? EXIT_AUTHOR_ERROR : 0;
 }
 
-/** What each reference stands for, the ones included that stand in what was put in. */
+/** Lists what each reference resolves to, including the references inside inlined diagrams. */
 function referenceLines({ file: own, fragments }: Diagram): string {
   const rows = fragments.flatMap(({ kind, at, operands, inlined }) => {
     if (kind !== 'ref') return [];
@@ -50,7 +50,7 @@ function summaryOf(diagram: Diagram): string {
   return `${head}${counts}${rows.join('')}`;
 }
 
-/** What is sent while a message is on its way. */
+/** Describes the messages that are sent while this one is in flight. */
 function onTheWay({ messages }: Diagram, index: number): string {
   const received = messages[index]?.received;
   if (received === undefined) return '';

@@ -22,7 +22,7 @@ export function alignmentWords(spec: SpecVerdict, alignment: Alignment): Alignme
   };
 }
 
-/** So that the sentences add up to what the head says. */
+/** A move counts as two edits. Saying so makes the sentences add up to the total in the heading. */
 const countOf = ({ kind }: Move): string => (kind === 'move' ? ' (2 edits)' : '');
 
 /** An edit, or a removal and an insertion of the same arrow combined into a move. */

@@ -4,10 +4,12 @@ import { shortened } from './long-text.ts';
 import { OUTCOMES } from './summary.ts';
 import type { ReportInput } from './types.ts';
 
-/** Instances that are listed: of one spec that does not conform, and of all specs together. */
+/** The most instances that are listed: for one spec that does not conform, and for all specs together. */
 const LISTED_MAX = 1_000;
 const LISTED_IN_ALL_MAX = 10_000;
-/** Characters of the instances that are listed: many with long texts would be more than one text can hold. */
+/**
+ * The most characters in all listed instances. Many instances with long texts could exceed the maximum string length.
+ */
 const LISTED_CHARACTERS_MAX = 50_000_000;
 
 /** The verdict as data: specs/verdict.schema.json. The same verdict always gives the same bytes. */
@@ -20,7 +22,7 @@ export function renderJson({ run, errors = [] }: ReportInput): string {
   return `${json.replace(/##(?=(?:vso)?\[)/gi, '#\\u0023')}\n`;
 }
 
-/** Of many instances the worst are listed, in their order; how many are left out is said, by outcome. */
+/** Keeps the worst instances, in their order, and counts the omitted ones by outcome. */
 function bounded(run: RunVerdict): RunVerdict {
   const room: Room = { instances: LISTED_IN_ALL_MAX, characters: LISTED_CHARACTERS_MAX };
   return {
@@ -29,7 +31,7 @@ function bounded(run: RunVerdict): RunVerdict {
   };
 }
 
-/** What may still be listed. */
+/** The remaining budget for listing instances. */
 interface Room {
   instances: number;
   characters: number;
@@ -71,7 +73,7 @@ const rank = (name: string): number => {
 const byRank = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
   rank(a) - rank(b) || (a < b ? -1 : a > b ? 1 : 0);
 
-/** Plain data with its keys in a fixed order, whatever the order in which the checker filled them; no text is too long. */
+/** Copies data with its keys in a fixed order, independent of insertion order, and shortens long strings. */
 function inOrder(value: unknown): unknown {
   if (typeof value === 'string') return shortened(value);
   if (Array.isArray(value)) return value.map(inOrder);

@@ -1,6 +1,9 @@
 import { shortened } from './long-text.ts';
 
-/** Markup that is safe to put into a page as it stands. Only the functions of this file make it, so text cannot pass for it. */
+/**
+ * Markup that is safe to insert into a page. Only the functions in this file create it, so plain text cannot be
+ * mistaken for it.
+ */
 export type Markup = { readonly markup: string };
 
 type Part = Markup | string | number | readonly Markup[] | null;
@@ -13,7 +16,7 @@ const ENTITIES: ReadonlyMap<string, string> = new Map([
   ["'", '&#39;'],
 ]);
 
-/** Escaped for text and for quoted attributes alike; control characters, which no reader can see, become `�`. */
+/** Escapes text for element content and quoted attributes. Invisible control characters become `�`. */
 export const escapeText = (text: string): string =>
   text
     .replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069\ufffe\uffff]|\p{Cs}/gu, '�')
@@ -29,7 +32,7 @@ export function html(texts: TemplateStringsArray, ...parts: readonly Part[]): Ma
   return { markup };
 }
 
-/** The line breaks of the source code are of no use in a page. Only our own text is folded, never a value. */
+/** Collapses the line breaks in a template's literal parts. Interpolated values are never changed. */
 function folded(texts: TemplateStringsArray): readonly string[] {
   const known = FOLDED.get(texts);
   if (known !== undefined) return known;
@@ -48,7 +51,7 @@ function rendered(part: Part): string {
   return part.map(({ markup }) => markup).join('');
 }
 
-/** Coordinates to a hundredth of a pixel: enough for the eye, and the same bytes everywhere. */
+/** Rounds a coordinate to a hundredth of a pixel, so that the output is identical on every machine. */
 const rounded = (value: number): number => Math.round(value * 100) / 100;
 
 export const NOTHING: Markup = { markup: '' };

@@ -150,7 +150,7 @@ export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
   vacuous: 'vacuous',
 };
 
-/** `3 instances`, or with what became of them: `21 instances (2 violate, 19 conform)`. */
+/** `3 instances`, or with their outcomes: `21 instances (2 violate, 19 conform)`. */
 export function instancesLine(spec: SpecVerdict): string {
   const counts = instanceCounts([spec]);
   const present = OUTCOMES.filter((outcome) => counts[outcome] > 0);
@@ -201,7 +201,7 @@ export function unseenChoices(spec: SpecVerdict): readonly string[] {
   );
 }
 
-/** Whether an operand, of those that could be, was never seen. */
+/** Whether an operand was reachable but never seen. */
 export const isUnseen = (fragments: readonly FragmentCoverage[], index: number, operand: number): boolean =>
   fragments
     .find(({ fragment }) => fragment === index)

@@ -3,7 +3,7 @@ import { displayWidth, withoutWorkflowCommands } from '../diagnostics/index.ts';
 import type { Outcome } from '../verdict/index.ts';
 import { shortened } from './long-text.ts';
 
-/** In characters. */
+/** The maximum length of a line, in characters. */
 const LINE_MAX = 2_000;
 
 export const joinLines = (lines: readonly string[]): string =>

@@ -33,7 +33,7 @@ export function firstEvents(trace: Trace, count = SAMPLE_EVENTS): Trace {
     : { ...trace, events: complete };
 }
 
-/** Traces that make the same calls are kept this often, so that their IDs can be told from their fixed words. */
+/** At most this many traces with the same calls are kept. Several are needed to distinguish IDs from fixed words. */
 const REPEATS_MAX = 3;
 
 /** Leaves out most of the span traces that repeat earlier ones, apart from the numbers in their labels. */
