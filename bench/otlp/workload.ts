@@ -62,30 +62,32 @@ type Template = (copy: number) => Buffer;
 
 /** Replaces the start of each trace and span ID. */
 const ID_MARK = 'c0ffeec0';
-/** Follows each number in a URL path. */
-const PATH_MARK = '@#@#@';
+/** Follows each number in a URL path, and each message's ID or offset. */
+const VALUE_MARK = '@#@#@';
+const MESSAGE_ID = /("messaging\.(?:message\.id|kafka\.message\.offset)","value":\{)"\w+":"([^"]*)/gu;
 const SECONDS_PER_COPY = 600;
 
 const markedRequests = ({ file }: Recording): string[] =>
   gunzipSync(readFileSync(file))
     .toString()
     .replace(/("(?:traceId|spanId|parentSpanId)":")[0-9a-f]{8}/gu, `$1${ID_MARK}`)
-    .replace(/\/(?:orders|reservations|events|shipments)\/\d+/gu, `$&${PATH_MARK}`)
+    .replace(/\/(?:orders|reservations|events|shipments)\/\d+/gu, `$&${VALUE_MARK}`)
+    .replace(MESSAGE_ID, `$1"stringValue":"$2${VALUE_MARK}`)
     .trim()
     .split('\n');
 
 /** An odd factor gives each copy a different prefix, in no particular order. */
 const idPrefix = (copy: number): number => Math.imul(copy, 0x9e3779b1) >>> 0;
-const pathSuffix = (copy: number): string => String(copy).padStart(PATH_MARK.length, '0');
+const valueSuffix = (copy: number): string => String(copy).padStart(VALUE_MARK.length, '0');
 
 function jsonTemplate(text: string): Promise<Template> {
   const bytes = Buffer.from(text);
-  const [ids, paths] = [offsetsOf(bytes, ID_MARK), offsetsOf(bytes, PATH_MARK)];
+  const [ids, values] = [offsetsOf(bytes, ID_MARK), offsetsOf(bytes, VALUE_MARK)];
   const times = [...bytes.toString('latin1').matchAll(/(?<=UnixNano":")\d{10}/gu)];
   return Promise.resolve((copy) => {
     const prefix = idPrefix(copy).toString(16).padStart(ID_MARK.length, '0');
     for (const at of ids) bytes.write(prefix, at, 'latin1');
-    for (const at of paths) bytes.write(pathSuffix(copy), at, 'latin1');
+    for (const at of values) bytes.write(valueSuffix(copy), at, 'latin1');
     for (const time of times) bytes.write(String(Number(time[0]) + copy * SECONDS_PER_COPY), time.index, 'latin1');
     return bytes;
   });
@@ -93,7 +95,7 @@ function jsonTemplate(text: string): Promise<Template> {
 
 async function protobufTemplate(text: string): Promise<Template> {
   const bytes = await toOtlpProtobuf(text);
-  const [ids, paths] = [offsetsOf(bytes, Buffer.from(ID_MARK, 'hex')), offsetsOf(bytes, PATH_MARK)];
+  const [ids, values] = [offsetsOf(bytes, Buffer.from(ID_MARK, 'hex')), offsetsOf(bytes, VALUE_MARK)];
   const times = [...new Set(text.match(/(?<=UnixNano":")\d+/gu))].map(BigInt).flatMap((time) => {
     const encoded = Buffer.alloc(8);
     encoded.writeBigUInt64LE(time);
@@ -102,7 +104,7 @@ async function protobufTemplate(text: string): Promise<Template> {
   return (copy) => {
     const shift = BigInt(copy * SECONDS_PER_COPY) * 1_000_000_000n;
     for (const at of ids) bytes.writeUInt32BE(idPrefix(copy), at);
-    for (const at of paths) bytes.write(pathSuffix(copy), at, 'latin1');
+    for (const at of values) bytes.write(valueSuffix(copy), at, 'latin1');
     for (const { at, time } of times) bytes.writeBigUInt64LE(time + shift, at);
     return bytes;
   };
