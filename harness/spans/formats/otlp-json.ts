@@ -8,7 +8,6 @@ import { withException } from './exceptions.ts';
 import { sharedResource } from './shared-resource.ts';
 import type { Span, SpanAttributes, SpanKind, SpanLink, SpanOrigin, SpanStatus } from '../span.ts';
 import {
-  addSpan,
   attributeOf,
   idOf,
   invalidField,
@@ -54,12 +53,16 @@ export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin):
       const scope = textOf(objectOf(scoped['scope'] ?? scoped['instrumentationLibrary'])['name']);
       const context = { resource, scope, source, line };
       for (const fields of objectsOf(scoped['spans'], 'spans')) {
-        const span = spanOf(fields, context);
-        addSpan(decoded, span);
-        hasDroppedLinks ||=
-          typeof span !== 'string' && span.kind === 'consumer' && Number(fields['droppedLinksCount']) > 0;
-        const traceId = typeof span === 'string' ? traceIdOf(fields) : undefined;
-        if (typeof traceId === 'string') damagedTraceIds.push(traceId);
+        const head = headOf(fields);
+        if (typeof head === 'string') {
+          decoded.rejected.push(head);
+          const traceId = traceIdOf(fields);
+          if (typeof traceId === 'string') damagedTraceIds.push(traceId);
+          continue;
+        }
+        const span = spanOf(head, context);
+        decoded.spans.push(span);
+        hasDroppedLinks ||= span.kind === 'consumer' && Number(head.rest['droppedLinksCount']) > 0;
       }
     }
   }
@@ -90,7 +93,36 @@ function resourceSpansOf(document: JsonObject): unknown {
 const traceIdOf = (fields: JsonObject): string | undefined | null =>
   idOf(fields['traceId'] ?? fields['trace_id'], TRACE_ID_DIGITS);
 
-function spanOf(span: JsonObject, context: SpanContext): Span | string {
+const NO_FIELDS: JsonObject = Object.freeze({});
+
+/** The fields that identify a span, with valid IDs and times. A parser may put it into a document in place of the span. */
+export class SpanHead {
+  traceId = '';
+  spanId = '';
+  parentSpanId: string | undefined = undefined;
+  name: unknown = undefined;
+  kind: unknown = undefined;
+  startMs = NaN;
+  endMs = NaN;
+  /** The other fields. Many spans may share one frozen object. */
+  rest = NO_FIELDS;
+
+  isComplete(): boolean {
+    return this.traceId !== '' && this.spanId !== '' && !Number.isNaN(this.startMs + this.endMs);
+  }
+}
+
+const HEAD_FIELDS = new Set([
+  ...['traceId', 'spanId', 'parentSpanId', 'name', 'kind', 'startTimeUnixNano', 'endTimeUnixNano'],
+  ...['trace_id', 'span_id', 'parent_span_id', 'start_time_unix_nano', 'end_time_unix_nano'],
+]);
+
+/** Whether a `SpanHead` is read from this field. */
+export const isHeadField = (key: string): boolean => HEAD_FIELDS.has(key);
+
+/** Returns the reason if the span is invalid. */
+function headOf(span: JsonObject): SpanHead | string {
+  if (span instanceof SpanHead) return span;
   const name = textOf(span['name']);
   const traceId = traceIdOf(span);
   if (typeof traceId !== 'string') return invalidField(name, 'traceId');
@@ -98,31 +130,48 @@ function spanOf(span: JsonObject, context: SpanContext): Span | string {
   if (typeof spanId !== 'string') return invalidField(name, 'spanId');
   const parentSpanId = idOf(span['parentSpanId'] ?? span['parent_span_id'], SPAN_ID_DIGITS);
   if (parentSpanId === null) return invalidField(name, 'parentSpanId');
-  const startMs = millisecondsOf(span['startTimeUnixNano'] ?? span['start_time_unix_nano']);
-  if (!Number.isFinite(startMs)) return invalidField(name, 'startTimeUnixNano');
-  const endMs = millisecondsOf(span['endTimeUnixNano'] ?? span['end_time_unix_nano']);
-  if (!Number.isFinite(endMs)) return invalidField(name, 'endTimeUnixNano');
-  const { code, message } = objectOf(span['status']);
-  const status = enumOf(code, OTLP_STATUSES) ?? 'unset';
-  const attributes = attributesOf(span['attributes']);
+  const head = new SpanHead();
+  head.startMs = millisecondsOf(span['startTimeUnixNano'] ?? span['start_time_unix_nano']);
+  if (!Number.isFinite(head.startMs)) return invalidField(name, 'startTimeUnixNano');
+  head.endMs = millisecondsOf(span['endTimeUnixNano'] ?? span['end_time_unix_nano']);
+  if (!Number.isFinite(head.endMs)) return invalidField(name, 'endTimeUnixNano');
+  head.traceId = traceId;
+  head.spanId = spanId;
+  head.parentSpanId = parentSpanId;
+  head.name = name;
+  head.kind = span['kind'];
+  head.rest = span;
+  return head;
+}
+
+function spanOf(head: SpanHead, context: SpanContext): Span {
+  const { status, attributes, links } = detailsOf(head.rest);
   return {
-    traceId,
-    spanId,
-    parentSpanId,
-    name,
-    kind: enumOf(span['kind'], OTLP_KINDS) ?? 'internal',
-    startMs,
-    endMs: Math.max(startMs, endMs),
+    traceId: head.traceId,
+    spanId: head.spanId,
+    parentSpanId: head.parentSpanId,
+    name: textOf(head.name),
+    kind: enumOf(head.kind, OTLP_KINDS) ?? 'internal',
+    startMs: head.startMs,
+    endMs: Math.max(head.startMs, head.endMs),
     status,
-    attributes:
-      status === 'error' ? withException(attributes, exceptionOf(span['events']), textOf(message)) : attributes,
-    links: linksOf(span['links']),
+    attributes,
+    links,
     resource: context.resource,
     scope: context.scope,
     source: context.source,
     line: context.line,
   };
 }
+
+const detailsOf = memoizeShared((span: JsonObject): Pick<Span, 'status' | 'attributes' | 'links'> => {
+  const { code, message } = objectOf(span['status']);
+  const status = enumOf(code, OTLP_STATUSES) ?? 'unset';
+  const recorded = attributesOf(span['attributes']);
+  const attributes =
+    status === 'error' ? withException(recorded, exceptionOf(span['events']), textOf(message)) : recorded;
+  return { status, attributes: sharedLike(span, attributes), links: linksOf(span['links']) };
+});
 
 /** The text fields of the last exception event. Events decide no verdict, so malformed ones are skipped. */
 function exceptionOf(events: unknown): JsonObject {

@@ -1,23 +1,15 @@
 /**
- * Parses OTLP/JSON several times faster than `JSON.parse`, with an equal result. Apart from IDs and times, nearly all of
- * a span's text has occurred before. So each new piece goes to `JSON.parse` once, and is then recognized by its bytes.
+ * Parses OTLP/JSON for `decodeOtlpJson`, several times faster than `JSON.parse`. Apart from IDs and times, nearly all of a
+ * span's text has occurred before. So each new piece goes to `JSON.parse` once, and is then recognized by its bytes.
  */
+import { SPAN_ID_DIGITS, TRACE_ID_DIGITS, type JsonObject } from '../formats/fields.ts';
+import { isHeadField, SpanHead } from '../formats/otlp-json.ts';
 import { AttributeLists, type Pair } from './attribute-lists.ts';
 import { ByteCache } from './byte-cache.ts';
+import { CLOSE_ARRAY, CLOSE_OBJECT, COLON, COMMA, JsonCursor, OPEN_OBJECT, QUOTE } from './json-cursor.ts';
 
-const SPACE = 0x20;
-const QUOTE = 0x22;
-const COMMA = 0x2c;
-const COLON = 0x3a;
-const OPEN_ARRAY = 0x5b;
-const BACKSLASH = 0x5c;
-const CLOSE_ARRAY = 0x5d;
-const OPEN_OBJECT = 0x7b;
-const CLOSE_OBJECT = 0x7d;
-const ASCII_MAX = 0x7f;
-
-/** `cached` covers a whole member with the comma or brace after it. The others end at the first byte of their value. */
-type MemberKind = 'cached' | 'text' | 'object' | 'objects' | 'attributes';
+/** A `cached` member includes its value and the comma or brace after it. The others end at the first byte of their value. */
+type MemberKind = 'cached' | 'text' | 'object' | 'objects' | 'spans' | 'attributes';
 
 interface Member {
   readonly key: string;
@@ -30,7 +22,7 @@ const KINDS = new Map<string, MemberKind>([
   ['resourceSpans[', 'objects'],
   ['resource{', 'object'],
   ['scopeSpans[', 'objects'],
-  ['spans[', 'objects'],
+  ['spans[', 'spans'],
   ['attributes[', 'attributes'],
   ['traceId"', 'text'],
   ['spanId"', 'text'],
@@ -41,154 +33,185 @@ const KINDS = new Map<string, MemberKind>([
 
 const OTLP_START = /^\s*\{\s*"resourceSpans"/u;
 
-/** Repeated values of the documents are the same objects, so they must not be modified. */
+/** Its documents share repeated values, which must not be modified, and have a `SpanHead` for most spans. */
 export class OtlpJsonParser {
+  readonly #json = new JsonCursor();
   readonly #members = new ByteCache<Member>();
   readonly #pairs = new ByteCache<Pair>();
+  readonly #rests = new ByteCache<JsonObject>();
   readonly #lists = new AttributeLists();
-  #bytes: Buffer = Buffer.alloc(0);
-  #at = 0;
 
   /** Returns undefined if the text is invalid or has another structure. Use `JSON.parse` then. */
   parse(bytes: Buffer): object | undefined {
     if (!OTLP_START.test(bytes.toString('latin1', 0, 64))) return undefined;
-    this.#bytes = bytes;
-    this.#at = 0;
-    this.#members.setInput(bytes);
-    this.#pairs.setInput(bytes);
+    const json = this.#json;
+    json.bytes = bytes;
+    json.at = 0;
+    for (const cache of [this.#members, this.#pairs, this.#rests]) cache.setInput(bytes);
     try {
-      this.#expect(OPEN_OBJECT);
+      json.expect(OPEN_OBJECT);
       const document = this.#object();
-      return this.#peek() === undefined ? document : undefined;
+      return json.peek() === undefined ? document : undefined;
     } catch {
       return undefined;
     }
   }
 
-  /** Starts after the opening brace. */
-  #object(): object {
+  /** Like the other methods for a kind of value, it starts after the value's first byte. */
+  #object(): JsonObject {
+    return this.#json.skip(CLOSE_OBJECT) ? {} : this.#remainingMembers();
+  }
+
+  #remainingMembers(): JsonObject {
     const object: Record<string, unknown> = {};
-    if (this.#skip(CLOSE_OBJECT)) return object;
     do {
-      const { key, kind, value } = this.#member();
-      if (kind === 'cached') {
-        object[key] = value;
-        // The member included its delimiter.
-        this.#at--;
-      } else object[key] = this.#value(kind);
-    } while (this.#skip(COMMA));
-    this.#expect(CLOSE_OBJECT);
+      const member = this.#member();
+      object[member.key] = this.#value(member);
+    } while (this.#json.skip(COMMA));
+    this.#json.expect(CLOSE_OBJECT);
     return object;
   }
 
+  /** Stops after a cached value, or else after the value's first byte. */
   #member(): Member {
-    this.#peek();
-    const start = this.#at;
+    const json = this.#json;
+    json.peek();
+    const start = json.at;
     const known = this.#members.find(start);
-    if (known !== undefined) {
-      this.#at += known.length;
-      return known.value;
-    }
-    this.#expect(QUOTE);
-    const key = this.#text();
+    if (known === undefined) return this.#newMember(start);
+    json.at += known.value.kind === 'cached' ? known.length - 1 : known.length;
+    return known.value;
+  }
+
+  #newMember(start: number): Member {
+    const json = this.#json;
+    json.expect(QUOTE);
+    // A property name is interned, which makes it faster to compare.
+    const [key = ''] = Object.keys({ [json.text()]: 0 });
     if (key === '__proto__') throw new SyntaxError('an assignment cannot create this property');
-    this.#expect(COLON);
-    const kind = KINDS.get(key + String.fromCharCode(this.#peek() ?? 0)) ?? 'cached';
-    const member = { key, kind, value: kind === 'cached' ? this.#parseValue() : undefined };
-    this.#members.add(start, ++this.#at - start, member);
+    json.expect(COLON);
+    const kind = KINDS.get(key + String.fromCharCode(json.peek() ?? 0)) ?? 'cached';
+    const member = { key, kind, value: kind === 'cached' ? json.value() : undefined };
+    this.#members.add(start, json.at + 1 - start, member);
+    if (kind !== 'cached') json.at++;
     return member;
   }
 
-  #value(kind: Exclude<MemberKind, 'cached'>): unknown {
+  #value({ kind, value }: Member): unknown {
     switch (kind) {
+      case 'cached':
+        return value;
       case 'text':
-        return this.#text();
+        return this.#json.text();
       case 'object':
         return this.#object();
       case 'objects':
-        return this.#objects();
+      case 'spans':
+        return this.#objects(kind);
       case 'attributes':
         return this.#attributes();
     }
   }
 
-  #objects(): object[] {
+  #objects(kind: 'objects' | 'spans'): object[] {
+    const json = this.#json;
     const objects: object[] = [];
-    if (this.#skip(CLOSE_ARRAY)) return objects;
+    if (json.skip(CLOSE_ARRAY)) return objects;
     do {
-      this.#expect(OPEN_OBJECT);
-      objects.push(this.#object());
-    } while (this.#skip(COMMA));
-    this.#expect(CLOSE_ARRAY);
+      json.expect(OPEN_OBJECT);
+      const start = json.at;
+      const span = kind === 'spans' && json.peek() === QUOTE ? this.#span() : undefined;
+      if (span === undefined) json.at = start;
+      objects.push(span ?? this.#object());
+    } while (json.skip(COMMA));
+    json.expect(CLOSE_ARRAY);
     return objects;
   }
 
+  /** Returns undefined unless the span starts with its IDs, name, kind and times, in their normal form. */
+  #span(): SpanHead | undefined {
+    const json = this.#json;
+    const span = new SpanHead();
+    let start: number;
+    do {
+      start = json.at;
+      const member = this.#member();
+      if (this.#readHead(member, span)) continue;
+      if (isHeadField(member.key) || !span.isComplete()) return undefined;
+      json.at = start;
+      const rest = this.#rest();
+      if (rest === undefined) return undefined;
+      span.rest = rest;
+      return span;
+    } while (json.skip(COMMA));
+    return span.isComplete() && json.skip(CLOSE_OBJECT) ? span : undefined;
+  }
+
+  #readHead({ key, kind, value }: Member, span: SpanHead): boolean {
+    const json = this.#json;
+    if (kind === 'cached') {
+      if (key === 'name') span.name = value;
+      if (key === 'kind') span.kind = value;
+      return key === 'name' || key === 'kind' || key === 'flags' || key === 'traceState';
+    }
+    switch (key) {
+      case 'traceId':
+        return (span.traceId = json.id(TRACE_ID_DIGITS) ?? '') !== '';
+      case 'spanId':
+        return (span.spanId = json.id(SPAN_ID_DIGITS) ?? '') !== '';
+      case 'parentSpanId': {
+        const id = json.id(SPAN_ID_DIGITS);
+        span.parentSpanId = id === '' ? undefined : id;
+        return id !== undefined;
+      }
+      case 'startTimeUnixNano':
+        return !Number.isNaN((span.startMs = json.milliseconds()));
+      case 'endTimeUnixNano':
+        return !Number.isNaN((span.endMs = json.milliseconds()));
+      default:
+        return false;
+    }
+  }
+
+  /** The remaining members of a span, frozen if they are likely to repeat. */
+  #rest(): JsonObject | undefined {
+    const start = this.#json.at;
+    const known = this.#rests.find(start);
+    if (known !== undefined) {
+      this.#json.at += known.length;
+      return known.value;
+    }
+    const rest = this.#remainingMembers();
+    if (Object.keys(rest).some(isHeadField)) return undefined;
+    if (!Object.isFrozen(rest['attributes']) || hasElements(rest['events']) || hasElements(rest['links'])) return rest;
+    this.#rests.add(start, this.#json.at - start, rest);
+    return Object.freeze(rest);
+  }
+
   #attributes(): readonly unknown[] {
+    const json = this.#json;
     const pairs: Pair[] = [];
-    if (this.#peek() !== CLOSE_ARRAY)
+    if (json.peek() !== CLOSE_ARRAY)
       do pairs.push(this.#pair());
-      while (this.#skip(COMMA));
-    this.#expect(CLOSE_ARRAY);
+      while (json.skip(COMMA));
+    json.expect(CLOSE_ARRAY);
     return this.#lists.listOf(pairs);
   }
 
   #pair(): Pair {
-    if (this.#peek() !== OPEN_OBJECT) throw new SyntaxError('expected an object');
-    const start = this.#at;
+    const json = this.#json;
+    // A cached number would match the start of a longer one.
+    if (json.peek() !== OPEN_OBJECT) throw new SyntaxError('expected an object');
+    const start = json.at;
     const known = this.#pairs.find(start);
     if (known !== undefined) {
-      this.#at += known.length;
+      json.at += known.length;
       return known.value;
     }
-    const pair = this.#lists.createPair(this.#parseValue(), this.#at - start);
+    const pair = this.#lists.createPair(json.value(), json.at - start);
     this.#pairs.add(start, pair.bytes, pair);
     return pair;
   }
-
-  /** Starts after the opening quote. Accepts only ASCII without escapes. */
-  #text(): string {
-    const bytes = this.#bytes;
-    const start = this.#at;
-    let end = start;
-    for (let byte = bytes[end] ?? 0; byte !== QUOTE; byte = bytes[++end] ?? 0)
-      if (byte < SPACE || byte > ASCII_MAX || byte === BACKSLASH) throw new SyntaxError('expected plain text');
-    this.#at = end + 1;
-    return bytes.toString('latin1', start, end);
-  }
-
-  /** Parses any value, and stops at the comma or bracket after it. */
-  #parseValue(): unknown {
-    const bytes = this.#bytes;
-    const start = this.#at;
-    for (let at = start, depth = 0; at < bytes.length; at++) {
-      const byte = bytes[at];
-      if (byte === QUOTE) {
-        for (at++; at < bytes.length && bytes[at] !== QUOTE; at++) if (bytes[at] === BACKSLASH) at++;
-      } else if (byte === OPEN_OBJECT || byte === OPEN_ARRAY) depth++;
-      else if (byte === CLOSE_OBJECT || byte === CLOSE_ARRAY ? depth-- === 0 : byte === COMMA && depth === 0) {
-        this.#at = at;
-        return JSON.parse(bytes.toString('utf8', start, at));
-      }
-    }
-    throw new SyntaxError('the document is truncated');
-  }
-
-  /** Skips white space, and returns the next byte. */
-  #peek(): number | undefined {
-    for (const bytes = this.#bytes; this.#at < bytes.length; this.#at++) {
-      const byte = bytes[this.#at] ?? 0;
-      if (byte > SPACE || (byte !== SPACE && byte !== 0x09 && byte !== 0x0a && byte !== 0x0d)) return byte;
-    }
-    return undefined;
-  }
-
-  #skip(byte: number): boolean {
-    if (this.#peek() !== byte) return false;
-    this.#at++;
-    return true;
-  }
-
-  #expect(byte: number): void {
-    if (!this.#skip(byte)) throw new SyntaxError(`expected ${String.fromCharCode(byte)}`);
-  }
 }
+
+const hasElements = (list: unknown): boolean => Array.isArray(list) && list.length > 0;

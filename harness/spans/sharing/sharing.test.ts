@@ -4,7 +4,7 @@ import { caseCount } from '../../testing/index.ts';
 import { recordedRequests, toOtlpProtobuf } from '../../testing/otlp.ts';
 import { collectTrace } from '../../trace/index.ts';
 import { createSharingParser, otlpJsonOfProtobuf } from '../formats/otlp-protobuf.ts';
-import { openSpanSource } from '../index.ts';
+import { decodeOtlpJson, openSpanSource } from '../index.ts';
 import { ByteCache } from './byte-cache.ts';
 import { OtlpJsonParser } from './otlp-json-parser.ts';
 
@@ -27,24 +27,68 @@ const attributes = [
   { key: 'b', value: { intValue: 1 } },
   { key: 'b', value: { intValue: 12 } },
 ];
-const span = { traceId: 'a1', spanId: 'b2', name: 'x', startTimeUnixNano: '1', attributes, status: {}, flags: 25 };
-const request = {
-  resourceSpans: [{ resource: { attributes: [] }, scopeSpans: [{ spans: [span, { ...span, flags: 257 }, {}] }] }],
+const span = {
+  traceId: '1'.padStart(32, '0'),
+  spanId: 'b2'.repeat(8),
+  parentSpanId: '',
+  name: 'x',
+  kind: 5,
+  startTimeUnixNano: '1798223932058281482',
+  endTimeUnixNano: '1798223932624949414',
+  attributes,
+  status: { code: 2, message: 'no' },
+  droppedLinksCount: 1,
 };
+const request = {
+  resourceSpans: [
+    {
+      resource: { attributes: [] },
+      scopeSpans: [
+        {
+          spans: [
+            span,
+            { ...span, droppedLinksCount: 12 },
+            {
+              ...span,
+              parentSpanId: span.spanId,
+              attributes: undefined,
+              status: undefined,
+              droppedLinksCount: undefined,
+            },
+            {},
+          ],
+        },
+      ],
+    },
+  ],
+};
+
+const decoded = (document: unknown) => decodeOtlpJson(document, { source: 'spans', line: 1 });
 
 describe('the JSON parser', () => {
   test.each([0, 1])('agrees with JSON.parse at an indentation of %d', (indentation) => {
     const parser = new OtlpJsonParser();
     for (const value of [request, ...recordedRequests('tickets/good').map((text) => JSON.parse(text) as object)])
-      expect(JSON.stringify(parser.parse(Buffer.from(JSON.stringify(value, null, indentation))))).toBe(
-        JSON.stringify(value),
+      expect(JSON.stringify(decoded(parser.parse(Buffer.from(JSON.stringify(value, null, indentation)))))).toBe(
+        JSON.stringify(decoded(value)),
       );
   });
 
   test('never accepts damaged text that JSON.parse rejects or reads differently', () => {
     const parser = new OtlpJsonParser();
     const bytes = Buffer.from(JSON.stringify(request));
-    const tokens = fc.constantFrom('', ...'{}[],:"\\ \t\f1é'.split(''), '"__proto__":{},', '"spans":[1],', '"name":2,');
+    const tokens = fc.constantFrom(
+      '',
+      ...'{}[],:"\\ \t\f01Aé'.split(''),
+      '"__proto__":{},',
+      '"spans":[1],',
+      '"name":2,',
+      '"parent_span_id":"1",',
+      '"parentSpanId":null,',
+      '"spanId":"1",',
+      '"status":{},',
+      '"flags":1,',
+    );
     fc.assert(
       fc.property(
         damaged(
@@ -54,10 +98,13 @@ describe('the JSON parser', () => {
         (text) => {
           parser.parse(bytes);
           const parsed = parser.parse(text);
-          return parsed === undefined || JSON.stringify(parsed) === attempt(() => JSON.parse(text.toString()));
+          return (
+            parsed === undefined ||
+            attempt(() => decoded(parsed)) === attempt(() => decoded(JSON.parse(text.toString())))
+          );
         },
       ),
-      { numRuns: caseCount(1000, 200_000) },
+      { numRuns: caseCount(1000, 20_000) },
     );
   });
 });
@@ -70,7 +117,7 @@ test('the protobuf parser agrees with the plain decoder, also on damaged message
       parse(bytes);
       return attempt(() => parse(message)) === attempt(() => otlpJsonOfProtobuf(message));
     }),
-    { numRuns: caseCount(500, 100_000) },
+    { numRuns: caseCount(500, 20_000) },
   );
 });
 

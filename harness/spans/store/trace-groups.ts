@@ -17,6 +17,7 @@ export class TraceGroups {
   readonly #sizes: number[] = [];
   readonly #starts: number[] = [];
   readonly #hasRoot: boolean[] = [];
+  #latest = 0;
 
   /** Returns the number of the span's trace. */
   add(span: Span): number {
@@ -53,9 +54,11 @@ export class TraceGroups {
   }
 
   #numberOf(traceId: string): number {
+    // Neighboring spans often belong to one trace, and a comparison is cheaper than a hash.
+    if (this.traceIds[this.#latest] === traceId) return this.#latest;
     const known = this.#numbers.get(traceId);
-    if (known !== undefined) return known;
-    const trace = this.traceIds.push(traceId) - 1;
+    if (known !== undefined) return (this.#latest = known);
+    const trace = (this.#latest = this.traceIds.push(traceId) - 1);
     this.#numbers.set(traceId, trace);
     this.#parents.push(trace);
     this.#sizes.push(0);
