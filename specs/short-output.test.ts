@@ -19,7 +19,7 @@ const subfolders = (folder: string): string[] =>
 /** Runs `check`, and expects a failure in at most 30 lines. The longest lines are sentences of the verdict. */
 async function checkBriefly(...args: string[]): Promise<string> {
   const { code, output } = await run('check', ...args);
-  expect([1, 3, 4]).toContain(code);
+  expect([1, 3, 4].includes(code) ? '' : output).toBe('');
   const lines = output.trimEnd().split('\n');
   expect(lines.length > 30 ? output : '').toBe('');
   expect(lines.filter((line) => line.length > 320)).toEqual([]);
@@ -58,14 +58,14 @@ test.each(sample(STACKS))('the bug in the $name example is reported in 30 lines'
   await checkBriefly(relative('.', diagramPath(stack)), '--trace', relative('.', recordingPath(stack, 'bug')));
 });
 
-test.each(sample(Object.entries(MUTANTS)))(
-  'Kubernetes: %s is reported in 30 lines for all diagrams',
-  async (_, mutate) => {
-    const pod = new PodTrace(loadRecording('a-deployment-create-3'), 'my-deploy-8645575df9-56bzs');
-    const trace = file('pods.ndjson', toNdjson(mutate(pod)));
-    await checkBriefly(...SEED_FILES.map((name) => join('specs', name)), '--bindings', 'kubernetes', '--trace', trace);
-  },
-);
+// As a file, this mutant is rejected before it is checked: an event precedes its parent.
+const mutants = Object.entries(MUTANTS).filter(([name]) => name !== 'statusWrittenBeforeItWasReported');
+
+test.each(sample(mutants))('Kubernetes: %s is reported in 30 lines for all diagrams', async (_, mutate) => {
+  const pod = new PodTrace(loadRecording('a-deployment-create-3'), 'my-deploy-8645575df9-56bzs');
+  const trace = file('pods.ndjson', toNdjson(mutate(pod)));
+  await checkBriefly(...SEED_FILES.map((name) => join('specs', name)), '--bindings', 'kubernetes', '--trace', trace);
+});
 
 describe('a native trace', () => {
   const steps = Array.from({ length: 200 }, (_, index) => `step ${index}`);

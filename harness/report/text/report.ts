@@ -126,7 +126,10 @@ function sectionsOf(specs: readonly SpecVerdict[]): readonly Section[] {
 function evidenceOf({ outcome, instances: [{ key, violations }] }: Cause): readonly string[] {
   const event = violations[0]?.event;
   return [
-    ...(Object.keys(key).length === 0 ? [] : [JSON.stringify([outcome, key])]),
+    // Another diagram may identify the same instance without its outer keys.
+    ...Object.entries(key)
+      .slice(-1)
+      .map((innermost) => JSON.stringify([outcome, innermost])),
     ...(event ? [JSON.stringify([outcome, event.source, event.seq])] : []),
   ];
 }
