@@ -13,6 +13,7 @@ import { addListenCommand, addMergeCommand } from './commands/live.ts';
 import { addParseCommand } from './commands/parse.ts';
 import { addRecordCommand } from './commands/record.ts';
 import { addUpdateCommand } from './commands/update.ts';
+import { shortenHelp } from './commands/short-help.ts';
 import { addValidateCommand } from './commands/validate.ts';
 import { examples, type CommandContext } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
@@ -112,5 +113,6 @@ function createProgram(context: CommandContext, version: string): Command {
       ),
     );
   for (const addCommand of COMMANDS) addCommand(program, context);
+  for (const command of program.commands) shortenHelp(command);
   return program;
 }

@@ -6,7 +6,7 @@ import { captureIo } from '../testing/capture-io.ts';
 
 async function help(...command: string[]) {
   const io = captureIo();
-  expect(await runProgram(io, [...command, '--help'], '0')).toBe(0);
+  expect(await runProgram(io, [...command, command.length === 0 ? '--help' : '--help-all'], '0')).toBe(0);
   expect(io.printed()).toContain('Examples:');
   return `\`\`\`text\n${io.printed().trimEnd()}\n\`\`\`\n`;
 }
@@ -15,7 +15,7 @@ test('docs/reference/cli.md is the help of every command', async () => {
   const overview = await help();
   const sections = [
     '# CLI reference\n',
-    'This page is generated from `--help`. See also the [exit codes](verdicts.md).\n',
+    'This page is generated from `--help-all`; `--help` lists only the common options. See also the [exit codes](verdicts.md).\n',
     overview,
   ];
   for (const [, name] of overview.matchAll(/^ {2}(\w+) \[options\]/gm))
