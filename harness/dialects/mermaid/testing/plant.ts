@@ -126,14 +126,20 @@ function runTable(): { readonly red: boolean; readonly output: string } {
   const jest = join(project, 'node_modules/jest/bin/jest.js');
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    ['--experimental-vm-modules', jest, '--silent', 'harness/dialects/mermaid/table.test.ts'],
+    [jest, '--silent', '--globalSetup=', 'harness/dialects/mermaid/table.test.ts'],
     { cwd: copy, encoding: 'utf8' },
   );
   return { red: status !== 0, output: stdout + stderr };
 }
 
 function main(): number {
-  for (const folder of ['harness/diagram', 'harness/diagnostics', 'harness/dialects/mermaid']) {
+  for (const folder of [
+    'harness/diagram',
+    'harness/diagnostics',
+    'harness/secrets',
+    'harness/testing',
+    'harness/dialects/mermaid',
+  ]) {
     mkdirSync(join(copy, folder), { recursive: true });
     cpSync(join(project, folder), join(copy, folder), { recursive: true });
   }
