@@ -81,14 +81,14 @@ function groupsOf(visits: Group, isChosen: (value: Value) => boolean): Group[] {
 const byEntryPoints = (groups: readonly Group[]): (readonly Group[])[] => connected(groups, entriesIn);
 
 /** The connected components of items that share keys, each in the order of the items. */
-function connected<Item, Key>(items: readonly Item[], keysOf: (item: Item) => readonly Key[]): Item[][] {
+function connected<Item>(items: readonly Item[], keysOf: (item: Item) => readonly unknown[]): Item[][] {
   const parents = items.map((_, at) => at);
   const rootOf = (start: number): number => {
     let at = start;
     while (parents[at] !== at) at = parents[at] = parents[parents[at] ?? at] ?? at;
     return at;
   };
-  const owners = new Map<Key, number>();
+  const owners = new Map<unknown, number>();
   for (const [at, item] of items.entries())
     for (const key of keysOf(item)) {
       parents[rootOf(at)] = rootOf(owners.get(key) ?? at);

@@ -1,11 +1,13 @@
 import type { CallTree } from '../scaffold/index.ts';
-import type { Request } from './discover.ts';
 
 /**
  * The calls that a service makes once in a request, while it handles whichever of several messages came last. Below each of
  * those messages they would be drawn many times, and optional everywhere.
  */
-export function sharedWorkOf({ nodeOf }: CallTree, requests: readonly Request[]): ReadonlySet<number> {
+export function sharedWorkOf(
+  { nodeOf }: CallTree,
+  requests: readonly { readonly events: readonly number[] }[],
+): ReadonlySet<number> {
   const calls = new Map<string, { readonly index: number; readonly nodes: ReadonlySet<unknown> }[]>();
   for (const { events } of requests) {
     const nodes = new Set(events.map((index) => nodeOf.get(index)));
