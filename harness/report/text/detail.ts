@@ -50,7 +50,7 @@ const TERMINAL_COLUMNS = 120;
 
 /** The rows that a text takes on a terminal, where long lines wrap. */
 export function screenRows(text: string): number {
-  // eslint-disable-next-line no-control-regex -- Colour codes take no space.
+  // Colour codes take no space.
   const lines = text.replace(/\u001b\[\d+m/g, '').split('\n');
   if (lines.at(-1) === '') lines.pop();
   return lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(displayWidth(line) / TERMINAL_COLUMNS)), 0);
