@@ -1,4 +1,5 @@
 /** The reasons for leaving a diagram as it is. */
+import type { Trace } from '../trace/index.ts';
 import { deviationOf } from './deviation.ts';
 import { callOf } from './edits/edit.ts';
 import { isEditable } from './edits/labels.ts';
@@ -19,7 +20,7 @@ const RECORD_AGAIN = 'record a complete trace; "check" shows what this one lacks
 const OTHER_FLOW = 'use a trace of this flow, run "bind" if the labels are prose, or draw the new flow with "record"';
 
 /** Whether the trace is no basis for an edit. */
-export function refuseTrace(state: State): Refusal | null {
+export function refuseTrace(state: State, trace: Trace): Refusal | null {
   const { verdict, requests, draft } = state;
   if (verdict.outcome === 'vacuous')
     return { kind: 'no-match', reason: 'no request in the trace matches this diagram', hint: OTHER_FLOW };
@@ -34,11 +35,13 @@ export function refuseTrace(state: State): Refusal | null {
   }
   if (verdict.outcome === 'conforms') return null;
   const deviations = [...requests.values()].filter(({ conforms }) => !conforms).map(deviationOf);
+  const answered = new Set(trace.events.map(({ event }) => event.replyTo));
   for (const { missing, steps } of deviations) {
+    // A reply may also be missing because it matches no arrow. That is no sign of a trace that was cut off.
     const isUnanswered = (call: number | undefined): boolean =>
       steps.some(
         ({ arrow, event }) =>
-          arrow === call && event.id !== undefined && !steps.some((one) => one.event.replyTo === event.id),
+          arrow === call && event.kind === 'call' && event.id !== undefined && !answered.has(event.id),
       );
     const call = draft.contract.drawn[missing.map((arrow) => callOf(state, arrow)).find(isUnanswered) ?? -1];
     if (call !== undefined)
@@ -81,6 +84,12 @@ export function refuseViolation(start: State, end: State): Refusal {
   const error = recordedError(end.verdict.instances);
   const problem =
     (violation?.text ?? 'the trace violates it') + (error === undefined ? '' : `; the trace has an error: ${error}`);
+  if (violation?.kind === 'missing' && violation.arrow === 0)
+    return {
+      ...refusal,
+      reason: `the first arrow says which requests the diagram describes, so it is never dropped: ${problem}`,
+      hint: OTHER_FLOW,
+    };
   if (!isEditable(start))
     return {
       ...refusal,
@@ -99,3 +108,10 @@ export function refuseViolation(start: State, end: State): Refusal {
     hint: 'fix the system, or edit the diagram or its binding by hand',
   };
 }
+
+/** The trace differs in so many places that a new diagram is easier to review. */
+export const refuseSize = (lines: number): Refusal => ({
+  kind: 'no-edit',
+  reason: `the edit would add more than ${lines} lines`,
+  hint: 'edit the diagram by hand, or draw it again with "record"',
+});

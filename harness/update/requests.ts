@@ -1,16 +1,22 @@
 /** Checks a trace, and measures how far each request is from the diagram. */
 import { checkWithUnmatched, isUndrawnWrite, undrawnWriteOf, type CheckOptions } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
-import { maskText } from '../secrets/index.ts';
+
 import type { SourcedEvent, Trace } from '../trace/index.ts';
 import type { InstanceVerdict, QuotedEvent, SpecVerdict, UndrawnWrite, ViolationKind } from '../verdict/index.ts';
+import type { Labeller } from './labeller.ts';
 
 /** A message between the diagram's participants that no arrow matches. */
 export interface Undrawn extends Pick<UndrawnWrite, 'from' | 'to' | 'kind' | 'label'> {
   readonly event: Pick<QuotedEvent, 'seq' | 'from' | 'to' | 'kind' | 'id' | 'replyTo'>;
+  readonly isWrite: boolean;
   /** The diagram should show it. */
   readonly isWanted: boolean;
 }
+
+/** Equal for the occurrences of one message. */
+export const keyOf = ({ from, to, label }: Pick<Undrawn, 'from' | 'to' | 'label'>): string =>
+  `${from} → ${to}: ${label}`;
 
 /** The runs of one instance. */
 export interface Request {
@@ -33,8 +39,9 @@ export interface Measurement {
 /** Options for `measure`. */
 export interface MeasureOptions {
   readonly check: CheckOptions;
-  /** An undrawn write counts as a difference, even if the binding allows it. */
-  readonly wantsWrites: boolean;
+  readonly labelOf: Labeller;
+  /** The `keyOf` an undrawn write that counts as a difference, although the binding allows it. */
+  readonly wanted?: string;
 }
 
 const ALIGNMENT = { instancesMax: 200, lettersMax: 5_000, statesMax: 40_000, stepsMax: 40_000 };
@@ -42,7 +49,7 @@ const ALIGNMENT = { instancesMax: 200, lettersMax: 5_000, statesMax: 40_000, ste
 const RULES: ReadonlySet<ViolationKind> = new Set(['wrong-value', 'too-late', 'forbidden', 'after-destruction']);
 
 /** Checks the trace, and groups the runs and the unmatched events by instance. */
-export function measure(contract: Contract, trace: Trace, { check, wantsWrites }: MeasureOptions): Measurement {
+export function measure(contract: Contract, trace: Trace, { check, labelOf, wanted }: MeasureOptions): Measurement {
   const { verdict, unmatched } = checkWithUnmatched(contract, trace, {
     ...check,
     alignment: ALIGNMENT,
@@ -63,14 +70,16 @@ export function measure(contract: Contract, trace: Trace, { check, wantsWrites }
     const { event } = sourced;
     if (event.kind !== 'call' && event.kind !== 'async') continue;
     const key = owners.get(event.parent) ?? owners.get(event.traceId) ?? nearestOwner(groups, sourced);
-    const isWanted = contract.closed || ((wantsWrites || contract.closedToWrites === true) && isUndrawnWrite(event));
     const write = undrawnWriteOf(contract, sourced);
-    groups.get(key ?? '')?.undrawn.push({ ...write, label: maskText(write.label), event, isWanted });
+    const undrawn = { ...write, label: labelOf(sourced, write.label), event, isWrite: isUndrawnWrite(event) };
+    const isWanted =
+      contract.closed || (undrawn.isWrite && (contract.closedToWrites === true || keyOf(undrawn) === wanted));
+    groups.get(key ?? '')?.undrawn.push({ ...undrawn, isWanted });
   }
   return { verdict, requests: new Map([...groups].map(([key, { runs, undrawn }]) => [key, requestOf(runs, undrawn)])) };
 }
 
-/** An event without a trace ID belongs to the only instance that was under way, if there is exactly one. */
+/** An event without a trace ID belongs to the only instance that was active, if there is exactly one. */
 function nearestOwner(groups: ReadonlyMap<string, Pick<Request, 'runs'>>, { event }: SourcedEvent): string | undefined {
   if (event.traceId !== undefined) return undefined;
   const begun = [...groups].filter(([, { runs }]) => (runs[0]?.timeline?.[0]?.event.seq ?? Infinity) < event.seq);
@@ -120,7 +129,7 @@ export function variantsOf({ requests }: Measurement): string[][] {
   for (const [key, { runs, undrawn }] of requests) {
     const signature = JSON.stringify([
       runs.map(({ taken, violations }) => [taken, violations.map((one) => [one.kind, one.arrow, one.event?.status])]),
-      undrawn.map(({ from, to, label }) => [from, to, label]),
+      undrawn.map(keyOf),
     ]);
     const keys = variants.get(signature) ?? [];
     if (keys.push(key) === 1) variants.set(signature, keys);

@@ -4,8 +4,7 @@ import { applyEdit } from './apply.ts';
 import { deviationOf } from './deviation.ts';
 import type { Draft, Subject } from './draft.ts';
 import type { Context, Edit } from './edits/edit.ts';
-import { isEditable } from './edits/labels.ts';
-import { BINDING_TIERS, DIAGRAM_TIERS } from './edits/tiers.ts';
+import type { Tiers } from './edits/tiers.ts';
 import { gainsOf, measure, variantsOf, type Measurement, type MeasureOptions, type Request } from './requests.ts';
 import { Lines } from './text/lines.ts';
 import { Outline } from './text/outline.ts';
@@ -30,6 +29,7 @@ export interface Progress {
 export interface Search extends MeasureOptions {
   readonly subject: Subject;
   readonly trace: Trace;
+  readonly tiers: Tiers;
   readonly budget: { checks: number; events: number };
 }
 
@@ -46,10 +46,19 @@ function measureCandidate(search: Search, { contract }: Draft, trace: Trace): Me
 const SAMPLED_MAX = 24;
 const PROPOSED_MAX = 6;
 
-/** Yields edits until the diagram describes every request, no candidate helps, or the budget is used up. */
-export function* improve(search: Search, start: State): Generator<Progress> {
-  for (let next = nextEdit(search, start); next !== null; next = nextEdit(search, next.state)) yield next;
+/** Edits until the diagram describes every request, no candidate helps, or more than `linesMax` lines were added. */
+export function improve(search: Search, start: State, linesMax: number): Progress[] {
+  const steps: Progress[] = [];
+  for (let next = nextEdit(search, start); next !== null; next = nextEdit(search, next.state)) {
+    steps.push(next);
+    if (addedLines(start, next.state) > linesMax) break;
+  }
+  return steps;
 }
+
+/** By how many lines the document grew. */
+export const addedLines = (before: State, after: State): number =>
+  new Lines(after.draft.texts.document).count - new Lines(before.draft.texts.document).count;
 
 interface Sample {
   readonly trace: Trace;
@@ -63,7 +72,7 @@ function nextEdit(search: Search, state: State): Progress | null {
   const sample = sampleOf(search, state);
   const contexts = contextsOf(state, sample);
   const tried = new Set<string>();
-  for (const tier of isEditable(state) ? DIAGRAM_TIERS : BINDING_TIERS) {
+  for (const tier of search.tiers) {
     const edits = tier.flatMap((propose) => contexts.flatMap(propose)).sort((a, b) => sizeOf(a) - sizeOf(b));
     const fresh = edits.filter(({ splices, rebind }) => {
       const key = JSON.stringify([splices, rebind?.(state.draft.texts.binding ?? '')]);

@@ -2,9 +2,12 @@ import type { CheckOptions } from '../checker/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
 import { isEditable } from './edits/labels.ts';
-import { refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
+import { tiersFor } from './edits/tiers.ts';
+import { labellerOf } from './labeller.ts';
+import { refuseSize, refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
 import { measure, recordedError } from './requests.ts';
-import { hasBudget, improve, type Progress, type State } from './search.ts';
+import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
+import { addWrites } from './writes.ts';
 
 /** Options for `updateDiagram`. */
 export interface UpdateOptions {
@@ -27,15 +30,14 @@ export interface SupportedEdit {
   readonly warnings: readonly string[];
 }
 
-/** `edited`: the trace conforms to `texts`. `writesLeft` counts the kinds of undrawn write that could not be placed. */
+/** `edited`: the trace conforms to `texts`. `writesLeft` has the labels of the undrawn writes that were not added. */
 export type Update =
-  | { readonly kind: 'current'; readonly writesLeft: number }
+  | { readonly kind: 'current'; readonly writesLeft: readonly string[] }
   | {
       readonly kind: 'edited';
       readonly texts: Texts;
       readonly edits: readonly SupportedEdit[];
-      readonly requests: number;
-      readonly writesLeft: number;
+      readonly writesLeft: readonly string[];
     }
   | { readonly kind: 'refused'; readonly refusal: Refusal };
 
@@ -44,37 +46,30 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   const { check = {}, writes = true, candidatesMax = 2_000, eventsMax = Infinity } = options;
   const draft = draftOf(subject, texts);
   if (draft === null) throw new Error('The caller has compiled these texts.');
-  const search = { subject, trace, check, budget: { checks: candidatesMax, events: eventsMax }, wantsWrites: false };
+  const budget = { checks: candidatesMax, events: eventsMax };
+  const search: Search = { subject, trace, check, budget, labelOf: labellerOf(trace), tiers: tiersFor(draft) };
   const start: State = { ...measure(draft.contract, trace, search), draft };
-  const refusal = refuseTrace(start);
+  const refusal = refuseTrace(start, trace);
   if (refusal !== null) return { kind: 'refused', refusal };
-  const steps = draft.diagram.dialect === 'steps' ? [] : [...improve(search, start)];
-  let state = steps.at(-1)?.state ?? start;
-  if (state.verdict.outcome !== 'conforms')
+  const linesMax = Math.max(ADDED_LINES_MIN, draft.contract.drawn.length);
+  const fixes = improve(search, start, linesMax);
+  const fixed = fixes.at(-1)?.state ?? start;
+  if (fixed.verdict.outcome !== 'conforms') {
+    if (addedLines(start, fixed) > linesMax) return { kind: 'refused', refusal: refuseSize(linesMax) };
     return {
       kind: 'refused',
-      refusal: hasBudget(search) ? refuseViolation(start, state) : limitRefusal(candidatesMax),
+      refusal: hasBudget(search) ? refuseViolation(start, fixed) : limitRefusal(candidatesMax),
     };
-  if (writes && isEditable(state)) {
-    // The undrawn writes come last, so that one which cannot be placed does not prevent the other edits.
-    const withWrites = { ...search, wantsWrites: true };
-    state = { ...measure(state.draft.contract, trace, withWrites), draft: state.draft };
-    const more = [...improve(withWrites, state)];
-    const kept = more.slice(0, more.findLastIndex((step) => step.state.verdict.outcome === 'conforms') + 1);
-    steps.push(...kept);
-    state = kept.at(-1)?.state ?? state;
   }
-  const left = [...state.requests.values()].flatMap(({ undrawn }) => undrawn.filter(({ isWanted }) => isWanted));
-  const writesLeft = new Set(left.map(({ from, to, label }) => [from, to, label].join())).size;
-  if (steps.length === 0) return { kind: 'current', writesLeft };
-  return {
-    kind: 'edited',
-    texts: state.draft.texts,
-    edits: steps.map(supportOf),
-    requests: state.requests.size,
-    writesLeft,
-  };
+  const added = writes && isEditable(fixed) ? addWrites(search, fixed) : { steps: [], left: [] };
+  const steps = [...fixes, ...added.steps];
+  const last = steps.at(-1);
+  if (last === undefined) return { kind: 'current', writesLeft: added.left };
+  return { kind: 'edited', texts: last.state.draft.texts, edits: steps.map(supportOf), writesLeft: added.left };
 }
+
+/** The search stops when it has added more lines than this, and more than the diagram has arrows. */
+const ADDED_LINES_MIN = 30;
 
 const limitRefusal = (max: number): Refusal => ({
   kind: 'limit',

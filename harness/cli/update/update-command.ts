@@ -147,8 +147,7 @@ async function printableDiff(change: FileChange): Promise<string> {
 function summaryOf({ spec: { diagram }, update }: PlannedUpdate): string {
   if (update.kind === 'refused') return '';
   const head = update.kind === 'current' ? 'up to date' : `with this edit, the trace conforms`;
-  const left =
-    update.writesLeft === 0 ? [] : ['warning: no place was found for some undrawn writes; "check" lists them'];
+  const left = update.writesLeft.map((write) => `not added, because it has no single place in the diagram: ${write}`);
   const lines = [...(update.kind === 'edited' ? editLines(update.edits) : []), ...left].map(
     (line) => `  ${printable(line)}\n`,
   );

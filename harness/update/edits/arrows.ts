@@ -85,7 +85,7 @@ export function statementOf(context: Context, step: Step): Line {
   if (message === undefined) throw new Error('A step refers to an arrow of its diagram.');
   const text = syntax.copy(message);
   if (step.role !== 'status') return { text, origin: message.at.line };
-  const status = statusText(step.event);
+  const status = statusText(context, step.event);
   // Prose such as `Order confirmed (201)` does not describe another outcome.
   return {
     text: withLabel(text, (label) => (/^\d+(?: \p{Lu}\p{L}*)*$/u.test(label) ? replaceStatus(label, status) : status)),

@@ -24,8 +24,16 @@ function wrap(operands: readonly (readonly [head: string, range: Range])[], tail
 
 /** Makes the missing arrows optional: all together, and then each range alone. */
 export const addOpt: Proposer = (context) => {
-  const ranges = context.outline.rangesOf(withReplies(context, droppable(context)));
-  return [ranges, ...ranges.map((range) => [range])].map((some) => {
+  const { outline, violations } = context;
+  const ranges = outline.rangesOf(withReplies(context, droppable(context)));
+  // If a request leaves a branch early, its alignment may skip the start of that branch instead of missing its end.
+  const others = violations.flatMap(({ kind, arrow }) => {
+    const [node] = kind === 'missing' && callOf(context, arrow ?? -1) === undefined ? outline.pathOf(arrow ?? -1) : [];
+    return node === undefined || node.parent.owner === null
+      ? []
+      : [node.parent.nodes.slice(node.parent.nodes.indexOf(node))];
+  });
+  return [ranges, ...[...ranges, ...others].map((range) => [range])].map((some) => {
     const arrows = some.flatMap(arrowsIn);
     const splices = some.flatMap((range) => wrap([['opt sometimes', range]]));
     return { summary: `put ${nameArrows(context, arrows)} in an opt`, arrows, splices };
@@ -46,11 +54,16 @@ export const addLoop: Proposer = (context) => {
     const label =
       Math.max(...arrows.flatMap((arrow) => countsOf(context, arrow))) > 2 ? 'at least once' : '1 to 2 times';
     const summary = `put ${nameArrows(context, arrows)} in a loop`;
-    return [withReplies(context, arrows), arrows].flatMap((some) =>
-      [label, `${label}, in parallel`].map((text) => ({
+    const whole = withReplies(context, arrows);
+    // A publish and the work of its consumer may lie on both sides of an arrow that does not repeat.
+    const choices = [context.outline.rangesOf(whole), [context.outline.cover(whole)], [context.outline.cover(arrows)]];
+    return choices.flatMap((ranges) =>
+      [ranges.length, 1, 0].map((sequential) => ({
         summary,
         arrows,
-        splices: wrap([[`loop ${text}`, context.outline.cover(some)]]),
+        splices: ranges.flatMap((range, at) =>
+          wrap([[`loop ${label}${at < sequential ? '' : ', in parallel'}`, range]]),
+        ),
       })),
     );
   });
@@ -68,11 +81,8 @@ export const changeLoop: Proposer = (context) => {
     if (count === 0 || (count >= min && count <= (max ?? Infinity))) return [];
     const bound = count < min ? min : (max ?? 0);
     // A number of retries is one less than the number of iterations.
-    const changed = label.replace(/\d+/gu, (old) =>
-      [0, 1].includes(bound - Number(old)) && Number(old) > 0 && !label.includes(` to ${Number(old) + 1}`)
-        ? String(count - bound + Number(old))
-        : old,
-    );
+    const written = [bound, bound - 1].find((number) => new RegExp(`\\b${number}\\b`, 'u').test(label)) ?? bound;
+    const changed = label.replace(new RegExp(`\\b${written}\\b`, 'u'), String(count - bound + written));
     const range = max === null ? `at least ${count} times` : `${Math.min(min, count)} to ${Math.max(max, count)} times`;
     return [changed, range].map((text) => ({
       summary: `change the loop "${label}" to "${text}"`,
@@ -144,7 +154,7 @@ function branch(context: Context, range: Range): Edit[] {
   const [extent, [only]] = [extentOf(range), range];
   if (extent === null || own.length === 0) return [];
   const status = own.find((step) => step.role === 'status');
-  const outcome = status === undefined || status.arrow === null ? undefined : statusText(status.event);
+  const outcome = status === undefined || status.arrow === null ? undefined : statusText(context, status.event);
   const lines = own.map((step) => statementOf(context, step));
   const summary = `add a branch ${outcome === undefined ? 'beside' : `for ${outcome} beside`} ${nameArrows(context, arrows)}`;
   const head = { text: 'else otherwise' };
@@ -156,8 +166,10 @@ function branch(context: Context, range: Range): Edit[] {
   return [{ ...edit, splices: [{ at: extent.last, remove: 0, insert }] }];
 }
 
-const statusesOf = ({ steps }: Context): string[] =>
-  steps.flatMap((step) => (step.role === 'status' && step.arrow !== null ? [statusText(step.event)] : []));
+const statusesOf = (context: Context): string[] =>
+  context.steps.flatMap((step) =>
+    step.role === 'status' && step.arrow !== null ? [statusText(context, step.event)] : [],
+  );
 
 /** A request that ended early with an error is a new case. The successful case stays, even if this trace lacks it. */
 export const addErrorBranch: Proposer = (context) =>
@@ -165,4 +177,6 @@ export const addErrorBranch: Proposer = (context) =>
 
 /** Keeps another status together with its calls, which `opt` and `201 or 200` would not. */
 export const addOutcomeBranch: Proposer = (context) =>
-  context.missing.length > 0 && statusesOf(context).length > 0 ? addBranch(context) : [];
+  (context.missing.length > 0 || context.steps.some(({ role }) => role === 'extra')) && statusesOf(context).length > 0
+    ? addBranch(context)
+    : [];

@@ -13,7 +13,13 @@ const CODE = new RegExp(String.raw`\b[1-5](?:\d\d|xx)\b(?: (?:${PHRASE})\b)?`, '
 const NAME = /\b[A-Z]+(?:_[A-Z]+)+\b|^(?:[A-Z]{2,}|[Oo]k|[Ee]rror|[Ss]uccess|[Ff]ailed|Not Found)$/gu;
 
 /** The status of a reply, as an arrow would name it. */
-export function statusText({ status, label }: Pick<QuotedEvent, 'status' | 'label'>): string {
+export function statusText(
+  { trace }: Context,
+  { status, label, replyTo }: Pick<QuotedEvent, 'status' | 'label' | 'replyTo'>,
+): string {
+  // GraphQL and JSON-RPC send their errors under HTTP 200.
+  if (status === 200 && trace.events.some(({ event }) => event.replyTo === replyTo && event.span?.failed === true))
+    return 'error';
   if (status !== undefined && status > 0) return printStatusRule({ kind: 'exact', status });
   return readStatusRule(label)?.kind === 'success' ? 'OK' : 'error';
 }
@@ -62,7 +68,7 @@ export function statusEdit(context: Context, replies: readonly Step[], mode: 're
   const { draft } = context;
   const parts = replies.flatMap(({ arrow, event }) => {
     if (arrow === null || callOf(context, arrow) === undefined) return [];
-    const status = statusText(event);
+    const status = statusText(context, event);
     const rule = draft.contract.messages.find(({ drawn }) => drawn === arrow)?.match.status;
     const isBound = fieldsOf(draft, arrow).status !== undefined || !isEditable(context);
     const isNamed = readStatusRule(draft.contract.drawn[arrow]?.text ?? '') !== undefined;
@@ -140,10 +146,13 @@ function withPlaceholders(label: string, old: string): string {
     : label;
 }
 
-/** Keeps the prose around a request, as in `Create order (POST /orders)`, and a step number. */
+/** Keeps the prose around a request, as in `Create order (POST /orders)`, the rest of an SQL statement, and a step number. */
 function withOperation(text: string, label: string): string {
   const request = /\b(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) +\/[^\s)`<]*/u;
   if (request.test(text) && request.test(label)) return text.replace(request, () => label);
+  const [, verb = '', table = ''] = /^(SELECT|INSERT|UPDATE|DELETE) (\S+)$/u.exec(label) ?? [];
+  const statement = new RegExp(`^(${verb} (?:.*\\bFROM |INTO )?)\\S+`, 'u');
+  if (verb !== '' && statement.test(text)) return text.replace(statement, (_, head: string) => head + table);
   return (/^\d+[.)] /u.exec(text)?.[0] ?? '') + label;
 }
 

@@ -1,14 +1,15 @@
 /** The kinds of edit, from the strictest to the loosest. A later tier is tried only if no edit of an earlier one helps. */
+import type { Draft } from '../draft.ts';
 import { addArrows, addOptionalArrows, moveArrows, removeArrows } from './arrows.ts';
 import { declareAbsent, declareDetached, declareTimes, declareUnordered } from './declarations.ts';
 import type { Proposer } from './edit.ts';
 import { addBranch, addErrorBranch, addLoop, addOpt, addOutcomeBranch, addPar, changeLoop } from './fragments.ts';
-import { allowStatus, changeOperation, changeParticipant, changeStatus } from './labels.ts';
+import { allowStatus, changeOperation, changeParticipant, changeStatus, isEditable } from './labels.ts';
 
-type Tiers = readonly (readonly Proposer[])[];
+/** Groups of edits that compete with each other. */
+export type Tiers = readonly (readonly Proposer[])[];
 
-/** For Mermaid and PlantUML. */
-export const DIAGRAM_TIERS: Tiers = [
+const DIAGRAM_TIERS: Tiers = [
   [changeOperation, changeParticipant, declareDetached],
   [addErrorBranch],
   [changeStatus, changeLoop, moveArrows, addArrows, removeArrows],
@@ -17,9 +18,15 @@ export const DIAGRAM_TIERS: Tiers = [
   [addBranch],
 ];
 
-/** For text art. */
-export const BINDING_TIERS: Tiers = [
+const BINDING_TIERS: Tiers = [
   [changeOperation, declareDetached],
   [changeStatus, declareAbsent],
   [allowStatus, declareTimes, declareUnordered],
 ];
+
+/** An undrawn write is not worth a change to the other arrows. */
+export const WRITE_TIERS: Tiers = [[addArrows], [addLoop, addOptionalArrows, addPar]];
+
+/** Mermaid and PlantUML are edited, text art gets binding entries, and a numbered list gets neither. */
+export const tiersFor = (draft: Draft): Tiers =>
+  isEditable({ draft }) ? DIAGRAM_TIERS : draft.diagram.dialect === 'steps' ? [] : BINDING_TIERS;

@@ -1,0 +1,38 @@
+/** Adds the undrawn writes to a diagram that the trace already conforms to. */
+import { WRITE_TIERS } from './edits/tiers.ts';
+import { keyOf, measure } from './requests.ts';
+import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
+
+/** A write that needs more lines occurs all over the flow, like the bookkeeping of a library. */
+const LINES_MAX = 6;
+
+/** Adds each write entirely or not at all. `left` names those that were not added. */
+export function addWrites(search: Search, start: State): { readonly steps: Progress[]; readonly left: string[] } {
+  const steps: Progress[] = [];
+  let [state, left] = [start, new Array<string>()];
+  // One write may give another its place. Passes repeat, so that a second update finds nothing to add.
+  for (let count = -1; count < steps.length;) {
+    [count, left] = [steps.length, []];
+    for (const wanted of writesOf(state)) {
+      const added = hasBudget(search) ? addWrite({ ...search, tiers: WRITE_TIERS, wanted }, state) : null;
+      if (added === null) left.push(wanted);
+      steps.push(...(added ?? []));
+      state = steps.at(-1)?.state ?? state;
+    }
+  }
+  return { steps, left };
+}
+
+const writesOf = ({ requests }: State): Set<string> =>
+  new Set([...requests.values()].flatMap(({ undrawn }) => undrawn.filter(({ isWrite }) => isWrite).map(keyOf)));
+
+function addWrite(search: Search, { draft }: State): Progress[] | null {
+  search.budget.checks -= 1;
+  search.budget.events -= search.trace.events.length;
+  const start = { ...measure(draft.contract, search.trace, search), draft };
+  const steps = improve(search, start, LINES_MAX);
+  const end = steps.at(-1)?.state ?? start;
+  const isDone =
+    end.verdict.outcome === 'conforms' && [...end.requests.values()].every(({ distance }) => distance === 0);
+  return isDone && addedLines(start, end) <= LINES_MAX ? steps : null;
+}
