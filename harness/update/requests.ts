@@ -2,9 +2,9 @@
 import { checkWithUnmatched, isUndrawnWrite, undrawnWriteOf, type CheckOptions } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
 
+import { maskText } from '../secrets/index.ts';
 import type { SourcedEvent, Trace } from '../trace/index.ts';
 import type { InstanceVerdict, QuotedEvent, SpecVerdict, UndrawnWrite, ViolationKind } from '../verdict/index.ts';
-import type { Labeller } from './labeller.ts';
 
 /** A message between the diagram's participants that no arrow matches. */
 export interface Undrawn extends Pick<UndrawnWrite, 'from' | 'to' | 'kind' | 'label'> {
@@ -35,6 +35,9 @@ export interface Measurement {
   /** By instance key. */
   readonly requests: ReadonlyMap<string, Request>;
 }
+
+/** The label for the arrow of an unmatched event, given the label under which `check` lists it. */
+export type Labeller = (sourced: SourcedEvent & { readonly original?: SourcedEvent }, listed: string) => string;
 
 /** Options for `measure`. */
 export interface MeasureOptions {
@@ -71,7 +74,7 @@ export function measure(contract: Contract, trace: Trace, { check, labelOf, want
     if (event.kind !== 'call' && event.kind !== 'async') continue;
     const key = owners.get(event.parent) ?? owners.get(event.traceId) ?? nearestOwner(groups, sourced);
     const write = undrawnWriteOf(contract, sourced);
-    const undrawn = { ...write, label: labelOf(sourced, write.label), event, isWrite: isUndrawnWrite(event) };
+    const undrawn = { ...write, label: maskText(labelOf(sourced, write.label)), event, isWrite: isUndrawnWrite(event) };
     const isWanted =
       contract.closed || (undrawn.isWrite && (contract.closedToWrites === true || keyOf(undrawn) === wanted));
     groups.get(key ?? '')?.undrawn.push({ ...undrawn, isWanted });

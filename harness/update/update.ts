@@ -3,15 +3,16 @@ import type { Trace } from '../trace/index.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
 import { isEditable } from './edits/labels.ts';
 import { tiersFor } from './edits/tiers.ts';
-import { labellerOf } from './labeller.ts';
+
 import { refuseSize, refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
-import { measure, recordedError } from './requests.ts';
+import { measure, recordedError, type Labeller } from './requests.ts';
 import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
 import { addWrites } from './writes.ts';
 
 /** Options for `updateDiagram`. */
 export interface UpdateOptions {
   readonly check?: CheckOptions;
+  readonly labelOf?: Labeller;
   /** Also draw the undrawn writes that the binding allows. Default: true. */
   readonly writes?: boolean | undefined;
   /** How many versions of the diagram may be checked. Default: 2,000. */
@@ -43,11 +44,17 @@ export type Update =
 
 /** Finds a small edit of a diagram, or of its binding, after which the trace conforms. The texts must compile. */
 export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, options: UpdateOptions = {}): Update {
-  const { check = {}, writes = true, candidatesMax = 2_000, eventsMax = Infinity } = options;
+  const {
+    check = {},
+    writes = true,
+    candidatesMax = 2_000,
+    eventsMax = Infinity,
+    labelOf = (_, listed) => listed,
+  } = options;
   const draft = draftOf(subject, texts);
   if (draft === null) throw new Error('The caller has compiled these texts.');
   const budget = { checks: candidatesMax, events: eventsMax };
-  const search: Search = { subject, trace, check, budget, labelOf: labellerOf(trace), tiers: tiersFor(draft) };
+  const search: Search = { subject, trace, check, budget, labelOf, tiers: tiersFor(draft) };
   const start: State = { ...measure(draft.contract, trace, search), draft };
   const refusal = refuseTrace(start, trace);
   if (refusal !== null) return { kind: 'refused', refusal };

@@ -16,6 +16,7 @@ import { bindingFileOf, findBindingFile } from '../binding-file.ts';
 import { createIncludeResolver } from '../input/includes.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../specs.ts';
 import type { Gate } from '../write-reports.ts';
+import { labellerOf } from './labeller.ts';
 
 /** The text of a file before and after an update. `before` is null for a new file. */
 export interface FileChange {
@@ -49,6 +50,7 @@ export async function planUpdates(loaded: LoadedSpecs, trace: Trace, options: Pl
   });
   const traces = tracesOf(loaded, trace, options);
   const planned: PlannedUpdate[] = [];
+  const labelOf = labellerOf(trace);
   let library = loaded.diagrams;
   // A diagram that others refer to comes first, so that they see its new version.
   const references = ({ contract }: LoadedSpec): number => contract.inlined?.length ?? 0;
@@ -57,7 +59,9 @@ export async function planUpdates(loaded: LoadedSpecs, trace: Trace, options: Pl
     if (requests === undefined || options.selects?.(spec) === false) continue;
     const texts = textsOf(subject);
     const update =
-      draftOf(subject, texts) === null ? AFFECTED : updateDiagram(subject, texts, requests, options.update);
+      draftOf(subject, texts) === null
+        ? AFFECTED
+        : updateDiagram(subject, texts, requests, { ...options.update, labelOf });
     if (update.kind === 'refused' && spec.isOptional === true && update.refusal.kind === 'no-match') continue;
     const changes = update.kind === 'edited' ? changesOf(subject, texts, update.texts) : [];
     const changed = (file: string): string | undefined =>

@@ -1,13 +1,10 @@
-import { printShape, sampleOf, type LabelShape } from '../scaffold/index.ts';
-import { maskText } from '../secrets/index.ts';
-import type { SourcedEvent, Trace, TraceEvent } from '../trace/index.ts';
-
-/** The label for the arrow of an unmatched event, given the label under which `check` lists it. */
-export type Labeller = (sourced: SourcedEvent & { readonly original?: SourcedEvent }, listed: string) => string;
+import { printShape, sampleOf, type LabelShape } from '../../scaffold/index.ts';
+import type { Trace, TraceEvent } from '../../trace/index.ts';
+import type { Labeller } from '../../update/index.ts';
 
 const keyOf = ({ traceId = '', seq }: TraceEvent): string => `${traceId} ${seq}`;
 
-/** Masks secrets, and finds the IDs that only a comparison of requests reveals, such as `alice` in `GET profile:alice`. */
+/** Finds the IDs that only a comparison of requests reveals, such as `alice` in `GET profile:alice`. */
 export function labellerOf(trace: Trace): Labeller {
   let shapes: ReadonlyMap<string, LabelShape | undefined> | undefined;
   const findShapes = (): NonNullable<typeof shapes> => {
@@ -18,6 +15,6 @@ export function labellerOf(trace: Trace): Labeller {
     const shape = (shapes ??= findShapes()).get(keyOf(original?.event ?? event));
     const variables = shape?.tokens.filter(({ variable }) => variable !== undefined).length ?? 0;
     const placeholders = listed.match(/\{\w+\}|<[\w:]+>|\/:\w/gu)?.length ?? 0;
-    return shape !== undefined && variables > placeholders ? printShape(shape, () => '{id}') : maskText(listed);
+    return shape !== undefined && variables > placeholders ? printShape(shape, () => '{id}') : listed;
   };
 }
