@@ -10,7 +10,7 @@ import { emptySample, fail, withSample, type SampleOptions } from './generate/sa
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
 import { readDiagrams } from './specs.ts';
-import { tell } from './tell.ts';
+import { printDiagnostics } from './print-diagnostics.ts';
 import { traceArguments } from './trace-input.ts';
 
 export interface BindOptions extends SampleOptions {
@@ -34,11 +34,12 @@ interface Bound {
 export async function bindCommand(io: Io, spec: string, options: BindOptions, print: Io['out']): Promise<number> {
   const { diagrams, all, diagnostics, sources } = await readDiagrams([spec], options.diagram);
   const inlined = withoutProse(diagrams).map((diagram) => inlineReferences(diagram, all));
-  if (tell(io, [...diagnostics, ...inlined.flatMap((one) => one.diagnostics)], sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, [...diagnostics, ...inlined.flatMap((one) => one.diagnostics)], sources))
+    return EXIT_AUTHOR_ERROR;
   const [file = spec, ...others] = new Set(all.map((diagram) => diagram.file));
   if (others.length > 0)
     return fail(io, problem('CLI122', spec, 'a binding belongs to one file, and this is a folder', 'name the file'));
-  if (tell(io, inlined.flatMap(compileErrors), sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, inlined.flatMap(compileErrors), sources)) return EXIT_AUTHOR_ERROR;
   const usual = (await findBindingFile(file)) ?? bindingFileOf(file);
   const out = options.out ?? usual;
   const refused = await refusalOf(out, options, [...sources.keys(), ...[options.trace ?? []].flat()]);

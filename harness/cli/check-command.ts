@@ -10,7 +10,7 @@ import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { frameSources } from './streaming/code-frames.ts';
 import { withProgress } from './streaming/progress-line.ts';
-import { tell } from './tell.ts';
+import { printDiagnostics } from './print-diagnostics.ts';
 import { withTrace, type OpenedTrace, type TraceOptions } from './trace-input.ts';
 import { noteSurvivors } from './trace-sources/survivors.ts';
 import { conclude, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
@@ -25,11 +25,11 @@ export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Ga
 /** `asdrawn check`: checks a trace, writes the reports and returns the exit code. */
 export async function checkCommand(io: Io, paths: readonly string[], options: CheckOptions): Promise<number> {
   const loaded = await loadSpecs(paths, options);
-  const hasSpecErrors = tell(io, loaded.diagnostics, loaded.sources);
+  const hasSpecErrors = printDiagnostics(io, loaded.diagnostics, loaded.sources);
   if (hasSpecErrors && loaded.specs.length === 0) return EXIT_AUTHOR_ERROR;
   const isBlocked = async (...request: Parameters<typeof outputProblem>): Promise<boolean> => {
     const blocked = await outputProblem(...request);
-    return blocked !== null && tell(io, [blocked.problem], loaded.sources);
+    return blocked !== null && printDiagnostics(io, [blocked.problem], loaded.sources);
   };
   const reports = [...reportFiles(options), options.saveResult];
   // Checked before the user's command runs, which may take long.
@@ -45,7 +45,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     const checked = await checkOpened(io, loaded, opened, options);
     const { diagnostics } = checked.summary;
     const sources = new Map([...loaded.sources, ...opened.sources]);
-    if (tell(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
+    if (printDiagnostics(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
       return EXIT_AUTHOR_ERROR;
     const { verdicts } = settleVerdicts(io, loaded, noteSurvivors(checked.verdicts, diagnostics), diagnostics);
     // The sample is only used to suggest bindings for arrows that never matched.

@@ -7,7 +7,7 @@ import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { traceReadOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
-import { tell } from './tell.ts';
+import { printDiagnostics } from './print-diagnostics.ts';
 import type { TraceOptions } from './trace-input.ts';
 
 export interface CheckLogsCommandOptions extends SpecOptions, TraceOptions, ReportFiles, Gate {
@@ -31,10 +31,10 @@ export async function checkLogsCommand(
   const contracts = loaded.specs.map(({ contract }) => contract);
   const read = await readLogs(named, traceReadOptions(options, contracts));
   const sources = new Map([...loaded.sources, ...read.sources]);
-  const hasNoSpec = tell(io, loaded.diagnostics, sources) && contracts.length === 0;
-  if (tell(io, read.diagnostics, sources) || hasNoSpec) return EXIT_AUTHOR_ERROR;
+  const hasNoSpec = printDiagnostics(io, loaded.diagnostics, sources) && contracts.length === 0;
+  if (printDiagnostics(io, read.diagnostics, sources) || hasNoSpec) return EXIT_AUTHOR_ERROR;
   const blocked = await outputProblem(reportFiles(options), sources.keys());
-  if (blocked !== null) return tell(io, [blocked.problem], sources) ? EXIT_AUTHOR_ERROR : 0;
+  if (blocked !== null) return printDiagnostics(io, [blocked.problem], sources) ? EXIT_AUTHOR_ERROR : 0;
   const unfit = problemOf(loaded, [...named.keys()]);
   if (unfit !== null) return refuse(io, unfit);
   const cut = options.cut === true || hasLostEvents(read.diagnostics);

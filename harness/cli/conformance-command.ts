@@ -30,7 +30,7 @@ import { endpointHints, requestHint } from './target/hints.ts';
 import { targetFiles, targetFlags, type TargetOptions } from './target/options.ts';
 import { defaultScenario, withShippedSpecs } from './target/shipped-specs.ts';
 import { targetSystem } from './target/target-system.ts';
-import { tell } from './tell.ts';
+import { printDiagnostics } from './print-diagnostics.ts';
 import { report, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 
 export interface ConformanceOptions extends SpecOptions, TargetOptions, ReportFiles, Gate {
@@ -58,7 +58,7 @@ interface Run {
 export async function conformanceCommand(io: Io, specs: readonly string[], flags: ConformanceOptions): Promise<number> {
   const { paths, options } = withShippedSpecs(specs, { scenario: defaultScenario(), ...flags });
   const loaded = await loadSpecs(paths, options);
-  if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const written = await loadScenario(options.scenario);
   if (!('steps' in written)) return fail(io, written);
   const inputs = [...loaded.sources.keys(), options.scenario, ...targetFiles(options)];
@@ -79,7 +79,7 @@ export async function conformanceCommand(io: Io, specs: readonly string[], flags
   }
   if (played.kind === 'failed')
     return fail(io, system.external === true ? { ...played, hint: requestHint(played.message) } : played);
-  if (tell(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   return checkAndReport(
     io,
     { loaded, scenario, played, omissions, replay: replayCommand(io, paths, options) },
@@ -191,7 +191,7 @@ function formatFlags(flags: Readonly<Record<string, string | undefined>>): strin
 }
 
 function fail(io: Io, failure: Failure | Problem): number {
-  if ('problem' in failure) tell(io, [failure.problem], new Map());
+  if ('problem' in failure) printDiagnostics(io, [failure.problem], new Map());
   else io.err(`asdrawn: ${printable(failure.message)}\nhint: ${failure.hint}\n`);
   return EXIT_AUTHOR_ERROR;
 }

@@ -12,7 +12,7 @@ import {
 import { cellsOf, readAscii } from '../dialects/index.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { readDiagrams } from './specs.ts';
-import { tell } from './tell.ts';
+import { printDiagnostics } from './print-diagnostics.ts';
 
 /** The notations that a diagram can be printed in. */
 
@@ -28,7 +28,7 @@ export interface ConvertOptions {
  */
 export async function convertCommand(io: Io, paths: readonly string[], options: ConvertOptions): Promise<number> {
   const { diagrams, diagnostics, sources } = await readDiagrams(paths, options.diagram);
-  if (tell(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
   const found: Diagnostic[] = [];
   const printed: string[] = [];
   for (const diagram of diagrams) {
@@ -37,7 +37,7 @@ export async function convertCommand(io: Io, paths: readonly string[], options: 
     found.push(...told);
   }
   io.out(printed.join('\n'));
-  tell(io, found, new Map());
+  printDiagnostics(io, found, new Map());
   return hasErrors(found) ? EXIT_AUTHOR_ERROR : 0;
 }
 

@@ -6,7 +6,7 @@ import { printComparison } from './diff-text.ts';
 import { problem } from './files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, readDiagrams } from './specs.ts';
-import { tell } from './tell.ts';
+import { printDiagnostics } from './print-diagnostics.ts';
 
 export interface DiffOptions {
   readonly order?: Order;
@@ -29,7 +29,7 @@ const EXIT_UNDECIDED = 3;
 export async function diffCommand(io: Io, fileA: string, fileB: string, options: DiffOptions): Promise<number> {
   const [a, b] = [await loadOne(fileA, options.diagramA, options), await loadOne(fileB, options.diagramB, options)];
   const sources = new Map([...a.sources, ...b.sources]);
-  if (tell(io, [...a.diagnostics, ...b.diagnostics], sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, [...a.diagnostics, ...b.diagnostics], sources)) return EXIT_AUTHOR_ERROR;
   const [first, second] = [a.contract, b.contract];
   if (first === null || second === null) return EXIT_AUTHOR_ERROR;
   const renames = (options.rename ?? []).map(splitRename);

@@ -3,7 +3,7 @@ import { hasErrors, printableJson, printableLines } from '../diagnostics/index.t
 import type { Diagram } from '../diagram/index.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { readDiagrams } from './specs.ts';
-import { tellAll } from './tell.ts';
+import { printAllDiagnostics } from './print-diagnostics.ts';
 
 /** `asdrawn parse SPEC… [--json]`: prints the diagrams as they were parsed. */
 export async function parseCommand(
@@ -18,7 +18,7 @@ export async function parseCommand(
   else {
     for (const [index, diagram] of diagrams.entries())
       io.out(printableLines(`${summaryOf(diagram)}${referenceLines(inlined[index]?.value ?? diagram)}`));
-    tellAll(io, diagnostics, sources);
+    printAllDiagnostics(io, diagnostics, sources);
   }
   return hasErrors(diagnostics) ? EXIT_AUTHOR_ERROR : 0;
 }

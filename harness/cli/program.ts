@@ -63,7 +63,7 @@ export async function runProgram(world: Io, args: readonly string[], version: st
     const code = await parseAndRun({ io: observed, unmaskedOut: world.out }, args, version);
     // `lastText` may be the error that ended the run, which a late warning must not replace.
     const { lastText } = run;
-    if (warnings.isHolding) (await import('./tell.ts')).printHeldWarnings(observed);
+    if (warnings.isHolding) (await import('./print-diagnostics.ts')).printHeldWarnings(observed);
     const isUsageError = code === 'usage-error';
     // An interrupted command is an error too, but has the exit code of its signal.
     const hasFailed = code === EXIT_AUTHOR_ERROR || (code !== 0 && run.errors.length > 0);

@@ -4,7 +4,7 @@ import { pollRecords } from '../trace/index.ts';
 import { endpointOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
-import { tell } from './tell.ts';
+import { printDiagnostics } from './print-diagnostics.ts';
 import { openContent } from './trace-sources/content.ts';
 import { UnreadableTrace } from './trace-sources/native-content.ts';
 import { Spool, SPOOL_BYTES_MAX } from './trace-sources/spool.ts';
@@ -48,7 +48,7 @@ export async function withTrace(
     const raw = await obtain({ io, options, own });
     const code = await useContent(raw, { io, options, own }, use);
     if (raw.failure === undefined) return code;
-    tell(io, [raw.failure.error], new Map());
+    printDiagnostics(io, [raw.failure.error], new Map());
     return raw.failure.exitCode;
   } finally {
     for (const resource of resources) await resource.dispose();
@@ -113,7 +113,7 @@ async function useContent(
   use: (opened: OpenedTrace) => Promise<number>,
 ): Promise<number> {
   const fail = (...more: readonly Diagnostic[]): number => {
-    tell(context.io, [...raw.diagnostics, ...more], new Map());
+    printDiagnostics(context.io, [...raw.diagnostics, ...more], new Map());
     return EXIT_AUTHOR_ERROR;
   };
   if (hasErrors(raw.diagnostics)) return fail();

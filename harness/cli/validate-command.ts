@@ -10,7 +10,7 @@ import { withSample, type SampleOptions } from './generate/sample-input.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type SpecOptions } from './specs.ts';
 import { shippedSpecs } from './target/shipped-specs.ts';
-import { tell } from './tell.ts';
+import { printDiagnostics } from './print-diagnostics.ts';
 
 export interface ValidateOptions extends SpecOptions, SampleOptions {
   readonly json?: boolean;
@@ -48,7 +48,7 @@ const TEXT_MAX = 60;
 /** `asdrawn validate`: names what a trace lacks for each diagram. Returns the exit code. */
 export async function validateCommand(io: Io, paths: readonly string[], options: ValidateOptions): Promise<number> {
   const loaded = await loadSpecs(paths.length > 0 ? paths : [shippedSpecs()], options);
-  if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const contracts = loaded.specs.map(({ contract }) => contract);
   return withSample(io, options, loaded.sources.keys(), (trace) => {
     const result = maskData(validate(contracts, trace));

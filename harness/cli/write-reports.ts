@@ -12,7 +12,7 @@ import { writeOutput } from './gate/write-output.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { nextCommands } from './next-commands.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
-import { printHeldWarnings, printHeldWarningsBriefly, tell } from './tell.ts';
+import { printHeldWarnings, printHeldWarningsBriefly, printDiagnostics } from './print-diagnostics.ts';
 import type { TraceOptions } from './trace-input.ts';
 
 export { reportFiles };
@@ -61,7 +61,7 @@ export async function conclude(
   const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
   const lifelines = loaded.specs.flatMap(({ contract }) => contract.lifelines);
   const gated = options.policy?.(verdicts, specErrors.length > 0, lifelines) ?? { value: verdicts, diagnostics: [] };
-  tell(io, gated.diagnostics, sources);
+  printDiagnostics(io, gated.diagnostics, sources);
   const run = judgeRun(applySure(gated.value, loaded, options), undefined, options.minCoverage);
   const errors = [...specErrors, ...otherErrors, ...gated.diagnostics.filter(({ severity }) => severity === 'error')];
   const canSuggest = options.json !== true && errors.length === 0 && example !== undefined;
@@ -102,7 +102,7 @@ export async function report(io: Io, verdict: ReportInput, options: ReportFiles)
   if (failed !== null) {
     // The reports written so far would contradict the exit code.
     await removeStaleReports(reportFiles(options));
-    tell(io, [failed.problem], input.sources);
+    printDiagnostics(io, [failed.problem], input.sources);
     return EXIT_AUTHOR_ERROR;
   }
   if (options.json === true) {

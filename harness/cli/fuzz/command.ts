@@ -21,7 +21,7 @@ import { writeOutput } from '../gate/write-output.ts';
 import { failedInvariant, maskedJson } from '../scenario-view.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { targetFiles } from '../target/options.ts';
-import { tell } from '../tell.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
 import { WorkerPool } from './pool.ts';
 import { createFuzzProgress } from './progress.ts';
 import { formatJson, readSavedFailures, readScenarioFile, saveFailure, writeOrThrow } from './saved-failures.ts';
@@ -41,7 +41,7 @@ export async function fuzzCommand(io: Io, invocation: Invocation): Promise<numbe
   const { options } = invocation;
   await removeStaleReports([options.html, options.junit].filter((file) => file !== undefined));
   const loaded = await loadFuzzSpecs(invocation);
-  if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   try {
     const search = await withCleanStdout(invocation, () => toFuzzOptions(io, loaded, options));
     // Checked first, so that a failure is never found and then lost.

@@ -4,7 +4,7 @@ import type { ConfigFile } from '../../config/index.ts';
 import { setCustomSecrets } from '../../secrets/index.ts';
 import { readText } from '../files.ts';
 import type { Io } from '../io.ts';
-import { tell } from '../tell.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
 
 /** Repeats `CONFIG_FILE`, so that a run without a config does not load the config module. */
 const DEFAULT_FILE = 'asdrawn.config.yaml';
@@ -31,12 +31,12 @@ export async function loadConfig(
 }> {
   const text = await readText(file);
   if (typeof text !== 'string') {
-    tell(io, [text.problem], new Map());
+    printDiagnostics(io, [text.problem], new Map());
     return { loaded: null, reportFiles: [] };
   }
   const { readConfig } = await import('../../config/index.ts');
   const { value, diagnostics, reportFiles, junitFile } = readConfig(text, file);
-  tell(io, diagnostics, new Map([[file, text]]));
+  printDiagnostics(io, diagnostics, new Map([[file, text]]));
   setCustomSecrets(value?.config.mask);
   const folder = dirname(file);
   const locate = (path: string): string => (isAbsolute(path) || path === '-' ? path : join(folder, path));

@@ -16,7 +16,7 @@ import { bindingFileOf, findBindingFile } from '../binding-file.ts';
 import { exists, problem, reasonOf, type Problem } from '../files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../specs.ts';
-import { tell } from '../tell.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { bindingSummary, paragraph, sampleLines } from './binding-summary.ts';
 import { configPath, configText, sourceSetting } from './init-config.ts';
@@ -38,7 +38,7 @@ interface Plan extends Found {
 /** `asdrawn init`: lists the diagrams and, given a trace, writes the config and bindings that do not exist yet. */
 export async function initCommand(io: Io, paths: readonly string[], options: SampleOptions): Promise<number> {
   const loaded = await loadSpecs(paths.length === 0 ? ['.'] : paths, {});
-  const hasErrors = tell(io, loaded.diagnostics, loaded.sources);
+  const hasErrors = printDiagnostics(io, loaded.diagnostics, loaded.sources);
   const found = loaded.specs.map((spec) => withAddress(spec, loaded));
   if (found.length === 0) {
     io.err(

@@ -2,7 +2,7 @@ import { firstEvents, SAMPLE_EVENTS } from '../../scaffold/index.ts';
 import { collectTrace, type Trace } from '../../trace/index.ts';
 import { outputProblem, problem, type Problem } from '../files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import { tell } from '../tell.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
 import { withTrace } from '../trace-input.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
 
@@ -23,7 +23,7 @@ export async function withSample(
   return withTrace(io, options, async ({ source, sources, files, isOver }) => {
     const { sampleEvents = SAMPLE_EVENTS } = options;
     const { value, diagnostics } = await collectTrace(source, sampleEvents + 1);
-    if (tell(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
+    if (printDiagnostics(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
     const isTruncated = value.events.length > sampleEvents;
     if (isTruncated)
       io.err(`note: using the first ${sampleEvents} events of the trace; raise --sample-events to use more\n`);
@@ -34,7 +34,7 @@ export async function withSample(
 
 /** Prints an error and returns the exit code for it. */
 export function fail(io: Io, error: Problem): number {
-  tell(io, [error.problem], new Map());
+  printDiagnostics(io, [error.problem], new Map());
   return EXIT_AUTHOR_ERROR;
 }
 

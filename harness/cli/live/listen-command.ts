@@ -3,7 +3,7 @@ import { outputProblem } from '../files.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadSpecs } from '../specs.ts';
-import { tell } from '../tell.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
 import { conclude, reportFiles } from '../write-reports.ts';
 import { Listener, type ListenOptions } from './listener.ts';
 import { withConfig } from './with-config.ts';
@@ -22,16 +22,17 @@ export async function listenCommand(io: Io, named: readonly string[], flags: Lis
   const loaded = await loadSpecs(paths, options);
   const { sources } = loaded;
   // A listener runs for a long time, so every error that can be found now stops it from starting.
-  if (tell(io, loaded.diagnostics, sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, loaded.diagnostics, sources)) return EXIT_AUTHOR_ERROR;
   const listener = new Listener(io, loaded, options);
-  if (tell(io, options.policy?.(listener.verdicts(), false).diagnostics ?? [], sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, options.policy?.(listener.verdicts(), false).diagnostics ?? [], sources))
+    return EXIT_AUTHOR_ERROR;
   const inputs = [...sources.keys(), options.tokenFile, options.tlsCert, options.tlsKey].filter(
     (file) => file !== undefined,
   );
   const failed =
     (await outputProblem([...reportFiles(options), options.saveResult], inputs)) ??
     (await interruptible(({ signal }) => listener.run(signal)));
-  if (failed !== null && tell(io, [failed.problem], sources)) return EXIT_AUTHOR_ERROR;
+  if (failed !== null && printDiagnostics(io, [failed.problem], sources)) return EXIT_AUTHOR_ERROR;
 
   io.err(`${countsText(listener.live.counts)}\n`);
   const errors = await listener.saveResult();

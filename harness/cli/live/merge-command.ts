@@ -5,7 +5,7 @@ import { filesBelow, outputProblem, problem, type Problem } from '../files.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
-import { tell } from '../tell.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
 import { conclude, reportFiles } from '../write-reports.ts';
 import { alignResults } from './align-results.ts';
 import { readResult, runIdsOf, type SavedResult } from './result-file.ts';
@@ -29,11 +29,12 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
     reportFiles(options),
     shards.map(({ file }) => file),
   );
-  if (tell(io, blocked === null ? problems : [...problems, blocked.problem], new Map())) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, blocked === null ? problems : [...problems, blocked.problem], new Map()))
+    return EXIT_AUTHOR_ERROR;
   const absences = [...shards.flatMap(failureToStart), ...wrongCount(paths, shards.length, options.shards)];
   const first = shards.find(hasSpecs);
   if (first === undefined) {
-    tell(io, absences, new Map());
+    printDiagnostics(io, absences, new Map());
     return EXIT_AUTHOR_ERROR;
   }
 
@@ -47,7 +48,7 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
     passedOver: [],
     sources: new Map(first.sources),
   };
-  tell(io, diagnostics, loaded.sources);
+  printDiagnostics(io, diagnostics, loaded.sources);
   const counts = countsOfShards(shards);
   io.err(
     `merged ${shards.length} ${shards.length === 1 ? 'result' : 'results'}\n${counts === undefined ? '' : `${countsText(counts)}\n`}`,
@@ -62,7 +63,7 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
   const { verdicts } = settleVerdicts(io, loaded, merged, diagnostics);
   // If every diagram is expected to fail, no verdict is left to show the loss.
   const errors = judgeRun(options.policy?.(verdicts, false).value ?? verdicts).exitCode === 0 ? unfinished : [];
-  tell(io, errors, new Map());
+  printDiagnostics(io, errors, new Map());
   return conclude(io, loaded, { verdicts, sources: loaded.sources, errors }, options);
 }
 

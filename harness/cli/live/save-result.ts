@@ -9,7 +9,7 @@ import { writeOutput } from '../gate/write-output.ts';
 import { readStart } from '../input/file-start.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
-import { tell } from '../tell.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
 import {
   isResultText,
   readResult,
@@ -78,7 +78,7 @@ export async function saveResult(
 ): Promise<readonly Diagnostic[]> {
   const failed = await writeOutput(io, file, resultText(loaded, run));
   const errors = failed === null ? [] : [failed.problem];
-  tell(io, errors, loaded.sources);
+  printDiagnostics(io, errors, loaded.sources);
   return errors;
 }
 

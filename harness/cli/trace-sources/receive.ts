@@ -13,7 +13,7 @@ import { decodeOtlpJson, isOtlpJson, lossDocument, type ByteInput } from '../../
 import { outputProblem, problem, reasonOf, type Problem } from '../files.ts';
 import { interruptible, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
-import { tell } from '../tell.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
 import { idleCaptures, joinedDocuments, openCapture } from './command-capture.ts';
 import { commandEnvironment } from './command-environment.ts';
 import { openReceiver } from './open-receiver.ts';
@@ -116,7 +116,7 @@ async function record(
   recording.capture = capture;
   const { env: exporting, warnings } = await commandEnvironment(command, receiver.env);
   const env = capture?.environment(exporting) ?? exporting;
-  tell(io, warnings, new Map());
+  printDiagnostics(io, warnings, new Map());
   const ended = await runCommand(command, {
     env,
     interruption,

@@ -10,7 +10,7 @@ import { hasLostEvents } from '../input/conclude.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadSpecs, type LoadedSpecs } from '../specs.ts';
-import { tell } from '../tell.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
 import { withTrace, type OpenedTrace } from '../trace-input.ts';
 import { diffOf, mergeChanges, planUpdates, type FileChange, type PlannedUpdate } from './plan.ts';
 import { withByteOrderMark, writeChanges } from './write-changes.ts';
@@ -58,9 +58,9 @@ export async function updateCommand(
     return EXIT_AUTHOR_ERROR;
   }
   const loaded = await loadSpecs(paths, options);
-  if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const blocked = await outputProblem([options.saveTrace], loaded.sources.keys(), { replaces: 'trace' });
-  if (blocked !== null && tell(io, [blocked.problem], loaded.sources)) return EXIT_AUTHOR_ERROR;
+  if (blocked !== null && printDiagnostics(io, [blocked.problem], loaded.sources)) return EXIT_AUTHOR_ERROR;
   const readOptions = {
     ...traceReadOptions(
       options,
@@ -76,7 +76,7 @@ async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {
   const { io, options, loaded } = run;
   const { maxPartitionEvents = EVENTS_MAX } = options;
   const { value: trace, diagnostics } = await collectTrace(opened.source, maxPartitionEvents + 1);
-  if (tell(io, diagnostics, opened.sources)) return EXIT_AUTHOR_ERROR;
+  if (printDiagnostics(io, diagnostics, opened.sources)) return EXIT_AUTHOR_ERROR;
   const refusal =
     trace.events.length > maxPartitionEvents
       ? ({
@@ -86,7 +86,7 @@ async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {
         } as const)
       : refuseIncomplete(opened, diagnostics);
   if (refusal !== null) {
-    tell(io, [errorOf(refusal, loaded.specs[0]?.diagram.file ?? '', 'nothing was updated')], new Map());
+    printDiagnostics(io, [errorOf(refusal, loaded.specs[0]?.diagram.file ?? '', 'nothing was updated')], new Map());
     return REFUSALS[refusal.kind][1];
   }
   return conclude(run, await plan(run, trace, opened.isOver));
@@ -127,11 +127,11 @@ async function conclude(run: Run, planned: readonly PlannedUpdate[]): Promise<nu
       `"${diagram.name}" was not updated`,
     ),
   );
-  tell(io, errors, loaded.sources);
+  printDiagnostics(io, errors, loaded.sources);
   if (planned.length === 0) io.err('Nothing to update: every diagram is unexercised or expected to fail.\n');
   if (changes.length > 0) {
     const failed = options.write === true ? await writeChanges(changes) : null;
-    if (failed !== null && tell(io, [failed.problem], new Map())) return EXIT_AUTHOR_ERROR;
+    if (failed !== null && printDiagnostics(io, [failed.problem], new Map())) return EXIT_AUTHOR_ERROR;
     const files = changes.map(({ file }) => printable(file)).join(', ');
     io.err(options.write === true ? `Wrote ${files}.\n` : 'To apply this diff, run the command again with --write.\n');
   }

@@ -22,7 +22,7 @@ import { interruptible, type Interruption } from '../../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../io.ts';
 import { shellWord } from '../../shell-word.ts';
 import { loadSpecs, type LoadedSpecs } from '../../specs.ts';
-import { tell } from '../../tell.ts';
+import { printDiagnostics } from '../../print-diagnostics.ts';
 import { formatJson, writeOrThrow } from '../saved-failures.ts';
 import { toFuzzError } from '../setup.ts';
 import { replayCommand, type FaultOptions } from './options.ts';
@@ -51,7 +51,7 @@ export async function faultsCommand(io: Io, paths: readonly string[], options: F
     if (paths.length === 0)
       throw new FuzzError('no diagram was given', 'name a file or folder before --, such as docs/');
     const loaded = await loadSpecs(paths, options);
-    if (tell(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+    if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
     // Checked first, so that a finding is never made and then lost.
     const outputs = [options.html, options.junit];
     const blocked = await outputProblem(outputs, [...loaded.sources.keys(), ...[options.replay ?? []].flat()]);

@@ -5,7 +5,7 @@ import type { FaultRun } from '../../../faults/index.ts';
 import { startInjector, type RequestPlan } from '../../../inject/index.ts';
 import type { Span } from '../../../spans/index.ts';
 import type { Io } from '../../io.ts';
-import { tell } from '../../tell.ts';
+import { printDiagnostics } from '../../print-diagnostics.ts';
 import { withTrace } from '../../trace-input.ts';
 import type { Trial } from '../../trace-sources/types.ts';
 import type { FaultOptions } from './options.ts';
@@ -56,7 +56,7 @@ export async function play(
   try {
     await withTrace({ ...io, err }, { ...options, trial }, async ({ load, sources }) => {
       const { value, diagnostics } = await load();
-      tell({ ...io, err }, diagnostics, sources);
+      printDiagnostics({ ...io, err }, diagnostics, sources);
       if (!hasErrors(diagnostics)) Object.assign(run, { trace: value, hasTrace: true });
       return 0;
     });

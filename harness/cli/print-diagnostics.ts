@@ -9,18 +9,18 @@ const BRIEF_MAX = 2;
 const LINES_PER_FILE_MAX = 10;
 
 /** Prints errors and warnings to the error stream. Returns whether there is an error. */
-export function tell(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
+export function printDiagnostics(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
   const diagnostics = all.filter(({ severity }) => severity !== 'info');
   if (io.warnings !== undefined)
     io.warnings.count += diagnostics.filter(({ severity }) => severity === 'warning').length;
   if (hasErrors(diagnostics)) printHeldWarnings(io);
   else if (io.warnings?.hold({ diagnostics, sources }) === true) return false;
-  return tellAll(io, diagnostics, sources);
+  return printAllDiagnostics(io, diagnostics, sources);
 }
 
 /** Prints the warnings that were held back, in full. */
 export function printHeldWarnings(io: Io): void {
-  for (const { diagnostics, sources } of io.warnings?.release() ?? []) tellAll(io, diagnostics, sources);
+  for (const { diagnostics, sources } of io.warnings?.release() ?? []) printAllDiagnostics(io, diagnostics, sources);
 }
 
 /** Prints the first warnings that were held back, without code frames, and counts the others. */
@@ -37,7 +37,7 @@ export function printHeldWarningsBriefly(io: Io): void {
 }
 
 /** Prints diagnostics of every severity, errors first. Repeats are printed once, with their count and locations. */
-export function tellAll(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
+export function printAllDiagnostics(io: Io, all: readonly Diagnostic[], sources: ReadonlyMap<string, string>): boolean {
   const diagnostics = withoutPrivateText(all);
   const errorsFirst = withoutConsequences(diagnostics).toSorted(
     (a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'),
