@@ -6,6 +6,7 @@ import {
   loadProtobuf,
   MalformedSpans,
   parseJson,
+  SharingParsers,
   type Span,
 } from '../spans/index.ts';
 import { inflate } from './inflate.ts';
@@ -33,6 +34,8 @@ export interface IntakeOptions {
   readonly uploadBytesMax?: number | undefined;
   /** If set, requests need the header `Authorization: Bearer TOKEN`. */
   readonly token?: string | undefined;
+  /** Spans with equal attributes share one frozen object. The `document` of `onSpans` is then not plain OTLP/JSON. */
+  readonly shareAttributes?: boolean | undefined;
 }
 
 export type Encoding = 'json' | 'protobuf';
@@ -76,6 +79,7 @@ export class Intake {
   readonly #uploads: Uploads;
   readonly #waitingToDecode: (() => void)[] = [];
   #decoding = 0;
+  #sharing: SharingParsers | undefined;
   #active = 0;
 
   constructor(options: IntakeOptions) {
@@ -133,7 +137,9 @@ export class Intake {
       const protobuf = encoding === 'protobuf' ? await loadProtobuf() : undefined;
       if ((protobuf?.exceedsProtobufFields ?? exceedsJsonValues)(content, valuesMax))
         return this.#reject(tooLarge(`${valuesMax} values`), content);
-      return await this.#deliver((protobuf?.otlpJsonOfProtobuf ?? parseJson)(content));
+      const sharing = this.#options.shareAttributes === true ? (this.#sharing ??= new SharingParsers()) : undefined;
+      if (protobuf === undefined) return await this.#deliver(sharing?.parseJson(content) ?? parseJson(content));
+      return await this.#deliver((sharing?.protobufParser(protobuf) ?? protobuf.otlpJsonOfProtobuf)(content));
     } catch (error) {
       // No request may stop the receiver, so unexpected errors are also counted as lost spans.
       const message = error instanceof MalformedSpans ? error.message : String(error);

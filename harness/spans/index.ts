@@ -19,3 +19,4 @@ export { TemporaryFile } from './store/temporary-file.ts';
 export * from './convert/index.ts';
 export { openSpanSource, traceOfGroups, traceOfSpans } from './span-source.ts';
 export type { SpanSource, SpanSourceOptions } from './span-source.ts';
+export { SharingParsers } from './sharing/sharing-parsers.ts';

@@ -136,6 +136,7 @@ export class Listener {
       { listen: [{ host: LOOPBACK, port: OTLP_HTTP_PORT }], ...this.#options },
       {
         pages: this.#pages(),
+        shareAttributes: true,
         onSpans: async (spans) => {
           // A kill must show in the result file once any span has been acknowledged.
           if ((await this.#begun) !== null) return 'full';

@@ -14,7 +14,10 @@ type Credentials = Pick<ReceiverOptions, 'token' | 'tls'>;
 /** Starts a receiver as the flags describe. Off loopback it needs a token and TLS, or `--insecure`. */
 export async function openReceiver(
   flags: ReceiverFlags,
-  handlers: Pick<ReceiverOptions, 'onSpans' | 'onRejected' | 'onRefusedOrigin' | 'onDamaged' | 'pages'>,
+  handlers: Pick<
+    ReceiverOptions,
+    'onSpans' | 'onRejected' | 'onRefusedOrigin' | 'onDamaged' | 'pages' | 'shareAttributes'
+  >,
 ): Promise<Receiver | Problem> {
   const credentials = await readCredentials(flags);
   if ('problem' in credentials) return credentials;
