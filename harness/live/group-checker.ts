@@ -7,7 +7,6 @@ import {
 } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
 import { traceOfGroups, type Span } from '../spans/index.ts';
-import type { Trace } from '../trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../verdict/index.ts';
 import { spansTraces, specResultOf, withSplitInstances, type SpecResult } from './spec-result.ts';
 
@@ -65,7 +64,7 @@ export class GroupChecker {
       [],
     );
     for (let round = 0; round < ROUNDS_MAX && groups.length > 0; round++) {
-      const results = this.#check(trace);
+      const results = this.#check(trace, { isScreening: true });
       if (results.every(isUnremarkable)) return { groups, results };
       const named = new Set(results.flatMap(remarkableInstances).flatMap(traceIdsOf));
       const suspects = new Set(groups.filter(({ spans }) => spans.some(({ traceId }) => named.has(traceId))));
@@ -79,8 +78,8 @@ export class GroupChecker {
     return { groups: [], results: [] };
   }
 
-  #check(trace: Trace): readonly Checked[] {
-    const partitions = this.#checker.check(trace);
+  #check(...batch: Parameters<BatchChecker['check']>): readonly Checked[] {
+    const partitions = this.#checker.check(...batch);
     return this.#checker.plans().map((plan, index) => {
       const partition = partitions[index] ?? emptyResult();
       const isSplit = spansTraces(plan);

@@ -9,8 +9,8 @@ import type { PartitionOptions } from './options.ts';
 
 /** Checks batches of complete traces as they arrive. Combine its results with `mergeResults`. */
 export interface BatchChecker {
-  /** Returns one result per contract. */
-  readonly check: (batch: Trace) => PartitionResult[];
+  /** Returns one result per contract. `isScreening`: failing traces will be checked again, so they need no alignment. */
+  readonly check: (batch: Trace, options?: { readonly isScreening?: boolean }) => PartitionResult[];
   /** How each contract is checked, given the batches so far. */
   readonly plans: () => CheckPlan[];
 }
@@ -20,12 +20,12 @@ export function createBatchChecker(contracts: readonly Contract[], options: Part
   const checkers = contracts.map((contract) => new ContractChecker(contract, options));
   const split = splitterOf(contracts, options);
   return {
-    check(trace) {
+    check(trace, batchOptions) {
       const batch = { ...trace, traces: split(trace.events) };
       return checkers.map((checker) => {
         const builder = new ResultBuilder(options.listAll);
         checker.observe(batch);
-        checker.checkBatch(batch, builder);
+        checker.checkBatch(batch, builder, batchOptions);
         return builder.build();
       });
     },

@@ -40,10 +40,20 @@ interface Caches {
 
 /** Limits on the shapes that a plan is known to cover, and on the kinds of data loss that have caches. */
 const OBSERVED_MAX = 10_000;
-const CACHES_MAX = 8;
+const CACHES_MAX = 12;
 
-/** Stands for earlier results that have used up all alignments and timelines. */
-const NO_EXTRAS: IndexedInput['earlier'] = { listedCount: () => Infinity, hasRoomFor: () => true };
+type Earlier = IndexedInput['earlier'];
+
+/** Stands for earlier results that have used up all timelines. */
+const NO_TIMELINES: Earlier = {
+  listedCount: (outcome) => (outcome === 'conforms' ? Infinity : 0),
+  hasRoomFor: () => true,
+};
+
+const withoutAlignments = (earlier: Earlier): Earlier => ({
+  listedCount: (outcome) => (outcome === 'violates' ? Infinity : earlier.listedCount(outcome)),
+  hasRoomFor: (outcome) => earlier.hasRoomFor(outcome),
+});
 
 /** Checks one contract against successive parts of a trace. */
 export class ContractChecker {
@@ -106,17 +116,20 @@ export class ContractChecker {
   }
 
   /** Checks observed events that are in memory, and adds the result to `builder`. */
-  checkBatch(batch: ShapedBatch, builder: ResultBuilder): void {
-    const { contract, spans } = this.plan;
-    const { variants, router } = this.#cachesFor(batch);
+  checkBatch(batch: ShapedBatch, builder: ResultBuilder, { isScreening = false } = {}): void {
+    const { contract, spans, byTrace } = this.plan;
+    const earlier = isScreening && byTrace ? withoutAlignments(builder) : builder;
+    // Only then is it certain that a failing trace gets the whole budget of the search for its alignment.
+    const isAligned = batch.traces.length === 1 && earlier.listedCount('violates') === 0;
+    const { variants, router } = this.#cachesFor(batch, isAligned);
     if (spans === null) builder.add(this.#checkEvents(batch, { earlier: builder }, batch, variants));
     else {
-      const routed = router.route(batch.traces, this.#reusableOutcomes(builder));
+      const routed = router.route(batch.traces, this.#reusableOutcomes(earlier, isAligned));
       const { prepared, repeats } = routed;
       for (const warning of prepared.warnings.list) builder.count('warnings', warning.key, warning, warning.count);
       const input = {
         gaps: prepared.gaps,
-        earlier: builder,
+        earlier,
         hasParents: repeats.length > 0 && hasParents(batch.events),
       };
       const isEmpty = prepared.events.length === 0;
@@ -147,27 +160,31 @@ export class ContractChecker {
   }
 
   /** The first failing instances get an alignment, and the first conforming ones a timeline. */
-  #reusableOutcomes(builder: ResultBuilder): Outcome[] {
+  #reusableOutcomes(earlier: Earlier, isAligned: boolean): Outcome[] {
     const { timelines, alignment = ALIGNMENT_BOUNDS } = this.#options;
     return [
-      ...(timelines === true && builder.listedCount('conforms') < TIMELINES_MAX ? [] : ['conforms' as const]),
-      ...(builder.listedCount('violates') < alignment.instancesMax ? [] : ['violates' as const]),
+      ...(timelines === true && earlier.listedCount('conforms') < TIMELINES_MAX ? [] : ['conforms' as const]),
+      ...(!isAligned && earlier.listedCount('violates') < alignment.instancesMax ? [] : ['violates' as const]),
     ];
   }
 
-  #cachesFor(facts: TraceFacts): Caches {
+  #cachesFor(facts: TraceFacts, isAligned: boolean): Caches {
     if (this.#caches.size > CACHES_MAX) this.#caches.clear();
-    const key = JSON.stringify([facts.begun, facts.ended, facts.losses ?? []]);
-    return getOrCompute(this.#caches, key, () => this.#createCaches(facts));
+    const key = JSON.stringify([facts.begun, facts.ended, facts.losses ?? [], isAligned]);
+    return getOrCompute(this.#caches, key, () => this.#createCaches(facts, isAligned));
   }
 
-  #createCaches({ begun, ended, losses = [] }: TraceFacts): Caches {
+  #createCaches({ begun, ended, losses = [] }: TraceFacts, isAligned = false): Caches {
     // A variant names the trace that it was found in, and a trace is checked alone before the earlier ones of its batch.
     const [variants, variantsAlone] = [new VariantCache(), new VariantCache()];
     const checkAlone = (prepared: Prepared): TraceResult => {
       const [builder, timed] = [new ResultBuilder(), new Map<number, readonly number[]>()];
       for (const warning of prepared.warnings.list) builder.count('warnings', warning.key, warning, warning.count);
-      const input = { gaps: prepared.gaps, earlier: NO_EXTRAS, onLatency: timed.set.bind(timed) };
+      const input = {
+        gaps: prepared.gaps,
+        earlier: isAligned ? NO_TIMELINES : withoutAlignments(NO_TIMELINES),
+        onLatency: timed.set.bind(timed),
+      };
       builder.add(this.#checkEvents(prepared, input, { begun, ended, losses }, variantsAlone));
       return { ...builder.build(), timed };
     };

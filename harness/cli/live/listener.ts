@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
-import { getHeapStatistics } from 'node:v8';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import type { Diagnostic } from '../../diagnostics/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../live/index.ts';
@@ -33,6 +33,8 @@ const SPANS_MAX = 200_000;
  * The heap budget per buffered span. A span of weight one takes up to 4 kB, and decoding and checking need the rest.
  */
 const HEAP_BYTES_PER_SPAN = 10_000;
+/** By default, V8 lets the heap grow to four times its live data before it collects the spans that were freed. */
+const HEAP_GROWTH_PERCENT = 50;
 const TICK_MS = 250;
 /** Spans that still arrive this long after the stop signal mean that the traffic was cut off. */
 const STOP_GRACE_MS = 1000;
@@ -91,12 +93,14 @@ export class Listener {
     this.#io.err(`listening for OTLP on ${receiver.urls.join(', ')}\nreport: ${receiver.url}/report\n`);
     const { quietPeriod } = this.#options;
     const isQuiet = (): boolean => performance.now() - this.#lastSpanMs >= quietPeriod;
+    setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
     try {
       await this.#checkUntil(() => stop.aborted);
       this.#io.err('stopping: waiting for the remaining spans\n');
       const deadlineMs = performance.now() + quietPeriod + STOP_GRACE_MS;
       await this.#checkUntil(() => isQuiet() || performance.now() > deadlineMs);
     } finally {
+      setFlagsFromString('--heap-growing-percent=0');
       await receiver.close();
     }
     this.live.drain({ isCutOff: !isQuiet() });

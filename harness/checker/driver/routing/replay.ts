@@ -1,7 +1,7 @@
 /** Applies the result of one trace to another trace that is known to give the same result. */
 import type { Contract } from '../../../contract/index.ts';
 import type { SourcedEvent } from '../../../trace/index.ts';
-import type { InstanceVerdict, QuotedEvent, UndrawnWrite } from '../../../verdict/index.ts';
+import type { AlignmentEdit, InstanceVerdict, QuotedEvent, UndrawnWrite } from '../../../verdict/index.ts';
 import type { Prepared } from '../../adaptation/prepare.ts';
 import type { PartitionResult, Row } from '../../results/partition-result.ts';
 import type { Shape, ShapedTrace } from './trace-shapes.ts';
@@ -110,8 +110,8 @@ function isTransferable(
   { traceId = '', shape }: ShapedTrace,
   events: readonly SourcedEvent[],
 ): boolean {
-  const { key, outcome, violations, alignment, reason = '' } = instance;
-  if (!isSameJson(key, { [TRACE_KEY]: traceId }) || alignment?.kind === 'found') return false;
+  const { key, outcome, violations, reason = '' } = instance;
+  if (!isSameJson(key, { [TRACE_KEY]: traceId })) return false;
   if (outcome !== 'conforms' && outcome !== 'violates') return false;
   if (violations.some(({ kind }) => kind === 'wrong-value' || kind === 'too-late')) return false;
   const text = drawn.reduceRight(
@@ -128,10 +128,12 @@ function isTransferable(
   );
 }
 
-const quotesIn = (instance: InstanceVerdict | undefined): QuotedEvent[] =>
-  instance === undefined
-    ? []
-    : [...instance.violations, ...instance.excerpt, ...(instance.timeline ?? [])].flatMap(({ event }) => event ?? []);
+function quotesIn(instance: InstanceVerdict | undefined): QuotedEvent[] {
+  if (instance === undefined) return [];
+  const { violations, excerpt, timeline = [], alignment } = instance;
+  const items = [...violations, ...excerpt, ...timeline, ...(alignment?.kind === 'found' ? alignment.edits : [])];
+  return items.flatMap((item) => ('before' in item ? item.before : item.event) ?? []);
+}
 
 /** Equal for events of one variant if a failing instance gets the same code sites from them. */
 export const codeSitesIn = (events: readonly SourcedEvent[]): string =>
@@ -143,17 +145,24 @@ export function instanceOf({ known: { instance, quotes }, trace, prepared }: Rep
   const key = { [TRACE_KEY]: trace.traceId ?? '' };
   if (quotes.size === 0) return { ...instance, key };
   const own: QuotedEvent[] = [];
-  const requote = <Item extends { readonly event: QuotedEvent | null }>(item: Item): Item => {
-    const at = item.event === null ? -1 : (quotes.get(item.event) ?? -1);
+  const ownQuote = (quoted: QuotedEvent | null): QuotedEvent | null => {
+    const at = quoted === null ? -1 : (quotes.get(quoted) ?? -1);
     const sourced = prepared[at];
-    return { ...item, event: sourced === undefined ? null : (own[at] ??= quote(sourced)) };
+    return sourced === undefined ? null : (own[at] ??= quote(sourced));
   };
-  const { violations, excerpt, timeline } = instance;
+  const requote = <Item extends { readonly event: QuotedEvent | null }>(item: Item): Item => ({
+    ...item,
+    event: ownQuote(item.event),
+  });
+  const requoteEdit = (edit: AlignmentEdit): AlignmentEdit =>
+    edit.kind === 'missing' ? { ...edit, before: ownQuote(edit.before) } : requote(edit);
+  const { violations, excerpt, timeline, alignment } = instance;
   return {
     ...instance,
     key,
     violations: violations.map(requote),
     excerpt: excerpt.map(requote),
+    ...(alignment?.kind === 'found' && { alignment: { ...alignment, edits: alignment.edits.map(requoteEdit) } }),
     ...(timeline && { timeline: timeline.map(requote) }),
   };
 }

@@ -9,7 +9,7 @@ import { sourceOfTrace, type EventSource, type Trace } from '../../../trace/inde
 import type { SpecVerdict } from '../../../verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from '../../alignment/align.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { checkStream, type StreamOptions } from '../../index.ts';
+import { checkStream, createBatchChecker, type StreamOptions } from '../../index.ts';
 import { TraceShapes } from './trace-shapes.ts';
 import { ContractChecker } from '../contract-checker.ts';
 
@@ -136,6 +136,19 @@ test('traces that need clock domains get the same verdicts and latencies with an
   const trace = traceOfSpans(repeated(onOneHost));
   const [verdict] = await verdictsOf([compile(arrowsOf('shop'), 'order: strict')], trace, { batchEvents: 0 });
   expect(verdict!.arrows.some(({ latencyMs }) => latencyMs !== undefined)).toBe(true);
+});
+
+test('failing traces that are checked one at a time get the same alignments with and without reuse', () => {
+  const failing = firstTraces(recordedSpans('shop/bug-swapped-order'), 20).filter(
+    ({ traceId }) => isDeep || traceId.startsWith('cf4f0764'),
+  );
+  const traces = [...groupBy(repeated(failing), ({ traceId }) => traceId).values()].map((spans) => traceOfSpans(spans));
+  const [reused, full] = [true, false].map((reusesResults) => {
+    const checker = createBatchChecker([compile(arrowsOf('shop'))], { reusesResults });
+    return traces.flatMap((trace) => checker.check(trace)[0]!.instances);
+  });
+  expect(reused).toEqual(full);
+  expect(reused!.filter(({ alignment }) => alignment?.kind === 'found').length).toBeGreaterThanOrEqual(3);
 });
 
 describe('one correct checkout', () => {

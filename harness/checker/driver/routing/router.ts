@@ -31,7 +31,7 @@ export interface RouterContext {
   readonly plan: CheckPlan;
   readonly statesMax: number | undefined;
   readonly keyOf: (trace: ShapedTrace) => ShapeKey | undefined;
-  /** Checks one prepared trace, as if the limits on alignments and timelines had been reached. */
+  /** Checks one prepared trace. A conforming instance gets no timeline. */
   readonly checkAlone: (prepared: Prepared) => TraceResult;
 }
 
