@@ -17,7 +17,7 @@ const BUFFER_BYTES = 16 * 1024 * 1024;
 /** The objects of a small batch are garbage before the collector has to copy them. */
 const BATCH_SPANS = 250;
 /** A block is the unit in which records are sorted and read. */
-const BATCHES_PER_BLOCK = 16;
+const BATCHES_PER_BLOCK = 8;
 
 /** One buffer of records, sorted by block. Block `n` lies between `offsets[n]` and `offsets[n + 1]`. */
 interface SortedRun {
@@ -97,7 +97,7 @@ export class SpanStore {
         const end = offsets[block + 1] ?? 0;
         if (start < end) parts.push(await read(start, end));
       }
-      const records = Buffer.concat(parts);
+      const records = (parts.length === 1 ? parts[0] : undefined) ?? Buffer.concat(parts);
       const groups: number[][] = [];
       for (let at = 0; at < records.length; at += recordLength(records, at))
         (groups[(groupOfTrace[recordTrace(records, at)] ?? 0) - firstGroup] ??= []).push(at);
