@@ -18,7 +18,10 @@ const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0
 const ROOT = join(import.meta.dirname, '..');
 const TIMEOUT_MS = 60_000;
 
-/** The arrows of the four specs that no event can witness; the README gives the reasons. */
+/**
+ * The arrows that match no event. The binding of step 1 of diagram 002 (pod-scheduling/steps.bindings.yaml) gives the
+ * reason.
+ */
 const NEVER_WITNESSED = ['002 step 1'];
 
 async function playScenario(scenario: Scenario): Promise<Played & { readonly kind: 'played' }> {

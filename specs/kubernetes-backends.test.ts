@@ -39,7 +39,8 @@ async function expectConformance(...clusterArgs: string[]) {
   `the conformance run passes on Docker${typeof docker === 'string' ? ` (${docker})` : ''}`,
   async () => {
     const engine = docker as DockerEngine;
-    // Stopping takes effect only once the shell has set its trap, so the grace period can run out on a busy machine.
+    // The container reacts to a stop only once its shell has set the trap, so on a busy machine the grace period can
+    // run out first.
     await engine.addImage('pause', 'trap "exit 0" TERM; /busybox sleep 600 & wait');
     await expectConformance('--runtime=docker', '--pull=never', `--docker-socket=${engine.socketPath}`);
   },

@@ -226,7 +226,10 @@ describe('one order at a time', () => {
   });
 });
 
-/** The diagrams that detect each mutant, because they contain the messages that it breaks. */
+/**
+ * The diagrams that detect each mutant (a planted bug, see `MUTANTS`), because they contain the messages that it
+ * breaks.
+ */
 const SEEN_BY: Readonly<Record<MutantName, readonly SpecName[]>> = {
   creatorAnsweredBeforeStoreAnswered: ['000', '001 complicate'],
   creatorAnsweredBeforeAnythingWasWritten: ['000', '001 complicate'],
@@ -251,7 +254,7 @@ const SEEN_BY: Readonly<Record<MutantName, readonly SpecName[]>> = {
 const MENDED_BY: Readonly<Record<MutantName, readonly number[]>> = {
   creatorAnsweredBeforeStoreAnswered: [2, 2],
   creatorAnsweredBeforeAnythingWasWritten: [2, 2],
-  // The scheduler is notified repeatedly for every pod, so for 001 one inserted notification is enough.
+  // The scheduler is notified repeatedly for every pod, so diagram 001 needs only one inserted notification.
   schedulerToldBeforePodWasWritten: [2, 1],
   podBoundBeforeSchedulerWasTold: [2, 1, 2, 2],
   schedulerAnsweredBeforeStoreAnswered: [2, 2, 2],
@@ -260,10 +263,10 @@ const MENDED_BY: Readonly<Record<MutantName, readonly number[]>> = {
   containerStartedBeforeItWasCreated: [2, 2, 2],
   runningReportedBeforeContainerStarted: [2, 2, 2],
   kubeletAnsweredBeforeStoreAnswered: [2, 2, 2],
-  // The write and its reply were dropped. 002 does not draw the reply.
+  // The write and its reply were dropped. Diagram 002 does not draw the reply.
   bindingNeverWritten: [2, 2, 2, 1],
   kubeletNeverTold: [1, 1, 1, 1],
-  // Four messages were lost, of which 002 draws two.
+  // Four messages were lost, of which diagram 002 draws two.
   runningNeverReported: [4, 4, 4, 2],
   podBoundTwice: [4, 1, 4, 2],
   containerStartedTwice: [2, 2, 2],

@@ -58,7 +58,7 @@ test.each(sample(STACKS))('the bug in the $name example is reported in 30 lines'
   await checkBriefly(relative('.', diagramPath(stack)), '--trace', relative('.', recordingPath(stack, 'bug')));
 });
 
-// As a file, this mutant is rejected before it is checked: an event precedes its parent.
+// Skip this mutant: it puts an event before its parent, so its trace file is rejected as invalid before any check.
 const mutants = Object.entries(MUTANTS).filter(([name]) => name !== 'statusWrittenBeforeItWasReported');
 
 test.each(sample(mutants))('Kubernetes: %s is reported in 30 lines for all diagrams', async (_, mutate) => {

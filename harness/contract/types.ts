@@ -60,7 +60,7 @@ export interface Lifeline {
   readonly traced: readonly Selector[];
   /** Declared as an `actor`. */
   readonly isActor?: true;
-  /** `participants` gives its traced names, so no guess may replace them. */
+  /** The binding lists this lifeline under `participants`, so no guess may replace its traced names. */
   readonly isMapped?: true;
 }
 
@@ -145,13 +145,19 @@ export interface Matcher {
     | { readonly kind: 'free' };
 }
 
-/** The JSON that a label draws. With `hasName`, the label's text in front of it must match too. */
+/**
+ * The JSON that an arrow's label shows for a stream message. With `hasName`, the text before the JSON must match the
+ * event's label too.
+ */
 export interface Frame {
   readonly fields: readonly FrameField[];
   readonly hasName: boolean;
 }
 
-/** A required field, such as `.user.id` or `.2`. It has one of the `values`, or any value, which `name` may stand for. */
+/**
+ * A required field, such as `.user.id` or `.2`. It must have one of the `values`, if they are given. Otherwise any
+ * value matches, and `name` is the placeholder drawn for it.
+ */
 export interface FrameField {
   readonly path: string;
   readonly values?: readonly (string | number | boolean | null)[];
@@ -184,8 +190,9 @@ export interface ContractMessage {
   /** Why the caller may carry on after an injected failure of this call. */
   readonly mayFail?: string;
   /**
-   * Marks a copy of message `of`, used when it is the first event in its fragments. The event must then satisfy
-   * `guards`, and it opens `criticals` (outermost first).
+   * Marks an entry copy: a duplicate of message `of`, for the case in which that message is the first event inside a
+   * guarded operand or a `critical` fragment. Only then must the event satisfy `guards`, and only then does it open
+   * `criticals` (outermost first). A reply that decides the fragment below it also has such copies.
    */
   readonly entry?: {
     readonly of: number;
@@ -193,13 +200,13 @@ export interface ContractMessage {
     readonly guards: readonly number[];
     readonly criticals: readonly number[];
   };
-  /** Whether it carries the last key parameter (see `Contract.key`): by its drawn example text or by its pattern. */
+  /** Whether the message carries the last parameter of `Contract.key`, by its drawn example text or by its pattern. */
   readonly keyed: boolean;
 }
 
 /**
- * The receipt of a message that may be overtaken. It follows the sequence item at index `after`, and any late receipts
- * listed earlier.
+ * The receipt of a message that is drawn further down than its send, so that other messages may overtake it. It comes
+ * after `items[after]` of its `seq` node, and after the late receipts listed before it.
  */
 export interface LateReceipt {
   readonly message: number;
@@ -207,8 +214,10 @@ export interface LateReceipt {
 }
 
 /**
- * The interaction term. `fragment` indexes `Diagram.fragments`. `keyed` means that a message in the node carries the
- * last key parameter. `seq` composes by the contract's order, and `concurrent` runs endless loops as a pipeline.
+ * The interaction term: the diagram's messages and fragments as a tree. `fragment` indexes `Diagram.fragments`. `keyed`
+ * is true if the node contains a message with `ContractMessage.keyed`. The items of a `seq` are ordered as
+ * `Contract.order` says. `concurrent` holds endless loops that run at the same time, and that each instance passes
+ * through from first to last.
  */
 export type Node =
   | { readonly kind: 'message'; readonly message: number }
@@ -301,16 +310,16 @@ export interface Guard {
   readonly fragment: number;
   /** With `reply`, an index beyond the last operand stands for skipping the fragment. */
   readonly operand: number;
-  /** The message above the fragment that the guard tests, instead of the first event of the operand. */
+  /** If set, the guard tests this message above the fragment, instead of the first event of the operand. */
   readonly reply?: number;
-  /** The arrows that the binding names as that reply. */
+  /** The arrows that the guard's `of` key in the binding selects as the reply to test. */
   readonly of?: readonly number[];
   readonly status?: BranchCondition;
   /** The conditions of the other operands, of which none may be true. */
   readonly unless?: readonly string[];
 }
 
-/** A fragment below a reply, whose branches may follow any result of that reply. */
+/** A fragment that the reply above it appears to decide but does not: any result of the reply may take any branch. */
 export interface UntiedFragment {
   readonly fragment: number;
   readonly reply: number;
@@ -358,11 +367,17 @@ export interface Lifetime {
   readonly lifeline: number;
   readonly created: number | null;
   readonly destroyed: number | null;
-  /** A loop contains its destruction but not its creation, so each iteration has its own lifeline. */
+  /**
+   * A loop contains the lifeline's destruction but not its creation, so each iteration is taken to have a new
+   * participant.
+   */
   readonly renewed: boolean;
 }
 
-/** The original form of an arrow that the binding removes or replaces. If it occurs, the binding is stale. */
+/**
+ * The original form of an arrow that the binding removes or replaces. If an event matches this form, the binding is out
+ * of date.
+ */
 export interface Replaced {
   readonly drawn: number;
   readonly kind: 'absent' | 'erratum';
@@ -422,7 +437,7 @@ export interface Contract {
   readonly standing: readonly { readonly message: number; readonly before: number | null }[];
   /** Events between drawn participants that match nothing are violations. */
   readonly closed: boolean;
-  /** `closed: writes`: of those events, only the writes are violations. */
+  /** `closed: writes`: among the unmatched events between drawn participants, only writes are violations. */
   readonly closedToWrites?: true;
   /**
    * The pairs of lifelines, smaller index first, that the document's topology connects, if it has one. A lifeline

@@ -16,7 +16,7 @@ export function nodesOf(root: Node): Node[] {
 export const messagesIn = (root: Node): number[] =>
   nodesOf(root).flatMap((node) => (node.kind === 'message' ? [node.message] : []));
 
-/** The items of a sequence, with those of the sequences in it. It adds these inner sequences to `visited`. */
+/** The items of a sequence, with nested sequences flattened. The nested sequences are added to `visited`. */
 export const flatItems = ({ items }: Extract<Node, { kind: 'seq' }>, visited?: Set<Node>): Node[] =>
   items.flatMap((item) => {
     if (item.kind !== 'seq' || item.late !== undefined) return item;

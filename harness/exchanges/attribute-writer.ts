@@ -8,7 +8,10 @@ import { markOmitted, type Operation, type Side } from './operation.ts';
 
 type Attributes = Record<string, Attribute>;
 
-/** The body limit also limits the fields: 1 MiB allows 512 of them, each with up to 8,192 characters. */
+/**
+ * The limits on fields follow from the limit on a body's size: 1 MiB allows 512 fields, each with up to 8,192
+ * characters.
+ */
 const BYTES_PER_FIELD = 2048;
 const BYTES_PER_CHARACTER = 128;
 const FIELDS_MIN = 64;
@@ -60,8 +63,9 @@ export class AttributeWriter {
   }
 
   /**
-   * Replaces the credentials in a text of a span that an SDK recorded. Names such as `key` and `code` mean something else
-   * in an attribute than in a query, and a name such as `auth: verify2fa` is kept, because arrows match it.
+   * Replaces the credentials in a string from a span that an SDK recorded. Fewer names count as secret than in an
+   * exchange: `key` and `code` are ordinary names for attributes, and a span name such as `auth: verify2fa` is kept,
+   * because arrows must match it.
    */
   inSpan(text: string, attribute: string | undefined): string {
     const { credentials } = this;
@@ -126,8 +130,8 @@ export class AttributeWriter {
   }
 
   /**
-   * The attribute value of a field. An object or a list becomes a marker, from which CEL rebuilds it. Undefined for a
-   * text that is too long.
+   * The attribute value of a field. An object or a list becomes the marker `{…}` or `[…]`, so that expressions can
+   * rebuild it from the attributes of its children. Undefined for a string that is too long.
    */
   #attributeOf({ path, name, value, secretParent }: Field, isForm: boolean): Attribute | undefined {
     const { credentials } = this;

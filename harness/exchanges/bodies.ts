@@ -99,7 +99,7 @@ function multipartFields(text: string): [string, string][] {
 
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', quot: '"', lt: '<', gt: '>' };
 
-/** A page issues values in hidden inputs, such as a CSRF token, and the next request repeats them. */
+/** The hidden inputs of an HTML page. They hold values, such as a CSRF token, that the next request repeats. */
 function hiddenInputs(html: string): [string, string][] {
   return [...html.matchAll(/<input\s[^<>]*>/giu)].flatMap(([tag]): [string, string][] => {
     if (!/\stype=["']?hidden/iu.test(tag)) return [];
@@ -113,7 +113,10 @@ function hiddenInputs(html: string): [string, string][] {
   });
 }
 
-/** The events in the text of an event stream. The text has no times, so each has the period of the stream. */
+/**
+ * The events in the text of an event stream. The text has no times, so each event is only known to lie between `timeMs`
+ * and `latestMs`.
+ */
 export function eventsOfStream(text: string, timeMs: number, latestMs: number): StreamMessage[] {
   const messages: StreamMessage[] = [];
   createParser({

@@ -45,7 +45,9 @@ const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? v
 /** The operations of one exchange. */
 export class Conversation {
   readonly requests: Operation[] = [];
-  /** Some operations may still change, until the recording's calls are settled. */
+  /**
+   * Some operations may still change, because they depend on other exchanges. They are final after `OpenCalls.settle`.
+   */
   isPending = false;
   readonly #messages = new Set<Operation>();
   readonly #recording: Recording;
@@ -76,7 +78,8 @@ export class Conversation {
     const { http } = this.#transport;
     this.#recording.writer.body(http, 'request', request);
     this.#recording.writer.body(http, 'response', response);
-    // The method of a JSON-RPC or GraphQL request may be in the missing part.
+    // If the body was cut or removed, the label is uncertain: the name of a JSON-RPC or GraphQL operation may be in the
+    // missing part.
     if (/json|graphql/iu.test(String(http.attributes['http.request.header.content-type'])))
       markOmitted(http, 'label', request.loss);
     this.requests.push(http);
@@ -102,7 +105,8 @@ export class Conversation {
       writer.body(operation, 'response', { ...response, value: result });
       readGraphqlErrors(operation, result);
       if (!operation.isFailed) markOmitted(operation, 'outcome', response.loss);
-      // If the server does not know a persisted query, the client's next request has its document.
+      // A persisted query that the server did not know fails, and the client then resends it with its document.
+      // Describe it later, once that document has been read.
       if (graphql.describe(operation, item) || !operation.isFailed) continue;
       this.isPending = true;
       deferred.push(() => graphql.describe(operation, item));
@@ -128,7 +132,8 @@ export class Conversation {
         continue;
       }
       describeRpc(operation, item, isMcp, writer.credentials);
-      // A request that the server could not read is answered with the ID null.
+      // Fall back to a response without an ID, because a server answers a request that it could not read with the ID
+      // null.
       const result = byId.get(id) ?? byId.get(undefined) ?? (items.length === 1 ? response.value : undefined);
       const inStream = streamed.get(id ?? '');
       if (inStream !== undefined) this.#answerFromStream(operation, inStream, items.length === 1);
@@ -137,7 +142,10 @@ export class Conversation {
     }
   }
 
-  /** MCP ends a stream with the one response. Other protocols send several, and each of them is a message too. */
+  /**
+   * Takes a call's result from the responses in its event stream. MCP sends exactly one. Other protocols send several,
+   * and each is then also kept as a stream message.
+   */
   #answerFromStream(operation: Operation, responses: readonly LooseResponse[], isAlone: boolean): void {
     const [first, second] = responses;
     const decisive = responses.find(({ content }) => fieldsOf(content.value)['error'] !== undefined) ?? first;
@@ -175,7 +183,8 @@ export class Conversation {
     this.#recording.writer.body(operation, side, content);
     const response = fieldsOf(content.value);
     readRpcError(operation, response);
-    // MCP's `isError` may follow a long result.
+    // If the body was cut, the outcome may be unknown even though `result` is present: MCP's `isError` may follow a
+    // long result.
     if (!operation.isFailed && (!('result' in response) || 'mcp.method.name' in operation.attributes))
       markOmitted(operation, 'outcome', content.loss);
   }
@@ -243,7 +252,10 @@ export class Conversation {
     this.#calls().addCall(this.#keyOf(sender, id), { operation, answer });
   }
 
-  /** A WebSocket carries both directions, but an event stream needs other exchanges for one of them. */
+  /**
+   * Where this stream's calls wait for their responses. A WebSocket carries both directions, so it has its own table.
+   * An event stream carries only one, so it uses the table that all exchanges share.
+   */
   #calls(): OpenCalls {
     if (this.#transport.stream === 'socket') return this.#ownCalls;
     this.isPending = true;

@@ -70,7 +70,10 @@ export class ExchangeConverter {
     return this.#pending.splice(0).flatMap(([conversation, frame]) => spansOf(conversation, frame));
   }
 
-  /** Replaces credentials where their names did not reveal them, such as a token in a path that a later header repeats. */
+  /**
+   * Replaces known credentials that occur without a revealing name, such as a token in a path that a later header
+   * identifies as a credential.
+   */
   withoutKnownSecrets(span: Span): Span {
     const { table } = this.#recording.writer.credentials;
     let attributes: Operation['attributes'] | undefined;
@@ -89,7 +92,9 @@ export class ExchangeConverter {
       : { ...span, name, attributes: attributes ?? span.attributes };
   }
 
-  /** Replaces the credentials in a text of a span that is no exchange. They get the same hashes as in exchanges. */
+  /**
+   * Replaces the credentials in a string from a span that an SDK recorded. They get the same hashes as in exchanges.
+   */
   withoutSecrets(text: string, attribute: string | undefined): string {
     const { writer } = this.#recording;
     writer.credentials.table.salt ||= String(Date.now());
@@ -101,7 +106,10 @@ export class ExchangeConverter {
     return this.#recording.writer.credentials.table.replaceKnown(text);
   }
 
-  /** IDs come from the time and the position, because a hash of the content would let a credential be guessed. */
+  /**
+   * Assigns the trace and span IDs. They come from the exchange's time and position, because a hash of its content
+   * would let a credential be guessed.
+   */
   #frameOf(exchange: Exchange, { attributes }: Operation, url: URL, { source, line }: SpanOrigin): Frame {
     const { startMs, endMs, caller, callee, parentSpanId } = exchange;
     const count = (this.#counts.get(source) ?? 0) + 1;
@@ -140,7 +148,10 @@ function parseUrl(text: string): URL {
   }
 }
 
-/** Each request is a server span, below a client span if the caller is known. Stream messages are below the first. */
+/**
+ * Converts each request to a server span, which is the child of a client span if the caller is known. Stream messages
+ * become children of the first request's span.
+ */
 function spansOf({ requests, messages }: Conversation, frame: Frame): Span[] {
   const { traceId, client, server, source, line } = frame;
   const spanOf = (

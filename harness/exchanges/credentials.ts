@@ -10,7 +10,7 @@ const PASSWORD = /passw|passphrase|passcode|(?:^|_)(?:pwd|pw|pass|pin|cvv|cvc)(?
 const CREDENTIAL =
   /(?:^|_)(?:[ht]?otp|[cx]srf|bearer|dpop|saml_?(?:response|art)|code_verifier|(?:device|auth|otp|mfa|2fa|verification|recovery|backup|reset)_codes?)$/u;
 const AMBIGUOUS = /(?:^|_)(?:code|key|session(?:_id)?|sid|ticket|assertion)$/u;
-/** These describe a credential, as `token_endpoint` does. */
+/** Names that describe a credential but do not hold one, such as `token_endpoint`. */
 const DESCRIPTION =
   /_(?:endpoint|ur[il]|supported|methods?|required|enabled|in|at|expiry|length|usage|details|tokens)$|^access_control_|^idempotency_key$/u;
 const SESSION_COOKIE = /sess|sid|auth|login|user|id$/iu;
@@ -131,6 +131,9 @@ const isRandom = (value: string): boolean =>
   /\d/u.test(value) && /[a-z]/u.test(value) && /[A-Z]|[\da-f]{16}/u.test(value);
 const isOpaqueParameter = (value: string): boolean =>
   ONE_TIME_CODE.test(value) || (looksGenerated(value) && !WORDS.test(value));
-/** Bodies often have short product and error codes, such as `E1001`. */
+/**
+ * Whether a value under an ambiguous name, such as `code`, looks like a credential. Short values such as `E1001` are
+ * usually product or error codes.
+ */
 const isOpaque = (value: string): boolean =>
   ONE_TIME_CODE.test(value) || (value.length >= 12 && !WORDS.test(value) && !value.includes(' '));

@@ -29,7 +29,7 @@ function documentIdOf({
   variables,
 }: Fields): string | undefined {
   const hash = fieldsOf(fieldsOf(extensions)['persistedQuery'])['sha256Hash'];
-  // A REST resource may have a `documentId` too.
+  // A REST resource may have a `documentId` too, so such an ID counts only next to `operationName` or `variables`.
   return textOf(
     hash ??
       (operationName !== undefined || variables !== undefined ? (relayId ?? documentId) : undefined) ??

@@ -47,7 +47,8 @@ export function readHarEntry(entry: Fields, readAttachment?: AttachmentReader): 
           },
     error: textOf(error),
     startMs: times.startMs,
-    // A client may act on the headers, and follow a redirect or load a page's resources, before the body ends.
+    // The exchange ends when its headers arrive, because a client may follow a redirect or load a page's resources
+    // before the body ends.
     endMs: isStream ? times.endMs : (times.headersMs ?? times.endMs),
     messages,
   };
@@ -63,7 +64,7 @@ function isCached(entry: Fields, response: Fields, headers: Headers): boolean {
   if (response['status'] === 304 || response['status'] === 101) return false;
   return (
     textOf(entry['_fromCache']) !== undefined ||
-    // Playwright and Firefox only show that no bytes were received.
+    // Playwright and Firefox do not mark cached responses. They only show that no bytes were received.
     ('_frameref' in entry && response['_transferSize'] === 0 && Number(response['bodySize']) < -1) ||
     (headers.length > 0 &&
       entry['time'] === 0 &&
@@ -103,7 +104,10 @@ interface Times {
   readonly round: (timeMs: number) => number;
 }
 
-/** Most tools cut the start to whole milliseconds. Other times are then cut too, or they would overtake a later start. */
+/**
+ * The times of an entry. Most tools round the start down to whole milliseconds. The other times are then rounded down
+ * too, or a response could appear to end after the start of the request that followed it.
+ */
 function timesOf(entry: Fields, started: string): Times {
   const finer = /\.\d{3}(\d+)/u.exec(started)?.[1];
   const startMs = Date.parse(started) + Number(`0.${finer ?? 0}`);

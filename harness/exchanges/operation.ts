@@ -13,7 +13,7 @@ export interface Operation {
 /** Whatever the client sends is part of the `request`, and whatever the server sends is part of the `response`. */
 export type Side = 'request' | 'response';
 
-/** True if the operation counts only where it is drawn. */
+/** True for an operation, such as a CORS preflight or a heartbeat, that `check` ignores unless an arrow names it. */
 export const HOUSEKEEPING = 'asdrawn.housekeeping';
 /** The ID of the exchange that carried this request together with others. */
 export const BATCH = 'asdrawn.batch';

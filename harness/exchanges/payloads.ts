@@ -7,7 +7,7 @@ export interface Payload {
   /** The names of its type, the most specific first. */
   readonly types: readonly string[];
   readonly content: Content;
-  /** It only keeps the connection open, or sets it up. */
+  /** The message only keeps the connection open, or sets it up. */
   readonly isUpkeep: boolean;
   /** The number with which a Socket.IO event asks for an acknowledgement, or which it acknowledges. */
   readonly ack?: { readonly id: string; readonly isResponse: boolean };
@@ -15,7 +15,7 @@ export interface Payload {
 
 const TYPE_FIELDS = ['type', 'kind', 'event', 'action', 't', 'op'];
 const HEARTBEAT = /^(?:\w+[:._])?(?:ping|pong|heart_?beat(?:_ack)?|keep[-_]?alive|ka)$/iu;
-/** A type is a name. Anything else in such a field is data. */
+/** What a message type must look like. Any other value in a field such as `type` is treated as data. */
 const NAME = /^[\w$@[][\w$@\]:./ -]{0,79}$/u;
 const TEXT_CHARS_MAX = 1024;
 
@@ -25,7 +25,8 @@ export function payloadOf({ event, data }: StreamMessage, bytesMax: number): Pay
   const text = json.value === undefined ? data.text.trim() : '';
   const word = /^\[?[A-Za-z_]{1,32}\]?(?=\s|$)/u.exec(text)?.[0];
   const isNamed = event !== undefined && event !== '' && event !== 'message';
-  // The data of an unnamed event may be any word of a streamed answer.
+  // The first word is a type only if it is in capitals or is a heartbeat, because an unnamed event may hold any word of
+  // a streamed answer.
   const isCommand = !isNamed && word !== undefined && (word === word.toUpperCase() || HEARTBEAT.test(text));
   const types = namesAmong([isNamed ? event : undefined, ...typesOf(json.value), isCommand ? word : undefined]);
   const isLine = text !== '' && text.length <= TEXT_CHARS_MAX && !/[\n\0]/u.test(text);

@@ -9,7 +9,10 @@ const SECRETS_MAX = 2_000_000;
 /** The search looks up this many characters at each position, so shorter credentials are not searched for. */
 const PREFIX_CHARS = 6;
 const FILTER_BITS = 22;
-/** What SDKs and route templates have in place of a value. A hash would look like a recorded one. */
+/**
+ * Placeholders that SDKs and route templates write instead of a value. They are not hashed, because the hash would look
+ * like a real credential's.
+ */
 const NO_VALUE = /^(?:\[?REDACTED\]?|[*?]*|\{\w{1,40}\})$/u;
 
 /** Whether a text is the replacement of a credential. */
@@ -97,7 +100,7 @@ export class SecretTable {
     if (this.#replacements.size >= SECRETS_MAX) return;
     for (const spelling of spellings.flatMap(withEncodings)) {
       if (this.#replacements.has(spelling)) continue;
-      // A substring would keep the entire body that it came from in memory.
+      // Store a copy, because a substring would keep the entire body that it came from in memory.
       this.#replacements.set(structuredClone(spelling), replacement);
       if (isDistinctive(spelling)) this.#index(spelling);
     }
@@ -122,6 +125,6 @@ function withEncodings(text: string): string[] {
   return [text, inForm, inForm.replaceAll('+', '%20')];
 }
 
-/** Five bits of each of the last `PREFIX_CHARS` characters. */
+/** A rolling hash of the last `PREFIX_CHARS` characters, with five bits of each. */
 const roll = (prefix: number, code: number): number => ((prefix << 5) | (code & 31)) & 0x3fffffff;
 const slotOf = (prefix: number): number => Math.imul(prefix, 0x9e3779b1) >>> (32 - FILTER_BITS);

@@ -97,7 +97,10 @@ function messagesOf(
   return messages.map((message, index) => ({ ...message, data: parsed[index]?.data ?? message.data }));
 }
 
-/** A stream proves the order of its messages, so equal times are moved apart: backwards, but not before the request. */
+/**
+ * Makes the times of a stream's messages distinct, so that their recorded order is kept. Of two equal times, the first
+ * is moved back slightly, but never before the request.
+ */
 function inOrder(messages: readonly StreamMessage[], startMs: number): readonly StreamMessage[] {
   const times = messages.map(({ timeMs }) => timeMs);
   for (let at = times.length - 2; at >= 0; at--)

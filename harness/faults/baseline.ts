@@ -14,8 +14,8 @@ export interface Baseline {
   readonly drawing: Drawing;
   readonly verdict: SpecVerdict;
   /**
-   * The calls that can be faulted, in conforming or inconclusive instances. A delay may reveal an order that spans
-   * leave open.
+   * The calls that can get a fault (see `Site`), in conforming or inconclusive instances. Inconclusive instances are
+   * included because a delay may reveal an order that their spans leave open.
    */
   readonly sites: readonly Site[];
   /** Explains why a call cannot be faulted. */
@@ -33,7 +33,7 @@ export function readBaseline(contracts: readonly Contract[], { trace, injection 
     const places = new Map<Call, Place>();
     for (const instance of verdict.instances) {
       const calls = [...callsOf(instance, tree)];
-      // The requests of one flow depend on each other, so they share one fault.
+      // The requests of one flow depend on each other, so they share one `slot` and get only one fault between them.
       const slot = Math.min(...calls.map(({ event }) => slots.get(event.traceId) ?? Infinity));
       for (const call of calls)
         if (isUsable(instance)) places.set(call, { slot, setup: [], isUndecided: instance.outcome !== 'conforms' });

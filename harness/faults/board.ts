@@ -14,7 +14,7 @@ export interface Cell {
   readonly drawing: Drawing;
   readonly message: ContractMessage;
   readonly kind: FaultKind;
-  /** The sites that can have this fault. */
+  /** The recorded calls (see `Site`) into which this fault can be injected. */
   readonly sites: Site[];
   status: CellStatus;
   reason: string;
@@ -60,7 +60,7 @@ export class Board {
     }
   }
 
-  /** Keeps the worst result of a cell. */
+  /** Records a result in a cell, which keeps the worst of its results. */
   record(cell: Cell, { status, reason }: Pick<FaultCell, 'status' | 'reason'>): void {
     if (status === 'inconclusive' || status === 'not-reached') cell.misses += 1;
     else cell.requests += 1;

@@ -8,7 +8,10 @@ import type { Trace, TraceEvent } from '../trace/index.ts';
 export interface Call {
   readonly event: TraceEvent;
   readonly parent: Call | undefined;
-  /** The parent's children, including this call. For a call without a parent: the others of its sender in one trace or flow. */
+  /**
+   * The parent's children, including this call. For a call without a parent: its sender's other such calls in the same
+   * trace or flow.
+   */
   siblings: readonly Call[];
   readonly children: Call[];
   /** The messages that it matches, the likeliest first. Empty if it is not drawn. */
@@ -68,7 +71,10 @@ export class CallTree {
   }
 }
 
-/** One arrow may stand for two hops through a proxy or broker. Its sender made the first. */
+/**
+ * One arrow may stand for two hops through a proxy or broker. The first hop then takes over the arrow, because it is
+ * the call that the arrow's sender made.
+ */
 function adoptForwarded(call: Call, { lifelines }: Contract): void {
   const sender = call.parent?.messages[0]?.to;
   const isOwn = lifelines[sender ?? -1]?.traced.some(({ name }) => foldName(name) === foldName(call.event.from));

@@ -84,7 +84,7 @@ export class Drawing {
     return this.#around.get(drawn)?.includes(branch) === true;
   }
 
-  /** Whether the message is drawn in another branch of this branch's fragment. */
+  /** Whether the message is drawn in the same fragment as `branch`, but in a different branch. */
   isBeside(message: ContractMessage, branch: Branch): boolean {
     return this.#branchesAround(message).some((one) => one.fragment === branch.fragment && one !== branch);
   }
@@ -137,7 +137,10 @@ export class Drawing {
     );
   }
 
-  /** The branches for a failure of this call: those with its failure reply, and those next to it whose label names a failure. */
+  /**
+   * The branches that handle a failure of this call: those that contain its failure reply, and those next to the call
+   * whose label names a failure.
+   */
   failureBranches(call: ContractMessage): readonly Branch[] {
     const replies = this.repliesTo(call);
     const next = this.messages.find(
@@ -154,7 +157,10 @@ export class Drawing {
     });
   }
 
-  /** In `alt ok: A, B … else failed: B's reply`, the branch is about B and not about A. */
+  /**
+   * Whether the branch begins with the reply to a different call. In `alt ok: A, B … else failed: B's reply`, the
+   * failure branch handles B and not A.
+   */
   #answersOther({ messages }: Branch, call: ContractMessage): boolean {
     const [first] = messages;
     return first?.replyOf !== undefined && first.to === call.from && first.replyOf !== call.index;

@@ -26,8 +26,8 @@ export interface JudgedRun {
 }
 
 /**
- * Decides the result of each fault in a run. `sites` come from the run without faults. A fault that another may have
- * affected gets no result.
+ * Decides the result of each fault in a run. `sites` come from the run without faults. A fault gets no result if
+ * another fault may have affected its request.
  */
 export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites: readonly Site[]): JudgedRun {
   const tree = new CallTree(drawing.unscoped, trace, injection.calls);
@@ -75,7 +75,10 @@ export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites
 
 const isInconclusive = (deviation: Deviation | undefined): boolean => deviation?.instance.outcome === 'inconclusive';
 
-/** The processes whose calls the injector saw run on this machine, so they share a clock even without a `host.name`. */
+/**
+ * Gives the same host to all processes whose calls the injector saw. They all run on this machine, so their times are
+ * comparable even without a `host.name`.
+ */
 function onOneClock(trace: Trace, { calls }: CallTree): Trace {
   const senders = calls.flatMap(({ observed, event }) => (observed && event.span?.sender) ?? []);
   const clocks = new Set(senders.map(({ clock }) => clock));
@@ -91,8 +94,8 @@ function onOneClock(trace: Trace, { calls }: CallTree): Trace {
 }
 
 /**
- * The faulted instance, keeping only the violations of messages that overtook the delayed call. The delay did not cause
- * the others.
+ * The instance with the delayed call, keeping only the violations in which a message overtook that call. The delay did
+ * not cause any other violation.
  */
 function overtakingIn(deviations: readonly Deviation[], strike: Strike, drawing: Drawing): Deviation | undefined {
   const deviation = deviations.find((one) => includes(one, strike));

@@ -16,8 +16,8 @@ const ATTEMPTS_MAX = 5;
 const DELAYS_MAX_MS = 20_000;
 
 /**
- * Assigns a request to as many untried cells as possible. Many tests stop at their first failed assertion, so delays go
- * to the earliest requests and failures to the latest. Every run has a failure.
+ * Assigns a request to as many untried cells (see `Cell`) as possible. Many tests stop at their first failed assertion,
+ * so delays go to the earliest requests and failures to the latest. Every run includes at least one failure.
  */
 export function aimAt(open: readonly Cell[], seed: number): readonly Aim[] {
   // A call with a drawn error branch comes first, because its failure may lead to calls that no test makes.
@@ -40,8 +40,8 @@ export function aimAt(open: readonly Cell[], seed: number): readonly Aim[] {
 }
 
 /**
- * The sites at which the fault is most informative. In an inconclusive request, a delay helps only on an overlapped
- * call.
+ * The sites at which the cell's fault is most informative. In an inconclusive request, a delay helps only on a call
+ * that overlaps a later message (`Site.isOverlapped`).
  */
 function usableSites({ sites, kind }: Cell): readonly Site[] {
   const worth = ({ isInSuccess, isUndecided = false, isOverlapped }: Site): number =>
@@ -50,7 +50,10 @@ function usableSites({ sites, kind }: Cell): readonly Site[] {
   return sites.filter((site) => worth(site) === best);
 }
 
-/** Fails every attempt of these calls, one for each request, because a retry that works hides what follows a failure. */
+/**
+ * Plans faults that fail every attempt of a call, for one call per request. Otherwise a successful retry would hide
+ * what the caller does after a failure.
+ */
 export function exhaustRetries(cells: readonly Cell[]): {
   readonly shots: readonly Shot[];
   readonly rest: readonly Cell[];

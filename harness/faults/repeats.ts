@@ -9,7 +9,10 @@ export interface Repeat {
   readonly second: Call;
 }
 
-/** A call that never arrived has no span of its callee, so its receiver may be just an address. */
+/**
+ * Whether two calls are attempts of the same call. A call that never arrived has no span from its callee, so its
+ * receiver may be an address instead of the service's name.
+ */
 function isSameCall(one: Call, other: Call): boolean {
   if (isDrawn(one) && isDrawn(other)) return one.messages.some((message) => other.messages.includes(message));
   const isUnnamed = ({ event: { span } }: Call): boolean => span?.receiver.aliases !== undefined;
@@ -30,14 +33,17 @@ export function attemptsOf(call: Call, usual: number): readonly Call[] {
   if (usual <= 1) return same;
   const later = same.slice(same.indexOf(call) + 1);
   const identical = later.filter(({ event }) => event.label === call.event.label);
-  // A read is retried up to its first answer, however many attempts fail.
+  // For a read, every identical call up to the first that does not fail counts as a retry.
   const rereads =
     effectOf(call.event) === 'read' ? identical.findIndex((one) => !hasFailed(one)) + 1 || identical.length : 0;
   const extra = Math.max(same.length - usual, rereads);
   return [call, ...(identical.length > 0 ? identical : later).slice(0, extra)];
 }
 
-/** The caller's other calls that it made again after a failure, because it retried more than the failed call. */
+/**
+ * The caller's earlier calls that it made again after this call failed, because it retried a whole block and not just
+ * the failed call.
+ */
 export function redoneWith(call: Call, drawing: Drawing): readonly (readonly Call[])[] {
   const later = laterSiblings(call);
   return call.siblings.slice(0, call.siblings.indexOf(call)).flatMap((earlier) => {
@@ -58,7 +64,8 @@ export function repeatIn(attempts: readonly Call[], drawing: Drawing): Repeat | 
 
 function repeatBetween(first: Call, second: Call, drawing: Drawing): Repeat | undefined {
   if (first.messages.some(({ idempotent }) => idempotent === true)) return undefined;
-  // The callee's own writes are better evidence than the request: they show whether it honours an idempotency key.
+  // If the callee's own writes are drawn, compare those instead of the request: they show whether it honours an
+  // idempotency key.
   if (subtreeOf(first).slice(1).some(isDrawnWrite))
     return first.children
       .flatMap((one) =>
@@ -73,7 +80,10 @@ function repeatBetween(first: Call, second: Call, drawing: Drawing): Repeat | un
 
 export const isDrawnWrite = (call: Call): boolean => isDrawn(call) && effectOf(call.event) !== 'read';
 
-/** A delayed call that timed out took effect if its callee has a span. A write in a transaction needs its COMMIT. */
+/**
+ * Whether the call changed anything. A delayed call that timed out did if its callee has a span. A write in a
+ * transaction also needs its COMMIT.
+ */
 export function tookEffect(call: Call): boolean {
   const arrivedLate = call.fault === 'delay' && hasFailed(call) && call.event.span?.receiver.aliases === undefined;
   const wasServed = call.fault === 'lose-reply' && !call.children.some(hasFailed);

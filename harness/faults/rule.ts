@@ -43,7 +43,9 @@ export interface RuleContext {
   readonly usualTimes: (call: Call) => number;
 }
 
-/** Writes that may record a failure as well as a success. */
+/**
+ * Writes that may just record that a call failed, and so do not show that the caller continued as if it had succeeded.
+ */
 const BOOKKEEPING = /^(?:UPDATE|PATCH)\b|\b(?:audit|log|metric|telemetry)/iu;
 
 /** Decides whether the system handled the failure of this call correctly. */
@@ -58,7 +60,8 @@ export function judgeFailure(call: Call, context: RuleContext): Decision {
   const last = attempts.at(-1) ?? call;
   const reason = `${senderOf(call, drawing)} retried`;
   const isAnswered = attempts.length > 1 && !hasFailed(last);
-  // The repeated call was clean-up if nothing that is drawn followed it but more clean-up and the report of the failure.
+  // If the caller reported a failure, the repeated call may be clean-up instead of a retry. It counts as clean-up if
+  // every drawn call after it undoes something.
   const isCleanUp =
     isAnswered && !isUnsuccessful(last) && laterSiblings(last).every((one) => !isDrawn(one) || isUndoing(one, drawing));
   if (isCleanUp && call.parent !== undefined && hasFailed(call.parent)) return judgeFailure(call.parent, context);
@@ -82,7 +85,8 @@ function judgeCaller(call: Call, context: RuleContext): Decision {
   const isAnswered = parent?.reply !== undefined && isAwaited(call, parent, drawing);
   if (parent !== undefined && isUnsuccessful(parent) && (isAnswered || parent.reply === undefined)) {
     const above = judgeFailure(parent, context);
-    // A drawn branch says what to undo, so the writes that it leaves are intended.
+    // If the caller followed a drawn error branch, do not warn about writes that were not undone: the branch says what
+    // to undo, so the rest are intended.
     return branch !== undefined && excuse !== undefined && above.status !== 'violated' && above.superseded === undefined
       ? { status: 'held', reason: excuse }
       : above;
@@ -116,12 +120,18 @@ function excuseOf(call: Call, drawing: Drawing): string | undefined {
   return drawing.repliesTo(message).some(isDrawnInLine) ? 'the diagram goes on after this error' : undefined;
 }
 
-/** Whether the caller may stop waiting for this call and carry on. A cache that is written must still be waited for. */
+/**
+ * Whether the caller may stop waiting for this call and carry on: it is optional, or reads a cache. A write to a cache
+ * must still be waited for.
+ */
 export const mayBeSkipped = (call: Call, drawing: Drawing): boolean =>
   call.messages.some((one) => one.mayFail !== undefined || drawing.isBestEffort(one)) ||
   (isCacheAccess(call, drawing) && effectOf(call.event) === 'read');
 
-/** A participant that is named as a cache, a read from Redis or Memcached, or a SET that fills it after a read. */
+/**
+ * Whether the call accesses a cache: its receiver is named as one, or it reads from Redis or Memcached, or it is a SET
+ * that follows such a read.
+ */
 function isCacheAccess(call: Call, drawing: Drawing): boolean {
   const { event, siblings } = call;
   if (/cache/iu.test(receiverOf(call, drawing))) return true;
@@ -223,11 +233,12 @@ function repeated({ first, second }: Repeat, retried: Call, drawing: Drawing): D
 function stopped(request: Call, drawing: Drawing, reason: string): Decision {
   const calls = subtreeOf(request).slice(1);
   const effective = calls.filter((one) => effectOf(one.event) !== 'read' && tookEffect(one));
-  // Few diagrams draw their clean-up, so it counts even without an arrow.
+  // A call that undoes a write counts even if it is not drawn, because few diagrams draw their clean-up.
   const compensations = effective.filter(
     (one) => isUndoing(one, drawing) || (isDrawn(one) && one.messages.every((each) => drawing.isOnErrorPath(each))),
   );
-  // Services that share a database server have their own tables.
+  // In a database, only the writing service can undo a write, because services that share a server have their own
+  // tables.
   const undoes = ({ event: undo }: Call, { event: write }: Call): boolean =>
     undo.seq > write.seq && undo.to === write.to && (undo.from === write.from || write.span?.protocol !== 'database');
   const left = effective

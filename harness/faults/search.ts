@@ -83,7 +83,7 @@ class Search {
     const played = await this.#play('saved', shotsOf(plans));
     if (played === undefined) return;
     this.#record(played);
-    // A fix may remove a retry, and with it the later faults of a plan.
+    // Warn only about the first fault. The later faults may target retries that a fix has since removed.
     const [first] = played.run.injection.plans.flat();
     if (first !== undefined && first.status !== 'injected')
       this.#warnings.add(`the saved fault on "${first.fault.call.label}" was not injected: ${first.reason}`);
@@ -100,7 +100,8 @@ class Search {
       const tries = (): number => aims.reduce((sum, { cell }) => sum + cell.requests + cell.misses, 0);
       const before = tries();
       this.#record(played);
-      // The other faults may have been cut off by a failed test or a crash, and get another run.
+      // If the run gave no result at all, count a miss only for its first fault. A failed test or a crash may have
+      // prevented the others, so they get another run.
       if (tries() === before) for (const aim of aims.slice(0, 1)) this.#board.record(aim.cell, missed(aim, played));
       this.#discoverSites(played, aims);
     }
@@ -131,7 +132,8 @@ class Search {
         const played = this.#runs.shrinking < shrinkRunsMax ? await this.#play('shrinking', shots) : undefined;
         return played && sightingsIn(played);
       });
-      // Other faults are listed only without combinations, whose faults may cause the violation only together.
+      // List the other faults with the same cause only if no combinations were tried, since the faults of a combination
+      // may cause the violation only together.
       findings.push(findingOf(sighting, isConfirmed, this.#runs.combined === 0 ? seen : []));
     }
     if (shrinkRunsMax > 0 && this.#runs.shrinking >= shrinkRunsMax)
@@ -206,7 +208,10 @@ class Search {
     return { run, shots, trees, judgements: judged.flatMap(({ judgements }) => judgements) };
   }
 
-  /** The table is about single faults, so `counts` lets a combination add only its violations. */
+  /**
+   * Records a run's results in the table. The table is about single faults, so a run with combined faults passes
+   * `counts` to record only its violations.
+   */
   #record(played: Played, counts: (status: string) => boolean = () => true): void {
     for (const { drawing, strike, decision } of played.judgements) {
       const cell = strike && this.#board.cell(strike.message, strike.fault.kind);
@@ -225,7 +230,10 @@ class Search {
     }
   }
 
-  /** A fault may lead into a branch that no test covers. Its calls are then faulted too, after that fault. */
+  /**
+   * Adds the calls of a branch that only a fault leads to. Later runs repeat that fault to reach these calls, and
+   * inject faults into them too.
+   */
   #discoverSites({ trees, judgements }: Played, aims: readonly Aim[]): void {
     const known = new Set(this.#board.sites.map(({ message }) => message));
     for (const [drawing, tree] of trees) {
@@ -240,7 +248,10 @@ class Search {
   }
 }
 
-/** A test script ends with an uncaught error when it fails. Only the crash of a service matters. */
+/**
+ * Ignores the crashes of processes that are not services, because a test script also ends with an uncaught error when
+ * it fails.
+ */
 function withoutFailedTests({ trace, injection }: FaultRun, sites: readonly Site[]): FaultRun {
   const callees = trace.events.flatMap(({ event }) => (event.kind === 'reply' ? [] : event.to));
   const services = new Set([...callees, ...sites.map(({ observed }) => observed.call.service)]);

@@ -12,8 +12,8 @@ export function signatureOf({ drawing, decision: { cause } }: Violated): string 
 }
 
 /**
- * Picks the clearest occurrence of one cause: the one whose fault is on the arrow to fix. A missing wait is preferred,
- * because it also explains an ignored error.
+ * Picks the clearest occurrence of one cause: that in which the fault is on the arrow to fix. An occurrence that shows
+ * a missing wait is preferred, because a missing wait also explains an ignored error.
  */
 export function clearest(first: Sighting, ...others: readonly Sighting[]): Sighting {
   const clarity = ({ violated: { strike, decision } }: Sighting): number =>
@@ -23,7 +23,10 @@ export function clearest(first: Sighting, ...others: readonly Sighting[]): Sight
   return others.reduce((best, one) => (clarity(one) > clarity(best) ? one : best), first);
 }
 
-/** Tries the violation's own fault, then those of its request, then all; and then removes one fault at a time. */
+/**
+ * Reproduces a violation with as few faults as possible. Tries its own fault, then all faults of its request, then all
+ * of its run; and then removes one fault at a time.
+ */
 export async function shrink(seen: Sighting, attempt: Attempt): Promise<{ sighting: Sighting; isConfirmed: boolean }> {
   const signature = signatureOf(seen.violated);
   const tried = new Set<string>();

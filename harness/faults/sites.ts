@@ -25,7 +25,10 @@ export interface Site extends Place {
   readonly delayMs: number;
   /** How often its request made the call. */
   readonly times: number;
-  /** The request succeeded. Otherwise an ignored error could not be distinguished from a reported one. */
+  /**
+   * The request succeeded without faults. If it fails anyway, its reply cannot show whether an injected error was
+   * ignored or reported.
+   */
   readonly isInSuccess: boolean;
   /** Its caller sent a later message before the call returned. */
   readonly isOverlapped: boolean;
@@ -51,7 +54,7 @@ export interface Shot {
 const ROUNDING_MS = 2;
 const DELAY_FACTOR = 1.25;
 const DELAY_MARGIN_MS = 150;
-/** A longer delay would mostly test the time limit of the tests. */
+/** The longest delay to inject. A longer delay would mostly just make the user's tests time out. */
 export const DELAY_MAX_MS = 10_000;
 
 /** The sites of one diagram, in trace order. `place` leaves a call out by returning undefined. */

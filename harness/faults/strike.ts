@@ -48,7 +48,7 @@ export interface Evidence {
   /** The result of `judgeIfFailed`. */
   readonly failure: Decision | undefined;
   readonly deviation: Deviation | undefined;
-  /** A failure in the same instance explains why it left the diagram. */
+  /** A failed call in the same instance explains why the instance deviates from the diagram. */
   readonly isExcused: boolean;
 }
 
@@ -62,15 +62,18 @@ const AWAIT_HINT = 'await the call; if the order does not matter, draw the calls
 export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undefined): Strike[] {
   const { fault, at, isAbsorbed } = injected;
   const call = tree.locate(at);
-  // A TCP proxy knows a call only by its position, which an earlier fault may have shifted, even to a fixture's statement.
+  // Check that the fault hit the intended call. A TCP proxy identifies a call only by its position, which an earlier
+  // fault may have shifted, even to a statement of a test fixture.
   const isOther =
     (fault.call.protocol === 'tcp' && call?.event.label !== usual?.label) ||
     (fault.call.protocol === 'database' && call !== undefined && call.event.from !== usual?.sender);
   const site = isOther ? undefined : usual;
-  // A client that retries inside one span records only the status of its last attempt.
+  // A client that retries inside one span records only the status of its last attempt, so the call may show no sign of
+  // the fault.
   const isHidden = fault.kind !== 'lose-reply' && call?.reply?.status !== undefined && !isUnsuccessful(call);
   if (call !== undefined && (fault.kind === 'delay' || !(isAbsorbed || isHidden))) call.fault = fault.kind;
-  // A failed call may lack what its arrow matches, such as the name and route of the callee.
+  // A failed call may lack what its arrow matches, such as the callee's name and route, so use the arrow that it had in
+  // the run without faults.
   if (call !== undefined && site !== undefined && !call.messages.includes(site.message))
     if (call.messages.length === 0 || isUnsuccessful(call)) call.messages = [site.message];
   const message = call?.messages[0] ?? site?.message;
@@ -81,7 +84,10 @@ export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undef
 export const isRecorded = (call: Call | undefined): call is Call =>
   call !== undefined && ![call, ...ancestorsOf(call)].some(({ event }) => event.span?.gap === 'missing-parent');
 
-/** Applies the rule for failures, if the fault made a call fail. A delay does if a caller gave up waiting. */
+/**
+ * Applies the rule for failed calls (see rule.ts), if the fault made a call fail. A delay counts as a failure if a
+ * caller gave up waiting.
+ */
 export function judgeIfFailed({ call, message }: Strike, context: RuleContext): Decision | undefined {
   if (!isRecorded(call) || call.fault === undefined) return undefined;
   if (call.fault !== 'delay') return judgeFailure(call, context);
@@ -101,8 +107,8 @@ export function judgeIfFailed({ call, message }: Strike, context: RuleContext): 
 }
 
 /**
- * Whether the rule for failed calls is decisive. After a successful retry, the usual check of the diagram decides
- * instead.
+ * Whether the rule for failed calls (see rule.ts) gives the final result. After a successful retry, the usual check of
+ * the diagram decides instead.
  */
 export const isSettled = (decision: Decision | undefined): boolean =>
   decision !== undefined && (decision.status === 'violated' || decision.superseded === undefined);
@@ -169,7 +175,8 @@ export const arrowsOf = (calls: readonly Call[], drawing: Drawing): readonly (nu
     .map(({ drawn }) => drawn);
 
 function isRelevant({ arrow, mustFollow }: Violation, call: Call, { drawing, failure, isExcused }: Evidence): boolean {
-  // The retry may get another status, and need not repeat what the first attempt did.
+  // Excuse violations on the arrows of the failed attempts: the retry may get another status, and need not repeat what
+  // the first attempt did.
   if (failure?.status === 'held') return !isExcused && !arrowsOf(failure.superseded ?? [], drawing).includes(arrow);
   if (call.fault !== 'delay') return !isExcused;
   const own = arrowsOf([call], drawing);
@@ -188,7 +195,10 @@ function overtaken(violation: Violation, call: Call, deviation: Deviation, drawi
   return { ...decision, reason, cause: ignored(message) };
 }
 
-/** Only warns, as `check` does, because a solid arrow without a reply does not require the caller to wait. */
+/**
+ * Decides the case in which a caller replied while the delayed call was still open. This only warns, as `check` does,
+ * because a solid arrow without a reply does not require the caller to wait.
+ */
 function judgeOpenCall(call: Call, message: ContractMessage, drawing: Drawing): Decision {
   const { parent } = call;
   const isOpen =

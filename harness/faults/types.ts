@@ -55,7 +55,7 @@ export interface FaultStep {
   readonly label: string;
   /** Since the first step. */
   readonly timeMs: number;
-  /** What was done to this message. */
+  /** The fault that was injected into this message. */
   readonly fault?: string;
   /** What is wrong with this message. */
   readonly problem?: string;

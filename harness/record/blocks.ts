@@ -11,7 +11,7 @@ export interface ArrowBlock {
   readonly from: string;
   readonly to: string;
   readonly text: string;
-  /** The innermost runs in which it occurs. */
+  /** The runs (see `Run`) in which the arrow occurs: iterations of its innermost loop, or else requests. */
   readonly runs: readonly Run[];
   /** The indexes of its events. For a reply, those of its calls. */
   readonly calls: readonly number[];
@@ -46,7 +46,7 @@ export function runsIn(blocks: Sequence): ReadonlySet<Run> {
 export const requestsIn = (blocks: Sequence): ReadonlySet<number> =>
   new Set([...runsIn(blocks)].map(({ request }) => request));
 
-/** Equal for sequences that draw the same, whatever their frequencies. */
+/** A key that is equal for sequences with the same arrows and fragments, however often each occurs. */
 export const outlineOf = (blocks: Sequence): string =>
   JSON.stringify(blocks, ['kind', 'from', 'to', 'text', 'guard', 'operands']);
 
@@ -60,7 +60,10 @@ export function eitherOf(usual: Sequence, other: Sequence): Sequence {
   return operands.length === 0 ? head : [...head, { kind: operands.length === 1 ? 'opt' : 'alt', operands }];
 }
 
-/** Labels the loops and joins plain statuses. Without `sampleSize`, loops get no bounds. The result has no `background` blocks. */
+/**
+ * Labels the loops, and merges an `alt` of plain replies into one arrow such as `201 or 402`. Without `sampleSize`,
+ * loops get no bounds. The result has no `background` blocks.
+ */
 export function simplify(blocks: Sequence, sampleSize: number | undefined): Sequence {
   return placeBackground(
     blocks.map((block) => {
@@ -74,15 +77,18 @@ export function simplify(blocks: Sequence, sampleSize: number | undefined): Sequ
   );
 }
 
-/** A branch of a `par` that is only another `par` gives its branches to the outer one. */
+/** Flattens nested `par`s: an operand that consists of another `par` is replaced by that fragment's operands. */
 function branchesOf(operand: Sequence): readonly Sequence[] {
   const [only] = operand;
   return operand.length === 1 && only?.kind === 'par' ? only.operands : [operand];
 }
 
-/** A count that fewer runs share may be a coincidence. A smaller sample is drawn as it is, like a snapshot. */
+/**
+ * A loop gets a count above one only if this many runs agree on it, since fewer may be a coincidence. In a sample with
+ * fewer requests than this, it is enough that all runs agree.
+ */
 export const AGREEING_RUNS_MIN = 3;
-/** The checker unrolls a bounded loop. */
+/** Larger counts are not written as bounds, because the checker unrolls a bounded loop. */
 const BOUND_MAX = 100;
 
 function boundsOf(iterations: readonly Run[], sampleSize: number): string {
@@ -106,7 +112,10 @@ function joinStatuses(block: FragmentBlock): Block {
   return { ...first, text: [...statuses].sort().join(' or '), runs: [...runsIn(arrows)] };
 }
 
-/** Background work needs a `par` only if it shares a participant with what follows. Otherwise nothing orders the two. */
+/**
+ * Turns `background` blocks into plain arrows or a `par`. A `par` is needed only if the work shares a participant with
+ * what follows, since the checker would otherwise not order the two anyway.
+ */
 function placeBackground(blocks: Sequence): Sequence {
   return blocks.reduceRight<Sequence>((rest, block) => {
     if (block.kind !== 'background') return [block, ...rest];

@@ -1,4 +1,7 @@
-/** The miner treats each choice on its own. This joins the choices that go together, so each outcome stays with its calls. */
+/**
+ * The miner (inductive-miner.ts) treats each choice on its own. This module joins the choices that go together, so that
+ * each outcome is drawn with the calls that lead to it.
+ */
 import { arrowsIn, isFragment, runsIn, type Block, type Run, type Sequence } from './blocks.ts';
 
 /** The runs that take each option of an `alt` or `opt`. */
@@ -64,7 +67,10 @@ function choicesIn(blocks: Sequence, scope: ReadonlySet<Run>): readonly Choice[]
   });
 }
 
-/** A branch is labelled with its status, which `check` ties to the same status above it. So a `par` need not be drawn twice. */
+/**
+ * Whether the later choice only passes on the statuses of the first. The two can then stay separate: each branch is
+ * labelled with its status, and `check` requires the same status in the reply above.
+ */
 const passesOn = (first: Choice, later: Choice): boolean =>
   first.isOutcome &&
   later.isOutcome &&
@@ -74,10 +80,16 @@ const passesOn = (first: Choice, later: Choice): boolean =>
     return /^\d{3}$/u.test(status) && same?.size === runs.size && [...runs].every((run) => same.has(run));
   });
 
-/** Two options that never meet exclude each other if independent choices would have met this often. */
+/**
+ * Two options that never occur in the same run count as mutually exclusive only if chance alone would have put them
+ * together in at least this many runs.
+ */
 const EXPECTED_MEETINGS_MIN = 4;
 
-/** One choice decides the other, or they have options that exclude each other. Any status may rule out a final reply. */
+/**
+ * Whether one choice determines the other, or they have options that exclude each other. `isFinal`: the later choice is
+ * the final reply, which any earlier status may restrict.
+ */
 function areDependent(first: Choice, later: Choice, isFinal: boolean): boolean {
   const meet = (a: ReadonlySet<Run>, b: ReadonlySet<Run>): boolean => [...a].some((run) => b.has(run));
   const decides = (one: Choice, other: Choice): boolean =>
@@ -91,7 +103,10 @@ function areDependent(first: Choice, later: Choice, isFinal: boolean): boolean {
   );
 }
 
-/** A call in a branch needs its reply in that branch, and background work needs everything that it runs beside. */
+/**
+ * Extends a range of blocks so that it can become a branch. It must include the reply to each of its calls and, if it
+ * has background work, all blocks below, which that work overlaps.
+ */
 function closedEnd(blocks: Sequence, start: number, end: number): number {
   const range = blocks.slice(start, end);
   if (range.some(({ kind }) => kind === 'background')) return blocks.length;

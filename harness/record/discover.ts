@@ -66,7 +66,10 @@ class Discovery {
   readonly #requests: readonly Request[];
   readonly #options: DiscoverOptions;
   readonly #children = new Map<number | undefined, number[]>();
-  /** The innermost run of each event, as far as the loops around it are known. */
+  /**
+   * Maps each event to its `Run`. This starts as its request, and becomes a loop iteration once a loop around the event
+   * is found.
+   */
   readonly #runOf = new Map<number, Run>();
   readonly #callOf = new Map<number, number>();
   readonly #orphans: ReadonlySet<number>;
@@ -79,7 +82,8 @@ class Discovery {
     this.#orphans = new Set(requests.flatMap(({ orphans }) => orphans));
     this.#shared = options.separatesSharedWork === true ? sharedWorkOf(tree, requests) : new Set();
     const depths = new Map<number | undefined, number>();
-    // An arrow without a label would match any message, so the calls below an unnamed one move up.
+    // A call without a label is not drawn, because its arrow would match any message. Its nested calls are attached to
+    // the nearest drawn call instead.
     const drawnParents = new Map<number | undefined, number>();
     for (const { events, roots, orphans, entry } of requests) {
       const run = { request: entry };
@@ -108,9 +112,9 @@ class Discovery {
     const main = this.#expand(mine(this.#options.isFlow ? unroll(steps, UNROLLED_REQUESTS_MAX) : steps));
     const lost = this.#options.omitsOrphans === true ? [] : this.#requests.map((one) => one.orphans);
     const shared = this.#mine(this.#requests.map(({ events }) => events.filter((index) => this.#shared.has(index))));
-    // Only the receiver's clock orders the calls of unknown senders.
+    // Group the calls from unknown senders by receiver, because only the receiver's clock can order them.
     const beside = [shared, ...this.#byReceiver(lost)].filter(({ length }) => length > 0);
-    // The first arrow stays on top, so that an orphan does not start an instance.
+    // Keep the first arrow above the `par`, so that a message with a missing parent cannot start an instance.
     const known =
       beside.length === 0
         ? main
@@ -119,7 +123,8 @@ class Discovery {
     const started = this.#requests.map(({ events }) =>
       events.flatMap((index) => (this.#startsWork(index) ? (this.#children.get(index) ?? []) : [])),
     );
-    // Detached work is outside every loop around the message that starts it.
+    // This work is drawn in parallel with the entire request, so it belongs to the request's run and not to a loop
+    // iteration.
     for (const [at, events] of started.entries()) for (const index of events) this.#setRun(index, runs[at]);
     return parallel([known, ...this.#byReceiver(started)]);
   }
@@ -173,7 +178,8 @@ class Discovery {
     const event = this.#tree.events[index];
     if (event === undefined) return [];
     const activity = [event.from, event.to, event.kind, this.#textOf(index, false)].join('\0');
-    // Positions are comparable only within a trace.
+    // Use times instead of positions in the trace, because a flow spans several traces and positions are comparable
+    // only within one.
     if (this.#options.isFlow && (this.#tree.parents[index] === undefined || event.span?.isExchange === true)) {
       const { time: start = 0 } = event;
       const { time: end = start } = this.#tree.events[this.#tree.replies.get(index) ?? -1] ?? {};
@@ -197,7 +203,8 @@ class Discovery {
     const [event, shape] = [this.#tree.events[index], this.#tree.shapes[index]];
     if (event === undefined || shape === undefined) return '';
     if (event.kind === 'reply') return replyText(event);
-    // A name that appears twice in a label would need the same value in both places.
+    // Number repeated placeholder names (`{id}`, `{id2}`), because a name that appears twice in a label would need the
+    // same value in both places.
     const used: string[] = [];
     const text = printShape(shape, (name) => {
       const count = used.filter((other) => other === name).length;
@@ -241,7 +248,8 @@ class Discovery {
   /** The arrow, followed by its nested calls and its reply, or by the work that it starts. */
   #withEffects(arrow: ArrowBlock, executions: readonly Step[]): Sequence {
     const log = executions.map(({ index }) => {
-      // A dashed arrow from a service to itself is read as another self-message.
+      // Draw no reply if a service calls itself, because a dashed arrow to the same lifeline is read as another
+      // self-message.
       const reply = arrow.from === arrow.to ? undefined : this.#tree.replies.get(index);
       if (reply !== undefined) this.#callOf.set(reply, index);
       const effects = [this.#children.get(index) ?? [], reply ?? []].flat();
@@ -262,7 +270,8 @@ const parallel = (operands: readonly Sequence[]): Sequence =>
 /** The label of a native reply may hold its payload, so only the status is drawn. */
 function replyText(reply: TraceEvent): string {
   const { span, label, status } = reply;
-  // GraphQL and JSON-RPC send their errors under HTTP 200, which a drawn `200` would accept.
+  // GraphQL and JSON-RPC send their errors under HTTP 200. Draw `OK` instead, because a drawn `200` would accept those
+  // errors too.
   const hidesErrors = ['graphql', 'mcp', 'rpc'].includes(conventionOf(span).name) && label === '200';
   if (label === '200' && span !== undefined && isUnsuccessful(reply)) return 'error';
   if (span !== undefined) return hidesErrors ? 'OK' : label;

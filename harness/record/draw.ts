@@ -48,7 +48,9 @@ export function draw(entry: EntryPoint, options: DrawOptions): Drawn {
     const outline = outlineOf(blocks);
     if (tried.has(outline) || (best !== undefined && arrowsIn(blocks).length > RETRIED_ARROWS_MAX)) continue;
     tried.add(outline);
-    // If the title is the first arrow's label, `check` does not compare placeholders, and may take a repeat for a second span.
+    // `check` recognizes a recorded diagram by a title that equals its first arrow's label. It then does not compare
+    // placeholders, and may take a repeated call for a second span of the first. So where that matters, try another
+    // title first.
     const plain = toDiagram(blocks, label, unit);
     const strict = toDiagram(blocks, `${label} (${receiver})`, unit);
     const hasSharedNames = compileContract(strict, []).value.placeholders !== undefined;
@@ -83,7 +85,10 @@ const LAYOUTS: readonly (readonly [Layout, string?])[] = [
   [{ ...LOOSE, isPlain: true, omitsParallelEffects: true }, 'calls have no order, and repeated ones no replies'],
 ];
 
-/** A flow without its order says less than a diagram for each request. */
+/**
+ * A flow tries only this many of the `LAYOUTS`. The looser layouts give up its order, and then a diagram for each
+ * request says more.
+ */
 const FLOW_LAYOUTS = 5;
 const DEPTHS = [4, 3, 2, 1, 0];
 const BECAUSE = 'because the sample does not conform otherwise';

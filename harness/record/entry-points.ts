@@ -27,7 +27,10 @@ export function requestsOf({ events, roots, parents }: CallTree): readonly Reque
   return [...requests.values()].flatMap((request) => (request.roots.length > 0 ? [withEntry(events, request)] : []));
 }
 
-/** Housekeeping on a stream. MCP's notifications are housekeeping to `check`, but they are steps of its protocol. */
+/**
+ * Whether a stream message is housekeeping, such as a ping, and so is not drawn. MCP notifications are drawn although
+ * `check` treats them as housekeeping, because they are steps of that protocol.
+ */
 const isHeartbeat = (event: TraceEvent | undefined): boolean =>
   event?.span?.stream === 'message' &&
   event.span.isHousekeeping === true &&

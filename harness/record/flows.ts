@@ -6,7 +6,10 @@ import type { Request } from './discover.ts';
 import type { EntryPoint } from './entry-points.ts';
 import { clustersOf, entriesIn, RUNS_MIN, type Group, type Visit } from './shared-values.ts';
 
-/** Entry points whose requests form runs. Each run counts as one request with several roots. It is named after its ends. */
+/**
+ * Entry points whose requests together form runs. Each run is stored as one request with several roots. The flow is
+ * named after its first and last request.
+ */
 export interface Flow extends EntryPoint {
   readonly entries: readonly EntryPoint[];
   /** The sample's tree, with the requests that a server made nested in the request that it was handling. */
@@ -15,7 +18,7 @@ export interface Flow extends EntryPoint {
 
 /** A longer run is a whole session, such as a test suite with one login. */
 const RUN_REQUESTS_MAX = 30;
-/** The share of a flow's runs that start alike, and the share that has more than one request. */
+/** The minimum share of a flow's runs that start alike, and the minimum share that have more than one request. */
 const [ALIKE_SHARE_MIN, JOINED_SHARE_MIN] = [0.8, 0.25];
 
 /** The flows among the `drawn` entry points. Each entry point is in at most one. */
@@ -34,7 +37,10 @@ export function flowsOf(tree: CallTree, entries: readonly EntryPoint[], drawn: R
   });
 }
 
-/** Requests may share a value without being a flow, as those for one product do. Then they start anywhere and repeat at random. */
+/**
+ * Whether the runs resemble each other enough to be a flow. Requests may also share a value by chance, as those for one
+ * product do. Such groups start at any entry point, and repeat requests at random.
+ */
 function areAlike(runs: readonly Group[]): boolean {
   const joined = runs.filter(({ length }) => length > 1);
   const isOneEntry = joined.filter((run) => entriesIn(run).length === 1).length * 2 > joined.length;
@@ -74,7 +80,10 @@ function visitOf({ events, replies }: CallTree, request: Request, entry: EntryPo
   return [{ traceId: call.traceId, startMs, endMs, steps: [], values, isFailed, request, entry }];
 }
 
-/** A request without a value, such as a discovery request, is a step if the flow's client makes it once for each run. */
+/**
+ * Whether an entry point whose requests share no value, such as a discovery request, is still a step of the flow. It is
+ * if the flow's client calls it once per run.
+ */
 function accompanies({ events }: CallTree, { requests }: EntryPoint, groups: readonly Group[]): boolean {
   const call = events[requests[0]?.entry ?? -1];
   return (
@@ -104,7 +113,10 @@ function runsOf(visits: Group, groups: readonly Group[], entries: readonly Entry
   });
 }
 
-/** The `GET` of a stream that stays open during later requests only opens a channel. It races with them, so it gets no arrow. */
+/**
+ * Whether the request is the `GET` of a stream that stays open during later requests. Its order relative to them
+ * varies, so it gets no arrow.
+ */
 function opensChannel({ events }: CallTree, { request, startMs }: Visit, run: Group): boolean {
   const { span, attributes } = events[request.entry] ?? {};
   if (span?.stream !== 'opening' || attributes?.['http.request.method'] !== 'GET') return false;
@@ -112,7 +124,10 @@ function opensChannel({ events }: CallTree, { request, startMs }: Visit, run: Gr
   return run.some((other) => startMs < other.startMs && other.startMs < lastMs);
 }
 
-/** A HAR file does not name senders. A request that is not the browser's, while a server handles the browser's, is that server's. */
+/**
+ * Infers the senders that a HAR file does not name. If a request from something other than the browser occurs while a
+ * server is handling the browser's request, that server is taken to have sent it.
+ */
 function withServerCalls(tree: CallTree, runs: readonly Group[]): CallTree {
   const [events, parents] = [[...tree.events], [...tree.parents]];
   for (const run of runs)

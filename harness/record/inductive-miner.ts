@@ -88,7 +88,9 @@ function components(activities: readonly string[], edge: Relation): Groups {
   return groups;
 }
 
-/** Activities share a group if each leads to the other, or neither does. */
+/**
+ * The groups of a sequence cut, in order. Two activities share a group if each leads to the other, or if neither does.
+ */
 function sequenceGroups(activities: readonly string[], precedes: Relation): Groups {
   const successors = new Map(activities.map((activity) => [activity, reachable(activity, activities, precedes)]));
   const leadsTo: Relation = (a, b) => successors.get(a)?.has(b) === true;
@@ -165,7 +167,10 @@ function loopCut<T extends Execution>(
   return iterations.length > log.length ? { kind: 'loop', children: [mine(iterations)], iterations } : undefined;
 }
 
-/** The fall-through: parallel chains keep some of the order. Each activity joins the first chain that it never races with. */
+/**
+ * The fallback if no cut applies: splits the activities into parallel chains, which keeps some of their order. Each
+ * activity joins the first chain with whose members it always has the same order.
+ */
 function chains(activities: readonly string[], precedes: Relation): Groups {
   const groups: string[][] = [];
   for (const activity of activities) {

@@ -1,12 +1,18 @@
 import { printShape, type CallTree } from '../scaffold/index.ts';
 import type { Request } from './discover.ts';
 
-/** In a smaller sample, every request may be the first of its kind. */
+/** Smaller samples have no odd requests, because in them any request may be the only one of its kind. */
 const REQUESTS_MIN = 10;
-/** If more than one request and more than this share are unique, variety is normal. */
+/**
+ * If more than one request, and more than this share of them, are unique, then variety is normal and none counts as
+ * odd.
+ */
 const ODD_SHARE_MAX = 0.02;
 
-/** The few requests that are unlike all others. Concurrent calls vary in their order, and loops in their counts, so each is also ignored in turn. */
+/**
+ * The few requests that are unlike all others. Requests are also compared without the order of their calls, and without
+ * the number of repetitions, because concurrent calls and loops vary in these.
+ */
 export function oddRequestsOf({ events, shapes }: CallTree, requests: readonly Request[]): readonly Request[] {
   if (requests.length < REQUESTS_MIN) return [];
   const stepOf = (index: number): readonly string[] => {

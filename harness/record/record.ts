@@ -75,7 +75,8 @@ export function recordDiagrams(trace: Trace, options: RecordOptions = {}): Recor
     );
     return [];
   });
-  // `listen` cannot check a flow, so a request with calls of its own keeps its diagram too.
+  // A flow replaces the diagrams of its entry points. An entry point with nested calls keeps its diagram too, because
+  // `listen` cannot check a flow.
   const covered = new Set(drawnFlows.flatMap(({ flow }) => flow.entries).filter((one) => !hasCalls(tree, one)));
   const single = wanted.filter((entry) => !covered.has(entry));
   const room = maxDiagrams - drawnFlows.length;

@@ -20,8 +20,9 @@ export const RUNS_MIN = 3;
 export const entriesIn = (visits: Group): EntryPoint[] => [...new Set(visits.flatMap(({ entry }) => entry ?? []))];
 
 /**
- * The runs of each flow. Cookies and tokens may outlive a run, so the requests are also grouped without them. The grouping
- * that connects the most entry points wins, and one that repeats beats one that does not.
+ * The runs of each flow. Cookies and tokens may outlive a run, so the requests are grouped both with and without them.
+ * The grouping that connects the most entry points wins, and a grouping whose runs recur beats a grouping whose runs do
+ * not.
  */
 export function clustersOf(visits: Group): readonly (readonly Group[])[] {
   const { varies, isIssued, isReissued } = factsOf(visits);
@@ -41,7 +42,10 @@ export function clustersOf(visits: Group): readonly (readonly Group[])[] {
   );
 }
 
-/** `isReissued`: one entry point returns the value again and again, as with the signature of a deleted cookie. */
+/**
+ * Tests on shared values. `isReissued`: one entry point returns the same value repeatedly, as with the signature of a
+ * deleted cookie, so the value identifies no run.
+ */
 function factsOf(visits: Group): Record<'varies' | 'isIssued' | 'isReissued', (value: Value) => boolean> {
   const texts = new Map<string, Set<string>>();
   const issuers = new Map<string, Set<EntryPoint | undefined>>();
@@ -64,7 +68,10 @@ function factsOf(visits: Group): Record<'varies' | 'isIssued' | 'isReissued', (v
   };
 }
 
-/** The groups of two or more drawn requests. A response links its request only to a value that it issues. */
+/**
+ * The groups of two or more drawn requests that share values. A value in a response links its request only if no
+ * earlier message had that value.
+ */
 function groupsOf(visits: Group, isChosen: (value: Value) => boolean): Group[] {
   const known = new Set<string>();
   const linksOf = ({ values }: Visit): string[] => {

@@ -1,8 +1,9 @@
 import type { CallTree } from '../scaffold/index.ts';
 
 /**
- * The calls that a service makes once in a request, while it handles whichever of several messages came last. Below each of
- * those messages they would be drawn many times, and optional everywhere.
+ * Finds the calls that a service makes once per request, but under varying parents: it makes them while handling
+ * whichever of several messages arrives last. Drawn below each of those messages, they would appear many times and be
+ * optional everywhere.
  */
 export function sharedWorkOf(
   { nodeOf }: CallTree,

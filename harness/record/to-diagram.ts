@@ -68,7 +68,9 @@ function participantsOf(blocks: Sequence): ReadonlyMap<string, Participant> {
   return participants;
 }
 
-/** A trace does not record conditions, so a branch is named after its outcome and frequency. */
+/**
+ * The label of an operand. A trace does not record conditions, so a branch is named after its outcome and frequency.
+ */
 function guardOf({ kind, guard, operands }: FragmentBlock, operand: Sequence, unit: string): string {
   if (kind === 'loop') return guard ?? 'repeated';
   if (kind !== 'alt' && kind !== 'opt') return '';

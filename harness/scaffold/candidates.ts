@@ -11,7 +11,7 @@ const CANDIDATES_MAX = 12;
 /** The weight of each kind of evidence. Unknown values are left out of the weighted mean. */
 const WEIGHTS = { content: 0.45, cause: 0.25, order: 0.2, alone: 0.1, once: 0.1 } as const;
 
-/** The event classes that a message could stand for, most likely first. */
+/** The event classes (see `EventClass`) that a message could stand for, most likely first. */
 export function candidatesFor(message: ContractMessage, sight: Sight): readonly Candidate[] {
   const { classes } = sight;
   const direct = classes.filter((one) => couldBe(message, one, sight)).map((one) => ({ one, via: null }));
@@ -63,8 +63,8 @@ function likenessOf(message: ContractMessage, one: EventClass, { sight, weightOf
 }
 
 /**
- * The share of the enclosing call's events that have a nested event of this class. Null if that is unknown, or if the
- * arrow is not nested in a call.
+ * Among the recorded calls of the arrow that encloses this message, the share that have an event of this class nested
+ * in them. Null if that is unknown, or if the message is not nested in a call.
  */
 function causedShare({ match }: ContractMessage, { events }: EventClass, sight: Sight): number | null {
   if (match.inside.kind !== 'caller' || match.inside.call === null) return null;
@@ -96,7 +96,9 @@ function orderShare({ drawn }: ContractMessage, { events }: EventClass, sight: S
   return all === 0 ? null : right / all;
 }
 
-/** The first event in each instance of the nearest matched arrow above (`step` -1) or below (1). */
+/**
+ * Finds the nearest matched arrow above (`step` -1) or below (`step` 1), and returns its first event in each instance.
+ */
 function nearestTaken(drawn: number, step: 1 | -1, sight: Sight): ReadonlyMap<string, number> | null {
   for (let arrow = drawn + step; sight.contract.drawn[arrow] !== undefined; arrow += step) {
     const events = sight.eventsOf.get(arrow);

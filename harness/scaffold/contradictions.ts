@@ -1,4 +1,7 @@
-/** Decides whether a label rules out an event. Binding the two would hide a real difference between diagram and system. */
+/**
+ * Decides whether a label rules out an event. An entry that bound the label to such an event would hide a real
+ * difference between diagram and system.
+ */
 import { readRequestLine, type UrlTemplate } from '../contract/index.ts';
 import type { SpanFacts, TraceEvent } from '../trace/index.ts';
 import { wordsOf } from './words.ts';
@@ -12,7 +15,8 @@ const SQL_WORDS: ReadonlySet<string> = new Set(wordsOf('into from set where for 
 export function namesOtherOperation(label: string, template: UrlTemplate | undefined, event: TraceEvent): boolean {
   const protocol = protocolOf(event);
   if (protocol === 'other') return false;
-  // The path of a gRPC call is its name.
+  // A label that names an HTTP request rules out other protocols. The exception is a gRPC call, whose name is a path
+  // and may be drawn as a request.
   if (template !== undefined) return protocol !== 'http' && !(protocol === 'rpc' && label.includes(event.label));
   const [, verb, rest = ''] = SQL.exec(label) ?? [];
   if (verb !== undefined) return isOtherStatement(verb, rest, event);
@@ -35,7 +39,8 @@ function protocolOf({ span, label }: TraceEvent): SpanFacts['protocol'] {
 
 function isOtherStatement(verb: string, rest: string, event: TraceEvent): boolean {
   const [, tracedVerb, tables = ''] = SQL.exec(event.label) ?? [];
-  // `DELETE` is also an HTTP method, and a document store has its own verbs.
+  // The event is not an SQL statement, but may still fit: `DELETE` is also an HTTP method, and a document store has its
+  // own verbs.
   if (tracedVerb === undefined) return protocolOf(event) !== 'database' && !event.label.startsWith(`${verb} `);
   const drawn = wordsOf(rest).filter((word) => !SQL_WORDS.has(word));
   // The last word identifies a table: `shop_order` may be drawn as `orders`, but `orders_archive` may not.
@@ -44,9 +49,15 @@ function isOtherStatement(verb: string, rest: string, event: TraceEvent): boolea
   return verb !== tracedVerb || (drawn.length > 0 && traced.length > 0 && !hasTable);
 }
 
-/** One name from the code, such as `GetRates`, `order.created` or `check_stock(sku)`, with a verb before it at most. */
+/**
+ * A label that is one identifier from the code, optionally after a verb: `GetRates`, `order.created`,
+ * `call check_stock(sku)`.
+ */
 const IDENTIFIER = /^(?:[a-z]+ )?(?=[^\s(]*(?:\p{Ll}\p{Lu}|\w[._/:]\w))[^\s(]+(?:\(.*\))?$/u;
 
-/** Whether the label is meant to match as it is written. If no event has it, that is a finding and not a gap in the binding. */
+/**
+ * Whether the label is technical, and so meant to match as written: a request, a statement, a cache command or an
+ * identifier. If no event has such a label, the system differs from the diagram, and no entry should hide that.
+ */
 export const isTechnical = (label: string, template: UrlTemplate | undefined): boolean =>
   template !== undefined || SQL.test(label) || CACHE_COMMAND.test(label) || IDENTIFIER.test(label.trim());

@@ -23,7 +23,10 @@ export function participantKey({ lifelines }: Contract, lifeline: Lifeline): str
   return scalar(isUnique ? lifeline.label : lifeline.id);
 }
 
-/** Arrows with the same address share an entry, or get a list with one item each. `events` has each arrow's count. */
+/**
+ * The lines under `messages`. Arrows with the same address (key under `messages`) share an entry, or get a list with
+ * one item each. `events` has the number of events of each arrow.
+ */
 export function messageLines<One extends Entry>(
   contract: Contract,
   entries: readonly One[],
@@ -56,7 +59,7 @@ function valueOf({ details }: Entry): string {
     return `${key}: ${typeof value === 'string' ? scalar(value) : String(value)}`;
   });
   if (pairs.length === 1 && details.match !== undefined) return scalar(details.match);
-  // A list item cannot be empty, so it states a default.
+  // A list item cannot be empty, so write `times: 1`, which is the default and changes nothing.
   return pairs.length === 0 ? '{ times: 1 }' : `{ ${pairs.join(', ')} }`;
 }
 

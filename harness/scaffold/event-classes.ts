@@ -155,7 +155,7 @@ function groupOf(event: TraceEvent, raw: readonly string[]): string {
 function add<Key>(sets: Map<Key, Set<string>>, key: Key, value: string): void {
   const known = sets.get(key);
   if (known === undefined) sets.set(key, new Set([value]));
-  // More values would not change any decision.
+  // Stop collecting at 1,000 values, since the count is only compared with much lower thresholds.
   else if (known.size < 1_000) known.add(value);
 }
 

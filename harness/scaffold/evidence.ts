@@ -8,27 +8,30 @@ import { sharedWords } from './structure/label-similarity.ts';
 import { nameSimilarity, roleOf } from './structure/name-similarity.ts';
 import { wordsOf } from './words.ts';
 
-/** One shared word or name is often a coincidence. */
+/** The minimum score, at about one point per similar label or name. A single similarity is often a coincidence. */
 const POINTS_MIN = 1.5;
 /** The minimum sum of two shares: of the calls with similar labels, and of the participants with similar names. */
 const SHARES_MIN = 0.55;
 /** If a flow has this many calls and all of them occur, one resemblance is enough. */
 const LARGE_FLOW_CALLS = 9;
 const SIMILAR_NAME = 0.5;
-/** Most systems have a database, a cache or a broker. */
+/** A similar name scores only this much for a database, a cache or a broker, because most systems have one. */
 const INFRASTRUCTURE_POINTS = 0.5;
 
-/** Verbs that the operations of any system have. */
+/** Verbs that occur in the operations of almost any system, and so are no evidence of a particular flow. */
 const COMMON_WORDS: ReadonlySet<string> = new Set(
   wordsOf(
     'create insert add save update updateOne delete remove find select query list check validate execute process resolve',
   ),
 );
 
-/** A message of the diagram without a binding, and the first event that its arrow matches with the binding. */
+/**
+ * A message of the diagram as compiled without a binding, and the first event that its arrow matches once the binding
+ * is applied.
+ */
 type Example = readonly [ContractMessage, TraceEvent];
 
-/** Whether enough labels and participants of the diagram resemble the events that the bound contract gives them. */
+/** Whether enough labels and participants of the diagram resemble the events that the binding maps them to. */
 export function hasEvidence(diagram: Diagram, bound: Contract, trace: Trace): boolean {
   const unbound = compileContract(diagram, []).value;
   const examples = examplesOf(unbound, bound, trace);
@@ -37,7 +40,7 @@ export function hasEvidence(diagram: Diagram, bound: Contract, trace: Trace): bo
   const names = namePoints(unbound, bound, examples);
   const calls = unbound.messages.filter(({ kind, from, to }) => kind !== 'reply' && from !== to).length;
   if (calls >= LARGE_FLOW_CALLS && examples.length >= calls && labels + names >= 1) return true;
-  // The first participant usually records no spans, so it has no traced name.
+  // The first participant usually records no spans and has no traced name to compare, so it is not counted.
   const shares = labels / Math.max(1, calls) + names / Math.max(1, unbound.lifelines.length - 1);
   return labels + names >= POINTS_MIN && shares >= SHARES_MIN;
 }
@@ -55,7 +58,10 @@ function examplesOf({ messages }: Contract, bound: Contract, trace: Trace): read
   });
 }
 
-/** The first request that is drawn identifies a flow, unless it is as general as `GET /` or `GET /{id}`. */
+/**
+ * Whether the first drawn request matches its event without a binding. That is enough to identify a flow, unless the
+ * request is as general as `GET /` or `GET /{id}`.
+ */
 function startsAsDrawn({ messages }: Contract, [first]: readonly Example[]): boolean {
   const match = messages.find((message) => message.match.template !== undefined)?.match;
   const hasName = match?.template?.segments.some((segment) => segment.kind === 'text' && segment.text !== '');

@@ -6,7 +6,10 @@ import { nameSimilarity } from './structure/name-similarity.ts';
 const PLURAL = /[^su]s$|\(s\)$/iu;
 const SIMILAR_NAME = 0.5;
 
-/** The undrawn services to which one request sends the same method and path. Empty unless a loop calls such a participant. */
+/**
+ * The undrawn services that receive the same method and path within one request. Empty unless a loop calls a
+ * participant with a plural name.
+ */
 export function fanOutTargets({ lifelines, messages, fragments = [] }: Contract, { events }: Trace): string[] {
   const repeated = new Set(
     fragments.flatMap(({ kind, operands }) => (kind === 'loop' ? operands.flatMap(({ arrows }) => arrows) : [])),

@@ -106,12 +106,16 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
   };
 }
 
-/** A binding with only strict rules, for a diagram that matches as it is drawn. Null if the sample supports none. */
+/**
+ * A binding with only strict rules (see rules/strict-rules.ts), for a diagram that already matches without a binding.
+ * Null if the sample supports no rule.
+ */
 export function rulesFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {
   const unbound = verify(compileContract(diagram, []).value, sample.trace);
   const inferred = withStrictRules(diagram, { ...unbound, lines: [], open: [], orderOnly: [] }, sample);
   const summary = summarize(inferred);
-  // With a binding, a placeholder is no longer the instance key.
+  // Without a binding, a drawn placeholder is the instance key, but with a binding it is not. Propose no rules if that
+  // would change the instances.
   const keysOf = (contract: Contract): string =>
     JSON.stringify(check(contract, sample.trace).instances.map(({ key }) => key));
   if (summary.rules === 0 || keysOf(unbound.contract) !== keysOf(inferred.contract)) return null;
@@ -134,14 +138,20 @@ const fileOf = (
 
 const SUCCESS_ONLY = 'entryStatus: OK';
 
-/** Excluding failed requests could hide a bug, so it is only suggested. */
+/**
+ * Whether the sample conforms once its failed requests are excluded. Excluding them could hide a bug, so the binding
+ * only suggests it in a comment.
+ */
 function describesHappyPath(diagram: Diagram, { sample, lines }: Inferred, { trace }: Sample): boolean {
   if (sample.outcome !== 'violates' || sample.conforming === 0) return false;
   const scoped = compileLines(diagram, [SUCCESS_ONLY, ...lines]);
   return scoped !== null && verify(scoped, trace).sample.outcome === 'conforms';
 }
 
-/** Prefers a flow of several requests if it scores higher, or nearly as high when no single request conforms. */
+/**
+ * Whether to prefer the binding that spans several requests (`flow`) to the binding for one request. It wins if it
+ * scores higher, or nearly as high when no single request conforms.
+ */
 function isBetterFlow(flow: Inferred, byStructure: Inferred, hasExchanges: boolean): boolean {
   const lead = qualityOf(flow) - qualityOf(byStructure);
   return lead > 0 || (lead === 0 && hasExchanges) || (lead >= -1 && byStructure.sample.conforming === 0);
@@ -165,7 +175,7 @@ export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): I
     return conformingShare(byStructure) === 1 && qualityOf(byStructure) > qualityOf(byWords) ? byStructure : byWords;
   const hasTraceIds = sample.trace.events.every(({ event }) => event.traceId !== undefined);
   const needsRelay = byWords.contract.messages.some(({ match }) => match.via !== undefined);
-  // If no run conforms, the diagram may span several call trees, and positions in one tree are weak evidence.
+  // If no run conforms by structure, the diagram may span several call trees, so matching by words also wins a tie.
   const isBetter =
     byStructure.sample.conforming === 0
       ? qualityOf(byWords) >= qualityOf(byStructure)
@@ -177,7 +187,10 @@ export function infer(diagram: Diagram, sample: Sample, searchWidth?: number): I
 export const showsOtherFlow = (diagram: Diagram, inferred: Inferred, { trace }: Sample): boolean =>
   isUnrelated(inferred) || (inferred.matched.size > 0 && !hasEvidence(diagram, inferred.contract, trace));
 
-/** A binding to another flow would cause false passes and false violations. */
+/**
+ * Turns the whole binding into comments. Used when the sample seems to show another flow, whose binding would cause
+ * false passes and false violations.
+ */
 function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): Inferred {
   const verified = verify(compileContract(diagram, []).value, sample.trace);
   return {

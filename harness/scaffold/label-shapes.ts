@@ -34,7 +34,7 @@ export function printShape(
   return `${method === null ? '' : `${method} `}${text.join('')}`;
 }
 
-/** A dot separates only next to a number, as in the topic `order.17.created`. */
+/** The separators between tokens. A dot counts only next to a number, as in the topic `order.17.created`. */
 const SEPARATOR = /([\s/:,;()[\]="'`|]+|(?<=\p{L})\.(?=\d)|(?<=\.\d{1,20})\.(?=\p{L}))/u;
 const ROUTE_PARAMETER = /^(?::(\w+)\??|\{(\w+)[^}]*\}|<(?:\w+:)?(\w+)>|\[(\w+)\]|\*+)$/u;
 /** Words that contain a digit but are not IDs. */
@@ -63,7 +63,10 @@ function requestOf({ attributes, label, span }: TraceEvent): { readonly method: 
   return typeof method === 'string' && typeof path === 'string' ? { method, path } : readRequestLine(label);
 }
 
-/** The server's route, token by token, if it describes this path. A catch-all route says nothing about IDs. */
+/**
+ * The tokens of the server's route (`http.route`), if it matches this path. Empty for a catch-all route, which does not
+ * say where the IDs are.
+ */
 function routeOf({ attributes }: TraceEvent, path: readonly string[]): readonly string[] {
   const route = String(attributes?.['http.route'] ?? '')
     .split(/(\/)/u)
@@ -72,7 +75,10 @@ function routeOf({ attributes }: TraceEvent, path: readonly string[]): readonly 
   return fits && route.length === path.length ? route : [];
 }
 
-/** Table and method names are never IDs, even if they contain digits. A native event may have any convention's label. */
+/**
+ * Whether the label names a table or a method, and so has no IDs even if it contains digits. All conventions are tried,
+ * because an event of a native trace does not say which one it follows.
+ */
 const namesOperation = ({ label, attributes = {} }: TraceEvent): boolean =>
   CONVENTIONS.some((convention) => convention.hasFixedLabel?.(attributes, label) === true);
 

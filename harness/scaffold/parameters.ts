@@ -18,7 +18,10 @@ export interface GuessedParameter {
 export interface GuessedParameters {
   /** The parameters, outermost first. */
   readonly parameters: readonly GuessedParameter[];
-  /** The parameters that identify an instance, outermost first. Empty if there is no good candidate. */
+  /**
+   * The parameters that identify an instance, outermost first, such as a deployment and then its pod. Empty if there is
+   * no good candidate.
+   */
   readonly instance: readonly string[];
   /** Other attributes that could be the instance key. */
   readonly others: readonly string[];
@@ -41,7 +44,8 @@ export function guessParameters(contract: Contract, classes: readonly EventClass
   const facts = factsOf(classes, trace);
   const examples = examplesIn(contract, classes);
   const through = [...facts.values()].filter(({ share, spread }) => share >= ONCE_PER_VALUE && spread >= 2);
-  // It is enough that the first request has the key, because the checker can correlate the other events.
+  // The fallback is an ID that only one class of events has, such as the first request. That is enough, because the
+  // checker can correlate the other events.
   const first = [...facts.values()].filter(({ key, share }) => share >= ALWAYS_ANOTHER && isNamingKey(key));
   const ranked = (through.length > 0 ? through : first).sort(byScore);
   const best = ranked.find(({ key }) => [...examples.values()].includes(key)) ?? ranked[0];
@@ -82,7 +86,7 @@ interface KeyFacts {
   readonly share: number;
   /** Mean number of classes in which one value is seen. */
   readonly spread: number;
-  /** Share of all classes that carry it. */
+  /** The share of all classes that have the attribute. */
   readonly reach: number;
 }
 
@@ -123,7 +127,10 @@ function byScore(a: KeyFacts, b: KeyFacts): number {
   return score(b) - score(a) || a.key.length - b.key.length;
 }
 
-/** Maps each example value in a label to the attribute that varies in its position. */
+/**
+ * Maps each example value in a label, such as `web-1` in `GET /pods/web-1`, to the attribute whose value the recorded
+ * paths have in that segment.
+ */
 function examplesIn(contract: Contract, classes: readonly EventClass[]): ReadonlyMap<string, string> {
   const votes = new Map<string, Map<string, number>>();
   const constants = new Set(

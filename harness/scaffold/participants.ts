@@ -30,7 +30,8 @@ const NAMES_MAX = 200;
 export function namesakesOf(contract: Contract, classes: readonly EventClass[], trace: Trace): readonly Namesake[] {
   const names = [
     ...new Map(
-      // A participant that only replies is in no event class.
+      // Add the participants of replies, because event classes leave replies out and would miss a participant that only
+      // occurs in them.
       [...classes, ...trace.events.flatMap(({ event }) => (event.kind === 'reply' ? [event] : []))].flatMap(
         ({ from, to }) =>
           [
@@ -214,7 +215,10 @@ function tracedRelations(classes: readonly EventClass[], name: string, isKnown: 
   return relations;
 }
 
-/** The strength of this evidence, from 0 to 1. An unknown partner counts half as much as a known one. */
+/**
+ * How much a participant's drawn partners say about its identity, from 0 to 1. A partner whose traced name is unknown
+ * counts half.
+ */
 function weightOf(drawn: Relations): number {
   const weights = [...drawn].map(([relation, partners]) => (relation.endsWith('somebody') ? 0.5 : 1) * partners.size);
   return Math.min(

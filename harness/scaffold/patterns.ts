@@ -4,7 +4,10 @@ import type { EventClass, Piece } from './event-classes.ts';
 /** Looks up the parameter that reads an attribute. */
 export type ParameterOf = (attribute: string) => string | undefined;
 
-/** A binding pattern that matches the events of a class, and those of no rival class between the same participants. */
+/**
+ * A binding pattern that matches the events of class `one`, but not those of `rivals`, the other classes between the
+ * same participants.
+ */
 export function patternOf(one: EventClass, rivals: readonly EventClass[], parameterOf: ParameterOf): string {
   if (one.method !== null) return `${one.method} /${one.pieces.map((piece) => segment(piece, parameterOf)).join('/')}`;
   if (one.pieces.every(({ kind }) => kind === 'text')) return exactPattern(one.sample);

@@ -30,7 +30,8 @@ export function poolsOf(contract: Contract, trace: Trace): Pools {
     const stem = stemOf(name);
     if (stem.length >= 2 && stem !== name) byStem.set(foldName(stem), [...(byStem.get(foldName(stem)) ?? []), name]);
   }
-  // If two lifelines resemble the stem, they may be two individual members.
+  // The stem is a name without its suffix: `worker` for `worker-1`. If two lifelines resemble it, the diagram may draw
+  // the replicas individually, so they form no pool.
   const isDrawnOnce = (stem: string): boolean =>
     lifelines.filter(({ label }) => likenessOfNames(label, stem) >= ALIKE).length < 2;
   const alike = [...byStem].flatMap(([stem, own]) => (own.length > 1 && isDrawnOnce(stem) ? [own] : []));
@@ -41,7 +42,7 @@ export function poolsOf(contract: Contract, trace: Trace): Pools {
   return new Map(pools.flatMap((own) => (own[0] === undefined ? [] : [[own[0], own] as const])));
 }
 
-/** Renames every member of a pool to the pool's first name. */
+/** Renames every member of a pool (see `Pools`) to the pool's first name. */
 export function withPools(trace: Trace, pools: Pools): Trace {
   if (pools.size === 0) return trace;
   const speakers = new Map([...pools].flatMap(([first, own]) => own.map((name) => [name, first] as const)));

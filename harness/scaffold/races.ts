@@ -9,7 +9,10 @@ import { comment } from './yaml-text.ts';
 /** An arrow, and the later arrows that some runs have before it. */
 type Races = ReadonlyMap<number, ReadonlySet<number>>;
 
-/** A run's first violation may hide others, which show once it is allowed. */
+/**
+ * The sample is checked up to this many times, because allowing one reversed pair may reveal further pairs in the same
+ * run.
+ */
 const ROUNDS_MAX = 4;
 const KEY = 'unordered:';
 

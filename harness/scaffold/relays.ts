@@ -2,7 +2,10 @@ import { foldName, type ContractMessage } from '../contract/index.ts';
 import { endFits, type Candidate, type Sight } from './sight.ts';
 import type { EventClass } from './event-classes.ts';
 
-/** The share of a last hop's events that must have an earlier hop with an equal attribute. */
+/**
+ * An attribute links two hops if at least this share of the last hop's events have the same value as an event of the
+ * first hop.
+ */
 const RELAYED_SHARE = 0.8;
 /** The minimum ratio of distinct values to events for a link attribute. This rules out constants. */
 const VALUES_SHARE = 0.2;

@@ -13,7 +13,10 @@ export interface Sample {
   /** Some event has a parent or a trace ID. */
   readonly hasStructure: boolean;
   readonly hasSpans: boolean;
-  /** The call tree of the masked events without their requests' housekeeping, built on first use. */
+  /**
+   * The call tree of the masked events, built on first use. It leaves out the housekeeping calls within a request:
+   * those that a library sends on its own, such as `PING` or `BEGIN`.
+   */
   readonly tree: () => CallTree;
 }
 
@@ -36,7 +39,10 @@ export function firstEvents(trace: Trace, count = SAMPLE_EVENTS): Trace {
 /** At most this many traces with the same calls are kept. Several are needed to distinguish IDs from fixed words. */
 const REPEATS_MAX = 3;
 
-/** Leaves out most of the span traces that repeat earlier ones, apart from the numbers in their labels. */
+/**
+ * Drops traces of spans that have the same calls as `REPEATS_MAX` earlier traces. Numbers in labels are ignored in that
+ * comparison.
+ */
 export function withFewRepeats(trace: Trace): Trace {
   if (!trace.events.every(({ event }) => event.span !== undefined && event.span.isExchange !== true)) return trace;
   const calls = new Map<string | undefined, Set<string>>();

@@ -36,7 +36,7 @@ export interface Scaffold {
   /** Compiled with the existing binding, if there is one. */
   readonly contract: Contract;
   readonly namesakes: readonly Namesake[];
-  /** If a participant has several traced names, `namesakes` and the candidates use the first. */
+  /** The replicas that count as one participant. `namesakes` and the candidates use the first name of each pool. */
   readonly pools: Pools;
   readonly parameters: GuessedParameters;
   readonly proposals: readonly Proposal[];
@@ -113,7 +113,7 @@ export function proposeFor(contract: Contract, sample: Trace): Scaffold {
   return { contract, namesakes, pools, parameters, proposals, matched };
 }
 
-/** Replaces the traced names that no event has with their guessed names. */
+/** Replaces each lifeline's traced name with its guessed name, if no event has the original name. */
 function withNamesakes(contract: Contract, namesakes: readonly Namesake[]): Contract {
   const names = new Map(
     namesakes.flatMap(({ lifeline, name, why }) =>
@@ -316,7 +316,10 @@ export function entriesOf(contract: Contract, proposals: readonly Proposal[]): r
   return entries;
 }
 
-/** The shortest address that selects this arrow and only its identical copies. Null if there is none. */
+/**
+ * The shortest address (key under `messages`) that selects only this arrow and its identical copies. Null if there is
+ * none.
+ */
 export function addressOf(
   { drawn }: Contract,
   arrow: DrawnArrow,

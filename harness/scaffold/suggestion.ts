@@ -1,4 +1,7 @@
-/** Keeps the binding suggestions of `check` from hiding what it has just reported. */
+/**
+ * Filters the binding suggestions of `check`, so that following a suggestion cannot hide a violation that `check` has
+ * just reported.
+ */
 import { arrowsOfEvents, labelTestOf } from '../checker/index.ts';
 import { matchTemplate, readRequestLine, type Contract, type Matcher } from '../contract/index.ts';
 import { effectOf } from '../conventions/index.ts';
@@ -17,9 +20,9 @@ export interface Checked {
 
 /** A binding for a diagram that has none. */
 export interface Suggestion {
-  /** The unseen arrows that it matches to events. */
+  /** The arrows that had no event in the check, and that match events with this binding. */
   readonly solved: readonly number[];
-  /** Empty if any entry would hide a finding. */
+  /** The lines of the binding. Empty if any entry would hide a violation. */
   readonly lines: readonly string[];
 }
 
@@ -42,7 +45,7 @@ export function suggestBinding(diagram: Diagram, checked: Checked, trace: Trace)
   return { solved: isDoubtful ? [] : solved, lines: hiding.size > 0 || isLenient ? [] : entries };
 }
 
-/** The keys with which `bind` accepts the repeats of its sample. */
+/** The keys that `bind` adds to allow repeated calls in its sample. */
 const RELAXATION = /\btimes: "|^unordered:|^retry:/u;
 
 /** Whether binding an unseen arrow to the event would accept another operation than the one that its label describes. */
@@ -57,10 +60,15 @@ export function hidesFinding(checked: Checked, arrow: number, event: TraceEvent 
   return access !== undefined && effect !== 'unknown' && access !== effect && !isOpaque(event);
 }
 
-/** A `POST` may carry a query, and a delivery any command. */
+/**
+ * Whether the event could be either a read or a write: a `POST` may carry a query, and an async message any command.
+ */
 const isOpaque = ({ label, kind }: TraceEvent): boolean => kind !== 'call' || label.startsWith('POST ');
 
-/** If no arrow matched, the diagram uses other words than the trace, and no violation was reported. */
+/**
+ * Whether any arrow matched. If none did, the diagram just uses other words than the trace, so there is no violation
+ * that a suggestion could hide.
+ */
 const isPartlyMatched = ({ contract, unseen }: Checked): boolean =>
   contract.messages.some(({ kind, drawn }) => kind !== 'reply' && !unseen.has(drawn));
 
@@ -70,7 +78,10 @@ const isTechnicalCall = ({ messages, drawn }: Contract, arrow: number): boolean 
       own === arrow && kind !== 'reply' && from !== to && isTechnical(drawn[arrow]?.text ?? '', match.template),
   );
 
-/** Diagrams often leave out `/api/v1`. Any other prefix may lead to another endpoint. */
+/**
+ * Whether the event is the drawn request with a prefix such as `/api/v1`, which diagrams often leave out. Any other
+ * prefix may lead to another endpoint.
+ */
 function hasOnlyApiPrefix({ template }: Matcher, { label }: TraceEvent): boolean {
   const request = readRequestLine(label);
   if (template === undefined || request === null) return false;

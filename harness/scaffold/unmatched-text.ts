@@ -42,7 +42,8 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
   const made = isBound ? proposeFor(contract, searched) : scaffold(diagram, searched);
   const nearly = nearMisses(contract, begun, unseen);
   const nearTo = ({ index }: DrawnArrow): readonly NearMiss[] => nearly.filter(({ arrow }) => arrow === index);
-  // A call that other arrows are nested in comes first, even without a similar event.
+  // The unmatched calls that keep the arrows nested in them from matching. These are listed first, even without a
+  // similar event.
   const awaited = new Set(nearly.flatMap(({ serves }) => (serves !== undefined && unseen.has(serves) ? [serves] : [])));
   const proposals = made.proposals
     .filter(
@@ -98,7 +99,10 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
 
-/** Leaves out the proxies and the housekeeping that `check` ignores, so that neither is suggested. */
+/**
+ * The trace as `check` sees it, without undrawn proxies and housekeeping calls such as `PING`, so that neither is
+ * suggested.
+ */
 const asChecked = (contract: Contract, trace: Trace): Trace => ({
   ...trace,
   events: fitEvents(

@@ -76,13 +76,19 @@ export function verify(contract: Contract, trace: Trace): Verified {
   };
 }
 
-/** The arrows that have an event. After a violation, the check may not assign the events that match. */
+/**
+ * The arrows that have an event. If the sample does not conform, every arrow that matches an event counts, because the
+ * check may assign no events after a violation.
+ */
 export const arrowsReached = ({ matched, events, sample }: Verified): ReadonlySet<number> =>
   sample.outcome === 'conforms' ? new Set([...matched].filter((arrow) => events[arrow] !== 0)) : matched;
 
 export const conformingShare = ({ sample }: Verified): number => sample.conforming / Math.max(1, sample.instances);
 
-/** Compares two inferred bindings: the matched arrows count double if every run conforms. */
+/**
+ * A score for comparing inferred bindings: the number of matched arrows, counted up to double according to the share of
+ * conforming runs.
+ */
 export const qualityOf = (one: Verified): number => one.matched.size * (1 + conformingShare(one));
 
 /** Neither the words nor the shape fit, so the sample probably shows another flow. */
@@ -99,8 +105,8 @@ export function describeSample({ outcome, instances, conforming }: SampleCheck):
 }
 
 /**
- * Whether `check` would treat an arrow as a second span of one operation, as in diagrams from older versions of
- * `record`.
+ * Whether `check` would treat some arrow as a second span of the operation above it, and skip it. Older versions of
+ * `record` drew such arrows.
  */
 export function hasSpanArrows(diagram: Diagram, trace: Trace): boolean {
   const { unobservable } = planCheck({ ...compileContract(diagram, []).value, isRecorded: true }, trace);

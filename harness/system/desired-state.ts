@@ -20,9 +20,9 @@ export interface Workload {
   readonly restarts: number;
   /** The minimum `metadata.generation`: 1, plus one for each change of the spec. */
   readonly generation: number;
-  /** The most pods that creation, scaling up and eviction can call for. */
+  /** The maximum number of pods that the workload may create in total, given its creation, scale-ups and evictions. */
   readonly creationsMax: number;
-  /** Whether the template selects no node. Undefined if it never did. */
+  /** Whether the pod template has a node selector that matches no node. Undefined if it never had one. */
   readonly isUnschedulable: boolean | undefined;
   readonly isPaused: boolean;
   readonly isDeleted: boolean;

@@ -159,7 +159,7 @@ async function evict(client: UserClient, target: Target & Forced): Promise<void>
   try {
     if (typeof name === 'string') await client.send('DELETE', client.path('pod', name), deleteOptions(target));
   } catch (error) {
-    // Its controller may have deleted it first.
+    // Ignore a 404, because the pod's controller may have deleted the pod first.
     if (!hasStatus(error, 404)) throw error;
   }
 }

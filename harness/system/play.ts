@@ -110,7 +110,8 @@ async function start(system: SystemUnderTest, scenario: Scenario, { timeouts, si
     );
   } catch (error) {
     cancelled.abort();
-    // start() may already have spawned processes, and only its result can stop them.
+    // Stop the system once start() returns, because it may already have spawned processes, and only its result can stop
+    // them.
     await abandon(starting, timeouts);
     throw error;
   }

@@ -8,7 +8,9 @@ type IsCarrier = (event: TraceEvent, parent: TraceEvent | undefined) => boolean;
 const isReplicaRequest: IsCarrier = ({ from, label }) =>
   from === 'ReplicaSetController' && /^(?:POST .*\/pods|DELETE .*\/pods\/[^/]+)$/.test(label);
 
-/** Attributes that a system may leave out, and the events that have them if it does not. */
+/**
+ * Attributes that a system may leave out. Each has a test for the events that carry it in a system that does record it.
+ */
 const OPTIONAL_ATTRIBUTES: Readonly<Record<string, IsCarrier>> = {
   'k8s.replicas.desired': ({ label }) => /^PUT \/registry\/(?:deployments|replicasets)\//.test(label),
   'k8s.replicas.current': isReplicaRequest,

@@ -16,7 +16,9 @@ export interface Settings {
   readonly app?: string;
   /** Deployments only, like the remaining settings. */
   readonly strategy?: 'RollingUpdate' | 'Recreate';
-  /** The first template selects no node, so its pods never become available. */
+  /**
+   * The deployment's first pod template has a node selector that matches no node, so its pods never become available.
+   */
   readonly unschedulable?: true;
   readonly maxSurge?: number | string;
   readonly maxUnavailable?: number | string;

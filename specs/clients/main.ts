@@ -82,7 +82,7 @@ async function testGroup(group: (typeof GROUPS)[number]): Promise<void> {
   };
   const trial = await tryEveryFault([join(project, 'requests.cjs'), join(project, 'clients.cjs')], variables);
   for (const [client, [refused, lost, unavailable]] of clients) {
-    // A publish without a confirmation has ended its span before it is written.
+    // Without publisher confirms, amqplib ends its span before it writes the message, so the delay is not in the span.
     const delay = client === 'amqplib' ? 'ok, 1 effects, not in the span' : 'ok, 1 effects';
     for (const [kind, expected = ''] of Object.entries({ delay, refuse: refused, 'lose-reply': lost, unavailable })) {
       const line = trial.alone.find((one) => one.startsWith(`${client} ${kind}: `)) ?? `${client} ${kind}: not planned`;

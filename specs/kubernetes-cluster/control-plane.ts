@@ -95,7 +95,7 @@ export class ControlPlane {
       `--etcd-servers=http://${etcd.address}`,
       '--bind-address=127.0.0.1',
       `--secure-port=${new URL(this.#url).port}`,
-      // A loopback address may be advertised only without the endpoint reconciler.
+      // The API server accepts a loopback address to advertise only if the endpoint reconciler is off.
       '--advertise-address=127.0.0.1',
       '--endpoint-reconciler-type=none',
       '--service-cluster-ip-range=10.96.0.0/24',
@@ -145,7 +145,8 @@ export class ControlPlane {
       clock: systemClock,
       transport: (request) => httpTransport({ ...request, agent, headers: { ...request.headers, authorization } }),
       report: (component, problem) => {
-        // The node authorizer may learn of a binding later than the kubelet does. The kubelet then retries.
+        // Do not print this error, which is expected: the node authorizer may learn of a pod's binding later than the
+        // kubelet does, and the kubelet then retries.
         if (!problem.includes('no relationship found')) process.stderr.write(`${component}: ${problem}\n`);
       },
     };

@@ -16,7 +16,10 @@ const CHECKOUT = `sequenceDiagram
   Payments-->>Orders: 200
   Orders-->>Customer: 201`;
 
-/** The number of instances, all of which conform, or all of which first violate the arrow with this text. */
+/**
+ * The expected result: the number of instances, which all conform or, with `violated`, all first violate the arrow with
+ * that text.
+ */
 interface Expected {
   readonly instances: number;
   /** Further instances, which conform because the bug does not affect them. */
@@ -44,7 +47,7 @@ const loginResult = (bug: string): Expected => ({
   ...(bug in LOGIN_BUGS && { violated: LOGIN_BUGS[bug] ?? '' }),
 });
 
-// The space checks that the preload's path is quoted.
+// The folder's name contains a space, to test that the path of the preloaded module is quoted.
 const project = mkdtempSync(join(tmpdir(), 'asdrawn capture-'));
 const examples = join(project, 'node_modules/asdrawn/docs/examples');
 const counts = { passed: 0, failed: 0 };
@@ -86,7 +89,8 @@ const PARTS: Readonly<Record<string, () => Promise<void>>> = {
     ] as const)
       await check(['checkout.mmd', '--capture', '--', ...command.split(' ')], { cwd, BUG: 'none' }, { instances });
   },
-  // Each request has spans and is captured, so a request that counted twice would violate the diagram.
+  // Each request is recorded twice, by the SDK's spans and by the capture. If the two were not merged, the diagram
+  // would be violated.
   async spans() {
     const cwd = join(project, 'shop');
     cpSync(join(examples, 'shop'), cwd, { recursive: true });

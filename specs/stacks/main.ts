@@ -99,7 +99,8 @@ async function testVariant(stack: Stack, variant: Variant, { cwd, env }: { cwd: 
     cwd,
     env: variant === 'bug' ? { ...env, BUG: stack.bug.name } : env,
   });
-  // Exit code 2 means that the example's own tests failed. A wrong verdict is recorded, so that it can be debugged.
+  // Save the recording even if the verdict is wrong, so that it can be debugged. Do not save after exit code 2, which
+  // means that the example's own tests failed.
   if (isRecording && [0, 1, 3, 4].includes(result.code)) saveRecording(stack, variant, spans);
 
   const differences = findDifferences(stack, variant, result);

@@ -6,7 +6,8 @@ import { PLAIN_START, type Scenario, type Step } from '../../harness/system/inde
 export interface CaughtMutant {
   readonly caughtBy: readonly string[];
   /**
-   * Whether the mutant passes the conformance scenario, and its own scenario without faults or overlapping operations.
+   * Whether the mutant escapes simpler tests: it passes the conformance scenario, and also its own scenario once faults
+   * and overlapping operations are removed.
    */
   readonly passesDefaultSchedule: boolean;
   readonly scenario: Scenario;

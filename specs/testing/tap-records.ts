@@ -1,4 +1,6 @@
-/** One line of `tap.jsonl` (see the recordings' README). Missing text fields are empty strings. */
+/**
+ * One line of a `tap.jsonl` file: a message as a recording proxy (tap) saw it. Missing text fields are empty strings.
+ */
 export interface TapRecord {
   readonly seq: number;
   /** Milliseconds since the epoch. */

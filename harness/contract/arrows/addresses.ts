@@ -3,7 +3,10 @@ import { beginsAtWord, foldLabel, foldName } from '../patterns/names.ts';
 import type { Lifeline } from '../types.ts';
 import { drawingOf, type Arrow, type Drawing } from './drawing.ts';
 
-/** The arrows that an address in a binding selects. If two addresses select the same arrow, the higher `rank` wins. */
+/**
+ * The arrows that an address selects. An address is the text by which a binding refers to arrows, such as a label or
+ * `From -> To`. If two addresses select the same arrow, the higher `rank` wins.
+ */
 export interface Addressed {
   readonly arrows: readonly number[];
   readonly rank: number;

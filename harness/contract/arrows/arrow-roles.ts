@@ -19,7 +19,10 @@ export function withArrowRoles(drawing: Drawing, bound: ReadonlyMap<number, Boun
 
 const REPLY_WORD = /\b(?:respon[sd]|repl[yi]|result|return|redirect|answer|location|link|see\b)/iu;
 
-/** `POST /hooks/paid` is a request. `302, redirect to GET /login` and `GET /orders response` only mention one. */
+/**
+ * Whether the label is a request, such as `POST /hooks/paid`. `302, redirect to GET /login` and `GET /orders response`
+ * only mention a request.
+ */
 function isRequest(text: string): boolean {
   if (findRequest(text) === null) return false;
   const prose = plainLabel(text).replace(/\/\S*/gu, '');

@@ -259,7 +259,10 @@ class Inliner {
 
 const idOf = ({ ids }: Copy, id: string | null): string | null => (id === null ? null : (ids.get(id) ?? id));
 
-/** Shifts the position of a late receipt. No fragment, and so no reference, can lie between a send and its receipt. */
+/**
+ * Shifts the position of a receipt that is drawn below its send. A plain shift is enough, because no fragment, and so
+ * no inlined reference, can lie between the two.
+ */
 const arrivalAt = (received: Message['received'], shift: number): Pick<Message, 'received'> =>
   received === undefined ? {} : { received: { ...received, after: received.after + shift } };
 

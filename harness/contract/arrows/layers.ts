@@ -31,7 +31,7 @@ export function withLayersMerged(
   const arrows = drawing.arrows.map((arrow): Arrow => {
     const { from, to, index, line } = arrow;
     if (inProcess.has(pairKey(from, to))) return arrow;
-    // A reply follows its call, even if the layer has returned in between.
+    // A reply uses the lifelines that its call was moved to, even if the layer has returned in between.
     const call = line === 'dashed' ? movedCalls.get(pairKey(to, from)) : undefined;
     if (call !== undefined) return { ...arrow, from: call.to, to: call.from };
     const outermost = (end: number | null): number | null => stacks.get(index)?.get(end ?? -1)?.[0] ?? end;
@@ -52,7 +52,10 @@ function isSameProcess(one: Lifeline | undefined, other: Lifeline | undefined): 
   return namesOf(one).some((name) => namesOf(other).includes(name));
 }
 
-/** Each operand starts with the layers that run at its fragment. After the fragment, a layer runs if it does on any path. */
+/**
+ * The running layers at each arrow. Each operand starts with those that were running when its fragment began. After the
+ * fragment, a layer is running if it is on any path.
+ */
 function stacksByArrow({ arrows, visits }: Drawing, inProcess: ReadonlySet<string>): ReadonlyMap<number, CallStacks> {
   const found = new Map<number, CallStacks>();
   const frames: { readonly entry: CallStacks; readonly exits: CallStacks[] }[] = [];

@@ -11,7 +11,7 @@ export interface Pairing {
   readonly servedCallOf: ReadonlyMap<number, number>;
   /** Replies that belong to different calls on different paths. They are missing from `callOf`, and are not checked. */
   readonly ambiguous: readonly number[];
-  /** Some pair of participants exceeded the limit on paths. */
+  /** Some pair of participants had more than `PATHS_MAX` different stacks of open calls. */
   readonly isTooBranched: boolean;
 }
 
@@ -38,7 +38,7 @@ const EMPTY: readonly Stack[] = [null];
 interface Followed {
   readonly arrows: readonly Arrow[];
   readonly formOf: (fragment: number) => FragmentForm;
-  /** For overtaking messages: maps an arrow to those received between its send and the next send. */
+  /** For overtaking messages: maps an arrow to the arrows that are received between its send and the next send. */
   readonly arrivals: ReadonlyMap<number, readonly number[]>;
 }
 
@@ -251,7 +251,7 @@ class Follower {
     return [...byCalls.values()].slice(0, PATHS_MAX);
   }
 
-  /** The number of replies to this pair's calls below the current arrow. */
+  /** The number of reply arrows below the current arrow that could close a call between this caller and callee. */
   #repliesLeft(key: string): number {
     return this.#repliesTo.get(key)?.filter((index) => index > this.#at).length ?? 0;
   }

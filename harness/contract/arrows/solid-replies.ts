@@ -1,7 +1,7 @@
 import type { Diagram } from '../../diagram/index.ts';
 import type { Arrow, Enclosure } from './drawing.ts';
 
-/** Limits on how many of a pair's latest open calls are examined, and on how many are returned. */
+/** Limits on how many of the latest open calls between two participants are examined, and on how many are returned. */
 const LOOKED_AT_MAX = 64;
 const CALLS_MAX = 8;
 

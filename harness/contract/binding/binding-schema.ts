@@ -28,7 +28,10 @@ const address = {
   description: 'An arrow: its label, the first words of its label, From -> To, From --> To, or From -> To: label.',
 } as const;
 
-/** Forbids these keys. Used under `dependencies`, which apply only to maps, so the string form is unaffected. */
+/**
+ * Forbids these keys. It is used under `dependencies`, which applies only to maps, so an entry that is a plain string
+ * is unaffected.
+ */
 const excludes = (others: readonly string[]) => ({ not: { anyOf: others.map((other) => ({ required: [other] })) } });
 
 const WAYS_TO_SHOW = ['match', 'when', 'fold', 'via', 'link', 'inside', 'times', 'erratum', 'lost', 'retry'] as const;

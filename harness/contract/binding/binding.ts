@@ -104,7 +104,10 @@ export interface StepDetails {
 export interface Spot {
   readonly key: Place | null;
   readonly value: Place;
-  /** If the string is written verbatim on one line, its offset from `value`. */
+  /**
+   * If the string is written verbatim on one line, the columns between `value` and its first character: 1 after a
+   * quote, else 0.
+   */
   readonly lead: number | null;
 }
 

@@ -17,7 +17,7 @@ export function checkBindings(diagrams: readonly Diagram[], bindings: readonly B
   });
 }
 
-/** By its heading or title, or the same without an extension. */
+/** Whether `wanted` is the diagram's name, its name without an extension, or its title. */
 function isCalled({ name, title }: Diagram, wanted: string): boolean {
   const folded = foldLabel(wanted);
   return [name, name.replace(/\.\w+$/u, ''), title].some((one) => one !== undefined && foldLabel(one) === folded);

@@ -194,7 +194,10 @@ function wrongName(name: string, pointer: string): Told {
   );
 }
 
-/** Reports two keys that exclude each other. One is in the error's schema path, and the other is found in the data. */
+/**
+ * Reports two keys that exclude each other. Ajv's error names only the first, in its schema path, so the second is
+ * looked up in the data.
+ */
 function conflict(error: DefinedError): Told {
   const one = /dependencies\/([^/]+)\/not$/u.exec(error.schemaPath)?.[1] ?? '';
   const forbidden = JSON.stringify(error.schema);

@@ -13,7 +13,7 @@ export interface YamlDocument {
 
 const LENGTH_MAX = 128 * 1024;
 const DOCUMENTS_MAX = 100;
-/** Counted after expanding aliases, because `&a [*a, *a]` expands forever. */
+/** The limit on nodes is counted after expanding aliases, because `&a [*a, *a]` expands forever. */
 const NODES_MAX = 5_000;
 const DEPTH_MAX = 20;
 /** Resolving an alias walks the whole document, so their number is limited. */

@@ -23,12 +23,15 @@ export type Drawn = Pick<Contract, 'messages' | 'drawn' | 'fragments'>;
 /** A reply, with the statuses named by its label or by the label of its branch. */
 interface Reply {
   readonly message: ContractMessage;
-  /** The innermost operand that may not happen, or undefined at the top level. */
+  /** The innermost enclosing operand that a run may skip, or undefined at the top level. */
   readonly operand: DrawnOperand | undefined;
   readonly text: string;
-  /** The statuses that its own label names, or else that of its branch. */
+  /** The statuses that the reply's label names, or else those that the label of its branch names. */
   readonly named: readonly SingleStatusRule[];
-  /** The named statuses that lead to this reply. */
+  /**
+   * Those of the `named` statuses that belong to this reply, so that the replies in other branches must not accept
+   * them.
+   */
   readonly claimed: readonly SingleStatusRule[];
   readonly only: StatusRule | undefined;
 }
@@ -43,7 +46,7 @@ const ANY_OUTCOME = /^\W*(?:(?:the|an?|http|returns?)\s+)*(?:response|reply|resu
 /** Words for a lookup that found nothing. */
 export const NOT_FOUND = /\b(?:not ?found|no such|missing)\b/iu;
 
-/** The messages, with a `branch` condition on each prose reply that has a sibling in another branch. */
+/** Adds a `branch` condition to each prose reply (see `isProse`) whose call has another reply in a different branch. */
 export function withBranchConditions(contract: Drawn): readonly ContractMessage[] {
   const { messages, fragments } = contract;
   if (fragments === undefined) return messages;
@@ -52,7 +55,8 @@ export function withBranchConditions(contract: Drawn): readonly ContractMessage[
   for (const message of messages) {
     const call = messages[message.replyOf ?? -1];
     if (call === undefined) continue;
-    // Equal calls in different branches, or in a poll loop and after it, are one call to an observer.
+    // Group replies by what their calls match. Equal calls in different branches, or in a poll loop and after it,
+    // cannot be distinguished in a trace, so their replies are alternatives.
     const { inside, ...match } = call.match;
     const key = JSON.stringify([call.from, call.to, match, inside.kind]);
     const known = byCall.get(key) ?? [];
@@ -70,7 +74,10 @@ export function withBranchConditions(contract: Drawn): readonly ContractMessage[
   });
 }
 
-/** Whether neither the label nor the binding restricts the reply. */
+/**
+ * Whether this is a prose reply, such as `order details`: neither its label nor the binding restricts its status or
+ * content.
+ */
 export const isProse = ({ match }: ContractMessage): boolean =>
   (match.status ?? match.httpStatus ?? match.when ?? match.label ?? match.words ?? match.template) === undefined;
 
@@ -81,7 +88,7 @@ interface Enclosing {
 
 const CONDITIONAL: ReadonlySet<string> = new Set(['alt', 'opt', 'break', 'loop', 'critical']);
 
-/** By arrow, the innermost operand around it that may not happen. */
+/** Maps each arrow to the innermost enclosing operand that a run may skip. */
 function conditionalOperands(fragments: readonly DrawnFragment[]): ReadonlyMap<number, Enclosing> {
   const found = new Map<number, Enclosing>();
   const enclosing = (fragment: DrawnFragment | undefined, index: number): Enclosing | undefined => {
@@ -111,7 +118,8 @@ function replyOf({ messages, drawn }: Drawn, message: ContractMessage, around: E
     (other) =>
       other.kind === 'reply' &&
       other !== message &&
-      // The label may instead refer to a later reply in the branch, or to one that the sender received earlier.
+      // The status in the branch's label may instead refer to a later reply in the branch, or to a reply that the
+      // sender received earlier.
       (operand?.arrows.includes(other.drawn) === true || (other.drawn < message.drawn && other.to === message.from)) &&
       mayHaveStatus(other, read.rule),
   );
@@ -135,7 +143,8 @@ function conditionOf(reply: Reply, replies: readonly Reply[]): BranchCondition |
       if (rule.kind === 'success' || rule.kind === 'error') return false;
       if (message.replyOf !== reply.message.replyOf) return isErrorRule(rule) && !isError;
       if (isErrorRule(rule)) return rule.kind === 'exact' || !isError;
-      // `empty list` may come with the 200 of another branch, but `declined` may not.
+      // Another branch's 200 is excluded only if this reply describes an error: `empty list` may have status 200 too,
+      // but `declined` may not.
       return describesError(reply.text) || (rule.kind === 'exact' && rule.status !== 200);
     }),
   );
@@ -160,7 +169,10 @@ function standsForSuccess({ text, named }: Reply, siblings: readonly Reply[]): b
   return !ANY_OUTCOME.test(text.split('\n')[0] ?? '') && siblings.every(isError);
 }
 
-/** Excludes the statuses of other branches, except those that include one of its own. Undefined if nothing is left. */
+/**
+ * Builds a condition that excludes the statuses of `others`, except any that would also exclude one of `own`, as `4xx`
+ * would exclude `404`. Undefined if the condition would restrict nothing.
+ */
 export function branchCondition(
   own: readonly SingleStatusRule[],
   others: readonly SingleStatusRule[],

@@ -115,7 +115,10 @@ function show(diagram: Diagram, content: BindingContent, findings: Findings): Sh
   };
 }
 
-/** A binding overrides the project's rules, except that `closed: writes`, which `bind` adds, keeps `closed: true`. */
+/**
+ * Merges the project's rules into a binding, whose own keys win. The exception is `closed: writes`, which `bind` adds
+ * automatically, and which must not weaken the project's `closed: true`.
+ */
 function withProjectRules(content: BindingContent, rules: CompileOptions['rules']): BindingContent {
   const staysClosed = rules?.closed === true && content.closed === 'writes';
   return { ...rules, ...content, ...(staysClosed ? { closed: true } : {}) };
@@ -215,7 +218,10 @@ const beginningOf = ({ steps, messages, fragments, notes, participants }: Diagra
     column: 1,
   };
 
-/** The topology's connections by lifeline; an empty list is kept, since it forbids everything. */
+/**
+ * The pairs of lifelines that the document's topology (a picture of which participants are connected) joins. An empty
+ * list is kept, since it forbids every connection.
+ */
 function connectionsOf(diagram: Diagram, lifelines: readonly Lifeline[]): Pick<Contract, 'connections'> {
   const pairs = connectedParticipants(diagram);
   if (pairs === null) return {};
@@ -228,7 +234,7 @@ function connectionsOf(diagram: Diagram, lifelines: readonly Lifeline[]): Pick<C
   return { connections };
 }
 
-/** The binding without its declared differences. */
+/** The binding without its declared differences from the diagram, such as `absent` and `erratum`. */
 function withoutErrata(content: BindingContent): BindingContent {
   const asDrawn = (message: MessageBinding): MessageBinding =>
     typeof message === 'object' && (message.absent !== undefined || message.erratum !== undefined) ? {} : message;
@@ -247,7 +253,8 @@ function withoutErrata(content: BindingContent): BindingContent {
 const inMessages =
   (plans: readonly ArrowPlan[]) =>
   ({ from, to, ...rest }: ArrowTiming): Timing => {
-    // A folded arrow begins with its first part and ends with its last.
+    // An arrow with `fold` has several messages. The time limit starts at the first message of `from`, and ends at the
+    // last message of `to`.
     const first = from.flatMap((arrow) => plans[arrow] ?? []).filter(({ count }) => count > 0);
     const last = to.flatMap((arrow) => plans[arrow] ?? []).filter(({ count }) => count > 0);
     return { ...rest, from: first.map((plan) => plan.first), to: last.map((plan) => plan.first + plan.count - 1) };
@@ -387,7 +394,10 @@ function termOf(diagram: Diagram, { drawing, choices, steps, plans, messages, ke
   return term;
 }
 
-/** Concurrent loops are ordered only through messages that carry the instance key. */
+/**
+ * Warns if fewer than two concurrent loops have a message with the instance key. Only such messages order the loops, so
+ * their order would not be checked.
+ */
 function warnOfKeyless(
   term: Node,
   messages: readonly ContractMessage[],
@@ -418,7 +428,10 @@ function messagePairs(
   return earlier.flatMap(messagesOf).flatMap((one) => later.flatMap(messagesOf).map((other) => [one, other] as const));
 }
 
-/** If one arrow overtakes another, each comes first at one end, so both orders are relaxed. */
+/**
+ * Converts `unordered` arrows to pairs of messages. If one arrow overtakes another, one is sent first and the other is
+ * received first, so the pair is listed in both orders.
+ */
 function unorderedPairs(
   plans: readonly ArrowPlan[],
   unordered: readonly Unordered[],

@@ -1,6 +1,7 @@
 /**
- * Ties fragments to the reply above them, using their labels or guards that test that reply. The reply gets an entry
- * copy for each path through these fragments, and the checker follows the path of the copy that an event matches.
+ * Makes a reply decide the fragment below it, as when a 404 must lead to the branch `not found`. Branch labels, or
+ * guards that test the reply, say which result leads where. The reply gets one entry copy (see `ContractMessage.entry`)
+ * for each path through the fragments, and the checker follows the path of the copy that an event matches.
  */
 import { namesRead } from '../expressions/expression-names.ts';
 import type { Findings } from '../findings.ts';
@@ -21,7 +22,7 @@ import { impliedStatuses, listsStatuses, type Branch } from './implied-statuses.
 type Choice = Extract<Node, { kind: 'alt' | 'opt' | 'break' }>;
 type Compiled = Drawn & { readonly term: Node; readonly guards: readonly Guard[] };
 
-/** A reply gets at most this many copies. Further fragments are not tied to it. */
+/** A reply gets at most this many copies, one per path. It does not decide fragments that would need more. */
 const WAYS_MAX = 64;
 
 /** The guards that each reply must satisfy on each path through the fragments that it decides. */
@@ -84,7 +85,7 @@ export function findDecisions(contract: Compiled, findings: Findings): Decisions
       ? unguarded(node.body)
       : mapChildren(node, unguarded);
   const term = ways.size === 0 ? contract.term : unguarded(contract.term);
-  // A reply that decides one fragment need not decide those around it.
+  // Once a reply decides some fragment, it is not reported for failing to decide another.
   const decidesAnother = ({ fragment, reply }: UntiedFragment): boolean =>
     guards.some((guard) => guard.reply === reply && guard.fragment !== fragment);
   return { term, guards, ways, untied: untied.filter((one) => !decidesAnother(one)) };
@@ -93,7 +94,7 @@ export function findDecisions(contract: Compiled, findings: Findings): Decisions
 /** The `reply` of a guard from the binding, until that reply is found. */
 export const UNRESOLVED = -1;
 
-/** Appends the entry copies of the replies that decide a fragment. */
+/** Appends one entry copy (see `ContractMessage.entry`) for each path that a deciding reply can select. */
 export function withDecidingCopies(
   messages: readonly ContractMessage[],
   { ways }: Decisions,
@@ -119,7 +120,10 @@ interface Case extends Branch {
 interface Site {
   readonly choice: Choice;
   readonly cases: readonly Case[];
-  /** The calls and replies, the nearest first, up to a fragment that no reply decides. Those of a `par` are equally near. */
+  /**
+   * The calls and replies above the fragment, the nearest first. The list ends at an earlier fragment that no reply
+   * decides. Each item is a group: one message, or the last message of each operand of a `par`.
+   */
   readonly above: readonly (readonly ContractMessage[])[];
 }
 
@@ -169,8 +173,8 @@ const decidingReply = (replies: readonly ContractMessage[]): ContractMessage | u
   single(replies) ?? single(replies.filter(({ match }) => match.status?.kind === 'anyOf'));
 
 /**
- * Only replies have a status. So if a guard reads `status` and its branch begins with a request, it tests the reply
- * above.
+ * The guards for a fragment whose binding guards test the reply above it. A guard that reads `status` does so if its
+ * branch begins with a request, because only replies have a status.
  */
 function byGuards(contract: Compiled, site: Site, bound: readonly Guard[]): Guard[] {
   const { cases } = site;
@@ -187,12 +191,16 @@ function byGuards(contract: Compiled, site: Site, bound: readonly Guard[]): Guar
   return cases.map(({ guard }): Guard => {
     const own = tests.find(({ operand }) => operand === guard.operand);
     if (own !== undefined) return { ...own, reply };
-    // A branch may have a guard on its first event as well.
+    // A branch without a test of the reply is taken if no other branch's test holds. It may still have a guard on its
+    // first event.
     return { ...guard, reply, unless: tests.map(({ when }) => when) };
   });
 }
 
-/** A guard for each case, or none if no reply decides the fragment. `after` holds the items below it. */
+/**
+ * Derives a guard for each case from the branch labels. Empty if no reply decides the fragment. `after` holds the items
+ * below the fragment.
+ */
 function byLabels(contract: Compiled, site: Site, after: readonly Node[]): Guard[] {
   const { cases, above } = site;
   const statuses = cases.map(({ text }) => readBranchStatus(text));
@@ -218,8 +226,8 @@ const listsAny = ({ match: { status } }: ContractMessage, statuses: Statuses): b
   status?.kind === 'anyOf' && statuses.some((one) => one !== undefined && overlaps(status, one.rule));
 
 function byStatuses(cases: readonly Case[], subject: ContractMessage, statuses: Statuses): Guard[] {
-  // In `alt 404`, the status may be the one that the branch itself replies with. Then only error statuses select a
-  // branch.
+  // In `alt 404`, the label may describe a reply inside the branch instead of the reply above. `isCertain` is false in
+  // that case, and then only error statuses select a branch.
   const isCertain = statuses.map(
     (status, at) =>
       status !== undefined &&
@@ -270,8 +278,8 @@ const beginsEachBranch = (caller: number | null, cases: readonly Case[]): boolea
   cases.every(({ messages: [first] }) => first === undefined || first.from === caller);
 
 /**
- * Finds the reply that appears to decide the fragment, if `guards` still let several of its results take several
- * branches.
+ * Finds a reply that appears to decide the fragment but does not, because even with `guards` several of its results may
+ * take more than one branch.
  */
 function untiedAt(contract: Compiled, site: Site, guards: readonly Guard[]): UntiedFragment[] {
   const { choice, cases, above } = site;

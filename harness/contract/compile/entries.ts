@@ -1,13 +1,13 @@
 import type { ContractMessage, Node } from '../types.ts';
 
-/** A guarded operand or critical fragment around a message. Its first event enters it. */
+/** A guarded operand or critical fragment around a message. A run enters the scope with the first event inside it. */
 type Scope =
   | { readonly kind: 'guard'; readonly guard: number }
   | { readonly kind: 'critical'; readonly fragment: number };
 
 /**
- * Appends an entry copy of each message for every enclosing scope of which it may be the first event. A message that
- * enters one scope also enters all scopes between that one and itself.
+ * Appends an entry copy (see `ContractMessage.entry`) of each message for every enclosing scope in which it may be the
+ * first event. A copy that enters an outer scope also enters all scopes nested between that scope and the message.
  */
 export function withEntries(messages: readonly ContractMessage[], term: Node): readonly ContractMessage[] {
   const scopes = scopesOf(term);

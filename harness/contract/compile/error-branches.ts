@@ -24,7 +24,10 @@ export interface ErrorBranches {
   readonly retried: ReadonlySet<number>;
 }
 
-/** Reads the labels of the fragments. A branch whose guard tests a reply counts too, because the binding decides it. */
+/**
+ * Finds the error branches and retry loops by their labels. A branch whose guard tests a reply counts too, because the
+ * binding then says which replies lead to it.
+ */
 export function errorBranches({ fragments = [], guards = [] }: Contract): ErrorBranches {
   const tested = new Set(
     guards.flatMap(({ fragment, operand, reply, when, unless }) =>
@@ -76,7 +79,7 @@ function enclosing(
   return [[fragment, operand], ...enclosing(fragments, fragments[outer?.fragment ?? -1], outer?.operand ?? 0)];
 }
 
-/** Its label names an error, or it is the bare `else` of branches that name successful statuses. */
+/** Whether the operand's label names an error, or it is a bare `else` after branches that name successful statuses. */
 function isErrorBranch({ kind, operands }: DrawnFragment, operand: DrawnOperand): boolean {
   if (kind !== 'alt' && kind !== 'opt' && kind !== 'break' && (kind !== 'critical' || operand === operands[0]))
     return false;
@@ -114,11 +117,14 @@ export interface LoopedCall {
   readonly call: number;
   /** The messages of the outermost loop that holds the call but not the reply. */
   readonly body: ReadonlySet<number>;
-  /** Another loop holds both, so a further call may begin its next iteration. */
+  /** An outer loop contains both the call and the reply, so a further call may begin that loop's next iteration. */
   readonly isRepeated: boolean;
 }
 
-/** By reply message, including entry copies. Such a reply stands for the reply to the last call. */
+/**
+ * Maps each reply that is drawn after the loop of its call to that call. Such a reply stands for the reply in the last
+ * iteration. Entry copies (see `ContractMessage.entry`) are included.
+ */
 export function repliesAfterLoops({ term, messages }: Contract): ReadonlyMap<number, LoopedCall> {
   const bodyOf = (loop: Node): ReadonlySet<number> => new Set(messagesIn(loop));
   const loops = nodesOf(term).flatMap((node) => (node.kind === 'loop' ? [bodyOf(node)] : []));

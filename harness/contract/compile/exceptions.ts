@@ -52,7 +52,10 @@ function messagesAt(
   });
 }
 
-/** One call of an arrow with `fold` is selected by its pattern. */
+/**
+ * The messages that are parts of a `fold` and have this pattern. An exception can select one part of an arrow in this
+ * way.
+ */
 const foldedCalls = (pattern: string, plans: MessageSources['plans']): readonly number[] =>
   plans.flatMap(({ bound, first, count }) =>
     (bound?.details.fold ?? []).flatMap((part, index) => (part === pattern && index < count ? [first + index] : [])),

@@ -27,18 +27,22 @@ export interface Below {
   readonly later: readonly ContractMessage[];
 }
 
-/** Whether the label of the reply lists several statuses. A list in the binding does not say that they separate branches. */
+/**
+ * Whether the reply's drawn label lists several statuses, as in `200 or 403`. A list in the binding does not count,
+ * since it does not imply that the statuses lead to different branches.
+ */
 export const listsStatuses = ({ drawn }: Drawn, { drawn: arrow, match }: ContractMessage): boolean =>
   match.status?.kind === 'anyOf' && readStatusRule(drawn[arrow]?.text ?? '')?.kind === 'anyOf';
 
-/** For each branch, the errors of the reply that lead to it. */
+/** For each branch, the error statuses of the reply that lead to it. */
 export function impliedStatuses(contract: Drawn, reply: ContractMessage, below: Below): (BranchStatus | undefined)[] {
   if (listsStatuses(contract, reply)) return byListedErrors(reply, below);
   return isProse(reply) && below.isEitherOr ? byErrorWords(below.branches) : [];
 }
 
 /**
- * An error status leads to the branch whose label describes an error. A success may too, since its body may report one.
+ * Assigns error statuses to the branch whose label describes an error. A successful status may lead there too, since
+ * the response body may report an error.
  */
 function byErrorWords(branches: readonly Branch[]): (BranchStatus | undefined)[] {
   if (!branches.some(({ text }) => !mentionsError(text) && !SETBACK.test(text.replace(/^(?:else|otherwise)$/iu, ''))))
@@ -52,8 +56,8 @@ function byErrorWords(branches: readonly Branch[]): (BranchStatus | undefined)[]
 }
 
 /**
- * Assigns each listed error to the only branch that replies with it, or else to the one of two whose label describes
- * it.
+ * Assigns each error that the reply lists to the only branch that replies with that error. Failing that, if there are
+ * two branches, it goes to the branch whose label describes it.
  */
 function byListedErrors(reply: ContractMessage, { branches, isEitherOr, later }: Below): (BranchStatus | undefined)[] {
   const statusesIn = (messages: readonly ContractMessage[]): SingleStatusRule[] =>

@@ -6,7 +6,10 @@ import type { Parameters } from '../patterns/placeholders.ts';
 import type { Contract, Parameter } from '../types.ts';
 import { boundStatuses } from './bound-statuses.ts';
 
-/** A guessed parameter is the key only if there is no binding. A parameter named `traceId` takes priority over the keyword. */
+/**
+ * Chooses the instance key. A guessed parameter is the key only if there is no binding. `instance: traceId` means a
+ * parameter of that name if there is one, and otherwise the trace ID.
+ */
 export function instanceKey(
   binding: Binding | null,
   parameters: Parameters,

@@ -19,7 +19,7 @@ export interface MessageSources {
   readonly lifelines: readonly Lifeline[];
   readonly drawn: readonly DrawnArrow[];
   readonly pairing: Pairing;
-  /** See `answerableCalls`. */
+  /** For each solid arrow, the calls that it could be the reply to. See `answerableCalls`. */
   readonly answerable: ReadonlyMap<number, readonly number[]>;
   readonly parameters: Parameters;
   readonly addresses: Addresses;
@@ -65,8 +65,9 @@ function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
 }
 
 /**
- * Lets a solid arrow back to a caller also match the reply. A matcher from the binding must test the label, `kind` or
- * `status` for that. Other conditions were written for requests, and replies often have the same attributes.
+ * Lets a solid arrow back to a caller also match the reply to that call. This applies only if the matcher tests the
+ * label, `kind` or `status`. A matcher that tests only attributes was written for a request, and would wrongly match
+ * replies, which often have the same attributes.
  */
 function withReply(match: Match, { kind, arrow, bound }: ArrowPlan, sources: MessageSources): Match {
   const { match: pattern, when, fold, via, lost, erratum } = bound?.details ?? {};
@@ -124,7 +125,8 @@ function boundMatch(plan: ArrowPlan, details: MessageDetails, path: Path, source
   if (match !== undefined || erratum !== undefined) {
     const patternPath = sources.findings.isText(path) ? path : [...path, 'match'];
     const frame = erratum === undefined ? readFrame(plan.arrow.text) : undefined;
-    // `OK` for `["OK", id, true]` only names the message's type, and so does not replace its other fields.
+    // If the pattern is only the type of a drawn JSON message, as `OK` is for `["OK", id, true]`, the other drawn
+    // fields are still required.
     const isType = frame?.fields.some(({ values }) => values?.includes(match ?? '')) === true;
     return { ...arrowMatch(match, [when], patternPath, sources), ...relayed, ...(frame && isType && { frame }) };
   }
@@ -141,7 +143,10 @@ function boundMatch(plan: ArrowPlan, details: MessageDetails, path: Path, source
   };
 }
 
-/** An arrow's pattern introduces placeholders as its label does. A name that resembles a declared parameter is a typo. */
+/**
+ * Like `patternMatch`, but the pattern may introduce new placeholders, as a label may. A new name that resembles a
+ * declared parameter is reported as a typo.
+ */
 const arrowMatch: typeof patternMatch = (match, conditions, path, sources) => {
   const { parameters } = sources;
   const declared = parameters.list.flatMap(({ name, guessed }) => (guessed ? [] : [name]));
@@ -196,7 +201,8 @@ function viaOf({ via, link }: MessageDetails, { lifelines }: MessageSources): Pi
 function insideOf(plan: ArrowPlan, sources: MessageSources): Matcher['inside'] {
   const { inside, via } = plan.bound?.details ?? {};
   if (typeof inside === 'string') return insideMessage(plan, inside, sources);
-  // A reply is already linked to its call, and a relayed message to its hops.
+  // Require no nesting of a reply, which is already linked to its call, or of a relayed message, which is linked to its
+  // hops.
   if (inside === false || plan.kind === 'reply' || via !== undefined) return { kind: 'free' };
   const served = sources.pairing.servedCallOf.get(plan.arrow.index);
   return { kind: 'caller', call: served === undefined ? null : (lastMessage(sources.plans[served]) ?? null) };
@@ -228,8 +234,9 @@ function insideMessage(plan: ArrowPlan, address: string, sources: MessageSources
 }
 
 /**
- * Whether the arrow is sent while its sender handles `cause`. Then `cause` must be the nearest call, not just an
- * ancestor. Steps have no reply arrows, so there every solid arrow that is not one-way counts as a call.
+ * Whether the arrow is sent while its sender handles the call `cause`. If so, the event must be nested directly in that
+ * call, not just somewhere below it. A list of steps has no reply arrows, so there every solid arrow that is not
+ * one-way counts as a call.
  */
 const isServedBy = (plan: ArrowPlan, cause: ArrowPlan | undefined, { drawn }: MessageSources): boolean =>
   cause !== undefined &&
@@ -260,7 +267,10 @@ function asksFor(when: string | undefined, from: string | undefined): boolean {
   return when !== undefined && from !== undefined && namesDemanded(when).includes(from);
 }
 
-/** Marks the messages that carry the last key parameter: through a pattern, `when`, the drawn label, or their call. */
+/**
+ * Marks the messages that carry the last parameter of the instance key (`Contract.key`): through a pattern, `when`, the
+ * drawn label, or their call.
+ */
 export function withKeys(
   drafts: readonly Draft[],
   key: string | undefined,

@@ -25,7 +25,7 @@ export function refuseForeignKeys(diagram: Diagram, content: BindingContent, fin
       });
 }
 
-/** Reports a `break` in a concurrent loop, which never ends. */
+/** Reports a `break` in a concurrent loop, because such a loop never ends. */
 export function refuseBreaks(diagram: Diagram, concurrent: ReadonlySet<number>, findings: Findings): void {
   const pending: { readonly items: readonly Item[]; readonly isEndless: boolean }[] = [
     { items: diagram.items, isEndless: false },

@@ -22,7 +22,7 @@ const UNITS: ReadonlyMap<string, number> = new Map([
   ['h', 3_600_000],
 ]);
 
-/** An entry with more pairs of arrows is not checked against the diagram's order. */
+/** If a `within` entry covers more pairs of arrows than this, it is not compared with the diagram's order. */
 const PAIRS_MAX = 100;
 
 /** Compiles the entries of `within`, such as `"a .. b": 30s`. */

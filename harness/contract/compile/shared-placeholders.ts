@@ -16,13 +16,18 @@ import type {
 } from '../types.ts';
 import { childrenOf } from './entries.ts';
 
-/** Names that give the kind of a value, but not the entity it belongs to. `record` numbers them: `{id}`, `{id2}`. */
+/**
+ * Generic names, such as `{id}`, which say what kind of value it is but not what it identifies. They may end in a
+ * number, because `record` writes `{id}` and `{id2}`.
+ */
 const GENERIC =
   /^(?:[a-z]|id|uuid|guid|pk|key|name|slug|path|type|value|param|token|hash|version|timestamp|page|cursor|offset|limit)\d*$/iu;
 
-/** Whether a placeholder with this name matches any value each time. */
+/** Whether a placeholder with this name is too generic to compare: `{id}` on two arrows need not be the same ID. */
 export const isGenericName = (name: string): boolean => GENERIC.test(name);
-/** In drawn JSON, a name may also be the type of a value, or stand for any content. */
+/**
+ * Further names that are generic in drawn JSON, where they may describe a type (`string`) or any content (`payload`).
+ */
 const GENERIC_IN_FRAME =
   /^(?:string|str|number|int|integer|float|bool|boolean|any|data|payload|params|body|content|text|message|msg|event|result|error|reason|status|code|time|ts|seq|count)$/iu;
 
@@ -54,7 +59,8 @@ export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholde
         hint: suggest(name, names, 'placeholders'),
       });
   const isRecorded = hasRecordedNames(diagram);
-  // A parameter with `from` has its value in an attribute, and a label may hold another name for the same thing.
+  // Unless the binding sets `same`, skip generic names, names that `record` chose, and parameters with `from`. The
+  // value of those is in an attribute, and the label may identify the same object differently.
   const compared = names.filter((name) => {
     const { example, from } = parameters.get(name) ?? {};
     const isGeneric = isGenericName(name) || (inFrames.includes(name) && GENERIC_IN_FRAME.test(name));
@@ -93,8 +99,9 @@ function isShown(text: string, { name, example = name }: Parameter): boolean {
 }
 
 /**
- * Whether `record` may have taken the names from the routes of different services, where one `{userId}` need not be another.
- * It declares every participant, and uses the first arrow's label as the title.
+ * Whether the diagram looks like the output of `record`, which declares every participant and uses the first arrow's
+ * label as the title. Its placeholder names may come from the routes of different services, so two `{userId}` need not
+ * have the same value.
  */
 export function hasRecordedNames({ title, messages: [first], participants }: Diagram): boolean {
   const unnumbered = (text: string): string => text.replace(/\d+\}/gu, '}');
@@ -145,7 +152,10 @@ function usesOf({ term, messages, drawn, parameters }: Sources, required: readon
 
 const isScope = ({ kind }: Node): boolean => kind === 'loop' || kind === 'alt';
 
-/** A use shares the value of an earlier one, unless that is in a loop that has ended or in another branch of an `alt`. */
+/**
+ * Groups the uses that must have the same value. A use joins an earlier use, unless the earlier use is in a loop that
+ * has ended or in another branch of an `alt`.
+ */
 function groupByScope(name: string, uses: readonly LocatedUse[]): readonly SharedPlaceholder[] {
   const groups: { readonly loop: Node | undefined; readonly members: LocatedUse[] }[] = [];
   for (const located of uses) {

@@ -16,12 +16,12 @@ export interface FragmentChoices {
   readonly optional: ReadonlySet<number>;
   /** Loops that run concurrently. */
   readonly concurrent: ReadonlySet<number>;
-  /** By loop: the `each` parameter, whose values iterate separately. */
+  /** For each loop with `each`, the parameter whose different values iterate concurrently. */
   readonly each: ReadonlyMap<number, string>;
   readonly guards: readonly Guard[];
 }
 
-/** A node, and whether any message in it carries the last key parameter. */
+/** A node, and whether any message in it carries the last parameter of the instance key (`Contract.key`). */
 export interface Built {
   readonly node: Node;
   readonly keyed: boolean;

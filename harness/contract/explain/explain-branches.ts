@@ -12,7 +12,7 @@ export const conditionText = ({ only, except, isSuccess }: BranchCondition): str
     ...(isSuccess === true ? ['no error other than 404'] : []),
   ].join(', ');
 
-/** What a guard requires. Nothing for a branch that any reply may lead to. */
+/** Describes what a guard requires. Empty for a branch that any reply may lead to. */
 export function guardLines(contract: Contract, { text, when, reply, status, unless = [], ...at }: Guard): string[] {
   if (reply === undefined) return [`"${clean(text)}" requires that its first event satisfies ${clean(when)}`];
   const fragment = contract.fragments?.[at.fragment];
@@ -37,14 +37,14 @@ export function untiedText(contract: Contract, { fragment, reply }: UntiedFragme
   return `the ${drawn?.kind ?? ''} in ${placeName(contract, drawn)} is not tied to the reply in ${lineName(contract, reply)}, so the choice of branch is not checked; to tie it, put a status in each branch's label, or add ${guard} to the binding`;
 }
 
-/** The calls that their retry loop may not repeat after a success. */
+/** One line for each call in a retry loop that must not be repeated after it has succeeded. */
 export const retryLoopLines = (contract: Contract): string[] =>
   [...retriedCalls(contract).keys()].map(
     (call) =>
       `${lineName(contract, call)} may not be repeated after it succeeded, unless it only reads; to allow that, set idempotent: true for it`,
   );
 
-/** The replies that are drawn after the loop of their call. */
+/** One line for each reply that is drawn after the loop that contains its call. */
 export const lastAttemptLines = (contract: Contract): string[] =>
   [...repliesAfterLoops(contract)]
     .filter(([reply]) => contract.messages[reply]?.entry === undefined)

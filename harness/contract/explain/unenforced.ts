@@ -180,8 +180,8 @@ export function guessedPlaceholders(contract: Contract): readonly string[] {
 }
 
 /**
- * Suggests `each` for sequential loops that seem to create one object per iteration. Such a loop has a POST without
- * some non-key parameter, and another message with it.
+ * Suggests `each` for sequential loops that seem to create one object per iteration. Such a loop has a POST that lacks
+ * some parameter other than the instance key, and another message that has this parameter.
  */
 export function loopsForEach(contract: Contract): readonly string[] {
   const inner = contract.parameters.filter(({ name }) => !contract.key.includes(name));

@@ -4,7 +4,10 @@ import { lowerAscii } from './library-evaluator.ts';
 import { compileRegex } from './linear-regex.ts';
 import { childrenOf, nameOf, nameTestedBy, type NodeOf, stringLiteralOf } from './syntax-tree.ts';
 
-/** These operands are outside the subset, so the library must evaluate the expression for this event. */
+/**
+ * Returned if the operands have types that this module does not handle. The CEL library then evaluates the expression
+ * for that event.
+ */
 export const DEFER = Symbol('defer to the library');
 
 /** The result of an evaluation. It is undefined if an attribute is missing. */
@@ -109,7 +112,10 @@ function method(node: NodeOf<'rcall'>): Closure | null {
   return 'error' in regex ? null : unary(receiver, (text) => (typeof text === 'string' ? regex.test(text) : DEFER));
 }
 
-/** Like a chain of `||`: an equal member makes it true even if another member is missing. */
+/**
+ * Compiles `x in [a, b]` like `x == a || x == b`: one equal member makes it true, even if another member is a missing
+ * attribute.
+ */
 function membership({ args: [element, list] }: NodeOf<'in'>): Closure | null {
   if (list.op !== 'list') return null;
   const wanted = compileSubset(element);

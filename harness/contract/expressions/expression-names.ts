@@ -5,7 +5,7 @@ import { nameOf, nameTestedBy, parseExpression } from './syntax-tree.ts';
 /** A field or attribute that an expression reads. */
 export interface ReadName {
   readonly name: string;
-  /** It is only used in `has()`, so its absence is a valid result. */
+  /** The name occurs only in `has()`, so the expression has a result even if the attribute is missing. */
   readonly isOnlyAskedFor: boolean;
 }
 

@@ -59,7 +59,10 @@ export function collectionOf(scope: ExpressionScope, name: string, value: Expres
   }
 }
 
-/** The attribute of an object or a list in an HTTP body. Its fields and elements are the attributes below it. */
+/**
+ * The values that mark an object or a list in an HTTP body. Its fields and elements are separate attributes, whose
+ * names extend the name of the marker.
+ */
 const [OBJECT, LIST] = ['{…}', '[…]'];
 
 function bodyPartOf({ attributes = {} }: ExpressionScope, root: string, marker: string): unknown {

@@ -95,7 +95,8 @@ let shared: Environment | undefined;
 
 function environment(): Environment {
   if (shared !== undefined) return shared;
-  // The original text has passed the limits; the parentheses that we add nest more deeply.
+  // The user's text has already passed the limits on size and depth. The rewritten text needs higher limits, because of
+  // its added parentheses.
   shared = new Environment({
     unlistedVariablesAreDyn: true,
     homogeneousAggregateLiterals: false,

@@ -2,7 +2,7 @@ import { type ASTNode, Environment, ParseError } from '@marcbachmann/cel-js';
 import type { ExpressionError } from './syntax-error.ts';
 
 const LENGTH_MAX = 4_000;
-/** These also bound every recursion over the tree. */
+/** The parser's limits, which also bound every recursion over the tree. */
 const LIMITS = { maxAstNodes: 1_000, maxDepth: 100 };
 
 /** A node with one of the given operators. */
@@ -12,8 +12,9 @@ export type NodeOf<Op extends ASTNode['op']> = Extract<ASTNode, { readonly op: O
 export const MACROS: ReadonlySet<string> = new Set(['all', 'exists', 'exists_one', 'map', 'filter']);
 
 /**
- * In `http.request.header.x-request-id`, a hyphen belongs to the name. Header names are lowercase, so a capital letter can
- * stand for it, which keeps all offsets.
+ * In `http.request.header.x-request-id`, the hyphens belong to the name, but CEL would read them as minus signs. They
+ * are replaced with `HYPHEN` for parsing. That capital letter cannot occur in a lowercase header name, and keeps all
+ * offsets.
  */
 const STRING_OR_HEADER =
   /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|\bhttp\.(?:request|response)\.header\.[a-z\d_]+(?:-[a-z\d_]+)+/gu;

@@ -4,7 +4,7 @@ import type { ArrowPlan } from '../compile/arrow-plans.ts';
 import type { Order } from '../types.ts';
 import { mustPrecede, type Ordered } from './order.ts';
 
-/** What bridging needs to know of the fragments. */
+/** The facts about fragments that `bridgedArrows` needs. */
 export interface FragmentFacts {
   readonly fragments: Diagram['fragments'];
   readonly concurrent: ReadonlySet<number>;
@@ -77,7 +77,7 @@ class ArrowRelation {
     const [one, other] = [this.#ordered[earlier], this.#ordered[later]];
     if (one === undefined || other === undefined) return false;
     if (this.#isUnordered(earlier, later)) return false;
-    // The earlier message is still in flight when the later one is sent, so only their individual ends are ordered.
+    // The earlier message is still in flight when the later one is sent, so neither precedes the other as a whole.
     if (this.#facts.overtaken.get(earlier)?.has(later) === true) return false;
     const composition = this.#composition(earlier, later);
     // A message sent before the call was received is not part of handling it, so the reply need not wait for it.

@@ -16,7 +16,7 @@ interface DrawnFacts {
   readonly concurrent: ReadonlySet<number>;
 }
 
-/** The limit on intermediate arrows in the search for a transitive order. */
+/** The limit on the intermediate arrows that `demandsOverOthers` examines. */
 const BETWEEN_MAX = 10_000;
 
 /** The order that the diagram requires of two arrows when both occur. Used to report bindings that contradict it. */
@@ -102,7 +102,7 @@ function areTogether(one: Enclosure | null, other: Enclosure | null): boolean {
   return [...operandsOf(one)].every(([fragment, operand]) => (operands.get(fragment) ?? operand) === operand);
 }
 
-/** Whether some concurrent loop contains one of the two but not the other. */
+/** Whether some concurrent loop contains one of the two operands but not the other. */
 function isBeside(one: Enclosure | null, other: Enclosure | null, concurrent: ReadonlySet<number>): boolean {
   if (concurrent.size === 0) return false;
   const [a, b] = [operandsOf(one), operandsOf(other)];

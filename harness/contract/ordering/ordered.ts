@@ -11,7 +11,7 @@ interface DrawnOvertaking {
   readonly drawnOrder: DrawnOrder;
 }
 
-/** An entry with more pairs of arrows is not checked against the diagram's order. */
+/** If an `ordered` entry covers more pairs of arrows than this, it is not compared with the diagram's order. */
 const PAIRS_MAX = 1_000;
 
 /** Compiles the binding's `ordered` lists into pairs of arrows, with the earlier arrow first. */

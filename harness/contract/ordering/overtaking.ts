@@ -48,8 +48,8 @@ function lateArrows(diagram: Diagram): readonly number[] {
 }
 
 /**
- * Wraps `termOf` so that a group of overtaking arrows becomes one sequence with late receipts, returned for the group's
- * first arrow. Absent and unobservable arrows lose both their ends.
+ * Wraps `termOf` so that a group of overtaking arrows becomes one sequence with `LateReceipt`s. That sequence is
+ * returned for the group's first arrow. Absent and unobservable arrows are left out.
  */
 export function withOvertaking(
   diagram: Diagram,

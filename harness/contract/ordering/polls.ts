@@ -1,4 +1,7 @@
-/** A diagram draws a background poll in sequence with the steps that it waits for, although they overlap. */
+/**
+ * Words that mark a background poll. A diagram draws such a poll in sequence with the steps that it waits for, although
+ * they overlap.
+ */
 import type { Diagram } from '../../diagram/index.ts';
 import type { Arrow } from '../arrows/drawing.ts';
 import type { Unordered } from './unordered.ts';
@@ -7,7 +10,10 @@ const POLL = /\bpoll/iu;
 const WAITING = /\b(?:poll\w*|until|every|while)\b/iu;
 const REASON = 'a poll may overlap the steps of other participants';
 
-/** The arrows of each polling loop are unordered with the neighboring steps of a third party, up to the poller's next arrow. */
+/**
+ * Lets each polling loop overlap the work that it waits for. That work is the neighboring arrows, starting at one whose
+ * sender takes no part in the loop, and ending before the poller's next arrow.
+ */
 export function backgroundPolls({ fragments }: Diagram, arrows: readonly Arrow[]): Unordered[] {
   return fragments.flatMap(({ kind, operands }, fragment) => {
     if (kind !== 'loop') return [];
@@ -21,7 +27,8 @@ export function backgroundPolls({ fragments }: Diagram, arrows: readonly Arrow[]
     const [above, below] = [arrows.slice(0, inside[0]?.index), arrows.slice((inside.at(-1)?.index ?? 0) + 1)];
     const next = below.findIndex(involvesPoller);
     const later = fromThirdParty(next < 0 ? below : below.slice(0, next));
-    // If the poll's result is drawn inside the loop, it must still follow the steps above.
+    // If the poller has no arrow below the loop, its result is drawn inside the loop, so the poll must still follow the
+    // steps above.
     const earlier = next < 0 ? [] : fromThirdParty(above.slice(above.findLastIndex(involvesPoller) + 1));
     const polls = inside.map(({ index }) => index);
     return [

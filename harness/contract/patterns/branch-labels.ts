@@ -17,7 +17,7 @@ export const describesError = (text: string): boolean => mentionsError(text) && 
 const FAILURE_WORD =
   /\b(?:errors?|fail\w*|time(?:d )?-?out|unavailable|exception|abort\w*|cancel\w*|connection|gateway|response)\b/iu;
 
-/** Whether it stands for a request that was declined, as `not found` does, and not for a service that failed. */
+/** Whether the text describes a request that was declined, as `not found` does, rather than a service that failed. */
 export const describesRefusal = (text: string): boolean => describesError(text) && !FAILURE_WORD.test(text);
 
 /** Whether a loop repeats one call until it gets the reply that it wants. */
@@ -36,11 +36,11 @@ export const endsAtSuccess = (text: string): boolean =>
 /** The status in the label of a branch. */
 export interface BranchStatus {
   readonly rule: StatusRule;
-  /** The branch is for no other status, unlike `404 or empty`. */
+  /** Only this status leads to the branch. False for `404 or empty`. */
   readonly isNecessary: boolean;
-  /** The status always leads to this branch, unlike `401 and token expired`. */
+  /** This status always leads to the branch. False for `401 and token expired`. */
   readonly isSufficient: boolean;
-  /** Statuses that no branch claims, and that may lead here despite `isNecessary`. */
+  /** Statuses that no branch names, and that may lead here despite `isNecessary`. */
   readonly also?: readonly SingleStatusRule[];
 }
 
@@ -73,7 +73,8 @@ export function readBranchStatus(label: string): BranchStatus | undefined {
     .replace(/^\[|\]$/gu, '')
     .replace(/=+/gu, ' ')
     .trim();
-  // `record` names a branch after any reply in it, and draws the status on that reply.
+  // Ignore a label that `record` wrote (`… seen in 3 requests`). Its status may be that of any reply in the branch, and
+  // is also drawn on that reply.
   if (/\bseen in \d+ /u.test(text)) return undefined;
   const word = OUTCOME_WORD.exec(text)?.[1];
   const hasStatus =
@@ -85,7 +86,7 @@ export function readBranchStatus(label: string): BranchStatus | undefined {
   return {
     rule,
     isNecessary: choices.every((choice) => /\d\d\d|\dxx|[A-Z]_[A-Z]|^[A-Z]+$/u.test(choice)),
-    // Words after an error explain it, while `200 cached` is only one kind of success.
+    // Extra words after an error only explain it. After a success they narrow it: not every 200 leads to `200 cached`.
     isSufficient: !CONJUNCTION.test(text) && (rulesIn(rule).every(isErrorRule) || text.replace(FILLER, '') === ''),
   };
 }

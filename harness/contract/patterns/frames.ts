@@ -6,15 +6,21 @@ const TOKEN = /"(?:[^"\\]|\\.)*"|'[^']*'|[[\]{},:]|[^[\]{},:"'\s](?:[^[\]{},:"']
 /** `<id>`, `${id}` and `{{id}}`, and in quotes also `{id}`. */
 const BRACKETED = /^(?:<([\w -]+)>|\$?\{\{?(\w+)\}\}?)$/u;
 const ELLIPSIS = /\.{3}|…/u;
-/** In these fields, a word without quotes is the type itself. */
+/**
+ * Fields that hold a message's type. In them, a word without quotes is a literal, as in `type: joined`, and not a
+ * placeholder.
+ */
 const TYPE_FIELD = /^\.(?:type|kind|event|action|op|method)$/u;
-/** In front of the JSON, these words say only that it is a message. */
+/** Words before the JSON, as in `send { … }`, that do not count as the message's name. */
 const NO_NAME = /\b(?:data|sends?|push|frame|message|sse|ws|websocket)\b/giu;
 const LABEL_CHARS_MAX = 2000;
 
 type Literal = NonNullable<FrameField['values']>[number];
 
-/** Undefined unless the label ends in an object with a `name: value`, or in a list with a quoted text. */
+/**
+ * The fields that a label's JSON requires. Undefined unless the label ends in an object with a `name: value`, or in a
+ * list with a quoted string.
+ */
 export function readFrame(label: string): Frame | undefined {
   const [, before, json] = /^([^[{]*)([[{].*[\]}])\W{0,3}$/su.exec(label.slice(0, LABEL_CHARS_MAX)) ?? [];
   if (before === undefined || json === undefined || !/^\{.*:|^\[.*["']/su.test(json)) return undefined;
@@ -79,7 +85,10 @@ class FrameReader {
 
 const unquoted = (token: string): string => token.replace(/^(["'])(.*)\1$/su, '$2').replace(/\\(["\\/])/gu, '$1');
 
-/** Literals, which `|` or `/` may separate, or else a name, or else any value. */
+/**
+ * Reads the value of a field: literals, which `|` or `/` may separate, or else a placeholder name. Anything else allows
+ * any value.
+ */
 function scalarOf(parts: readonly string[], path: string): Omit<FrameField, 'path'> {
   const [, angled, braced] = BRACKETED.exec(unquoted(parts.join(''))) ?? [];
   const name = angled ?? braced;

@@ -82,11 +82,12 @@ function readClause(clause: string, text: string): Bounds | undefined {
   const groups = PHRASES.map((pattern) => pattern.exec(phrase)?.groups).find((one) => one !== undefined);
   if (groups === undefined) return undefined;
   const { min, count, max = count, unit = '' } = groups;
-  // Three retries may follow a first attempt that the loop also contains, or may not be needed at all.
+  // A count of retries gives no minimum, since none may be needed. Its maximum is one higher, since the loop may also
+  // contain the first attempt.
   const countsRetries = isRetry && /^(?:time|retr)/u.test(unit);
   const isExact = /^(?:time|iteration)/u.test(unit) && !isRetry && !MAY_STOP_EARLY.test(text) && !/^try /u.test(clause);
   return {
-    // A loop over no items does not run, however often it would run for each.
+    // In `for each host, at least 2 attempts`, the minimum is 0, because there may be no hosts.
     min: PER_ITEM.test(text) && Number(min ?? count) > 1 ? 0 : Number(min ?? (isExact ? count : undefined) ?? 0),
     max: max === undefined ? null : Number(max) + Number(countsRetries),
   };

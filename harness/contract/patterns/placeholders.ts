@@ -7,7 +7,7 @@ import { anyValue, decoded, printTemplate, queryOf, segmentsOf } from './templat
 /** Parameters by name: those declared in the binding, then those guessed from placeholders in labels. */
 export class Parameters {
   readonly #byName = new Map<string, Parameter>();
-  /** Parameters that fill a word or path segment somewhere, not just a part of one. */
+  /** Parameters that somewhere make up a whole word or path segment, as in `/pods/{pod}` but not `stock:{sku}`. */
   readonly #standalone = new Set<string>();
 
   constructor(declared: readonly Parameter[]) {

@@ -1,7 +1,7 @@
 /** Reads HTTP requests from event labels and from the labels of arrows. */
 import { withoutMarkup } from './spellings.ts';
 
-/** HTTP's methods, and two that stores and watches are traced with. */
+/** The HTTP methods, and `WATCH` and `TXN`, which appear in the labels of Kubernetes watches and etcd transactions. */
 const METHOD = 'GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|WATCH|TXN';
 const ORIGIN = String.raw`https?://[^\s/?]+`;
 /** In a diagram, a URL may also start with a host name, a base URL placeholder or an ellipsis. */

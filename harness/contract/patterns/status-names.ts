@@ -2,7 +2,8 @@
 
 /** gRPC's error codes. `http` lists the statuses that the same name means in an HTTP API. */
 export const GRPC_ERRORS: ReadonlyMap<number, { readonly name: string; readonly http?: readonly number[] }> = new Map([
-  // CANCELLED, UNKNOWN, ABORTED, INTERNAL and UNAVAILABLE are also common values in a successful HTTP response.
+  // CANCELLED, UNKNOWN, ABORTED, INTERNAL and UNAVAILABLE have no `http` list, because these words are also common
+  // values in a successful HTTP response.
   [1, { name: 'CANCELLED' }],
   [2, { name: 'UNKNOWN' }],
   [3, { name: 'INVALID_ARGUMENT', http: [400, 422] }],

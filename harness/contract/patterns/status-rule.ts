@@ -7,12 +7,18 @@ const SUCCESS =
   /(?<![\p{L}\p{N}_])(ok|okay|success|successful|succeeded|ack|acknowledge|acknowledged|acknowledgement)(?![\p{L}\p{N}_])/iu;
 const ERROR = /(?<![\p{L}\p{N}_])(error|errors|failed|failure|fails)(?![\p{L}\p{N}_])/iu;
 const NEGATION = /(?<![\p{L}\p{N}_])(no|not|non|without)(?![\p{L}\p{N}_])/iu;
-/** `Error: no stock`. The explanation after the outcome does not negate it. */
+/**
+ * A label such as `Error: no stock`, which is an outcome and its explanation. The `no` in the explanation does not
+ * negate the outcome.
+ */
 const EXPLAINED_OUTCOME =
   /^(?:returns?\s+)?(ok|success|error|failed|failure)(?:\s*[:(]|\s[-–]\s)(?!.*(?:\sor\s|[/|]))/iu;
-/** `success: false` and `error: null` describe the body. */
+/** Fields such as `success: false` and `error: null`. They describe the body, so their names imply no status. */
 const UNSET_FIELD = /\b(?:ok|success|errors?|failed)"?\s*[:=]\s*(?:false|null|nil|none)\b/iu;
-/** A successful lookup can also answer "not found", "conflict", "gone", "locked" or "payment required". */
+/**
+ * Statuses whose reason phrase alone implies no error, because a successful lookup can also answer "not found",
+ * "conflict", "gone", "locked" or "payment required".
+ */
 const AMBIGUOUS_PHRASES: ReadonlySet<number> = new Set([402, 404, 409, 410, 423]);
 
 /** Registered HTTP statuses; `user id 123` or `page 250` names none. */
@@ -73,7 +79,10 @@ export function readStatusRule(label: string): StatusRule | undefined {
   return distinct.length === 1 ? only : { kind: 'anyOf', rules: distinct };
 }
 
-/** The status of a label that is only an HTTP reason phrase, with its capitals. `not found` and `Locked` may be prose. */
+/**
+ * The status of a label that is only a capitalized HTTP reason phrase, such as `Not Found`. `not found` and `Locked` do
+ * not count, since they may be prose.
+ */
 export function readHttpOnlyStatus(label: string): number | undefined {
   const phrase = /^(?:[Rr]eturns? )?(Not Found|NOT FOUND|Payment Required)[.!]?$/u.exec(plainLabel(label))?.[1];
   return phrase === undefined ? undefined : statusOfPhrase(phrase);
@@ -96,7 +105,10 @@ function numbersIn(text: string): SingleStatusRule[] {
   return [...(first === null ? [] : [first]), ...classes, ...listed, ...(choices.length > 1 ? words : [])];
 }
 
-/** `NOT_FOUND` anywhere, and `NotFound` or a one-word name where it stands alone: `order CANCELLED` is not a status. */
+/**
+ * The gRPC statuses in a label. `NOT_FOUND` counts anywhere, but `NotFound` or a one-word name only if it stands alone:
+ * `order CANCELLED` is not a status.
+ */
 function grpcNamesIn(text: string): SingleStatusRule[] {
   const choices = text.slice(0, CHOICES_WITHIN).split(/\s+or\s+|[/|,]/u);
   const rules = choices.map((choice): SingleStatusRule | undefined => {
@@ -143,7 +155,7 @@ function ruleOfWords(label: string): SingleStatusRule | undefined {
   const text = EXPLAINED_OUTCOME.exec(label)?.[1] ?? label;
   const isError = ERROR.test(text);
   const isSuccess = SUCCESS.test(text);
-  // "no error", "success or failed": whatever it means, it does not name one outcome.
+  // A label such as "no error" or "success or failed" does not clearly name one outcome, so it requires none.
   if (NEGATION.test(text) || isError === isSuccess) return undefined;
   return { kind: isError ? 'error' : 'success' };
 }

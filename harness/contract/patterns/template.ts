@@ -117,7 +117,7 @@ export function matchQuery({ key, pattern }: QueryParameter, query: string | nul
   return matchSegment(pattern, given.value.normalize(), captures) ? captures : null;
 }
 
-/** .NET replaces the whole query. Other SDKs keep its keys. */
+/** The .NET SDK redacts a query by replacing all of it with `*`. Other SDKs keep the keys and redact the values. */
 const REDACTED_QUERY = '*';
 const isRedacted = (value: string | null): boolean => value === 'Redacted' || value === 'REDACTED';
 

@@ -22,7 +22,7 @@ export interface Alignment {
   readonly choices: readonly Choice[];
   /** The traced name of each lifeline. A client without one has `(external)`. */
   readonly names: ReadonlyMap<number, string>;
-  /** The lifeline of each client that the recording does not name. */
+  /** Maps each client that the recording does not name (see `clientOf`) to the lifeline that stands for it. */
   readonly clients: ReadonlyMap<string, number>;
   readonly score: number;
 }
@@ -55,7 +55,9 @@ const WEIGHTS = {
 const BEAM_WIDTH = 60;
 const FAILURE = /error|fail|pending|den[iy]|reject|invalid|unauthori|challenge|not found|\b[45]\d\d\b/iu;
 
-/** The best alignment. `names` are fixed in advance. */
+/**
+ * The best alignment of the arrows with this run. `names` holds the traced names of lifelines that are already decided.
+ */
 export function align(drawn: Drawn, run: readonly Item[], names: ReadonlyMap<number, string> = new Map()): Alignment {
   const search = new Search(drawn, run);
   const start: Alignment = { choices: [], names, clients: new Map(), score: 0 };
@@ -98,7 +100,10 @@ class Search {
     return found;
   }
 
-  /** The latest request in the other direction that has a reply in the run, and no reply arrow on this path. */
+  /**
+   * The call that this arrow could reply to: the latest request in the opposite direction that got a reply in the run,
+   * and has no reply arrow yet on this path through the diagram.
+   */
   #openCall({ choices }: Alignment, { from, to, template }: Arrow): number | undefined {
     const { arrows, relations } = this.#drawn;
     const isOnPath = (at: number): boolean => relations[choices.length]?.[at]?.kind !== 'exclusive';
@@ -146,7 +151,10 @@ class Search {
       : this.#named(received, from, redirectedBy);
   }
 
-  /** Two arrows that name different requests cannot both be another spelling of the same request. */
+  /**
+   * Whether an arrow with a different label already stands for this request. If so, this arrow's path names another
+   * request, and is not just a different spelling.
+   */
   #isOtherRequest({ choices }: Alignment, arrow: Arrow, { node, event }: Item): boolean {
     if (arrow.template === undefined || arrow.matchesAsDrawn(event)) return false;
     return choices.some(
@@ -155,7 +163,10 @@ class Search {
     );
   }
 
-  /** Where the recording does not name the sender of a request, it may be a server too, unless it is a browser. */
+  /**
+   * Assigns the request's sender to the lifeline. If the recording does not name the sender, the lifeline is an
+   * external client. The exception is an HTTP exchange that is not from a browser, which a server may have sent.
+   */
   #withSender(alignment: Alignment | undefined, lifeline: number, { event, during }: Item): Alignment | undefined {
     if (alignment === undefined || event.from !== EXTERNAL_CALLER) return this.#named(alignment, lifeline, event.from);
     const mayBeServer = event.span?.isExchange === true && !isFromBrowser(event);
@@ -214,7 +225,10 @@ class Search {
   }
 }
 
-/** A published diagram often spells a path differently: `/sendMessage` for `/message:send`, or without an extension. */
+/**
+ * Whether the drawn path is another spelling of the node's path, such as `/sendMessage` for `/message:send`, or the
+ * same path without an extension.
+ */
 function isRespelled({ template }: Arrow, { shape: { method, tokens } }: CallNode): boolean {
   const segments = tokens.filter(({ text }) => text !== '/');
   if (template?.method !== method || template.segments.length !== segments.length) return false;

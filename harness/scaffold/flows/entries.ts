@@ -13,7 +13,7 @@ export interface FlowEntry {
   readonly arrow: Arrow;
   readonly choice: Choice;
   readonly details: EntryDetails;
-  /** The request that the arrow stands for, in the first run of its variant. */
+  /** The request that the arrow stands for, taken from the first run of the `Variant`. */
   readonly item?: Item | undefined;
 }
 
@@ -46,7 +46,10 @@ const itemsAt = (variant: Variant, at: number): Item[] => variant.flatMap((run) 
 const isSameKind = (one: Item, other: Item): boolean =>
   one.event.to === other.event.to && one.event.from === other.event.from && patternFor(one) === patternFor(other);
 
-/** The name of a GraphQL operation is test data, so a flow is bound to the endpoint. */
+/**
+ * The pattern that matches this request. A GraphQL request is matched by its method and path, because the operation's
+ * name is specific to the test that was recorded.
+ */
 function patternFor({ event: { span, attributes = {} }, node }: Item): string {
   const [method, path] = [attributes['http.request.method'], attributes['url.path']];
   const isGraphql = span?.convention === 'graphql' && method !== undefined && path !== undefined;
@@ -94,7 +97,7 @@ function contentDetails(context: Context, arrow: Arrow, choice: Extract<Choice, 
 /** Whether the label matches the request as drawn, so that a second request is a repetition. */
 const isNamed = (arrow: Arrow, { event }: Item): boolean => arrow.matchesAsDrawn(event);
 
-/** The keys that make the compiler pair calls and replies as the alignment does. */
+/** The entry's `call` or `reply` key, if the compiler needs one to pair calls and replies as the alignment does. */
 function role({ alignment: { choices }, drawn: { contract } }: Context, arrow: Arrow, at: number): EntryDetails {
   const hasReply = choices.some((other) => other.kind === 'reply' && other.call === at);
   if (hasReply) return isDrawnAsCall(arrow) ? {} : { call: true };
@@ -102,7 +105,10 @@ function role({ alignment: { choices }, drawn: { contract } }: Context, arrow: A
   return arrow.drawn.style === 'dashed' && (kind === 'reply' || !arrow.isOneWay) ? { reply: false } : {};
 }
 
-/** A reply that fails in every run is part of the flow, as a challenge or a cache miss is. */
+/**
+ * The entry of a reply arrow. A reply that fails in every run, such as a 401 challenge or a cache miss, is treated as a
+ * normal part of the flow.
+ */
 function replyDetails({ alignment, variant }: Context, arrow: Arrow, call: number): EntryDetails {
   const choice = alignment.choices[call];
   const replies =
@@ -120,7 +126,10 @@ function isPerson({ contract }: Drawn, index: number): boolean {
   return isActor === true || roleOf(label) === 'person' || /browser|user.?agent/iu.test(label);
 }
 
-/** Why an arrow without a request cannot be recorded. Any other such arrow may be a bug, and stays in the contract. */
+/**
+ * Why an arrow that has no request in the run is unobservable. Undefined if no reason applies: the missing request may
+ * then be a bug, so the arrow is still checked.
+ */
 function reasonFor(context: Context, arrow: Arrow, at: number): string | undefined {
   const { drawn, alignment, variant } = context;
   const { from, to, template } = arrow;

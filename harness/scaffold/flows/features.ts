@@ -38,8 +38,8 @@ interface Condition {
 }
 
 /**
- * A CEL condition that holds for all `own` events and for as few `rivals` as possible, preferring the words of the label.
- * Undefined if no field tells them apart.
+ * A CEL condition that holds for all `own` events and for as few `rivals` as possible, preferring the words of the
+ * label. Undefined if no field distinguishes the two sets.
  */
 export function conditionFor(
   label: string,
@@ -75,7 +75,8 @@ function conditionsOf(label: string, own: readonly TraceEvent[], rivals: readonl
     if (value === undefined)
       return presence.map((test) => ({ cel: `!${test}`, holds: (one) => !has(one), score: score - 1 }));
     const found = presence.map((test): Condition => ({ cel: test, holds: has, score }));
-    // A value that the label does not mention is probably test data.
+    // Test for the exact value only if the label mentions it. Any other value is probably test data, which varies
+    // between runs.
     if (!isSymbol(value) || likeness(String(value)) === 0) return found;
     const holds = ({ attributes }: TraceEvent): boolean => attributes?.[key] === value;
     return [...found, { cel: `${cel} == ${JSON.stringify(value)}`, holds, score: score + likeness(String(value)) }];

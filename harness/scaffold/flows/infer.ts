@@ -19,7 +19,9 @@ const ARROWS_MAX = 100;
 const ITEMS_MAX = 300;
 const VARIANTS_MAX = 3;
 
-/** Aligns the diagram with the runs of the sample. Returns null unless that takes several requests or a stream. */
+/**
+ * Aligns the diagram with the runs of the sample. Returns null unless the diagram spans several requests or a stream.
+ */
 export function inferFlow(diagram: Diagram, sample: Sample): Inferred | null {
   if (!sample.hasSpans || diagram.messages.length > ARROWS_MAX) return null;
   const contract = compileContract(diagram, []).value;
@@ -32,7 +34,8 @@ export function inferFlow(diagram: Diagram, sample: Sample): Inferred | null {
     const excused = excusedArrows(compileLines(diagram, linesOf(drawn, draft)), sample);
     const entries = draft.entries.filter((entry) => !isOpen(entry) || !excused.has(entry.arrow.drawn.index));
     const open = entries.filter(isOpen).map(({ arrow }) => arrow.drawn.line);
-    // Naming the joining values must not lose a run that conforms without them.
+    // Try the binding with and without a `join` list, and keep the better result: restricting the values that join
+    // requests may break a run that would otherwise conform.
     for (const joinedBy of new Set([division.joinedBy, []])) {
       const joined = { ...draft, excused, joinedBy };
       const bound = compileLines(diagram, linesOf(drawn, joined));
@@ -46,7 +49,10 @@ export function inferFlow(diagram: Diagram, sample: Sample): Inferred | null {
   return best;
 }
 
-/** The arrows that this recording cannot show. They get no entry, so that a fuller recording checks them. */
+/**
+ * The arrows that `check` itself skips because this recording cannot show them. They get no `unobservable` entry, so
+ * that a more complete recording still checks them.
+ */
 function excusedArrows(bound: Contract | null, { trace }: Sample): ReadonlySet<number> {
   if (bound === null) return new Set();
   const { unobservable } = planCheck(bound, trace);
@@ -64,7 +70,10 @@ interface Draft {
   readonly names: ReadonlyMap<number, string>;
 }
 
-/** Rarer variants supply the branches that the commonest one does not take. */
+/**
+ * Builds the entries from the most frequent `Variant`. Rarer variants add entries for the branches that it does not
+ * take.
+ */
 function draftOf(drawn: Drawn, { variants }: Division): Draft | null {
   let draft: Draft | null = null;
   for (const variant of variants.slice(0, VARIANTS_MAX)) {
@@ -85,7 +94,9 @@ function draftOf(drawn: Drawn, { variants }: Division): Draft | null {
   return isFlow ? draft : null;
 }
 
-/** The operating system picks a port in this range anew each time. */
+/**
+ * Addresses with an ephemeral port. The port changes on every start, so a binding must not name a participant by it.
+ */
 const EPHEMERAL_ADDRESS = /:(?:3[2-9]|[4-6]\d)\d{3}$/u;
 
 function linesOf({ contract }: Drawn, draft: Draft, events: readonly number[] = []): string[] {

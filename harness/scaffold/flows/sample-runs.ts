@@ -29,7 +29,7 @@ export type Variant = readonly (readonly Item[])[];
 /** One way to divide the sample. The most frequent variant comes first. */
 export interface Division {
   readonly variants: readonly Variant[];
-  /** The names of the values that joined the runs. */
+  /** The names of the shared values, such as an ID or a cookie, that link the requests of a run. */
   readonly joinedBy: readonly string[];
 }
 
@@ -69,7 +69,10 @@ function tracesOf({ events, nodeOf, replies }: CallTree): Trace[] {
     .sort((one, other) => one.startMs - other.startMs);
 }
 
-/** How many groups the values form, without those that never change. Zero if they form none. */
+/**
+ * Estimates the number of runs by grouping requests that share a value. Values that never change are ignored. Zero if
+ * no requests share a value.
+ */
 function countByVaryingValues(traces: readonly Trace[]): number {
   const texts = new Map<string, Set<string>>();
   for (const { name, text } of traces.flatMap(({ values }) => values)) cached(texts, name, () => new Set()).add(text);
@@ -109,7 +112,10 @@ function divide(tree: CallTree, traces: readonly Trace[], runCount: number): Div
   };
 }
 
-/** Runs without joining values must follow each other. A new one starts when the first step comes once too often. */
+/**
+ * Divides requests that share no values into consecutive runs. A new run starts when the first step occurs more often
+ * than one run allows.
+ */
 function inSequence(traces: readonly Trace[]): Trace[][] {
   const drawn = traces.filter(({ steps }) => steps.length > 0);
   const start = drawn[0]?.steps[0];

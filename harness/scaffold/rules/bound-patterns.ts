@@ -26,7 +26,8 @@ export interface Rewrite {
 
 /** Looks up the events that the check assigned to arrows. */
 export function runsOf({ verdict, sample }: Observed): (arrows: readonly number[]) => Runs {
-  // Fitting renumbers the events, so `seq` identifies only those of a native trace.
+  // Look events up by `id`, because the checker may renumber `seq` when it adapts spans to the diagram. Only native
+  // events can lack an `id`, and they keep their `seq`.
   const byId = new Map(sample.trace.events.map(({ event }) => [event.id ?? event.seq, event]));
   const timelines = verdict.instances.flatMap(({ outcome, timeline }) =>
     outcome === 'conforms' && timeline ? [timeline] : [],

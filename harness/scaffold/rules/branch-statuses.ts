@@ -1,4 +1,7 @@
-/** Ties each branch to the statuses that it had in the sample, where the diagram describes its replies only in prose. */
+/**
+ * Restricts each branch to the statuses that it had in the sample, where the diagram describes its replies only in
+ * prose.
+ */
 import { isMap, isScalar, isSeq, parseDocument, type Document, type YAMLMap } from 'yaml';
 import { outcomeOf } from '../../checker/index.ts';
 import { printStatusRule, type Contract, type ContractMessage } from '../../contract/index.ts';
@@ -44,7 +47,10 @@ export function withBranchStatuses(lines: readonly string[], observed: Observed)
   return printDocument(document);
 }
 
-/** Gives `guards` to the branches of an `alt` that the reply above it decides. */
+/**
+ * Adds `guards` to the branches of an `alt` if, in the sample, the status of the reply above the `alt` determines the
+ * branch.
+ */
 export function withBranchGuards(lines: readonly string[], observed: Observed): readonly string[] {
   const { contract } = observed;
   const { fragments = [], messages } = contract;
@@ -65,7 +71,8 @@ export function withBranchGuards(lines: readonly string[], observed: Observed): 
       replies.filter(({ arrow }) => arrow === above.drawn),
     );
     if (!areSeparated(groups) || groups.some((group) => group.length === 0)) return [];
-    // A failed call often has no status. It can only take a branch without a guard.
+    // A failed call often has no status, so it would satisfy no guard. `conditionFor` therefore leaves the branch for
+    // errors without a guard.
     return groups.flatMap((group, operand) => {
       const rivals = groups.filter((other) => areDisjoint(group, other)).flat();
       const condition = conditionFor(group, rivals);
@@ -82,7 +89,8 @@ const isProseReply = ({ kind, entry, match }: ContractMessage): boolean =>
 
 /** The replies of the conforming runs that have a timeline. */
 function repliesIn({ verdict, sample }: Observed): readonly Reply[] {
-  // Fitting renumbers the events, so `seq` identifies only those of a native trace.
+  // Look replies up by `replyTo`, because the checker may renumber `seq` when it adapts spans to the diagram. Native
+  // events keep their `seq`.
   const byCall = new Map(sample.trace.events.map(({ event }) => [event.replyTo ?? event.seq, event]));
   return verdict.instances
     .filter(({ outcome }) => outcome === 'conforms')
@@ -133,7 +141,10 @@ const areDisjoint = (one: readonly Reply[], other: readonly Reply[]): boolean =>
 const areSeparated = (groups: readonly (readonly Reply[])[]): boolean =>
   groups.some((group, at) => groups.slice(0, at).some((other) => areDisjoint(group, other)));
 
-/** A branch for failures in general may get a 402 in one run and a 503 in the next. */
+/**
+ * Labels that describe failures in general. Such a branch accepts any error, since it may get a 402 in one run and a
+ * 503 in the next.
+ */
 const ANY_ERROR = /\b(?:fail|error|else|otherwise|unavailable|time|problem|wrong|result|response|outcome)|^\s*$/imu;
 
 /** The label of an arrow, and that of the operand directly around it. */
@@ -149,7 +160,10 @@ function classOf({ status, isError }: Reply): string {
   return isError ? 'error' : 'OK';
 }
 
-/** The widest statuses that keep these replies apart from their rivals. */
+/**
+ * The most general status rules that accept the `own` replies and reject the `rivals`: `error`, else a class such as
+ * `4xx`, else the exact code.
+ */
 function rulesFor(own: readonly Reply[], rivals: readonly Reply[], isAnyError: boolean): readonly (string | number)[] {
   const rules = own.map((reply) => {
     if (reply.isError && isAnyError && rivals.every(({ isError }) => !isError)) return 'error';
@@ -186,7 +200,7 @@ function setStatus(
   const path = ['messages', address];
   const existing = document.getIn(path, true);
   if (isScalar(existing)) return;
-  // A list item cannot be empty, so it states a default.
+  // A list item cannot be empty, so write `times: 1`, which is the default and changes nothing.
   const newEntry = (): unknown =>
     isMap(existing) ? existing.clone() : document.createNode(arrows.length > 1 ? { times: 1 } : {}, { flow: true });
   if (!document.has('messages')) document.set('messages', document.createNode({}));

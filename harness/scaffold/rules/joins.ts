@@ -1,4 +1,4 @@
-/** Keeps the joins of a query in its pattern. */
+/** Adds the joined tables of an SQL query to its pattern, so that `check` notices a missing join. */
 import { UNKNOWN_JOINS } from '../../conventions/index.ts';
 import { boundPatterns, withRewrites } from './bound-patterns.ts';
 import type { Observed } from './rule.ts';

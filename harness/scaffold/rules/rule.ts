@@ -5,12 +5,17 @@ import type { Sample } from '../sample.ts';
 import type { Inferred } from '../verify.ts';
 import { comment } from '../yaml-text.ts';
 
-/** A sample, and its verdict with timelines under the binding without strict rules. */
+/**
+ * A sample and its verdict, with timelines. The verdict is for the binding as it was before any strict rule was added.
+ */
 export interface Observed {
   readonly contract: Contract;
   readonly verdict: SpecVerdict;
   readonly sample: Sample;
-  /** Checks the sample with a changed binding. Null if it is invalid, or makes another run fail. */
+  /**
+   * Checks the sample with a changed binding. Null if that binding is invalid, or changes the outcome or the number of
+   * conforming runs.
+   */
   readonly tryLines: (lines: readonly string[]) => Inferred | null;
 }
 

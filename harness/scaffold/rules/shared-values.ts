@@ -12,13 +12,13 @@ interface Slot {
   readonly wildcard?: { readonly pattern: BoundPattern; readonly offset: number };
   /** The distinct values in each run, sorted. */
   readonly values: readonly (readonly string[])[];
-  /** The names that its label, its route and the word before it suggest. */
+  /** Possible placeholder names, taken from the arrow's label, the server's route, and the word before the wildcard. */
   readonly names: readonly string[];
-  /** It follows a plural, as in `/orders/*`, which says what kind of ID it is. */
+  /** The wildcard follows a plural, as in `/orders/*`, which says what kind of ID it holds. */
   readonly isInCollection: boolean;
 }
 
-/** Each further group may need its own check of the sample. */
+/** At most this many groups get a placeholder, because each group costs one more check of the sample. */
 const GROUPS_MAX = 8;
 
 /** Gives one placeholder to each group of wildcards whose value varies, but agrees within every run. */
@@ -32,7 +32,8 @@ export function withSharedValues(lines: readonly string[], observed: Observed): 
     const name = nameFor(group, taken);
     const extended = new Map([...named, ...group.map((slot) => [slot, name] as const)]);
     const changed = withNames(lines, observed, extended);
-    // A value is not compared after its loop has ended, so the name may have no effect.
+    // Keep the name only if the contract really compares it. A value from a loop, for example, is not compared after
+    // that loop.
     if (observed.tryLines(changed)?.contract.placeholders?.some((one) => one.name === name) !== true) continue;
     [best, named] = [changed, extended];
     taken.add(name);
@@ -62,7 +63,8 @@ function wildcardSlots(pattern: BoundPattern): readonly Slot[] {
   const drawn = [...label.matchAll(/[{<]([A-Za-z]\w*)[}>]/gu)].map(([, name = '']) => name);
   const tokens = labelShapes(runs.flat().slice(0, 1))[0]?.tokens ?? [];
   return wildcards.map(({ offset, values }) => {
-    // If two wildcards have equal values, the label does not say which one it names.
+    // If two wildcards of one pattern have equal values, a placeholder in the arrow's label could refer to either, so
+    // its name is not used.
     const hasTwin = wildcards.some((other) => other.offset !== offset && other.values.join() === values.join());
     const routed = tokens.find((token) => values.some((own) => own.includes(token.text)))?.variable;
     const [, word = ''] = /[ /:.]([A-Za-z]+)[/:.=]$/u.exec(text.slice(0, offset)) ?? [];
@@ -93,7 +95,10 @@ function groupsOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
     .sort((one, other) => other.length - one.length);
 }
 
-/** Counters run in step in test data: user 1 has account 1, and user 2 has account 2. Equal numbers therefore need more evidence. */
+/**
+ * Whether two slots hold the same ID. Equal numbers need more evidence than other values, because counters in test data
+ * run in step: user 1 has account 1, and user 2 has account 2.
+ */
 function relationOf(one: Slot, other: Slot): 'same' | 'different' | 'unknown' {
   const runs = [...one.values.keys()].filter((run) => [one, other].every(({ values }) => values[run]?.length !== 0));
   if (runs.some((run) => one.values[run]?.join() !== other.values[run]?.join())) return 'different';

@@ -12,7 +12,7 @@ import { withJoins } from './joins.ts';
 import { review, type Observed, type Rule } from './rule.ts';
 import { withSharedValues } from './shared-values.ts';
 
-/** In this order, because `errors` depends on the statuses. */
+/** The order matters: `withErrors` depends on the statuses that earlier rules add. */
 const RULES: readonly Rule[] = [
   withSharedValues,
   withJoins,
@@ -69,7 +69,10 @@ function withRetries(
   return best;
 }
 
-/** Fewer runs say too little about whether a loop can be empty. */
+/**
+ * A loop gets a minimum of one iteration only if at least this many runs entered it. Fewer runs are no evidence that it
+ * cannot be empty.
+ */
 const LOOP_RUNS_MIN = 3;
 const MAY_BE_EMPTY =
   /\b(?:while|if|when|optional\w*|any|zero|0|remaining|miss\w*|pending|failed|expired|stale|new|changed|other|further|tools?)\b/iu;
@@ -90,7 +93,10 @@ function withLoopMinimums(lines: readonly string[], { verdict }: Observed): read
 const runsOf = ({ choices }: FragmentCoverage, kind: 'zero' | 'one' | 'many'): number =>
   choices.find((choice) => choice.kind === kind)?.instances ?? 0;
 
-/** Without a reply arrow, only `unawaited` catches a reply that is sent before the call returns. */
+/**
+ * Adds `unawaited: violate` if a nested call has no reply arrow. Otherwise it would be no violation for the caller to
+ * send its own reply before that call returns.
+ */
 function withAwaitedCalls(lines: readonly string[], { contract, verdict, sample }: Observed): readonly string[] {
   const isNested = ({ match: { inside } }: ContractMessage): boolean =>
     inside.kind === 'caller' && inside.call !== null;
@@ -122,7 +128,10 @@ const acceptsErrors = ({ messages }: Contract): boolean =>
     (message) => hasNoReplyArrow(message) || (message.kind === 'reply' && message.match.status === undefined),
   );
 
-/** A prose arrow that the sample lacks has no pattern, so its write would count as undrawn. */
+/**
+ * Adds `closed: writes`, which makes undrawn writes violations. It is not enabled while an arrow with a prose label has
+ * no event in the sample: that arrow has no pattern, so its write would be reported as undrawn.
+ */
 function withClosedWrites(lines: readonly string[], { contract, verdict }: Observed): readonly string[] {
   if (verdict.undrawnWrites !== undefined) return lines;
   const unmapped = verdict.arrows.find(({ index, status, text }) =>
@@ -147,7 +156,9 @@ function withClosedWrites(lines: readonly string[], { contract, verdict }: Obser
 const AFTER_ERROR =
   /\b(?:err|fail|re-?tr|attempt|tries|again|until|poll|time(?:d )?-?out|fall ?back|not?\b|miss|declin|den[iy]|reject|refus|invalid|expired|un[a-z]+(?:ed|able)\b|down\b|[45](?:\d\d|xx)\b)/iu;
 
-/** The line of a branch or a repetition that the sample lacks, and that a correct run may take after an error. */
+/**
+ * The line number of a branch or a repetition that the sample lacks, but that a correct run may take after an error.
+ */
 function unseenErrorPath({ coverage }: SpecVerdict): number | undefined {
   return coverage.fragments.flatMap(({ kind, text, line, choices }) => {
     if (kind === 'par' || ((kind === 'opt' || kind === 'loop') && !AFTER_ERROR.test(text))) return [];

@@ -65,7 +65,7 @@ function scopesByArrow({ fragments = [] }: Contract): ReadonlyMap<number, readon
   );
 }
 
-/** What the diagram says about two arrows. */
+/** What the diagram says about the order of two arrows, and about whether they occur together. */
 export interface Relation {
   readonly kind: 'sequential' | 'parallel' | 'exclusive';
   readonly sharesLoop: boolean;
@@ -75,7 +75,7 @@ export interface Relation {
   readonly needsLater: boolean;
 }
 
-/** For each arrow, its relation to every arrow above it. */
+/** For each arrow, its `Relation` to every arrow above it. */
 export function relationsOf(arrows: readonly Arrow[]): readonly (readonly Relation[])[] {
   return arrows.map((later, index) => {
     const above = arrows.slice(0, index);

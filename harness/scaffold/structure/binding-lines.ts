@@ -33,7 +33,10 @@ export const draftLines = (
   ),
 ];
 
-/** Whether only its order or branch favored this entry over the alternatives. */
+/**
+ * Whether other events fit the arrow's label as well as the chosen ones, so that only order or branch decided the
+ * entry.
+ */
 export const isOrderOnly = ({ choice, alternatives }: ArrowEntry): boolean =>
   choice.kind === 'message' && alternatives.length > 0;
 

@@ -12,7 +12,10 @@ export interface CallNode {
   readonly parent: CallNode | null;
   /** Indexes into `CallTree.events`, in trace order. */
   readonly events: number[];
-  /** Set if this node joins a publish and its delivery, for a diagram that omits the broker. */
+  /**
+   * Set for a shortcut from producer to consumer, in a diagram that omits the broker: the node of the broker's
+   * delivery.
+   */
   readonly delivery?: CallNode;
 }
 
@@ -61,10 +64,16 @@ export const brokerShortcuts = ({ nodes, events }: CallTree): readonly CallNode[
     return [{ ...delivery, from: delivery.parent.from, parent: delivery.parent.parent, delivery }];
   });
 
-/** The node that the children of this node have as their parent. */
+/**
+ * The node that this node's children have as their `parent`: the node itself, or its `delivery` if it is a shortcut
+ * past a broker.
+ */
 export const asParent = (node: CallNode): CallNode => node.delivery ?? node;
 
-/** Links point only to earlier events, so a malformed trace cannot produce a cycle. */
+/**
+ * Finds each event's parent and each call's reply. Both links must point to an earlier event, so a malformed trace
+ * cannot produce a cycle.
+ */
 function linksOf(events: readonly TraceEvent[]): Pick<CallTree, 'parents' | 'replies'> {
   const byId = new Map<string | undefined, number>();
   const openCalls = new Map<string, number[]>();

@@ -28,7 +28,11 @@ export interface ArrowEntry {
   readonly arrow: Arrow;
   readonly choice: Choice;
   readonly details: EntryDetails;
-  /** Patterns for other events in the same position. If the arrow is mapped, its label did not rule them out. */
+  /**
+   * Patterns for other events that the arrow could stand for. For a mapped arrow, these have the same participants and
+   * the same parent call as the chosen events, and fit its label too. For an unmapped arrow, they are the unmapped
+   * events between its participants.
+   */
   readonly alternatives: readonly string[];
 }
 
@@ -53,7 +57,8 @@ function messageDetails({ arrows }: MappingProblem, { choices }: Mapping, arrow:
   if (choices.some((other) => other.kind === 'reply' && other.call === at))
     return isDrawnAsCall(arrow) ? {} : { call: true };
   const opposite = arrows.slice(0, at).findLastIndex(({ from, to }) => from === arrow.to && to === arrow.from);
-  // A delivery is not the reply to the unobservable poll above it.
+  // A dashed message below an unmapped arrow in the opposite direction, such as a delivery below a poll, would be read
+  // as that arrow's reply. `reply: false` prevents this.
   return arrow.drawn.style === 'dashed' && choices[opposite]?.kind === 'none' ? { reply: false } : {};
 }
 
@@ -80,7 +85,7 @@ function alternativesTo(
     );
   const { isExact, isDistinctive } = problem.labelSimilarity(arrow, choice.node);
   if (isExact || isDistinctive) return [];
-  // A call is also identified by the participants that it calls in turn.
+  // An alternative must also call the participants that the chosen call is drawn to call.
   const callees = [...mapped].flatMap((node) => (node?.parent === choice.node ? [node.to] : []));
   return problem
     .rivalsOf(choice.node)

@@ -1,4 +1,7 @@
-/** Fits a sample to a diagram whose participants are not mapped yet, with the passes that `check` uses. */
+/**
+ * Adapts a sample's events to a diagram whose participants are not mapped yet. This is the "fitting" that `check` does
+ * with `fitEvents`: skipping undrawn proxies, and turning internal spans into calls to drawn components such as tools.
+ */
 import { fitEvents, type Drawing } from '../../checker/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { sequenceEvents, type SourcedEvent, type SpanEvent, type TraceEvent } from '../../trace/index.ts';
@@ -7,7 +10,10 @@ import { hasName, isToolbox, nameSimilarity } from './name-similarity.ts';
 /** Which in-process components have lifelines of their own. `similar`: the tools whose names resemble a lifeline. */
 type Components = 'none' | 'similar' | 'tool' | 'all';
 
-/** The distinct ways to fit the events, the likeliest first. Names alone do not say whether a proxy or a tool is drawn. */
+/**
+ * Returns several versions of the events, the likeliest first: with proxies skipped or kept, and with each choice of
+ * `Components`. Names alone do not say whether a proxy or a tool is drawn, so the caller tries each version.
+ */
 export function fittingsOf(contract: Contract, all: readonly SourcedEvent[]): (readonly TraceEvent[])[] {
   const words = new Set(contract.drawn.flatMap(({ text }) => text.toUpperCase().split(/[^\w/]+/u)));
   const events = withoutHousekeeping(
@@ -51,7 +57,10 @@ const TOOL_CALL = 'execute_tool';
 const isAnyTool = ({ kind, label, to }: TraceEvent): boolean =>
   label.startsWith(`${TOOL_CALL} `) && (kind === 'self' || (kind === 'call' && isToolbox(to)));
 
-/** The model chooses the tools, so `Run the tool` stands for any of them. Only words that name one tool score higher. */
+/**
+ * Removes the tool's name from a tool call. The model chooses the tools, so an arrow such as `Run the tool` stands for
+ * any of them. The version with names scores higher only if a label names a tool.
+ */
 function withoutToolName(event: TraceEvent): TraceEvent {
   if (!isAnyTool(event) || event.span === undefined) return event;
   const name = event.label.slice(TOOL_CALL.length + 1);
@@ -62,7 +71,10 @@ function withoutToolName(event: TraceEvent): TraceEvent {
   };
 }
 
-/** Leaves out the housekeeping calls that are not wanted, and their replies. */
+/**
+ * Leaves out housekeeping calls and their replies, unless `isWanted`. Libraries send these on their own, as with `PING`
+ * or `BEGIN`.
+ */
 export function withoutHousekeeping(
   events: readonly SourcedEvent[],
   isWanted: (call: TraceEvent) => boolean,
@@ -75,12 +87,15 @@ export function withoutHousekeeping(
   });
 }
 
-/** Brokers always stay, because the search considers each delivery with and without its broker. */
+/**
+ * Guesses the answers that `fitEvents` needs about the diagram's participants. Brokers are never skipped here, because
+ * the search considers each delivery both with and without its broker.
+ */
 function guessedDrawing({ lifelines }: Contract, hidesProxies: boolean, components: Components): Drawing {
   const isDrawn = (name: string): boolean => lifelines.some((lifeline) => nameSimilarity(lifeline, name) >= 0.5);
   const drawnServices = new Map<string, boolean>();
   return {
-    // A component has several names, and a service only one.
+    // Only services are looked up here. A service comes with one name, and an in-process component with several.
     nameOf([name = '', ...aliases]) {
       if (aliases.length > 0) return undefined;
       if (!drawnServices.has(name)) drawnServices.set(name, !hidesProxies || isDrawn(name));
@@ -95,7 +110,7 @@ function guessedDrawing({ lifelines }: Contract, hidesProxies: boolean, componen
       if (named !== undefined && !isToolbox(named)) return named;
       if (!names.includes(ANY_TOOL) || isDrawn(own)) return names[0];
       if (components === 'similar') return undefined;
-      // A lifeline such as `Toolbox` stands for every tool that has none of its own.
+      // A lifeline such as `Toolbox` stands for every tool that has no lifeline of its own.
       return named ?? (lifelines.some(({ label }) => isToolbox(label)) ? ANY_TOOL : own);
     },
     hasArrow: (event, from, to) =>
@@ -105,7 +120,7 @@ function guessedDrawing({ lifelines }: Contract, hidesProxies: boolean, componen
   };
 }
 
-/** Copies of the events with new positions, trace by trace. */
+/** Copies of the events with new sequence numbers, computed trace by trace. */
 function sequenced(events: readonly SourcedEvent[]): readonly SourcedEvent[] {
   const traces = new Map<string | undefined, SpanEvent[]>();
   for (const { event, source, line } of events) {

@@ -6,7 +6,10 @@ import type { MappingProblem } from './problem.ts';
 
 const LIST = /\s(?:and|then|[&+])\s|,\s/u;
 
-/** Adds the unmapped calls that the label names, and that occur once in exactly the runs of the mapped call. */
+/**
+ * Adds a `fold` to such an arrow. It lists the unmapped calls that the label names, if they occur once per run and in
+ * exactly the same runs as the mapped call.
+ */
 export function withFolds(problem: MappingProblem, { entries, key }: Draft): readonly ArrowEntry[] {
   const { statistics } = problem;
   const mapped = new Set<CallNode>(entries.flatMap(({ choice }) => (choice.kind === 'message' ? [choice.node] : [])));

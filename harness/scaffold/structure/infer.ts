@@ -20,7 +20,10 @@ import { SEARCH_WIDTH, searchMappings } from './search.ts';
 
 /** The search compares every pair of arrows. Longer diagrams are mapped by their words. */
 const ARROWS_MAX = 400;
-/** Verification decides only between mappings this close to the best: a worse one that conforms would hide a bug. */
+/**
+ * Only mappings that score within this distance of the best are checked against the sample. Choosing a clearly worse
+ * mapping because it conforms would hide a bug.
+ */
 const NEAR_TIE = 0.4;
 const MAPPINGS_VERIFIED = 4;
 
@@ -85,8 +88,9 @@ function verified(diagram: Diagram, problem: MappingProblem, draft: Draft, trace
 }
 
 /**
- * Whether only the shape fits. Otherwise there must be two of these signs that the sample shows this flow: a matching
- * first label, other matching labels, few undrawn calls, or a large exact fit.
+ * Whether the mapping rests on the shape of the call tree alone. False if the first label is exact, or if there are two
+ * of these signs that the sample shows this flow: a similar first label, many similar labels, few undrawn calls, or
+ * five or more calls with nothing left unmapped or undrawn.
  */
 function isShapeOnly(problem: MappingProblem, { mapping, entries }: Draft): boolean {
   const labels = problem.arrows.flatMap((arrow, at) => {

@@ -40,7 +40,7 @@ export function instanceKeys(tree: CallTree, { choices }: Mapping): readonly Ins
   if (hasTraceIds && isOneRequest) return [{ kind: 'traceId' }];
   const slots = messages.flatMap(({ node, seen }) => slotsOf(tree, node, seen.entry)).slice(0, SLOTS_MAX);
   const parameters = groupsOf(slots)
-    // A key is better than the trace ID only if it links requests.
+    // If there are trace IDs, a parameter is worth trying only if it links requests to several entry points.
     .filter((group) => !hasTraceIds || reach(group) > 1)
     .slice(0, PARAMETERS_TRIED)
     .map((group) => parameterOf(tree, group));
@@ -72,7 +72,7 @@ function groupsOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
     if (group === undefined) groups.push([slot]);
     else group.push(slot);
   }
-  // One value in one place is no evidence of a key.
+  // Drop a group that has a single value at a single entry point, since that may just be a constant.
   return groups
     .filter((group) => reach(group) > 1 || (group[0]?.values.size ?? 0) > 1)
     .sort((a, b) => reach(b) - reach(a));

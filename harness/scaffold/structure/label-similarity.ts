@@ -5,13 +5,13 @@ import { likenessOfWords, wordsOf } from '../words.ts';
 import type { Arrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 
-/** How well an arrow's label describes a node. */
+/** How well an arrow's label describes a node of the call tree (see `CallNode`). */
 export interface LabelSimilarity {
   /** The label names exactly this operation. */
   readonly isExact: boolean;
   /** The label names a different operation. Mapping it would hide a real difference. */
   readonly contradicts: boolean;
-  /** The label has a word of this node that its rivals lack. */
+  /** The label has a word that this node has, but that no other node with the same participants and parent has. */
   readonly isDistinctive: boolean;
   readonly sharesWord: boolean;
   /** 1 if both are reads or both are writes, -1 if one is a read and the other a write, and else 0. */
@@ -20,7 +20,9 @@ export interface LabelSimilarity {
   readonly words: number;
 }
 
-/** In prose these are ordinary verbs: "put stock back" is not a PUT request. */
+/**
+ * Words that do not count as shared, because in prose they are ordinary verbs: "put stock back" is not a PUT request.
+ */
 const PROTOCOL_VERBS: ReadonlySet<string> = new Set(wordsOf('get put post set send'));
 
 /** Compares a label with a node. Its rivals are the other nodes between the same participants under the same parent. */
@@ -66,8 +68,8 @@ export function sharedWords(drawnLabel: string, tracedLabel: string): readonly s
 }
 
 /**
- * Whether the label says that a store is written and the node only reads it, or the reverse. A check may write, as in
- * `Check the rate limit`, and the method of an HTTP request is too weak a sign.
+ * Whether the label says that a store is written and the node only reads it, or the reverse. Never true for a label
+ * such as `Check the rate limit`, which may write, or for an HTTP request, whose method is too weak a sign.
  */
 function hasOppositeAccess(label: string, node: CallNode): boolean {
   if (node.shape.method !== null || /^\W*(?:check|verif|count)/iu.test(label)) return false;

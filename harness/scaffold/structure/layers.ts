@@ -38,7 +38,10 @@ export function layerEvidence(problem: MappingProblem, mapping: Mapping, arrow: 
   return ((isLayered && isCode) || role === 'tool') && !isElsewhere ? 'named' : 'possible';
 }
 
-/** Whether every layer that was inferred from position alone has a mapped message, or calls a layer that has one. */
+/**
+ * Whether every layer with `needsProof` is confirmed: it has a mapped message, or calls a layer that has one. See
+ * `layerEvidence`.
+ */
 export function hasProvenLayers({ arrows }: MappingProblem, { choices }: Mapping): boolean {
   const proven = new Set<number>();
   for (const [at, { from, to }] of [...arrows.entries()].reverse()) {

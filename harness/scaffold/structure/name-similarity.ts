@@ -33,7 +33,10 @@ const spaced = (name: string): string =>
 export const roleOf = (name: string): Role | undefined =>
   ADAPTER.test(spaced(name)) ? undefined : ROLES.find(([, words]) => words.test(spaced(name)))?.[0];
 
-/** Classes that wrap a peer. A diagram may draw the peer too, or let the class stand for it. */
+/**
+ * Names of classes that wrap an external system, such as `OrderRepository`. A diagram may draw that system too, or let
+ * the class stand for it.
+ */
 const ADAPTER =
   /\b(?:repo|repository|dao|orm|adapter|sdk|template|publisher|producer|driver)$|(?<!\b(?:web|mobile|desktop|browser|test|api|http|rest|grpc|external|mcp)) client$/u;
 const COMPONENT =
@@ -75,7 +78,8 @@ export function nameSimilarity(lifeline: Lifeline, name: string): number {
   const bySpelling =
     name === EXTERNAL_CALLER ? 0 : 0.9 * likenessOfNames(withoutSuffix(lifeline.label), withoutSuffix(name));
   if (isCaller(drawn) && isCaller(traced)) return Math.max(bySpelling, drawn === 'client' ? 0.6 : 0.5);
-  // A tool is traced under its own name, and a gateway may be any proxy.
+  // A tool's traced name, such as `get_weather`, suggests no role, so only its spelling counts. A gateway fits any
+  // proxy.
   if (drawn === 'tool' && traced === undefined) return bySpelling;
   if (traced === 'proxy' && isFrontTier(lifeline.label) && drawn === undefined) return Math.max(bySpelling, 0.4);
   if (drawn !== traced || isAdapter(lifeline.label)) return bySpelling / 2;

@@ -32,7 +32,7 @@ function newNameScore(step: Step, node: CallNode, lifeline: number, name: string
   if (roleOf(label) === 'model' && problem.models.size > 0 && !problem.models.has(name) && similarity < 0.5)
     return -Infinity;
   const isStore = problem.hasSpans && (roleOf(node.to) === 'database' || roleOf(node.to) === 'cache');
-  // A service's start-up queries are roots too, but no person sends them.
+  // A request without a parent may be a service's query to its store at start-up. A person cannot be its sender.
   if (isStore && lifeline === arrow.from && problem.people.has(lifeline)) return -Infinity;
   let score = WEIGHTS.name * problem.nameScore(lifeline, name);
   const mayBeProxy = similarity >= 0.5 || (isFrontTier(label) && roleOf(label) !== 'client');
@@ -45,9 +45,10 @@ function newNameScore(step: Step, node: CallNode, lifeline: number, name: string
     if (isComponent(label)) score += WEIGHTS.remoteComponent;
   }
   if (![...mapping.names.values()].includes(name)) return score;
-  // A controller receives the requests of a service that is drawn under its traced name.
+  // No penalty if a component, such as a controller, shares its traced name with the lifeline of its service.
   if (isComponent(label) && problem.processes.has(name)) return score;
-  // Two databases can both be traced as `postgresql`, and all callers without spans have one name.
+  // Another lifeline already has this name. Allow that, with a penalty, if the names are similar (two databases may
+  // both be `postgresql`), or for the one name that all untraced callers share.
   return similarity < 0.5 && name !== EXTERNAL_CALLER ? -Infinity : score + WEIGHTS.sharedName;
 }
 
@@ -57,8 +58,9 @@ const isProxy = ({ problem }: Step, node: CallNode, byShape: boolean): boolean =
   (byShape && problem.nodes.some(({ parent, kind, text }) => parent === node && kind === 'call' && text === node.text));
 
 /**
- * Whether an internal span may record this call to a layer. A layer that makes calls is checked through those, unless it is
- * a tool or the label names the span. Its return arrow is then needed, to link it to its caller.
+ * Whether an internal span may record this call to a layer (see layers.ts). A layer that makes calls of its own is
+ * normally checked through those calls instead. It may still get the span if it is a tool or the label names the span,
+ * but only if a return arrow links the layer to its caller.
  */
 function isLayerCall({ problem, mapping, arrow }: Step, node: CallNode): boolean {
   const { from, to } = arrow;

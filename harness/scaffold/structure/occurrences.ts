@@ -16,7 +16,7 @@ export interface Comparison {
   /** Among the runs that have the first set, the share without the second. */
   readonly firstAlone: number;
   readonly secondAlone: number;
-  /** False if the trace does not link their requests, so only their order is known. */
+  /** False if no trace ID or key links the requests of the two sets, so only their order is known. */
   readonly areCorrelated: boolean;
 }
 
@@ -53,7 +53,8 @@ export class Statistics {
       }
       let entry = node;
       while (entry.parent !== null) entry = entry.parent;
-      // Requests to one endpoint may be separate runs even if they share an ID, so each counts as a first occurrence.
+      // Two requests to one entry point may be separate runs even if they share an ID, so each counts as a first
+      // occurrence.
       if (node.parent === null) lists[0] = node.events;
       return lists.map((events) => this.summarize(events, entry));
     });
@@ -101,7 +102,10 @@ function compareRuns<Run>(first: ReadonlyMap<Run, number>, second: ReadonlyMap<R
   };
 }
 
-/** The flow of each request, by its first event: by trace ID if that joins any requests, else by key or first path ID. */
+/**
+ * Maps the first event of each request to the ID of its flow: the trace ID if that joins any requests, else the key
+ * attribute, else the first ID in its path.
+ */
 function flowsOf({ events, roots, shapes }: CallTree, keyAttribute: string | undefined): ReadonlyMap<number, string> {
   const readers = [
     (event: number) => events[event]?.traceId,

@@ -14,11 +14,14 @@ export type Choice =
       readonly kind: 'message';
       readonly node: CallNode;
       readonly seen: Occurrences;
-      /** Another branch stands for the same events. */
+      /** An arrow in another branch is mapped to the same events. */
       readonly isShared: boolean;
     }
   | { readonly kind: 'reply'; readonly call: number; readonly seen: Occurrences | null }
-  /** A call or return between two layers of one process. `needsProof`: only position suggests that. */
+  /**
+   * A call or return between two layers of one process (see layers.ts). `needsProof`: neither name nor label suggests a
+   * layer, so the layer's own calls must confirm it.
+   */
   | { readonly kind: 'local'; readonly seen: null; readonly needsProof: boolean }
   | { readonly kind: 'none'; readonly seen: null };
 
@@ -41,7 +44,10 @@ interface ProblemInput {
   readonly nodesMax: number;
 }
 
-/** A peer's other names, such as its host or `database`, are weaker evidence than its own. */
+/**
+ * The weight of a similarity to an alias of an untraced participant, such as its host or `database`, relative to its
+ * main name.
+ */
 const ALIAS_WORTH = 0.9;
 
 /** A diagram and a sample, with the cached comparisons that the search needs. */
@@ -140,7 +146,9 @@ export class MappingProblem {
     });
   }
 
-  /** The nodes that neither participants nor parent distinguish from this one. */
+  /**
+   * The other nodes with the same participants and the same parent. Only their labels distinguish them from this node.
+   */
   rivalsOf(node: CallNode): readonly CallNode[] {
     return cached(this.#rivals, node, () =>
       this.nodes.filter(
@@ -169,7 +177,10 @@ export class MappingProblem {
   }
 }
 
-/** Without spans, a participant counts as recording if it sends a nested call. */
+/**
+ * The participants that record this event themselves. In a native trace, that is assumed of the sender of a nested
+ * call.
+ */
 function recordersOf({ from, to, parent, span }: TraceEvent): readonly string[] {
   if (span === undefined) return parent === undefined ? [] : [from];
   return [...(span.sender.aliases === undefined ? [from] : []), ...(span.receiver.aliases === undefined ? [to] : [])];

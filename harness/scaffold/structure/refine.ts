@@ -21,7 +21,8 @@ export function refine(diagram: Diagram, problem: MappingProblem, draft: Draft, 
       details: { match = '', ...details },
     } = entry;
     const isRedundant = choice.kind === 'message' && problem.labelSimilarity(arrow, choice.node).isExact;
-    // A drawn placeholder would become the instance key, unless the binding names one.
+    // Keep a pattern with a placeholder or wildcard if dropping it could change the instance key, as when a drawn
+    // placeholder would become the key.
     const affectsKey = match.includes('{') || (draft.key.kind !== 'traceId' && match.includes('*'));
     return isRedundant && !affectsKey ? { ...entry, details } : entry;
   });
@@ -33,13 +34,17 @@ export function refine(diagram: Diagram, problem: MappingProblem, draft: Draft, 
     bound.every((arrows, event) => arrows.includes(drawn.index) === asDrawn[event]?.includes(drawn.index));
   const narrowed = entries.map((entry, at) => (isSame(entry) ? (bare[at] ?? entry) : entry));
   if (narrowed.every((entry, at) => entry === bare[at])) return { ...draft, entries: bare };
-  // A label such as `INSERT` may match more events than its pattern. It stays as drawn unless the sample needs the pattern.
+  // Without its pattern, a label such as `INSERT` may match more events. Prefer no pattern, unless the sample then
+  // conforms less well.
   const broader = entries.map((entry, at) => (isCovered(entry) ? (bare[at] ?? entry) : entry));
   const [broad, narrow] = [broader, narrowed].map((one) => conformingShare(verify(compile(one), trace)));
   return { ...draft, entries: (broad ?? 0) >= (narrow ?? 0) && broad !== 0 ? broader : narrowed };
 }
 
-/** A dashed arrow is normally a reply, but a broker's delivery is not the reply to the publish above it. */
+/**
+ * Corrects the arrows that the compiler pairs as call and reply, but the mapping does not. For example, a broker's
+ * dashed delivery is not the reply to the publish above it.
+ */
 function withoutFalsePairs(entries: readonly ArrowEntry[], { messages }: Contract): readonly ArrowEntry[] {
   return entries.map((entry) => {
     const { arrow, choice, details } = entry;

@@ -1,4 +1,7 @@
-/** Adjusts a draft to its sample, where the difference comes from how a prose arrow was mapped and not from the system. */
+/**
+ * Relaxes a draft binding where the sample violates it only because of how an arrow with a prose label was mapped, and
+ * not because the system differs from the diagram.
+ */
 import { conformingShare, type Inferred } from '../verify.ts';
 import { comment, scalar } from '../yaml-text.ts';
 import type { Draft } from './binding-lines.ts';
@@ -30,7 +33,7 @@ export function repaired(
     const gain = found === null ? -1 : conformingShare(found) - conformingShare(best);
     if (found !== null && (gain > 0 || (gain === 0 && repair === allowRepeats))) [draft, best] = [changed, found];
   }
-  // A fold checks more, so it is kept if as many runs of the sample still conform.
+  // A `fold` makes an arrow require more calls, so keep it as long as the same number of runs conforms.
   const folded = best.sample.conforming === 0 ? draft : withEntries(draft, withFolds(problem, draft));
   const found = folded === draft ? null : verify(folded);
   return found?.sample.conforming === best.sample.conforming ? found : best;
@@ -43,7 +46,7 @@ function allowRepeats(problem: MappingProblem, draft: Draft): Draft {
   return withEntries(draft, withRepeats(problem, draft.entries));
 }
 
-/** An ORM may read a row again after later steps. Such a read need not precede those steps. */
+/** Adds `unordered` for a repeated read whose repetitions come after later arrows, as when an ORM reads a row again. */
 function allowLateRepeats({ statistics }: MappingProblem, draft: Draft): Draft {
   const lists = draft.entries.flatMap(({ arrow, choice, details }, at) => {
     if (choice.kind !== 'message' || details.times?.endsWith('+') !== true) return [];
@@ -63,7 +66,10 @@ function allowLateRepeats({ statistics }: MappingProblem, draft: Draft): Draft {
   return lists.length === 0 ? draft : { ...draft, rules: [...draft.rules, 'unordered:', ...lists] };
 }
 
-/** An internal span that only shares a word with its arrow may record another step. */
+/**
+ * Marks internal steps as unobservable unless their label is exact. A span that only shares a word with its arrow may
+ * record a different step.
+ */
 function dropInternalSteps(problem: MappingProblem, draft: Draft): Draft {
   const entries = draft.entries.map((entry): ArrowEntry => {
     const { arrow, choice } = entry;

@@ -17,8 +17,8 @@ const PHRASE_WORDS_MAX = 3;
 const WORDS_MAX = 400;
 
 /**
- * An internal step may be cached or repeated, and one drawn lookup may take several reads. A write that the label does not
- * describe in the plural is never allowed to repeat, and no call between participants is allowed to be skipped.
+ * Adds `times` to the entries that need it. An internal step may be skipped or repeated, and one drawn lookup may take
+ * several reads. A write may repeat only if its label is plural, and a call between participants may never be skipped.
  */
 export function withRepeats(problem: MappingProblem, entries: readonly ArrowEntry[]): readonly ArrowEntry[] {
   const changed = entries.map((entry, at) => withRepeat(problem, entries, entry, at));
@@ -51,7 +51,7 @@ function withRepeat(
     if (!isSkipped && extra.length === 0) return entry;
     return { ...entry, details: { ...details, times: extra.length === 0 ? '0..1' : isSkipped ? '0+' : '1+' } };
   }
-  // A call that is repeated only after it failed is a retry.
+  // If failures account for all the extra calls, they are retries, which `retry` handles and `times` must not allow.
   if (
     extra.length <= failuresOf(problem, node) ||
     problem.labelSimilarity(arrow, node).isExact ||
@@ -70,12 +70,18 @@ function failuresOf({ tree }: MappingProblem, { events }: CallNode): number {
 const isRetryable = (reply: TraceEvent): boolean =>
   isUnsuccessful(reply) && (outcomeOf(reply) !== 'refusal' || reply.status === 429);
 
-/** `times` cannot repeat the arrows that are drawn during a call. */
+/**
+ * Whether the call may get `times`: it is a read or has a plural label, and no arrow is nested in it, since `times`
+ * would not repeat those arrows.
+ */
 const mayRepeat = (entries: readonly ArrowEntry[], { arrow }: ArrowEntry, node: CallNode): boolean =>
   (accessOfNode(node) === 'read' || PLURAL.test(arrow.drawn.text)) &&
   !entries.some(({ choice }) => choice.kind === 'message' && choice.node.parent === (node.delivery ?? node));
 
-/** Whether some run has an arrow that requires this one, but lacks this one. */
+/**
+ * Whether some run lacks the events of arrow `at`, although it has those of another arrow that, by the diagram, never
+ * occurs without it.
+ */
 function isSometimesSkipped(
   { statistics, relations }: MappingProblem,
   entries: readonly ArrowEntry[],
@@ -111,7 +117,7 @@ function conditionFor(
 
 /** The fewest adjacent names and keywords that all of these statements contain, and none of the others. */
 function distinctivePhrase(statements: readonly string[], others: readonly string[]): string | undefined {
-  // Literals differ between runs, even if the sample has only one value.
+  // Mask string literals, because they differ between runs even if the sample has only one value.
   const words = (statements[0] ?? '').replace(/'[^']*'/gu, '?').split(' ', WORDS_MAX);
   for (let length = 1; length <= PHRASE_WORDS_MAX; length += 1) {
     const found = words

@@ -5,7 +5,8 @@ import { isErrorStatus, type Choice, type Mapping, type MappingProblem } from '.
 
 /**
  * What each kind of evidence adds to the score of a mapping. Similar words only break ties, but two distinctive words
- * outweigh a reversed order: if the sample has "refund" before "charge", that is a bug to report, not a mapping.
+ * outweigh a reversed order. So if the sample has "refund" before "charge", the arrows are mapped by their words and
+ * the order is reported as a bug.
  */
 export const WEIGHTS = {
   message: 2.5,
@@ -19,7 +20,8 @@ export const WEIGHTS = {
   /** A name such as `Validator` is mapped to another process that it does not resemble. */
   remoteComponent: -3,
   /**
-   * A proxy is mapped to a lifeline that is not named like a proxy. This penalty outweighs its extra call and replies.
+   * A proxy is mapped to a lifeline that is not named like a proxy. The penalty must exceed what such a mapping gains
+   * by also matching the proxy's call and replies.
    */
   undrawnProxy: -8,
   /** A person's first arrow is the entry request, unless it goes to a user interface or a proxy. */
@@ -134,9 +136,11 @@ export function consistencyScore(step: Step, choice: Choice): number {
     if (earlier.seen === null || earlier.seen === choice.seen || relation === undefined) continue;
     const found = problem.statistics.compare(earlier.seen, choice.seen);
     const areMessages = earlier.kind === 'message' && choice.kind === 'message';
-    // In a loop, an optional arrow may first occur in a later iteration than the arrow below it.
+    // Inside a loop, compare the order only if the earlier arrow is required. An optional arrow may first occur in a
+    // later iteration than the arrow below it.
     const isOrdered = relation.kind === 'sequential' && (!relation.sharesLoop || relation.needsEarlier);
-    // A reply is compared only with what its sender did, or each reversed call would count twice.
+    // Compare a reply's order only with the messages that its sender sent while handling the call. Otherwise a call in
+    // the wrong order would be penalized twice: for itself and for its reply.
     const isOwnWork = choice.kind === 'reply' && problem.arrows[at]?.from === arrow.from && at > choice.call;
     if (isOrdered && (areMessages || isOwnWork)) reversed = Math.max(reversed, found.reversed);
     if (!found.areCorrelated) {
@@ -167,7 +171,10 @@ function provesBranch(arrow: Arrow | undefined, choice: Choice): boolean {
   return choice.kind === 'message' ? !choice.isShared : choice.seen !== null && arrow?.status !== undefined;
 }
 
-/** Counts arrows that have no events although their branch was taken. Each is counted at the step that reveals it. */
+/**
+ * Counts the arrows that have no events although their branch was taken. Each is counted once, at the step of the
+ * search that shows both facts.
+ */
 function unmappedCount(
   { problem: { arrows, relations: all }, mapping: { choices }, arrow, relations }: Step,
   choice: Choice,

@@ -80,12 +80,13 @@ const LOCAL: Option = { choice: { kind: 'local', seen: null, needsProof: false }
 function newLayerOptions({ problem, mapping, arrow }: Step): readonly Option[] {
   const evidence = layerEvidence(problem, mapping, arrow);
   if (evidence === 'none') return [];
-  // In a branch that the sample lacks, treating the arrow as a call to a layer is better than leaving it unmapped.
+  // A name that suggests a layer gets a small gain, so that this option beats leaving the arrow unmapped even in a
+  // branch that the sample never takes.
   if (evidence === 'named') return [{ ...LOCAL, gain: WEIGHTS.namedLayer }];
   return [{ choice: { kind: 'local', seen: null, needsProof: true }, gain: WEIGHTS.unnamedLayer }];
 }
 
-/** The arrows above that lead to this arrow's sender on its path, and have no reply yet. */
+/** The arrows above this one, on the same path through the diagram, that go to its sender and have no reply yet. */
 function openIncoming({ problem, mapping, arrow, relations }: Step): readonly number[] {
   const { choices } = mapping;
   const open = new Set<number>();
@@ -103,7 +104,10 @@ function openIncoming({ problem, mapping, arrow, relations }: Step): readonly nu
   return [...open];
 }
 
-/** A reply in an `opt` leaves the call open below it. Replies in several branches of an `alt` close it. */
+/**
+ * Whether an alternative branch also has a reply to the same call. The call is then closed below the fragment, whereas
+ * a reply in an `opt` leaves it open.
+ */
 function isInEveryBranch({ relations }: MappingProblem, choices: readonly Choice[], at: number): boolean {
   const callOf = (choice: Choice | undefined): number => (choice?.kind === 'reply' ? choice.call : -1);
   return (relations[at] ?? []).some(
@@ -128,7 +132,10 @@ function replyOption({ problem, mapping, arrow }: Step, incoming: readonly numbe
   return { choice: { kind: 'reply', call, seen }, gain: isNew ? WEIGHTS.reply : 0 };
 }
 
-/** A proxy without spans forwards the request that the arrow into it names. */
+/**
+ * The bonus for an arrow from a proxy that records no spans, if the node is the request named on the arrow into that
+ * proxy. The proxy presumably forwards it.
+ */
 function forwardScore({ problem, mapping, arrow }: Step, incoming: readonly number[], node: CallNode): number {
   const at = incoming.at(-1) ?? -1;
   const request = mapping.choices[at]?.kind === 'none' ? problem.arrows[at] : undefined;
@@ -136,7 +143,10 @@ function forwardScore({ problem, mapping, arrow }: Step, incoming: readonly numb
   return WEIGHTS.exactLabel * Number(problem.labelSimilarity(request, node).isExact);
 }
 
-/** Frameworks emit many internal spans, so position alone is not enough for a self-message. */
+/**
+ * Whether the arrow may stand for the node at all. A self-message also needs a word in common with its span, because
+ * frameworks emit many internal spans.
+ */
 function isPlausible({ problem, arrow }: Step, node: CallNode): boolean {
   const { contradicts, sharesWord, isExact } = problem.labelSimilarity(arrow, node);
   return !contradicts && (node.from !== node.to || sharesWord || isExact);
@@ -151,7 +161,7 @@ function timesUsed({ problem, mapping, arrow, relations }: Step, node: CallNode)
     // Repeated requests to an entry point are usually separate runs.
     const isExhausted = node.parent === null || (earlier !== undefined && isInLoop(earlier));
     const isNamed = earlier?.drawn.text === arrow.drawn.text || problem.labelSimilarity(arrow, node).isExact;
-    // Every call to a model has the same label, whatever it is for.
+    // All calls to a language model have the same label, so several different arrows may stand for the same node.
     const isModel = node.parent !== null && problem.models.has(node.to);
     if (isExhausted && !isNamed && !isModel) return Infinity;
     used.add(choice.seen);

@@ -72,8 +72,8 @@ const isBroker = ({ problem, mapping }: Unmapped, lifeline: number): boolean =>
   problem.brokers.has(mapping.names.get(lifeline) ?? '');
 
 /**
- * The reason for an arrow that acknowledges an async message. A consumer's arrow to its broker may instead be a skipped
- * publish.
+ * The reason why an arrow is unobservable if it acknowledges an async message. An arrow to a broker needs words such as
+ * `ack` or `poll`, because it might otherwise be a publish that the system skipped.
  */
 function acknowledgement(unmapped: Unmapped): string | undefined {
   const { from, to, drawn } = unmapped.arrow;
@@ -96,12 +96,15 @@ function databaseOrPeer(unmapped: Unmapped): string | undefined {
   return isBetweenUntraced(unmapped) ? 'neither participant records spans' : undefined;
 }
 
-/** The arrow lies in front of the first traced service, or behind a peer such as a payment provider. */
+/**
+ * Whether neither end of the arrow records spans: it lies in front of the first traced service, or behind an external
+ * system such as a payment provider.
+ */
 function isBetweenUntraced(unmapped: Unmapped): boolean {
   const { problem, mapping, arrow, above, reasons } = unmapped;
   const [sender, receiver] = [mapping.names.get(arrow.from), mapping.names.get(arrow.to)];
   if (!problem.hasSpans || problem.processes.has(sender ?? '') || problem.processes.has(receiver ?? '')) return false;
-  // A delivery is recorded by its consumer, which may have failed to run.
+  // A missing delivery from a broker is not excused: its consumer would have recorded it, and may have failed to run.
   if (isBroker(unmapped, arrow.from)) return false;
   if (sender !== undefined) return true;
   const incoming = above.flatMap(({ to, from }, at) => (to === arrow.from && from !== to ? [reasons[at]] : []));

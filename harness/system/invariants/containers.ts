@@ -15,7 +15,7 @@ import {
 } from './versions.ts';
 
 const DEFAULT_GRACE_SECONDS = 30;
-/** The first restart is immediate. The second waits this long. */
+/** The back-off before a container's second restart. The first restart is immediate. */
 const BACKOFF_MS = 10_000;
 
 function* actionsOf(history: History): Generator<readonly [ClusterObject, ContainerAction]> {
@@ -103,8 +103,8 @@ function mustRestart({ step }: ClusterObject, exitCode: number): boolean {
 }
 
 /**
- * Counts the kubelet's restarts in a range, by its `ListContainers` calls. A restart loses back-offs and unreported
- * restarts.
+ * Counts the kubelet's own restarts between two trace positions, by its `ListContainers` calls. A restarted kubelet
+ * forgets its back-offs, and the container restarts that it has not reported yet.
  */
 const kubeletStarts = ({ calls }: History, from: number, to: number): number =>
   calls.filter(({ at, event }) => at > from && at < to && event.label === 'ListContainers').length;
@@ -143,7 +143,10 @@ export function* untrueStatuses(history: History): Generator<Breach> {
   yield* unreportedExits(history);
 }
 
-/** Finds a pod that stays ready for most of a back-off, although its kubelet ran and could reach the API server. */
+/**
+ * Finds a pod that is still reported as ready for most of the back-off after its container exited, although its kubelet
+ * was running and could reach the API server.
+ */
 function* unreportedExits(history: History): Generator<Breach> {
   for (const [pod, { action, at, event }] of actionsOf(history)) {
     const exit = action === 'start' ? before(pod, 'exit', at).at(-1) : undefined;

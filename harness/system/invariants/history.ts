@@ -26,7 +26,7 @@ export interface Version {
 /** A successful call to the container runtime, or the report of an exit. */
 export interface ContainerAction extends Call {
   readonly action: 'start' | 'stop' | 'remove' | 'exit';
-  /** The start of the pod's container that was running just before. */
+  /** The call that started the pod's container, if a container was running just before this action. */
   readonly running: Call | undefined;
   /** Whether that container ended with this action. */
   readonly endsIt: boolean;
@@ -36,7 +36,7 @@ export interface ContainerAction extends Call {
 export interface ClusterObject {
   readonly kind: Kind | 'node';
   readonly name: string;
-  /** The step that created it or the workload that it came from. */
+  /** The scenario step that created this object, or that created the workload it belongs to. */
   readonly step: CreateStep | undefined;
   readonly versions: Version[];
   /** Every object that it has owned. */
@@ -151,7 +151,8 @@ class HistoryBuilder {
   #add({ kind: kindName, name, call, request, isRemoval }: Write): void {
     const kind = KINDS.find((one) => one === kindName) ?? 'pod';
     const known = this.#byName.get(`${kind}/${name}`)?.versions.at(-1);
-    // Requests that are in flight together may take effect in either order, so only a creation revives a name.
+    // Ignore an update to an object that is already gone: it was probably in flight together with the deletion, and
+    // took effect first. Only a creation starts a new object with that name.
     if (known?.isGone === true && API_WRITE.test(request.event.label) && !isCreation(request)) return;
     const before = known?.isGone === true ? undefined : known;
     const attributes = { ...before?.attributes, ...recordedBy(call, request) };
@@ -189,7 +190,10 @@ class HistoryBuilder {
 const isCreation = ({ event }: Call): boolean =>
   /^POST .*\/(?:pod|replicaset|deployment|node)s(?:\?|$)/.test(event.label);
 
-/** A status update cannot change the spec. In an audit log, its response may show the spec of a later request. */
+/**
+ * The attributes that a write sets. For a status update in an audit log, the desired replica count is dropped: such an
+ * update cannot change the spec, but its response may show the spec of a later request.
+ */
 function recordedBy({ attributes }: Call, request: Call): Call['attributes'] {
   if (request.attributes['k8s.audit.id'] === undefined || !request.event.label.endsWith('/status')) return attributes;
   return Object.fromEntries(Object.entries(attributes).filter(([key]) => key !== 'k8s.replicas.desired'));

@@ -80,7 +80,8 @@ export function* mistakenIdentities({ versions }: History): Generator<Breach> {
   for (const version of versions) {
     const { object, request, attributes } = version;
     const [meant, actual] = [request.event.attributes, attributes].map((one) => one?.[`k8s.${object.kind}.uid`]);
-    // Users send no UID. The one in the trace comes from the server's cache, so it proves nothing.
+    // Skip the user's requests, which contain no UID. The UID that the trace shows for them comes from the server's
+    // cache, so it does not say which object was meant.
     if (meant !== undefined && actual !== undefined && meant !== actual && writerOf(version) !== 'User')
       yield {
         message: `${writerOf(version)} sent ${request.event.label} for an earlier ${nameOf(object)}, and it changed the new one`,
@@ -152,9 +153,10 @@ export function* repeatedBindings({ calls }: History): Generator<Breach> {
 export function* extraPods({ steps, calls }: History): Generator<Breach> {
   // A controller may legitimately replace pods that the garbage collector removes after their owner's deletion.
   const isKept = ({ name }: Workload): boolean => !steps.some((step) => step.do === 'delete' && step.name === name);
-  // How many pods a rolling update creates depends on its timing.
+  // Deployments are not checked, because the number of pods that a rolling update creates depends on its timing.
   for (const { name, creationsMax } of desiredState(steps).filter((one) => one.kind === 'replicaset' && isKept(one))) {
-    // An adopted pod may take the place of another and then end.
+    // Allow one more creation per pod that the ReplicaSet may adopt: the adopted pod may displace another, then end,
+    // and need a replacement.
     const needed = creationsMax + steps.filter((step) => step.do === 'create' && step.app === name).length;
     const creations = calls.filter(
       ({ succeeded, event }) =>

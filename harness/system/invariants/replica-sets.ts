@@ -57,7 +57,10 @@ function specsInEffect(replicaSet: ClusterObject, at: number): readonly Version[
 
 const generationOf = (version: Version): number | undefined => numberOf(version, 'k8s.object.generation');
 
-/** The pods that ended or that others deleted. The controller may have counted them when it chose how many to delete. */
+/**
+ * Counts the ReplicaSet's pods that ended, or that another component deleted. The controller may still have counted
+ * them as replicas when it chose how many pods to delete.
+ */
 function lostPods(replicaSet: ClusterObject, at: number): number {
   const isLoss = (pod: Version): boolean =>
     pod.at <= at && isActive(pod.before) && !isActive(pod) && writerOf(pod) !== 'ReplicaSetController';
@@ -73,8 +76,8 @@ function stageOf(pod: Version): number {
 }
 
 /**
- * Finds a scale-down that deleted a pod which was further along than a surviving one, throughout the controller's
- * decision.
+ * Finds a scale-down that deleted the wrong pod: throughout the controller's decision, the deleted pod was closer to
+ * being ready than a pod that was kept.
  */
 export function* wrongVictims(history: History): Generator<Breach> {
   const targeted = new Set(
@@ -113,7 +116,8 @@ export function* adoptionsByDeleted(history: History): Generator<Breach> {
     if (owner === undefined || before === undefined || before.owner !== undefined) continue;
     const removal = owner.versions.find(({ isGone }) => isGone);
     const syncAt = history.events.findIndex(({ id }) => id !== undefined && id === request.event.parent);
-    // The controller must check its ReplicaSet after both points. A later deletion is a race that it cannot avoid.
+    // Before adopting, the controller must check that its ReplicaSet still exists, after the pod's creation and the
+    // start of the sync. A deletion after both is a race that it cannot avoid.
     if (removal !== undefined && removal.at < Math.max(object.versions[0]?.at ?? 0, syncAt))
       yield {
         message: `${nameOf(owner)} adopted ${nameOf(object)} after it was deleted`,

@@ -3,7 +3,10 @@ import type { TraceEvent } from '../../trace/index.ts';
 import type { Breach, History } from './history.ts';
 
 const ATTEMPTS = 10;
-/** Kubernetes' work queues wait 5 ms and double that each time, which takes over 2 s for as many attempts. */
+/**
+ * The minimum time for `ATTEMPTS` attempts. This is lenient: Kubernetes' work queues start at 5 ms and double the wait,
+ * which takes over 2 s.
+ */
 const SPAN_MIN_MS = 250;
 
 /** Finds a request that keeps failing and is retried at once, without any new cause. */
@@ -14,7 +17,8 @@ export function* hotLoops({ events }: History): Generator<Breach> {
   for (const event of events) {
     const { from, to, kind, label, id = '', parent = '', attributes } = event;
     if (to !== 'ApiServer' || (kind !== 'call' && kind !== 'lost')) continue;
-    // Each attempt of a controller has its own hand-over from the controller manager, which names the object.
+    // The controller manager starts each attempt of a controller with a separate message that names the object. So
+    // compare that message's label and parent, since its ID differs every time.
     const handOver = byId.get(parent)?.from === 'ControllerManager' ? byId.get(parent) : undefined;
     const cause = handOver === undefined ? parent : [handOver.label, handOver.parent];
     const key = JSON.stringify([from, label, attributes?.['k8s.node.name'], cause]);

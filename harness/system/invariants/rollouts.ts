@@ -17,12 +17,12 @@ import {
   versionsOf,
 } from './versions.ts';
 
-/** The changes to a deployment since its last complete rollout. Its controller may have seen any part of them. */
+/** The changes to a deployment since its last complete rollout. Its controller may not have seen all of them yet. */
 interface Rollout {
   readonly deployment: ClusterObject;
-  /** The replica counts that it has had. */
+  /** The replica counts that the deployment has had since then. The controller may be acting on any of them. */
   counts: number[];
-  /** The pods that were available when it was complete. */
+  /** The pods that were available when the last rollout completed. */
   available: ReadonlySet<ClusterObject>;
   /** How often a pod stopped being ready for another reason than scaling down. */
   losses: number;
@@ -108,7 +108,7 @@ function* rolloutWrites(history: History): Generator<readonly [Version, Rollout]
     if (write.object === rollout.deployment && !write.request.event.label.endsWith('/status')) {
       rollout.counts.push(...[desiredOf(write) ?? []].flat());
       rollout.cause = write;
-      // Scaling a paused deployment is not bound by its strategy.
+      // The limits of the strategy do not apply to scaling a paused deployment, so no pod has to stay available.
       if (isPaused(write)) rollout.available = new Set();
     }
     if (write.object.kind === 'pod' && isReady(write.before) && !isReady(write) && !isScaleDown(write))
@@ -131,14 +131,18 @@ function restartIfComplete(rollout: Rollout, at: number): void {
   if (isPaused(deployment) || pods.length !== wanted || !pods.every(isReady)) return;
   rollout.available = new Set(pods.map(({ object }) => object));
   rollout.losses = 0;
-  // Only an observed generation proves that the controller is done with the earlier counts.
+  // Forget the earlier replica counts only if the trace records generations. Otherwise `isObserved` is always true, and
+  // the controller may still be acting on an earlier count.
   if (numberOf(deployment, 'k8s.object.generation') !== undefined) rollout.counts = [wanted];
 }
 
 const podsAt = (deployment: ClusterObject, at: number): Version[] =>
   [...deployment.children].flatMap((replicaSet) => childrenAt(replicaSet, at));
 
-/** Half of `minReadySeconds` is enough, because the kubelet's timestamp is rounded down and precedes the write. */
+/**
+ * Whether the pod may have been ready for `minReadySeconds`. Half of that time is accepted, because the controller
+ * measures from the kubelet's timestamp, which is rounded down and is earlier than the recorded write.
+ */
 function mayBeAvailable(pod: Version, now: Version): boolean {
   let since = pod;
   while (since.before !== undefined && isReady(since.before)) since = since.before;

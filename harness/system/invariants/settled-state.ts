@@ -22,7 +22,7 @@ import {
 /** Compares a settled cluster with what the steps asked for. */
 export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly BrokenInvariant[] {
   const workloads = desiredState(steps);
-  // A ReplicaSet may have adopted and deleted a pod that has its labels.
+  // Skip pods that have a ReplicaSet's labels (`app`), because the ReplicaSet may have adopted and deleted them.
   const live = workloads.filter(({ isDeleted, created }) => !isDeleted && created.app === undefined);
   const each = (check: (workload: Workload, snapshot: Snapshot) => string[], among = live): string[] =>
     among.flatMap((workload) => check(workload, snapshot));
@@ -71,7 +71,8 @@ function lostUpdates(
       : [`${kind} ${name} has ${field} ${String(actual)}, but the acknowledged writes give ${expected}`];
   const counted = compare('counter', Number(fieldAt(object, 'metadata', 'annotations', COUNTER) ?? 0), counter);
   if (kind === 'pod') return counted;
-  // Annotation changes may also increment the generation. A system without observed generations need not count them.
+  // The expected generation is a minimum, since annotation changes may also increment it. A system that writes no
+  // observed generations need not count generations at all.
   const generations = hasStatus(object) ? numberAt(object, 'metadata', 'generation') : generation;
   return [
     ...counted,
@@ -101,7 +102,7 @@ function hasNoRoom(pod: unknown, { objects, nodes = [] }: Snapshot): boolean {
 
 function wrongReplicas(workload: Workload, snapshot: Snapshot): string[] {
   const { kind, name, replicas, image } = workload;
-  // A pod that may end stays in the API, but is no longer a replica.
+  // A pod that has ended and is not restarted stays in the API, but no longer counts as a replica.
   const isDone = (pod: unknown): boolean =>
     hasEnded(pod) && (fieldAt(pod, 'spec', 'restartPolicy') ?? 'Always') !== 'Always';
   const all = podsOf(workload, snapshot);

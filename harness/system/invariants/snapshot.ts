@@ -18,7 +18,7 @@ export const imageOf = (pod: unknown): unknown => fieldAt(pod, 'spec', 'containe
 export const nodeOf = (pod: unknown): unknown => fieldAt(pod, 'spec', 'nodeName');
 export const ownerOf = (object: unknown): unknown => fieldAt(object, 'metadata', 'ownerReferences', 0, 'uid');
 
-/** Kubernetes leaves out a count of 0. */
+/** A numeric field, or 0 if it is missing, because Kubernetes leaves out a count of 0. */
 export const numberAt = (object: unknown, ...path: readonly (string | number)[]): number =>
   Number(fieldAt(object, ...path) ?? 0);
 

@@ -70,7 +70,8 @@ export function checkHistory(steps: readonly Step[], trace: Trace): HistoryResul
   const notChecked: NotChecked[] = [];
   for (const [invariant, check] of CHECKS) {
     const { needs }: { readonly needs: readonly string[] } = INVARIANT_TABLE[invariant];
-    // These two count requests, so a gap in the trace cannot break them.
+    // A gap in the trace prevents the check of most invariants. `bound-once` and `no-extra-pods` only look for too many
+    // requests, so missing events cannot break them.
     const isCut = (trace.losses?.length ?? 0) > 0 && invariant !== 'bound-once' && invariant !== 'no-extra-pods';
     const missing = isCut ? ['a trace without gaps'] : needs.filter((need) => lacking.has(need));
     if (missing.length > 0) {
