@@ -24,7 +24,7 @@ const nonstandardStrings = (source: string) =>
   source.search(NONSTANDARD) < 0 ? [] : stringsIn(parseSync(source, { syntax: 'typescript' })).filter(isNonstandard);
 
 test('the scan finds words in strings and templates, but not in comments, names or paths', () => {
-  const source = "import './drawing.ts'; /* 'a drawing' */ f('no drawing', `${told} was judged`, `${remarks} notes`);";
+  const source = "import './drawing.ts';/* 'a drawing' */ f('no drawing', `${told} was judged`, `${remarks} notes`);";
   expect(nonstandardStrings(source)).toEqual(['no drawing', ' was judged']);
 });
 
