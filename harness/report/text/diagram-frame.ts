@@ -81,8 +81,11 @@ function sourceRows(
   const near = Array.from({ length: last - first + 1 }, (_, index) => first + index);
   const numbers = [...new Set([...near, ...marks.map((mark) => mark.arrow.line)])].sort((a, b) => a - b);
   const source = sources.get(arrow.file)?.split('\n', numbers.at(-1));
-  // Far to the right, as in a wide ASCII diagram, the start of a line does not show the arrow.
-  const isQuotable = source !== undefined && marks.every((mark) => mark.arrow.column < SOURCE_COLUMNS / 2);
+  // An ASCII arrow is unreadable without the lines around it, and an arrow far to the right would be cut off.
+  const isQuotable =
+    source !== undefined &&
+    spec.spec.dialect !== 'ascii' &&
+    marks.every((mark) => mark.arrow.column < SOURCE_COLUMNS / 2);
   const rows = numbers.flatMap((line) => {
     const own = arrows.get(line);
     const text = isQuotable ? source[line - 1] : own && arrowName(own);
