@@ -4,7 +4,7 @@ import { outcomesOf, tryCompile } from '../testing/stream-cases.ts';
 import { sourceOfTrace, type Trace } from '../trace/index.ts';
 import { check, checkStream, createBatchChecker, mergeResults, verdictOfResult } from './index.ts';
 
-/** A span and its children. Without a service, it runs in its parent's. */
+/** A span and its children. Without a service, the span runs in the service of its parent. */
 interface Node {
   readonly kind: SpanKind;
   readonly service?: string;

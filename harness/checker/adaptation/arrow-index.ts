@@ -6,7 +6,10 @@ import { statusFits } from '../matching/status.ts';
 
 const NAMES_CACHED_MAX = 10_000;
 
-/** Looks up a contract's lifelines by traced name, and its messages by event. It ignores order and nesting. */
+/**
+ * Looks up the lifelines that a name in the trace stands for, and the messages that an event matches. The lookups
+ * ignore order and nesting.
+ */
 export class ArrowIndex {
   readonly contract: Contract;
   /** The messages that can occur, in diagram order. */

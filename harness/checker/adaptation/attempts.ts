@@ -5,7 +5,7 @@ import { repeatsWithin } from '../matching/arrow-places.ts';
 import { allowsRetries, isRetryable } from '../matching/retries.ts';
 import type { Draft } from './batch.ts';
 
-/** The most failed calls that wait for a retry at once. */
+/** The limit on failed calls that are waiting for a retry at the same time. */
 const WAITING_MAX = 100;
 
 /** A client span may end this much later than the moment when its caller saw the failure. */
@@ -22,7 +22,8 @@ export function nextAttempts(contract: Contract, drafts: readonly Draft[]): Read
     JSON.stringify([draft.event.traceId, enclosingOf(draft)?.event.id, operationKeyOf(draft)]);
   for (const alike of groupBy(calls, keyOf).values()) {
     let waiting: Draft[] = [];
-    // With whole milliseconds, several attempts may start at the same time. Those that failed at once came first.
+    // Timestamps may be whole milliseconds, so several attempts may have the same start time. Of those, the attempts
+    // that returned first, and then those that failed, are sorted first.
     const sorted = alike.toSorted(
       (one, other) =>
         startOf(one) - startOf(other) ||
@@ -40,7 +41,10 @@ export function nextAttempts(contract: Contract, drafts: readonly Draft[]): Read
   return next;
 }
 
-/** Whether some times would make one call the retry of another. */
+/**
+ * Whether a failed call has another call of the same operation. Only the timestamps then decide if that call is a
+ * retry.
+ */
 export function mayHaveRetries(contract: Contract, drafts: readonly Draft[]): boolean {
   const failed = allowsRetries(contract) ? drafts.filter(isRetryableReply).flatMap(({ cause }) => cause ?? []) : [];
   const isAlike = (one: Draft, other: Draft): boolean => one !== other && operationKeyOf(one) === operationKeyOf(other);
@@ -52,8 +56,9 @@ const startOf = ({ event }: Draft): number => event.span.sender.tickMs;
 const latenessOf = ({ returnedMs = Infinity }: Draft, later: Draft): number => returnedMs - startOf(later);
 
 /**
- * A caller may retry as soon as it has the status, while the span stays open until the body is read. Where the diagram
- * allows several such calls, they may be concurrent instead, so the retry must start in the second half of that span.
+ * Whether `later` is a retry although it starts shortly before the span of `earlier` ends. A caller may retry as soon
+ * as it has the status, while the span stays open until the body is read. If the diagram allows several such calls,
+ * they may be concurrent instead, so `later` must then start in the second half of that span.
  */
 function hasEndedLate(contract: Contract, earlier: Draft, later: Draft): boolean {
   const [lateMs, arrows] = [latenessOf(earlier, later), later.messages.map(({ index }) => index)];
@@ -91,7 +96,7 @@ export function attemptsOf(next: ReadonlyMap<Draft, Draft>): Draft[][] {
     });
 }
 
-/** For each attempt of a retried call, the one that comes first among the events. */
+/** Maps each attempt of a retried call to the attempt of that call that is listed first in `drafts`. */
 export function firstListedAttempts(
   next: ReadonlyMap<Draft, Draft>,
   drafts: readonly Draft[],
@@ -110,7 +115,9 @@ const isRetryableReply = ({ event, cause }: Draft): boolean =>
 export const operationKeyOf = ({ event: { from, to, label, attributes } }: Draft): string =>
   JSON.stringify([from, to, label, attributes?.['url.query']]);
 
-/** The call or message that was being handled, past any internal spans. */
+/**
+ * The call or message that the sender was handling: the nearest ancestor that is not a self-message (an internal span).
+ */
 export function enclosingOf({ cause }: Draft): Draft | undefined {
   let found = cause;
   while (found?.event.kind === 'self') found = found.cause;

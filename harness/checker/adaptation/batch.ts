@@ -20,14 +20,20 @@ type Marks = Exclude<keyof ScopedEvent, keyof TraceEvent>;
 export interface Draft extends SpanEvent {
   readonly event: SpanEvent['event'] & { -readonly [Mark in Marks]?: ScopedEvent[Mark] & {} };
   readonly original: SourcedEvent;
-  /** Its parent or, for a reply, its call. */
+  /** The event's parent or, for a reply, its call. */
   readonly cause: Draft | undefined;
-  /** The messages that it matches. */
+  /** The contract messages that the event matches. */
   messages: readonly ContractMessage[];
-  /** See `Resolved.assumed`. */
+  /**
+   * The lifelines that an unnamed peer could be, if it was identified only by the arrow's label (see
+   * `Resolved.assumed`).
+   */
   assumed: readonly number[] | undefined;
   /** For a call, when its caller received the reply. */
   returnedMs: number | undefined;
-  /** The entry request that it belongs to. */
+  /**
+   * The request through which the event's trace entered the diagram (see `CheckPlan.entries`). Undefined if the event
+   * is out of scope.
+   */
   entry: Draft | undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Fits the requests of one run to how diagrams show a browser: a redirect as one arrow between two servers, a page as an
- * arrow from a server, and a chain of redirects as one request with one reply.
+ * Rewrites the requests of one run to the way that diagrams show a browser: a redirect as one arrow between two
+ * servers, a page as an arrow from a server, and a chain of redirects as one request with one reply.
  */
 import { foldName, readStatusRule, type ContractMessage } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
@@ -14,16 +14,16 @@ import { isFromBrowser, isPageRequest, isRedirect } from './http-clients.ts';
 interface Visit {
   readonly call: Draft;
   readonly reply: Draft | undefined;
-  /** Its real sender, under the diagram's name if the diagram has one. */
+  /** The real sender of the request, under the diagram's name if the diagram has one. */
   readonly client: string;
-  /** The diagram shows it as an arrow from the server that sent the client here. */
+  /** The diagram shows the request as an arrow from the server that redirected the client. */
   isRedirected: boolean;
 }
 
-/** Replaces drafts, or removes them with null. */
+/** Maps a draft to its replacement, or to null if it is to be removed. */
 type Edits = Map<Draft, Draft | null>;
 
-/** Returns the drafts of a run, which must be in the order of their traces' start. */
+/** Returns the rewritten events of one run. `drafts` must be sorted by the start time of their traces. */
 export function fitBrowser({ plan }: Batch, drafts: readonly Draft[]): readonly Draft[] {
   const index = arrowIndexOf(plan.contract);
   const isServer = (name: string): boolean =>
@@ -39,8 +39,8 @@ export function fitBrowser({ plan }: Batch, drafts: readonly Draft[]): readonly 
 }
 
 /**
- * Groups the requests that start a trace by client. One that was attributed to a server counts as the client's, unless
- * the server may have made it itself.
+ * Groups the requests that start a trace by client. A request that `redirectorOf` attributed to a server still counts
+ * as the client's, unless the server may have made it itself.
  */
 function visitsByClient(index: ArrowIndex, drafts: readonly Draft[], isServer: (name: string) => boolean): Visit[][] {
   const replies = new Map(drafts.flatMap((draft) => (draft.event.kind === 'reply' ? [[draft.cause, draft]] : [])));
@@ -64,8 +64,8 @@ function visitsByClient(index: ArrowIndex, drafts: readonly Draft[], isServer: (
 }
 
 /**
- * Confirms each assumed redirect: the previous request must have gone to that server. A browser also follows forms and
- * scripts in a page.
+ * Undoes each assumed redirect that the run does not confirm. The client's latest request to another server must have
+ * gone to the assumed sender and got a redirect. A browser needs no redirect, since it also follows forms and scripts.
  */
 function confirmRedirects(visits: readonly Visit[]): void {
   for (const [at, visit] of visits.entries()) {
@@ -92,8 +92,8 @@ interface Position {
 }
 
 /**
- * Moves the reply of a redirected request to a later response: the first from the same server that has the drawn status
- * and follows the steps drawn above the reply.
+ * If a drawn request was answered with a redirect, uses a later response as its reply: the first from the same server
+ * that has the drawn status and follows the steps drawn above the reply.
  */
 function deferReply(index: ArrowIndex, { visits, at, drafts }: Position, edits: Edits): void {
   const { call, reply } = visits[at] ?? {};
@@ -116,14 +116,18 @@ function deferReply(index: ArrowIndex, { visits, at, drafts }: Position, edits: 
   const event = { ...last.reply.event, to: call.event.from, replyTo: call.event.id ?? '' };
   edits.set(reply, null);
   edits.set(last.reply, { ...last.reply, event, cause: call, messages: index.replying(event, call.messages) });
-  // What the server did for these requests happened during the drawn one.
+  // Nests the later requests to this server in the drawn request, so that the server's work for them counts as handling
+  // it.
   for (const visit of following.slice(0, following.indexOf(last) + 1).filter(isSameServer))
     visit.call.event.parent = call.event.id ?? '';
 }
 
 const isDrawnRequest = ({ call, isRedirected }: Visit): boolean => !isRedirected && call.messages.length > 0;
 
-/** An arrow from a server to the client, which replies to no drawn request, stands for the response to an undrawn one. */
+/**
+ * Turns the response to an undrawn request into a one-way message (a page), if an arrow from that server to the client
+ * matches it.
+ */
 function showPages(index: ArrowIndex, visits: readonly Visit[], edits: Edits, streamed: readonly number[] = []): void {
   const counts = new Map<string, number>();
   for (const { call, reply, client } of visits) {
@@ -141,7 +145,7 @@ function showPages(index: ArrowIndex, visits: readonly Visit[], edits: Edits, st
     );
     if (unbound?.match.label !== undefined) span.labels = [...span.labels, unbound.match.label];
     const messages = (response.status ?? 0) < 400 ? index.matching(page).filter(({ kind }) => kind === 'send') : [];
-    // A page may be shown again, so only as many count as are drawn.
+    // A client may load a page again, so responses beyond the number of matching arrows are not turned into messages.
     if (messages.length === 0 || !hasRoom(messages)) continue;
     const key = messages.map((message) => message.index).join();
     counts.set(key, (counts.get(key) ?? 0) + 1);
@@ -150,8 +154,8 @@ function showPages(index: ArrowIndex, visits: readonly Visit[], edits: Edits, st
 }
 
 /**
- * The name of a page's receiver. A browser that made no drawn request has no name yet, so it gets that of the arrow's
- * actor.
+ * The name of a page's receiver. A browser that made no drawn request has no lifeline yet, so it takes the name of the
+ * actor that the page's arrow leads to.
  */
 function receiverOf(index: ArrowIndex, page: TraceEvent, client: string): string {
   if (index.lifelinesNamed(client).length > 0) return client;
@@ -161,8 +165,8 @@ function receiverOf(index: ArrowIndex, page: TraceEvent, client: string): string
 }
 
 /**
- * The prose arrows that a page matches. Without a binding entry, they match any HTML page with the status that they
- * name.
+ * The arrows without a binding entry that a page matches. Such an arrow matches any HTML page, unless its text names
+ * another status.
  */
 function proseArrowsFor(index: ArrowIndex, page: TraceEvent, reply: TraceEvent): ContractMessage[] {
   const { bound = [], drawn } = index.contract;

@@ -9,7 +9,10 @@ import { isBareAddress, isUnreachable } from './participants.ts';
 import { isFromBrowser, isRedirect } from './http-clients.ts';
 import { isServiceRequest } from './unnamed-servers.ts';
 
-/** Equal for fitted events that `planCheck` cannot tell apart. Names count only as far as the diagram uses them. */
+/**
+ * Equal for two events that `planCheck` cannot tell apart, after `fitEvents`. All participant names that the diagram
+ * does not use count as one name.
+ */
 export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
   const { kind, from, to, point = '', parent, traceId, span } = event;
   if (kind === 'reply') return span !== undefined && isRedirect(event) ? `redirect ${from}` : `${span === undefined}`;

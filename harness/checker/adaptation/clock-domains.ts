@@ -12,12 +12,18 @@ import { resequence } from './tie-order.ts';
 export const withDomainsIfNeeded = (batch: Batch, drafts: readonly Draft[]): readonly Draft[] =>
   needsDomains(batch.plan.contract, drafts) ? withClockDomains(batch, drafts) : drafts;
 
-/** This depends on the order of the events and on their clocks, but not on their times. */
+/**
+ * Whether the arbitrary part of the sequence could decide a verdict. The answer depends on the order of the events and
+ * on their clocks, but not on their timestamps.
+ */
 export const needsDomains = (contract: Contract, drafts: readonly Draft[]): boolean =>
   comparesAcrossLifelines(contract) ||
   !(hasOneClockPerLifeline(drafts) || isEachLifelineOrdered(drafts.map(withDomains)));
 
-/** Returns copies with clock domains. The drafts themselves may get other clocks and positions. */
+/**
+ * Returns copies of the drafts with clock domains. If processes share a host, it also changes the clocks and positions
+ * of the original drafts.
+ */
 export const withClockDomains = (batch: Batch, drafts: readonly Draft[]): readonly Draft[] =>
   (shareHostClocks(drafts) ? resequence(batch, drafts) : drafts).map(withDomains);
 
@@ -51,7 +57,10 @@ const comparesAcrossLifelines = ({
   bridged.length + standing.length > 0 ||
   fragments.some(({ kind }) => kind === 'critical');
 
-/** False if replicas, or several observers of one database, share a lifeline. */
+/**
+ * Whether all events on each lifeline have the same clock. That is false if a lifeline stands for several replicas, or
+ * for a database whose calls are recorded by several clients.
+ */
 function hasOneClockPerLifeline(drafts: readonly Draft[]): boolean {
   const clocks = new Map<number | null, string>();
   const agrees = (lifeline: number | null, { clock }: SpanEnd): boolean => {

@@ -29,7 +29,10 @@ export function codeSitesOf(
   };
 }
 
-/** Spans above an error often repeat it. So each exception is listed once, from the deepest span with a stack trace. */
+/**
+ * Lists each exception once. The ancestors of a failed span often record its exception again, so the most detailed
+ * record is kept, and of those the deepest.
+ */
 export function mostTelling(events: readonly SourcedEvent[]): CodeSite[] {
   const detail = ({ frame, type, message }: CodeSite): number =>
     4 * Number(frame !== undefined) + 2 * Number(message !== undefined) + Number(type !== undefined);

@@ -34,7 +34,7 @@ export function matchEvents(contract: Contract, trace: Trace): (MatchResult | un
   const matches = new Map<SourcedEvent, MatchResult | undefined>();
   const prepared: readonly (SourcedEvent & { readonly original?: SourcedEvent })[] = events;
   for (const one of prepared) {
-    // The span of a tool becomes a call and a reply.
+    // One recorded event can become two, as the span of a tool becomes a call and a reply. Their matches are combined.
     const [call, match] = [matches.get(one.original ?? one), traceMatcher.label(one.event)];
     const messages = [...(call?.messages ?? []), ...match.messages];
     matches.set(one.original ?? one, call === undefined ? match : { ...call, messages });

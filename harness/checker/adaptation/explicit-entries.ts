@@ -13,7 +13,7 @@ const forbiddenOf = perContract(({ forbidden = [] }) =>
   ),
 );
 
-/** Runs on the events of one trace, after they were renamed and scoped. */
+/** Call this with the events of one trace, after `draftsOf` has renamed them and `scopeSpans` has scoped them. */
 export function applyExplicitEntries(batch: Batch, presence: Presence, drafts: readonly Draft[]): void {
   const index = arrowIndexOf(batch.plan.contract);
   const assumed = new Map(
@@ -28,7 +28,8 @@ export function applyExplicitEntries(batch: Batch, presence: Presence, drafts: r
     }
     const isUnnamed = event.span.receiver.aliases !== undefined && index.lifelinesNamed(event.to).length === 0;
     const peer = isUnnamed ? assumed.get(peerKeyOf(draft)) : undefined;
-    // Once its drawn calls have identified a peer, its undrawn writes and forbidden calls get that name too.
+    // If the drawn calls to this unnamed peer identified its lifeline, its undrawn writes and forbidden calls get that
+    // name too.
     if (peer !== undefined && (effectOf(event) === 'write' || isForbiddenAt(index, draft, peer))) event.to = peer;
     else if (isUnnamed && entry !== undefined) noteOtherPeer(batch, presence, draft);
     applyForbidden(batch, presence, draft);
@@ -91,11 +92,15 @@ function noteOtherPeer({ plan: { contract }, warnings, gaps }: Batch, presence: 
   if (mapped === undefined) return;
   const key = `${mappingText(contract, mapped)}, but a call like its arrow went to ${event.to}`;
   warnings.add({ key, fix: 'if that is the same participant, list both names', isUnchecked: false }, draft);
-  // A bare address does not identify the receiver, so a violation in this trace is unreliable.
+  // A bare address, such as `10.0.0.7:80`, may still be the drawn participant, so a violation in this trace is
+  // unreliable.
   if (isBareAddress(event) && !gaps.has(event.traceId)) gaps.set(event.traceId, key);
 }
 
-/** Notes that a caller's mapping was not checked: a request without a caller's span counts as its drawn sender's. */
+/**
+ * Warns that the binding's name for a caller was not checked. That caller sent no spans, so a request from anyone was
+ * counted as coming from it.
+ */
 function noteUnusedCaller({ plan: { contract }, warnings }: Batch, presence: Presence, draft: Draft): void {
   const { event, messages } = draft;
   const caller = messages[0]?.from ?? -1;

@@ -33,7 +33,8 @@ function gapOf(
 ): { key: string; fix: string } | undefined {
   const { gap, sender } = event.span;
   const isInstrumented = (lifeline: number | null): boolean => plan.spans?.instrumented.has(lifeline) === true;
-  // A client may send a `traceparent` header without exporting its own span.
+  // A missing parent is normal for a request from outside: its client may send a `traceparent` header without exporting
+  // a span.
   const isFromOutside =
     plan.shape !== 'trace' &&
     (entry?.event === event || plan.joining !== undefined) &&
@@ -75,7 +76,9 @@ const GRPC_UNAVAILABLE = 14;
 const peerOf = ({ event }: Draft['original']): string =>
   event.span?.sender.aliases === undefined ? event.to : event.from;
 
-/** Says so when a service is seen only from its caller's side, or a peer was identified by its arrows. */
+/**
+ * Warns if a service is seen only in its caller's spans, or if a peer was identified only by the labels of its arrows.
+ */
 function notePeer({ plan, warnings }: Batch, { event, messages, assumed, original }: Draft): void {
   const isServiceCall =
     event.kind === 'call' &&
@@ -141,7 +144,10 @@ function noteHiddenValues({ plan: { contract }, warnings }: Batch, { event, mess
       });
 }
 
-/** Names the proxies that a checked call passed through, and callers whose order depends on other clocks. */
+/**
+ * Warns about each proxy that a matched call passed through, and about a caller whose calls were timed only by their
+ * receivers.
+ */
 function noteRoute({ warnings }: Batch, { event, messages }: Draft): void {
   if (messages.length === 0) return;
   for (const proxy of event.span.proxies ?? [])
@@ -154,6 +160,6 @@ function noteRoute({ warnings }: Batch, { event, messages }: Draft): void {
     });
 }
 
-/** Why the order of a service's calls is not certain. */
+/** The warning for a service without client spans, whose calls are ordered by the clocks of their receivers. */
 export const borrowedTimesText = (caller: string): string =>
   `${caller} recorded no client spans, so the order of its calls comes from the clocks of their receivers`;

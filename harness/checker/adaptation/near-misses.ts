@@ -16,7 +16,7 @@ export interface NearMiss {
   readonly serves?: number;
 }
 
-/** The most labels that are compared with one message by edit distance. */
+/** The limit on distinct labels that are compared with one message by edit distance. */
 const LABELS_MAX = 10_000;
 
 /** For each of these arrows, the first near miss of each kind. */
@@ -62,7 +62,8 @@ function differenceFrom({ lifelines }: Contract, message: ContractMessage): (eve
   const isAt = (selectors: typeof senders, name: string, event: TraceEvent): boolean =>
     selectors === null || selectors === undefined || matchesAny(selectors, foldName(name), event);
   const content = contentOf(match);
-  // A message without a label or condition resembles every event.
+  // A message without a label or condition would be a near miss for every event, so its other differences are not
+  // reported.
   const isTelling = (match.template ?? match.label ?? match.when) !== undefined;
   const isNear = nearLabels(match.label);
   return (event) => {
@@ -73,14 +74,14 @@ function differenceFrom({ lifelines }: Contract, message: ContractMessage): (eve
     if (isSent && isReceived && isKind && !isAsDrawn && isNear(event.label)) return 'label';
     if (!isTelling || !isAsDrawn) return null;
     if (isSent && isReceived && !isKind) return 'kind';
-    // Everything else matches, so the cause must be wrong.
+    // The participants, kind and label all match, so the event must be unmatched because it has the wrong parent.
     if (isSent && isReceived) return servedBy(message) === null ? null : 'serves';
     if (!isKind) return null;
     return isSent ? 'receiver' : 'sender';
   };
 }
 
-/** Returns a test of whether a label is a typo of the arrow's label. */
+/** Returns a test of whether a label is a typo of the arrow's label `drawn`. */
 function nearLabels(drawn: string | undefined): (label: string) => boolean {
   const known = new Map<string, boolean>();
   return (label) => {

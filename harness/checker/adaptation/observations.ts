@@ -1,4 +1,7 @@
-/** Collects the facts about an entire trace that `planCheck` needs. Each fact depends on single events only. */
+/**
+ * Collects the facts about an entire trace that `planCheck` needs. Each fact is derived from one event at a time, never
+ * from a comparison of events.
+ */
 import { conventionOf } from '../../conventions/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
@@ -21,7 +24,10 @@ export interface Observations extends Presence {
   readonly called: ReadonlySet<number>;
   /** The senders and receivers of non-reply events that match no arrow, as `directionKey` joins their lifelines. */
   readonly unmatchedDirections: ReadonlySet<string>;
-  /** Messages whose arrow may stand for a span that is not an operation of its own (see span-arrows.ts). */
+  /**
+   * Messages whose arrow an older `record` may have drawn for a redundant span, such as a statement's preparation (see
+   * span-arrows.ts).
+   */
   readonly spanArrows: ReadonlySet<number>;
   /** Messages that a publish matches. */
   readonly published: ReadonlySet<number>;
@@ -38,14 +44,19 @@ export interface Observations extends Presence {
   readonly hasOnlyBrowsers: boolean;
   /** Whether every matching event has a trace ID, or a parent to inherit one from. */
   readonly hasTraceIds: boolean;
-  /** Why requests that match no arrow might have matched one, had they been recorded in full. */
+  /**
+   * The parts of unmatched requests that were not recorded, such as a body, and that could have made them match an
+   * arrow. Each is the text of a reason.
+   */
   readonly doubts: ReadonlySet<string>;
 }
 
 /** Identifies a sender and a receiver. */
 export const directionKey = (from: number | null, to: number | null): string => `${from ?? ''}>${to ?? ''}`;
 
-/** Scans the events. One example of each kind of event gives the same result as all of them. */
+/**
+ * Collects the observations. Repeated events add nothing, so it is enough to pass one example of each kind of event.
+ */
 export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Observations {
   const presence = presenceOf(index, events);
   const set = (): Set<number> => new Set();
@@ -82,7 +93,8 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
         : (span?.startsTrace ?? parent === undefined)
           ? found.roots
           : found.caused;
-    // A stored result may hold a delivery that was not fitted, and stands for an arrow from the producer.
+    // A saved result may contain a delivery whose sender is still the broker, although its arrow comes from the
+    // producer. So a delivery with a parent matches any sender.
     const messages = index.matching(event, isDelivery && parent !== undefined ? null : from, to);
     for (const message of spanArrowsOf(index, event, from, to)) found.spanArrows.add(message);
     for (const message of messages) {

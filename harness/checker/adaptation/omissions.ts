@@ -8,7 +8,10 @@ import { arrowIndexOf } from './arrow-index.ts';
 import type { Draft } from './batch.ts';
 import { doubtOf } from './omitted-parts.ts';
 
-/** Marks all events of a trace if the check of one of them depends on an omission. */
+/**
+ * If the check of any event depends on an unrecorded part, such as a body, sets `span.doubt` on all events of the
+ * trace.
+ */
 export function markOmissions(contract: Contract, drafts: readonly Draft[], warnings: Warnings): void {
   if (drafts.every(({ event }) => event.span.omitted === undefined)) return;
   const requests = drafts.filter(({ event }) => event.span.stream !== 'message');
@@ -25,7 +28,10 @@ export function markOmissions(contract: Contract, drafts: readonly Draft[], warn
 const UNTIMED =
   'the recording has no times for the events of a stream, so their order is unknown (use Chrome DevTools or --capture)';
 
-/** Marks a drawn stream message that has no time of its own, if another drawn event came while its stream was open. */
+/**
+ * Sets `span.doubt` on a drawn stream message that has no time of its own, if another drawn event came while the stream
+ * was open. The order of the two is then unknown.
+ */
 export function markUntimedMessages(drafts: readonly Draft[]): void {
   const isUntimed = ({ event, messages }: Draft): boolean => event.span.latestMs !== undefined && messages.length > 0;
   if (!drafts.some(isUntimed)) return;
@@ -38,7 +44,10 @@ export function markUntimedMessages(drafts: readonly Draft[]): void {
   }
 }
 
-/** Downgrades an instance that has a marked event. Even a wrong status may come from matching the wrong arrow. */
+/**
+ * Makes an instance inconclusive if one of its events has `span.doubt`. That covers every violation, even a wrong
+ * status, because the event may have matched the wrong arrow.
+ */
 export function withDoubts(
   instance: InstanceVerdict,
   events: readonly MatchedEvent[],

@@ -1,5 +1,6 @@
 /**
- * Reviews the spans of matched calls for a call that may have been cancelled, and for the exception of a failed one.
+ * Reads two things from the spans of matched calls: whether a call may have been cancelled, and which exception made a
+ * call fail.
  */
 import { codeSiteText } from '../../verdict/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
@@ -8,7 +9,10 @@ import type { Findings } from '../summary/findings.ts';
 import { mostTelling } from './code-sites.ts';
 import type { Prepared } from './prepare.ts';
 
-/** By call: why its instance cannot pass, because the call seems to have got no response, and the diagram needs one. */
+/**
+ * Finds the calls that seem to have got no response although the diagram requires one. Maps each to the reason why its
+ * instance cannot pass.
+ */
 export function reviewResponses(
   { events, warnings }: Prepared,
   { contract, inside }: Findings,
@@ -23,7 +27,8 @@ export function reviewResponses(
     if (call === undefined || message === undefined) continue;
     const key = `${messageText(contract, message)} may have been cancelled, because its client span has no status`;
     const fix = 'if it got a response, record `http.response.status_code`';
-    // `record` writes `OK` for a span without a status, so only a code is required.
+    // `OK` on a reply arrow does not require a status, because `record` writes it for spans that have none. Only other
+    // statuses do.
     const needsStatus = contract.messages.some(
       ({ replyOf = -1, match: { status } }) =>
         call.messages.includes(replyOf) && status !== undefined && status.kind !== 'success',
@@ -34,7 +39,10 @@ export function reviewResponses(
   return doubts;
 }
 
-/** Names the first exception behind each error that only got a warning, since a conforming instance is not shown. */
+/**
+ * Adds a warning that names the exception behind each unhandled error. The report does not show conforming instances,
+ * so the exception would otherwise not appear.
+ */
 export function noteExceptions({ warnings }: Prepared, { contract, unhandled = [] }: Findings): void {
   for (const { call, sourced, messages } of unhandled) {
     const [site] = mostTelling([call.sourced, sourced]);

@@ -12,12 +12,12 @@ export interface Presence {
   readonly instrumented: ReadonlySet<number | null>;
   /** Lifelines that another participant's spans name as their peer. */
   readonly named: ReadonlySet<number | null>;
-  /** Lifelines that recorded a request to them, and those that answered one with a redirect. */
+  /** Lifelines that recorded a request that they received, and lifelines that replied with a redirect. */
   readonly servers: ReadonlySet<number | null>;
   readonly redirecting: ReadonlySet<number | null>;
-  /** Servers that a capture saw only from outside. */
+  /** Servers that an HTTP capture saw only through their clients, so their own outgoing calls were not recorded. */
   readonly unrecorded: ReadonlySet<number | null>;
-  /** The lifelines that servers with other names were assumed to be. */
+  /** By the name of a server that is not in the diagram: the lifeline that it is assumed to be (see `guessServers`). */
   readonly guessedServers: ReadonlyMap<string, number>;
   /** Some events come from HTTP exchanges, which have headers and bodies but may not name their caller. */
   readonly hasExchanges: boolean;
@@ -27,11 +27,14 @@ export interface Presence {
 export interface Resolved {
   readonly from: string;
   readonly to: string;
-  /** The lifelines that a peer could be, if it was identified by the arrow's label alone. The first was chosen. */
+  /**
+   * Set if a peer was identified only by the label of the event: all lifelines that have a matching arrow. The first
+   * was chosen.
+   */
   readonly assumed?: readonly number[];
 }
 
-/** Collects the presence of each lifeline. */
+/** Finds out for each lifeline whether it recorded spans, or is only named in the spans of others. */
 export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): Presence {
   const [instrumented, named] = [new Set<number>(), new Set<number>()];
   const guessedServers = guessServers(index, events);
@@ -55,7 +58,8 @@ export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): 
     if (event.span.isServerUnrecorded === true)
       for (const lifeline of index.lifelinesNamed(nameOf(event.to))) unrecorded.add(lifeline);
     add(nameOf(event.from), event.span.sender);
-    // The span of a tool or an agent is its own record of the call.
+    // A tool or an agent (a component) is called inside its caller's process, so the call has no separate server span.
+    // The one span still shows what the component did, so the component counts as instrumented.
     if (conventionOf(event.span).peer !== 'component') add(nameOf(event.to), event.span.receiver);
     else for (const lifeline of index.lifelinesNamed(event.to)) instrumented.add(lifeline);
   }
@@ -110,7 +114,10 @@ export function resolveParticipants(
 export const isMapped = ({ contract }: ArrowIndex, lifeline: number): boolean =>
   contract.lifelines[lifeline]?.isMapped === true;
 
-/** A peer may have the names of two participants. If only the one that the binding maps has an arrow, it is that one. */
+/**
+ * A peer's names may fit two participants. If `to` has no matching arrow, but another of those names has one and is
+ * mapped by the binding, returns that name.
+ */
 function preferMapped(
   index: ArrowIndex,
   event: TraceEvent,
@@ -126,13 +133,15 @@ function preferMapped(
 }
 
 const ADDRESS = /^(?:localhost|[\d.]+|\[?[\da-f]*:[\da-f:]*\]?)(?::(\d+))?$/iu;
-/** Operating systems assign ports from this number on, anew in each run. */
+/** Operating systems assign ports from this number on dynamically, so such a port differs from run to run. */
 const EPHEMERAL_PORTS_FROM = 32_768;
 
 /** Whether the receiver of a span event has an address but no host name. */
 export const isBareAddress = ({ to, span }: TraceEvent): boolean => ADDRESS.test(span?.receiver.aliases?.at(-1) ?? to);
 
-/** Whether nothing answered at such an address, so that no span can name the service that should have. */
+/**
+ * Whether a call to a bare address got no answer. There is then no server span that could name the intended service.
+ */
 export const isUnreachable = (event: TraceEvent): boolean => isBareAddress(event) && hasNoAnswer(event);
 
 const GRPC_UNAVAILABLE = 14;
@@ -140,7 +149,10 @@ const GRPC_UNAVAILABLE = 14;
 const hasNoAnswer = ({ span, attributes = {} }: TraceEvent): boolean =>
   conventionOf(span).hasNoReply?.(attributes) === true || grpcStatusOf(attributes) === GRPC_UNAVAILABLE;
 
-/** Whether a peer with other names may be this lifeline. A guess never overrides `participants`. */
+/**
+ * Whether the event's receiver may be this lifeline, although it has none of the lifeline's names. If `participants`
+ * maps the lifeline, that is possible only for a bare address with a changing port, or one that did not answer.
+ */
 function mayBe(index: ArrowIndex, lifeline: number, event: TraceEvent): boolean {
   if (!isMapped(index, lifeline)) return true;
   const names = index.contract.lifelines[lifeline]?.traced.map(({ name }) => name) ?? [];
@@ -148,7 +160,7 @@ function mayBe(index: ArrowIndex, lifeline: number, event: TraceEvent): boolean 
   return isUnreachable(event) && names.some((name) => !/[.:]/u.test(name));
 }
 
-/** The caller of a root request is the lifeline without spans that sends it in the diagram. */
+/** The caller of a request that starts a trace: the lifeline that sends it in the diagram and recorded no spans. */
 function callerOf(index: ArrowIndex, presence: Presence, event: TraceEvent, to: string): number | undefined {
   const { instrumented } = presence;
   const senders = endsOf(index.matching(event, null, to), 'from');
@@ -156,7 +168,8 @@ function callerOf(index: ArrowIndex, presence: Presence, event: TraceEvent, to: 
   if (caller !== undefined) return caller;
   const mayBeServer = event.span?.gap === 'missing-parent' || (isFromUnknownCaller(event) && !isFromBrowser(event));
   if (mayBeServer && senders.length > 0) return senders[0];
-  // An unmatched request is attributed to the initiator, so that it is listed as unmatched traffic.
+  // An unmatched request to the first traced service is attributed to the lifeline that calls that service in the
+  // diagram. Both ends are then drawn, so the request is listed as unmatched traffic.
   const first = index.messages.find((message) => instrumented.has(message.to));
   return first === undefined || instrumented.has(first.from) || !index.lifelinesNamed(to).includes(first.to ?? -1)
     ? undefined

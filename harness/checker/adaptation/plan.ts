@@ -20,17 +20,23 @@ import { declaredUnobservable, unobservableInSpans, type Unobservable } from './
 export interface CheckPlan {
   /** The contract to check: without unobservable messages, and without a guessed key if trace IDs replace it. */
   readonly contract: Contract;
-  /** What the fitting passes know of the diagram, including its unobservable messages. */
+  /** The view of the diagram that `fitEvents` uses. Unlike `contract`, it includes the unobservable messages. */
   readonly drawing: Drawing;
   /** Each trace ID is checked on its own. */
   readonly byTrace: boolean;
-  /** `tree`: one request and its effects. `trace`: several requests in one trace. `flow`: anything else. */
+  /**
+   * What one run of the diagram is. `tree`: one request and its effects. `trace`: several requests with one trace ID.
+   * `flow`: anything else, such as requests with different trace IDs.
+   */
   readonly shape: 'tree' | 'trace' | 'flow';
-  /** Set if the traces of a flow are joined into runs by the values that they echo. */
+  /** Set if several traces form one run because they carry the same value, such as a session ID (see ../runs/). */
   readonly joining?: Joining | undefined;
   /** The runs of the entire recording, if the events are checked a part at a time. */
   readonly runs?: RunAssignment;
-  /** The initiator's requests. */
+  /**
+   * The entry requests, by message index: those that the diagram's first sender makes before it receives a request
+   * itself.
+   */
   readonly entries: ReadonlySet<number>;
   /** Null unless the events were made from spans. */
   readonly spans: Presence | null;
@@ -41,12 +47,18 @@ export interface CheckPlan {
   readonly streamedCalls?: readonly number[];
   /** The messages that open a stream or are sent on one, by message index. */
   readonly streamed?: readonly number[];
-  /** Why a request that was not recorded in full may belong to any instance. */
+  /**
+   * Set if an unmatched request was not recorded in full, and so may belong to any instance. It is the reason for the
+   * inconclusive verdicts.
+   */
   readonly doubt?: string | undefined;
   readonly losses: readonly string[];
 }
 
-/** The `names` of the values that may join, if the binding limits them, and the `placeholder` that would have been the key. */
+/**
+ * How traces are joined into runs. `names` lists the only values that may join them, if the binding has `join`.
+ * `placeholder` is the key parameter that joining replaces.
+ */
 interface Joining {
   readonly names: ReadonlySet<string> | undefined;
   readonly placeholder: string | undefined;
@@ -58,7 +70,7 @@ type PlannedTrace = Pick<Trace, 'events' | 'unobservable' | 'losses'>;
 export const planCheck = (contract: Contract, trace: PlannedTrace): CheckPlan =>
   planFitted(contract, { ...trace, events: fitEvents(drawingOf(contract), trace.events) });
 
-/** Plans a check from events that are fitted already. One example of each kind of event is enough. */
+/** Like `planCheck`, for events that `fitEvents` has already rewritten. One example of each kind of event is enough. */
 export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
   const { events, losses = [] } = trace;
   const index = arrowIndexOf(original);
@@ -96,7 +108,10 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
   };
 }
 
-/** Spans rarely have more than the path, so a placeholder in a path or label stays their key. */
+/**
+ * Returns undefined if the traces are not to be joined by the values that they carry. Unlike HTTP exchanges, spans
+ * rarely record more than the path, so for them a placeholder in a path or label remains the key.
+ */
 function joiningOf(contract: Contract, { hasExchanges }: Observations): Joining | undefined {
   const { key, join, exclusive, standing, messages } = contract;
   const hasKey = messages.some(({ match }) => capturesOf(match).some((name) => key.includes(name)));
@@ -128,7 +143,8 @@ function shapeOf(contract: Contract, seen: Observations, hasSpans: boolean): Che
   const requests = requestsOf(contract);
   const startsOwnTrace = ({ index, from, match: { inside } }: ContractMessage): boolean =>
     !caused.has(index) &&
-    // A proxy or a HAR file does not link a nested call to its cause.
+    // HTTP exchanges from a proxy or a HAR file have no links to their causes, so even a nested call starts its own
+    // trace.
     (hasExchanges
       ? roots.has(index) || orphans.has(index)
       : roots.has(index) && (inside.kind !== 'caller' || inside.call === null || redirecting.has(from)));
@@ -151,7 +167,10 @@ function shapeOf(contract: Contract, seen: Observations, hasSpans: boolean): Che
     : 'flow';
 }
 
-/** Whether a server that redirects has only drawn replies that cannot be a redirect, so that the flow goes on after it. */
+/**
+ * Whether an entry request goes to a server that redirects, while none of its drawn replies allows a redirect. The
+ * drawn reply must then come in a later request.
+ */
 function endsAfterRedirect(contract: Contract, { redirecting }: Observations): boolean {
   const entries = entriesOf(contract);
   const replies = contract.messages.filter(({ replyOf = -1, from }) => entries.has(replyOf) && redirecting.has(from));

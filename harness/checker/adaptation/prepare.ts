@@ -22,7 +22,7 @@ import { adjustTimes } from './ties.ts';
 
 /** The events to check, and what `reviewFindings` needs to know about them. */
 export interface Prepared extends Batch {
-  /** Span events may be fewer or in another order than those that were given, and refer to their `original`. */
+  /** Adapting may drop or reorder span events. `original` is the event as it was passed in. */
   readonly events: readonly (SourcedEvent & { readonly original?: SourcedEvent })[];
 }
 
@@ -60,7 +60,7 @@ function prepareSpans(batch: Batch, presence: Presence, events: readonly Sourced
   if (!isMerged) return prepared;
   markUntimedMessages(prepared);
   const merged = withDomainsIfNeeded(batch, resequence(batch, prepared));
-  // Without a key, trace IDs would split the flow into its requests.
+  // Without a key, the checker uses trace IDs as instances. They are removed so that the flow stays one instance.
   if (shape === 'flow' && contract.key.length === 0) for (const { event } of merged) delete event.traceId;
   return merged;
 }
@@ -68,13 +68,16 @@ function prepareSpans(batch: Batch, presence: Presence, events: readonly Sourced
 /** The drafts of one trace, before their times are corrected. */
 export interface ScopedTrace {
   readonly drafts: readonly Draft[];
-  /** Fitting changed its events. */
+  /** `fitEvents` rewrote at least one of the events. */
   readonly isRewritten: boolean;
   /** Some of its events belong to an entry request. */
   readonly isInScope: boolean;
 }
 
-/** Fits, renames and scopes the events of one trace. */
+/**
+ * Adapts the events of one trace: applies `fitEvents`, gives participants the diagram's names, and marks what is out of
+ * scope.
+ */
 export function scopeTrace(batch: Batch, presence: Presence, trace: readonly SourcedEvent[]): ScopedTrace {
   const fitted = fitEvents(batch.plan.drawing, trace);
   const drafts = draftsOf(arrowIndexOf(batch.plan.contract), presence, fitted);
@@ -100,7 +103,10 @@ function inspect(batch: Batch, presence: Presence, drafts: readonly Draft[]): bo
   return true;
 }
 
-/** Returns whether the drafts must be sequenced again. */
+/**
+ * Moves replies and receipts whose recorded time is misleading. Returns whether the events must be sorted again
+ * (`resequence`).
+ */
 function correctTimes(batch: Batch, drafts: readonly Draft[]): boolean {
   const isDelayed = delayStreamReplies(drafts);
   return adjustTimes(batch, drafts) || isDelayed;
@@ -113,7 +119,10 @@ export function draftsByTrace(plan: CheckPlan, presence: Presence, events: reado
   );
 }
 
-/** Checks each run like one trace. Runs share no events, so each is sequenced on its own. */
+/**
+ * Joins traces into runs, and prepares each run as if it were one trace. Runs share no events, so each is sorted on its
+ * own.
+ */
 function prepareRuns(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
   const { runs, others } = groupByRun(batch, draftsByTrace(batch.plan, presence, events));
   noteUncertainRuns(batch, runs);

@@ -53,7 +53,10 @@ const asSend = ({ index, drawn, from, to, keyed, entry }: ContractMessage, match
   ...(entry === undefined ? {} : { entry }),
 });
 
-/** Drops a message's references to removed calls, and to self-calls, because internal spans are never parents. */
+/**
+ * Drops a message's references to removed calls. It also drops the requirement to be nested in a self-call, because the
+ * event of an internal span is never a parent.
+ */
 function detach(message: ContractMessage, { messages }: Contract, isKept: IsKept): ContractMessage {
   const { replyOf, match } = message;
   if (replyOf !== undefined && !isKept(replyOf))

@@ -28,7 +28,7 @@ export function draftsOf(index: ArrowIndex, presence: Presence, events: readonly
   return drafts;
 }
 
-/** Copies an event. A reply also tells its call when it returned. */
+/** Copies an event into a draft. For a reply, it also sets `returnedMs` on the draft of the call. */
 export function draftOf(fitted: FittedEvent, span: SpanFacts, cause: Draft | undefined): Draft {
   const { source, line, original = fitted } = fitted;
   if (fitted.event.kind === 'reply' && cause !== undefined) cause.returnedMs = span.receiver.tickMs;
@@ -77,7 +77,8 @@ function renameRequest(index: ArrowIndex, presence: Presence, draft: Draft): voi
   const { event } = draft;
   const { from, to, assumed } = resolveEnds(index, presence, event, event.span);
   const { from: sender, to: receiver } = draft.original.event;
-  // What a tool sends from its own lifeline does not count as sent by its process.
+  // `recorded` keeps the original names for rules such as `forbid`. It is not set inside a tool or an agent, so that a
+  // rule about the process does not apply to what the tool sends.
   const isOwn = event.span.within === undefined && sender !== receiver;
   if (isOwn && (sender !== from || receiver !== to)) event.recorded = { from: sender, to: receiver };
   event.from = from;

@@ -55,7 +55,10 @@ function descendantsOf({ children }: Tree, root: Draft): Draft[] {
 const writesBelow = (tree: Tree, call: Draft): Draft[] =>
   descendantsOf(tree, call).filter((one) => isWrite(one) && hasSucceeded(tree, one) && one.event.write !== 'undone');
 
-/** `sent` holds the operations that one handler sent to one receiver, in order. */
+/**
+ * Marks the writes that a later rollback, deletion or undo call cancelled. `sent` holds the operations that one handler
+ * sent to one receiver, in order.
+ */
 function markUndone(tree: Tree, sent: readonly Draft[]): void {
   let open: Draft[] = [];
   for (const draft of sent) {
@@ -84,7 +87,10 @@ function hasSameTarget(write: Draft, deletion: Draft): boolean {
   return written !== undefined && (deleted === written || deleted.startsWith(`${written}/`));
 }
 
-/** Checks a drawn write that an earlier attempt made too, by its idempotency key and by what its receiver wrote. */
+/**
+ * Compares a drawn write with the same write in an earlier attempt. The repetition is harmless if both have one
+ * idempotency key, or if the receiver did not repeat all of its own writes.
+ */
 function compare({ plan, warnings }: Batch, tree: Tree, earlier: Draft | undefined, later: Draft): void {
   const { event, messages } = later;
   if (earlier === undefined || event.write !== undefined || messages.some(({ idempotent }) => idempotent)) return;
@@ -97,7 +103,7 @@ function compare({ plan, warnings }: Batch, tree: Tree, earlier: Draft | undefin
   const key = idempotencyKeyOf(event);
   const hasSameKey = key !== undefined && key === idempotencyKeyOf(earlier.event);
   if (hasSameKey || (isTraced && new Set(again.map(operationKeyOf)).size < keys.size)) event.write = 'repeatable';
-  // The checker reports a write that succeeded twice.
+  // Both attempts succeeded. The checker reports that as a violation, so no warning is needed here.
   else if (hasSucceeded(tree, earlier)) return;
   const name = messageText(plan.contract, messages[0]?.index);
   const fix = 'draw the write that must happen only once, or set `idempotent: true` for this arrow in the binding';

@@ -85,7 +85,10 @@ function reviewPass(
   return reason === undefined ? instance : instanceWithMissingEvidence(instance, reason);
 }
 
-/** Whether the instance passed through the place of a removed message. */
+/**
+ * Whether the instance took the branch that contains this unobservable message, so that the message should have
+ * happened.
+ */
 function isRequired({ messages, fragments = [] }: Contract, message: number, { taken }: InstanceVerdict): boolean {
   const arrow = messages[message]?.drawn ?? -1;
   const siblings = fragments.flatMap(({ operands }) => operands).find(({ arrows }) => arrows.includes(arrow))?.arrows;
@@ -251,7 +254,7 @@ function warnOfUnawaited({ plan, warnings }: Prepared, unawaited: Unawaited): vo
   warnings.add({ key: unawaitedText(plan.contract, unawaited), fix, isUnchecked: true }, unawaited.reply.sourced);
 }
 
-/** Adds each violation to its instance, or to an instance of its own if no key identifies one. */
+/** Adds a violation for each unawaited call to the call's instance, or to a new instance if no key identifies one. */
 function withUnawaited(
   { contract, instances }: Findings,
   unawaited: readonly Unawaited[],

@@ -1,4 +1,6 @@
-/** Connects span events to the joining of runs: summarizes each trace, and gives the events of a run one trace ID. */
+/**
+ * Converts span events for `joinRuns` in ../runs/: summarizes each trace, and gives all events of a run one trace ID.
+ */
 import type { Contract } from '../../contract/index.ts';
 import { describeOmission } from '../../trace/index.ts';
 import { groupBy } from '../base/group-by.ts';
@@ -41,7 +43,7 @@ export function summarize({ contract, joining }: CheckPlan, drafts: readonly Dra
   };
 }
 
-/** The drawn requests that start a trace. The messages of a stream are steps only if its request is not drawn. */
+/** The steps of a trace (see `Step`): its drawn root requests or, if there are none, its drawn stream messages. */
 function stepsIn(drafts: readonly Draft[]): readonly Draft[] {
   const drawn = drafts.filter(
     ({ event, cause, messages }) =>
@@ -60,7 +62,10 @@ function stepOf(contract: Contract, { messages }: Draft): Step {
   }));
 }
 
-/** The values of the placeholder that would have been the key, whatever they look like. */
+/**
+ * The event's values for the placeholder that would have been the key. They may join traces even if they do not look
+ * like IDs.
+ */
 function keyValues(contract: Contract, name: string | undefined, { event, messages }: Draft): EchoedValue[] {
   if (name === undefined) return [];
   return messages.flatMap(({ index }) => {
@@ -80,7 +85,8 @@ export function assignRuns({ joining, spans }: CheckPlan, requests: readonly Req
   const assignment = new Map<string, Membership[]>();
   for (const [index, { requests: members, joinedBy, guessed }] of runs.entries())
     for (const request of members) {
-      // An undrawn exchange may continue a redirect.
+      // An undrawn request that no value joined is left out. HTTP exchanges are kept, since one may be part of a chain
+      // of redirects.
       if (joinedBy.length + request.steps.length === 0 && spans?.hasExchanges !== true) continue;
       const name = runs.length === 1 && joinedBy.length === 0 ? undefined : names[index];
       getOrCompute(assignment, request.traceId, () => []).push({
@@ -97,7 +103,7 @@ export function assignRuns({ joining, spans }: CheckPlan, requests: readonly Req
 export interface RunDrafts {
   readonly name: string | undefined;
   readonly hasLeftovers: boolean;
-  /** How many of its drawn requests were assigned by time, among runs that overlap. */
+  /** How many of the run's drawn requests were assigned by time, although another run was active too. */
   readonly guessed: number;
   readonly traces: readonly (readonly Draft[])[];
 }
@@ -140,8 +146,9 @@ const GUESSED_RUN =
   'no value connects some requests to this run, and other runs overlap it (record one run at a time, or use a HAR file or --capture)';
 
 /**
- * Marks the runs whose violations may come from a wrong join. Assigning one request per run by time is safe, but
- * several are not. If requests were left over, their joining value may be in a part that was not recorded.
+ * Records a gap for each run whose violations may come from joining the wrong traces. That applies if more than one of
+ * its requests was assigned by time, or if some requests joined no run and a part that could hold their joining value
+ * was not recorded.
  */
 export function noteUncertainRuns({ gaps }: Batch, runs: readonly RunDrafts[]): void {
   for (const { name, hasLeftovers, guessed, traces } of runs) {
@@ -179,5 +186,5 @@ function copyOf(drafts: readonly Draft[], suffix: string): Draft[] {
   return [...copies.values()];
 }
 
-/** Whether these events are of requests that no value joined. */
+/** Whether this is the trace ID given to the requests that joined no run. */
 export const isUnjoined = (traceId: string | undefined): boolean => traceId === undefined || traceId === UNJOINED_RUN;

@@ -1,4 +1,7 @@
-/** Repeats the renaming and scoping of one trace for another of the same shape, whose events are listed in the same order. */
+/**
+ * Saves work by copying the renaming and scoping of one trace to another trace with the same shape (see `TraceShapes`)
+ * and the same order of events.
+ */
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Counted } from '../summary/counted.ts';
 import { mayHaveRetries } from './attempts.ts';
@@ -7,16 +10,19 @@ import { fitEvents } from './fitting/passes.ts';
 import type { ScopedTrace } from './prepare.ts';
 import { draftOf } from './rename.ts';
 
-/** A scoped trace, with the positions that its drafts refer to. */
+/** A scoped trace in reusable form: the `cause` and `entry` of each draft are indexes into `drafts`. */
 export interface ScopeTemplate {
   readonly drafts: readonly { readonly draft: Draft; readonly cause: number; readonly entry: number }[];
   readonly isRewritten: boolean;
-  /** Fitting rewrote, added, removed or moved an event. */
+  /** `fitEvents` rewrote, added, removed or moved an event. */
   readonly isFitted: boolean;
   readonly warnings: readonly Counted[];
 }
 
-/** `batch` has seen only this trace. Returns null if its scoping may depend on times, or made it several instances. */
+/**
+ * Makes a template from a scoped trace, which must be the only one that the batch has seen. Returns null if the scoping
+ * may depend on timestamps, or if it split the trace into several instances.
+ */
 export function templateOf(
   { plan, gaps, warnings }: Batch,
   { drafts, isRewritten }: ScopedTrace,

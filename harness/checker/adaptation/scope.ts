@@ -12,14 +12,18 @@ import { firstListedAttempts, nextAttempts } from './attempts.ts';
 import type { Batch, Draft } from './batch.ts';
 import { undrawnReplies } from './undrawn-replies.ts';
 
-/** Assigns the span events of one trace to entry requests. Each further entry in a trace becomes an instance of its own. */
+/**
+ * Sets `Draft.entry` on the span events of one trace. If a trace has several entry requests, each gets a trace ID of
+ * its own (`ID#2`), and so becomes a separate instance.
+ */
 export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
   const { shape, entries, contract } = batch.plan;
   const isEntry = ({ messages }: Draft): boolean => messages.some(({ index }) => entries.has(index));
   const isOpening = ({ messages }: Draft): boolean => messages.some(({ index }) => openingSteps(contract).has(index));
   const isOrphan = ({ event }: Draft): boolean => event.span.gap === 'missing-parent';
   const roots = drafts.filter(({ cause }) => cause === undefined);
-  // If the top of a trace is lost, its entry is unknown. It is kept, and reported as having missing parents.
+  // If the root span is lost, the entry request is unknown. The trace then stays in scope, and is reported as having
+  // missing parents.
   const mayStart = shape !== 'tree' || roots.every(isOrphan);
   const first =
     drafts.find(isEntry) ??
@@ -27,7 +31,8 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
     (mayStart ? roots.find(({ messages }) => messages.length > 0) : undefined);
   const next = nextAttempts(contract, drafts);
   const firstAttempts = firstListedAttempts(next, drafts);
-  // Nothing says which request on a WebSocket a one-way message belongs to.
+  // A one-way WebSocket message has no link to a request. If one is drawn, all entry requests of the trace stay in one
+  // instance.
   const hasFrames = roots.some(
     ({ event, messages }) => event.span.stream === 'message' && event.kind === 'async' && messages.length > 0,
   );
@@ -65,14 +70,20 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
   }
 }
 
-/** The self-messages above the first request. A request that runs one has entered the diagram, even if it skips the rest. */
+/**
+ * The self-messages that are drawn above the first request. A trace that matches any of them is in scope, even if it
+ * matches nothing else.
+ */
 const openingSteps = perContract((contract): ReadonlySet<number> => {
   const drawn = messagesIn(contract.term).flatMap((message) => contract.messages[message] ?? []);
   const firstRequest = drawn.findIndex(({ from, to }) => from !== to);
   return new Set(drawn.slice(0, firstRequest < 0 ? undefined : firstRequest).map(({ index }) => index));
 });
 
-/** One arrow may stand for a whole batch of equal commands, so a batch counts only as often as the diagram draws it. */
+/**
+ * One arrow may stand for a whole batch of equal commands, such as a Redis pipeline. So the commands of a batch beyond
+ * the number of matching arrows are marked as out of scope.
+ */
 function excludeRepeatsInBatches({ plan: { contract } }: Batch, drafts: readonly Draft[]): void {
   const kept = new Map<string, Draft[]>();
   for (const draft of drafts) {

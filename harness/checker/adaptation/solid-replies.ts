@@ -4,7 +4,10 @@ import { maxOccurrences } from '../matching/reply-limits.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import { directionKey, type Observations } from './observations.ts';
 
-/** `onPaid(order)` and `order.paid` name an operation or a topic, so their absence is a missing message. */
+/**
+ * Labels such as `onPaid(order)` and `order.paid` name an operation or a topic. Such an arrow is never read as a reply,
+ * so it is reported if it is missing.
+ */
 const OPERATION_NAME = /^[\w.]+\(.*\)$|^\w+(?:[./]\w+)+$/u;
 
 /** For each solid arrow that stands for a reply, the call that it replies to. Both are message indexes. */
@@ -23,7 +26,10 @@ export function findSolidReplies(contract: Contract, seen: Observations): Readon
   return callOf;
 }
 
-/** An arrow with a status code already matches its reply, and a binding entry is never overridden. */
+/**
+ * Whether a solid arrow is only prose, and so may be read as a reply. This excludes an arrow with a status code, which
+ * already matches replies, and an arrow with a binding entry or an operation name.
+ */
 function isProse({ bound, drawn: arrows }: Contract, { drawn, match: { orReply } }: ContractMessage): boolean {
   const kind = orReply?.status?.kind;
   return (

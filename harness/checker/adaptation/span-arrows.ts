@@ -10,8 +10,8 @@ import type { ArrowIndex } from './arrow-index.ts';
 export const SPAN_ARROW = 'it shows a span that is not an operation of its own (run `record` again)';
 
 /**
- * The messages whose arrows stand for an extra span of this event. For a pair of arrows, the first. Null stands for any
- * participant.
+ * The messages that an older `record` may have drawn for a redundant span of this event. If it drew two arrows for the
+ * event, returns the first. Null for `from` or `to` stands for any participant.
  */
 export function spanArrowsOf(index: ArrowIndex, event: TraceEvent, from: string | null, to: string | null): number[] {
   const { span, kind, label } = event;
@@ -20,7 +20,7 @@ export function spanArrowsOf(index: ArrowIndex, event: TraceEvent, from: string 
   if (span.isHousekeeping === true && label.startsWith('SELECT '))
     return indexesOf(index.matching({ ...event, label: 'SELECT' }, from, to).filter(isBareSelect));
   const matching = index.matching(event, from, to);
-  // A client span under the name of its store was drawn as a call from that store.
+  // Older versions drew a client span that had its database's name as a call from that database.
   if (matching.length === 0) return indexesOf([to, '(unknown)'].flatMap((end) => index.matching(event, to, end)));
   // A query was drawn twice in a row: prepared and then run, or once for the ORM and once for its driver.
   const startsPair = (one: ContractMessage): boolean => matching.some((next) => next === nextRequest(index, one));
@@ -28,8 +28,8 @@ export function spanArrowsOf(index: ArrowIndex, event: TraceEvent, from: string 
 }
 
 /**
- * The redundant arrow of each pair: the statement's preparation, or else the driver's call, which may not name the
- * collection.
+ * The redundant arrows among those `found`. Of two equal arrows that is the first, the statement's preparation. Of two
+ * different ones it is the second, the driver's call, which may not name the collection.
  */
 export function surplusArrows(index: ArrowIndex, found: ReadonlySet<number>, matched: ReadonlySet<number>): number[] {
   const surplus: number[] = [];

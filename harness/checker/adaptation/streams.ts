@@ -1,9 +1,12 @@
-/** Fits the HTTP response that opens a stream to the diagram. */
+/** Adapts the HTTP response that opens a stream to the way that the diagram draws the stream. */
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { statusFits } from '../matching/status.ts';
 import type { Batch, Draft } from './batch.ts';
 
-/** If the dashed arrows after a request are its stream's messages, its successful HTTP response has no arrow. */
+/**
+ * If the dashed arrows after a request stand for stream messages, no arrow is left for the successful HTTP response.
+ * This marks that response as out of scope.
+ */
 export function excludeStreamHeaders({ plan: { streamedCalls = [] } }: Batch, drafts: readonly Draft[]): void {
   if (streamedCalls.length === 0) return;
   for (const draft of drafts) {
@@ -18,8 +21,9 @@ export function excludeStreamHeaders({ plan: { streamedCalls = [] } }: Batch, dr
 }
 
 /**
- * A stream is answered when its headers arrive. If none of its messages is drawn, its reply arrow may stand for all of it,
- * so the reply moves behind the calls that are drawn inside the request. Returns whether a reply moved.
+ * The reply to a streaming request has the time of its headers. If no stream message is drawn, the reply arrow may
+ * stand for the entire stream, so this moves the reply after the calls that are drawn inside the request. Returns
+ * whether a reply moved.
  */
 export function delayStreamReplies(drafts: readonly Draft[]): boolean {
   if (!drafts.some(({ event }) => event.span.stream === 'opening')) return false;

@@ -14,7 +14,10 @@ import { matchedEnds, type MatchedEnd } from './matched-ends.ts';
 
 /** The default limit on the states of one search. */
 const TIE_STATES_MAX = 50_000;
-/** Each end costs as much as this many states, because the search compares all pairs of ends. */
+/**
+ * Each send or receipt counts as this many states towards the limit, because preparing the search compares all pairs of
+ * them.
+ */
 const STATES_PER_END = 25;
 
 const isParallel = (node: Node): boolean => node.kind === 'loop' && node.parallel === true;
@@ -28,7 +31,10 @@ const repeatable = perContract(
 );
 const machines = new WeakMap<Contract, Machine>();
 
-/** Sequences the events again. Ties go by the position of the arrow or, where that is ambiguous, by a search. */
+/**
+ * Sorts the events by time again. Events with equal timestamps are put in the order of their arrows. If an event has
+ * several possible places in the diagram, a search finds the order.
+ */
 export function resequence(batch: Batch, drafts: readonly Draft[]): Draft[] {
   const byEvent = new Map<SourcedEvent, Draft>(drafts.map((draft) => [draft, draft]));
   const [sends, receipts] = [new Map<SourcedEvent, number>(), new Map<SourcedEvent, number>()];
@@ -39,7 +45,7 @@ export function resequence(batch: Batch, drafts: readonly Draft[]): Draft[] {
   ).values())
     for (const [rank, { draft, isSend }] of orderOf(batch, ends).entries())
       (isSend ? sends : receipts).set(draft, rank - ends.length);
-  // Unmatched ends go first, because they may be the causes of matched ones.
+  // Among equal timestamps, the ends of unmatched events go first, because they may be the causes of matched events.
   const rankOf = ({ sourced, isReceipt }: EventEnd): number =>
     (isReceipt ? receipts : sends).get(sourced) ?? byEvent.get(sourced)?.messages[0]?.index ?? -Infinity;
   // A failed attempt ended before the next one began, even in the same millisecond.
@@ -66,7 +72,10 @@ function withoutFailedAttempts(drafts: readonly Draft[], next: ReadonlyMap<Draft
   return drafts.filter((draft) => !failed.has(draft));
 }
 
-/** The ends of one trace, starting with the longest prefix that the diagram allows. Empty if each event has only one place in the diagram. */
+/**
+ * Orders the sends and receipts of one trace so that the diagram allows as long a prefix as possible. Returns no ends
+ * if no search is needed, because each event has only one place in the diagram.
+ */
 function orderOf(
   { plan: { contract, shape }, gaps, statesMax = TIE_STATES_MAX }: Batch,
   ends: readonly MatchedEnd[],
@@ -96,14 +105,20 @@ function orderOf(
   return ends;
 }
 
-/** One trace of a multi-request flow covers a part of the diagram, so the other messages are left out. */
+/**
+ * The initial term without the messages that this trace does not match. One trace of a multi-request flow covers only a
+ * part of the diagram.
+ */
 function startOf({ contract, deriver, terms, initial }: Machine, ends: readonly MatchedEnd[]): Term {
   const own = new Set(ends.flatMap(({ draft }) => draft.messages.map(({ index }) => index)));
   const others = contract.messages.filter(({ index, entry }) => !own.has(entry?.of ?? index));
   return deriver.erase(initial, terms.sets.of(others.flatMap(({ index }) => [sendOf(index), receiptOf(index)])));
 }
 
-/** An end, with its relations to the others as bit sets. */
+/**
+ * A send or receipt to be ordered. `after` and `tied` are sets of other items, in which each item is represented by its
+ * `bit`.
+ */
 interface Item {
   readonly end: MatchedEnd;
   readonly bit: bigint;
@@ -152,7 +167,8 @@ function mustPrecede(one: MatchedEnd, other: MatchedEnd): boolean {
       event.kind === 'call' && event.span.receiver.aliases !== undefined && returnedMs === one.draft.returnedMs;
     return isPlain && one.draft.messages[0] === messages[0] && one.position < other.position;
   }
-  // A server span may end late, so its reply waits only for the calls that were made while handling its request.
+  // A server span may end some time after the reply was sent. So among the earlier ends on its clock, a reply must
+  // follow only its own request and the calls made while handling it.
   return !other.isSend || event.kind !== 'reply' || one.draft.cause === cause || one.draft.cause?.cause === cause;
 }
 
@@ -189,7 +205,7 @@ function successors(machine: Machine, items: readonly Item[], from: State): Stat
     );
     if (term === FAIL) continue;
     const next = { term, placed: from.placed | bit, length: from.length + 1, step: { end, from } };
-    // An end without a tie has a fixed place on its clock, so there is nothing to choose.
+    // No unplaced end has the same timestamp as this one, so its place is fixed and no alternative needs to be tried.
     if ((tied & open) === 0n) return [next];
     found.push(next);
   }

@@ -10,7 +10,7 @@ import { matchedEnds, type MatchedEnd } from './matched-ends.ts';
 
 /** A server span ends after the reply was written. This much of a delay is normal. */
 const REPLY_LAG_MS = 5;
-/** Under load the delay can be this long. It is assumed only for a call that the reply did not wait for. */
+/** Under load the span can end this much later. That is assumed only if a call was still open when the span ended. */
 const REPLY_LAG_MAX_MS = 200;
 
 const loopsOf = perContract(({ term }) => enclosingLoops(term));
@@ -71,7 +71,10 @@ export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
 /** Shorter than any clock tick, so shifting a time by it breaks a tie without passing another event. */
 const EPSILON_MS = 0.0005;
 
-/** Concurrent calls of one loop arrow may arrive in any order. Moves their receipts into the order of their sends. */
+/**
+ * Concurrent calls of one arrow in a loop may arrive in any order, and that is no fault. This changes their receipt
+ * times to the order of their sends, and returns whether any time changed.
+ */
 function orderConcurrentArrivals(contract: Contract, drafts: readonly Draft[]): boolean {
   const isRepeated = ({ event, messages }: Draft): boolean =>
     event.kind === 'call' &&
@@ -92,7 +95,7 @@ function orderConcurrentArrivals(contract: Contract, drafts: readonly Draft[]): 
   return isChanged;
 }
 
-/** Whether the other order of two tied ends might suit the diagram better. */
+/** Whether two ends with equal timestamps might fit the diagram better in the opposite order. */
 function isOpenTie(contract: Contract, previous: MatchedEnd, next: MatchedEnd): boolean {
   const repeats = previous.draft.messages.some(({ index }) => (loopsOf(contract).get(index) ?? []).length > 0);
   return repeats || !isDrawnBefore(contract, previous.draft, next.draft);
@@ -133,7 +136,8 @@ function advanceReply(
     if (end === undefined || end.at.tickMs < at.tickMs - REPLY_LAG_MAX_MS) break;
     if (end.draft.entry !== draft.entry) continue;
     if (shareParallelLoop(contract, draft, end.draft) && !isPartOf(end.draft, draft.cause)) {
-      // An event of another iteration neither holds the reply back nor needs a warning.
+      // An event of another iteration of a parallel loop may overlap with the reply. It does not limit how far the
+      // reply moves, and needs no warning.
       if (isDrawnBefore(contract, draft, end.draft) && mayFollowReply(end, at.tickMs))
         [tickMs, hasMoved] = [Math.min(tickMs, end.at.tickMs), true];
       continue;

@@ -27,7 +27,10 @@ export const blockingCalls = perContract(({ messages, drawn, unawaited }): Reado
   return new Set(unawaited === 'allow' ? [] : blocking.map(({ index }) => index));
 });
 
-/** A call counts as open only if its reply is recorded later: many traces record no replies for such calls. */
+/**
+ * Finds the nested calls whose own reply came after the enclosing call's reply. A call without a recorded reply is not
+ * reported, because many traces record no replies for calls without a reply arrow.
+ */
 export function findUnawaited(
   contract: Contract,
   events: readonly SourcedEvent[],
@@ -62,7 +65,10 @@ export function findUnawaited(
   });
 }
 
-/** For events without `parent`: the one open call to the sender that agrees in trace ID and values, by event index. */
+/**
+ * Infers the enclosing call of each `wanted` event, which has no `parent`: the only open call to its sender that has
+ * the same trace ID and no conflicting value. Maps event index to event index.
+ */
 function enclosingCalls(
   matched: readonly MatchedEvent[],
   wanted: ReadonlySet<MatchedEvent>,
@@ -91,7 +97,7 @@ function enclosingCalls(
 
 /** Whether a reply left before the result of a nested call arrived. */
 export function isSentBeforeReceipt(reply: TraceEvent, result: TraceEvent): boolean {
-  // The position of a span reply may have been moved forward, so its recorded end is compared.
+  // `advanceReply` may have moved a span's reply to an earlier position, so this compares the recorded time instead.
   if (reply.span !== undefined && result.span !== undefined)
     return (
       reply.span.sender.clock === result.span.receiver.clock &&

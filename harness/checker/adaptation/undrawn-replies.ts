@@ -1,6 +1,6 @@
 /**
- * Every span has a reply, but a diagram may draw one call twice and its reply only once, or only on one path. The other reply
- * would then look like a repetition of the drawn one.
+ * Finds the replies that the diagram leaves out. Spans record a reply for every call, but a diagram may draw a call
+ * twice and its reply only once. The second reply would otherwise be reported as a repetition.
  */
 import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import { groupBy } from '../base/group-by.ts';
@@ -28,15 +28,23 @@ const arrowsOf = (calls: readonly Draft[]): Calls => calls.map(({ messages }) =>
 const fitsPath = (term: Node, calls: Calls): boolean =>
   reachable(term, calls, false).get(END)?.has(calls.length) === true;
 
-/** If the sender's calls fit no path, only their beginning is used, so that the violation is reported at a call. */
+/**
+ * The calls whose place in the diagram has no reply arrow. `isComplete` is false if the sender's calls fit no complete
+ * path. Only the calls before each one then decide its place, so that the violation is reported at a call and not at a
+ * reply.
+ */
 function unansweredIn({ term, messages }: Contract, calls: readonly Draft[], isComplete: boolean): Draft[] {
   const arrows = arrowsOf(calls);
   const [forward, backward] = [reachable(term, arrows, false), reachable(term, arrows.toReversed(), true)];
-  /** Whether some path has the message after this many calls, and consumes `width` calls with it. */
+  /**
+   * Whether some path through the diagram reaches `message` after `before` calls. `width` is 1 if the message is the
+   * next call, and 0 if it is a reply.
+   */
   const isPossible = (message: number, before: number, width: number): boolean =>
     forward.get(message)?.has(before) === true &&
     (!isComplete || backward.get(message)?.has(calls.length - before - width) === true);
-  // The paths do not interleave the operands of a `par`, so there a call is trusted to have its drawn reply.
+  // `reachable` does not model the interleaving of `par` branches, so a call in a `par` is assumed to have its drawn
+  // reply.
   const concurrent = new Set(nodesOf(term).flatMap((node) => (node.kind === 'par' ? messagesIn(node) : [])));
   const hasReply = (arrow: number): boolean =>
     concurrent.has(arrow) && messages.some(({ replyOf }) => replyOf === arrow);

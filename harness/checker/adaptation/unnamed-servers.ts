@@ -4,7 +4,10 @@ import { getOrCompute } from '../base/get-or-compute.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import { isFromBrowser } from './http-clients.ts';
 
-/** For each such server, the one participant without a traced name to which most of its matching arrows lead. */
+/**
+ * Guesses a lifeline for each such server: of the lifelines that no event names, the one that receives most of the
+ * arrows that match the server's requests.
+ */
 export function guessServers(index: ArrowIndex, events: readonly SourcedEvent[]): ReadonlyMap<string, number> {
   const named = new Set<number>();
   const unnamed: TraceEvent[] = [];

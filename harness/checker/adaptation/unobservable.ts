@@ -9,9 +9,9 @@ import { isMapped } from './participants.ts';
 /** Why a message cannot be observed. */
 export interface Unobservable {
   readonly reason: string;
-  /** The lifeline of a service that should have recorded it, but sent no spans. */
+  /** The lifeline of a service that should have recorded the message, but sent no spans. */
   readonly silent?: number;
-  /** How to have the messages of that service checked, if not by exporting its spans. */
+  /** Advice on how to get that service's messages checked, if it is something other than exporting its spans. */
   readonly fix?: string;
   /** The message is a poll, whose reply arrow is the delivery and stays observable. */
   readonly keepsReply?: boolean;
@@ -73,7 +73,8 @@ function ofRequest(message: ContractMessage, index: ArrowIndex, seen: Observatio
   if (from !== to && !seen.instrumented.has(from) && !seen.instrumented.has(to))
     return withoutObserver(message, index, seen);
   if (seen.hasOnlyBrowsers && isBehindServer(message, index, seen)) return BEHIND_SERVER;
-  // A binding entry or a request line states that the arrow is recorded.
+  // An arrow with a binding entry or a request line, such as `GET /orders`, is meant to be in the trace, so its absence
+  // is not excused.
   const isBound = index.contract.bound?.includes(drawn) === true;
   if (seen.unrecorded.has(from) && !seen.servers.has(to) && isBehindServer(message, index, seen))
     return isBound || isMapped(index, to) ? { ...NO_REQUEST, silent: to } : BEHIND_CAPTURE;
@@ -104,7 +105,10 @@ const NOT_HTTP =
   /\b(?:database|cache|queue|broker|bus|postgres|mongo|redis|kafka|rabbit|disk|file ?system)|(?:db|sql|sqlite|mq)\b/iu;
 const SERVERS_NAMED_MAX = 3;
 
-/** A call to an absent participant may have been recorded under another name. Its omission must then not pass. */
+/**
+ * Refines the reason why a call is unobservable. If its receiver never appears but the caller reached servers that have
+ * no lifeline, the receiver may be one of them, so the instance must not pass without the call.
+ */
 function unlessUnmapped(
   why: Unobservable | undefined,
   { from, to }: ContractMessage,
@@ -127,7 +131,7 @@ function unlessUnmapped(
   };
 }
 
-/** An arrow from a server that is neither to the browser nor a redirect through it. */
+/** Whether a server sends this arrow to a backend, rather than to the client or as a redirect through the client. */
 function isBehindServer(message: ContractMessage, index: ArrowIndex, seen: Observations): boolean {
   const { from, to, match } = message;
   const isRedirect = seen.redirecting.has(from) && /\bredirect|\b30[12378]\b/iu.test(textOf(index, message));
@@ -145,7 +149,10 @@ const isClient = (lifeline: number | null, index: ArrowIndex, seen: Observations
 const TRANSACTION_CONTROL = /^\W*(?:begin|start(?= t)|commit|rollback)(?: (?:transaction|tx|txn))?\W*$/iu;
 const UNRECORDED_TRANSACTIONS: Unobservable = { reason: 'the database driver records no span for it' };
 
-/** Many drivers record only statements. One that recorded a `BEGIN` or `COMMIT` would record the others too. */
+/**
+ * Whether the client's driver records transaction control. Many record only ordinary statements, but a driver that
+ * recorded one `BEGIN` or `COMMIT` would record them all.
+ */
 const recordsTransactions = (client: number, index: ArrowIndex, seen: Observations): boolean =>
   index.messages.some(
     (one) => one.from === client && seen.matched.has(one.index) && TRANSACTION_CONTROL.test(textOf(index, one)),
@@ -166,8 +173,8 @@ function isHumanAction({ from, to, match, drawn }: ContractMessage, index: Arrow
 }
 
 /**
- * Explains an arrow of which neither end recorded spans. Before the first traced service that is normal. After it, a
- * service failed to send its spans.
+ * Explains an arrow whose sender and receiver both recorded no spans. Above the first arrow of a traced service that is
+ * normal. Below it, a service failed to send its spans.
  */
 function withoutObserver({ from, to, match }: ContractMessage, index: ArrowIndex, seen: Observations): Unobservable {
   const labelOf = (lifeline: number | null): string => index.contract.lifelines[lifeline ?? -1]?.label ?? '';

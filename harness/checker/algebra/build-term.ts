@@ -95,8 +95,9 @@ class TermBuilder implements NodeBuilder {
   }
 
   /**
-   * Replaces the first send of each run of `body` by its entry copy. A guard then applies only to the event that enters
-   * the branch, and the choice of branch is still delayed until that event.
+   * Makes `body` start with an entry copy (see `ContractMessage.entry`): each send that can come first is replaced by
+   * that of its copy. A guard then applies only to the event that enters the branch, and the choice of branch is still
+   * delayed until that event.
    */
   #withEntry(node: Extract<Node, { kind: 'guarded' | 'critical' }>, body: Term): Term {
     const deriver = this.#getDeriver();
@@ -134,7 +135,8 @@ class TermBuilder implements NodeBuilder {
   }
 
   #message(message: number): Term {
-    // Ordering the two ends here, not in the relation, keeps a receipt from waiting for another iteration's send.
+    // The send precedes its receipt through this `always` node. If the ordering mode did that instead, a receipt in a
+    // loop would also wait for the sends of the same message in other iterations.
     return this.#terms.seq(
       'always',
       this.#terms.occurrence(sendOf(message)),
@@ -155,7 +157,8 @@ class TermBuilder implements NodeBuilder {
     for (const { message, after } of late) {
       const sent = items.findIndex((item) => item.kind === 'message' && item.message === message);
       if (sent < 0 || parts[sent] === EMPTY) continue;
-      // In a prefix of the sequence, a receipt beyond the end moves to the end.
+      // `prefixesOf` may have shortened the sequence. A late receipt whose position was cut off then goes after the
+      // last item.
       const at = Math.min(after, items.length - 1);
       arriving.set(at, [...(arriving.get(at) ?? []), this.#terms.occurrence(receiptOf(message))]);
     }
@@ -175,7 +178,8 @@ class TermBuilder implements NodeBuilder {
     const relation = this.#blockingCriticals.size > 0 ? 'atomic' : 'never';
     const all =
       inOrder === null ? this.sequence(operands.map(build), relation) : this.sequence(inOrder.map(build), 'pairwise');
-    // `some` requires one optional branch to be chosen. If that branch is nullable, the empty run qualifies.
+    // `some` requires that at least one optional branch is chosen. If a branch allows the empty run, choosing it is
+    // enough, so the empty run stays.
     const hasNullableBranch = (): boolean =>
       operands.some((operand) => operand.kind === 'opt' && this.#getDeriver().accepts(build(operand.body)));
     return some === true && !hasNullableBranch() ? this.#nonEmpty(all) : all;

@@ -9,7 +9,10 @@ export interface NodeBuilder {
   build(node: Node): Term;
   /** Applies the node's operator to the terms that `build` gives for its children. */
   compose(node: Node, build: (child: Node) => Term): Term;
-  /** The terms for each item. The send and receipt of an overtaken message are listed at their own positions. */
+  /**
+   * For each item of the sequence, the terms at its position. The send of an overtaken message stays at the message's
+   * position, and its receipt is listed after the item that it must follow.
+   */
   partsOf(node: Extract<Node, { kind: 'seq' }>, build: (item: Node, at: number) => Term): readonly (readonly Term[])[];
   relationIn(node: Extract<Node, { kind: 'seq' }>): Relation;
   sequence(parts: readonly Term[], relation: Relation): Term;
@@ -43,11 +46,11 @@ export class ConcurrentLoops {
   }
 
   /**
-   * conc(A, B, C) = A0* ; (A1 ; (A* || conc(B, C)))?
-   *
-   * A1 is an iteration with a keyed message of this instance. A0 is any other iteration, without its keyed messages.
-   * Here `;` is causal in every ordering mode. Plain parallel loops would let the scheduler act on a pod before it is
-   * created. Waiting for a complete iteration of A would reject correct systems, in which B starts while A finishes.
+   * For loops A, B and C, builds `conc(A, B, C) = A0* ; (A1 ; (A* || conc(B, C)))?`. A1 is an iteration with a keyed
+   * message (`ContractMessage.keyed`) of this instance. A0 is any other iteration, without its keyed messages. Here `;`
+   * is causal in every ordering mode. Plain parallel loops would let a scheduler loop act on a pod before an earlier
+   * loop has created it. Waiting for a complete iteration of A would reject correct systems, in which B starts while A
+   * finishes.
    */
   build(loops: readonly Node[]): Term {
     const bodies = loops.map((loop) => (loop.kind === 'loop' ? loop.body : loop));
@@ -57,7 +60,7 @@ export class ConcurrentLoops {
         this.#terms.alt([this.#builder.build(body), this.#unkeyedRuns(body)]),
       );
       const keyed = this.#keyedRuns(body);
-      // A loop with no keyed message cannot gate the loops after it.
+      // A loop without a keyed message never mentions this instance, so the loops after it do not wait for it.
       if (keyed === FAIL) return this.#interleave([anyIterations, later]);
       const others = this.#terms.loop(this.#between, this.#unkeyedRuns(body));
       const stage = this.#terms.seq(this.#pipeline, keyed, this.#interleave([anyIterations, later]));
@@ -74,8 +77,9 @@ export class ConcurrentLoops {
   }
 
   /**
-   * Projects a node onto its messages without the key, which is how an iteration for another instance appears. A
-   * notification need not lead to a keyed call, so the messages that depend on such a call are optional as a group.
+   * Projects a node onto its messages without the key, which is how an iteration for another instance appears. An
+   * iteration may make no keyed call at all, so the reply to such a call and the messages nested in it are optional as
+   * a group.
    */
   #unkeyedRuns(node: Node): Term {
     return getOrCompute(this.#unkeyedCache, node, () => {
@@ -85,7 +89,9 @@ export class ConcurrentLoops {
     });
   }
 
-  /** The same projection, given that the keyed call happened. */
+  /**
+   * Like `#unkeyedRuns`, but for an iteration that made the keyed call, so the messages that depend on it are required.
+   */
   #unkeyedWithinCall(node: Node): Term {
     return getOrCompute(this.#withinCallCache, node, () =>
       this.#buildUnkeyed(node, (inner) => this.#unkeyedWithinCall(inner)),

@@ -14,7 +14,7 @@ export interface PendingCreation {
   readonly isInFlight: boolean;
 }
 
-/** The same occurrences as they appear in a term, including tagged ones and entry copies. */
+/** The same occurrences as they appear in a term, including tagged ones and entry copies (`ContractMessage.entry`). */
 interface CreationSets {
   readonly creations: OccurrenceSet;
   readonly ends: OccurrenceSet;
@@ -72,7 +72,7 @@ export class CreationOrder {
       case 'fail':
       case 'empty':
       case 'occurrence':
-      // An end that is too early in one iteration may be valid in a later one.
+      // A loop is left unchanged: an end that would be too early in the first iteration may be valid in a later one.
       case 'loop':
       case 'power':
         return term;

@@ -49,7 +49,8 @@ class CriticalOrder {
   related<R extends string>(relation: R, earlier: Occurrence, later: Occurrence, precedes: Precedes<R>): boolean {
     const opened = this.#opened[messageOf(later)];
     const enclosingLater = this.#enclosing[messageOf(later)] ?? [];
-    // An occurrence of the fragment that is being opened belongs to an earlier iteration of it.
+    // If `later` opens a fragment, an `earlier` occurrence of that same fragment belongs to a previous pass through it.
+    // So only the fragments further out count as shared.
     const shared = opened === undefined ? enclosingLater : enclosingLater.slice(0, enclosingLater.indexOf(opened));
     const exited = this.#enclosing[messageOf(earlier)]?.find((critical) => !shared.includes(critical));
     if (opened === undefined && exited === undefined) return precedes(relation, earlier, later);

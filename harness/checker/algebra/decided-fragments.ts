@@ -12,9 +12,10 @@ const NOTHING: Node = { kind: 'seq', items: [] };
 const IMPOSSIBLE: Node = { kind: 'alt', operands: [], optional: false, fragment: -1, keyed: false };
 
 /**
- * The term, with each deciding reply moved into the choice that it decides: `R ; x ; alt(A, B)` becomes
- * `alt(R1 ; x ; A, R2 ; x ; B)`, where R1 and R2 are the entry copies of R that carry the guards of A and B. A `par` that
- * holds R moves with it.
+ * If the status of a reply R selects a branch of a later fragment (`Guard.reply`), moves R into that choice:
+ * `R ; x ; alt(A, B)` becomes `alt(R1 ; x ; A, R2 ; x ; B)`. R1 and R2 are copies of R (see `ContractMessage.entry`)
+ * that match only if the guard of A or of B holds. So consuming the reply already selects the branch. If R is inside a
+ * `par`, the whole `par` is moved.
  */
 export function withDecidedFragments({ term, messages, guards = [] }: Contract): Node {
   const copies = messages.filter(({ entry }) => guards[entry?.guards[0] ?? -1]?.reply !== undefined);
@@ -56,7 +57,9 @@ export function withDecidedFragments({ term, messages, guards = [] }: Contract):
   return rewrite(term);
 }
 
-/** The runs of a fragment that take this operand. An index beyond its operands skips it. */
+/**
+ * The runs of a fragment that take this operand. An index beyond the last operand means that the fragment is skipped.
+ */
 function taken(node: Node, operand: number | undefined): Node {
   if (operand === undefined) return node;
   if (node.kind === 'alt') return node.operands[operand] ?? NOTHING;

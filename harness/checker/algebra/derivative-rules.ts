@@ -81,7 +81,8 @@ export class DerivativeRules {
     const { relation, count } = shape;
     const body = waitsForCriticals(relation) ? this.#criticals.close(shape.body) : shape.body;
     const first = this.#terms.seq(relation, inner, this.#terms.power(relation, body, count - 1));
-    // Parallel repetitions are interchangeable. A sequential one can move if those before it avoid the predecessors.
+    // Parallel repetitions are interchangeable, so the first stands for all. In a sequence, a later repetition can also
+    // consume the occurrence, if the repetitions before it avoid the occurrence's predecessors.
     if (isParallel(relation)) return first;
     const avoided = this.#algebra.avoid(body, this.#algebra.before(relation, occurrence));
     if (avoided === FAIL) return first;

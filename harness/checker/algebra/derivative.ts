@@ -119,7 +119,8 @@ export class Deriver extends TermAlgebra {
   #hiddenPredecessors(term: Term, occurrence: Occurrence): readonly Occurrence[] {
     const { sets } = this.terms;
     const hidden = this.hiddenIn(term);
-    // An `ordered` predecessor of one message in a critical fragment precedes the whole fragment.
+    // With `ordered` pairs and critical fragments, every hidden receipt is included: a predecessor of one message in a
+    // fragment must precede the whole fragment.
     const hasOrderedCriticals = this.terms.hasOpen && this.terms.relations.includes('pairwise');
     let found = hasOrderedCriticals ? hidden : sets.intersection(hidden, this.terms.openAlphabet(term));
     let frontier = sets.union(found, sets.singleton(occurrence));

@@ -55,7 +55,8 @@ function splitSequence(node: Extract<Node, { kind: 'seq' }>, items: readonly Spl
   const breaking = items.flatMap(({ breaking: end }, index) =>
     end === null ? [] : [{ kind: 'seq', items: [...normals.slice(0, index), end] } as const],
   );
-  // The breaking runs need no `late` list, because no break lies between messages that overtake each other.
+  // The breaking runs can drop the sequence's `late` receipts, because a `break` never lies between messages that
+  // overtake each other.
   return { normal: { ...node, items: normals }, breaking: choiceOf(breaking) };
 }
 

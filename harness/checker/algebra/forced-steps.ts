@@ -45,8 +45,8 @@ export class ForcedSteps {
   }
 
   /**
-   * Consumes `occurrence` at the position with the fewest blockers, which keep their tags. Returns null if the term
-   * does not contain it.
+   * Consumes `occurrence` where it overtakes the fewest required occurrences. Those are returned as `blockers`, with
+   * their tags. Returns null if the term does not contain `occurrence`.
    */
   force(term: Term, occurrence: Occurrence): ForcedStep | null {
     const forced = this.#force(term, occurrence, newCache());
@@ -143,7 +143,8 @@ export class ForcedSteps {
     }: { readonly index: number; readonly replacement: Term; readonly occurrence: Occurrence },
   ): Term {
     if (!this.#tagger.isTaggedSend(relation, occurrence, replacement)) {
-      // Two concurrent open fragments would wait for each other.
+      // If another part is already inside a critical fragment, two open fragments would wait for each other. So this
+      // part's fragment stops blocking.
       const wouldDeadlock =
         waitsForCriticals(relation) && parts.some((part, at) => at !== index && this.#criticals.isOpen(part));
       return this.#terms.sequence(
@@ -167,7 +168,8 @@ export class ForcedSteps {
       if (inner !== null) {
         const concurrent = blockersByPart.filter((_, at) => at !== index).flat();
         const predecessors = this.#orderedPredecessors(relation, parts.slice(0, index), inner.next);
-        // A late predecessor of the fragment must not be blocked by that fragment when it arrives.
+        // If the fragment was entered before its `ordered` predecessors, it stops blocking, so that they can still be
+        // consumed when they arrive.
         const replacement = predecessors.length === 0 ? inner.next : this.#criticals.release(inner.next);
         const next = this.#replace(relation, parts, { index, replacement, occurrence });
         found.push({ blockers: [...new Set([...before, ...concurrent, ...predecessors, ...inner.blockers])], next });

@@ -58,7 +58,10 @@ function loopSubgoals(
   return [[outerShape.body, inner]];
 }
 
-/** Any part that `inner` lacks must be nullable. */
+/**
+ * Compares a sequence with `inner` part by part. A part of the sequence that has no counterpart in `inner` must allow
+ * the empty run.
+ */
 function sequenceSubgoals(terms: Terms, outerShape: Extract<Shape, { kind: 'seq' }>, inner: Term): Goal[] | null {
   const { relation } = outerShape;
   const innerShape = terms.shape(inner);
@@ -75,7 +78,10 @@ function sequenceSubgoals(terms: Terms, outerShape: Extract<Shape, { kind: 'seq'
   ];
 }
 
-/** Whether to compare the loop with `term` instead of skipping the loop. */
+/**
+ * Whether `loop` should be compared with `term`, rather than be taken as zero iterations: `term` is a loop too, or is
+ * the loop's body.
+ */
 function isLoopOf(terms: Terms, loop: Term, term: Term): boolean {
   const [outerShape, innerShape] = [terms.shape(loop), terms.shape(term)];
   return outerShape.kind === 'loop' && (innerShape.kind === 'loop' || outerShape.body === term);

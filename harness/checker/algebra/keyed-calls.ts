@@ -49,7 +49,10 @@ export class KeyedCalls {
     return new Set(isKeyed ? [] : [this.#outermostCall(node.message)]);
   }
 
-  /** The outermost keyed call decides: without it, none of the calls nested in it happen. */
+  /**
+   * The outermost keyed call that the message depends on. If that call does not happen, none of the calls nested in it
+   * do.
+   */
   #outermostCall(message: number): number | null {
     const { messages } = this.#contract;
     const visited = new Set<number>();

@@ -46,7 +46,8 @@ function resolveLifetime(
     const all = [...loops.keys()].filter((message) => innermost(message) === innermost(end));
     const loop = innermost(end);
     const successors = messagesAfter(end, loop);
-    // In a concurrent loop, iterations for other instances lack the keyed messages.
+    // In a concurrent loop, an iteration for another instance has no keyed messages, and so may lack the destroying
+    // message. Only the keyed messages after it are then certain to follow a destruction.
     const mayLackEnd = loop !== undefined && concurrent.has(loop) && keyed.has(end);
     const later = new Set([...successors].filter((message) => !mayLackEnd || keyed.has(message)));
     const iteration = { all: new Set(all), begins: new Set(all.filter((message) => !later.has(message))) };
@@ -58,7 +59,9 @@ function resolveLifetime(
 export interface LifetimePair {
   readonly earlier: Occurrence;
   readonly later: Occurrence;
-  /** One of the two happens in every iteration, so `earlier` also precedes `later` in all following iterations. */
+  /**
+   * Set if one of the two happens in every iteration. `earlier` then also precedes `later` in all following iterations.
+   */
   readonly spansIterations?: boolean;
   /** Each iteration has a new participant. */
   readonly isRenewed?: boolean;

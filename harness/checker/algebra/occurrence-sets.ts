@@ -107,7 +107,8 @@ export class OccurrenceSets {
   #intern(bits: Uint32Array): OccurrenceSet {
     let length = bits.length;
     while (length > 0 && bits[length - 1] === 0) length--;
-    // Taking a view would move a small array off the heap, which costs more than copying it.
+    // This copies instead of using `subarray`: V8 would move a small array's storage off the heap for a view, which
+    // costs more than the copy.
     const trimmed = length === bits.length ? bits : bits.slice(0, length);
     const key = length === 1 ? (bits[0] ?? 0) : trimmed.join();
     const cached = this.#ids.get(key);

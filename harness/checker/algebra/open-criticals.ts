@@ -7,7 +7,10 @@ import type { Relation } from './ordering.ts';
 import type { TermAlgebra } from './term-algebra.ts';
 import { EMPTY, FAIL, type Shape, type Term, type TermTable } from './terms.ts';
 
-/** The most classes of `ordered` predecessors of an open fragment for which every subset is tried. */
+/**
+ * `sequenceAfterStep` tries every subset of the classes that `#classifyBySuccessors` finds, but only up to this many
+ * classes.
+ */
 const PREDECESSOR_CLASSES_MAX = 5;
 
 /** Operations on critical fragments that have been entered, and so block the parts concurrent with them. */
@@ -134,7 +137,8 @@ export class OpenCriticals {
 
   #mapParts(term: Term, shape: Extract<Shape, { kind: 'alt' | 'seq' }>, need: Need): Term {
     const parts = shape.kind === 'alt' ? shape.choices : this.#terms.parts(shape.relation, term);
-    // The later parts of a strict sequence have not been entered yet.
+    // In an `always` sequence only the first part has started, so critical fragments in the later parts are not open
+    // yet.
     const isStrict = shape.kind === 'seq' && shape.relation === 'always';
     const results = parts.map((part, index) => (isStrict && index > 0 ? part : need(part)));
     if (results.includes(PENDING)) return PENDING;

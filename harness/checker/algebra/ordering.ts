@@ -62,7 +62,9 @@ export interface Relations {
    * `later` is not recorded, so it may never have happened.
    */
   mustPrecede(relation: Relation, earlier: Occurrence, later: Occurrence, isHidden?: boolean): boolean;
-  /** The receipt that follows a send. An entry copy shares the receipt of its base message. */
+  /**
+   * The receipt that follows a send. An entry copy (`ContractMessage.entry`) shares the receipt of its base message.
+   */
   receiptOf(send: Occurrence): Occurrence;
   /** By message: its 1-based rank among the guarded entry copies of its base message, or 0 if it is not one. */
   readonly guardedCopyRanks: readonly number[];
@@ -71,8 +73,9 @@ export interface Relations {
 }
 
 /**
- * The relation between iterations. `causal` would let them mix freely, so `lifeline` replaces it (docs/reference/semantics.md,
- * "loop"). `iteration` is needed only if a per-iteration lifetime orders a pair that the binding declares `unordered`.
+ * The relation between the iterations of a loop. `causal` would let iterations mix freely, so `lifeline` replaces it
+ * (docs/reference/semantics.md, "loop"). `iteration` is used instead if the binding declares a pair `unordered` that a
+ * participant's lifetime orders within each iteration.
  */
 export function betweenIterations({ order, unordered }: Contract, { lifetime }: PairConstraints): Relation {
   if (order === 'causal') return 'lifeline';
@@ -93,8 +96,9 @@ export function relationsOf(contract: Contract, constraints: PairConstraints = p
   const precedes = modeOrder(contract);
   const criticals = criticalsOf(contract);
   const late = lateMessages(contract);
-  // The ends of an overtaken message are separate parts of the term, so the relation must order them. Across iterations
-  // this adds nothing, because the lifeline already orders the sends.
+  // The send and the receipt of an overtaken message are separate parts of a sequence, with no `always` node above
+  // them, so the relation must order them. That also orders the receipt after the sends of earlier iterations, which
+  // the sender's lifeline already implies.
   const isOwnReceipt = (earlier: Occurrence, later: Occurrence): boolean =>
     late.size > 0 &&
     isReceipt(later) &&
@@ -110,7 +114,8 @@ export function relationsOf(contract: Contract, constraints: PairConstraints = p
     mayBeOvertaken: (send) => late.has(messageOf(send)),
     mustPrecede(relation, earlier, later, isHidden = false) {
       if (isParallel(relation)) return false;
-      // An `ordered` pair relates two messages, not the critical fragments around them.
+      // An `ordered` pair relates only its two messages, so it is tested here, before the order is extended to whole
+      // critical fragments.
       if (relation === 'always' || isOrderedPair(messageOf(earlier), messageOf(later))) return true;
       if (isLifetimePair(relation, earlier, later, isHidden)) return true;
       if (relation === 'pairwise') return false;
@@ -199,7 +204,8 @@ function lifetimeOrder(contract: Contract, constraints: PairConstraints): Relati
   const between = betweenIterations(contract, constraints);
   return (relation, earlier, later, isHidden = false) => {
     const pairs = pairsByKey.get(keyOf(baseOf(earlier), baseOf(later)));
-    // A hidden receipt need not wait for the creation, unless it is the one that destroys the participant.
+    // A receipt that the trace does not record may never have happened, so it need not wait for the participant's
+    // creation. It must wait if it also destroys the participant.
     if (pairs === undefined || (isHidden && pairs.every((pair) => pair.isCreation === true))) return false;
     if (relation === 'pairwise') return true;
     const spansIterations = pairs.some((pair) => pair.spansIterations === true);

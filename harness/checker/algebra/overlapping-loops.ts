@@ -1,4 +1,7 @@
-/** Loops whose iterations may overlap. The monitor expands them for each instance; searches use the approximation here. */
+/**
+ * Loops whose iterations may overlap. The monitor gives each iteration its own copy of the body (`expandEach`).
+ * Searches that need less precision use `withUnorderedBodies` instead.
+ */
 import { messagesIn, nodesOf, type Node } from '../../contract/index.ts';
 
 export type Loop = Extract<Node, { kind: 'loop' }>;

@@ -42,7 +42,10 @@ export class ReceiptTagger {
     });
   }
 
-  /** Skips receipts in later iterations and those whose send is still in the term: they belong to other events. */
+  /**
+   * Tags the receipt in one subterm. Receipts inside a loop, and receipts whose send is still in the term, belong to
+   * other events and are left untagged.
+   */
   #tagReceipt(term: Term, tagged: Occurrence, need: Need): Term {
     const shape = this.#terms.shape(term);
     switch (shape.kind) {
@@ -61,7 +64,10 @@ export class ReceiptTagger {
     }
   }
 
-  /** The ends of an overtaken message are separate parts. Receipts after its next send belong to another event. */
+  /**
+   * The send and the receipt of an overtaken message are separate parts of a sequence. Only the parts before the
+   * message's next send are tagged, because a later receipt belongs to that send.
+   */
   #tagInSequence(relation: Relation, term: Term, tagged: Occurrence, need: Need): Term {
     const parts = this.#terms.parts(relation, term);
     const receipt = this.#algebra.untagged(tagged);

@@ -8,7 +8,10 @@ import { EMPTY, FAIL, LimitExceeded, type Term, type TermTable } from './terms.t
 
 /** The tag of hidden receipts, which the trace does not record. */
 const HIDDEN = 1;
-/** The first tag for recorded receipts whose send is unobserved. Guarded entry copies use the following ones. */
+/**
+ * The first tag for recorded receipts whose send is unobserved. The tags after it serve the same purpose for guarded
+ * entry copies (see `withUnobservedSend`).
+ */
 const UNOBSERVED_SEND = 2;
 
 /**
@@ -32,8 +35,9 @@ export class TermAlgebra {
   }
 
   /**
-   * Tags an end of an event that is in flight together with an indistinguishable one, so that each receipt pairs with
-   * its own send. Tag 0 means no tag. Terms contain only tagged receipts, left by sends with the same tag.
+   * Marks a send or receipt with a tag. If two events of one message are in flight at once, they get different tags, so
+   * that each receipt pairs with its own send. Tag 0 means no tag. A term never stores a tagged send: consuming one
+   * puts its tag on the matching receipt in the residual term (see `ReceiptTagger`).
    */
   tagged(occurrence: Occurrence, tag: number): Occurrence {
     if (tag === 0) return occurrence;
@@ -48,8 +52,9 @@ export class TermAlgebra {
   }
 
   /**
-   * Tags both ends of a message whose send is unobserved. A guard can then be evaluated only on receipt, so each
-   * guarded entry copy gets its own tag.
+   * The tagged send and receipt for an event of which only the receipt was recorded. The send must be assumed before
+   * the event is seen, and so before its guards can be evaluated. Each guarded entry copy therefore has its own tag,
+   * which shows at the receipt which branch was assumed.
    */
   withUnobservedSend(message: number): { readonly send: Occurrence; readonly receipt: Occurrence } {
     const tag = UNOBSERVED_SEND + (this.relations.guardedCopyRanks[message] ?? 0);

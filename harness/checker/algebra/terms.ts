@@ -22,7 +22,10 @@ export class LimitExceeded extends Error {
 
 /** The default limit on distinct terms for one contract. A term takes about 100 bytes. */
 export const TERMS_MAX = 500_000;
-/** The limit on alternatives in one choice. A wider choice comes from counting in unary, and would keep growing. */
+/**
+ * The limit on alternatives in one choice. A wider choice usually has one alternative for each possible number of
+ * pending messages, and would keep growing.
+ */
 const CHOICES_MAX = 20_000;
 /**
  * Hash-consed terms in normal form. No term contains `FAIL`, so every other term has a run, and a violation is detected
@@ -182,7 +185,8 @@ export class TermTable {
     if (count === 0 || body === EMPTY) return EMPTY;
     if (count === 1 || body === FAIL || this.loopBody(relation, body) !== null) return body;
     const shape = this.shape(body);
-    // Unroll (a ; b) twice to a ; b ; a ; b, the term that building it step by step gives.
+    // Two runs of the sequence `a ; b` are stored as `a ; b ; a ; b`. Building them step by step gives that term, and
+    // equal terms must have equal indexes.
     if (shape.kind === 'seq' && shape.relation === relation) return this.#unroll(relation, body, count);
     if (shape.kind === 'power' && shape.relation === relation)
       return this.#power(relation, shape.body, count * shape.count);
@@ -244,7 +248,8 @@ export class TermTable {
       { kind: 'seq', relation, first, rest },
       alphabet,
       this.isNullable(first) && this.isNullable(rest),
-      // The later parts of a strict sequence have not been entered yet.
+      // In an `always` sequence, `rest` cannot start before `first` ends, so a critical fragment in `rest` is not open
+      // yet.
       relation === 'always'
         ? this.openAlphabet(first)
         : this.sets.union(this.openAlphabet(first), this.openAlphabet(rest)),

@@ -47,7 +47,10 @@ export interface SearchBudget {
 /** The search gives up beyond this many edits, since a longer fix would not be useful. */
 export const EDITS_MAX = 1_000;
 
-/** The part of a run's history that decides whether a shared event is ignored or restarts the run, as in `Run`. */
+/**
+ * The part of a run's history that decides whether an event without the full key is ignored or restarts the run. This
+ * mirrors `#restartOrSkip` in ../monitor/run.ts.
+ */
 interface History {
   readonly id: number;
   readonly consumed: readonly number[];
@@ -78,8 +81,8 @@ type Successor = Partial<Pick<State, 'offset' | 'term' | 'lastAdded' | 'inFlight
 const NOTHING_ADDED = -1;
 
 /**
- * The messages to add. `required` ones match no remaining letter. The others are deferred, and tried either together or
- * split by whether the lower bound covers them.
+ * The groups in which messages are added. `required` messages match no remaining letter, so they are tried at once. The
+ * others are tried later (see `#deferAdditions`), either together or split by whether `LowerBound.covers` them.
  */
 type AdditionGroup = 'required' | 'deferred' | 'deferred-covered' | 'deferred-uncovered';
 
@@ -225,7 +228,7 @@ export class AlignmentSearch {
           offset: offset + 1,
           inFlight: this.#inFlightTable.withoutEvent(inFlight, index),
         });
-      // Its send belongs to an earlier run.
+      // This receipt has no send in the run, because its send belongs to an earlier run.
       if (pending === undefined) this.#skip(state, { offset: offset + 1 });
       return;
     }
@@ -256,14 +259,15 @@ export class AlignmentSearch {
    */
   #deferAdditions(state: State): void {
     const costMin = Math.max(state.costMin, state.cost + this.#estimate(state) + 1);
-    // An uncovered addition costs one edit on top of the lower bound.
+    // Adding a message that the lower bound does not cover costs one edit more than that bound.
     const uncoveredMin = Math.max(costMin, this.#lowerBound.cost + state.uncoveredCost + 1);
     this.#queueAdditions(state, costMin, uncoveredMin === costMin ? 'deferred' : 'deferred-covered');
     if (uncoveredMin > costMin) this.#queueAdditions(state, uncoveredMin, 'deferred-uncovered');
   }
 
   #queueAdditions(state: State, costMin: number, additions: AdditionGroup): void {
-    // Ranks with the state that skips the letter, and is tried before it.
+    // This gives the additions the same priority as the state that skips the letter. They are queued later, so they are
+    // tried first.
     if (costMin <= EDITS_MAX) this.#queue.add(costMin, 2 * (state.offset + 1), { state, additions });
   }
 
@@ -319,7 +323,10 @@ export class AlignmentSearch {
     return sends;
   }
 
-  /** After the last letter nothing waits for an addition and the heuristic is exact, so any order will do. */
+  /**
+   * The value for `State.lastAdded`, which forces independent additions into one order. After the last letter it is not
+   * needed, because the heuristic is exact there and leads straight to the end.
+   */
   #asLastAdded(offset: number, occurrence: Occurrence): Occurrence {
     return offset < this.#run.letters.length ? occurrence : NOTHING_ADDED;
   }
@@ -330,7 +337,10 @@ export class AlignmentSearch {
       if (pending !== null) this.#receiveAdded(state, pending, this.#inFlightTable.withoutEvent(state.inFlight, index));
   }
 
-  /** False if the last addition could have been postponed until after this occurrence. */
+  /**
+   * Whether `later` may have to wait for the occurrence that was added last. If not, that addition could have been made
+   * after `later`, and the search tries only that order.
+   */
   #dependsOnLastAdded({ lastAdded }: State, later: Occurrence): boolean {
     return lastAdded === NOTHING_ADDED || this.#dependencies.mayPrecede(lastAdded, later);
   }
@@ -368,7 +378,7 @@ export class AlignmentSearch {
     return candidatesOf(letter).every((message) => history.consumed.includes(this.#baseOf(message)));
   }
 
-  /** An instance that no event has identified yet restarts at the latest possible start. */
+  /** Restarts the run at this letter, as the monitor does while no event has carried the instance's full key. */
   #restart(state: State, letter: Letter): void {
     const { initial } = this.#run.machine;
     const { offset } = state;
@@ -425,7 +435,8 @@ export class AlignmentSearch {
     const key = keyOf(state);
     if (rankOf(state) >= (this.#bestRanks.get(key) ?? Infinity)) return;
     this.#bestRanks.set(key, rankOf(state));
-    // The parent's estimate also holds for this state (pathmax).
+    // A state never gets a lower estimate than its predecessor, whose estimate it inherits in `costMin` (the pathmax
+    // rule).
     const atLeast = Math.max(state.costMin, this.#lowerBound.cost + state.uncoveredCost);
     const costMin = Math.max(atLeast, state.cost + this.#estimate(state));
     if (costMin > EDITS_MAX) return;

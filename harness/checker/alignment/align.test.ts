@@ -371,7 +371,7 @@ function align(
   }
 }
 
-/** Selects messages by a bit mask. Entry copies follow their message. */
+/** Selects messages by a bit mask. An entry copy (`ContractMessage.entry`) is selected with its base message. */
 function subsetOf({ messages }: Contract, bits: number): ReadonlySet<number> {
   const isChosen = (message: number): boolean => ((bits >> (message % 8)) & 1) === 1;
   return new Set(messages.filter(({ index, entry }) => isChosen(entry?.of ?? index)).map(({ index }) => index));

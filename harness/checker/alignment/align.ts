@@ -98,7 +98,7 @@ class Aligner {
   }
 }
 
-/** Skips each event with the full key once. */
+/** The alignment that removes the whole run: one `skip` step for each event with the full key. */
 const skipAll = (letters: readonly Letter[], hasFullKey: (letter: Letter) => boolean): readonly AlignmentStep[] =>
   letters.flatMap((letter, offset) =>
     letter.end !== 'receive' && hasFullKey(letter) ? [{ kind: 'skip', offset } as const] : [],

@@ -48,7 +48,10 @@ export class Dependencies {
     );
   }
 
-  /** Such a message is added as a lost one, so nothing waits for its receipt. */
+  /**
+   * Whether the message's arrow may be lost. The search adds such a message as a lost one, so nothing waits for its
+   * receipt.
+   */
   mayBeLost(message: number): boolean {
     return this.#machine.contract.messages[this.#machine.bases[message] ?? message]?.receipt !== undefined;
   }

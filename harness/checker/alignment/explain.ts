@@ -44,7 +44,7 @@ export function explainByAlignment(
   return { ...aligned, violations: [...gaps.map((gap) => violationOf(gap, verdict, arrows)), ...rest] };
 }
 
-/** Every edit is listed and adds a missing message. */
+/** Whether all edits add a missing message, and none was left out of the list. */
 const hasOnlyMissing = ({ cost, edits }: FoundAlignment): boolean =>
   cost === edits.length && edits.every(({ kind }) => kind === 'missing');
 

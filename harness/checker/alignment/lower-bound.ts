@@ -7,13 +7,10 @@ import { AlignmentSearch, type AlignmentStep, type LowerBound, type RunToAlign, 
 type Messages = ReadonlySet<number>;
 
 /**
- * The steps of an optimal alignment. Throws `LimitExceeded`.
- *
- * If shared events recur, the run is first projected onto its unshared messages. That alignment is fast and gives a
- * lower bound. Without it, the search would try adding or skipping a shared event before every letter, for each fault
- * that is still ahead.
- *
- * `subsets` are the message sets to project onto, each contained in the next. They affect speed, not the cost.
+ * The steps of an optimal alignment. Throws `LimitExceeded`. If events without the full key (shared events) recur, it
+ * first aligns the run without their messages. That is fast, and its cost is a lower bound for the real search, which
+ * would otherwise try adding or skipping a shared event before every letter. `subsets` are the sets of messages to keep
+ * in those first alignments, each contained in the next. They affect only the speed.
  */
 export function cheapestAlignment(
   run: RunToAlign,
@@ -33,14 +30,15 @@ export function cheapestAlignment(
   return new AlignmentSearch(run, budget, lowerBound).find();
 }
 
-/** The unshared messages that carry the key, and then all unshared messages. */
+/** Two sets of the messages that no shared event matches: first those that carry the key, and then all of them. */
 function defaultSubsets(run: RunToAlign): readonly Messages[] {
   const { machine, letters, hasFullKey, isValidPrefix = false } = run;
   const candidates = candidatesByLetter(run);
   const shared = new Set(letters.flatMap((letter, offset) => (hasFullKey(letter) ? [] : (candidates[offset] ?? []))));
   const isRecurring = (message: number): boolean => machine.recurring.has(baseOf(machine, message));
   if (isValidPrefix || ![...shared].some(isRecurring)) return [];
-  // Receipt-only messages are excluded: the fewest unobserved sends are assumed, and a projection changes which.
+  // Messages with unobserved sends are left out too. The monitor assumes the fewest such sends that enable a letter,
+  // and removing other messages would change which sends those are.
   for (const { unobservedSends } of letters) for (const message of unobservedSends?.keys() ?? []) shared.add(message);
   const { messages } = machine.contract;
   const unshared = messages.map(({ index }) => index).filter((message) => !shared.has(message));
@@ -62,7 +60,7 @@ function largestClosedSubset(subset: Messages, candidates: readonly (readonly nu
   return kept;
 }
 
-/** The candidates of each letter, with all their entry copies. */
+/** The candidates of each letter, with all their entry copies (`ContractMessage.entry`). */
 function candidatesByLetter({ machine, letters }: RunToAlign): readonly (readonly number[])[] {
   return letters.map(({ matchedEvent }) => {
     const bases = new Set(alignmentCandidates(matchedEvent).map((message) => baseOf(machine, message)));

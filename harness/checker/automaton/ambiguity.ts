@@ -60,7 +60,10 @@ export class Ambiguity {
     return this.#bases[message] ?? message;
   }
 
-  /** Every ordering mode keeps a channel FIFO, except for concurrent, `unordered` or overtaking messages. */
+  /**
+   * Whether two messages must be received in the order of their sends. That holds for the same sender and receiver in
+   * every ordering mode, unless the messages are concurrent, `unordered` or drawn as overtaking.
+   */
   #isFifo(a: number, b: number): boolean {
     const [one, other] = [this.#contract.messages[a], this.#contract.messages[b]];
     if (one === undefined || other === undefined || one.from === null || one.to === null) return false;

@@ -20,7 +20,7 @@ export function withTags(letters: readonly Letter[], ambiguity: Ambiguity): read
     const found = groups.findIndex((group) => !group.wouldConfuse(candidates, position, received));
     const tag = found < 0 ? groups.length : found;
     if (tag > 0) tags.set(matchedEvent.index, tag);
-    // Checking stops at the limit, so all further events can share one tag.
+    // The monitor stops at the first tag above the limit, so events with such a tag need not be tracked.
     if (tag <= TAGS_MAX) (groups[tag] ??= new InFlightGroup(ambiguity)).add(candidates, received);
   }
   if (tags.size === 0) return letters;

@@ -6,7 +6,10 @@ export type State = number;
 /** An input symbol: the messages that an event matches, and which of its ends was recorded. */
 export type Letter = number;
 
-/** The most times that a letter's messages may be nested in one call, and an ID that equal message lists share. */
+/**
+ * For one letter: how often its messages may occur inside one call, and an ID that is equal for letters with the same
+ * messages.
+ */
 export interface Nesting {
   readonly maxCount: number;
   readonly listId: number;
@@ -38,7 +41,10 @@ export class Automaton {
   readonly #forkRows: (Uint8Array | undefined)[] = [];
   #accepts: (boolean | undefined)[] = [];
   #isTerminal: (boolean | undefined)[] = [];
-  /** Letters by the identity of their message list, then by end. */
+  /**
+   * The letter for each list of messages and each `End`. Lists are compared by identity, since equal lists are one
+   * object.
+   */
   readonly #letters = new Map<readonly number[], Int32Array>();
   readonly #alphabet: { readonly messages: readonly number[]; readonly end: End }[] = [];
   readonly #nestings: Nesting[] = [];

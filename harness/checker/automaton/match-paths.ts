@@ -11,7 +11,10 @@ export interface Path<T> {
 /** The limit on paths kept for one run. Later ones are dropped. */
 export const PATHS_MAX = 64;
 
-/** The limit for letters whose step already searches for unobserved sends (see `stepTerm`). */
+/**
+ * A lower limit on paths, used if the instance has unobserved sends. Each step of a path is then a search (see
+ * `stepTerm`).
+ */
 export const COSTLY_PATHS_MAX = 8;
 
 /** How one letter extends a path. */

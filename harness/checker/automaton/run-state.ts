@@ -28,8 +28,8 @@ export interface TransitionContext {
 }
 
 /**
- * The instance monitor as a pure transition function that stops at the first violation. A property test checks that the
- * two agree.
+ * A simplified `InstanceMonitor` as a pure transition function, for searching the orders of an instance's events. It
+ * stops at the first violation, and must give the same outcome as the monitor.
  */
 export class InstanceTransitions {
   readonly #context: TransitionContext;

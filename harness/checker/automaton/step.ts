@@ -21,9 +21,14 @@ export interface Letter {
   readonly tag: number;
   /** By message: the number of receipt-only letters from this one on. Absent if there are none. */
   readonly unobservedSends?: ReadonlyMap<number, number>;
-  /** For a send: the counts of indistinguishable receipt-only letters that come before its own receipt. */
+  /**
+   * For a send, by message: how many receipt-only letters of the same message come before this event's own receipt.
+   * Those events may have been sent before this one.
+   */
   readonly overtaking?: ReadonlyMap<number, number>;
-  /** For a receipt-only letter: its candidates that no later receipt-only letter matches. Absent if unknown. */
+  /**
+   * For a receipt-only letter: the messages that it matches and no later receipt-only letter does. Absent if unknown.
+   */
   readonly lastReceiptOf?: readonly number[];
   /**
    * Set when a non-conforming instance is rechecked. `all` tries every combination of unobserved sends before this
@@ -50,7 +55,7 @@ export interface Machine {
   readonly recurring: ReadonlySet<number>;
   /** The messages inside a concurrent loop. Such a loop runs forever, so they never start a new run. */
   readonly inConcurrentLoop: ReadonlySet<number>;
-  /** By message: the base message of an entry copy, or else the message itself. */
+  /** By message: the base message of an entry copy (`ContractMessage.entry`), or else the message itself. */
   readonly bases: readonly number[];
   readonly constraints: ConstraintPlan | null;
   readonly ambiguity: Ambiguity;
@@ -62,10 +67,10 @@ export interface Machine {
 type Step = Pick<Letter, 'end' | 'tag' | 'unobservedSends' | 'overtaking' | 'lastReceiptOf' | 'recheckMode'>;
 
 /**
- * The residual term after consuming a letter as `message`, or FAIL if that is not allowed.
- *
- * Unobserved sends are delayed: only the fewest that enable the letter are placed before it. Two kinds cannot wait and
- * are also tried first: indistinguishable messages that arrive before this one, and sends that this step disables.
+ * The residual term after consuming a letter as `message`, or FAIL if that is not allowed. An unobserved send is
+ * assumed to happen as late as possible, so only the fewest that enable the letter are placed before it. Two kinds of
+ * send cannot be postponed and are also tried before the letter: those of indistinguishable messages that arrive before
+ * it, and those that it would disable.
  */
 export function stepTerm(machine: Machine, term: Term, message: number, letter: Step): Term {
   const { terms } = machine;
@@ -169,7 +174,8 @@ function stepDirectly(
     case 'only-send':
       return deriver.after(term, deriver.withHiddenReceipt(sendOf(message)));
     case 'only-receive': {
-      // Without lookahead the earlier sends are unknown, so this send may be at any position.
+      // The caller has not counted the receipt-only letters still to come, so earlier steps placed no unobserved sends.
+      // This send is therefore consumed at any position of the term.
       if (unobservedSends === undefined) return deriver.after(deriver.consumeAnywhere(term, send), receipt);
       const { send: unobservedSend, receipt: pairedReceipt } = deriver.withUnobservedSend(message);
       const received = terms.alt(

@@ -24,7 +24,8 @@ export function withUnobservedSends(letters: readonly Letter[], machine: Message
       }
       if (unobservedSends.size === 0) return letter;
       if (letter.end !== 'send' && letter.end !== 'only-send') return { ...letter, unobservedSends };
-      // An unobserved receipt may come after all the others.
+      // If this event's receipt is unobserved, it may come last, so every remaining receipt-only letter may overtake
+      // it.
       const later =
         letter.end === 'only-send' ? NO_COUNTS : (countsAfterReceipt.get(letter.matchedEvent.index) ?? unobservedSends);
       return {
@@ -37,8 +38,8 @@ export function withUnobservedSends(letters: readonly Letter[], machine: Message
 }
 
 /**
- * The same annotation for a partial order. Any receipt-only letter may still come, and may overtake a message unless
- * happens-before rules that out.
+ * Like `withUnobservedSends`, for a partial order. Any receipt-only letter may still come, and may overtake a message
+ * unless happens-before rules that out.
  */
 export function withUnobservedSendsInAnyOrder(
   letters: readonly Letter[],
@@ -63,7 +64,10 @@ export function withUnobservedSendsInAnyOrder(
   });
 }
 
-/** Whether a message may be assumed sent before any event records it. It must be receivable, and enter no guard. */
+/**
+ * Whether a message may be assumed to have been sent before any event records it. That excludes a message that must be
+ * lost, and one that enters a guarded branch, because a guard needs the event.
+ */
 export const mayBeSentUnobserved = ({ receipt, entry }: ContractMessage): boolean =>
   receipt !== 'never' && (entry?.guards.length ?? 0) === 0;
 

@@ -56,5 +56,8 @@ export class PairMemo {
 
 const slots = (capacity: number): Int32Array => new Int32Array(3 * capacity).fill(EMPTY_SLOT);
 
-/** Most memos of a small contract stay empty: they share one slot, which is never written. */
+/**
+ * The initial table of every memo. Most memos of a small contract stay empty, so they share this one slot, which is
+ * never written.
+ */
 const UNUSED = slots(1);

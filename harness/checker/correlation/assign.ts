@@ -24,7 +24,10 @@ export interface AssignmentInput {
 
 /** The total number of steps that backtracking may undo and redo. */
 const BUDGET = 100_000;
-/** With more instances than this, an event that any of them could own does not list its owners. */
+/**
+ * With more instances than this, an event that any of them could own gets null instead of a list of owners (see
+ * `SharedEvent`).
+ */
 const LISTED_OWNERS_MAX = 200;
 /** The budget of the second search, which includes anonymous instances. */
 const ANONYMOUS_BUDGET = 1_000;
@@ -51,7 +54,10 @@ export function assignEvents(machine: Machine, input: AssignmentInput): Assignme
     : { ...withAnonymous, findFeasible: keyed.findFeasible };
 }
 
-/** One per start event that no instance needs, and at least one. With concurrent loops, one run covers them all. */
+/**
+ * The number of anonymous instances to search with: one for each event that can start a run and that no keyed instance
+ * needs, and at least one. With concurrent loops one is enough, because it can take any number of iterations.
+ */
 function estimateAnonymousCount(machine: Machine, { slices, broadcast }: AssignmentInput): number {
   if (holdsConcurrent(machine.contract.term)) return 1;
   const lookahead = new Lookahead(machine);
@@ -97,7 +103,8 @@ function sharedEvents(
   const owners = new Map<number, { readonly event: MatchedEvent; readonly instanceIds: number[] }>();
   slices.forEach((slice, instanceId) => {
     for (const event of slice.events) {
-      // A binding rule applies to every instance that the event may concern.
+      // An event that triggers a binding rule, such as `forbid`, is not assigned to one owner: the rule applies to
+      // every instance that the event may concern.
       if (hasFullKey(slice, event) || event.rules !== undefined) continue;
       const known = owners.get(event.index);
       if (known === undefined) owners.set(event.index, { event, instanceIds: [instanceId] });
@@ -108,7 +115,7 @@ function sharedEvents(
   for (const { instanceIds } of owners.values()) instanceIds.push(...anonymousIds);
   const shared = new Map<number, SharedEvent>([...owners].filter(([, { instanceIds }]) => instanceIds.length > 1));
   if (slices.length > 1) for (const event of broadcast) shared.set(event.index, { event, instanceIds: null });
-  // The ranking samples instances only for events that do not list their owners.
+  // Replaces a list of all instances by null, which lets `CandidateRanking` rank only a sample of them.
   if (slices.length > LISTED_OWNERS_MAX)
     for (const [index, { event, instanceIds }] of shared)
       if ((instanceIds?.length ?? 0) >= slices.length + anonymousCount) shared.set(index, { event, instanceIds: null });

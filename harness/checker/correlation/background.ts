@@ -1,6 +1,7 @@
 /**
- * Keeps the check of a nested key linear. A ReplicaSet of n pods has about n syncs, and each belongs to every pod. Once one
- * pod has consumed them all, the others need only the syncs that caused their own events.
+ * Keeps the time for checking a nested key, such as [replicaset, pod], linear. A ReplicaSet of n pods has about n sync
+ * iterations, and each belongs to every pod's slice. Once one pod has consumed them all, the other pods are checked
+ * only with the iterations that caused their own events.
  */
 import { messagesIn, nodesOf, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';

@@ -52,7 +52,10 @@ export class BackjumpingSearch {
     return this.#partial.result(this.#isGuessed);
   }
 
-  /** Searches for an assignment without the latest conflict. Failing that, restores the original and tolerates it. */
+  /**
+   * Searches for an assignment without the latest conflict. If there is none, restores the previous assignment and
+   * ignores that conflict from then on.
+   */
   #repair(failing: ReadonlySet<number>): void {
     const { ranking } = this.#partial;
     const repair: Repair = { goal: this.#partial.depth, originalAssignees: [] };

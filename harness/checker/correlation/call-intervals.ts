@@ -35,7 +35,7 @@ export class CallIntervals {
     return this.#followers.get(matchedEvent.index) ?? [];
   }
 
-  /** The followers that certainly belong to this call. */
+  /** The replies and nested events that certainly belong to this call. */
   linkedTo(letter: Letter): readonly Letter[] {
     return this.followersOf(letter).filter(({ matchedEvent }) => matchedEvent.call === letter.matchedEvent.index);
   }

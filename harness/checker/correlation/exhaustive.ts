@@ -88,7 +88,10 @@ export function assignExhaustively({
   return solve(true) ?? (complete ? null : solve(false)) ?? (abortedTrials > 0 ? 'limit' : null);
 }
 
-/** The proper prefixes of a subset that end before the rest starts and have no reply in the rest. */
+/**
+ * The ways to split a subset of the events (a bit mask) into an earlier and a later run. Each result is the earlier
+ * part: it ends before the rest starts, and none of its calls is answered in the rest.
+ */
 function closedPrefixes(subset: number, uncorrelated: readonly UncorrelatedEvent[]): readonly number[] {
   const events = uncorrelated.flatMap(({ event }, bit) =>
     hasBit(subset, bit) ? [{ ...event.sourced.event, bit }] : [],

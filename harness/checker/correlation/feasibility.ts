@@ -17,8 +17,8 @@ const STEPS_MAX = 3_000_000;
 
 /**
  * The instances that could conform with some subset of the shared events. Their violations may be due to a wrong guess.
- * The result is empty if there are too few or too many events of one signature for all instances together, because
- * every assignment then fails.
+ * The result is empty if there are too few or too many events of one kind (`EventGroup.signature`) for all instances
+ * together, because every assignment then fails.
  */
 export function feasibleInstances({ lookahead, own, groups }: FeasibilityOptions): ReadonlySet<number> {
   const feasible = new Set(own.keys());

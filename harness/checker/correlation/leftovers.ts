@@ -37,7 +37,10 @@ export function reportLeftovers(context: CorrelationContext): void {
     input.monitor(slice, { ...facts, mayDecline: (index) => !isLinked(facts.eventAt?.(index)), isAnonymous: true });
 }
 
-/** The events that correctly continue an unattributed start event. Their instance's key may not have appeared yet. */
+/**
+ * The leftover events that form a correct start of a run which is attributed to no instance. They may belong to an
+ * instance whose key has not appeared yet.
+ */
 function anonymousPrefixes(
   context: CorrelationContext,
   leftovers: readonly LeftoverEvent[],
@@ -52,7 +55,7 @@ function anonymousPrefixes(
   return consumed;
 }
 
-/** Whether the event matches an arrow for which the instance has consumed nothing. */
+/** Whether the event matches an arrow for which the instance has no event yet. */
 function lacksEvent(context: CorrelationContext, instanceId: number, index: number): boolean {
   const { broadcast, slices } = context.input;
   const event = broadcast?.at(index) ?? slices[instanceId]?.events.find((other) => other.index === index);
@@ -61,8 +64,9 @@ function lacksEvent(context: CorrelationContext, instanceId: number, index: numb
 }
 
 /**
- * Adds the attributed events to an instance's slice. The monitor would skip an uncorrelated repeat of a consumed arrow,
- * so a repeat gets the instance's key, unless it could start an anonymous run.
+ * Adds the leftover events that were attributed to an instance to its slice, so that the monitor reports them. The
+ * monitor skips a repeated event that has no key, so such an event is given the instance's key, unless it could start
+ * an anonymous run.
  */
 function withAttributedEvents(context: CorrelationContext, instanceId: number, indexes: ReadonlySet<number>): Slice {
   const slice: Slice = context.checkedSlices[instanceId] ?? { key: new Map(), events: [] };

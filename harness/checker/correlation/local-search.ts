@@ -13,14 +13,19 @@ export interface LocalSearchOptions {
   readonly assignees: ReadonlyMap<number, number>;
 }
 
-/** The budget of derivative steps. It is quadratic in the number of letters, up to this maximum. */
+/**
+ * The budget of derivative steps: `LETTERS_PER_PAIR` times the square of the number of letters, up to `LETTERS_MAX`.
+ */
 const LETTERS_MAX = 2_000_000;
 const LETTERS_PER_PAIR = 20;
 /** The number of groups visited in one search for an augmenting path. */
 const PATH_NODES_MAX = 300;
 /** The search stops after this many consecutive random swaps without an improvement. */
 const PERTURBATIONS_MAX = 100;
-/** After each perturbation, this many swaps are tried that keep both instances conforming. */
+/**
+ * After each random swap that may make the assignment worse, this many swaps are tried that keep both instances
+ * conforming.
+ */
 const NEUTRAL_SWAPS = 100;
 /** A group may replace those with the same signature that are at most this many before or after it. */
 const NEIGHBOR_DISTANCE = 50;

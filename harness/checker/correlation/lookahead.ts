@@ -30,7 +30,7 @@ export interface Instance {
 export const deadlineOf = ({ own, state }: Instance): number =>
   Math.min(own[state.ownCount]?.position ?? Infinity, state.linked[0]?.position ?? Infinity);
 
-/** Results of `blockedAt` that sort after every real position. */
+/** Special results of `blockedAt`. Both sort after every real position. */
 export const AT_END = Number.MAX_VALUE;
 export const NEVER = Infinity;
 

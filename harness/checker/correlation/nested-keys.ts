@@ -22,7 +22,8 @@ export function checkNestedInstances(
   if (outer === undefined || inner === undefined || facts.order !== null || facts.criticalIntervals !== undefined)
     return null;
   if (!slices.every(({ events }) => events.every(({ values }) => values.has(outer)))) return null;
-  // Concurrent loops allow the iterations for other instances, so fewer shared events could not repair a failure.
+  // Concurrent loops already accept the iterations for other instances. So an instance that fails with all shared
+  // events would fail with fewer too, and no assignment needs to be searched.
   const isFailureFinal = holdsConcurrent(contract.term);
   const trials: Trial[] = [];
   const backgrounds = new Map<string | undefined, Background>();
@@ -53,7 +54,10 @@ export function checkNestedInstances(
   });
 }
 
-/** This shortcut may only accept. Any other result is left to the check with all events. */
+/**
+ * Checks an instance without the shared iterations that are unrelated to it (see `Background`). Returns undefined
+ * unless it conforms; the caller then checks it with all events.
+ */
 function runReduced(slice: Slice, background: Background, run: (slice: Slice) => Trial): Trial | undefined {
   const reduced = background.reduce(slice);
   if (reduced === null) return undefined;

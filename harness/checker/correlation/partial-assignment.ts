@@ -76,7 +76,10 @@ export interface TrailEntry {
   readonly choice: ChoicePoint | null;
 }
 
-/** The trail entry of an end-of-trace check, which changes nothing. */
+/**
+ * The entry for a step after the last letter, which only checks that an instance is complete and so has nothing to
+ * undo.
+ */
 const END_ENTRY: TrailEntry = { assignee: null, before: null, isFirst: false, choice: null };
 
 export const NO_CONFLICTS: ReadonlySet<number> = new Set();
@@ -221,7 +224,8 @@ export class PartialAssignment {
     this.#trail.push({ assignee, before, isFirst, choice });
     if (assignee === null || before === null) return NO_CONFLICTS;
     const next = this.#lookahead.after(before.term, letter);
-    // A call without its reply fails the instance, but must not block the instance's later events.
+    // If the call never gets its reply, the instance is marked as failed. Its term is not advanced, so that waiting for
+    // the reply does not block its later events.
     const lacksReply = this.#lacksReply(assignee, letter, next);
     const pending = before.linked.filter(({ position }) => position > letter.position);
     const linked = isFirst && !lacksReply ? this.#intervals.linkedTo(letter) : [];
@@ -322,7 +326,9 @@ export class PartialAssignment {
     return kind === 'call' ? [...openCalls, index] : answered < 0 ? openCalls : openCalls.toSpliced(answered, 1);
   }
 
-  /** Returns the event's possible owners as the conflict set. */
+  /**
+   * Records that no instance can consume the event. Returns its possible owners, which are the instances in conflict.
+   */
   #recordUnassigned(letter: Letter): ReadonlySet<number> {
     const { index } = letter.matchedEvent;
     const canStart = this.#lookahead.canStartWith(letter);

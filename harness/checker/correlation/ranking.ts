@@ -45,16 +45,22 @@ export interface RankingOptions {
 /** The chance that a candidate is promoted at random. Successive restarts cycle through these values. */
 const PROMOTION_PERCENTAGES = [10, 25, 50];
 
-/** The number of base ranks. Adding a multiple of it puts a candidate after all those without that penalty. */
+/**
+ * The number of ranks without a penalty. A penalty adds a multiple of this number, which puts the candidate after all
+ * candidates without one.
+ */
 const RANK_COUNT = 5;
 
-/** With more instances than this, only a sample from each state is ranked. */
+/**
+ * With more instances than this, they are grouped by state (see `StateGroups`), and only a sample of each group is
+ * ranked.
+ */
 const UNSAMPLED_MAX = 16;
 
 /**
- * Ranks the instances that can consume a shared event. Instances that need the event come first. Ties go to the
- * earliest deadline (Jackson's rule), provided that the event's interval ends before it. This keeps the instances with
- * later deadlines free for longer calls.
+ * Ranks the instances that can consume a shared event. Instances that need the event come first. Among those, the
+ * instance whose next own event (its deadline) is earliest wins, provided that the call's reply comes before that
+ * deadline. This is Jackson's rule, and keeps the instances with later deadlines free for longer calls.
  */
 export class CandidateRanking {
   /** The number of the current restart, which seeds the random promotions. 0 turns them off. */
@@ -96,7 +102,8 @@ export class CandidateRanking {
       .sort((one, other) => one.rank - other.rank || one.tieBreak - other.tieBreak);
     const [first] = ranked;
     const tieCount = ranked.filter(({ rank }) => rank === first?.rank).length;
-    // Leave the most urgent instances for later calls that end sooner. With linked replies, the rank covers this.
+    // If later calls end sooner than this one, the most urgent instances are left for them. If the call's reply is
+    // linked to it, the rank already accounts for when the call ends.
     const yieldsToShorterCalls = first?.isBlocked === true && first.tieBreak > -Infinity && linked.length === 0;
     const shorterCount = yieldsToShorterCalls ? endsSooner.slice(0, tieCount).filter(Boolean).length : 0;
     ranked.unshift(...ranked.splice(Math.min(shorterCount, tieCount - 1), 1));
@@ -115,11 +122,13 @@ export class CandidateRanking {
         ? this.#lookahead.blockedAtWith(instance, next, linked)
         : blockedAt(this.#lookahead.afterAll(next, this.#intervals.followersOf(letter)));
     const isBlocked = blockedBefore !== NEVER;
-    // Nothing that the instance does during the call may depend on the reply.
+    // The instance can take the event without harm: it then needs no further shared event, and none of its own events
+    // has to wait for the reply.
     const isHarmless = blockedAfter === NEVER && blockedAt(next) > until;
-    // The instance's next event precedes the reply.
+    // The instance needs the event, but its own next event comes before this call's reply, so the call would end too
+    // late.
     const isTooLate = isBlocked && until > letter.position && until > blockedBefore && blockedBefore < AT_END;
-    // A failed instance with no events left would take events that later instances need.
+    // A failed instance with no own events left gets a penalty, or it would take events that later instances need.
     const isAbandoned = state.hasFailed && state.ownCount === own.length && linked.length === 0;
     const rank = isTooLate
       ? 3

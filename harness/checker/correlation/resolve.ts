@@ -73,7 +73,8 @@ export class CorrelationResolver {
     const context = this.#context;
     const { slices, broadcast } = context.input;
     for (const { index } of assignment.anonymousRuns.flat()) context.claimAnonymously(index);
-    // Skips are not tracked under a partial order, so one instance must be checked with each unassigned event.
+    // Under a partial order, skipped events are not recorded, so an unassigned event would never be reported. Its
+    // likely owner is therefore left for stage 3, where it is checked with that event.
     const deferred = new Set(context.skipped === null ? assignment.unassigned.map(likelyOwner) : []);
     let runsLeft = runsMax;
     for (const [instanceId, slice] of slices.entries()) {
@@ -119,7 +120,8 @@ export class CorrelationResolver {
       complete: facts.complete,
       runTrial: (slice, mode) =>
         runTrial(slice, {
-          // The final check needs further states to list the pending messages.
+          // The final check needs further states to list the pending messages, so it gets a new monitor whose state
+          // limit the search has not used up.
           monitor: mode.outcomeOnly === true ? searchMonitor : input.createTrialMonitor(),
           facts: { ...facts, ...mode, mayDecline: () => mode.isAnonymous !== true },
           recordsSkips: true,

@@ -1,6 +1,6 @@
 /**
- * Computes coverage that spans instances. One sync of a ReplicaSet may create several pods or none, but each pod is
- * created once.
+ * Computes the coverage that no single instance shows. For example, one iteration of a ReplicaSet's loop may create
+ * several pods or none, but each pod's instance sees exactly one creation.
  */
 import { messagesIn, nodesOf, type Contract, type Node } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';

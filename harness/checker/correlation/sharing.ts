@@ -32,7 +32,8 @@ function chooseTrial(
   sharing: Trial,
   shared: readonly MatchedEvent[],
 ): Trial {
-  // The instance is on time only with an event that another one needs too, so either of them may be late.
+  // The instance meets its time limit only with an event that another instance needs too. Either of the two may be the
+  // late one, so the verdict is inconclusive.
   if (countFaults(sharing) === 0 && isOnlyLate(alone)) {
     const reason = `the trace does not identify ${context.ambiguity}`;
     const verdicts = alone.verdicts.map((verdict) => downgradeToInconclusive(verdict, reason, ['too-late']));
@@ -45,7 +46,8 @@ function chooseTrial(
   const missesSharedEvent = alone.verdicts.some(({ violations }) =>
     violations.some(({ kind, arrow }) => kind === 'missing' && arrow !== null && arrows.has(arrow)),
   );
-  // Events of other instances must not turn an unordered run into a violation.
+  // If the run alone is inconclusive because its events are unordered, the shared events are used only if they leave no
+  // fault. Events of other instances must not turn it into a violation.
   const isOrdered = context.facts.order === null || !alone.verdicts.some(isUnordered);
   return missesSharedEvent || countFaults(sharing) < (isOrdered ? countFaults(alone) : 1) ? sharing : alone;
 }
@@ -108,7 +110,10 @@ export function borrowedArrows(context: CorrelationContext, slice: Slice, trial:
   return new Set(uncorrelated.flatMap((event) => context.arrowsOf(event).slice(0, 1)));
 }
 
-/** A shared call with an unshared reply suggests a missing call or a duplicate reply. */
+/**
+ * The shared calls for which the instance consumed a reply of its own. One call with two replies suggests that a call
+ * is missing or a reply was duplicated.
+ */
 function sharedCallsWithOwnReply({ claimed, contract }: CorrelationContext, { slice, consumed }: Trial): number[] {
   const indexes = new Set(consumed.map(({ index }) => index));
   const events = slice.events.filter(({ index }) => indexes.has(index));

@@ -37,7 +37,8 @@ export function checkIndex(checker: PartitionChecker, cache: VariantCache): Part
     const { batchEvents = BATCH_EVENTS } = options;
     const everything = firsts.length > batchEvents ? null : combineDependent(partitions);
     if (everything !== null && everything.events.length <= batchEvents) return everything;
-    // Partitions of one variant have the same dependencies, whether they conform or not.
+    // Partitions with the same signature (see `Signatures`) have the same dependencies, whether they conform or not, so
+    // only the first of them is checked here.
     const [variants, known] = [new NumberLists(), new Array<Dependencies>()];
     const all = firsts.map((first, done) => {
       const events = eventsOf(first, done);
@@ -47,7 +48,8 @@ export function checkIndex(checker: PartitionChecker, cache: VariantCache): Part
     const isLarge = dependent.events.length > Math.min(FULL_CHECK_EVENTS, checker.eventsMax);
     if (isLarge && areAnonymousRuns(input.plan.contract, all)) return null;
     const isTooLarge = dependent.events.length > checker.eventsMax;
-    // An undecided order is already reported as inconclusive.
+    // If the combination is too large and was needed only to prove an order, the partitions stay separate. Each then
+    // reports its undecided order as inconclusive.
     return isTooLarge && all.some(({ needsOrder }) => needsOrder) && !all.some(({ isUncorrelated }) => isUncorrelated)
       ? null
       : dependent;

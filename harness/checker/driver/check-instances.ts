@@ -23,7 +23,10 @@ export interface InstanceInput {
   readonly facts: TraceFacts;
   readonly parentIndex: ParentIndex;
   readonly retried: RetryableErrors;
-  /** The runs of earlier partitions that were aligned, and those whose search exceeded a limit. */
+  /**
+   * How many failed and incomplete runs of earlier partitions were aligned, and how many of those searches exceeded a
+   * limit.
+   */
   readonly aligned: { readonly failed: number; readonly incomplete: number; readonly abandoned: number } | undefined;
 }
 
@@ -42,7 +45,8 @@ const ABANDONED_MAX = 2;
 export function checkInstances(input: InstanceInput, options: CheckOptions): CheckedInstances {
   if (input.matched.length === 0) return NO_INSTANCES;
   const { contract, facts } = input;
-  // A missing parent may never have been recorded. It counts as lost only if the instances are not clean otherwise.
+  // A parent that is not in the trace may simply be of a kind that is never recorded. So the first attempt ignores
+  // missing parents. Only if it finds a problem are their descendants separated as the events of a lost parent.
   const first = monitorSlices(input, false, options);
   const { checked, criticalIntervals, runs } =
     first.hasOrphans && !isClean(first.checked) ? monitorSlices(input, true, options) : first;

@@ -52,7 +52,8 @@ export function checkPartition(
     requiresNesting(contract) &&
     found.instances.some(violates)
   ) {
-    // In a partial trace, a violation must also hold if these calls are answered later.
+    // The first check treated calls without a reply as finished. In a partial trace their replies may still come, so a
+    // violation counts only if it also holds while these calls are open.
     const { instances } = findingsOf(contract, events, { ...surroundings, matching: awaiting }, options);
     const confirmed = new Set(instances.filter(violates).map(nameOf));
     const reason = 'an event may be nested in a call that has no reply yet (record its "parent")';

@@ -9,7 +9,10 @@ import { check, findingsOfPrepared } from './check.ts';
 import { ContractChecker, eventsOfNewShapes } from './contract-checker.ts';
 import type { PartitionOptions } from './options.ts';
 
-/** Gives the verdicts of `check`, without adapting each trace of spans to the diagrams that it does not enter. */
+/**
+ * Gives the same verdicts as calling `check` for each contract, but faster: a trace of spans that is known not to enter
+ * a diagram is not adapted to it.
+ */
 export function checkSeveral(contracts: readonly Contract[], trace: Trace, options: PartitionOptions): SpecVerdict[] {
   if (contracts.length < 2 || trace.events.some(({ event }) => event.span === undefined))
     return contracts.map((contract) => check(contract, trace, options));

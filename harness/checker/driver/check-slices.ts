@@ -88,7 +88,8 @@ export function checkSlices(
   if (accepted !== null) return { instances: accepted, reason: null };
   const nested = isCorrelated ? checkNestedInstances(contract, instances, monitorWith(shared), facts) : null;
   if (nested !== null) return { instances: nested, reason: null };
-  // The assignment treats `each` iterations as sequential. Monitoring then verifies it.
+  // The search for an assignment uses the contract without expanded `each` loops, and so treats their iterations as
+  // sequential. The monitor then verifies the result with the expanded contract.
   const assignment = withinLimits(() =>
     assignEvents(shared ?? machineOf(contract, termsMax), {
       slices: instances,
@@ -145,7 +146,7 @@ function conformAnonymously(
   );
 }
 
-/** An event that only ends instances does not create one. */
+/** Whether the event is enough to create an instance. An event that only matches `ends` is not. */
 const createsInstance = (event: MatchedEvent): boolean =>
   candidatesOfEvent(event).length > 0 ||
   (event.rules?.forbidden.length ?? 0) > 0 ||

@@ -38,7 +38,7 @@ function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Fi
   return findingsOfPrepared(prepareEvents(plan, trace.events, options.orderStatesMax), trace, options);
 }
 
-/** The findings for events that are adapted already. */
+/** The findings for events that `prepareEvents` has already adapted. */
 export function findingsOfPrepared(prepared: Prepared, trace: Omit<Trace, 'events'>, options: CheckOptions): Findings {
   const errors = new ExpressionErrors();
   const findings = errors.collect(() =>

@@ -32,13 +32,13 @@ export interface ShapedBatch extends Trace {
   readonly traces: readonly ShapedTrace[];
 }
 
-/** What earlier checks with the same plan and the same facts have found. */
+/** The reusable results of earlier checks that had the same plan and the same facts about the trace. */
 interface Caches {
   readonly variants: VariantCache;
   readonly router: Router;
 }
 
-/** Limits on the shapes that a plan is known to cover, and on the kinds of data loss that have caches. */
+/** Limits on the trace shapes that are remembered as already planned for, and on the number of `Caches`. */
 const OBSERVED_MAX = 10_000;
 const CACHES_MAX = 12;
 
@@ -74,7 +74,10 @@ export class ContractChecker {
     this.#plan = planCheck(contract, { events: [] });
   }
 
-  /** It stays the same object unless further events change it. */
+  /**
+   * The current plan. It stays the same object until further events change it, so callers can compare plans by
+   * identity.
+   */
   get plan(): CheckPlan {
     return this.#plan;
   }
@@ -115,7 +118,7 @@ export class ContractChecker {
     if (key !== this.#planKey) [this.plan, this.#planKey] = [plan, key];
   }
 
-  /** Checks observed events that are in memory, and adds the result to `builder`. */
+  /** Checks a batch that was already passed to `observe`, and adds the result to `builder`. */
   checkBatch(batch: ShapedBatch, builder: ResultBuilder, { isScreening = false } = {}): void {
     const { contract, spans, byTrace } = this.plan;
     const earlier = isScreening && byTrace ? withoutAlignments(builder) : builder;
@@ -150,7 +153,8 @@ export class ContractChecker {
 
   /** Checks an entire indexed trace of native events. */
   checkIndexed(index: TraceIndex, facts: TraceFacts): PartitionResult {
-    // Native events can change only the plan's key, on which classes do not depend.
+    // The classes are needed to make the plan, so they use a plan made without events. That is safe: for native events
+    // the plan can differ only in its key, which the classes do not depend on.
     const classes = new EventClasses(planCheck(this.#contract, { ...facts, events: [] }).contract, index, new Map());
     this.#observe({ ...facts, events: classes.all.map(({ firstEvent }) => index.eventAt(firstEvent)) });
     const builder = new ResultBuilder(this.#options.listAll);
@@ -159,7 +163,10 @@ export class ContractChecker {
     return builder.build();
   }
 
-  /** The first failing instances get an alignment, and the first conforming ones a timeline. */
+  /**
+   * The outcomes for which the result of an earlier trace may be reused. The first failing instances need their own
+   * alignment, and the first conforming ones their own timeline, so an outcome is reusable only after those.
+   */
   #reusableOutcomes(earlier: Earlier, isAligned: boolean): Outcome[] {
     const { timelines, alignment = ALIGNMENT_BOUNDS } = this.#options;
     return [
@@ -175,7 +182,8 @@ export class ContractChecker {
   }
 
   #createCaches({ begun, ended, losses = [] }: TraceFacts, isAligned = false): Caches {
-    // A variant names the trace that it was found in, and a trace is checked alone before the earlier ones of its batch.
+    // Traces that are checked alone have a separate cache. A cached result names the trace in which it was found, and a
+    // trace is checked alone before the earlier traces of its batch, so one cache would name the wrong first trace.
     const [variants, variantsAlone] = [new VariantCache(), new VariantCache()];
     const checkAlone = (prepared: Prepared): TraceResult => {
       const [builder, timed] = [new ResultBuilder(), new Map<number, readonly number[]>()];

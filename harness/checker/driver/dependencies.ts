@@ -8,14 +8,17 @@ import type { PartitionFindings } from './check-partition.ts';
 /** How a checked partition may depend on others. */
 export interface Dependencies {
   readonly conforms: boolean;
-  /** It has an event without any key value, which may belong to an instance elsewhere. */
+  /** The partition has an event without any key value, which may belong to an instance in another partition. */
   readonly isUncorrelated: boolean;
-  /** No run consumed one of these events. */
+  /** At least one of those uncorrelated events was consumed by no run. */
   readonly hasLeftovers: boolean;
   readonly hasKeyedRun: boolean;
-  /** Its own links do not decide an order that other events may prove. */
+  /** The partition's own links leave the order of some events open, and events outside it may decide that order. */
   readonly needsOrder: boolean;
-  /** Arrows for which it has a call that other instances may share, and arrows that a failed instance has no event for. */
+  /**
+   * `offered`: the arrows for which it has a call that other instances may share. `lacking`: the arrows for which one
+   * of its failed instances has no event.
+   */
   readonly offered: readonly number[];
   readonly lacking: readonly number[];
 }
@@ -59,7 +62,10 @@ export const mergeDependencies = (one: Dependencies, other: Dependencies): Depen
   lacking: [...new Set([...one.lacking, ...other.lacking])],
 });
 
-/** Watches the dependencies of successive partitions for the first one that another partition may satisfy. */
+/**
+ * Returns a function to call with the dependencies of each partition in turn. It returns true once a partition may
+ * depend on another.
+ */
 export function dependencyDetector(): (dependencies: Dependencies) => boolean {
   const [offers, lacks] = [new Set<number>(), new Set<number>()];
   return ({ isUncorrelated, needsOrder, offered, lacking }) => {

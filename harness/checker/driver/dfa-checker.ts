@@ -17,7 +17,10 @@ import type { PartitionChecker } from './partition-checker.ts';
 import { acceptRemainder } from './recheck.ts';
 import type { Checked } from './variants.ts';
 
-/** An accepted partition, or else the runs that stopped the DFA. `isExact`: the notes equal the full checker's too. */
+/**
+ * The result of the DFA: an accepted partition, or else the runs that stopped it. `isExact` means that the full checker
+ * would give the same notes too, and not only the same outcomes.
+ */
 export type DfaResult =
   | {
       readonly isAccepted: true;
@@ -65,7 +68,9 @@ export function createDfaChecker(
     const matched = matcher.match(events);
     if (matched === null) return UNDECIDED;
     const shared = run(matched, false);
-    // Sharing an uncorrelated event gives a warning, which is wrong if each instance could have had its own.
+    // Sharing an uncorrelated event gives a warning, which would be wrong if each instance could have had its own
+    // event. So unless nothing was shared or rejected, a large partition is also tried with each event going to one
+    // instance only.
     const isSettled = shared.some((one) => !one.hasSharedEvents || one.remaining + one.reused.size === 0);
     const accepted = [...(isLarge && !isSettled ? run(matched, true) : []), ...shared]
       .sort((a, b) => a.remaining - b.remaining)
@@ -109,7 +114,7 @@ function summarizeAccepted(
   const { events, kinds, answered } = matched;
   const failedArrowAt = (at: number): number | undefined =>
     kinds[at]?.error === null ? undefined : kinds[answered[at] ?? NO_EVENT]?.unansweredArrow;
-  // Whether the diagram handles an error depends on what follows it.
+  // The DFA cannot decide whether the diagram handles an error, because that depends on what the caller does next.
   if (hasHandlers(contract) && kinds.some((kind, at) => kind.isUndrawnError || failedArrowAt(at) !== undefined))
     return UNDECIDED;
   const counts = new Map<MatchKind, number>();
@@ -150,7 +155,10 @@ function summarizeAccepted(
   };
 }
 
-/** False if each answered call without a reply arrow is known to have returned before the call around it did. */
+/**
+ * Whether a call without a reply arrow may have still been open when the call around it was answered (see
+ * `findUnawaited`).
+ */
 function mayHaveUnawaitedCall(
   { partitions: { index } }: PartitionChecker,
   { events, kinds, answered, calls }: MatchedPartition,

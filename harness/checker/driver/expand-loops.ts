@@ -42,9 +42,15 @@ export function expanded(
   };
 }
 
-/** The test behind a hint is skipped for an instance with more events, because it would slow down the report. */
+/**
+ * `conformsInParallel` only serves a hint, so it is skipped for an instance with more events than this, where it would
+ * be slow.
+ */
 const HINT_EVENTS_MAX = 200;
-/** It also gives up early, because each open iteration whose branches start alike doubles the number of states. */
+/**
+ * That test also has a low limit on terms, because each open iteration whose branches start alike doubles the number of
+ * states.
+ */
 const HINT_TERMS_PER_EVENT = 20;
 
 const parallelVariants = perContract(() => new Map<number, Contract>());

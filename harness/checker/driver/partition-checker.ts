@@ -14,7 +14,10 @@ import { PARTITION_EVENTS_MAX, type PartitionOptions } from './options.ts';
 export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete'> {
   readonly plan: CheckPlan;
   readonly classes: EventClasses;
-  /** Span events are adapted before they are indexed. These are the gaps found then. */
+  /**
+   * The reasons why violations in some traces are unreliable, by trace ID. They were found while adapting span events,
+   * before those were indexed.
+   */
   readonly gaps?: Prepared['gaps'];
   /** The results of earlier batches, which count towards the listing and alignment limits. */
   readonly earlier: Pick<ResultBuilder, 'listedCount' | 'hasRoomFor'>;
@@ -47,7 +50,8 @@ export class PartitionChecker {
     this.#surroundings = {
       begun,
       complete,
-      // With several clocks there is one partition, which contains the preconditions.
+      // With several clocks, all events form one partition. It contains the precondition events itself, so none are
+      // passed in.
       preconditions: this.partitions.hasSeveralClocks
         ? undefined
         : new Map([...context.preconditions].map(([message, { first }]) => [message, [first]])),

@@ -25,7 +25,8 @@ export function acceptRemainder(
   const linked = withLinked(checker, [...expected.keys()]);
   const findings = checker.check(linked, UNALIGNED);
   const { inside, instances, reason } = findings;
-  // Out of context, events can match differently or get another key.
+  // Without the rest of the partition, events can match differently or get another key. The result counts only if
+  // matches and instances are the same as in the DFA.
   const found = new Map(inside.map((event) => [linked[event.index], [...event.messages, ...event.wrongStatus].join()]));
   const firstRuns = new Map(runs.map((one) => [nameOf(one), one.run]));
   const names = new Set(instances.map(nameOf));
@@ -48,7 +49,8 @@ export function confirmedViolation(checker: PartitionChecker, suspect: Suspect):
   const linked = withLinked(checker, events);
   const findings = checker.check(linked, { complete: checker.input.complete && isComplete });
   const matched = new Set(findings.inside.map(({ index: at }) => linked[at]));
-  // Out of context, events can match differently. The violation counts only if the same events matched.
+  // Without the rest of the partition, events can match differently. The violation counts only if the same events
+  // matched.
   const isIsolated = matched.size === events.length && events.every((event) => matched.has(event));
   const first = findings.instances.find((instance) => nameOf(instance) === nameOf(suspect));
   return isIsolated && first?.outcome === 'violates' ? { ...first, run } : undefined;

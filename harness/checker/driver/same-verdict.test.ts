@@ -58,7 +58,7 @@ describe.each(transcriptFiles())('the traces of %s', (file) => {
         const { verdicts } = await checkStream([contract], source, { complete, batchEvents });
         expect([line, outcomesOf(verdicts[0])]).toEqual(expected);
       }
-      // With this limit only the DFA can accept.
+      // A limit of 0 events rules out the full checker, so only the DFA can accept.
       const [verdict] = (await checkStream([contract], byteSourceOf(text), { complete, partitionEventsMax: 0 }))
         .verdicts;
       if (verdict?.outcome !== 'inconclusive') expect([line, outcomesOf(verdict)]).toEqual(expected);

@@ -101,7 +101,8 @@ class Segmenter {
 
   /** After `cut` has failed on the runs of one instance: the first of them that violates, if that was the cause. */
   violation(): InstanceVerdict | undefined {
-    // The attempts of a retried call are not linked, so a cut can separate them.
+    // With retries no violation is confirmed: nothing links the attempts of a call, so a cut between them could make a
+    // correct run look wrong.
     if (this.#checker.input.plan.contract.messages.some(({ retry }) => retry !== undefined)) return undefined;
     const ends = this.#ends.slice(0, -1);
     const complete = this.#checker.input.complete && this.#triedTo === this.#events.length;
@@ -128,7 +129,8 @@ class Segmenter {
     if (end - start > this.#checker.eventsMax) return null;
     const probe = this.#probe(start, end);
     if (probe.isCutAtStart && (start > 0 || this.#points.isOneInstance)) return null;
-    // A left-over event can be a violation of a later run, unless it may belong to a run from before the trace.
+    // A segment with a left-over event is not accepted, because that event can be a violation of a later run. It is
+    // harmless in the last segment, and in a trace without a begin marker, where it may belong to an earlier run.
     if (probe.hasLeftovers && this.#checker.input.begun && end < this.#events.length) return null;
     return probe.isFaultless && (!probe.isCutAtEnd || end === this.#events.length) ? probe.runs : null;
   }
@@ -143,7 +145,8 @@ class Segmenter {
     this.#work += events.length;
     const { instances, reason, ignored = [] } = this.#checker.check(events, UNALIGNED);
     const { parameter } = this.#points;
-    // Require a keyed run, because uncorrelated events alone would count as an instance of their own.
+    // The segment must contain a run with a key value. Otherwise its uncorrelated events would be checked as an
+    // instance of their own, which they are not in the whole partition.
     const hasRun = instances.some(({ key }) => parameter === undefined || parameter in key);
     return {
       isFaultless: reason === null && hasRun && instances.every(isFaultless),

@@ -17,8 +17,8 @@ import { summarize, type Checked, type Variant, type VariantCache } from './vari
 /** Larger partitions go to the DFA or are cut into segments first, because the full checker needs a few kilobytes per event. */
 export const FULL_CHECK_EVENTS = 50_000;
 /**
- * After this many events in new variants, further variants go to the DFA first. For fewer, building the DFA costs more
- * than it saves.
+ * Once the full checker has checked this many events in partitions with new signatures, further ones go to the DFA
+ * first. For fewer, building the DFA costs more than it saves.
  */
 const FULL_CHECK_VARIANT_EVENTS = 600;
 
@@ -34,7 +34,10 @@ export class Sweep {
   /** Alignment searches that exceeded their limit. */
   #abandoned = 0;
   #variantEvents = 0;
-  /** By key: the number of its last run. Anonymous runs, and keys that recur in later segments, continue it. */
+  /**
+   * By key: the number of the last run reported. Later anonymous runs, and later segments with the same key, continue
+   * the numbering from there.
+   */
   readonly #lastRuns = new Map<string, number>();
   #isInSegment = false;
   #dfaChecker: ReturnType<typeof createDfaChecker> | undefined;
@@ -179,7 +182,10 @@ export class Sweep {
     return this.#checker.options.timelines === true && this.#listed('conforms') < TIMELINES_MAX;
   }
 
-  /** For spans, this finding rests on timestamps, which a signature leaves out. */
+  /**
+   * Whether a partition of spans has an unawaited call. That depends on timestamps, which a signature leaves out, so a
+   * cached result cannot rule it out.
+   */
   #hasUnawaitedSpan(numbers: readonly number[], { matched }: Checked): boolean {
     const { contract, spans } = this.#checker.input.plan;
     if (spans === null || blockingCalls(contract).size === 0) return false;

@@ -63,7 +63,8 @@ export function summarize(checker: PartitionChecker, events: readonly number[], 
   return {
     instances,
     tables: tabulate(findings),
-    // Spans of different traces prove nothing about each other's order.
+    // Only a partition of native events may need other partitions to prove an order. Spans of different traces prove
+    // nothing about each other's order.
     dependencies: dependenciesOf(findings, hasSeveralClocks && checker.input.plan.spans === null),
     matched: inside,
     unmatched:

@@ -49,7 +49,7 @@ export function sharedAlphabet(
   return { lettersBySide, messages };
 }
 
-/** The position of a message among those that share one folded arrow. */
+/** The position of a message among the messages of its arrow. A folded arrow stands for several messages. */
 const partOf = ({ messages }: Contract, { drawn, index }: Pick<ContractMessage, 'drawn' | 'index'>): number =>
   messages.filter((other) => other.entry === undefined && other.drawn === drawn && other.index < index).length;
 

@@ -68,7 +68,8 @@ export function compareContracts(
       ? findDifference(automata.searched, 'messages', statesMax)
       : { kind: 'same' };
     if (found.kind === 'same') found = findDifference(automata.searched, 'ends', statesMax);
-    // The automata run the iterations of a loop in sequence.
+    // The automata run the iterations of a loop in sequence, so finding no difference proves nothing for a parallel
+    // loop.
     if (found.kind === 'same' && [first, second].some(({ term }) => parallelLoops(term).length > 0))
       return { kind: 'unknown', bound: 'overlapping iterations of a parallel loop', depth: 0 };
     return found.kind === 'differs' ? counterexample(automata.own, found) : found;

@@ -79,7 +79,7 @@ export class DfaRun {
     (path?.corrections ?? this.#counts).forEach((count, message) => {
       const arrow = contract.messages[message]?.drawn ?? -1;
       events += count;
-      // A folded arrow happened as often as its most frequent part.
+      // An arrow that stands for several messages happened as often as the most frequent of them.
       if (count > 0) taken[arrow] = Math.max(taken[arrow] ?? 0, count);
     });
     return { events, taken };

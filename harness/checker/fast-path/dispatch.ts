@@ -4,7 +4,10 @@ import type { Machine } from '../automaton/step.ts';
 import { DfaRun, type Step } from './dfa-run.ts';
 import { partsOf, type Key, type Keys } from './key-resolution.ts';
 
-/** An instance, or the prefix that later instances continue if its key is partial. */
+/**
+ * An instance. With a partial key it is a prefix instead: it consumes the events of that key, and instances with a
+ * longer key start from its state.
+ */
 export interface Instance {
   readonly key: Key;
   /** The event that created it. */
@@ -15,7 +18,7 @@ export interface Instance {
   origin: Pick<Instance, 'run' | 'birth' | 'origin'> | null;
   /** The prefix run that its first run continued. */
   readonly firstOrigin: Instance['origin'];
-  /** It inherited events that another instance has too. */
+  /** The instance started from a prefix whose events another instance has too. */
   readonly sharesPrefix: boolean;
   /** The first event that the DFA could not confirm, or `NO_EVENT`. */
   rejectedAt: number;
@@ -33,9 +36,12 @@ interface Group {
 /** A single run is stored without a set, which takes much less memory. */
 type Consumers = DfaRun | ReadonlySet<DfaRun>;
 
-/** Steps of instances on shared events, on average per event. It keeps time and memory linear. */
+/**
+ * The budget of steps that instances may take on shared events, as an average per event. It keeps time and memory
+ * linear.
+ */
 const SHARED_STEPS_MAX = 20;
-/** The instances, and their steps on shared events, that fit into the default heap together. */
+/** The numbers of instances, and of their steps on shared events, that together fit into Node's default heap. */
 const STORED_MAX = { instances: 2_000_000, steps: 16_000_000 };
 
 /**
@@ -90,14 +96,18 @@ export class Dispatcher {
     }
   }
 
-  /** `isSuspect` marks an event that is wrong, or beyond the DFA, whatever the state of its instance. */
+  /**
+   * Sends a step to its instances. `isSuspect` marks an event that is wrong in every state, or that the DFA cannot
+   * decide.
+   */
   dispatch(step: Step, isSuspect: boolean): void {
     const key = this.#keys[step.event] ?? 0;
     const instance = this.instances.get(key) ?? this.#create(key, step);
     const group = this.#groups.get(key);
     if (group === undefined) {
       instance.latest = Math.max(instance.latest, step.event);
-      // A rejected instance is still followed as far as possible, so that it keeps its share of the shared events.
+      // An instance is still advanced after it was rejected, so that it keeps consuming the shared events that belong
+      // to it.
       if (!this.#advance(instance, step) || isSuspect || step.isUnpaired) this.#reject(instance, step);
     } else if (isSuspect || !this.#share(group, instance, step)) this.leftovers.push(step.event);
   }
@@ -196,13 +206,17 @@ export class Dispatcher {
     this.#activate(instance);
   }
 
-  /** Returns false if the event is left over. */
+  /**
+   * Gives an event with a partial key to the instances that extend that key. Returns false if the event is left over.
+   */
   #share(group: Group, prefix: Instance, step: Step): boolean {
-    // Visiting an instance is charged at a fraction of a step, because only consumed steps use memory.
+    // Trying an instance costs only a fraction of a step from the budget, because memory is used only if it consumes
+    // the event.
     this.#stepsLeft -= group.active.size / 50;
     this.isUndecided ||= this.#stepsLeft < 0 || this.#storedSteps > STORED_MAX.steps;
     const assignee = this.#assignee(group, step);
-    // Two instances that share a call must not each get a reply to it.
+    // A reply without a known call may go to one instance only. If instances share the call, it is left over, and the
+    // full checker decides.
     if (step.isUnpaired && !step.isReceipt && (assignee === null || assignee[0].sharesPrefix)) return false;
     if (!prefix.run.allows(step) && this.#canBegin(step)) {
       this.#dropUnclaimed(group);
@@ -212,7 +226,8 @@ export class Dispatcher {
     let claims = 0;
     for (const instance of assignee ?? [...group.active, prefix]) {
       const { run } = instance;
-      // A receipt follows its send, and a reply or nested message follows its call.
+      // An instance must consume a receipt if it consumed the send, and a reply or nested message if it consumed the
+      // call.
       const lead = step.isReceipt ? step.event : step.call;
       const isRequired = lead !== NO_EVENT && this.#hasConsumed(instance, lead);
       if (run.allows(step) && (step.isReceipt ? isRequired : this.#hasCallOf(instance, step))) {

@@ -35,7 +35,7 @@ export class KeyResolver {
   readonly #matched: MatchedPartition;
   readonly #own: Keys;
 
-  /** Without `names`, the trace ID is the key. */
+  /** `names` are the key parameters. If it is null, the trace ID is the key. */
   constructor(names: readonly string[] | null, classes: EventClasses, matched: MatchedPartition) {
     this.#names = names ?? [TRACE_KEY];
     this.#classes = classes;
@@ -92,7 +92,10 @@ export class KeyResolver {
     return Math.sign(firstOf(key)) + Math.sign(secondOf(key)) === this.#names.length;
   }
 
-  /** An event takes missing values from its call and its parent. One with a partial key takes them only from calls. */
+  /**
+   * Gives each event the key values that it lacks, from its call and its parent. An event that already has a part of
+   * the key inherits only from calls.
+   */
   #inherit(own: Keys): Keys {
     const keys = own.slice();
     own.forEach((carried, event) => {

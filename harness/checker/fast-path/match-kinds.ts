@@ -24,13 +24,19 @@ export interface MatchKind {
   readonly receipt: Letter | null;
   /** For each key parameter, the slot with its value, or -1. */
   readonly keySlots: readonly number[];
-  /** The DFA cannot accept it: its status is wrong, its send was not recorded, or `withOwnCalls` may apply to it. */
+  /**
+   * The DFA cannot accept such an event: its status is wrong, its send was not recorded, or `withOwnCalls` may apply to
+   * it.
+   */
   readonly isSuspect: boolean;
-  /** It must be sent before the call that it is nested in is answered. */
+  /** The event must be sent before the reply to the call that it is nested in. */
   readonly precedesReply: boolean;
-  /** A reply arrow's event without `replyTo` and without the full key. */
+  /** The event matches a reply arrow, and has neither `replyTo` nor the full key. */
   readonly isLooseReply: boolean;
-  /** How many such replies one call may have, or 0 for any number; and whether the event is certain to be one of them. */
+  /**
+   * `replyLimit` is the number of such replies that one call may have, or 0 for any number. `isLimitedReply` is true if
+   * the event matches only reply arrows with a limit.
+   */
   readonly replyLimit: number;
   readonly isLimitedReply: boolean;
   readonly ends: number;

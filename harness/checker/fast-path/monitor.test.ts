@@ -62,7 +62,7 @@ describe(`partitions and the DFA agree with the full checker, on ${CASES} cases 
         const expected = check(contract, trace);
         expect(outcomesOf(partitioned({}))).toEqual(outcomesOf(expected));
         expect(partitioned({ batchEvents: 0 }).outcome).toBe(expected.outcome);
-        // Beyond the limit the DFA accepts, a violation is confirmed, or the limit is reported.
+        // A partition above the limit must be accepted by the DFA, have a confirmed violation, or be inconclusive.
         for (const partitionEventsMax of [0, events.length >> 1]) {
           const { outcome } = partitioned({ partitionEventsMax });
           if (outcome !== 'inconclusive') expect(outcome).toBe(expected.outcome);

@@ -50,7 +50,10 @@ export interface MonitorSetup {
 }
 
 const SUSPECTS_MAX = 20;
-/** Events of a suspect that are kept after the one that stopped the DFA, so that the diagnosis sees what came next. */
+/**
+ * The number of a suspect's events that are kept after the event that stopped the DFA, so that the diagnosis sees what
+ * came next.
+ */
 const LOOKAHEAD = 50;
 
 /**

@@ -17,7 +17,10 @@ export interface MatchedPartition {
   readonly calls: Int32Array;
 }
 
-/** The match of all events with one lineage. Their call is `hops` parents up, or the answered call for 0. */
+/**
+ * The cached match of all events with one lineage (see `PartitionMatcher`). Their enclosing call is `hops` parents up;
+ * 0 means the call that they reply to.
+ */
 interface Memo {
   readonly kind: MatchKind;
   readonly hops: number | null;
@@ -25,7 +28,7 @@ interface Memo {
 
 /** The limit on events matched to fill the memo. Long causal chains never repeat a lineage, and reach it quickly. */
 const MEMO_EVENTS_MAX = 50_000;
-/** A JavaScript Map holds at most 2^24 entries. */
+/** The limit on events that the matcher has to remember. It keeps them in a Map, which holds at most 2^24 entries. */
 const LINK_DISTANCE_MAX = 8_000_000;
 
 /**
@@ -105,7 +108,8 @@ export class PartitionMatcher {
     lineage[0] = eventClass.number;
     lineage[1] = ofParent;
     lineage[2] = ofCall;
-    // Matching compares captured values with the event's own, so it matters which slots are equal.
+    // The lineage also records which of the event's values (see `Slot`) are equal, because matching compares a captured
+    // value with the event's own.
     for (let slot = 0; slot < eventClass.slots.length; slot++) {
       let equal = 0;
       while (equal < slot && classes.valueAt(event, eventClass, equal) !== classes.valueAt(event, eventClass, slot))
@@ -135,7 +139,8 @@ export class PartitionMatcher {
 
   #matchInOrder(matched: MatchedPartition): boolean {
     const { events, answered, kinds, calls } = matched;
-    // The matcher applies the same limit to open calls and relay hops, which matter only if links are missing.
+    // `rememberedMax` also limits the open calls and relay hops that the matcher keeps. So it must be larger if the
+    // contract has relays, or if links are missing and open calls are needed.
     const distance =
       relayLinksOf(this.#contract).length > 0
         ? events.length

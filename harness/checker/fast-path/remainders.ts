@@ -42,7 +42,8 @@ export function remaindersOf(
 ): readonly Remainder[] | null {
   const byKey = dispatcher.sharedEventsOf(instances);
   if (dispatcher.isUndecided) return null;
-  // An unmatched reply stays with its call, which it closes.
+  // An unmatched reply has no key, so it goes to the instance of its call. Without it, the call would look as if it
+  // were still open.
   keys.forEach((key, at) => byKey.get(key < 0 ? (keys[matched.answered[at] ?? NO_EVENT] ?? key) : key)?.push(at));
   const separate = instances.map(({ key, runNumber }) => ({
     runs: [{ key: resolver.valuesOf(key), run: runNumber }],

@@ -1,6 +1,7 @@
 /**
- * Merges the attempts of a retried call into one call. A later attempt replaces an earlier one, unless that made a drawn
- * write which the later one does not make again. Then the later attempt resumes it. See testdata/retries.txt.
+ * Merges the attempts of a retried call into one call. Normally the later attempt replaces the earlier one. If the
+ * earlier attempt made a drawn write that the later one does not repeat, the later attempt resumes it instead: the work
+ * of both is kept. See ../testdata/retries.txt.
  */
 import type { Contract } from '../../contract/index.ts';
 import { effectOf, isUndo } from '../../conventions/index.ts';
@@ -26,7 +27,7 @@ export class AttemptMerger {
   readonly replaced = new Map<number, MatchedEvent>();
   /** The indexes of the calls that a later attempt resumed, or may resume. */
   readonly resumed = new Set<number>();
-  /** By the index of the later write. */
+  /** The repeated writes, by the event index of the later write. */
   readonly repeats = new Map<number, RepeatedWrite>();
   readonly contract: Contract;
   readonly #resumes: boolean;
@@ -48,7 +49,8 @@ export class AttemptMerger {
     const writes = this.#writesOf(earlier);
     const { messages } = this.contract;
     const mayRepeat = eventOf(later).write === 'repeatable' || later.arrows.some((one) => messages[one]?.idempotent);
-    // If the receiver's own writes are drawn, they show whether the call took effect twice.
+    // The call itself counts as a repeated write only if its receiver has no drawn writes. Otherwise those writes show
+    // whether it took effect twice, and are compared below.
     if (writes.length === 0 && isLastingWrite(earlier) && isLastingWrite(later) && !mayRepeat)
       this.repeats.set(later.event.index, { message: later.arrows[0] ?? -1, call, isCertain });
     const pairs = writes.length === 0 ? undefined : this.#pairs(earlier, later);
@@ -104,7 +106,7 @@ export class AttemptMerger {
         if (writes.includes(child)) this.#resume(child, again);
         else this.#drop(again, earlier);
     }
-    // The later attempt may read again before it finds that the write is done.
+    // A retry may repeat a read before it finds that the write is already done. Such a repeated read is dropped.
     for (const child of added)
       if (isReplayed(child) && isSettled(child) && !this.#hasEffect(child) && added.delete(child))
         this.#drop(child, earlier);
@@ -162,7 +164,7 @@ export class AttemptMerger {
   }
 
   /**
-   * The earlier attempt's writes that must be kept. One is dropped if the retry succeeds on another branch, such as
+   * The earlier attempt's writes that must be kept. A write is dropped if the retry succeeds on another branch, such as
    * "already paid", and writes nothing there.
    */
   #writesThatCount(earlier: Operation, later: Operation): Operation[] {

@@ -5,9 +5,9 @@ import { valueOf } from './selectors.ts';
 import type { Values } from './value-sets.ts';
 
 /**
- * Messages without a reply arrow. Such a call closes immediately if the trace has no reply either. Otherwise
- * everything that its receiver sends later would seem nested in it (testdata/nested-calls.txt). Calls to a participant
- * whose messages are tied to them with `inside` are excluded.
+ * The messages without a reply arrow. If the trace has no reply to such a call either, the call counts as finished at
+ * once. Otherwise everything that its receiver sends later would seem nested in it (../testdata/nested-calls.txt). A
+ * call is excluded if the diagram or binding nests its receiver's messages in such a call (`inside`).
  */
 export function oneWayMessages(contract: Contract): ReadonlySet<number> {
   const { messages } = contract;

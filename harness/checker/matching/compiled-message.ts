@@ -42,7 +42,10 @@ export function callsRepliedTo(message: ContractMessage, event: TraceEvent): rea
   return message.kind === 'reply' && message.replyOf !== undefined ? [message.replyOf] : null;
 }
 
-/** The evidence on which a reply without a status matches this message. */
+/**
+ * Why a reply without a status matches this message: by its label, or only because it has no status to contradict the
+ * arrow (see `ReplyInterpretation.sign`).
+ */
 export function evidenceOf(compiled: CompiledMessage, event: TraceEvent): ReplyInterpretation['sign'] {
   if (event.kind !== 'reply' || readStatus(event) !== undefined) return null;
   if (hasText(compiled, event)) return 'text';

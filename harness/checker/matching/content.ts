@@ -45,7 +45,10 @@ export function contentOf(match: Matcher): ContentTest {
   };
 }
 
-/** Drawn JSON decides for a stream message, together with the name in front of it if there is one. */
+/**
+ * The test for an arrow whose label contains JSON. A stream message must have the drawn fields, and also the name in
+ * front of the JSON if there is one. Other events are matched by the text.
+ */
 const frameTest =
   (frame: Frame, byText: ContentTest): ContentTest =>
   (event) => {
@@ -78,7 +81,8 @@ function textTest(match: Matcher): ContentTest {
 function labelTest(spellings: NonNullable<Matcher['also']>): LabelTest {
   const labels = new Set(spellings.flatMap(({ label }) => (label === undefined ? [] : [foldLabel(label)])));
   const patterns = spellings.flatMap(({ words }) => (words === undefined ? [] : [wordsMatcher(words)]));
-  // Labels repeat, and folding one costs more than the rest of the match.
+  // Results are cached by label, because labels repeat and normalizing one (`foldLabel`) costs more than the rest of
+  // the match.
   const cache = new Map<string, Values | null>();
   return (label) => {
     let captures = cache.get(label);
@@ -105,12 +109,14 @@ function requestTest(template: UrlTemplate, text: string): ContentTest {
     match({ method: template.method, path: label.slice(template.method.length + 1), query: null }) !== null;
   return (event) => {
     if (event.span?.convention !== undefined && namesOtherOperation(text, event)) return null;
-    // A generic path such as `GET /{code}` does not match housekeeping requests such as `/favicon.ico`.
+    // A generic path such as `GET /{code}` does not match the requests that a client makes on its own, such as
+    // `/favicon.ico` (`SpanFacts.isHousekeeping`).
     if (isGeneric && event.span?.isExchange === true && event.span.isHousekeeping === true) return null;
     const captures = match(requestOf(event));
     if (captures !== null) return captures;
     if (event.label === text) return NOTHING_CAPTURED;
-    // Behind a proxy that rewrites paths, the server's path and route differ from the path that the client requested.
+    // Behind a proxy that rewrites paths, the server's path differs from the path that the client requested. So the
+    // arrow may also match one of the span's other labels.
     if (event.span === undefined || template.except !== undefined) return null;
     return event.span.labels.some(isRequest) ? NOTHING_CAPTURED : null;
   };

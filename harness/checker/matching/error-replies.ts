@@ -88,7 +88,10 @@ function undrawnFailure(contract: Contract, { sourced, index, byIndex, callOf }:
   return call === undefined || messages.length === 0 ? undefined : { index, sourced, call, messages };
 }
 
-/** A failed send matches no arrow, so a loop or an `opt` around it would hide it. */
+/**
+ * The failure for a message that could not be sent. Its event matches no arrow, so if the arrow is in a loop or an
+ * `opt`, the run would otherwise pass without mentioning it.
+ */
 function unsentMessage(contract: Contract, sourced: SourcedEvent, index: number): Failure | undefined {
   const event: ScopedEvent = sourced.event;
   const isSender = (lifeline: number | null): boolean =>
@@ -137,7 +140,10 @@ const openReplies = perContract((contract) => {
   return { any: new Set(any.map(({ index }) => index)), hidden: new Set(replies.map(({ index }) => index)) };
 });
 
-/** The same arrows, except those that may be the error branch because another reply to their call stands for success. */
+/**
+ * Like `anyStatusReplies`, without the arrows that may be the error branch because another reply to their call stands
+ * for success.
+ */
 export function presumedSuccessReplies(contract: Contract): ReadonlySet<number> {
   const mayNameSuccess = ({ match }: ContractMessage): boolean =>
     match.status === undefined

@@ -2,7 +2,7 @@
 import type { Contract } from '../../contract/index.ts';
 import type { MatchedEvent } from './matcher.ts';
 
-/** The most replies of one caller that wait for its next message. */
+/** The limit on `Question`s that wait for the next message of one caller. */
 const WAITING_MAX = 100;
 
 /** A pending check of what a caller does after a reply or a failed message. */

@@ -5,7 +5,10 @@ import type { Attribute, TraceEvent } from '../../trace/index.ts';
 const SENDER = 'stream.sender';
 const BODIES = ['http.request.body', 'http.response.body'] as const;
 
-/** Whether drawn JSON applies to the event. The reply to a call on a stream is matched like any other reply. */
+/**
+ * Whether the event is a stream message that is compared with the JSON on its arrow. The reply to a call on a stream is
+ * not: it is matched like any other reply.
+ */
 export const isFramed = ({ kind, span }: TraceEvent): boolean => span?.stream === 'message' && kind !== 'reply';
 
 /** The attributes that are read to match a frame. */
@@ -25,7 +28,10 @@ export const unmetFields = ({ fields }: Frame, event: TraceEvent): FrameField[] 
     return values === undefined ? value === undefined : !values.some((drawn) => isLiteral(value, drawn));
   });
 
-/** How a message differs from the drawn JSON, if it has the first literal, which is usually its type. */
+/**
+ * Describes how a stream message differs from the drawn JSON. It does so only if the message has the first drawn
+ * literal, which is usually its type; otherwise it is probably another message.
+ */
 export function frameDifference(frame: Frame, event: TraceEvent): string | undefined {
   const [unmet, type] = [unmetFields(frame, event), frame.fields.find(({ values }) => values !== undefined)];
   if (!isFramed(event) || unmet[0] === undefined || type === undefined || unmet.includes(type)) return undefined;

@@ -41,9 +41,9 @@ export const hasHandlers = (contract: Contract): boolean =>
   handlersOf(contract).branches.size + handlersOf(contract).retried.size + errorReplies(contract).size > 0;
 
 /**
- * The failures after which the caller's next message enters an error branch, retries in a retry loop, or is a drawn
- * error reply. A consumer's failure is handled if any of its messages enters an error branch. A branch for a declined
- * request does not handle an outage.
+ * The failures that the diagram handles: those after which the caller's next message enters an error branch, retries in
+ * a retry loop, or is a drawn error reply. A consumer's failure is handled if any of its messages enters an error
+ * branch. A branch for a declined request, such as a 4xx, does not handle an outage (see `isOutage`).
  */
 export function handledFailures(
   contract: Contract,
@@ -62,7 +62,8 @@ export function handledFailures(
           !(refusals.has(branch) && isOutage(failure.sourced.event)),
       ),
     );
-  // The 403 that ends the branch `denied` is sent whether or not a write in that branch failed.
+  // Whether the error reply would have been sent without the failure, and so does not report it. For example, the 403
+  // at the end of a branch `denied` is sent whether or not a write in that branch failed.
   const isSentAnyway = (failure: Failure, reply: number): boolean => {
     const [branch] = around.get(arrowOf(reply)) ?? [];
     const status = contract.messages[reply]?.match.status;
@@ -86,7 +87,7 @@ export function handledFailures(
     }
     const isSettledBy = (next: MatchedEvent): boolean => {
       const isAgain = next.messages.some((one) => failure.messages.includes(one));
-      // Between two attempts, the loop may draw other messages.
+      // A retry loop may draw other messages between two attempts, so such a message decides nothing yet.
       if (
         isRetried &&
         !isAgain &&

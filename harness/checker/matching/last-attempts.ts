@@ -1,4 +1,7 @@
-/** A reply that is drawn after the loop of its call is the reply to the last call. */
+/**
+ * Handles a reply that is drawn below the loop that contains its call. Such an arrow stands for the reply to the last
+ * call only.
+ */
 import { messagesIn, nodesOf, repliesAfterLoops, type Contract } from '../../contract/index.ts';
 import { askAboutFollowUps, instanceOf, type Question } from './follow-ups.ts';
 import { handlersOf } from './handled-errors.ts';
@@ -28,11 +31,14 @@ export function withoutEarlierReplies(
     const call = byIndex.get(callOf.get(reply.index) ?? -1);
     if (loop === undefined || call === undefined) continue;
     const isAsDrawn = reply.messages.length > 0 && !isUnsuccessful(reply.sourced.event);
-    // In `loop each item`, no call may fail. Within an outer loop, a call after the drawn reply begins the next iteration.
+    // An earlier reply is excused only where it is plausible. A reply that differs from the arrow needs a retry loop:
+    // in `loop each item`, no call may fail. A reply that fits the arrow is kept if there is an outer loop, since the
+    // next call may begin that loop's next iteration.
     if (isAsDrawn ? loop.isRepeated : !handlersOf(contract).retried.has(contract.messages[loop.call]?.drawn ?? -1))
       continue;
     const isSettledBy = ({ messages, index }: MatchedEvent): boolean => {
-      // Without a parent, the caller's next call may be the first one of the next run.
+      // If the call has no parent, the caller's next call may be the first of the next run. It then does not make this
+      // reply an earlier one.
       if (call.sourced.event.parent === undefined && runs.get(index) !== runs.get(call.index)) return true;
       if (messages.includes(loop.call)) earlier.add(reply);
       return earlier.has(reply) || !messages.some((one) => loop.body.has(one));

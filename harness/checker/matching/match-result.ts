@@ -21,7 +21,7 @@ export interface MatchResult {
 
 /** An event with the marks that adapting it to a contract may add. */
 export interface ScopedEvent extends TraceEvent {
-  /** It is part of a request that the diagram does not describe. */
+  /** The event is part of a request that the diagram does not describe. */
   readonly isOutOfScope?: boolean;
   /** The spans show that this write was rolled back, or that repeating it is harmless. */
   readonly write?: 'undone' | 'repeatable';

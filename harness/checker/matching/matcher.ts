@@ -69,7 +69,10 @@ interface Remembered {
   readonly label: MatchResult;
   /** The event's index. */
   readonly number: number;
-  /** The call has received a reply that cannot repeat without limit. */
+  /**
+   * The call has been replied to. A reply whose arrow may repeat without limit, as in a stream of replies, does not
+   * count.
+   */
   isAnswered: boolean;
 }
 
@@ -147,7 +150,7 @@ export class TraceMatcher {
   readonly #oneWay: ReadonlySet<number>;
   #matchedEvent = 0;
   #closed: ClosedCall | null = null;
-  /** The current event's enclosing or replied-to call, as set by the latest test. */
+  /** The call that the current event is nested in or replies to. `#match` sets it as a side effect. */
   #within: Within | null = null;
 
   constructor(contract: Contract, options: MatcherOptions) {
@@ -349,7 +352,8 @@ export class TraceMatcher {
   }
 
   #matchAmongOthers({ message, via }: CompiledMessage, event: TraceEvent, own: Values, captures: Values): boolean {
-    // An attribute's value overrides a word of the label, which may be another name for the same thing.
+    // A value captured from the label must equal the value that the binding reads from an attribute. If the label is
+    // matched by words, the attribute wins instead, because the word may be another name for the same thing.
     if (message.match.words === undefined)
       for (const [name, value] of captures) if (own.has(name) && own.get(name) !== value) return false;
     if (via !== null && !this.#relayed(message, via, event)) return false;
@@ -382,7 +386,10 @@ export class TraceMatcher {
     );
   }
 
-  /** The event is the last hop of a relay; the earlier hops must have been seen, with an equal link. */
+  /**
+   * Whether the event is the last hop of a relayed message (`via`): all earlier hops must have been seen, with the same
+   * value of the link attribute.
+   */
   #relayed(message: ContractMessage, via: CompiledVia, event: TraceEvent): boolean {
     const link = attributeOf(event, via.link);
     if (message.from === null || link === undefined) return false;
@@ -455,13 +462,15 @@ export class TraceMatcher {
     return nearest;
   }
 
-  /** An event's cause is the nearest ancestor that its sender received. */
+  /**
+   * Whether the event's cause matches `message`. The cause is the nearest ancestor that the event's sender received.
+   */
   #isCausedBy(message: number, event: TraceEvent): boolean {
     const sender = this.#fold(event.from);
     let parent = event.parent;
     for (let steps = 0; parent !== undefined && steps < PARENTS_MAX; steps++) {
       const ancestor = this.#remembered.get(parent);
-      // A parent that is not in the trace proves nothing either way.
+      // If the parent is not in the trace, the cause is unknown, and the event is allowed to match.
       if (ancestor === undefined) return true;
       if (ancestor.to === sender) {
         this.#within = { number: ancestor.number, isAnswered: false };
@@ -502,7 +511,7 @@ export class TraceMatcher {
     } else if (event.kind === 'reply')
       this.#closed = this.#openCalls.close(this.#fold(event.to), this.#fold(event.from), event.replyTo, {
         traceId: event.traceId,
-        // Key values identify the call even if the reply has no arrow.
+        // A reply that matches no arrow still closes a call, and its key values decide which one.
         values: label === NO_MATCH && event.replyTo === undefined ? this.#ownValues(event) : label.values,
       });
   }

@@ -38,8 +38,9 @@ export class NestedCalls {
     if (call === null) return false;
     // A reply always belongs to the run of its call.
     if (this.#contract.messages[message]?.replyOf !== undefined) return true;
-    // A copy that enters a critical fragment waits for the previous execution of it, which implies nothing about a
-    // call in the current one.
+    // Ignores the entry copies (`ContractMessage.entry`) of the message that enter a critical fragment around the call.
+    // Such a copy waits for the previous pass through that fragment, which says nothing about its order with a call in
+    // the current pass.
     const { messages, order } = this.#contract;
     const base = messages[message]?.entry?.of ?? message;
     const holding = new Set(messages.flatMap(({ entry }) => (entry?.of === call ? entry.criticals : [])));

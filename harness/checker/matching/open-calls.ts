@@ -124,7 +124,10 @@ export class OpenCalls {
     return false;
   }
 
-  /** Whether an ambiguous reply may have closed this call. */
+  /**
+   * Whether a reply that could belong to several calls may have been this call's, so that the call may no longer be
+   * open.
+   */
   #mayBeAnswered(call: OpenCall): boolean {
     const overlapping = this.#overlapping.get(exchangeOf(call));
     return overlapping?.instance === null && overlapping.open < overlapping.calls.length;
@@ -146,7 +149,7 @@ export class OpenCalls {
         if (message !== null && !call.label.messages.includes(message)) continue;
         if (shared > most || best === null || call.number > best.number) best = call;
         most = shared;
-        // No earlier call between these two shares more.
+        // This call shares all the values, so no earlier call between these two participants can share more.
         if (shared === values.size) break;
       }
     return { best, most };
@@ -195,7 +198,7 @@ export class OpenCalls {
     if (overlapping.instance !== null && !this.#haveSameKey(overlapping.instance, own)) overlapping.instance = null;
   }
 
-  /** Evicts the oldest call that is probably closed. */
+  /** Removes the oldest call that is no longer listed as open, to keep the group within its limit. */
   #forgetClosed({ calls }: OverlappingCalls, { from, to }: OpenCall): void {
     const open = new Set(this.#byEnds.get(`${from}>${to}`)?.slice(-2 * OVERLAPPING_CALLS_MAX));
     const closed = calls.findIndex((one) => !open.has(one));

@@ -15,10 +15,13 @@ export interface Operation {
   hasSucceeded: boolean;
 }
 
-/** Deeper operations become siblings, which bounds the recursion over the tree. */
+/** The limit on the depth of the tree, which bounds the recursion over it. Deeper operations become siblings. */
 const DEPTH_MAX = 200;
 
-/** The messages that an event may count as, without the copies that enter a fragment. */
+/**
+ * The messages that an event may count as. An entry copy (`ContractMessage.entry`) is replaced by the message that it
+ * copies.
+ */
 export const arrowsOfEvent = ({ messages }: Contract, event: MatchedEvent): Arrows => [
   ...new Set(candidatesOfEvent(event).map((message) => messages[message]?.entry?.of ?? message)),
 ];
@@ -43,7 +46,7 @@ export function operationsOf(
       if (own !== undefined) call.replies.push(own);
     } else if (own !== undefined) {
       const arrows = arrowsOfEvent(contract, own);
-      // Many traces record no reply to a call that has no reply arrow.
+      // A call without a reply arrow counts as successful from the start, because many traces record no reply to it.
       const hasSucceeded = !isUnsuccessful(event) && arrows.every((one) => contract.messages[one]?.kind !== 'call');
       const operation = { event: own, arrows, parent: owner?.operation, children: [], replies: [], hasSucceeded };
       operations.set(index, operation);

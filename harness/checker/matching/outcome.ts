@@ -20,7 +20,8 @@ export function outcomeOf(event: TraceEvent): OperationOutcome | undefined {
   const { kind, span } = event;
   if (kind === 'call') return undefined;
   if (kind === 'lost') return 'failure';
-  // The label and status of a one-way message describe its content.
+  // The label and status of a one-way message describe its content, not its delivery. So only a span can show that it
+  // failed.
   if (kind !== 'reply') return span === undefined ? undefined : span.failed === true ? 'failure' : 'success';
   if (span?.noResponse !== undefined) return 'no-response';
   const status = readStatus(event);

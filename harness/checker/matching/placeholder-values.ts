@@ -24,7 +24,10 @@ export interface PlaceholderValue {
   readonly text: string;
   /** The normalized value, followed by the parts of it that may be the value: `7` in `7.json` and in `7:cart`. Empty if hidden. */
   readonly forms: readonly string[];
-  /** The event has the first of several keys that one arrow stands for, as in a pipeline or an `MGET`. */
+  /**
+   * The arrow stands for an operation on several keys, as in a Redis pipeline or an `MGET`, and this value is only the
+   * first of them.
+   */
   readonly isOneOfSeveral: boolean;
 }
 
@@ -39,7 +42,10 @@ export function placeholderValues(contract: Contract, message: number, event: Tr
   });
 }
 
-/** Whether the values need a comparison. Each value of the key has its own instance, but one event may have two. */
+/**
+ * Whether the values of a placeholder must be compared. That is unnecessary for a key parameter, because events with
+ * different values go to different instances, unless one message uses the placeholder twice.
+ */
 export const needsComparison = ({ key }: Contract, { name, uses }: SharedPlaceholder): boolean =>
   !key.includes(name) || new Set(uses.map(({ message }) => message)).size < uses.length;
 

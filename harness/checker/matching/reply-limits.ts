@@ -58,7 +58,10 @@ export function maxOccurrences(root: Node, messages: ReadonlySet<number>): numbe
   return most.get(root) ?? 0;
 }
 
-/** Whether an event matches only limited replies, also other messages, or only other messages. */
+/**
+ * What an event matches: only reply arrows with a limit per call (`bound`), those and other messages (`either`), or
+ * only other messages (`any`).
+ */
 export type ReplyLimit = 'bound' | 'either' | 'any';
 
 export function replyLimitOf(messages: readonly number[], bound: ReadonlyMap<number, number>): ReplyLimit {

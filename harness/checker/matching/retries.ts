@@ -30,7 +30,10 @@ export const withoutRetried = (
   callOf: ReadonlyMap<number, number>,
 ): readonly MatchedEvent[] => mergeAttempts(new AttemptMerger(contract), matched, trace, callOf);
 
-/** Keeps the last attempt even if an earlier one wrote, because separate logs must all keep the same attempt. */
+/**
+ * Like `withoutRetried`, for separate logs. It always keeps just the last attempt, even if an earlier one wrote,
+ * because all logs must keep the same attempt.
+ */
 export const withLastAttempts = (
   contract: Contract,
   matched: readonly MatchedEvent[],
@@ -58,7 +61,8 @@ function mergeAttempts(
   if (chains.length === 0) return matched;
   const operations = operationsOf(contract, matched, trace, callOf);
   const excess = new Map<number, number>();
-  // A nested chain starts later than the attempt around it, and must be merged first.
+  // A retried call inside an attempt must be merged before that attempt. It starts later, so the chains are visited in
+  // reverse.
   for (const { message, attempts } of chains.toReversed()) {
     if (attempts.length - 1 > (contract.messages[message]?.retry?.max ?? 0)) excess.set(attempts.at(-1) ?? -1, message);
     mergeChain(
@@ -97,7 +101,8 @@ function mergeChain(merger: AttemptMerger, attempts: readonly Operation[]): void
   for (const parent of new Set(attempts.flatMap((attempt) => attempt.parent ?? [])))
     parent.children = parent.children.filter((child) => !attempts.includes(child));
   const merged = later.reduce((earlier, next) => merger.merge(earlier, next), first);
-  // A retry may name the failed reply as its parent.
+  // A retry may name the failed attempt's reply as its parent. The merged call then takes the parent of the first
+  // attempt.
   const parent = attempts.some((attempt) => attempt === merged.parent) ? first.parent : merged.parent;
   if (parent) parent.children = [...parent.children, merged].sort((one, other) => one.event.index - other.event.index);
 }
@@ -122,7 +127,7 @@ function relinker(
     if (!isLinked && (parent ?? replyTo) === undefined) return matched;
     return {
       ...rest,
-      // A resumed call's own failed reply no longer ends it.
+      // If a retry resumed the call, its failed reply no longer ends it, so an event after that reply is not late.
       ...(isLate && !resumed.has(call ?? -1) && { isLate }),
       ...(call !== undefined && { call: indexOf(call) }),
       ...(answers && { answers: answers.map(indexOf) }),
@@ -190,7 +195,10 @@ export function isRetryable(reply: TraceEvent, on: readonly number[]): boolean {
 /** The attributes that describe a request. */
 export const REQUEST_ATTRIBUTES: readonly string[] = ['http.request.method', 'url.path', 'url.query'];
 
-/** Equal for the attempts of one call. They share a trace, unless the call carries the key of its instance. */
+/**
+ * A key that is equal for the attempts of one call. It includes the trace ID, unless the call carries the key of its
+ * instance.
+ */
 export function attemptKeyOf({ key }: Contract, event: TraceEvent, { messages, values, call }: MatchResult): string {
   const { from, to, label, traceId } = event;
   const request = REQUEST_ATTRIBUTES.map((name) => attributeOf(event, name));

@@ -34,8 +34,8 @@ export function markRetriesAfterSuccess(
     if (call === undefined || reply === undefined || body === undefined || others.length > 0) continue;
     if (effectOf(call.sourced.event) !== 'write' || !isFinal(contract, reply, byIndex.get(index))) continue;
     if (!separatesRuns(contract, call.sourced.event, message, body)) continue;
-    // Steps drawn above the call may start the next attempt. After a later step or an error branch, the retry may have
-    // another cause.
+    // Whether a message between two attempts only prepares the next one: it is in the loop, above the call or a
+    // self-message, and in no error branch. After any other message, the new attempt may have a reason of its own.
     const leadsToAttempt = (one: number): boolean => {
       const { from, to, drawn = -1 } = contract.messages[one] ?? {};
       return body.has(one) && (one < message || from === to) && !handlersOf(contract).branches.has(drawn);
@@ -55,8 +55,9 @@ export function markRetriesAfterSuccess(
 }
 
 /**
- * Whether the reply is the success that the loop waits for. That needs a code, because an `UPDATE` that lost a race
- * succeeds too. A 202 counts only if it is drawn, and a reply such as `declined` may come with a 200.
+ * Whether the reply is a success that must end the retry loop. It needs a status code, because a query without an
+ * error, such as an `UPDATE` that lost a race, may still be retried. A 202 counts only if it is drawn, and a 200 does
+ * not count if its arrow says something like `declined`.
  */
 function isFinal(contract: Contract, reply: TraceEvent, matched: MatchedEvent | undefined): boolean {
   const status = statusOf(reply);
@@ -69,7 +70,10 @@ function isFinal(contract: Contract, reply: TraceEvent, matched: MatchedEvent | 
   );
 }
 
-/** Whether the same call of the next run cannot be mistaken for another attempt. */
+/**
+ * Whether runs are distinguishable, so that the same call in the next run is not mistaken for another attempt. A parent
+ * or trace ID does that, and so does a message of the caller outside the loop.
+ */
 function separatesRuns({ messages }: Contract, call: TraceEvent, message: number, body: ReadonlySet<number>): boolean {
   const caller = messages[message]?.from;
   return (

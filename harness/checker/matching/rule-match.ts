@@ -1,6 +1,6 @@
 /** The binding rules that apply to an event. */
 export interface RuleMatch {
-  /** Copies of its messages that would enter an operand whose guard is false. */
+  /** The entry copies (`ContractMessage.entry`) that the event would match if their guards were true for it. */
   readonly denied: readonly number[];
   /** Entries of `Contract.forbidden`. */
   readonly forbidden: readonly number[];
@@ -12,7 +12,7 @@ export interface RuleMatch {
   readonly failed: readonly number[];
   /** The message whose retry limit this event exceeds. */
   readonly excess: number | null;
-  /** The excess is an attempt in a retry loop, after one that succeeded. */
+  /** The `excess` event is an attempt in a retry loop that follows a successful attempt. */
   readonly followsSuccess?: true;
   /** Present if an earlier attempt of a retried call had made this write already. */
   readonly repeatedWrite?: RepeatedWrite;
@@ -24,7 +24,9 @@ export interface RuleMatch {
 export interface RepeatedWrite {
   readonly message: number;
   readonly call: number;
-  /** False in a loop whose items look the same, since the retry may have continued with the next one. */
+  /**
+   * False if the write is in a loop whose items look the same, since the retry may have continued with the next item.
+   */
   readonly isCertain: boolean;
 }
 

@@ -107,7 +107,8 @@ export function leadsToBranch({ only, except, isSuccess }: BranchCondition, even
   if (isSuccess === true && status.failed && compareGrpc(GRPC_NOT_FOUND, status) !== 'fits') return false;
   if (except !== undefined && compareStatus(except, status) === 'fits') return false;
   if (only === undefined || compareStatus(only, status) !== 'differs') return true;
-  // A reply of another protocol cannot be compared: after a query or an RPC, `alt 404` refers to some other reply.
+  // A status cannot be compared with the rule of another protocol. After a query or an RPC, `alt 404` must refer to
+  // some other reply, so it does not exclude the branch.
   const isGrpcRule = rulesIn(only).some((rule) => rule.kind === 'exact' && isGrpcCode(rule.status));
   const isComparable = status.grpc === undefined ? status.http !== undefined : isGrpcRule;
   return !isComparable && (!status.failed || status.grpc !== undefined || canAgree(only, { kind: 'error' }));
@@ -172,7 +173,8 @@ export function compareStatus(rule: StatusRule, status: Status | undefined): Com
 }
 
 function compareHttp(lowest: number, highest: number, { http, grpc, failed }: Status): Comparison {
-  // A failed span under HTTP 200 still has the drawn `200`. It is reported as an error that the diagram does not mention.
+  // A failed span with HTTP status 200 still matches a drawn `200`. Its failure is reported separately, as an error
+  // that the diagram does not mention.
   const isError = http === undefined || grpc !== undefined ? failed : http >= 400 || http === 0;
   if (isError !== lowest >= 400) return 'differs';
   if (http === undefined) return grpc === undefined ? 'unknown' : 'differs';

@@ -5,8 +5,8 @@ import { canAgree } from './status.ts';
 /** One interpretation of a reply that has no status. */
 export interface ReplyInterpretation {
   /**
-   * `text`: the label is the arrow's text. `silence`: it matches only because the status is missing, and the label
-   * suggests another.
+   * Why the reply matches. `text`: its label is the arrow's text. `silence`: it has no status to contradict the
+   * arrow's, although its label suggests another status.
    */
   readonly sign: 'text' | 'silence' | null;
   /** The calls that it would reply to. Null for any call, or none. */
@@ -14,9 +14,9 @@ export interface ReplyInterpretation {
 }
 
 /**
- * Drops matches that rest only on a missing status if the label matches another arrow. Otherwise a pushed `update`
- * would count as a lost `200 OK`. Only replies to the same call are compared, because many logs use one label for all
- * replies. A reply with `replyTo` always stays a reply to that call.
+ * If a reply's label matches one arrow, drops the arrows that it matches only for lack of a status. Otherwise a pushed
+ * `update` would also count as a `200 OK` that in fact never came. Only arrows that reply to the same call compete,
+ * because many logs use one label for all replies. A reply with `replyTo` always stays a reply to that call.
  */
 export function preferLabelledReplies<R extends ReplyInterpretation>(
   readings: readonly R[],

@@ -58,7 +58,7 @@ export class AnonymousRuns {
     const replacements = new Map<InstanceVerdict, InstanceVerdict | null>();
     const reported = new Set<number>();
     let runs = 0;
-    // A conforming run is the preferred explanation of its events.
+    // If several candidate runs contain the same events, a conforming one is reported in preference to the others.
     const conforms = ({ verdict }: CandidateRun): boolean => verdict.outcome === 'conforms';
     const ranked = [...this.#candidates.filter(conforms), ...this.#candidates.filter((run) => !conforms(run))];
     for (const { verdict, events, report } of ranked) {

@@ -16,7 +16,8 @@ export interface Consumed {
 }
 
 /**
- * Gives a violation a text that names its cause, if the run's events show one. May put a second violation before it.
+ * Gives a violation a text that names its cause, if the run's events show one. If a failed call was retried and
+ * repeated a write, that is returned first, as a further violation.
  */
 export function withCause(contract: Contract, violation: Violation, consumed: () => readonly Consumed[]): Violation[] {
   const { kind, event, text } = violation;

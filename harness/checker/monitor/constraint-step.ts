@@ -19,7 +19,10 @@ type Restriction = (term: Term) => Term;
 /** The effect of the constraints on one step of a run. */
 export interface ConstraintStep {
   readonly term: Term;
-  /** The restrictions that produced `term`, to be applied to each match path too. */
+  /**
+   * The functions that removed forbidden continuations from `term`. The caller applies them to the term of each `Path`
+   * too.
+   */
   readonly restrictions: readonly Restriction[];
   readonly violations: readonly ConstraintViolation[];
 }
@@ -61,7 +64,8 @@ export function stepConstraints(
       if (restricted !== term) restrictions.push((path) => machine.deriver.requireCreationFirst(path, absent));
       term = restricted;
     } else if (!facts.complete) {
-      // A complete trace is diagnosed more precisely later, when the pending message arrives or turns out to be missing.
+      // Only a partial trace is reported here. In a complete trace the violation is found later, and more precisely,
+      // when the pending message arrives or turns out to be missing.
       const creation = absent.awaitsCreation ? absent.created.map(messageOf)[0] : undefined;
       const mustFollow = creation ?? firstPending(machine, term, new Set(absent.ends.map(messageOf)));
       violations.push({ kind: 'out-of-order', message, mustFollow, matchedEvent });

@@ -87,7 +87,8 @@ function describeRepeat(
   const { kind, arrow, event } = violation;
   if (kind !== 'repeated' && kind !== 'out-of-order') return null;
   const hasArrow = (message = -1): boolean => arrowOf(machine, message) === arrow;
-  // The slice can hold thousands of runs, so only this run's events are searched.
+  // Finds the run's first event of this arrow. It searches `run.assigned` rather than the slice, which can hold
+  // thousands of runs.
   let earliest = Infinity;
   for (const [index, message] of run.assigned) if (index < earliest && hasArrow(message)) earliest = index;
   const first = slice.events[countWhile(slice.events, ({ index }) => index < earliest)];
@@ -102,7 +103,10 @@ function describeRepeat(
   });
 }
 
-/** One violation for each arrow that had to come next, or one in all for a choice between branches. */
+/**
+ * Reports a run that ended too early: one violation for each arrow that had to come next, or a single violation if any
+ * of several branches could have come next.
+ */
 function missingAtEnd(
   { machine, slice, facts }: InstanceContext,
   run: Run,
@@ -130,7 +134,7 @@ function missingAtEnd(
 function findOpenCall({ contract }: Machine, { events }: Slice, run: Run, arrow: number): SourcedEvent | undefined {
   const calls = new Set(contract.messages.flatMap(({ drawn, replyOf }) => (drawn === arrow ? (replyOf ?? []) : [])));
   if (calls.size === 0) return undefined;
-  // A reply without `replyTo` may belong to any of the calls.
+  // A reply without `replyTo` may belong to any of the calls, so it is then unknown which call still waits.
   if (events.some(({ sourced: { event } }) => event.kind === 'reply' && event.replyTo === undefined)) return undefined;
   const repliedTo = new Set(events.flatMap(({ sourced: { event } }) => event.replyTo ?? []));
   return events.find(({ index, sourced: { event } }) => {

@@ -21,7 +21,7 @@ export function checkWithExceptions(machine: Machine, slice: Slice, facts: Trace
 
   const reduced = { ...plain, events: plain.events.filter(({ index }) => !excused.has(index)) };
   for (const index of excused) facts.accounted?.add(index);
-  // No exception excuses a call that got no reply.
+  // An exception may allow a message to be omitted, but a call that did happen still needs its reply.
   const unanswered = unansweredCalls(contract, reduced);
   const omitting = [...triggered].filter(({ omit }) => omit.length > 0);
   const relaxed = withOptionalMessages(
@@ -30,7 +30,8 @@ export function checkWithExceptions(machine: Machine, slice: Slice, facts: Trace
   );
   if (typeof relaxed === 'string') return [uncheckedVerdict(slice, relaxed)];
 
-  // The full key is required: scaling a deployment to zero must not excuse each of its pods.
+  // Only an event with the full key can stop a run. With the key [deployment, pod], for example, scaling the deployment
+  // to zero must not excuse each of its pods.
   const stopping = slice.events
     .filter((event) => hasFullKey(slice, event))
     .flatMap((event) => triggeredBy(contract, event))
@@ -53,7 +54,10 @@ export function exceptionNotes({ exceptions = [] }: Contract, instances: readonl
 
 const describeException = ({ reason }: ContractException): string => `exception "${reason}"`;
 
-/** An event without any key value triggers nothing, or one loose pattern would excuse every instance. */
+/**
+ * The exceptions that an event triggers. An event without any key value triggers none, because it belongs to every
+ * instance and would excuse them all.
+ */
 function triggeredBy({ exceptions, key }: Contract, { rules, values }: MatchedEvent): readonly ContractException[] {
   if (rules?.exceptions === undefined || (key.length > 0 && !key.some((name) => values.has(name)))) return [];
   return rules.exceptions.flatMap((index) => exceptions?.[index] ?? []);
@@ -65,8 +69,9 @@ function isOnlyTrigger({ messages, wrongStatus, rules }: MatchedEvent): boolean 
 }
 
 /**
- * A repeated event with a partial key, such as the second creation of a deployment, can be left to another instance. There
- * may be none, so that does not count as conforming if an exception excuses the repetition.
+ * Whether the instance conforms without any exception. The monitor may leave a repeated event with a partial key, such
+ * as the second creation of a deployment, to another instance that may not exist. If an exception excuses such an
+ * event, this returns false, so that the verdict names the exception.
  */
 function conforms(machine: Machine, slice: Slice, facts: TraceFacts, excused: ReadonlySet<number>): boolean {
   const accounted = new Set<number>();
@@ -88,7 +93,10 @@ function unansweredCalls(contract: Contract, { events }: Slice): ReadonlySet<num
   );
 }
 
-/** Allows an unfinished run. If the trace has ended, a skipped message still cannot be assumed to be in flight. */
+/**
+ * The facts with which an unfinished run is allowed. `hasEnded` remembers that the trace is complete, so that a skipped
+ * message is not assumed to be still in flight.
+ */
 const asPrefix = (facts: TraceFacts): TraceFacts => ({ ...facts, complete: false, hasEnded: facts.complete });
 
 /** Whether the instance is unfinished but correct so far. */
@@ -141,7 +149,10 @@ function findExcusedEvents(
   return { excused, used };
 }
 
-/** The reply must follow the trigger, or be the trigger. The call may already have been in flight. */
+/**
+ * The calls whose failure an exception allows, by event index. The failed reply must be the exception's trigger or come
+ * after it. The call itself may have been sent before the trigger.
+ */
 function findFailedCalls(contract: Contract, events: readonly MatchedEvent[]): ReadonlyMap<number, ContractException> {
   const byStatus = new Map<number | undefined, ContractException>();
   const failed = new Map<number, ContractException>();

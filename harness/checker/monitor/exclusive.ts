@@ -36,7 +36,10 @@ function reportOverlaps(
   });
 }
 
-/** One event without a key may enter the fragment for several instances at once. That is not a conflict. */
+/**
+ * Whether a run entered the fragment while another was inside. If one event without a key enters it for both instances,
+ * that is not a conflict.
+ */
 const overlaps = (other: RunInterval, interval: RunInterval): boolean =>
   other.verdict !== interval.verdict &&
   interval.first.position < other.last.position &&

@@ -39,8 +39,9 @@ export function taggedLetters(machine: Machine, { events }: Slice, order: TraceO
 }
 
 /**
- * The end of a found or lost message that is on a lifeline. Nothing waits for the other end, so both are consumed
- * together. Otherwise fifty found messages in flight would force fifty choices before any of them matters.
+ * For a found or lost message, the one end that is on a lifeline; otherwise `both`. Nothing waits for the other end, so
+ * the two ends become one letter. With two letters, the monitor would have to keep open a choice of arrow for each such
+ * message in flight.
  */
 function endOnLifeline(matchedEvent: MatchedEvent, { order, messages }: Contract): 'send' | 'receive' | 'both' {
   if (order === 'strict') return 'both';

@@ -39,7 +39,10 @@ export class InstanceMonitor {
   readonly #surplusStarts: Letter[] = [];
   /** Some event has carried the full key. */
   #isIdentified = false;
-  /** A run restarted before that, so an out-of-order event may follow from the discarded start. */
+  /**
+   * A run restarted before any event carried the full key. A later event may then be out of order only because it
+   * belongs to the discarded start.
+   */
   #hasRestarted = false;
   #lastKeyedPosition: number | undefined;
 
@@ -91,7 +94,7 @@ export class InstanceMonitor {
       if (this.#facts.outcomeOnly === true && violations.length > 0)
         return [...this.#verdicts, this.#verdict('violates')];
       if (violations.length >= VIOLATIONS_MAX) break;
-      // An `ends` event with two positions takes effect at its receipt.
+      // If the send and receipt of an `ends` event are separate letters, the run ends at the receipt.
       if (letter.matchedEvent.rules?.ends === true && letter.end !== 'send' && !isEmpty) this.#finishRun(true);
     }
     if (!this.#run.isEmpty || this.#verdicts.length === 0) this.#finishRun(this.#facts.complete);
@@ -123,12 +126,15 @@ export class InstanceMonitor {
     return result !== 'invalid-start';
   }
 
-  /** The only run that `runs: once` allows has ended. */
+  /** Whether the only run that `runs: once` allows has ended. */
   get #isClosed(): boolean {
     return this.#runsOnce && this.#verdicts.length > 0 && this.#run.isEmpty;
   }
 
-  /** The run is complete and no later event has the full key. Correlation decides where the remaining events belong. */
+  /**
+   * Whether the instance is finished before this letter: its run is complete, and no later event has its full key. The
+   * letter is then skipped, and ../correlation/ decides where it belongs.
+   */
   #isDoneBefore(letter: Letter): boolean {
     if (this.#facts.onSkipped === undefined || this.#runsOnce || !this.#runHasFullKey || breaksRule(letter))
       return false;
@@ -160,17 +166,21 @@ export class InstanceMonitor {
   }
 
   #reportSkipped(letter: Letter, isDeclined: boolean): void {
-    // An event with two positions is reported at its send.
+    // If the send and the receipt are separate letters, the event is reported only once, at its send.
     if (this.#facts.onSkipped === undefined || letter.end === 'receive' || candidatesOf(letter).length === 0) return;
     const isUnidentified = !this.#isIdentified && !this.#hasRestarted;
     const canStart = this.#run.canStartWith(letter);
-    // A second charge of the only active order cannot belong to another order (testdata/instances.txt).
+    // `within` makes the event a likely violation of this run. For example, if only one order is active, a second
+    // "charge card" without an order ID can only be a repetition in that order.
     const isActive = this.#runHasFullKey && (isDeclined || (!canStart && !this.#run.accepts));
     const reason = isActive ? 'within' : isDeclined && isUnidentified ? 'unstarted' : 'past';
     this.#facts.onSkipped(letter.matchedEvent.index, { reason, canStart });
   }
 
-  /** A letter with the full key is not recorded, because the run itself reports it as repeated. */
+  /**
+   * Remembers a letter that would start a second run despite `runs: once`. A letter with the full key is left out,
+   * because the run itself reports it as repeated.
+   */
   #addSurplusStart(letter: Letter): void {
     if (this.#surplusStarts.length < VIOLATIONS_MAX && !this.#hasFullKey(letter.matchedEvent))
       this.#surplusStarts.push(letter);
@@ -192,7 +202,10 @@ export class InstanceMonitor {
     this.#run = this.#newRun();
   }
 
-  /** `isComplete`: the trace is complete or an `ends` event came, so pending messages are missing. */
+  /**
+   * Gives the current run its verdict and starts a new run. `isComplete` is true if the trace is complete or an `ends`
+   * event came; pending messages are then missing.
+   */
   #finishRun(isComplete: boolean): void {
     const run = this.#run;
     run.resolveMatches();
@@ -234,7 +247,10 @@ export class InstanceMonitor {
     });
   }
 
-  /** A later run without the full key may belong to another instance, so its report waits until all are checked. */
+  /**
+   * Records the verdict of a run. If it is not the instance's first run and has no event with the full key, its events
+   * may belong to another instance, so it becomes a candidate in `AnonymousRuns` until all instances are checked.
+   */
   #publish(verdict: InstanceVerdict, report: Report): void {
     const { anonymousRuns: anonymous } = this.#facts;
     const events = [...this.#run.assigned.keys()].filter((index) => this.#uncorrelated.has(index));
@@ -260,16 +276,18 @@ export class InstanceMonitor {
     const collector = outcome === 'violates' ? failed : outcome === 'incomplete' ? unfinished : undefined;
     const stoppedEarly = isSurplus || violations.length >= VIOLATIONS_MAX;
     const [start, end] = [this.#runStart, stoppedEarly ? this.#letters.length : this.#runEnd];
-    // A correct prefix is only completed. It is not reinterpreted as the start of another branch.
+    // If the run is correct so far, the suggested fix only appends messages. It does not reinterpret the events as the
+    // start of another branch.
     const isValidPrefix = outcome === 'incomplete' || (outcome === 'violates' && violations.length === 0);
-    // Events that other instances may have consumed need no edit.
+    // Leaves out the events that this run skipped and that lack the full key. They may belong to another instance, so
+    // the suggested fix (the alignment) must not propose removing them.
     const belongsToRun = ({ matchedEvent }: Letter): boolean =>
       assigned.has(matchedEvent.index) || rejected.has(matchedEvent.index) || this.#hasFullKey(matchedEvent);
     return (verdict) =>
       collector?.add(verdict, () => ({
         contract: this.#machine.contract,
         letters: this.#letters.slice(start, end).filter(belongsToRun),
-        // A run that is followed by another run is over.
+        // If letters follow, they belong to a later run, so this run had to be complete.
         mustComplete: isComplete || isValidPrefix || end < this.#letters.length,
         isValidPrefix,
         isSurplus,

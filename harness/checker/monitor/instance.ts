@@ -12,7 +12,8 @@ import { trialFacts, type InstanceContext, type TraceFacts } from './trace-facts
 /** Checks one instance, and returns a verdict for each of its runs through the diagram. */
 export function checkInstance(machine: Machine, slice: Slice, facts: TraceFacts): InstanceVerdict[] {
   const verdicts = checkWithinLimits({ machine, slice, facts });
-  // If the check stopped early, the remaining events must not look as if they were left to other instances.
+  // If the check stopped early, all events are marked as accounted for. Otherwise the unchecked ones would be reported
+  // as events that no instance consumed.
   if (verdicts.some(stoppedEarly)) for (const { index } of slice.events) facts.accounted?.add(index);
   return verdicts;
 }

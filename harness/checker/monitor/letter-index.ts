@@ -19,7 +19,9 @@ export class LetterIndex {
     this.#letters = letters;
   }
 
-  /** Every message is sent and received at a single position. */
+  /**
+   * Whether every event has its send and receipt at one position of the trace, so that no message is ever in flight.
+   */
   get areInstantaneous(): boolean {
     return (this.#areInstantaneous ??= this.#letters.every(({ end }) => end === 'both'));
   }

@@ -5,7 +5,10 @@ import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../alg
 import type { LetterIndex } from './letter-index.ts';
 import type { ConstraintViolation, MessageEnds, Observation } from './observation.ts';
 
-/** `creating`: the receipt of the creating message is unobserved, and everything else on the lifeline waits for it. */
+/**
+ * In the state `creating`, the creating message was sent but its receipt is unobserved. Everything else on the lifeline
+ * must follow that receipt.
+ */
 type LifelineState = 'uncreated' | 'creating' | 'alive' | 'destroyed';
 
 interface AbsentLifeline extends PendingCreation {
@@ -58,10 +61,12 @@ export class LifetimeMonitor {
   ): boolean {
     if (!this.#isOnLifeline(lifetime, message, occurrence) || lifetime.created.has(message)) return false;
     const state = this.#states[index];
-    // An unobserved receipt may happen after the creation, and an unobserved send before the destruction.
+    // The time of an unobserved end is unknown, so it is assumed to be within the lifetime: a receipt after the
+    // creation, and a send before the destruction.
     const isUnobserved = unobserved === (isReceipt(occurrence) ? 'receipt' : 'send');
     if (isUnobserved && isReceipt(occurrence) && state === 'uncreated') return false;
-    // A second destruction is never excused, because one of the two must follow the other.
+    // That assumption does not cover a second destruction: whichever of the two came last was sent to a destroyed
+    // participant.
     const destroysAgain = (this.#balances[index] ?? 0) <= 0 && lifetime.destroyed.has(message);
     if (isUnobserved && !isReceipt(occurrence) && state === 'destroyed' && !destroysAgain) return false;
     if (state === 'uncreated') return true;
@@ -112,7 +117,8 @@ export class LifetimeMonitor {
         return [{ kind, message, mustFollow: before ?? null, matchedEvent }];
       }
       const isUnobserved = unobserved === (isReceipt(occurrence) ? 'receipt' : 'send');
-      // A self-message destroys the participant at its receipt.
+      // The participant is destroyed at the message's last end on its lifeline. For a self-message that is the receipt,
+      // not the send.
       const isFinalEnd = isReceipt(occurrence) ? !isUnobserved : this.#contract.messages[message]?.to !== lifeline;
       if (created.has(message)) this.#balances[index] = (this.#balances[index] ?? 0) + 1;
       if (destroyed.has(message) && isFinalEnd) {

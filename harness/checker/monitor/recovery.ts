@@ -27,15 +27,18 @@ export function transitionsOf(
 
 /** The result of consuming an event where the diagram does not allow it. */
 export interface ForcedStep {
-  /** The message that the event is consumed as. Only this field may hold an entry copy. */
+  /** The message that the event is consumed as. Only this field may hold an entry copy (`ContractMessage.entry`). */
   readonly message: number;
   /** Required predecessors that come later in the trace. */
   readonly delayed: readonly number[];
-  /** Required predecessors that never come and that start a gap, with their number of missing ends. */
+  /**
+   * Required predecessors that never come, each with its number of missing ends. Only the first message of each series
+   * of missing messages is listed.
+   */
   readonly lost: readonly { readonly message: number; readonly ends: number }[];
-  /** The rest of the gap: messages between those predecessors and the event that never come either. */
+  /** The other missing messages: those between the `lost` ones and the event. */
   readonly lostSuccessors: readonly number[];
-  /** If no other predecessor is listed: the event overtook an earlier event of the same message. */
+  /** The event overtook something. If `delayed` and `lost` are empty, that was an earlier event of the same message. */
   readonly isOvertaking: boolean;
   /** The number of messages that had to come first, and at least 1. */
   readonly cost: number;
@@ -84,7 +87,10 @@ export class Recovery {
     return forced === null ? null : this.#classifyBlockers({ message, ...forced }, letter.position);
   }
 
-  /** An event can be surplus only if its message was already consumed. This is decided at its send. */
+  /**
+   * Whether the event may be rejected as surplus. That requires that the run has already consumed its message, and is
+   * decided at the send, never at a separate receipt.
+   */
   #mayReject({ end }: Letter, { message }: ForcedStep, { consumed }: RecoveryState): boolean {
     return end !== 'receive' && consumed.has(baseOf(this.#machine, message));
   }
@@ -246,7 +252,8 @@ export class Recovery {
   /** Whether the occurrence comes before the forced message is sent again. In a loop, that means in this iteration. */
   #comesLater(occurrence: Occurrence, forcedMessage: number, position: number): boolean {
     const after = (end: Occurrence): number => this.index.nextPosition(end, position);
-    // For an entry copy, the plain message counts too, whether or not the guard holds for it.
+    // Looks for the base message rather than the entry copy, so that a later event counts even if the copy's guard is
+    // false for it.
     const nextPosition = after(2 * this.#baseMessageOf(occurrence) + (occurrence & 1));
     return nextPosition < Infinity && nextPosition <= after(sendOf(forcedMessage));
   }

@@ -15,12 +15,15 @@ import { ConstraintMonitor } from './constraints.ts';
 import { baseOf } from './message-lookup.ts';
 import { transitionsOf, type ForcedStep, type Transition } from './recovery.ts';
 
-/** Maximum number of interpretations kept for one run. */
+/** The limit on `Interpretation`s that are kept for one run. */
 const INTERPRETATIONS_MAX = 64;
 
 type MatchPath = Path<Correction>;
 
-/** The match paths whose constraints forbid the same future events, and the union of their terms. */
+/**
+ * A group of match paths (ways to attribute the run's events to messages; see `Path`) whose constraints forbid the same
+ * future events. `term` is the union of their terms.
+ */
 interface Interpretation {
   readonly term: Term;
   readonly constraints: ConstraintMonitor;
@@ -93,7 +96,7 @@ export class Residual {
     const candidates = candidatesOf(letter);
     const canStep = (term: Term, message: number): boolean => stepTerm(this.#machine, term, message, letter) !== FAIL;
     if (this.#interpretations.length === 0) return candidates.some((message) => canStep(this.#term, message));
-    // The receipt is checked with the send, because a destroyed participant can never receive the message.
+    // A send is tested together with its receipt, so that sending to a destroyed participant is already rejected here.
     const probe: Letter = letter.end === 'send' ? { ...letter, end: 'both' } : letter;
     return this.#interpretations.some(({ term, constraints }) =>
       candidates.some(
@@ -112,7 +115,10 @@ export class Residual {
     return { message: counted, violations: [] };
   }
 
-  /** Enters branches whose guards are false for the letter. */
+  /**
+   * Advances by a letter that enters a branch although the branch's guard is false for it. The caller reports the
+   * violation.
+   */
   advanceAgainstGuard(letter: Letter, denied: readonly Transition[], counted: number): void {
     const messages = denied.map(({ message }) => message);
     const paths = this.#advancePaths(this.#allPaths, letter, messages, counted);
@@ -174,7 +180,9 @@ export class Residual {
     return this.#paths.length > 0 ? this.#paths : singlePath(this.#term);
   }
 
-  /** If no path can consume the letter, the corrections of the first path are kept. */
+  /**
+   * Extends the match paths by a letter. If none can consume it, one path remains, with the corrections of the first.
+   */
   #advancePaths(
     paths: readonly MatchPath[],
     letter: Letter,
@@ -222,7 +230,7 @@ export class Residual {
       transitionsOf(this.#machine, from.term, letter).map(({ message, next }) => ({ from, message, next })),
     );
     return steps.map(({ from, message, next }) => {
-      // A single successor can update the monitor in place.
+      // With only one successor, the constraint monitor can be updated in place instead of being copied.
       const constraints = steps.length === 1 ? from.constraints : from.constraints.copy();
       const observation = observationOf(this.#machine, letter, message);
       return { from, message, constraints, ...stepConstraints(this.#context, constraints, observation, next) };

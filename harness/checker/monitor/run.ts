@@ -143,7 +143,10 @@ export class Run {
     return first;
   }
 
-  /** The enabled arrows. If every event has a single position, arrows that can also be received now are preferred. */
+  /**
+   * The arrows that may come next. If no message of the instance is ever in flight, only the arrows that can be both
+   * sent and received now are listed, provided that there are any.
+   */
   #expectedArrows(): number[] {
     const { machine, letters, facts } = this.#context;
     if (facts.outcomeOnly === true) return [];
@@ -195,9 +198,11 @@ export class Run {
     if (this.#context.facts.order != null || this.rejected.has(call)) return null;
     if (!this.assigned.has(call)) return nesting.isAfterCall(message) ? 'other-run' : null;
     if (matchedEvent.sourced.event.kind === 'reply') return null;
-    // The enclosing call is unknown for the per-value copies of an `each` loop.
+    // The remaining tests are skipped if an `each` loop was expanded, because `NestedCalls` does not know the calls of
+    // the copied messages.
     if (originals !== undefined && originals.size > 0) return null;
-    // A receipt-only event may have been sent before the reply.
+    // An event after the reply to its enclosing call is too late, unless only its receipt was recorded: it may then
+    // have been sent before the reply.
     const isAfterReply = matchedEvent.isLate === true && end !== 'only-receive' && nesting.isBeforeAnswer(message);
     if (isAfterReply && !this.log.wasOvertaken(message)) return 'answered';
     this.#childCounts ??= new ChildEventCounts(nesting);
@@ -222,8 +227,9 @@ export class Run {
   }
 
   /**
-   * Handles a repeat of an event that several instances share, such as "create deployment". Until an event identifies
-   * the instance, the run restarts at the latest possible start. Afterwards it skips messages that it has passed.
+   * Handles a repeat of an event that several instances share, such as "create deployment". If no event has had the
+   * full key yet and the letter can start a run, the run restarts with it. Otherwise the letter is skipped if its
+   * message was already consumed and cannot repeat. Returns null if neither applies.
    */
   #restartOrSkip(letter: Letter): StepResult | null {
     if (!this.#hasConsumedFullKey && this.counts.size > 0 && this.canStartWith(letter)) {

@@ -35,7 +35,7 @@ export function searchEarlierSends(
   letters: readonly Letter[],
   { machine, complete, check }: SendSearchOptions,
 ): readonly Letter[] {
-  // A send cannot move earlier than the first letter.
+  // If only the first letter is receipt-only, its send is already before everything else, so there is nothing to try.
   if (complete && letters.findLastIndex(isReceiptOnly) === 0) return letters;
   const isSmall = letters.length <= LETTERS_MAX && letters.filter(isReceiptOnly).length <= RECEIPT_ONLY_MAX;
   if (complete && !isSmall) return letters;
@@ -59,7 +59,8 @@ export function searchEarlierSends(
 }
 
 /**
- * An unobserved send may belong to a later run. Each letter gives two variants: it alone may start a run, or every
+ * An unobserved send may belong to a later run, so a new run may have to start earlier than the monitor would start it.
+ * Returns two variants for each letter: in one only that letter may start a run (`mayBeginRun`), and in the other every
  * letter up to it may.
  */
 function runStartVariants(letters: readonly Letter[]): readonly (readonly Letter[])[] {
@@ -82,7 +83,10 @@ function assumedSendVariants(letters: readonly Letter[], { contract }: Machine):
   return messages.map(({ index: assumedSent }) => letters.map((letter) => ({ ...letter, assumedSent })));
 }
 
-/** The letter as if the trace already had the assumed message's receipt. Run boundaries are decided without it. */
+/**
+ * Adjusts the letter as if a receipt-only event of its `assumedSent` message came later in the trace. Where runs start
+ * and end is still decided from the original letter.
+ */
 export function withAssumedSend(letter: Letter): Letter {
   const { assumedSent, unobservedSends, lastReceiptOf } = letter;
   if (assumedSent === undefined) return letter;

@@ -44,7 +44,8 @@ export class ViolationLog {
   addRule(letter: Letter, kind: ViolationKind, message: number | null, text: string): void {
     const arrow = message === null ? null : arrowOf(this.#machine, message);
     const isErrorReply = kind === 'wrong-status' && this.#machine.contract.messages[message ?? -1]?.kind === 'reply';
-    // A forbidden event replaces no arrow. An error reply replaces the same reply with a successful status.
+    // The arrows to list as expected instead: none for a forbidden event or a repeated write, and for an error reply
+    // its own arrow, which expected a success.
     const isSurplus =
       kind === 'forbidden' || (kind === 'repeated' && letter.matchedEvent.rules?.repeatedWrite !== undefined);
     const expected = isSurplus ? [] : isErrorReply ? [arrow ?? -1] : this.#expectedArrows();
@@ -117,7 +118,8 @@ export class ViolationLog {
   }
 
   #orderViolation(letter: Letter, kind: ViolationKind, arrow: number, mustFollow: number | null): Violation {
-    // The event's own arrow may be half enabled (its send but not its receipt). It is not listed as an alternative.
+    // The event's own arrow is left out of the expected ones. It can be enabled although the event is wrong, if its
+    // send is allowed but its receipt is not.
     const observed = kind === 'missing' ? mustFollow : arrow;
     const expected = this.#expectedArrows().filter((other) => other !== observed);
     return { kind, arrow, event: quote(letter.matchedEvent.sourced), mustFollow, expected, text: '' };

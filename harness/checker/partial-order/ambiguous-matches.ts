@@ -27,7 +27,10 @@ export interface AmbiguousMatch {
 
 /** Maximum number of enclosing calls to compare an event with. With more, the event counts as ambiguous. */
 const COMPARED_MAX = 1_000;
-/** Maximum length of a chain of calls in which each depends on a later one. */
+/**
+ * The limit on passes over the events. Each pass follows one more link of a chain in which a call's match depends on a
+ * later call.
+ */
 const PASSES_MAX = 20;
 /** Maximum number of ancestors to follow, as in `TraceMatcher`. */
 const PARENTS_MAX = 1_000;
@@ -74,7 +77,8 @@ export function mayBelongTo(
   if (key.size === 0) return true;
   const conflicts = (values: Iterable<readonly [string, string]>): boolean =>
     [...values].some(([name, value]) => (key.get(name) ?? value) !== value);
-  // A call and its reply share their values, so an event that captures none may still belong to a single instance.
+  // The matcher copies key values between a call and its reply. So an event that captures no value itself may still be
+  // known to belong to another instance.
   if (!isUnmatched && result !== undefined && conflicts(result.values))
     return candidates.some(({ captures }) => captures.size > 0 && !conflicts(captures));
   return candidates.some(({ captures }) => !conflicts(captures));

@@ -30,7 +30,10 @@ export function findUnorderedConstraint(
   return null;
 }
 
-/** Whether the letter matches at most one message. The copies that enter a fragment count as their base message. */
+/**
+ * Whether the letter matches at most one message. An entry copy (`ContractMessage.entry`) counts as the message that it
+ * copies.
+ */
 const hasOneCandidate = (bases: readonly number[], letter: Letter): boolean =>
   unique(candidatesOf(letter).map((message) => bases[message] ?? message)).length < 2;
 
@@ -67,7 +70,7 @@ function scopesOf(machine: Machine): ConstraintScope[] {
         includes: isOneOf(messages),
       })),
     ),
-    // Which event enters a fragment depends on all earlier events.
+    // All events are included, because any earlier event can decide which event enters the fragment.
     ...constraints.criticals.map((): ConstraintScope => ({
       reason: 'a critical fragment excludes other instances',
       includes: () => true,

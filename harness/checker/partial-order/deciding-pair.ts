@@ -65,7 +65,10 @@ function bisect(max: number, holds: (count: number) => boolean): number {
   return high;
 }
 
-/** The letters exchange positions. That is safe because the monitor only compares them. */
+/**
+ * The outcome with the letters in this order. Each letter takes the position of the letter that it replaces, which is
+ * safe because the monitor only compares positions with each other.
+ */
 function outcomeInOrder({ letters, check }: Reorderable, order: readonly number[]): Outcome {
   const positions = letters.map(({ position }) => position);
   const moved = order.flatMap((index, offset): Letter[] => {

@@ -6,7 +6,10 @@ import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../autom
 import { countWhile } from '../base/binary-search.ts';
 import { groupBy } from '../base/group-by.ts';
 
-/** All occurrences that a letter can match. An entry copy has its own send, but shares its message's receipt. */
+/**
+ * All occurrences that a letter can match. An entry copy (`ContractMessage.entry`) has its own send, but shares its
+ * message's receipt.
+ */
 export function candidateOccurrences({ bases }: Machine, letter: Letter): readonly Occurrence[] {
   return candidatesOf(letter).flatMap((message) =>
     occurrencesOf(message, letter.end).map((end) =>

@@ -46,7 +46,10 @@ export function searchLinearizations(setting: TransitionContext, order: PartialO
   return { found, mayHaveSeveralRuns: true };
 }
 
-/** The term alone does not determine the effect of such a letter. */
+/**
+ * Whether the letter needs `MultiRunModel`: it breaks a rule, ends the run or has a wrong status, so the residual term
+ * alone does not determine its effect.
+ */
 const needsMultiRunModel = (letter: Letter): boolean =>
   breaksRule(letter) || letter.matchedEvent.rules?.ends === true || letter.matchedEvent.messages.length === 0;
 
@@ -156,7 +159,9 @@ class LinearizationSearch<S> {
     return true;
   }
 
-  /** The letters after the deciding one are appended in trace order. */
+  /**
+   * Records an order with this outcome: the letters consumed up to `last`, and then the remaining ones in trace order.
+   */
   #record(ending: OrderOutcome, last: SearchNode<S>): void {
     if (this.#found.has(ending)) return;
     const consumed = new Set<number>();
@@ -176,7 +181,10 @@ const ENDINGS: readonly unknown[] = [
 ] satisfies readonly OrderOutcome[];
 const isEnding = (next: unknown): next is OrderOutcome => ENDINGS.includes(next);
 
-/** The full model of an instance, with repeated runs and skipped events. It allows no reduction. */
+/**
+ * The full model of an instance, with repeated runs and skipped events. No letters are independent in it, so every
+ * order is explored.
+ */
 class MultiRunModel implements Model<InstanceState> {
   readonly #steps: InstanceTransitions;
   readonly initial: InstanceState;

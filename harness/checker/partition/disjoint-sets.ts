@@ -2,7 +2,7 @@ import { IntColumn } from '../../trace/index.ts';
 
 /** Union-find over non-negative integers. The root of a set is its smallest element. */
 export class DisjointSets {
-  /** The distance from each element to its parent. */
+  /** For each element, how much smaller its parent is. A root has 0. */
   readonly #up = new IntColumn();
 
   rootOf(element: number): number {

@@ -6,15 +6,21 @@ import { TraitReader, type EventTraits } from './event-traits.ts';
 export interface EventClass extends EventTraits {
   /** The position in `EventClasses.all`. */
   readonly number: number;
-  /** Identifies the class across the batches of one check. */
+  /** A number that identifies the class across all batches of one check, whereas `number` holds for one index only. */
   readonly id: number;
   readonly flags: number;
   readonly firstEvent: number;
-  /** For each slot, the column of its identifier attribute. */
+  /**
+   * For each of the `slots`: the column of the index that holds its attribute, or null if the value is the same for all
+   * events of a shape.
+   */
   readonly columns: readonly (IntColumn | null)[];
 }
 
-/** Classifies the events of an index for one contract, matching one event of each shape. */
+/**
+ * Classifies the events of an index for one contract. The index gives one shape to events with the same participants,
+ * kind, label, status and matched attributes, so only one event of each shape is matched.
+ */
 export class EventClasses {
   readonly all: EventClass[] = [];
   readonly index: TraceIndex;

@@ -22,7 +22,7 @@ import { NO_VALUES } from '../matching/value-sets.ts';
 import { isUndrawnWrite } from '../summary/undrawn-writes.ts';
 import { isAttributeName, relayLinksOf } from './projection.ts';
 
-/** A value that the checker only compares with other values. */
+/** A value of an event, such as an order ID, that the checker only compares with the values of other events. */
 export interface Slot {
   /** `own` and `captured` are parameter values. `request` identifies the attempts of a retried call. */
   readonly role: 'own' | 'captured' | 'relay' | 'request' | 'participant' | 'placeholder' | 'write';
@@ -37,12 +37,12 @@ export interface EventTraits {
   /** Equal for two events exactly if they differ only in the values of their slots. */
   readonly key: string;
   readonly kind: TraceEvent['kind'];
-  /** It is a reply after which some call may be retried. */
+  /** The event is a reply after which some call may be retried. */
   readonly isRetryable: boolean;
   readonly candidates: readonly Candidate[];
-  /** It may belong to an instance: it may match an arrow or a rule of the binding. */
+  /** The event may belong to an instance, because it may match an arrow or a rule of the binding. */
   readonly isMatchable: boolean;
-  /** It can affect a verdict for that or another reason. */
+  /** The event can affect a verdict, because it is matchable or for another reason. */
   readonly isRelevant: boolean;
   readonly isPrecondition: boolean;
   readonly isBetweenParticipants: boolean;

@@ -8,7 +8,7 @@ import type { EventClasses } from './event-classes.ts';
 import { joinByValues, joinCriticalSections, joinRetries } from './joins.ts';
 import { UnlinkedReplies } from './unlinked-replies.ts';
 
-/** A JavaScript array cannot grow much longer. */
+/** The limit on events in one partition. A JavaScript array cannot grow much longer. */
 const MEMBERS_MAX = 100_000_000;
 
 /** Appends an event to a partition's list. Throws `LimitExceeded` if the list is full. */
@@ -137,7 +137,8 @@ export class Partitions {
     for (let event = 0; event < index.size; event++) {
       const traceId = traceIds[event] ?? 0;
       if (hasMembers[traceId] === 0) continue;
-      // The first event of a trace decides whether the trace is in scope, and with it its unmatched traffic.
+      // The first event of a trace is kept even if it matches nothing, because it decides whether the trace is in
+      // scope, and so whether its unmatched events are listed.
       const isNeeded =
         isMember[event] === 1 || (isScoped && (hasMembers[traceId] === 1 || classes.of(event).isBetweenParticipants));
       hasMembers[traceId] = 2;
@@ -167,7 +168,8 @@ export class Partitions {
       if (isMember[event] === 0) continue;
       if (byParent >= 0) sets.join(byParent, event);
       if (byCall >= 0) sets.join(byCall, event);
-      // Two replies to the same missing call are still two replies to one call.
+      // Replies to a call that is not in the trace are joined with each other, so that a duplicate reply is still
+      // detected.
       else if (replyTo !== 0 && index.eventOf(replyTo) === NO_EVENT) anchors[replyTo] = event + 1;
     }
   }

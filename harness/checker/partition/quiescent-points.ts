@@ -40,10 +40,12 @@ export function quiescentPoints(
     .map((scan, at) => ({ name: contract.key[at], ...lifetimesOf(scan) }))
     .sort((a, b) => b.size - a.size);
   const isOneInstance = (finest?.size ?? 0) <= 1;
-  // A rule's event without a key applies to all instances, and `each` is expanded over all runs of an instance.
+  // Two cases cannot be cut: an event without a key that triggers a rule applies to all instances, and an `each` loop
+  // is expanded with the values of all runs of an instance.
   if ((contract.forbidden ?? contract.ends ?? contract.exceptions) !== undefined && !isOneInstance) return null;
   if (isOneInstance && hasEach(contract)) return null;
-  // Trace IDs are not the key if some event lacks one, but in a segment without that event they would be.
+  // Trace IDs serve as the key only if every event has one. If some event lacks one, a segment without that event would
+  // be split by trace ID, unlike the whole partition.
   const lacksTraceId = (event: number): boolean => classes.of(event).isMatchable && index.traceId.get(event) === 0;
   if (contract.key.length === 0 && finest?.size !== 0 && events.some(lacksTraceId)) return null;
 

@@ -4,7 +4,10 @@ import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
 import type { Partitions } from './partitions.ts';
 
-/** Near misses kept for each key value. They only improve the text of a violation. */
+/**
+ * The limit on near misses (events that nearly match an arrow) that are kept for each key value. They only improve the
+ * text of a violation.
+ */
 const NEAR_MISSES_MAX = 100;
 
 /** The facts about an entire trace that no single partition can supply. */

@@ -3,7 +3,10 @@ import { HAS, IntColumn, NO_EVENT, SHAPE } from '../../trace/index.ts';
 import type { EventClass, EventClasses } from './event-classes.ts';
 import { keySlotsOf, type Joining } from './joins.ts';
 
-/** The calls and replies between two participants, under one trace ID, since no call was open. */
+/**
+ * The calls and replies between two participants under one trace ID, since the last moment at which none of their calls
+ * was open.
+ */
 interface Burst {
   readonly events: number[];
   /** The number of open calls by key. The empty key stands for calls without one. */
@@ -17,7 +20,7 @@ const isUnlinked = ({ kind, flags }: EventClass): boolean => kind === 'reply' &&
 /** A reply without `replyTo` answers one of the open calls in the opposite direction. This keeps them in one partition. */
 export class UnlinkedReplies {
   readonly #classes: EventClasses;
-  /** For each shape of a call or reply, a number for its caller and callee, from 1. */
+  /** For each shape of a call or reply, its channel: a number from 1 that identifies the caller and the callee. */
   readonly #channels = new IntColumn();
   /** The latest unlinked reply of each channel. */
   readonly #lastUnlinked = new Map<number, number>();

@@ -23,7 +23,7 @@ export interface MatchedExample {
 export interface Items {
   /** One event of each kind, for the warnings about names in the binding. */
   readonly examples: SourcedEvent;
-  /** One event of each kind before adaptation, from which the check's plan can be made again. */
+  /** One event of each kind as it was before `prepareEvents`, from which the `CheckPlan` can be made again. */
   readonly planned: SourcedEvent;
   readonly unobservable: { readonly participant: string; readonly reason: string };
   readonly matched: MatchedExample;

@@ -12,7 +12,10 @@ import type { MatchedExample, PartitionResult, Row, Total } from './partition-re
 /** Warnings count at most this many occurrences of one kind. */
 const REPEATS_MAX = 10_000_000;
 
-/** Turns a merged result into a verdict. Coverage and vacuity are decided here, over all partitions. */
+/**
+ * Turns a merged result into a verdict. Coverage, and whether nothing matched at all (`vacuous`), are decided here,
+ * over all partitions.
+ */
 export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
   const { planned, unobservable, unlisted = [] } = result.tables;
   const plan = planFitted(contract, { events: firsts(planned), unobservable: firsts(unobservable) });

@@ -7,7 +7,10 @@ import { statuslessReplyCount } from '../summary/warnings.ts';
 import type { MatchedExample, PartitionResult, Row } from './partition-result.ts';
 import { ResultBuilder } from './result-builder.ts';
 
-/** The tables that are the same for all partitions of a variant: everything but instances, latencies and unmatched events. */
+/**
+ * The tables that are equal for all partitions with the same signature (see `Signatures`): everything but instances,
+ * latencies and unmatched events.
+ */
 export function tabulate(findings: Findings): PartitionResult['tables'] {
   const { inside, ignored = [], foreign = [], failed, sharedCounts = [], counted = [], reason } = findings;
   const builder = new ResultBuilder();

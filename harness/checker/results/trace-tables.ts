@@ -11,13 +11,13 @@ import type { ResultBuilder } from './result-builder.ts';
 import { plainEvent } from './tabulate.ts';
 
 /**
- * How many of the most frequent kinds of unmatched event are kept. As many again are kept for having a new kind of
- * label.
+ * How many of the most frequent kinds of unmatched event are kept. The same number of rarer kinds are kept too, if
+ * their label is unlike those kept so far.
  */
 const UNMATCHED_MAX = 1_000;
 const DANGLING_MAX = 10_000;
 
-/** `isUnmatched` marks the members that matched no arrow. */
+/** Adds the tables for an entire index. `isUnmatched` marks the events of its partitions that matched no arrow. */
 export function addTraceTables(
   builder: ResultBuilder,
   contract: Contract,
@@ -35,7 +35,8 @@ export function addTraceTables(
   for (const warning of counted) builder.count('warnings', warning.key, warning);
   addExamples(builder, partitions);
   addUnmatched(builder, partitions, contract, isUnmatched);
-  // Keyed by the field, so that only the first batch's IDs are named.
+  // There is one row for `replyTo` and one for `parent`. Merging keeps the first text of a row, so only the first
+  // batch's IDs are named.
   for (const text of danglingIdWarnings(danglingEvents(partitions), []))
     builder.count('dangling', String(text.includes('replyTo')), text);
 }
@@ -55,7 +56,8 @@ function addExamples(builder: ResultBuilder, { index, classes, hasSeveralClocks 
     add(samples.get(`${index.line.get(event)} ${index.seq.get(event)}`) ?? index.eventAt(event), kind);
   };
   if (hasSeveralClocks && index.originals === undefined)
-    // A domain that occurs only once is probably a typo, so two of each are kept.
+    // Keeps two events of each clock domain, because `isolatedClockWarnings` treats a domain that occurs only once as a
+    // typo.
     for (const column of [index.domain, index.receivedDomain]) {
       const counts = new Uint32Array(index.texts.size);
       for (let event = 0; event < index.size; event++)

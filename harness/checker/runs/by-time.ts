@@ -20,18 +20,21 @@ const endOf = ({ requests }: Group): number => latest(requests.map(({ endMs }) =
 const firstStepOf = ({ counts }: Group): Step | undefined =>
   [...counts.keys()].sort((one, other) => one.first - other.first)[0];
 
-/** Moves parts into the runs, and returns those that fit none. The steps nearest to `anchor` go first. */
+/**
+ * Moves parts (groups of requests that are not a run by themselves) into the runs, and returns the parts that fit no
+ * run. The steps that are drawn nearest to `anchor` are assigned first.
+ */
 export function attachByTime(runs: readonly Group[], parts: readonly Group[], anchor: Step): Group[] {
   const distanceOf = (step: Step | undefined): number => Math.abs((step?.first ?? Infinity) - anchor.first);
   const left = [...groupBy(parts, firstStepOf)]
     .sort(([one], [other]) => distanceOf(one) - distanceOf(other))
     .flatMap(([step, candidates]) => {
       if (step === undefined) return candidates;
-      // A failed request probably ended a run of its own.
+      // A failed request probably ended a run of its own, so it is not used to complete another run.
       const isFailed = ({ requests }: Group): boolean => requests.some((request) => request.isFailed);
       let pending = candidates.filter((part) => !isFailed(part));
-      // Retry with start times only, because a server may log the end of a request after its client has sent the next
-      // one.
+      // The second round uses start times only, because a server may log the end of a request after its client has sent
+      // the next one.
       for (const endsOf of [REAL_ENDS, STARTS])
         for (let before = Infinity; pending.length > 0 && pending.length < before;)
           [before, pending] = [pending.length, fillWindows(runs, pending, { step, endsOf })];
@@ -52,8 +55,8 @@ const STARTS: Round['endsOf'] = ({ startMs }) => startMs;
 const CANDIDATES_MAX = 64;
 
 /**
- * Assigns one part to each run that can still take the step. Earliest deadline first leaves the fewest runs without
- * one.
+ * Gives one part to each run that still lacks the step, and returns the parts that remain. The run whose `Window` ends
+ * first chooses first, which leaves the fewest runs without a part.
  */
 function fillWindows(runs: readonly Group[], parts: readonly Group[], round: Round): Group[] {
   const { step, endsOf } = round;
@@ -65,7 +68,8 @@ function fillWindows(runs: readonly Group[], parts: readonly Group[], round: Rou
   for (const { run, fromMs, toMs } of windows) {
     const [low, high] = [countWhile(free, ({ ms }) => ms < fromMs), countWhile(free, ({ ms }) => ms <= toMs)];
     const fits = ({ part, endMs }: (typeof free)[number]): boolean => endMs <= toMs && hasRoomFor(run, part);
-    // A run's first request is the latest one before its others.
+    // If the run has no earlier step, the part would be its first request. It then takes the latest part that fits,
+    // which is the closest to its other requests.
     const first = fromMs === -Infinity ? Math.max(0, high - CANDIDATES_MAX) : low;
     const candidates = free.slice(first, Math.min(high, first + CANDIDATES_MAX));
     const at = fromMs === -Infinity ? candidates.findLastIndex(fits) : candidates.findIndex(fits);

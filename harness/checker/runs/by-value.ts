@@ -1,4 +1,4 @@
-/** Groups the requests that echo a value, unless the value is one that several runs share. */
+/** Groups the requests that carry the same value, such as a session ID, unless several runs share that value. */
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { groupBy } from '../base/group-by.ts';
 import type { RequestSummary, Step } from './types.ts';
@@ -7,20 +7,20 @@ import type { EchoedValue } from './values.ts';
 /** Requests that values have joined. */
 export interface Group {
   readonly requests: RequestSummary[];
-  /** How often it has each step. */
+  /** How often the group has each step. */
   readonly counts: Map<Step, number>;
   readonly links: Link[];
 }
 
 /** A value and the requests that have it, the earliest first. */
 export interface Link {
-  /** Its first occurrence in a request. */
+  /** The first occurrence of the value in a request, as opposed to a response. */
   value: EchoedValue;
   readonly requests: RequestSummary[];
   /** The request whose response had the value before any request did. */
   readonly issuer: RequestSummary | undefined;
   readonly names: Set<string>;
-  /** No response issued it, and no other value is sent under its name, as with an API key. */
+  /** No response issued the value, and no other value is sent under its name, as with an API key. */
   isConstant: boolean;
 }
 
@@ -30,7 +30,10 @@ export interface Grouping {
   readonly shared: readonly Link[];
 }
 
-/** Joins by the most specific value first, so that a shared value is recognized by the complete runs that it would merge. */
+/**
+ * Groups requests by their values. The most reliable values join first (see `rankOf`). A value that several runs share
+ * is then recognized, because joining by it would merge runs that are already complete.
+ */
 export function groupByValue(requests: readonly RequestSummary[], names: ReadonlySet<string> | undefined): Grouping {
   const groupOf = new Map(requests.map((request) => [request, groupWith(request)]));
   const start = requests.reduce((first, { steps }) => Math.min(first, ...steps.map((step) => step.first)), Infinity);
@@ -49,7 +52,8 @@ export function groupByValue(requests: readonly RequestSummary[], names: Readonl
   const links = linksOf(requests)
     .filter((link) => names === undefined || [...link.names].some((name) => names.has(name)))
     .sort((one, other) => rankOf(one) - rankOf(other) || one.requests.length - other.requests.length);
-  // A value that only a request and its retry have is accepted once one of them has found its run.
+  // Rejected values get a second try. A value that only a request and its retry have looks shared at first, but is
+  // accepted once one of the two has joined its run.
   const shared = links.filter((link) => !tryJoin(link)).filter((link) => !tryJoin(link));
   return { groups: [...new Set(groupOf.values())], shared };
 }
@@ -69,9 +73,9 @@ export function groupWith(request: RequestSummary): Group {
 }
 
 /**
- * Ranks a value's reliability for joining, with 0 as the best. A stale cookie links the end of one run to the start of
- * the next, and a small number may be a coincidence. For a value that only undrawn requests have, sharing cannot be
- * detected until those requests have joined their runs.
+ * Ranks how reliably a value identifies a run, with 0 as the best. A small number may be equal by coincidence. A value
+ * that only undrawn requests have cannot be recognized as shared until those requests have joined their runs. A cookie
+ * ranks last, because a stale one links the end of one run to the start of the next.
  */
 function rankOf({ value, requests }: Link): number {
   if (value.isAmbient) return 3;
@@ -79,7 +83,10 @@ function rankOf({ value, requests }: Link): number {
   return value.isUnique ? 0 : 1;
 }
 
-/** A response that repeats a known value, such as a search result, does not link its request to that value. */
+/**
+ * Finds the requests that have each value. A response that only repeats a known value, such as a search result, does
+ * not link its request to that value.
+ */
 function linksOf(requests: readonly RequestSummary[]): Link[] {
   const links = new Map<string, Link>();
   for (const request of requests)
@@ -104,8 +111,9 @@ function linksOf(requests: readonly RequestSummary[]): Link[] {
 }
 
 /**
- * Whether the value is shared by several runs. If joining would exceed the maximum of one step, that is a fault of one
- * run. If it would exceed that of several steps, or of all steps outside loops, these are separate runs.
+ * Whether several runs share the value, so that it must not join these groups. If joining would repeat just one step
+ * too often, that is taken as a fault of one run. The groups are separate runs if it would repeat two steps too often,
+ * or the only step that has a limit, or the first step with a value that may outlive a run.
  */
 function isShared({ value, isConstant }: Link, groups: readonly Group[], start: number): boolean {
   const counts = new Map<Step, number>();

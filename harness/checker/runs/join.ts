@@ -48,7 +48,10 @@ const unjoined = (groups: readonly Group[]): Run => ({
   guessed: [],
 });
 
-/** The step that the most groups have, preferring one that a run has only once. Each group with it is a run, and the others may be parts of those. */
+/**
+ * The step that the most groups have, preferring a step that occurs only once per run. Each group with this step counts
+ * as a run, and the other groups may be parts of those runs.
+ */
 function commonestStep(groups: readonly Group[]): Step | undefined {
   const counts = new Map<Step, number>();
   for (const group of groups) for (const step of group.counts.keys()) counts.set(step, (counts.get(step) ?? 0) + 1);

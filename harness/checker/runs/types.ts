@@ -33,10 +33,13 @@ export interface Run {
 
 /** The place of one trace in a run. */
 export interface Membership {
-  /** The run's position among all runs, and the trace ID that its events get. That is undefined if no value joined any. */
+  /**
+   * The run's position among all runs, and the trace ID that its events get. `name` is undefined if no value joined any
+   * run of the recording.
+   */
   readonly index: number;
   readonly name: string | undefined;
-  /** It was assigned by time, among runs that overlap. */
+  /** The trace was assigned to the run by time, although another run was active too. */
   readonly isGuessed: boolean;
   /** Some requests of the recording joined no run. */
   readonly hasLeftovers: boolean;

@@ -4,13 +4,16 @@ import type { TraceEvent } from '../../trace/index.ts';
 
 /** One occurrence of a value. */
 export interface EchoedValue {
-  /** A small number is prefixed with what it counts, as in `order:17`. */
+  /**
+   * The value. A small number is prefixed with the resource that it identifies, as in `order:17`, so that it differs
+   * from `user:17`.
+   */
   readonly text: string;
   /** The query parameter, header, cookie or body field that holds it, in lowercase, or `path`. */
   readonly name: string;
   /** True if the value occurs in a request, false if in a response. */
   readonly isSent: boolean;
-  /** It could not occur twice by chance. Other values count only if a response issued them. */
+  /** The value is too random to occur twice by chance. Other values count only if a response issued them. */
   readonly isUnique: boolean;
   /** A cookie or an `Authorization` header, which a client keeps sending after its run has ended. */
   readonly isAmbient: boolean;
@@ -20,7 +23,10 @@ export interface EchoedValue {
 export const PATH = 'path';
 
 const HTTP_PART = /^http\.(request|response)\.(header|cookie|body)\.(.+)$/u;
-/** A `Referer` names the previous page, which may belong to the previous run. */
+/**
+ * Headers whose values never join requests. That includes `Referer`: it names the previous page, which may belong to
+ * the previous run.
+ */
 const IGNORED_HEADER =
   /^(?:accept.*|content-.*|sec-.*|if-.*|access-control-.*|x-forwarded-.*|x-b3-.*|(?:set-)?cookie|host|origin|referer|user-agent|date|etag|expires|last-modified|server|via|traceparent|tracestate|baggage|b3)$/u;
 const INFRASTRUCTURE = /^(?:http|url|net|network|server|client|process|thread|host|otel|db|rpc|code|user_agent)\./u;
@@ -55,7 +61,7 @@ interface Place {
   readonly name: string;
   readonly isSent: boolean;
   readonly isAmbient?: boolean;
-  /** What the value identifies, if its place suggests an ID. */
+  /** The kind of object that the value identifies, such as `order`, if its name or position suggests an ID. */
   readonly resource?: string | undefined;
 }
 
@@ -112,7 +118,10 @@ class Collector {
   }
 }
 
-/** A long number is usually a time, unless its place suggests an ID. */
+/**
+ * Whether a text is too random to occur twice by chance. A long number is usually a time, so it counts only where an ID
+ * is expected (`isIdPlace`).
+ */
 function looksUnique(text: string, isIdPlace: boolean): boolean {
   if (text.length < 8 || !TOKEN.test(text) || DATE_OR_VERSION.test(text)) return false;
   if (/^\d+$/u.test(text)) return isIdPlace && !/^1\d{9}(?:\d{3})?$/u.test(text);

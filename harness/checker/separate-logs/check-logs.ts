@@ -127,7 +127,9 @@ function failedCalls(matchedLogs: readonly MatchedLog[]): FailedCalls {
   return longest;
 }
 
-/** Clock domains do not order events across logs. */
+/**
+ * Removes an event's clock domains. They are not used here, because events of different logs are never ordered by time.
+ */
 function withoutDomain(sourced: SourcedEvent): SourcedEvent {
   const { domain, receivedDomain, ...event } = sourced.event;
   return domain === undefined && receivedDomain === undefined ? sourced : { ...sourced, event };

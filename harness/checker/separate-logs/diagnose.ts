@@ -28,7 +28,8 @@ export function diagnose(model: LogModel, entries: EntriesByLog, furthest: reado
   }
   const cut = model.isTruncated ? null : model.search(entries, { isTruncated: true });
   if (cut?.outcome === 'conforms') return diagnoseMissing(model, entries, progresses, TRUNCATION_HINT);
-  // Still report the incomplete log, although it may not be the only problem.
+  // The search for truncated logs exceeded a limit. The missing event is still reported, although it may not be the
+  // only problem.
   if (cut?.outcome === 'inconclusive')
     return diagnoseMissing(
       model,

@@ -15,7 +15,7 @@ export type EntriesByLog = readonly (readonly EventEntry[])[];
 interface EntryOptions {
   /** Whether the event may belong to another instance. */
   readonly isOptional: (matched: MatchedEvent) => boolean;
-  /** Maps a message to its lost copy. */
+  /** Maps a message that may be lost to its copy without a receiver (see `withLostCopies`). */
   readonly lostCopies: ReadonlyMap<number, number>;
 }
 
@@ -77,7 +77,7 @@ export function observedEnds(
   const definition = contract.messages[message];
   return {
     send: point !== 'receive' && isAt(lifelines, definition?.from) ? sendOf(message) : null,
-    // A copy that marks the entry to a fragment shares the receipt of its original.
+    // An entry copy (`ContractMessage.entry`) has its own send, but shares the receipt of the message that it copies.
     receipt:
       point !== 'send' && kind !== 'lost' && isAt(lifelines, definition?.to)
         ? receiptOf(definition?.entry?.of ?? message)

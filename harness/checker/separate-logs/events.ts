@@ -53,7 +53,7 @@ export function matchLogs(contract: Contract, logs: readonly NamedLog[], { cut =
   const dropped = new Set<string>();
   const matchedLogs = logs.map((log) => {
     const { events } = log.trace;
-    // In a truncated log, any call may have had a reply.
+    // In a truncated log, the reply to any call may have been cut off, so no call is treated as unanswered.
     const options = cut ? { hasParents: hasParents(events) } : matcherOptions({ begun: false, events });
     const matchedLog = matchLog(contract, log, new TraceMatcher(contract, options), dropped);
     const shifted = shiftedBy(matchedLog, firstIndex);
@@ -142,7 +142,8 @@ function withoutDescendants(
         descendants.add(child);
         pending.push(child);
       }
-  // Keep the dropped attempt itself: it may be the last one in another log.
+  // Only the descendants of a dropped attempt are removed. The attempt itself stays, because it may be the last one in
+  // another log.
   const isDescendant = ({ sourced: { event } }: MatchedEvent): boolean =>
     (event.parent !== undefined && (dropped.has(event.parent) || descendants.has(event.parent))) ||
     (event.replyTo !== undefined && descendants.has(event.replyTo)) ||

@@ -112,7 +112,8 @@ function searchRuns({ model, originals }: Variant, entries: EntriesByLog, key: S
   const singleRun = model.search(entries);
   const mayRepeat = singleRun.outcome === 'violates' && (key.size === 0 || hasBoundedRuns(contract));
   const repeated = mayRepeat ? model.search(entries, { isRepeated: true }) : null;
-  // With `runs: once` the logs violate either way, so an inconclusive search must not hide that.
+  // With `runs: once`, the logs violate whether or not they fit several runs. So an inconclusive search for several
+  // runs must not replace the violation.
   const isRepeated =
     repeated?.outcome === 'conforms' || (repeated?.outcome === 'inconclusive' && contract.runs !== 'once');
   const result = isRepeated ? repeated : singleRun;
@@ -142,6 +143,9 @@ function hasOptionalReceipt(model: LogModel, entries: EntriesByLog): boolean {
   );
 }
 
-/** A keyed instance restarts only when its run cannot continue, which never happens with an unbounded loop. */
+/**
+ * Whether the diagram has no unbounded loop. An instance with a key starts a new run only when its run cannot continue,
+ * which never happens with such a loop.
+ */
 export const hasBoundedRuns = ({ term }: Contract): boolean =>
   !nodesOf(term).some((node) => node.kind === 'concurrent' || (node.kind === 'loop' && node.max === null));

@@ -43,8 +43,8 @@ export function withLostCopies(contract: Contract): LossyContract | null {
 }
 
 /**
- * Excludes fragment entries, which already have copies, preconditions, and overtaken messages, whose receipts are
- * placed separately.
+ * Whether a message can get a lost copy. That excludes messages with entry copies (`ContractMessage.entry`),
+ * preconditions and the messages that depend on them, and overtaken messages, whose receipts are placed separately.
  */
 function canCopy({ messages, standing, term }: Contract, { index, entry }: ContractMessage): boolean {
   return (

@@ -9,7 +9,10 @@ export interface FilteredLog {
   readonly misplaced: readonly MatchedEvent[];
 }
 
-/** Removes the messages between other participants. Events that match a binding rule stay, as rules have no ends. */
+/**
+ * Removes the messages that neither come from nor go to the log's participants. An event that matches a binding rule
+ * stays, because a rule applies in any log.
+ */
 export function separateMisplaced(contract: Contract, log: MatchedLog): FilteredLog {
   const isOwn = (matched: MatchedEvent): boolean =>
     matched.rules !== undefined || hasEndAt(contract, log.lifelines, matched);

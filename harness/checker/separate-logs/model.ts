@@ -23,7 +23,7 @@ export interface CheckLogsOptions {
   };
 }
 
-/** The atomicity of critical fragments cannot be checked without a common clock. */
+/** No critical fragment blocks other branches here, because that cannot be checked without a common clock. */
 const NO_CRITICALS: ReadonlySet<number> = new Set();
 
 interface SearchOptions {
@@ -100,7 +100,10 @@ export class LogModel {
     return this.contract.messages[messageOf(occurrence)]?.drawn ?? null;
   }
 
-  /** Builds the search input for one log. An optional receipt that it never records counts as unobserved. */
+  /**
+   * Builds the search input for one log. If the log never records the receipt of a message that may be lost, that
+   * receipt counts as unobserved.
+   */
   #logOf(entries: readonly EventEntry[], log: number): Log {
     const { sets } = this.interaction.terms;
     const observable = this.observable[log] ?? 0;

@@ -165,7 +165,7 @@ class Search {
       if (!this.#mayGoFirst(state, log, unfinished, hidden)) continue;
       const successor = this.#successor(state, log, hidden);
       if (simplest === null || this.#isSimpler(successor, simplest)) simplest = successor;
-      // A successor that is simpler than the current state is good enough.
+      // Stop looking at other logs once this one is a dead end, or gives a simpler state than the current one.
       if (simplest.terms.size === 0 || this.#isSimpler(simplest, state)) break;
     }
     if (simplest !== null) return simplest.terms.size === 0 ? [] : [simplest];

@@ -316,7 +316,10 @@ export class WeakDeriver {
     return distinct(found);
   }
 
-  /** In a head-first loop, hidden steps would decide which iteration is first. This is not supported. */
+  /**
+   * Throws if a head-first loop (one whose first iteration must start first) has hidden occurrences. They would decide
+   * which iteration is first, which is not supported.
+   */
   #rejectHidden(body: Term): void {
     if (this.#terms.sets.intersects(this.#terms.alphabet(body), this.#hidden))
       throw new LimitExceeded('unobserved events in a head-first loop');

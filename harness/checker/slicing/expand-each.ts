@@ -60,12 +60,15 @@ class Expansion {
   readonly #messages: ContractMessage[];
   /** The innermost copies of each message, with their values. */
   readonly #copies = new Map<number, Copy[]>();
-  /** The same for the copies that stand for values not seen yet. */
+  /** Like `#copies`, for the copies that stand for values which no event has had yet. */
   readonly #unseen = new Map<number, Copy[]>();
   readonly originals = new Map<number, number>();
   /** True while expanding the copy for unseen values, to which no event is assigned. */
   #isUnseen = false;
-  /** By iteration parameter: the last copy. Iterations beyond the loop's maximum repeat it. */
+  /**
+   * By `iterationParameter`: the number of the loop's last copy. Iterations beyond the loop's maximum are assigned to
+   * that copy too, where they show up as repetitions.
+   */
   readonly #lastIterations = new Map<string, number>();
   #fragments = 1_000_000;
   readonly #messagesMax: number;
@@ -137,7 +140,8 @@ class Expansion {
     names: ReadonlyMap<number, number>,
     values: Values,
   ): Node {
-    // A nested loop over the same parameter has only the outer loop's value.
+    // If an outer loop is already expanded over the same parameter, this loop has only that one value and is not
+    // expanded again.
     const each = values.some(([name]) => name === parameter) ? undefined : parameter;
     const { messages, fragments } = within(loop.body);
     const shown = each === undefined || this.#isUnseen ? [] : this.#valuesOf(each, messages);
@@ -147,7 +151,8 @@ class Expansion {
       const own: Values = [...values, [each, value]];
       return { ...loop, body: this.expand(loop.body, this.#copy(messages, fragments, names, own), own) };
     });
-    // Further values may still appear, so the run must stay open for them.
+    // Further values may still appear in the trace, so one more copy of the loop stands for them and keeps the run
+    // open.
     this.#isUnseen = true;
     const unseen: Node = { ...loop, body: this.expand(loop.body, names, values) };
     this.#isUnseen = false;
@@ -201,7 +206,8 @@ class Expansion {
       this.#messages.push(copy);
       this.originals.set(copy.index, original.index);
       const copies = this.#copies.get(original.index) ?? [];
-      // A copy made for an inner loop replaces the one that the outer loop made for all of its iterations.
+      // With nested `each` loops, the outer loop has already copied this message for its own value. That copy is
+      // dropped in favor of the copies that also have the inner loop's value.
       const kept = copies.filter((known) => !known.values.every((pair, at) => sameValue(pair, values[at])));
       this.#copies.set(original.index, [...kept, { index: copy.index, values }]);
     }
@@ -233,7 +239,7 @@ class Expansion {
       ...this.#contract,
       term,
       messages: this.#messages,
-      // An unordered pair is unordered for all values.
+      // A pair that the binding declares `unordered` is unordered between all copies, even those for different values.
       unordered: this.#pairs(unordered, () => true),
       bridged: this.#pairs(bridged, agree),
       ...(ordered === undefined ? {} : { ordered: this.#pairs(ordered, agree) }),
@@ -284,7 +290,10 @@ const renamedReceipt = (late: LateReceipt, names: ReadonlyMap<number, number>): 
 
 const optional = (body: Node): Node => ({ kind: 'opt', body, fragment: -1, keyed: false });
 
-/** Critical fragments are renamed in the same map as messages, under negative numbers. */
+/**
+ * The key under which a critical fragment's copy is stored in the map of message copies. It is negative, so it cannot
+ * collide with a message index.
+ */
 const criticalName = (fragment: number): number => -1 - fragment;
 
 function renamed(original: ContractMessage, names: ReadonlyMap<number, number>): ContractMessage {

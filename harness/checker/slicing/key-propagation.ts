@@ -12,7 +12,10 @@ export interface ParentIndex {
 /** How far parent links are followed. Real call chains are short, so a longer one is probably a cycle. */
 export const ANCESTORS_MAX = 1_000;
 
-/** An event that is linked to more instances than this keeps only its own values and those that they share. */
+/**
+ * An event that is linked to more instances than this does not get a key for each. It keeps only its own values, and
+ * the values that all those instances share.
+ */
 export const ALTERNATIVES_MAX = 100;
 
 export const NO_PARENTS: ParentIndex = { parents: new Map(), ids: new Set() };
@@ -96,7 +99,7 @@ class KeyPropagation {
       for (let at = pending.at(-1); at !== undefined; at = pending.at(-1)) {
         const mine = own[at] ?? [];
         const origins = this.#originsOf(at, mine);
-        // An event that is its own ancestor inherits nothing from itself.
+        // Origins that are already being visited are skipped, so that a cycle of parent links cannot loop forever.
         const unknown = begun.has(at) ? [] : origins.filter((one) => found[one] === undefined && !begun.has(one));
         begun.add(at);
         if (unknown.length > 0) {
@@ -129,7 +132,7 @@ class KeyPropagation {
         const ancestor = this.#byId.get(at);
         if (ancestor === undefined) continue;
         const known = inherited[ancestor]?.[0] ?? EMPTY_KEY;
-        // This ancestor offers the same values to its own ancestors.
+        // This ancestor already has these values, and will offer them to its own ancestors, so the walk can stop.
         if (!isLacking(ancestor) && join(known, offered) !== null) break;
         if (!isLacking(ancestor) || (isNotification && known.size > 0) || join(known, offered) === null) continue;
         this.#offer(offers, ancestor, offered);
@@ -185,7 +188,7 @@ function alternatives(known: Values, offered: readonly Values[]): EventKeys {
     if (value !== undefined && others.length === 0) common.set(name, value);
   const all = offered.map((valuation) => new Map([...common, ...valuation]));
   const most = Math.max(0, ...all.map(({ size }) => size));
-  // A key that adds nothing to the shared values is redundant.
+  // If some keys have more than the common values, a key with only the common values is redundant and is dropped.
   return distinct(most > common.size ? all.filter(({ size }) => size > common.size) : [common]);
 }
 

@@ -11,7 +11,7 @@ export function maximalKeys(valuations: readonly Values[], key: readonly string[
   const closure = new KeyClosure(key);
   for (const valuation of valuations) {
     closure.add(valuation);
-    // Joined keys count too, or a hostile trace could multiply them without limit.
+    // The limit also counts the keys made by joining others, because a few events can produce very many combinations.
     if (closure.size > 4 * instancesMax) break;
   }
   const maximal = closure.maximal();
@@ -24,7 +24,10 @@ class KeyClosure {
   readonly #key: readonly string[];
   readonly #known = new Map<string, Values>();
   readonly #extended = new Set<string>();
-  /** Indexed by each of their values. A full key can extend a partial one, but not another full one. */
+  /**
+   * The partial and the full keys, each listed under every one of its values. They are kept apart because two full keys
+   * never need to be joined.
+   */
   readonly #partial = new Map<string, Values[]>();
   readonly #full = new Map<string, Values[]>();
 

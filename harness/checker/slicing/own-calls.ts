@@ -4,15 +4,19 @@ import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { hasFullKey, type Slice } from './slices.ts';
 
-/** Each variant of a contract has its own automaton, so the cache is emptied at this size. */
+/**
+ * The limit on cached results of `withOwnCalls` for one contract. Each result is compiled into its own automaton, so
+ * the cache is emptied at this size.
+ */
 const VARIANTS_MAX = 32;
 
 const variantsOf = perContract(() => new Map<string, Contract>());
 
 /**
- * The contract as it applies to one instance. In a concurrent loop, a call without a key in the diagram may be for
- * another instance, so the keyed messages nested in it are not required. They are required if the trace shows that the
- * call is this instance's own: otherwise "create pod", answered with the pod's name, would pass without the pod's write.
+ * The contract as it applies to one instance. In a concurrent loop, a call whose arrow has no key may be for another
+ * instance, so the keyed messages nested in it are normally optional. This makes them required if the trace shows that
+ * the call is this instance's own. Otherwise "create pod", answered with the pod's name, would pass without the write
+ * of that pod.
  */
 export function withOwnCalls(contract: Contract, slice: Slice): Contract {
   const own = callsWithKeyedWork(contract).filter((messages) => isOwnCall(slice, messages));
@@ -29,7 +33,10 @@ export function withOwnCalls(contract: Contract, slice: Slice): Contract {
   return variant;
 }
 
-/** A call that failed need not have done its work. */
+/**
+ * Whether the events of these messages all have the instance's key, and none is an error. A call that failed need not
+ * have made its nested calls.
+ */
 function isOwnCall(slice: Slice, messages: readonly number[]): boolean {
   const isOwn = (event: MatchedEvent): boolean => hasFullKey(slice, event) && errorOf(event.sourced.event) === null;
   const events = slice.events.filter((event) => candidatesOfEvent(event).some((one) => messages.includes(one)));

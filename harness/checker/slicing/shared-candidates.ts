@@ -15,7 +15,10 @@ interface ByParameters {
   readonly exchanges: Map<string, Exchange[]>;
 }
 
-/** The `broadcast` events are not in any slice. */
+/**
+ * The propagated keys, and the `broadcast` events: those that may belong to any instance and were not copied into the
+ * slices.
+ */
 export interface SharingInput extends PropagatedKeys {
   readonly broadcast: readonly MatchedEvent[];
 }
@@ -31,7 +34,7 @@ export class SharedCandidates {
   readonly #hasLostAny: boolean;
   readonly #byMessage = new Map<number, Map<string, ByParameters>>();
 
-  /** The events must have their own values, without propagated ones. */
+  /** `carried` has the events with only the values that they carry themselves, before `propagateKeys`. */
   constructor(
     key: readonly string[],
     carried: readonly MatchedEvent[],
@@ -94,7 +97,10 @@ export class SharedCandidates {
     return undefined;
   }
 
-  /** Whether the event's ancestor was lost. No shared event may replace a lost one. */
+  /**
+   * Whether an ancestor of the event is missing from the trace. The instance then had its own event, which was lost, so
+   * it must not borrow another instance's.
+   */
   #isOfLostEvent({ sourced }: MatchedEvent): boolean {
     return firstMissing(sourced.event.parent, this.#parentIndex) !== undefined;
   }

@@ -9,7 +9,7 @@ import { SharedCandidates } from './shared-candidates.ts';
 export interface Slice {
   readonly key: Values;
   readonly events: readonly MatchedEvent[];
-  /** Events of other instances that it may share, for messages that it lacks. */
+  /** Events of other instances that this instance may share, for messages that it has no event for. */
   readonly borrowable?: readonly MatchedEvent[];
 }
 
@@ -143,7 +143,10 @@ function withValues(event: MatchedEvent, eventKeys: EventKeys): MatchedEvent {
   return more.length === 0 ? event : { ...event, values: new Map([...event.values, ...more]) };
 }
 
-/** A call and its reply carry the same values: the request that creates a pod has no name yet, its reply has. */
+/**
+ * Copies key values between each call and its reply. For example, the request that creates a pod has no pod name yet,
+ * but its reply does.
+ */
 function shareInExchanges(events: readonly MatchedEvent[], isOrdered: boolean): MatchedEvent[] {
   const calls = new Map<string, number>();
   const positions = new Map<number, number>();

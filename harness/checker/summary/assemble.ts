@@ -105,7 +105,8 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
         note.drawn === index && (note.kind === 'absent' || note.kind === 'unobservable' || note.kind === 'standing'),
     );
     const reason = noteOf(index, 'absent', 'unobservable', 'erratum', 'standing');
-    // If the arrow consumed no event, its samples belong to an indistinguishable arrow.
+    // An arrow that consumed no event gets no latency. Its samples come from events that were counted for an
+    // indistinguishable arrow.
     const latency = events > 0 ? latencies.get(index) : undefined;
     const status =
       violations > 0
@@ -142,7 +143,7 @@ function traffic({ unmatched, tally }: Findings): UnmatchedTraffic[] {
   const rows = new Map<string, UnmatchedTraffic>();
   for (const sourced of unmatched) {
     const { from, to, label, kind, span } = sourced.event;
-    // Every span has a reply, and a successful one adds no information to its call.
+    // A successful reply from spans is not listed: every call has one, so it adds nothing to the row of its call.
     if (kind === 'reply' && span !== undefined && !isUnsuccessful(sourced.event)) continue;
     const key = JSON.stringify([from, to, label]);
     const count = tally?.countOf(sourced) ?? 1;

@@ -58,7 +58,7 @@ export function crossInstanceNotes({ contract, foreign = [] }: Findings, key: st
   });
 }
 
-/** A typo in the binding can merge all instances into one. */
+/** Warns if no event has the key, since a typo in the binding can merge all instances into one. */
 function missingKeyWarnings({ instances }: Findings, key: string): readonly string[] {
   const hasNoKeys = instances.every(({ key: own, outcome }) => outcome === 'conforms' && Object.keys(own).length === 0);
   return hasNoKeys && instances.length > 0
@@ -68,7 +68,7 @@ function missingKeyWarnings({ instances }: Findings, key: string): readonly stri
     : [];
 }
 
-/** In a multi-trace check, several instances may consume the same uncorrelated event. */
+/** With separate logs, warns that several instances may have consumed the same uncorrelated event. */
 function multiTraceSharingWarnings({ contract, shared = [] }: Findings, key: string): readonly string[] {
   const arrows = unique(shared.map((event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1));
   if (arrows.length === 0) return [];

@@ -11,10 +11,10 @@ import { identicalBranchesOf } from './identical-branches.ts';
 
 /**
  * Computes coverage from the number of events that each arrow consumed, which is all that is kept of a long trace. An
- * operand's count is the highest count of its arrows. That is exact if one arrow lies on every path through it, and a
- * lower bound otherwise. For a nested loop only totals are known: fewer iterations than visits prove a visit with
- * none, more prove a visit with several, and the rest count as one each. Skipped fragments are counted only for
- * conforming instances.
+ * operand's count is the highest count of its arrows. That is exact if one arrow lies on every path through the
+ * operand, and a lower bound otherwise. For a nested loop only totals are known. If it was reached 3 times, 2
+ * iterations prove that it once had none, and 4 prove that it once had several; the remaining visits count as one
+ * iteration each. Skipped fragments are counted only for conforming instances.
  */
 export function coverageOf(
   contract: Contract,
@@ -188,7 +188,8 @@ function visitsInside(
     case 'guarded':
       return at.left;
     case 'critical':
-      // If an option ran, the body was interrupted at an unknown point.
+      // For a `critical` fragment: each `option` that ran interrupted the body at an unknown point, so those passes do
+      // not count as visits of the body.
       return at.position > 0
         ? entered
         : Math.max(0, at.left - at.options.slice(1).reduce((total, option) => total + (all[option] ?? 0), 0));
@@ -214,7 +215,8 @@ function seenBy(plan: Plan, { taken, outcome, sharedChoices = [] }: InstanceVerd
     if (!('fragment' in node) || node.fragment === null || node.fragment < 0) return [];
     const { fragment } = node;
     const inside = plan.children[index] ?? [];
-    // In a shared loop, only the iterations for this instance can have skipped its messages.
+    // A concurrent loop also has iterations for other instances. Only the iterations for this instance count as having
+    // skipped its keyed messages.
     const shared = isShared && 'keyed' in node && node.keyed ? ownVisits(plan, passes, index) : Infinity;
     const reached = isOver ? Math.min(visits[index] ?? 0, shared) : 0;
     if (node.kind === 'loop') {
@@ -232,7 +234,7 @@ function seenBy(plan: Plan, { taken, outcome, sharedChoices = [] }: InstanceVerd
   return [...names, ...sharedChoices.map(({ fragment, kind }) => nameOf(fragment, kind))];
 }
 
-/** This instance's execution count of the nearest enclosing node that has its own count. */
+/** How often this instance reached a node: the keyed count of the nearest enclosing branch or loop body. */
 function ownVisits({ places }: Plan, { keyed }: Passes, index: number): number {
   for (let at = index; at >= 0; at = places[at]?.parent ?? -1) {
     const parent = places[places[at]?.parent ?? -1]?.node.kind;
@@ -241,7 +243,10 @@ function ownVisits({ places }: Plan, { keyed }: Passes, index: number): number {
   return 1;
 }
 
-/** `own`: the iterations for this instance. `reached`: how often the finished instance certainly reached the loop. */
+/**
+ * The iteration counts (zero, one, several) that a loop covered. `own` counts the iterations for this instance, and
+ * `reached` is how often the finished instance certainly reached the loop.
+ */
 function loopNames(
   fragment: number,
   { all, own }: { readonly all: number; readonly own: number },
@@ -289,7 +294,7 @@ function coveredFragments(contract: Contract, plan: Plan, tally: ReadonlyMap<str
 /** `empty`: the operand has no arrows. `hidden`: all of them are absent or unobservable. */
 type Visibility = 'shown' | 'empty' | 'hidden';
 
-/** By fragment and operand. */
+/** The visibility of each operand, by fragment and then by operand. */
 function operandVisibility({ messages, term }: Contract, fragments: readonly DrawnFragment[]): readonly Visibility[][] {
   const bound = new Set(messagesIn(term).map((index) => messages[index]?.drawn));
   const shown = fragments.map(({ operands }) =>
@@ -314,7 +319,7 @@ function operandVisibility({ messages, term }: Contract, fragments: readonly Dra
 interface Choosing {
   readonly drawn: DrawnFragment;
   readonly fragment: number;
-  /** Its index in the term, or undefined if the binding removed all of it. */
+  /** The fragment's node in the term, or undefined if the binding removed all of it. */
   readonly place: IndexedNode | undefined;
   /** A concurrent loop, whose iterations cannot be counted per instance. */
   readonly isEndless: boolean;
@@ -338,7 +343,8 @@ function choicesOf({ drawn, fragment, place, isEndless, shown, tally }: Choosing
   }
   const none = nameOf(fragment, 'none');
   const isNoneDrawn = shown.includes('empty');
-  // If one operand is unobservable, the absence of the others does not prove a skip.
+  // If one operand is unobservable, it may have been taken unnoticed, so seeing no other operand does not prove that
+  // the fragment was skipped.
   const hasNoKeys = shown.includes('hidden');
   const operands = drawn.operands.map(({ text, line }, operand): ChoiceCoverage => {
     const kind = shown[operand] ?? 'empty';

@@ -28,7 +28,8 @@ export function crossInstanceCauses(
   return inside.flatMap((event) => {
     const { parent, kind, from } = event.sourced.event;
     const cause = parent === undefined ? undefined : byId.get(parent);
-    // The monitor already checks the instance of an enclosing call.
+    // An event that is nested in a call is skipped, because the monitor already checks that the call belongs to the
+    // same instance.
     if (cause === undefined || kind === 'reply' || event.call !== undefined || cause.sourced.event.to !== from)
       return [];
     const [own, other] = [wholeName(event.values), wholeName(cause.values)];

@@ -25,7 +25,7 @@ export interface Findings {
   readonly ignored?: readonly MatchedEvent[];
   /** By arrow: the number of instances that shared another instance's event. */
   readonly sharedCounts?: ReadonlyMap<number, number>;
-  /** In a multi-trace check, the events that any of several instances may consume. */
+  /** With separate logs, the events that any of several instances may consume. */
   readonly shared?: readonly MatchedEvent[];
   /** Events caused by another instance. */
   readonly foreign?: readonly CrossInstanceCause[];
@@ -35,9 +35,12 @@ export interface Findings {
   readonly isGuessed?: boolean;
   /** The events come from one trace, not from separate logs. */
   readonly isSingleTrace?: true;
-  /** Traces that repeat one which matches nothing are left out of `trace`. These are their size and their part of `unmatched`. */
+  /**
+   * Traces that are known to match nothing are left out of `trace` (see `Router`). `events` is their number of events,
+   * and `unmatched` their part of the unmatched events.
+   */
   readonly repeats?: { readonly events: number; readonly unmatched: ReadonlySet<SourcedEvent> };
-  /** Present if the events above are only examples. */
+  /** Present if the event lists in these findings hold only one example of each kind. */
   readonly tally?: Tally;
 }
 

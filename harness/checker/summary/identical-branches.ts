@@ -5,9 +5,9 @@ import { perContract } from '../matching/per-contract.ts';
 
 /** The branches that coverage cannot distinguish. The checker attributes their events to the first one. */
 export interface IdenticalBranches {
-  /** `FRAGMENT OPERAND` for each such branch. */
+  /** Each such branch, as its fragment index and operand index with a space between them. */
   readonly operands: ReadonlySet<string>;
-  /** The fragments inside any but the first of them. */
+  /** The fragments inside those branches, except inside the first of each group of identical branches. */
   readonly fragments: ReadonlySet<number>;
   /** For each of their arrows, the arrows at the same place in all of them. */
   readonly twins: ReadonlyMap<number, readonly number[]>;
@@ -46,7 +46,10 @@ function signatureOf({ messages }: Contract, branch: Node): string {
   });
 }
 
-/** A removed message leaves an empty sequence behind. */
+/**
+ * The structure of a branch, without its sequence nodes and empty parts. A removed message leaves an empty sequence
+ * behind, which must not make branches differ.
+ */
 const withoutEmptyParts = (branch: Node): unknown[] =>
   nodesOf(branch).flatMap((node) => {
     const size = messagesIn(node).length;

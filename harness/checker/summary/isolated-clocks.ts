@@ -10,7 +10,7 @@ interface Named {
   sent: number;
   received: number;
   readonly first: SourcedEvent;
-  /** The first participant in it. */
+  /** The first participant that was seen in the domain. */
   readonly participant: string;
 }
 
@@ -65,7 +65,7 @@ function areReplicas(one: string, other: string): boolean {
   return withoutNumbers(one) === withoutNumbers(other);
 }
 
-/** Domains tracked per participant: the suspect one and two others. */
+/** The number of domains that are remembered per participant: enough for a mistyped domain and two others. */
 const DOMAINS_PER_PARTICIPANT_MAX = 3;
 
 function domainsOf(events: readonly SourcedEvent[]): Domains {

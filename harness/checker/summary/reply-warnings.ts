@@ -55,8 +55,8 @@ export function statuslessReplyCount({ contract, trace, inside }: Findings): num
 }
 
 /**
- * Notes on errors that the diagram does not mention. With `isCounted`, those that `--sure` counts; otherwise the
- * lookups that found nothing.
+ * Notes about the errors that the diagram does not mention. With `isCounted` it returns the notes that make `--sure`
+ * fail. Without it, it returns the others, about lookups that found nothing (see `isMiss`).
  */
 export function errorReplyNotes({ contract, failed }: Findings, isCounted: boolean): string[] {
   const nameOf = (drawn: number): string => arrowText(contract, contract.drawn[drawn]);
@@ -92,7 +92,7 @@ export const proseReplyWarnings = (findings: Findings): readonly string[] => [
   ...acceptedSuccessWarnings(findings),
 ];
 
-/** `user not found`, but not `user or not found`. */
+/** Matches labels that clearly describe an HTTP error: `user not found`, but not `user or not found`. */
 const SUGGESTS_HTTP_ERROR = /^(?!.*(?:\b(?:or|if)\b|[/|]))(?:.*\bnot found|conflict|payment required)[.!]?$/iu;
 
 /** Successful HTTP replies that match only arrows such as `user not found`. */
@@ -119,7 +119,7 @@ function acceptedSuccessWarnings({ contract, inside }: Findings): string[] {
 
 /** Error replies that conform only because their arrow names no status. */
 function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findings): string[] {
-  // With `errors: violate`, these are already violations.
+  // With `errors: violate`, such replies are already violations and need no warning.
   const open = contract.errors === 'violate' ? new Set<number>() : presumedSuccessReplies(contract);
   const codes = contract.errors === 'violate' ? open : anyStatusReplies(contract, true);
   if (codes.size === 0) return [];

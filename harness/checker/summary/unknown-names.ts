@@ -199,7 +199,7 @@ function expressionsOf(contract: Contract): readonly ExpressionUse[] {
   return uses;
 }
 
-/** The attribute's name, if it is a valid expression. */
+/** The name of a relay's link attribute, or undefined if that name cannot be written as a CEL expression. */
 const linkName = (link: string): string | undefined =>
   /^[A-Za-z_]\w*(?:\.[A-Za-z_]\w*)*$/u.test(link) ? link : undefined;
 

@@ -13,8 +13,9 @@ import { isUndrawnWrite } from './undrawn-writes.ts';
 export const UNMATCHED_ROWS = 20;
 
 /**
- * With `closed`, reports unmatched events between the diagram's participants, or only the writes, as violations. A write in a
- * request that lacks a message, such as one to the wrong table, is not reported twice: the missing arrow shows where to look.
+ * With `closed`, reports the unmatched events between the diagram's participants as violations; with `closedToWrites`,
+ * only the writes. If a request already lacks a message, an undrawn write in it, such as one to the wrong table, is not
+ * reported as well: the missing arrow shows where to look.
  */
 export function notDrawn(
   contract: Contract,

@@ -83,7 +83,11 @@ export const uncheckedIn = (findings: Findings): Unchecked => ({
   gaps: unresolvedReferenceWarnings(findings),
 });
 
-/** Notes the fragments that were reached, but not tied to their reply. `--sure` counts those whose reply lists statuses. */
+/**
+ * Notes the fragments that were reached, but whose branch could not be checked against the status of the reply above
+ * them (`UntiedFragment`). `isCounted` selects the notes that make `--sure` fail: those whose reply arrow lists
+ * statuses.
+ */
 const untiedNotes = ({ contract, inside }: Findings, isCounted: boolean): readonly string[] =>
   (contract.untied ?? [])
     .filter(

@@ -40,7 +40,9 @@ const excerptOf =
     return { event, arrow: arrowOf(matched), violating: isQuoted(matched.sourced, culprit) };
   };
 
-/** Events made from spans share their line, so `seq` is compared too. */
+/**
+ * Whether `quoted` is a quote of this event. Several events made from spans can share a line, so `seq` is compared too.
+ */
 export const isQuoted = ({ source, line, event }: SourcedEvent, quoted: QuotedEvent | null): boolean =>
   line === quoted?.line && source === quoted.source && event.seq === quoted.seq;
 

@@ -90,7 +90,8 @@ export function withParallelHint(
   if (first === undefined || first.text.includes(EACH_HINT)) return [...violations];
   const loops = new Set([first.arrow, first.mustFollow].flatMap((arrow) => loopsAround(contract, arrow)));
   const labelOf = ({ fragment }: Loop): string => contract.fragments?.[fragment ?? -1]?.operands[0]?.text.trim() ?? '';
-  // In a parallel loop, a `break` would end only its own iteration.
+  // A loop with a `break` gets no hint, because making it parallel would change its meaning: the `break` would end only
+  // its own iteration.
   const isSequential = (one: Loop): boolean =>
     (one.each ?? one.parallel) === undefined &&
     !readLoopLabel(labelOf(one)).isParallel &&

@@ -46,7 +46,7 @@ const compiledParts = perContract((contract) => {
   const parameters = contract.parameters.flatMap(({ name, from }) =>
     from === undefined ? [] : [{ name, read: valueOf(from) }],
   );
-  // A message with no label or condition would resemble every event.
+  // Messages with no label or condition are left out, because every event would nearly match them.
   const candidates: Candidate[] = contract.messages
     .filter(
       ({ entry, match }) =>
@@ -115,7 +115,10 @@ export function misdirectedEvents(contract: Contract, unmatched: readonly Source
   });
 }
 
-/** A reply is identified by its call, and any other message by its label. */
+/**
+ * The message's content test without its `when` condition. Null if nothing else would identify the event: a reply is
+ * identified by its call, and any other message needs a label.
+ */
 function contentWithoutWhen({ match, replyOf }: ContractMessage): Candidate['contentWithoutWhen'] {
   const { when, ...others } = match;
   const isIdentifiable = replyOf !== undefined || (match.template ?? match.words ?? match.label) !== undefined;

@@ -2,7 +2,10 @@
 import type { TraceEvent } from '../../../trace/index.ts';
 import { namesOf, rewritten, withParent, type Drawing, type FittingPass } from './drawing.ts';
 
-/** Makes each delivery a message from the producer to the consumer. The publish stays, and usually matches no arrow. */
+/**
+ * Makes each delivery a message from the producer to the consumer. The producer's publish event is kept, and usually
+ * matches no arrow.
+ */
 export const collapseBrokers: FittingPass = (drawing, events) => {
   if (!events.some(({ event }) => event.point === 'receive')) return events;
   const publishes = new Map<string | undefined, TraceEvent>();
@@ -24,7 +27,10 @@ export const collapseBrokers: FittingPass = (drawing, events) => {
   });
 };
 
-/** A broker with an unknown name counts as drawn if an arrow from anyone but the producer matches the delivery. */
+/**
+ * Whether the diagram shows the broker of this delivery. A broker whose name is not in the diagram counts as drawn if
+ * an arrow from anyone but the producer matches the delivery.
+ */
 function isBrokerDrawn({ nameOf, hasArrow }: Drawing, delivery: TraceEvent, producer: string): boolean {
   const broker = nameOf(namesOf(delivery.from, delivery.span?.sender));
   if (broker !== undefined && hasArrow(delivery, broker, delivery.to)) return true;

@@ -8,12 +8,15 @@ interface Sender {
   readonly parent: string | undefined;
 }
 
-/** Turns the self-message of each drawn component into a call with a reply, and moves its own calls onto its lifeline. */
+/**
+ * A component is a tool or an agent inside a process (`SpanFacts.component`). If the diagram draws it, this turns its
+ * self-message into a call with a reply, and moves the calls that it makes onto its lifeline.
+ */
 export const expandComponents: FittingPass = (drawing, events) => {
   if (!events.some(({ event }) => event.span?.component !== undefined)) return events;
   const byId = new Map(events.map((sourced) => [sourced.event.id, sourced]));
   const fitted: FittedEvent[] = [];
-  /** By self-message: the drawn components that enclose it or that it starts, the innermost first. */
+  /** By the ID of a component's self-message: the drawn components that are active inside it, the innermost first. */
   const hosts = new Map<string | undefined, readonly Sender[]>();
   const callers = new Map<string | undefined, string>();
   const done = new Set<FittedEvent>();
@@ -22,7 +25,7 @@ export const expandComponents: FittingPass = (drawing, events) => {
     done.add(sourced);
     const { event } = sourced;
     const { span } = event;
-    // Equal timestamps may put an event before its component.
+    // Visit the enclosing component first. With equal timestamps it may be listed after this event.
     if (span?.within !== undefined) visit(byId.get(span.within));
     const enclosing = span?.within === undefined ? [] : (hosts.get(span.within) ?? []);
     const moved = movedEvent(drawing, event, enclosing, callers);
@@ -35,7 +38,10 @@ export const expandComponents: FittingPass = (drawing, events) => {
   return fitted;
 };
 
-/** A diagram may draw a tool's query from the tool, the agent or the service. The innermost one with such an arrow sends it. */
+/**
+ * Chooses the sender of an event inside a component. A diagram may draw a tool's query as sent by the tool, the agent
+ * or the service; the innermost of them that has a matching arrow becomes the sender.
+ */
 function movedEvent(
   { hasArrow }: Drawing,
   event: TraceEvent,
@@ -52,7 +58,10 @@ function movedEvent(
   return { ...withParent(event, sender.parent), from: sender.name, to: event.kind === 'self' ? sender.name : event.to };
 }
 
-/** The participant that a component's self-message starts, and the messages that replace it. */
+/**
+ * Replaces a component's self-message by a call and a reply (`messages`). `host` is the sender of the events inside the
+ * component.
+ */
 function expand(
   drawing: Drawing,
   event: TraceEvent,
@@ -75,7 +84,10 @@ function expand(
   return { host: { name, parent: id }, messages: callAndReply(entry, component, 'sender') };
 }
 
-/** One span times both ends, so one of them counts as not recorded. */
+/**
+ * Builds a call and its reply from a component's span. That one span supplies all the times, so the `unrecorded` end is
+ * marked as having no span of its own (see `SpanEnd.aliases`).
+ */
 function callAndReply(
   event: TraceEvent & { readonly span: SpanFacts },
   { end, failed }: SpanComponent,

@@ -1,22 +1,28 @@
 /** The types that the fitting passes share. */
 import type { SourcedEvent, SpanEnd, TraceEvent } from '../../../trace/index.ts';
 
-/** What the passes need to know about a diagram. `check` answers from the contract, and `bind` from similar names. */
+/**
+ * What the fitting passes (passes.ts) need to know about a diagram. The `check` command looks this up in the contract,
+ * and the `bind` command guesses it from similar names.
+ */
 export interface Drawing {
   /** The first of these names that a participant of the diagram has. */
   readonly nameOf: (names: readonly string[]) => string | undefined;
   /** Whether two different names stand for one participant of the diagram. */
   readonly isSameParticipant: (one: string, other: string) => boolean;
-  /** The name of another participant to which an arrow from this sender with the event's label leads. */
+  /** If an arrow from `from` to another participant matches the event's label, the name of that participant. */
   readonly receiverOf: (event: TraceEvent, from: string) => string | undefined;
   /** Whether an arrow between these participants matches the event. Null stands for any participant. */
   readonly hasArrow: (event: TraceEvent, from: string | null, to: string | null) => boolean;
 }
 
-/** An event after fitting. One that a pass rewrote refers to the recorded event. */
+/** An event returned by `fitEvents`. If a pass rewrote it, `original` is the event as it was recorded. */
 export type FittedEvent = SourcedEvent & { readonly original?: SourcedEvent };
 
-/** Rewrites the events of complete traces, causes first. It returns the same array if there is nothing to change. */
+/**
+ * Rewrites the events of complete traces, in which each event is listed after its cause. Returns the same array if
+ * there is nothing to change.
+ */
 export type FittingPass = (drawing: Drawing, events: readonly FittedEvent[]) => readonly FittedEvent[];
 
 /** Replaces the event, and keeps the reference to the recorded one. */

@@ -43,7 +43,8 @@ export const collapseProxies: FittingPass = (drawing, events) => {
       changes.set(sourced, joinCalls(outer, inner));
       if (reply !== undefined) changes.set(reply, joinReplies(outer, current(outerReply), reply.event, inner === last));
     }
-    // A gateway's own calls, such as an authorization check, keep their parent.
+    // If the proxy also made calls of its own, such as an authorization check, the request to it is kept as their
+    // parent.
     if (!hasOwnCalls) changes.set(request, null).set(outerReply, null);
   }
   if (changes.size === 0) return events;
@@ -53,14 +54,20 @@ export const collapseProxies: FittingPass = (drawing, events) => {
   });
 };
 
-/** A mesh names a sidecar `service.namespace`. A diagram may show it for incoming requests only. */
+/**
+ * Whether the call goes to the caller's own sidecar, which a service mesh names `service.namespace`, and has no arrow.
+ * A diagram may show the sidecar for incoming requests only.
+ */
 const isMeshSidecar = ({ hasArrow }: Drawing, call: TraceEvent): boolean =>
   call.to.startsWith(`${call.from}.`) && !hasArrow(call, call.from, call.to);
 
 const isUndrawnHop = ({ nameOf, isSameParticipant }: Drawing, { from, to }: TraceEvent): boolean =>
   nameOf([from]) === undefined || isSameParticipant(from, to);
 
-/** The call has the labels of both hops, since the proxy may rewrite the path. */
+/**
+ * Joins the call to a proxy and the forwarded call. The result has the labels of both, since the proxy may rewrite the
+ * path.
+ */
 function joinCalls(outer: SpanEvent, inner: SpanEvent): TraceEvent {
   const { sender, startsTrace = false, gap, within, proxies = [] } = outer.span;
   const labels = new Set([...inner.span.labels, outer.label, ...outer.span.labels]);
@@ -82,7 +89,10 @@ function joinCalls(outer: SpanEvent, inner: SpanEvent): TraceEvent {
   };
 }
 
-/** The last attempt has the status that the caller saw, which may be the proxy's own 504. */
+/**
+ * Joins the server's reply (`inner`) and the proxy's (`outer`). For the last attempt, the result has the status that
+ * the caller saw, which may be the proxy's own 504.
+ */
 function joinReplies(call: SpanEvent, outer: TraceEvent | undefined, inner: TraceEvent, isLast: boolean): TraceEvent {
   if (inner.span === undefined || outer?.span === undefined) return inner;
   const isSame = outer.label === inner.label || (outer.span.protocol !== inner.span.protocol && !outer.span.failed);
@@ -92,7 +102,10 @@ function joinReplies(call: SpanEvent, outer: TraceEvent | undefined, inner: Trac
   return { ...seen, from, to: call.from, replyTo, time, span: { ...(seen.span ?? inner.span), ...ends } };
 }
 
-/** An end without a span takes the clock of the other end, instead of the proxy's. */
+/**
+ * The two ends of a joined message. An end that recorded no span had the proxy's clock, and gets the other end's
+ * instead.
+ */
 const joinEnds = (sender: SpanEnd, receiver: SpanEnd): Pick<SpanFacts, 'sender' | 'receiver'> => ({
   sender: sender.aliases === undefined ? sender : { ...receiver, aliases: sender.aliases },
   receiver: receiver.aliases === undefined ? receiver : { ...sender, aliases: receiver.aliases },

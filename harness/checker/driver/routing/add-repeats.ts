@@ -1,4 +1,4 @@
-/** Combines the result of the checked traces of a batch with the known results of the others. */
+/** Combines the result of a batch's checked traces with the reused results of its other traces (see `Repeat`). */
 import type { Contract } from '../../../contract/index.ts';
 import type { SourcedEvent } from '../../../trace/index.ts';
 import type { PartitionResult } from '../../results/partition-result.ts';
@@ -14,7 +14,10 @@ export interface RoutedTraces {
   readonly repeats: readonly Repeat[];
 }
 
-/** Adds both to the builder. Instances and rows keep the order of their traces, as if all had been checked. */
+/**
+ * Adds the results of the checked traces and of the repeats to the builder. Instances and rows keep the order of their
+ * traces, as if all traces had been checked.
+ */
 export function addWithRepeats(
   builder: ResultBuilder,
   contract: Contract,
@@ -36,7 +39,7 @@ export function addWithRepeats(
     builder.addTables(tablesOf(first), count);
     if (known.instance !== undefined && !isListed(known)) builder.addUnlisted(known.instance, count);
   }
-  // Most diagrams get no instance and no write from any repeat.
+  // For most diagrams, no repeat has an instance or an undrawn write, and the pass over the repeats can be skipped.
   const having = (has: (known: KnownResult) => boolean): RoutedTraces =>
     [...counts.keys()].some(has) ? routed : { traces: [], repeats: [] };
   const instances = inTraceOrder(
@@ -72,7 +75,7 @@ function addLatencies(builder: ResultBuilder, { known, prepared }: Repeat): void
   }
 }
 
-/** The same for the findings of a check in memory, whose repeats have no instances. */
+/** Like `addWithRepeats`, for the findings of an in-memory check. The repeats have no instances here. */
 export function findingsWithRepeats(findings: Findings, routed: RoutedTraces): Findings {
   const counted = new Map(findings.counted?.map((warning) => [warning.key, warning]));
   for (const repeat of routed.repeats)
@@ -94,7 +97,10 @@ export function findingsWithRepeats(findings: Findings, routed: RoutedTraces): F
   };
 }
 
-/** A warning names the trace in which it first occurred. */
+/**
+ * The tables of a repeat. A warning names the trace in which it first occurred, so the known trace's ID is replaced by
+ * the repeat's.
+ */
 function tablesOf({ known: { tables, traceId }, trace }: Repeat): PartitionResult['tables'] {
   const warnings = tables.warnings?.map((row) => {
     const first = row.first.first?.replace(traceId, () => trace.traceId ?? '');
@@ -111,7 +117,7 @@ function inTraceOrder<Item>(
   itemsOf: (repeat: Repeat) => readonly Item[],
 ): Item[] {
   const positions = new Map(checked.length === 0 ? [] : traces.map(({ traceId }, at) => [traceId, at]));
-  // A further instance in one trace has a number after its trace ID.
+  // The second and later instances of one trace have IDs such as `abc#2`, so the suffix is removed to find the trace.
   const positionOf = (id: string | undefined): number =>
     positions.get(id) ?? positions.get(id?.replace(/#\d+$/u, '')) ?? -1;
   const merged: Item[] = [];

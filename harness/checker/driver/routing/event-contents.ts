@@ -5,7 +5,10 @@ import { isFromBrowser } from '../../adaptation/http-clients.ts';
 import { STATUS_ATTRIBUTES } from '../../matching/status.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
-/** The content of an event, and the parts that count only as equal to or different from those of other events. */
+/**
+ * The content of an event as a number. `values` and `query` are kept apart from it, because it only matters whether
+ * they equal those of other events.
+ */
 export interface Content {
   readonly id: number;
   /** The words of its labels and path that no diagram knows. */
@@ -22,7 +25,7 @@ interface Cached {
 }
 
 const CACHED_MAX = 2_000;
-/** The most contents for one set of attributes, which are searched one by one. */
+/** The limit on cached contents for one attributes object. They are searched linearly. */
 const VARIANTS_MAX = 8;
 const NO_VALUES: readonly string[] = [];
 
@@ -31,7 +34,10 @@ export class EventContents {
   readonly #vocabulary: Vocabulary;
   readonly #numbers = new Map<unknown, number>();
   readonly #labels = new Map<string, { readonly pattern: number; readonly values: readonly string[] }>();
-  /** Events that repeat their attributes share one frozen object. */
+  /**
+   * Contents by attributes object. The object works as a key, because events with equal attributes share one frozen
+   * object.
+   */
   readonly #byAttributes = new Map<TraceEvent['attributes'], Cached[]>();
 
   constructor(vocabulary: Vocabulary) {
@@ -42,7 +48,7 @@ export class EventContents {
     return this.#numbers.size;
   }
 
-  /** `cause` is the event's call or parent. */
+  /** The content of an event. `cause` is the event's call or parent. */
   of(event: TraceEvent, outline: number, cause: TraceEvent | undefined): Content {
     const { kind, label, attributes, span } = event;
     if (kind === 'reply' && attributes === cause?.attributes && span?.labels.length === 0)
@@ -64,7 +70,7 @@ export class EventContents {
     const { 'http.request.method': method, 'url.path': path, 'url.query': query } = attributes;
     const isQueryHidden = typeof query === 'string' && !this.#vocabulary.readsQuery;
     const values: string[] = [];
-    // The label of a reply is its status.
+    // The label of a reply is its status, so it is kept exactly instead of having its unknown words removed.
     let key = kind === 'reply' ? `=${this.#numberOf(label)}` : this.#patternOf(label, values);
     for (const other of span?.labels ?? NO_VALUES) key += this.#patternOf(other, values);
     key += ` ${this.#patternOf(path, values)}${isQueryHidden ? '?' : this.#patternOf(query, values)}`;

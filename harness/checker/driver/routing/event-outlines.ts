@@ -1,13 +1,19 @@
 /** Numbers the outlines of span events: their participants, kind, status and facts, without their labels and attributes. */
 import type { SpanFacts, TraceEvent } from '../../../trace/index.ts';
 
-/** The fields that other parts of a shape describe or rule out, and those that only the checker sets. */
+/**
+ * The fields of `SpanFacts` that an outline leaves out. One line each: those that are described elsewhere, those whose
+ * traces get no shape, and those that only the checker sets.
+ */
 type CoveredElsewhere =
   | ('labels' | 'code')
   | ('isExchange' | 'isServerUnrecorded' | 'stream' | 'serverNames' | 'omitted' | 'latestMs')
   | ('standsForRepeats' | 'proxies' | 'doubt');
 
-/** A new field of `SpanFacts` does not compile until it is listed here or above. Add it to `hasSameFacts` too. */
+/**
+ * The fields of `SpanFacts` in an outline. A new field is a type error until it is listed here or in
+ * `CoveredElsewhere`. If it is listed here, add it to `hasSameFacts` too.
+ */
 const factsOf = (span: SpanFacts): Record<Exclude<keyof SpanFacts, CoveredElsewhere>, unknown> => ({
   protocol: span.protocol,
   convention: span.convention,

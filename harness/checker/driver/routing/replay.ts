@@ -27,17 +27,20 @@ export interface KnownResult extends Pick<TraceResult, 'timed'> {
   readonly instance: InstanceVerdict | undefined;
   /** The position of each quoted event among the prepared ones. */
   readonly quotes: ReadonlyMap<QuotedEvent, number>;
-  /** The code locations and exceptions that a failing instance was chosen from. */
+  /**
+   * The result of `codeSitesIn` for a failing instance. Another trace can reuse the instance only if it gives the same
+   * text.
+   */
   readonly codeSites: string | undefined;
 }
 
 interface UnmatchedRow {
   readonly row: Row<SourcedEvent>;
-  /** The rank of the recorded event in its tree. */
+  /** The position of the recorded event in the depth-first order of its trace (see `TreeOrder`). */
   readonly rank: number;
-  /** The row's key, before and after the label. */
+  /** The parts of the row's key before and after the label. Each repeat puts its own label between them. */
   readonly key: readonly [string, string];
-  /** Equal for rows of any contracts that give the same row for one trace. */
+  /** The key under which `Shape.rows` caches this row, so that several contracts can share it. */
   readonly name: string;
 }
 
@@ -72,7 +75,8 @@ export function knownResultOf(
     quotes: new Map(quotesIn(instance).map((quoted) => [quoted, prepared.findIndex((one) => isQuoted(one, quoted))])),
     codeSites: instance?.outcome === 'violates' ? codeSitesIn(prepared) : undefined,
   };
-  // Replaying the trace itself must give its own result.
+  // As a safety check, the known result is applied to the trace that it came from. It must reproduce that trace's
+  // result.
   const repeat = { known, trace, prepared };
   const writes = (all: readonly Row<UndrawnWrite>[]): string[] =>
     all.flatMap(({ key, count }) => new Array<string>(count).fill(key)).sort();
@@ -103,7 +107,10 @@ function unmatchedRowOf(
   return { row, rank, key: [before, after], name: `${rank} ${row.count} ${before}${after}` };
 }
 
-/** Whether the instance is that of its trace ID, and its texts name only arrows and what the shape includes. */
+/**
+ * Whether the instance can be reused for other traces: its key is just the trace ID, and its texts mention nothing that
+ * differs between traces of one shape.
+ */
 function isTransferable(
   { drawn }: Contract,
   instance: InstanceVerdict,
@@ -135,7 +142,10 @@ function quotesIn(instance: InstanceVerdict | undefined): QuotedEvent[] {
   return items.flatMap((item) => ('before' in item ? item.before : item.event) ?? []);
 }
 
-/** Equal for events of one variant if a failing instance gets the same code sites from them. */
+/**
+ * The code locations and exceptions of the events, as a text to compare. Equal texts give a failing instance the same
+ * code sites.
+ */
 export const codeSitesIn = (events: readonly SourcedEvent[]): string =>
   JSON.stringify(events.map(({ event: { span } }) => [span?.code, span?.failures]));
 
@@ -171,19 +181,23 @@ export function instanceOf({ known: { instance, quotes }, trace, prepared }: Rep
 export const unmatchedOf = ({ known, trace }: Repeat): Row<SourcedEvent>[] =>
   known.unmatched.map((row) => ownRowOf(row, trace));
 
-/** The undrawn writes among them. */
+/** The undrawn writes among the unmatched events of a repeat. */
 export const undrawnWritesOf = (contract: Contract, { known, trace }: Repeat): Row<UndrawnWrite>[] =>
   known.writes.map((row) => {
     const first = undrawnWriteOf(contract, ownRowOf(row, trace).first);
     return { key: undrawnWriteKey(first), count: row.row.count, first };
   });
 
-/** Most diagrams of a service list the same unmatched requests, so they share the rows of a trace. */
+/**
+ * The row for an unmatched event, rebuilt with this trace's own event. It is cached on the trace, because most diagrams
+ * of a service list the same unmatched requests.
+ */
 function ownRowOf(unmatched: UnmatchedRow, { events, shape }: ShapedTrace): Row<SourcedEvent> {
   const { row, rank, key, name } = unmatched;
   const { from, to, kind, label } = row.first.event;
   const own = events[shape?.positions[rank] ?? -1];
-  // The label of a reply is part of the shape, even if fitting took it from another event.
+  // A reply's row is reused unchanged: its label is part of the shape, and so is equal in all these traces, even if
+  // `fitEvents` took it from another event.
   if (shape === undefined || own === undefined || kind === 'reply') return row;
   let ownRow = (shape.rows ??= new Map<string, Row<SourcedEvent>>()).get(name);
   if (ownRow !== undefined) return ownRow;

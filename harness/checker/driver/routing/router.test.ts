@@ -68,7 +68,10 @@ const sourceOf = (trace: Trace): EventSource => ({
   },
 });
 
-/** Checks with and without reuse, and expects equal verdicts. Few alignments, so that failing results are reused too. */
+/**
+ * Checks with and without reuse, and expects equal verdicts. The limit on alignments is low, because a failing result
+ * is reused only once that limit is reached.
+ */
 async function verdictsOf(
   contracts: readonly Contract[],
   trace: Trace,

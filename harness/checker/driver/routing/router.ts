@@ -35,29 +35,38 @@ export interface RouterContext {
   readonly checkAlone: (prepared: Prepared) => TraceResult;
 }
 
-/** `prepared` has the events of the traces that are no repeats. */
+/** The result of `route`. `prepared` has the adapted events of the traces that still have to be checked. */
 export interface Routed extends RoutedTraces {
   readonly prepared: Prepared;
 }
 
-/** `seen`: once. `unique`: its result cannot be reused. */
+/**
+ * What is known about a shape or variant: its result, or `seen` if it has occurred only once, or `unique` if its result
+ * cannot be reused.
+ */
 type Memory = KnownResult | 'seen' | 'unique';
 
 /** Traces that enter the diagram, and that have one shape and one order of events. */
 interface Entering {
   readonly template: ScopeTemplate;
-  /** Both are by `variantKeyOf`, the first before clock domains are added and the second after. */
+  /**
+   * Both maps are keyed by `variantKeyOf`: `needsDomains` by the key before clock domains are added, and `variants` by
+   * the key afterwards.
+   */
   readonly needsDomains: Map<string, boolean>;
   readonly variants: Map<string, Memory>;
 }
 
-/** A router forgets everything when it holds on to this many events. */
+/** A router clears its caches when they hold this many events. */
 const EVENTS_MAX = 30_000;
 
 /** Remembers the results of traces for one contract and one plan. */
 export class Router {
   readonly #context: RouterContext;
-  /** The shapes that do not enter the diagram. Those that do are `unique` here, since their times matter. */
+  /**
+   * The results for shapes that do not enter the diagram. A shape that does enter it is `unique` here, since its result
+   * also depends on timestamps.
+   */
   readonly #outside = new Map<ShapeKey, Memory>();
   readonly #entering = new Map<string, Entering | null>();
   #events = 0;
@@ -66,7 +75,10 @@ export class Router {
     this.#context = context;
   }
 
-  /** Only instances with one of the `reusable` outcomes are taken from earlier traces. */
+  /**
+   * Splits the traces into those with a known result and those to check. An instance is reused only if its outcome is
+   * in `reusable`.
+   */
   route(traces: readonly ShapedTrace[], reusable: readonly Outcome[]): Routed {
     const { plan, statesMax } = this.#context;
     const batch = newBatch(plan, statesMax);
@@ -102,7 +114,8 @@ export class Router {
       if (prepared.events.some((event) => 'entry' in event && event.entry !== undefined)) return null;
       const known = this.#learn(trace, prepared);
       if (known === null || known.instance !== undefined || known.tables.matched !== undefined) return null;
-      // With a key, an unmatched request may explain what the instance of another trace lacks.
+      // If the contract has a key, an unmatched request may be the near miss that explains a missing message in another
+      // trace. Such a trace must be checked, so its result is not reused.
       const unmatched = plan.contract.key.length === 0 ? [] : known.unmatched.map(({ row }) => row.first);
       return misdirectedEvents(plan.contract, unmatched).length > 0 ? null : known;
     });
@@ -185,7 +198,7 @@ const listingKeyOf = (key: ShapeKey, { ranks }: Shape): string => `${key} ${Stri
 
 /** Whether a trace that does not enter the diagram has no effect on the instances of other traces. */
 function mayLeaveOut(plan: CheckPlan, { traceId = '' }: ShapedTrace): boolean {
-  // Any event may show that a deadline has passed.
+  // With time limits no trace is left out, because the timestamp of any event may show that a deadline has passed.
   if (plan.spans === null || plan.contract.timings !== undefined) return false;
   return plan.joining === undefined ? !isAcrossTraces(plan) : plan.runs?.has(traceId) === false;
 }

@@ -15,7 +15,7 @@ import { Vocabulary } from './vocabulary.ts';
 export interface ShapedTrace {
   readonly traceId: string | undefined;
   readonly events: readonly SourcedEvent[];
-  /** Absent if the trace is too large, or has events that the description does not cover. */
+  /** Absent if the trace is too large, or has events that a shape cannot describe (see `isDescribable`). */
   readonly shape: Shape | undefined;
 }
 
@@ -28,7 +28,7 @@ export interface Shape extends Omit<TreeOrder, 'causes'> {
   rows: Map<string, Row<SourcedEvent>> | undefined;
 }
 
-/** Larger traces rarely repeat. */
+/** A trace with more events than this gets no shape, because large traces rarely repeat. */
 const EVENTS_MAX = 1_000;
 /** The tables are emptied at these sizes. Shapes that recur then get new IDs. */
 const PARTS_MAX = 50_000;
@@ -44,7 +44,10 @@ export class TraceShapes {
   #items = new Int32Array(1024);
   #length = 0;
   #values: string[] = [];
-  /** The clocks, batches and queries of the current trace. Like values, they count only as equal or different. */
+  /**
+   * The clock names, batch IDs and query strings of the current trace. As with `#values`, the shape records only which
+   * of them are equal.
+   */
   #names: string[] = [];
 
   constructor(contracts: readonly Contract[]) {
@@ -107,7 +110,10 @@ export const tracesOf = (events: readonly SourcedEvent[]): ShapedTrace[] =>
     ([traceId, own]) => ({ traceId, events: own, shape: undefined }),
   );
 
-/** The check of HTTP exchanges and streams reads bodies, headers and other traces. */
+/**
+ * Whether a shape can describe the event. HTTP exchanges and streams are excluded, because their check reads bodies,
+ * headers and other traces.
+ */
 const isDescribable = ({ event: { span, traceId, domain, causes, receivedTime } }: SourcedEvent): boolean =>
   span !== undefined &&
   traceId !== undefined &&

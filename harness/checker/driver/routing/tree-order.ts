@@ -6,7 +6,7 @@ export interface TreeOrder {
   readonly positions: readonly number[];
   /** The inverse of `positions`. */
   readonly ranks: readonly number[];
-  /** By position: that of the event's call or parent, or -1. */
+  /** For each event's position: the position of its call or parent, or -1. */
   readonly causes: readonly number[];
 }
 
@@ -23,7 +23,7 @@ export function treeOrderOf(events: readonly SourcedEvent[]): TreeOrder | undefi
     if (id !== undefined && byId.size === byId.set(id, causes.length).size) return undefined;
     causes.push(cause);
   }
-  // Each subtree takes a range of ranks, in which its replies come first.
+  // Each subtree gets a consecutive range of ranks: first the event itself, then its reply, then its children.
   const sizes = causes.map(() => 1);
   const offsets = causes.map(() => 1);
   for (let at = causes.length - 1; at >= 0; at--) {

@@ -5,7 +5,10 @@ import { blockingCalls, isSentBeforeReceipt } from '../../adaptation/unawaited.t
 import { placeholderValues } from '../../matching/placeholder-values.ts';
 import { numberIn } from './trace-shapes.ts';
 
-/** `scoped` and `ordered` are the same events, before and after they were put into their final order. */
+/**
+ * A key that is equal for traces of one shape that get the same verdict. `scoped` and `ordered` are the same events,
+ * before and after they were put into their final order.
+ */
 export function variantKeyOf(contract: Contract, scoped: readonly Draft[], ordered: readonly Draft[]): string {
   const firstSeq = ordered[0]?.event.seq ?? 0;
   const numbers = [ordered.length];
@@ -17,7 +20,10 @@ export function variantKeyOf(contract: Contract, scoped: readonly Draft[], order
   return numbers.join();
 }
 
-/** With clock domains, the processes of one host have one clock. */
+/**
+ * Appends which ends share a clock. This can differ from the shape, because `withClockDomains` gives the processes of
+ * one host one clock.
+ */
 function describeClocks(drafts: readonly Draft[], numbers: number[]): void {
   const known: string[] = [];
   numbers.push(-1);
@@ -25,7 +31,10 @@ function describeClocks(drafts: readonly Draft[], numbers: number[]): void {
     numbers.push(numberIn(known, event.span.sender.clock), numberIn(known, event.span.receiver.clock));
 }
 
-/** Placeholders are compared after normalizing, so two different words may be one value. */
+/**
+ * Appends which placeholder values are equal. The shape does not show that: values are normalized first, so two
+ * different words may be one value.
+ */
 function describeValues(contract: Contract, drafts: readonly Draft[], numbers: number[]): void {
   const known: string[] = [];
   for (const { event, messages } of drafts)
@@ -36,7 +45,9 @@ function describeValues(contract: Contract, drafts: readonly Draft[], numbers: n
       }
 }
 
-/** The search for a missing `await` compares timestamps. */
+/**
+ * Appends the timestamp comparisons that `findUnawaited` makes, since the order of the events does not determine them.
+ */
 function describeOpenCalls(contract: Contract, drafts: readonly Draft[], numbers: number[]): void {
   const blocking = blockingCalls(contract);
   for (const { event: result, cause: call } of drafts) {

@@ -14,11 +14,17 @@ export interface Generalized {
   readonly values: readonly string[];
 }
 
-/** Percent escapes and other scripts are part of a word, because decoding or normalizing may join them with it. */
+/**
+ * A word of a label. It includes percent escapes and non-ASCII characters, because decoding or normalizing may turn
+ * those into letters of the word.
+ */
 const WORD = /[a-zA-Z\d%\u0080-\uffff]+/g;
 const PLAIN_WORD = /^[a-zA-Z\d]+$/;
 const MARK = '\0';
-/** The text that touches a wildcard, and so may match a part of a word. Two adjacent wildcards can split any word. */
+/**
+ * Finds the text next to a wildcard, such as `ord` in `ord{id}`, which may match a part of a longer word. Between two
+ * adjacent wildcards it finds the empty text, because they can split any word.
+ */
 const AFFIX = /[a-z\d]+(?=[{*]|\.{3})|(?<=[}*]|\.{3})[a-z\d]+|(?<=\})(?=[{*])|(?<=\*)(?=\{)/g;
 
 /** What SDKs write in place of a value; see `placeholder-values.ts`. */
@@ -59,11 +65,11 @@ export class Vocabulary {
 }
 
 /**
- * What the checker itself reads of an unknown word. Proxy detection takes a path segment without digits for a resource, and
- * a placeholder that captures `:name` has no value.
+ * The form of an unknown word, which the shape keeps because the checker reads it. Proxy detection takes a path segment
+ * without digits (`name`) for a resource, and a placeholder treats `:name` (`parameter`) as having no value.
  */
 function formOf(word: string, text: string, at: number): 'name' | 'parameter' | 'id' {
-  // A group of a UUID may have no digit, but its segment has one.
+  // A word is not a name if its path segment has a digit before it, like the group `abcd` in the UUID `12ab-abcd-...`.
   if (!/\d/.test(word) && !/\d[^/]*$/.test(text.slice(0, at))) return 'name';
   return /[:$]/.test(text.charAt(at - 1)) && !/^\d/.test(word) ? 'parameter' : 'id';
 }

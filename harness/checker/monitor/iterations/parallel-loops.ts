@@ -65,11 +65,17 @@ export function numberIterations(
   };
 }
 
-/** A copy that repeats does not count its iterations, and a `break` would end all of them. */
+/**
+ * Whether iterations may share a copy of the loop's body. A shared copy repeats freely, so it could not enforce a
+ * minimum or maximum count, and a `break` in it would end all of its iterations.
+ */
 const mayShareCopies = ({ min, max, body }: Loop): boolean =>
   min <= 1 && max === null && nodesOf(body).every((node) => node.kind !== 'break' && !mayOverlap(node));
 
-/** Maps the iteration of each step to the lowest copy that is free from its first step to its last. */
+/**
+ * For each step, the copy of the loop's body that its iteration uses: the lowest copy that no other iteration uses
+ * between this iteration's first and last step.
+ */
 function sharedCopies(iterations: readonly number[], isOneQueue: boolean): readonly number[] {
   const lastSteps = new Map(iterations.map((iteration, at) => [iteration, at]));
   const copies = new Map<number, number>();
@@ -90,7 +96,10 @@ function isFifo(steps: readonly Step[]): boolean {
   return without('send') === without('receive');
 }
 
-/** The shared copies of a loop are the values of an `each` loop. */
+/**
+ * Turns these parallel loops into `each` loops over the number of the copy, so that the iterations which share a copy
+ * run in sequence.
+ */
 const asEachLoops = (term: Node, loops: ReadonlySet<Node>): Node =>
   rewrite(term, (node) => {
     if (node.kind !== 'loop' || !loops.has(node)) return undefined;
@@ -99,7 +108,10 @@ const asEachLoops = (term: Node, loops: ReadonlySet<Node>): Node =>
     return sequential;
   });
 
-/** A loop is executed again in each run and in each iteration of an outer loop. A message drawn above or below separates them. */
+/**
+ * Splits the letters by execution of the loop. The whole loop is executed again in each run and in each iteration of an
+ * outer loop, and an event of one of the `separatorsOf` starts a new execution.
+ */
 function executionsOf(scope: Scope, loop: Loop, letters: readonly Letter[]): Iterable<readonly Step[]> {
   const separators = separatorsOf(scope, loop);
   const executions = new Map<number, number>();
@@ -114,8 +126,8 @@ function executionsOf(scope: Scope, loop: Loop, letters: readonly Letter[]): Ite
 }
 
 /**
- * The messages that separate executions of a loop: those that its driver cannot send while the loop runs, and the calls
- * that it handles by running the loop.
+ * The messages outside a loop that cannot happen while it runs: those that its first sender (`Scope.driver`) sends, and
+ * the calls that this sender receives.
  */
 function separatorsOf({ contract, messages, driver }: Scope, loop: Loop): ReadonlySet<number> {
   const concurrent = nodesOf(contract.term).flatMap((node) => {

@@ -15,7 +15,7 @@ export interface Scope {
   readonly contract: Contract;
   /** The loop's index in `Contract.fragments`, or null for the entire diagram. */
   readonly fragment: number | null;
-  /** Accepts one iteration. */
+  /** The compiled loop body, which accepts exactly one iteration. */
   readonly machine: Machine;
   readonly repeats: 'never' | 'in-sequence' | 'in-parallel';
   readonly messages: ReadonlySet<number>;
@@ -57,7 +57,7 @@ export function scopeOf(contract: Contract, loop: Loop | undefined): Scope {
 export interface Step {
   readonly event: MatchedEvent;
   readonly end: End;
-  /** The index of its outermost cause within the scope, or its own. */
+  /** The event index of its outermost cause within the scope, or its own index if it has no such cause. */
   readonly root: number;
   /** The messages that the event may match, each with the placeholder values that it would have. */
   readonly readings: readonly { readonly message: number; readonly values: readonly PlaceholderValue[] }[];

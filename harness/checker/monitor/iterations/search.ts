@@ -23,10 +23,10 @@ export interface Conflict {
 
 /** The best division of the events into iterations that was found. */
 export interface Division {
-  /** For each iteration, the roots of its events. */
+  /** For each iteration, the `Step.root` of each of its events. */
   readonly iterations: readonly (readonly number[])[];
   readonly conflicts: readonly Conflict[];
-  /** Every iteration follows the body, apart from its values. */
+  /** Every iteration is a run of the loop's body, if the placeholder values are ignored. */
   readonly followsBody: boolean;
   /** The search dropped alternatives, so a division without conflicts may exist. */
   readonly isTruncated: boolean;
@@ -34,7 +34,10 @@ export interface Division {
 
 /** The limit on the alternative divisions that are kept after each event. */
 export const DIVISIONS_MAX = 64;
-/** Once a fault is certain, fewer are enough to describe it. */
+/**
+ * The same limit for the second search, which allows faults. It only has to describe a fault, so fewer alternatives are
+ * enough.
+ */
 const FAULTY_DIVISIONS_MAX = 8;
 /** An event that does not fit the body costs more than a wrong value, so that a wrong value is reported as one. */
 const MISFIT_COST = 1.5;
@@ -54,7 +57,10 @@ interface State {
   readonly misfits: number;
 }
 
-/** `isComplete`: no further events will come, so every iteration must be finished. */
+/**
+ * Finds the best division of the steps into iterations. With `isComplete`, no further events will come, so every
+ * iteration must be finished.
+ */
 export function divide(scope: Scope, steps: readonly Step[], isComplete: boolean): Division {
   const search = new Search(scope, steps, isComplete);
   const exact = search.run(false);
@@ -144,8 +150,8 @@ class Search {
   }
 
   /**
-   * The two likeliest conflicts: those whose expected value is rarest, since a wrong value replaces one of its
-   * occurrences.
+   * The two moves with a conflict that most likely show the real fault: those whose expected value occurs least often.
+   * An event with a wrong value leaves the right value one occurrence short.
    */
   #likeliestConflicts(moves: readonly Move[]): readonly Move[] {
     const frequency = ({ conflicts }: Move): number => this.#frequencies.get(conflicts[0]?.earlier.value.forms[0]) ?? 0;
@@ -155,7 +161,10 @@ class Search {
       .slice(0, 2);
   }
 
-  /** Returns undefined if the move starts a later iteration while an earlier one must still continue. */
+  /**
+   * The state after a move. Returns undefined if the move starts a later iteration of a sequential loop while the first
+   * sender still has to send in an earlier one.
+   */
   #apply(state: State, { end }: Step, { at, iteration, message, conflicts }: Move): State | undefined {
     const { machine, repeats, drivenMessages, drivenSends } = this.#scope;
     const endsEarlier = repeats === 'in-sequence' && drivenMessages.has(message) && !end.endsWith('receive');

@@ -42,7 +42,10 @@ export function wrongValues(contract: Contract, run: OrderedRun): Violation[] {
   });
 }
 
-/** If the first arrow with a placeholder stands for several keys, later arrows may have any of them. */
+/**
+ * Stops comparing a placeholder if its first arrow stands for several keys, as with a Redis `MGET`. The event records
+ * only the first key, while later arrows may have any of them.
+ */
 function withoutLists({ placeholders = [] }: Contract, steps: readonly Step[]): readonly Step[] {
   const lists = new Set<number>();
   for (const { message, values } of steps.flatMap(({ readings }) => readings))
