@@ -7,7 +7,7 @@ import type { Values } from './value-sets.ts';
 /**
  * The messages without a reply arrow. If the trace has no reply to such a call either, the call counts as finished at
  * once. Otherwise everything that its receiver sends later would seem nested in it (../testdata/nested-calls.txt). A
- * call is excluded if the diagram or binding nests its receiver's messages in such a call (`inside`).
+ * call is excluded if a message of its receiver must be nested (`inside`) in a call that has no reply arrow.
  */
 export function oneWayMessages(contract: Contract): ReadonlySet<number> {
   const { messages } = contract;
