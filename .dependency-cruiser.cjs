@@ -174,8 +174,8 @@ module.exports = {
     ),
     rule(
       'tests-are-leaves',
-      'Nothing imports a test, and only tests and the script of `test:clients` import harness/testing.',
-      { pathNot: [TEST, '^harness/testing/', '^specs/clients/main\\.ts$'] },
+      'Nothing imports a test, and only tests and the scripts of `test:clients` and `test:stacks` import harness/testing.',
+      { pathNot: [TEST, '^harness/testing/', '^specs/clients/main\\.ts$', '^specs/stacks/'] },
       { path: [TEST, '^harness/testing/'] },
     ),
   ],

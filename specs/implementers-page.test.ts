@@ -26,7 +26,7 @@ function firstColumn(heading: string): string[] {
 
 const ATTRIBUTES = firstColumn('Attributes');
 
-test('the events and invariants are those of the shipped specs (update with npm run test:accept)', () => {
+test('the events are those of the shipped specs (update with npm run test:accept)', () => {
   const sections = generatedSections(contracts);
   const expected = page.replace(
     GENERATED,

@@ -263,8 +263,9 @@ describe('a system that records no replica counts and no start of a deletion', (
   }, 60_000);
 });
 
-test('the manual lists every invariant', () => {
+test('the manual lists every invariant, with what it needs', () => {
   const page = readFileSync(join(import.meta.dirname, '../docs/kubernetes/fuzzing.md'), 'utf8');
-  for (const [name, { requirement }] of Object.entries(INVARIANT_TABLE))
-    expect(page).toMatch(new RegExp(`\`${name}\` +\\| ${requirement.replaceAll(/[+.]/g, '\\$&')}`));
+  const rows = page.replaceAll('`', '').replace(/ +/g, ' ').split('\n');
+  for (const [name, { requirement, needs }] of Object.entries(INVARIANT_TABLE))
+    expect(rows).toContain(`| ${name} | ${requirement} | ${needs.join(', ')} |`.replace('|  |', '| |'));
 });

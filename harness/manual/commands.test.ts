@@ -128,7 +128,7 @@ describe('the guides', () => {
       const [guide, project] = [readGuide(name), createProject()];
       if (continuesTutorial(guide)) cpSync(runTutorial().shop, project, { recursive: true });
       // Every command of this guide would start the shop again, for the same spans.
-      if (name === 'ci') cpSync('harness/manual/testdata/replay-spans.mjs', join(project, 'integration.mjs'));
+      if (name === 'ci') cpSync('harness/testing/replay-spans.mjs', join(project, 'integration.mjs'));
       expect(failureOf(guideBlocksOf(name), project)).toBe('');
     },
     180_000,

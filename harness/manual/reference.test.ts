@@ -11,6 +11,25 @@ async function help(...command: string[]) {
   return `\`\`\`text\n${io.printed().trimEnd()}\n\`\`\`\n`;
 }
 
+/** An option with its description, which may continue on lines that are indented further. */
+const OPTION = /^ {2}(?:-\w, )?(--[\w-]+).*\n(?: {3,}\S.*\n)*/gm;
+
+/** Replaces each option that an earlier command describes in the same words by a link to that command. */
+function withoutRepeats(name: string, text: string, describedBy: Map<string, string>): string {
+  const repeats = new Map<string, string[]>();
+  const rest = text.replace(OPTION, (option, flag: string) => {
+    if (flag.startsWith('--help')) return '';
+    const words = option.split(/\s+/).join(' ');
+    const first = describedBy.get(words);
+    if (first === undefined) describedBy.set(words, name);
+    else repeats.set(first, [...(repeats.get(first) ?? []), `\`${flag}\``]);
+    return first === undefined ? option : '';
+  });
+  const links = [...repeats].map(([first, flags]) => `\nAs for [${first}](#${first}): ${flags.join(', ')}.\n`);
+  const emptyGroup = /^\S.*:\n\n/gm;
+  return rest.replace(emptyGroup, '') + links.join('');
+}
+
 test('docs/reference/cli.md is the help of every command', async () => {
   const overview = await help();
   const sections = [
@@ -18,8 +37,13 @@ test('docs/reference/cli.md is the help of every command', async () => {
     'This page is generated from `--help-all`; `--help` lists only the common options. See also the [exit codes](verdicts.md).\n',
     overview,
   ];
-  for (const [, name] of overview.matchAll(/^ {2}(\w+) \[options\]/gm))
-    sections.push(`## ${name!}\n`, await help(name!));
+  const describedBy = new Map<string, string>();
+  for (const [, name = ''] of overview.matchAll(/^ {2}(\w+) \[options\]/gm)) {
+    const text = await help(name);
+    const section = withoutRepeats(name, text, describedBy);
+    for (const [, flag = ''] of text.matchAll(OPTION)) if (!flag.startsWith('--help')) expect(section).toContain(flag);
+    sections.push(`## ${name}\n`, section);
+  }
   const page = sections.join('\n');
   if (process.env['REWRITE'] === '1') writeFileSync('docs/reference/cli.md', page);
   // Help is wrapped to the width of the terminal.

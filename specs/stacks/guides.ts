@@ -43,7 +43,7 @@ export async function testGuide(name: string, setting: Setting): Promise<void> {
     await runOrThrow(['cp', '-a', `${shop ?? ''}/.`, cwd]);
   } else if (name === 'node') {
     // This guide describes the reader's own project, and has its diagram.
-    cpSync(join(ROOT, 'harness/manual/testdata/node-project'), cwd, { recursive: true });
+    cpSync(join(ROOT, 'specs/stacks/node-project'), cwd, { recursive: true });
     mkdirSync(join(cwd, 'docs'));
     writeFileSync(join(cwd, 'docs/checkout.md'), guide);
   } else symlinkSync(join(setting.project, 'node_modules'), join(cwd, 'node_modules'));

@@ -1,4 +1,4 @@
-/** Generates the parts of docs/kubernetes/implementers.md that follow from the bindings and the invariants. */
+/** Generates the parts of docs/kubernetes/implementers.md that follow from the bindings. */
 import { relative } from 'node:path';
 import type { Contract } from '../../harness/index.ts';
 import {
@@ -23,16 +23,7 @@ function table(headings: readonly string[], rows: readonly (readonly string[])[]
 export const generatedSections = (contracts: readonly Contract[]): Readonly<Record<string, string>> => ({
   diagrams: contracts.map(diagramSection).join('\n\n'),
   exceptions: exceptionTable(contracts),
-  invariants: table(
-    ['Invariant', 'Needs'],
-    groupBy(
-      Object.entries(INVARIANT_TABLE),
-      ([, { needs }]) => needs.map(needText).join(' and ') || 'nothing more',
-    ).map(([needs, rows]) => [codes(rows.map(([name]) => name)), needs]),
-  ),
 });
-
-const needText = (need: string): string => (need.includes(' ') ? need : code(need));
 
 /** The diagrams spell some names differently, which the checker ignores. */
 const withUsualNames = (text: string): string =>
