@@ -46,6 +46,7 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
     .option('--mutant <name...>', 'enable these planted bugs in the control plane')
     .option('--out <folder>', 'folder for failing scenarios', 'reports/fuzz')
     .option('--keep-traces', "write every scenario's trace to the traces folder in --out")
+    .option('--verbose', 'print a failing scenario in full, and what was explored')
     .option('--json', 'print the result as JSON')
     // The last value wins, so that an argument can override the one in an npm script.
     .option('--html <file>', 'write an HTML summary')
@@ -84,7 +85,7 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
 const FAULT_OPTIONS =
   /^(?:capture|proxy|max(?:Capture|Batch)Mb|maxBodyKb|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
 const SCENARIO_OPTIONS =
-  /^(?:system|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|timeUnit)$/;
+  /^(?:system|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|timeUnit|verbose)$/;
 
 function addFaultOptions(command: Command): void {
   const group = command.optionsGroup();

@@ -20,6 +20,7 @@ export interface FuzzCommandOptions extends SpecOptions, TargetOptions {
   readonly maxInconclusive?: number;
   readonly maxReplicas?: number;
   readonly maxNodes?: number;
+  readonly verbose?: boolean;
   readonly faults: boolean;
   readonly free?: boolean;
   readonly mutant?: readonly string[];

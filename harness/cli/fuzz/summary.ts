@@ -19,25 +19,38 @@ export interface Summary extends Omit<FuzzResult, 'failure'> {
 }
 
 /** The summary for the terminal. A failure starts with its cause and its scenario. */
-export function summaryText(summary: Summary, { replay, html, junit }: FuzzCommandOptions, colour: boolean): string {
+export function summaryText(summary: Summary, options: FuzzCommandOptions, colour: boolean): string {
+  const { replay, html, junit, verbose = false } = options;
   const { explored, failure } = summary;
   const ranges = rangeRows(explored).map((row) => row.join(': '));
+  const showsExplored = replay === undefined && (failure === undefined || verbose);
   const lines = [
-    ...(replay === undefined ? ['explored:', ...indent([...ranges, ...explored.specs.map(specLine)])] : []),
+    ...(showsExplored ? ['explored:', ...indent([...ranges, ...explored.specs.map(specLine)])] : []),
     ...notCheckedLines(summary),
     `${summary.outcome}: ${totals(summary)}`,
     ...warningLines(summary),
     ...(failure === undefined ? [] : fileLines(failure)),
     ...Object.entries({ html, junit }).flatMap(([format, file]) => (file === undefined ? [] : [`${format}: ${file}`])),
   ];
-  return (failure === undefined ? '' : failureText(failure, colour)) + printLines(lines);
+  const footer = printLines(lines);
+  return failure === undefined ? footer : failureText(failure, footer, { colour, verbose });
 }
 
-function failureText(failure: FailureSummary, colour: boolean): string {
+/** The heading of the search and a progress line, which are printed before the summary. */
+const EARLIER_LINES = 2;
+
+function failureText(
+  failure: FailureSummary,
+  footer: string,
+  { colour, verbose }: { readonly colour: boolean; readonly verbose: boolean },
+): string {
   const run = failingRun(failure);
+  const header = ['', causesText({ run, colour }), printLines(shrunkScenarioLines(failure))].join('\n');
+  const otherLines = EARLIER_LINES + `${header}\n${footer}`.split('\n').length;
   // If an invariant is the cause, the diagrams show only its effects. They are in the HTML report.
-  const details = scenarioCauses({ run })[0]?.kind === 'spec' ? [specsText({ run, colour })] : [];
-  return ['', causesText({ run, colour }), printLines(shrunkScenarioLines(failure)), ...details, ''].join('\n');
+  const details =
+    scenarioCauses({ run })[0]?.kind === 'spec' ? [specsText({ run, colour, text: { verbose, otherLines } })] : [];
+  return [header, ...details, footer].join('\n');
 }
 
 /** The verdict of the shrunk scenario. */
