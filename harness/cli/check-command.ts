@@ -9,6 +9,7 @@ import { traceReadOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { frameSources } from './streaming/code-frames.ts';
+import { withLimitedHeapGrowth } from './streaming/heap-growth.ts';
 import { withProgress } from './streaming/progress-line.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { withTrace, type OpenedTrace, type TraceOptions } from './trace-input.ts';
@@ -73,16 +74,22 @@ function checkOpened(
 ): Promise<StreamedCheck> {
   const contracts = specs.map(({ contract }) => contract);
   return withProgress(io, (onProgress) =>
-    checkStream(contracts, source, {
-      ...traceReadOptions(options, contracts),
-      eventsMax: eventsThatFit(),
-      ...limitOptions(options),
-      complete: ({ diagnostics }) => options.partial !== true && isOver && !hasLostEvents(diagnostics),
-      finish: options.finish === true,
-      timelines: options.html !== undefined,
-      listAll: options.listAll === true,
-      onProgress,
-    }),
+    withLimitedHeapGrowth((onEvents) =>
+      checkStream(contracts, source, {
+        ...traceReadOptions(options, contracts),
+        eventsMax: eventsThatFit(),
+        ...limitOptions(options),
+        complete: ({ diagnostics }) => options.partial !== true && isOver && !hasLostEvents(diagnostics),
+        finish: options.finish === true,
+        timelines: options.html !== undefined,
+        listAll: options.listAll === true,
+        onProgress: (progress) => {
+          // Events from spans become garbage batch by batch. A native trace keeps its index.
+          if (progress.phase === 'reading' && 'isBatchedByTrace' in source) onEvents(progress.events);
+          onProgress(progress);
+        },
+      }),
+    ),
   );
 }
 
