@@ -18,10 +18,7 @@ const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0
 const ROOT = join(import.meta.dirname, '..');
 const TIMEOUT_MS = 60_000;
 
-/**
- * The arrows that match no event. The binding of step 1 of diagram 002 (pod-scheduling/steps.bindings.yaml) gives the
- * reason.
- */
+/** The arrows that match no event. Step 1 of diagram 002 is unobservable, since kubectl runs on the user's machine. */
 const NEVER_WITNESSED = ['002 step 1'];
 
 async function playScenario(scenario: Scenario): Promise<Played & { readonly kind: 'played' }> {

@@ -34,7 +34,7 @@ export async function openPipe(temporaryFolder: string, sink: Sink, onDamage: ()
   return {
     path,
     async close() {
-      // The event loop polls for input once between two turns.
+      // Wait two turns of the event loop, so that it polls the pipe at least once in between.
       await nextTurn();
       await nextTurn();
       for (const socket of readers) socket.destroy();

@@ -71,11 +71,14 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   });
 }
 
-/** A step without an entry is the only error that a generated binding resolves. */
+/** The diagram's compile errors, except CON106 (a step without an entry), which the generated binding will resolve. */
 const compileErrors = ({ value }: Read<Diagram>): readonly Diagnostic[] =>
   compileContract(value, []).diagnostics.filter(({ severity, code }) => severity === 'error' && code !== 'CON106');
 
-/** A binding turns a numbered list into a contract. Next to real diagrams, that takes `--diagram`. */
+/**
+ * Leaves out numbered lists if there are real diagrams too, because a binding would turn a list into a contract.
+ * `--diagram` can still select a list.
+ */
 function withoutProse(diagrams: readonly Diagram[]): readonly Diagram[] {
   const drawn = diagrams.filter(({ dialect }) => dialect !== 'steps');
   return drawn.length > 0 ? drawn : diagrams;

@@ -43,7 +43,7 @@ export async function checkLogsCommand(
   return conclude(io, loaded, { verdicts, sources }, options);
 }
 
-/** An empty log is valid. The verdict has a note about it. */
+/** The diagnostic for a trace without events. An empty log is valid here, and only gets a note in the verdict. */
 const SAW_NOTHING = 'TRC111';
 
 function refuse(io: Io, text: string): number {

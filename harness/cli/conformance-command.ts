@@ -146,14 +146,17 @@ async function checkAndReport(
   return code;
 }
 
-/** A diagram cannot conform in a scenario that did not finish. */
+/** Adds notes on the omitted parts of the scenario. If the scenario did not finish, the diagram cannot conform. */
 function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], stuck: string | null): SpecVerdict {
   const noted = withUncheckedNotes(verdict, omissions.length === 0 ? [] : [omissions.join('; ')]);
   if (stuck === null || verdict.outcome !== 'conforms') return noted;
   return specWithMissingEvidence(noted, `the scenario got stuck: ${stuck}`);
 }
 
-/** A stuck system may only be slow, so its final state is no violation. Events that break an invariant always are. */
+/**
+ * Adds the broken invariants to the verdict. A stuck system may only be slow, so its final state does not count as a
+ * violation. Events that break an invariant always do.
+ */
 function withInvariants(run: RunVerdict, { trace, stuck, broken, notChecked }: Run['played']): RunVerdict {
   const failedInvariants = broken
     .filter(({ events }) => stuck === null || events !== undefined)

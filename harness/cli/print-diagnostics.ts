@@ -55,7 +55,10 @@ export function printAllDiagnostics(io: Io, all: readonly Diagnostic[], sources:
   return hasErrors(diagnostics);
 }
 
-/** A file in an unknown format is also read as a native trace, whose errors would only repeat that. */
+/**
+ * Drops the follow-up errors of a file in an unknown format. Such a file is also read as a native trace, and those
+ * errors add nothing.
+ */
 function withoutConsequences(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const unknown = new Set(diagnostics.filter(({ code }) => code === 'CLI406').map(({ file }) => file));
   return diagnostics.filter(({ code, file }) => !(unknown.has(file) && code.startsWith('TRC')));

@@ -9,7 +9,10 @@ import { shellWord } from './shell-word.ts';
 import type { LoadedSpecs } from './specs.ts';
 import { traceArguments, type TraceOptions } from './trace-input.ts';
 
-/** Each suggestion searches the trace, which would dominate the check of a large docs folder. */
+/**
+ * Suggestions are made for at most this many specs. Each searches the trace, which would dominate the check of a large
+ * docs folder.
+ */
 const SPECS_MAX = 10;
 const SPECS_IN_SUMMARY_MAX = 3;
 const BRIEF_LINES_MAX = 3;
@@ -51,7 +54,7 @@ export function suggestBindings(
   return [...suggestions, { lines, brief: lines }];
 }
 
-/** Leaves out the YAML, because a part of it would not work. */
+/** A shortened suggestion. It leaves out the YAML entirely, because an excerpt of a binding would not work. */
 function briefLines(lines: readonly string[], command: string | undefined): readonly string[] {
   const end = lines.findIndex((line) => /^(?:add to|to create) /.test(line));
   const findings = lines.slice(0, end < 0 ? BRIEF_LINES_MAX : Math.min(end, BRIEF_LINES_MAX));

@@ -24,7 +24,8 @@ export function resolveAlternatives(spec: SpecVerdict, group: readonly SpecVerdi
     const runCount = runs[position]?.get(key)?.length;
     return runs.some((byKey, other) => {
       const theirs = byKey.get(key) ?? [];
-      // With different numbers of runs, the same run number may mean different requests.
+      // Compare instances only if both verdicts have the same number of runs for this key. Otherwise the same run
+      // number may mean different requests.
       const rival = other !== position && theirs.length === runCount ? theirs[instance.run - 1] : undefined;
       return rival !== undefined && (compareFit(rival, instance) || other - position) < 0;
     });
@@ -49,7 +50,10 @@ function withoutTheirWrites(spec: SpecVerdict, group: readonly SpecVerdict[], mo
   return own.length === 0 ? rest : { ...rest, undrawnWrites: own };
 }
 
-/** Unmatched traffic and anonymous runs have no identity that could be found in another verdict. */
+/**
+ * Whether the instance is an identifiable request. Unmatched traffic and anonymous runs cannot be looked up in another
+ * verdict.
+ */
 const isRequest = ({ isUnnamed, violations }: InstanceVerdict): boolean =>
   isUnnamed !== true && !violations.some(({ kind }) => kind === 'not-drawn' || kind === 'no-such-connection');
 
@@ -119,7 +123,10 @@ function arrowWithout(arrow: ArrowVerdict, moved: ReadonlySet<InstanceVerdict>):
   return { ...arrow, events, instances, violations, status };
 }
 
-/** An arrow that only the moved instances consumed is no longer covered. */
+/**
+ * The coverage after some instances have moved to an alternative diagram. An arrow that only they consumed is no longer
+ * covered.
+ */
 function coverageWith(
   { coverage, arrows: before }: SpecVerdict,
   after: readonly ArrowVerdict[],

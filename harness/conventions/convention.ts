@@ -24,7 +24,10 @@ export interface ReplyStatus {
 /** Whether an operation changes anything at its receiver. */
 export type Effect = 'read' | 'write' | 'unknown';
 
-/** Knows one kind of span. Its functions receive attributes that include the current name of each renamed one. */
+/**
+ * Describes one kind of span, such as HTTP or database spans. Its functions receive normalized attributes, in which
+ * each renamed attribute also has its current name.
+ */
 export interface Convention {
   /** Unique, and stored in `SpanFacts.convention`. */
   readonly name: string;
@@ -50,7 +53,10 @@ export interface Convention {
   // Participants and outcome
 
   peerNames?(attributes: Attributes, spanName: string): PeerNames;
-  /** `logical`: the peer is named after an interface, so it may be any service. `exact`: it has only the given names. */
+  /**
+   * How to treat the name of a peer that recorded no span. `logical`: it is the name of an interface, which any service
+   * may implement. `exact`: the peer has only the given names.
+   */
   readonly peerNaming?: 'logical' | 'exact';
   status?(attributes: Attributes): ReplyStatus | undefined;
   /** Whether a failed client span received no reply. Undefined if this convention cannot tell. */

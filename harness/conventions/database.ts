@@ -146,7 +146,7 @@ function queryLabels(attributes: Attributes): string[] {
   if (verb === undefined) return [];
   const procedures = allTexts(attributes, ['db.stored_procedure.name']);
   const named = [...collectionsOf(attributes), ...procedures];
-  // The statement comes first, because some libraries put an SQL keyword into the attribute.
+  // Prefer the table in the statement, because some libraries put an SQL keyword into the attribute for the table.
   const tables = [...new Set([sql?.table ?? named[0] ?? summaryTable ?? [], named].flat())];
   if (tables.length === 0) return query === undefined ? [...summary, verb, `${verb} ?`] : [...summary, verb];
   const isCall = procedures.length > 0 || /^(?:CALL|EXEC|EXECUTE)$/u.test(verb);

@@ -56,7 +56,7 @@ function readSpringTags(attributes: Record<string, Attribute>): void {
 
 function readTarget(attributes: Record<string, Attribute>): void {
   const recorded = attributes['url.query'];
-  // Node's `fetch` instrumentation includes the question mark.
+  // Node's `fetch` instrumentation includes the question mark in the query, so remove it.
   if (typeof recorded === 'string' && recorded.startsWith('?')) attributes['url.query'] = recorded.slice(1);
   if (attributes['url.path'] !== undefined) return;
   const target = firstText(attributes, ['http.target', 'url.full', 'http.path']);

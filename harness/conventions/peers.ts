@@ -2,7 +2,10 @@
 import { allTexts, firstText, urlParts } from './attributes.ts';
 import type { Attributes, Convention } from './convention.ts';
 
-/** A participant's name in events, and every name that a diagram may use for it, most specific first. A bare address has none. */
+/**
+ * A participant's name in events, and every name that a diagram may use for it, most specific first. A participant
+ * known only by its address has no such names.
+ */
 export interface Peer {
   readonly name: string;
   readonly aliases: readonly string[];

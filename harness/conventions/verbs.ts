@@ -1,4 +1,4 @@
-/** Tells reads from writes by the name of an operation. */
+/** Distinguishes reads from writes by the name of an operation. */
 import type { Effect } from './convention.ts';
 
 const wordsOf = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/u));

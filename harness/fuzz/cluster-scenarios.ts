@@ -222,7 +222,8 @@ function removalSteps(
     { do: 'delete', ...object },
     { do: 'delete', ...object, force: true },
   ] as const;
-  // Expire the watch, so that the watcher lists again and sees only the new object.
+  // Expire the watch, so that the watcher lists the objects again and sees only the new object, without the deletion of
+  // the old one.
   const component = object.kind === 'pod' ? 'kubelet' : 'controller-manager';
   const unseen: readonly Step[] = hasFaults
     ? [{ do: 'settle' }, { do: 'fault', fault: 'expire-watch', component, skip: 0 }]

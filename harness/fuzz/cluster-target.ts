@@ -104,7 +104,10 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
 const nodesNeeded = ({ steps }: Scenario): number =>
   Math.ceil(desiredState(steps).reduce((sum, { creationsMax }) => sum + creationsMax, 0) / PODS_PER_NODE);
 
-/** fast-check does not revisit a removal that failed earlier, so its result need not be minimal. This runs to a fixed point. */
+/**
+ * Shrinks the scenario until no simpler one fails. fast-check's shrinker does not retry a removal that did not work
+ * earlier, so its result need not be minimal.
+ */
 async function shrinkGreedily(
   scenario: Scenario,
   fails: (scenario: Scenario) => Promise<boolean>,

@@ -43,7 +43,10 @@ export class IsolationCheck {
     this.#isTraceCleared = true;
   }
 
-  /** Other events, such as health checks, need not recur when their scenario is replayed. */
+  /**
+   * Whether the trace has an instance of some diagram. Only such events are expected again in a replay, unlike health
+   * checks and the like.
+   */
   #hasInstance(trace: Trace): boolean {
     return this.#contracts.some((contract) => check(contract, trace).outcome !== 'vacuous');
   }

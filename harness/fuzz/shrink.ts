@@ -65,7 +65,10 @@ export async function shrink(
 
 const violates = ({ findings }: FuzzRun): boolean => findings.some(({ outcome }) => outcome === 'violates');
 
-/** A timing bug shrinks to the threshold at which it only sometimes occurs. A larger scenario then makes a better replay. */
+/**
+ * Looks for a shrunk scenario that fails reliably. A timing bug shrinks to the threshold at which it only sometimes
+ * occurs, and then a larger scenario makes a better replay.
+ */
 async function findReproducible(
   shrunk: readonly FuzzRun[],
   original: FuzzRun,

@@ -1,6 +1,6 @@
 /**
- * The weights are updated once per this many runs, after all earlier runs have ended, so the number of jobs has no
- * effect.
+ * The weights are updated once per this many runs, after all earlier runs have ended. That keeps the search the same
+ * for any number of jobs.
  */
 export const STEERING_PERIOD = 32;
 
@@ -33,7 +33,10 @@ export class Steering {
     this.#reached.set(theme, total);
   }
 
-  /** A path is worth 1 divided by the runs that have reached it. A theme's weight follows the mean worth of its runs. */
+  /**
+   * Recomputes the weights of the themes. A path (an arrow, branch or exception) is worth 1 divided by the number of
+   * runs that have reached it, and a theme's weight follows the mean worth of its runs.
+   */
   update(): void {
     const runsWith = (path: string): number =>
       [...this.#reached.values()].reduce((sum, { paths }) => sum + (paths.get(path) ?? 0), 0);

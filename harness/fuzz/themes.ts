@@ -1,6 +1,6 @@
 /**
- * The kinds of scenario. Each draws from few operations and faults, so that they meet on one object far more often than in
- * a uniform mix (swarm testing: Groce et al., ISSTA 2012).
+ * The themes: kinds of scenario. Each uses only a few operations and faults, so that these hit the same object far more
+ * often than in a uniform mix (swarm testing: Groce et al., ISSTA 2012).
  */
 import fc from 'fast-check';
 import {
@@ -225,7 +225,10 @@ export const THEMES = {
   },
 } as const satisfies Record<string, Theme>;
 
-/** More than 50 replicas. Such a run costs as much as dozens of others, so it has a fixed turn and is not steered. */
+/**
+ * The theme with more than 50 replicas. Such a run costs as much as dozens of others, so it runs at fixed intervals
+ * instead of being picked by `Steering`.
+ */
 export const LARGE: Theme = {
   kinds: ['replicaset', 'replicaset', 'deployment'],
   verbs: ['create', 'scale'],

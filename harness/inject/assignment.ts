@@ -1,4 +1,7 @@
-/** Decides which call gets which fault. The decisions depend only on the order of the ledger's records. */
+/**
+ * Decides which call gets which fault. The decisions depend only on the order of the records in the ledger (see
+ * ledger.ts), so every process reaches the same ones.
+ */
 import type { CallRecord, EntryRecord } from './ledger.ts';
 import type { CallTarget, Fault, RequestPlan, RequestTarget } from './types.ts';
 

@@ -1,4 +1,4 @@
-/** One process's view of the ledger: it records calls, and says which fault each one gets. */
+/** One process's view of the shared ledger (see ledger.ts): it records calls, and says which fault each call gets. */
 import { randomUUID } from 'node:crypto';
 import { Assignment } from './assignment.ts';
 import { whyOffLimits, type Peer } from './guard.ts';

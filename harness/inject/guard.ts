@@ -11,7 +11,7 @@ export interface Peer {
 const LOOPBACK = new BlockList();
 LOOPBACK.addSubnet('127.0.0.0', 8);
 LOOPBACK.addAddress('::1', 'ipv6');
-// Connecting to these reaches this machine.
+// Connecting to an unspecified address also reaches this machine.
 LOOPBACK.addAddress('0.0.0.0');
 LOOPBACK.addAddress('::', 'ipv6');
 

@@ -11,7 +11,10 @@ export interface HttpHead {
   readonly headers: Readonly<Record<string, unknown>>;
 }
 
-/** Valid JSON, so that a parse error does not stop a caller that ignores the status. */
+/**
+ * The body of an injected 503. It is valid JSON, so that a caller that ignores the status is not stopped by a parse
+ * error instead.
+ */
 export const UNAVAILABLE_BODY = '{"error":"Service Unavailable","injectedBy":"asdrawn"}';
 
 const OTLP_PATH = /\/v1\/(?:traces|metrics|logs)$|^\/opentelemetry\.proto\./u;

@@ -90,7 +90,7 @@ export class Ledger {
   }
 }
 
-/** Only `append` writes the file, but a full disk can cut a line. */
+/** Parses a line, and skips it if it is invalid. Only `append` writes the file, but a full disk can cut a line. */
 function parseRecord(line: string): LedgerRecord[] {
   try {
     return line === '' ? [] : [JSON.parse(line) as LedgerRecord];

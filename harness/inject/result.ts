@@ -70,7 +70,8 @@ function injected(fault: Fault, { observed, candidates }: LocatedCall, touched: 
   const [span] = candidates;
   const others = new Set([...touched, ...candidates.map(({ traceId }) => traceId)]);
   others.delete(observed.traceId ?? '');
-  // HTTP libraries retry with a new span, and some leave the status of a failed one unset.
+  // A failed call with a successful span was retried inside its library. This test does not work for HTTP, whose
+  // libraries retry with a new span and may leave the status of the failed span unset.
   const isAbsorbed =
     fault.kind !== 'delay' && fault.call.protocol !== 'http' && span !== undefined && span.status !== 'error';
   return { status: 'injected', fault, at: observed, isAbsorbed, touchedTraceIds: [...others] };

@@ -25,7 +25,8 @@ export function findWords(
   let end = from;
   for (const word of words) {
     let at = text.indexOf(word, end);
-    // Only the end of a word is certain: the byte before a statement is often its length.
+    // Require a word boundary only at the end. The byte before a statement is often its length, which may look like a
+    // letter.
     while (at >= 0 && /\w/u.test(text.charAt(at + word.length))) at = text.indexOf(word, at + 1);
     if (at < 0) return undefined;
     positions.push(at);

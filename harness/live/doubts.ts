@@ -26,7 +26,10 @@ export class Doubts {
     this.#lastLossMs = nowMs;
   }
 
-  /** A consumer whose producer is elsewhere suggests that the consumers of local producers are elsewhere too. */
+  /**
+   * Looks for span links to a producer that this listener has not seen. They suggest that traffic is split between
+   * listeners, so the consumers of our own producers may be missing too.
+   */
   noteLinks({ spans }: Group, nowMs: number): void {
     if (spans.every(({ links }) => links.length === 0)) return;
     const present = new Set(spans.map(({ traceId }) => traceId));
@@ -47,7 +50,8 @@ export class Doubts {
       return 'more spans were refused at the time of this trace than the listener can track';
     if (this.#lastSplitMs >= sinceMs && spans.some(({ kind }) => kind === 'producer'))
       return 'a linked trace may have gone to another listener';
-    // Older spans are a replayed recording, which is sent from its beginning.
+    // Only spans that were running shortly before the listener started may have lost a part. Older spans are a replayed
+    // recording, which is sent from its beginning.
     const wasRunning = ({ startMs, endMs }: Span): boolean =>
       startMs < this.#startMs && endMs > this.#startMs - quietMs;
     return spans.some(wasRunning) ? 'the trace began before the listener started' : undefined;

@@ -27,7 +27,10 @@ export interface Conforming<Group> {
   readonly results: readonly Checked[];
 }
 
-/** A result may not name every failing trace. If some are left after this many checks, all groups are checked one by one. */
+/**
+ * A combined result may not name every failing trace. If failures remain after this many combined checks, the groups
+ * are checked one by one.
+ */
 const ROUNDS_MAX = 3;
 
 /** Checks groups of linked traces against all contracts. */

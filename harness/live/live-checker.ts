@@ -31,7 +31,9 @@ const BATCH_SPANS = 8000;
 /** A trace that is checked on its own counts as this many spans, so that no step delays requests and checkpoints for long. */
 const SPANS_PER_SINGLE_CHECK = 200;
 const REMEMBERED_MIN = 50_000;
-/** Shares of the buffer. Traces that are already checked must not crowd out new ones. */
+/**
+ * The shares of the buffer that already checked traces may take, by `Stage`, so that they cannot crowd out new traces.
+ */
 const WAITING_SHARE = 0.5;
 const REPORTED_SHARE = 0.1;
 /** In the order in which they are freed. A complete trace is the least likely to get another span. */
@@ -167,7 +169,7 @@ export class LiveChecker {
 
   #checkAlone(group: Group): void {
     const checked = this.#checker.check(group.spans);
-    // A fragment may match no diagram until the rest of its trace arrives.
+    // A part of a trace may match no diagram until the rest arrives.
     const isFragment = group.missingParents > 0 && checked.every(({ partition }) => partition.instances.length === 0);
     if (
       isFragment ||
@@ -217,7 +219,8 @@ export class LiveChecker {
     const { spansMax } = this.#options;
     const { groups, weights } = this.#buffer;
     const fits = (): boolean => this.#buffer.weight - weights.reported - weights.complete + needed <= spansMax;
-    // Resources belong to no stage, and only freeing their spans gives their room back.
+    // A resource (the attributes of a service) is shared by spans of any stage, so its memory returns only when all
+    // those spans are freed.
     const holdsResources = (): boolean => !fits() && this.#buffer.resourceWeight > 0;
     if (fits()) return true;
     for (const group of groups.waiting) {

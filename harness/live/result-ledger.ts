@@ -13,7 +13,10 @@ interface Entry {
 /** A stale entry is checked again in parts of this many groups, so that the next late span costs less. */
 const PART_GROUPS = 32;
 
-/** The reported results. A sum cannot be taken apart, so the result of a group stays separate until it is final. */
+/**
+ * The reported results. A group's result stays separate until it is final, because a late span may change it and a
+ * result cannot be subtracted from a sum.
+ */
 export class ResultLedger {
   readonly #checker: GroupChecker;
   readonly #final = new ResultSum();

@@ -128,7 +128,7 @@ export class Intake {
 
   async #export({ bytes, refusal, encoding, isCompressed }: Message): Promise<ExportResult> {
     const content = isCompressed ? await inflate(bytes, this.#limits.requestBytesMax) : bytes;
-    // The upload searched only the compressed bytes for trace IDs, so its result is dropped.
+    // Drop the trace IDs of the earlier refusal, because they were searched for in the compressed bytes.
     const earlier = isCompressed && refusal !== undefined ? { ...refusal, traceIds: undefined } : refusal;
     if ('kind' in content) return this.#reject({ ...(earlier ?? content), traceIds: content.traceIds }, bytes);
     if (earlier !== undefined) return this.#reject(earlier, content);

@@ -107,7 +107,8 @@ function createHttpServer(intake: Intake, { pages, token, addresses = [], ...cor
     if (page === undefined) serveOtlp(intake, request, response);
     else void servePage(page, { intake, isLocalOnly }, request, response);
   });
-  // This server is handed its connections and never listens. Node starts to enforce timeouts on this event.
+  // Node starts to enforce timeouts on the `listening` event. This server is handed its connections and never listens,
+  // so emit the event here.
   server.emit('listening');
   return server;
 }

@@ -35,7 +35,8 @@ export function causesOf(spec: SpecVerdict): readonly Cause[] {
     .map((instances): Cause => {
       const [first] = instances;
       const arrow = spec.arrows[first.violations[0]?.arrow ?? first.expected[0] ?? -1];
-      // "Before the call completed" is also true of the instances in which it had not started.
+      // Take the title from an instance in which the call was still open. Its wording, "before the call completed",
+      // also fits the instances in which the call had not started.
       const example = instances.find(({ violations }) => pendingCall(spec, violations[0]) !== undefined) ?? first;
       return { outcome: first.outcome, title: titleOf(spec, example), arrow, instances };
     })
@@ -66,7 +67,8 @@ function signatureOf(
   return JSON.stringify([
     kind,
     arrow,
-    // Whether a call had not started or had not returned is often a matter of timing, with one cause.
+    // Group by the call instead of its reply. Whether the call had not started or had not returned is often only
+    // timing, and has the same cause.
     kind === 'missing' ? null : (pendingCall(spec, first)?.index ?? mustFollow),
     kind === 'wrong-status' ? event?.status : null,
     arrow === null || kind === 'wrong-participant' ? [event?.from, event?.to] : null,
@@ -143,7 +145,10 @@ function violationTitle(spec: SpecVerdict, violation: Violation): string {
   }
 }
 
-/** If a message came before a reply that it must follow, the call of that reply, provided that it is unambiguous. */
+/**
+ * If a message came before a reply that it must follow, returns the call of that reply. Undefined if that call is
+ * ambiguous.
+ */
 function pendingCall({ arrows }: SpecVerdict, violation: Violation | undefined): ArrowVerdict | undefined {
   const reply = arrows[violation?.mustFollow ?? -1];
   if (violation?.kind !== 'out-of-order' || reply?.style !== 'dashed') return undefined;

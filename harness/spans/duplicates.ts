@@ -1,7 +1,10 @@
 import type { Attribute } from '../trace/index.ts';
 import type { Span } from './span.ts';
 
-/** Operations that may share one ID. Further ones keep their own parent, because comparing them all takes quadratic time. */
+/**
+ * At most this many different spans may share one ID. Any further spans keep their own parent, because comparing them
+ * all takes quadratic time.
+ */
 const PARTS_MAX = 256;
 
 /** The attributes of the spans that were merged from copies, which may be changed in place. */
@@ -39,7 +42,10 @@ function partsOf(byId: Map<string, Span[]>, { traceId, spanId }: Span): Span[] {
   return parts;
 }
 
-/** If the span is a copy of a part, adds the attributes that the part lacks and returns true. */
+/**
+ * `parts` are the different spans that share one ID. If `span` is a copy of one of them, adds the attributes that it
+ * lacks and returns true.
+ */
 function mergeCopy(parts: Span[], span: Span, merged: MergedAttributes): boolean {
   const index = parts.findIndex((part) => isSameSpan(part, span));
   const part = parts[index];
@@ -61,7 +67,7 @@ function isSameSpan(first: Span, second: Span): boolean {
   return second.kind === first.kind && Math.abs(second.startMs - first.startMs) < 0.002;
 }
 
-/** The sending side keeps the ID. */
+/** Gives new IDs to the spans that share one. The span of the sending side keeps the original ID. */
 function withOwnIds(parts: Span[]): Span[] {
   parts.sort((a, b) => Number(isReceiving(a)) - Number(isReceiving(b)) || a.startMs - b.startMs);
   const hasSender = !parts.every(isReceiving);
@@ -72,7 +78,10 @@ function withOwnIds(parts: Span[]): Span[] {
   });
 }
 
-/** The child of a shared ID belongs to the part that ran most recently in its own process. */
+/**
+ * If a span's parent ID is shared by several spans, its parent is whichever of them ran most recently in the span's own
+ * process.
+ */
 function withLocalParent(span: Span, byId: ReadonlyMap<string, readonly Span[]>): Span {
   const parts = byId.get(keyOf(span.traceId, span.parentSpanId)) ?? [];
   if (parts.length < 2 || parts.includes(span)) return span;

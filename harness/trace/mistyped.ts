@@ -33,8 +33,8 @@ const FIELDS: ReadonlySet<string> = new Set(Object.keys(properties));
 /** Whether events have a field of this name. */
 export const isField = (name: string): boolean => FIELDS.has(name);
 /**
- * A misspelled required field is reported as missing anyway. If the field is present, a similar name (`labels`) is a
- * custom field.
+ * Only these fields are checked for misspellings. A misspelled required field is reported as missing anyway, and if
+ * that field is present, a similar name such as `labels` is a custom field.
  */
 const OPTIONAL_FIELDS = [...FIELDS].filter((field) => !REQUIRED_FIELDS.includes(field));
 

@@ -117,7 +117,8 @@ export function invalidRecordFindings(record: TraceRecord, value: JsonObject): r
   }));
   if (hasMarkerKind(value)) return findings;
   const missing = REQUIRED_FIELDS.filter((field) => value[field] === undefined);
-  // Another format lacks every field, and a misspelled marker most of them: one finding is clearer than five.
+  // Report a record in another format, or a misspelled marker, once. Listing each field that it lacks would be less
+  // clear.
   if (missing.length === REQUIRED_FIELDS.length) return [foreignFinding(record, value)];
   if (invalid.some(([field]) => field === 'kind') && EVENT_ONLY.every((field) => missing.includes(field)))
     return [markerFinding(record, value)];

@@ -48,7 +48,10 @@ export function deviationOf({ runs, undrawn: all }: Request): Deviation {
 
 const startOf = (run: InstanceVerdict | undefined): number => run?.timeline?.[0]?.event.seq ?? Infinity;
 
-/** The alignment, or else what the violations say. A status that only a binding's rule rejects is in no alignment. */
+/**
+ * The edits that would make the run conform: those of its alignment, or else those that its violations imply. A status
+ * that only a binding's rule rejects appears in no alignment.
+ */
 function editsOf({ alignment, violations }: InstanceVerdict): readonly AlignmentEdit[] {
   if (alignment?.kind === 'found' && alignment.cost > 0) return alignment.edits;
   return violations.flatMap(({ kind, arrow, event }): AlignmentEdit[] => {
@@ -61,7 +64,8 @@ function editsOf({ alignment, violations }: InstanceVerdict): readonly Alignment
 
 function stepsOf(run: InstanceVerdict, edits: readonly AlignmentEdit[], missing: readonly number[]): Step[] {
   const { timeline = [], violations } = run;
-  // Of two equal calls, an alignment may skip parts of either. The monitor rejects the entire second one.
+  // If a call occurs twice, an alignment may skip some events of the first and some of the second. Prefer the run's
+  // timeline, in which the entire second call is rejected.
   const skipped = edits.filter(({ kind, arrow }) => kind === 'skip' && !missing.includes(arrow));
   const followsMonitor = skipped.length > 0 && skipped.length === timeline.filter(({ arrow }) => arrow === null).length;
   return timeline.flatMap(({ event, arrow: consumer }): Step[] => {

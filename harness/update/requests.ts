@@ -102,7 +102,8 @@ function requestOf(runs: readonly InstanceVerdict[], undrawn: readonly Undrawn[]
 }
 
 function distanceOf({ outcome, alignment, violations }: InstanceVerdict): number {
-  // An edit must not turn a violation into a doubt.
+  // Count an undecided run as very far away, so that no edit can succeed by turning a violation into an inconclusive
+  // result.
   if (outcome !== 'violates') return 1_000_000;
   if (alignment?.kind !== 'found') return violations.length;
   return Math.max(1, alignment.cost + violations.filter(({ kind }) => RULES.has(kind)).length);

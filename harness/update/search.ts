@@ -42,7 +42,10 @@ function measureCandidate(search: Search, { contract }: Draft, trace: Trace): Me
   return measure(contract, trace, search);
 }
 
-/** Candidates are tried on one request of this many variants, and proposed for the first few. */
+/**
+ * Candidates are tried on one request from each of at most `SAMPLED_MAX` variants (groups of requests that behaved
+ * alike), and proposed for the first `PROPOSED_MAX`.
+ */
 const SAMPLED_MAX = 24;
 const PROPOSED_MAX = 6;
 
@@ -98,7 +101,8 @@ function sampleOf(search: Search, state: State): Sample {
   const ids = new Set([...weights.keys()].map((key) => state.requests.get(key)?.runs[0]?.key['trace']));
   const trace = { ...search.trace, events: search.trace.events.filter(({ event }) => ids.has(event.traceId)) };
   const measurement = ids.has(undefined) ? state : measure(state.draft.contract, trace, search);
-  // Fewer requests may be read differently, for example if a service has no spans in them.
+  // Check that each request has the same result in the sample as in the entire trace. It may not, for example if a
+  // service has no spans in the sample.
   const isFaithful = [...weights.keys()].every((key) => {
     const [all, few] = [state.requests.get(key), measurement.requests.get(key)];
     return few !== undefined && (all?.isEstimated === true || few.distance === all?.distance);

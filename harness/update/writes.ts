@@ -3,14 +3,18 @@ import { WRITE_TIERS } from './edits/tiers.ts';
 import { keyOf, measure } from './requests.ts';
 import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
 
-/** A write that needs more lines occurs all over the flow, like the bookkeeping of a library. */
+/**
+ * A write is not drawn if it needs more lines than this. Such a write occurs all over the flow, like a library's
+ * bookkeeping.
+ */
 const LINES_MAX = 6;
 
 /** Adds each write entirely or not at all. `left` names those that were not added. */
 export function addWrites(search: Search, start: State): { readonly steps: Progress[]; readonly left: string[] } {
   const steps: Progress[] = [];
   let [state, left] = [start, new Array<string>()];
-  // One write may give another its place. Passes repeat, so that a second update finds nothing to add.
+  // Repeat until nothing is added, because drawing one write may make it possible to place another. A second update
+  // then finds nothing to add.
   for (let count = -1; count < steps.length;) {
     [count, left] = [steps.length, []];
     for (const wanted of writesOf(state)) {

@@ -1,4 +1,7 @@
-/** Turns the parts of a run into exchanges that are named and linked to their causes. */
+/**
+ * Turns the parts of a run (see record/part.ts) into exchanges, each with its service names and the request that caused
+ * it.
+ */
 import type { Exchange } from '../../exchanges/index.ts';
 import { newId } from '../record/recording.ts';
 import type { Collector } from './collector.ts';

@@ -1,4 +1,4 @@
-/** Merges the views of one exchange. */
+/** Merges the views of one exchange: the records that its caller, a proxy and its server each made. */
 import type { Exchange, Headers } from '../../exchanges/index.ts';
 import { headerOf, isStream, type RawHeaders, type ResponsePart, type Sender } from '../record/part.ts';
 import { bodyOf } from './bodies.ts';
@@ -9,7 +9,10 @@ import { eventsOf, framesOf, type Messages } from './streams.ts';
 /** An exchange without its names and IDs. */
 export interface Merged {
   readonly exchange: Exchange;
-  /** When its server started and finished, which lies inside the caller's times unless the caller gave up. */
+  /**
+   * When the server started and finished handling the request. That lies within the caller's times, unless the caller
+   * gave up.
+   */
   readonly served: Pick<Exchange, 'startMs' | 'endMs'>;
   readonly hasLostMessages: boolean;
 }
@@ -23,7 +26,10 @@ export interface MergeOptions {
 /** The error of an exchange that was still waiting for its response when its processes ended. */
 const UNFINISHED = 'UNFINISHED';
 
-/** The outcome is the caller's: after a timeout it has no response, even if the server sent one later. */
+/**
+ * Builds one exchange from its views, with the outcome that the caller saw. After a timeout it has no response, even if
+ * the server sent one later.
+ */
 export async function mergeViews(chain: Chain, { bodyBytesMax: bytesMax, epochMs }: MergeOptions): Promise<Merged> {
   const [first] = chain;
   const last = chain.at(-1) ?? first;
@@ -74,7 +80,10 @@ function endOf({ response, flows, end, lastMs }: View): number {
   return lastByteMs ?? end?.timeMs ?? lastMs;
 }
 
-/** A caller may go on as soon as it has the headers, before it reads a body that the server has already sent. */
+/**
+ * When the exchange ended for its caller. That may be before the body was read, since a caller may go on as soon as it
+ * has the headers.
+ */
 function callerEnd(witness: View, last: View): number {
   if (witness.request.role === 'server' || witness.response === undefined) return endOf(witness);
   const sentMs = last.request.role === 'server' ? Math.min(endOf(witness), endOf(last)) : 0;
@@ -87,7 +96,10 @@ function errorOf({ response, end }: View): string | undefined {
   return end?.error === 'AbortError' ? undefined : end?.error;
 }
 
-/** Each message has the time at which it was sent, if its sender was recorded. That is before all of its effects. */
+/**
+ * The messages of a stream. Each has the time at which it was sent, if its sender was recorded, so that it precedes
+ * everything that it caused.
+ */
 async function streamsOf(chain: Chain, { status, headers }: ResponsePart, bytesMax: number): Promise<Messages[]> {
   const [first] = chain;
   const { flows } = chain.findLast(({ response }) => response !== undefined) ?? first;

@@ -37,7 +37,7 @@ export function pairViews(views: Iterable<View>): readonly Chain[] {
   return sorted.filter((view) => !received.has(view)).map(chainOf);
 }
 
-/** Gives each receiver that has no sender yet the earliest one with its key. */
+/** Pairs each receiving view that has no sender yet with the earliest sending view that has the same key. */
 function pair(sorted: readonly View[], keyOf: KeyOf, receiverOf: Map<View, View>): void {
   const received = new Set(receiverOf.values());
   const waiting = new Map<string | undefined, View[]>();

@@ -25,7 +25,7 @@ export interface Script {
   /** The folder of its package. */
   readonly root: string;
   readonly isTest: boolean;
-  /** Its package if it is the package's entry point, or else its file or folder. */
+  /** The package's name if the script is the package's entry point, or else the name of its file or folder. */
   readonly name: string;
   /** Distinguishes it from other scripts with the same name. */
   readonly ownName: string;

@@ -42,7 +42,8 @@ export async function eventsOf(flow: Flow, headers: RawHeaders, bytesMax: number
 export async function framesOf(flow: Flow, from: Sender, headers: RawHeaders, bytesMax: number): Promise<Messages> {
   let room = bytesMax * STREAM_LIMIT_FACTOR;
   const options = { isServer: from === 'client', maxPayload: room };
-  // The default parameters have the largest window and keep it, which also decodes every other choice.
+  // Decode with the default parameters. They keep the largest window between messages, so they work whatever the two
+  // ends negotiated.
   const deflate = new PerMessageDeflate(options);
   deflate.accept([{}]);
   const isDeflated = headerOf(headers, 'sec-websocket-extensions')?.includes('permessage-deflate') === true;

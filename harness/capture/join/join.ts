@@ -115,7 +115,10 @@ function place(twins: ReadonlyMap<Captured, Twins>, { traceIds }: OwnSpans): rea
   return [...placed.values()];
 }
 
-/** The conversion gives both ends of an exchange the caller's times. A server's own times show what it did after its reply. */
+/**
+ * Converts the exchanges to spans. The converter gives both ends the caller's times, so the server's own times are
+ * restored here: they show what it did after replying.
+ */
 function spansOf(placed: readonly Placed[], converter: ExchangeConverter): readonly Span[] {
   const byServerId = new Map(placed.map((one) => [one.exchange.spanId, one]));
   const spans = placed.flatMap(({ exchange }, index) =>
@@ -125,13 +128,16 @@ function spansOf(placed: readonly Placed[], converter: ExchangeConverter): reado
     const span = converter.withoutKnownSecrets(converted);
     const one = byServerId.get(span.spanId);
     if (one === undefined) return span;
-    // The conversion moves the end of a stream, and of a call whose reply came in a stream.
+    // Keep an end time that the converter changed, as it does for a stream and for a call whose reply came in a stream.
     const endMs = span.endMs === one.exchange.endMs ? one.served.endMs : span.endMs;
     return { ...span, startMs: one.served.startMs, endMs };
   });
 }
 
-/** The calls of a service that has neither the preload nor spans are not missing: we could not see them. */
+/**
+ * Marks the servers that have neither the preload nor spans of their own. Their calls could not be seen, and must not
+ * be reported as missing.
+ */
 function markUnrecordedServers(spans: readonly Span[], placed: readonly Placed[], own: OwnSpans): readonly Span[] {
   const recorded = new Set<string | undefined>(own.services);
   for (const { exchange, isServerRecorded } of placed) {

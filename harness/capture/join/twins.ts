@@ -16,7 +16,7 @@ export interface HttpSpan extends Pick<Span, 'traceId' | 'spanId' | 'parentSpanI
   readonly peerPort: number;
 }
 
-/** The spans of one exchange. */
+/** The client and server spans in which the command's own instrumentation recorded one exchange. */
 export interface Twins {
   client?: HttpSpan | undefined;
   server?: HttpSpan | undefined;
@@ -53,8 +53,8 @@ export function traceparentOf({ request }: Exchange): Pick<Span, 'traceId' | 'sp
 }
 
 /**
- * Gives each span to at most one exchange. A test's request has no `traceparent`, but its server's span must not become a
- * second operation, so weaker evidence is used after the stronger.
+ * Matches the command's own spans to the exchanges, each span to at most one. Weaker evidence is tried after the
+ * `traceparent` header: a test's request has no such header, but must still not be counted twice.
  */
 export function findTwins(captured: readonly Captured[], spans: readonly HttpSpan[]): ReadonlyMap<Captured, Twins> {
   const twins = new Map<Captured, Twins>(captured.map((one) => [one, {}]));

@@ -19,8 +19,9 @@ export function bindEvents(emitter: EventEmitter, cause: string | undefined): vo
 }
 
 /**
- * A pooled connection keeps the context of the request that opened it, so the callbacks of later requests would be
- * attributed to that one. No cause is better than a wrong one. Code that awaits a promise keeps its own context.
+ * Clears the current request while a socket delivers data. A pooled connection keeps the context of the request that
+ * opened it, so the callbacks of later requests would be attributed to that first request. Code that awaits a promise
+ * keeps its own context.
  */
 export function detachSockets(): void {
   wrap(Socket.prototype, 'push', (_, __, proceed) => withCause(undefined, proceed));

@@ -42,7 +42,8 @@ function record({ output, recordings }: Host, request: ClientRequest): Recording
   if (socket !== null) announce(socket, recording);
   let response: IncomingMessage | undefined;
   bindEvents(request, cause);
-  // A listener for `response`, `upgrade` or `error` would change what Node does when the application has none.
+  // Wrap `emit` instead of adding listeners, because a listener for `response`, `upgrade` or `error` changes what Node
+  // does when the application has none.
   before(request, 'emit', (_, [event, value, upgraded, head]) => {
     if (event === 'socket') {
       announce(value as Socket, recording);

@@ -12,7 +12,8 @@ const FRAMES_MAX = 30;
 
 export function observeServers({ output, recordings }: Host): void {
   const ids = new WeakMap<object, string>();
-  // supertest creates a server for each request to one application.
+  // Identifies a server by its request listener, because supertest creates a new server for each request to one
+  // application.
   const identify = (server: http.Server): string => {
     const listener = server.listeners('request')[0] ?? server;
     const known = ids.get(server) ?? ids.get(listener);
@@ -38,7 +39,7 @@ export function observeServers({ output, recordings }: Host): void {
     const prototype = module.Server.prototype as http.Server;
     after(module, 'createServer', (_, __, server) => identify(server as http.Server));
     before(prototype, 'listen', identify);
-    // The diagnostics channel cannot run the listeners in a context, and does not report upgrades.
+    // Wrap `emit`, because the diagnostics channel cannot run the listeners in a context, and does not report upgrades.
     wrap(prototype, 'emit', (server, args, proceed) =>
       REQUEST_EVENTS.has(args[0])
         ? withCause(

@@ -10,7 +10,7 @@ import { observeServers } from './http-server.ts';
 import { openPipeSink } from './pipe-sink.ts';
 import { observeUndici } from './undici.ts';
 
-/** A nested run of another copy of asdrawn loads a second preload. */
+/** Marks that a preload has run. If another copy of asdrawn runs inside the command, a second preload is loaded too. */
 const LOADED = Symbol.for('asdrawn.capture');
 /** Package managers are not recorded, because their requests go to a registry. */
 const PACKAGE_MANAGER = /(?:^|[\\/])(?:npm|npx|pnpm|pnpx|yarn|yarnpkg|corepack)(?:-cli|-[\d.]+)?(?:\.[cm]?js)?$/;

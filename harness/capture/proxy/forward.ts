@@ -44,7 +44,7 @@ export function forwardRequest(
       if (discardsReply) incoming.resume();
       else relay(incoming, response);
     });
-    // A 502 would be a reply that the target never sent.
+    // Close the connection, because a 502 would be a reply that the target never sent.
     proxy.on('error', (error) => {
       response.destroy(error);
       resolve();

@@ -1,12 +1,13 @@
 /**
- * What a recording process reports. Each part is sent as soon as it is known, so a killed process loses nothing.
- * Times are on the machine's monotonic clock, which all processes share.
+ * The parts that a recording process reports: the start of a request, a piece of its body, its end and so on. Each part
+ * is sent as soon as it is known, so a killed process loses nothing. Times are on the machine's monotonic clock, which
+ * all processes share.
  */
 
 /** Header names and values in turn, as in Node's `rawHeaders`. */
 export type RawHeaders = readonly string[];
 
-/** The end of an exchange that sent some data. */
+/** Which side of an exchange sent some data. */
 export type Sender = 'client' | 'server';
 
 /** A Node process that loaded the preload. Its worker threads send none. */

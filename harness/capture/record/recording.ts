@@ -107,7 +107,10 @@ export function parseHead(head: string): { readonly status: number; readonly hea
   return { status: Number(first.split(' ')[1]), headers };
 }
 
-/** A string is shortened first, which leaves at least `bytesMin` bytes in any encoding. */
+/**
+ * The bytes of a written chunk. A long string is shortened before it is encoded, but never to fewer than `bytesMin`
+ * bytes.
+ */
 export function bytesOf(chunk: unknown, encoding: unknown, bytesMin = Infinity): Buffer | undefined {
   if (ArrayBuffer.isView(chunk)) return Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
   if (typeof chunk !== 'string') return undefined;

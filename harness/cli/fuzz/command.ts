@@ -201,7 +201,7 @@ async function writeFailure(
   const ndjson = toNdjson(failure.trace);
   await writeOrThrow(files.scenario, formatJson(scenario));
   await writeOrThrow(files.trace, ndjson);
-  // Read back, so that the report quotes lines of a file that still exists when the system is gone.
+  // Parse the saved trace again, so that the report quotes lines of a file that still exists when the system is gone.
   const trace = { ...failure.trace, events: readTraceText(ndjson, files.trace).value.events };
   const failing = loaded.specs.filter((_, index) =>
     ['violates', 'incomplete'].includes(failure.verdicts[index]?.outcome ?? ''),

@@ -59,7 +59,8 @@ export async function toFuzzOptions(io: Io, { specs }: LoadedSpecs, options: Fuz
     nodesMax: options.maxNodes,
     faults: options.faults,
     start: {
-      // A saved failure is a regression test under today's flags. A replay keeps the settings in its file.
+      // A saved failure runs as a regression test with the current flags. Only `--replay` keeps the settings in its
+      // file.
       ...(replay === undefined && { dispatch: 'respond-first', mutants: [] }),
       ...(free === true && { dispatch: 'free' }),
       ...(mutant && { mutants: mutant }),

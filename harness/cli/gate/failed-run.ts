@@ -56,7 +56,10 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   if (own.includes('--json')) io.out(render('json', input));
 }
 
-/** Whether the file is absent or empty. Others are never replaced, because a wrong path may be what ended the run. */
+/**
+ * Whether the file is absent or empty. Any other file is never replaced, because a mistyped path may be what ended the
+ * run.
+ */
 const isFree = async (file: string): Promise<boolean> =>
   !file.startsWith('-') && ((await stat(file).catch(() => null))?.size ?? 0) === 0;
 

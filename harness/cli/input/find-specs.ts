@@ -33,8 +33,8 @@ export interface FoundSpecs {
 }
 
 /**
- * Mermaid and ASCII diagrams in these files must be exercised by the trace. The list must not grow: a check that passes on a folder would start
- * to fail when we learn to read another kind of file in it.
+ * Mermaid and ASCII diagrams in these files must be exercised by the trace. Do not extend the list: a check that passes
+ * on a folder today would start to fail because of a newly supported file in it.
  */
 const REQUIRED_FILE = /\.(?:mmd|mermaid|md|markdown|txt|utxt|atxt)$/i;
 const NO_DIAGRAM: ReadonlySet<string> = new Set(['DOC101', 'DOC106', 'DOC109']);

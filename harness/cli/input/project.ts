@@ -41,7 +41,7 @@ export function withoutPrivateText(diagnostics: readonly Diagnostic[]): readonly
   const links = new Set([...new Set(diagnostics.map(({ file }) => file))].filter(isLinkToPrivateFile));
   return diagnostics.map((diagnostic) => {
     const { code, severity, file, line, column } = diagnostic;
-    // These are about the file as a whole.
+    // Keep the `CLI` diagnostics, which are about the file as a whole and quote nothing from it.
     if (!links.has(file) || code.startsWith('CLI')) return diagnostic;
     const message = 'the details are not shown, because this file is a link to a hidden file or out of the project';
     return { code, severity, file, line, column, message, hint: 'to see them, pass the real path of the file' };

@@ -11,7 +11,10 @@ import { readResult, resultText, runIdsOf, savedResultText, type RunResult } fro
 import { isResultFile, saveResult, withoutStartMark } from './save-result.ts';
 
 const CHECKPOINT_PERIOD_MS = 2000;
-/** Instances of each outcome that keep their excerpt in a checkpoint. With all 10,000, writing one would take seconds. */
+/**
+ * In a checkpoint, only this many instances of each outcome keep their excerpt of the trace. With all 10,000 excerpts,
+ * writing a checkpoint would take seconds.
+ */
 const DETAILED_MAX = 100;
 
 /** A listener's result file. It includes the listener's earlier runs, and is unfinished until the listener stops cleanly. */
@@ -88,7 +91,7 @@ export class ListenerResult {
     const results = alignResults(saved, this.#loaded.specs);
     if (typeof results === 'string')
       return this.#setAside(file, 'is from different diagrams or bindings', savedResultText(saved));
-    // Each run adds the warnings about its specs again.
+    // Drop the saved warnings about the specs, because this run adds them again.
     const own = new Set(this.#loaded.diagnostics.map((one) => JSON.stringify(one)));
     const diagnostics = saved.diagnostics.filter((one) => !own.has(JSON.stringify(one)));
     this.#earlier = { ...saved, results, diagnostics };

@@ -142,7 +142,8 @@ export class Listener {
         pages: this.#pages(),
         shareAttributes: true,
         onSpans: async (spans) => {
-          // A kill must show in the result file once any span has been acknowledged.
+          // Accept no span before the first checkpoint is written. If the listener is killed later, the result file
+          // then shows that it is unfinished.
           if ((await this.#begun) !== null) return 'full';
           this.#lastSpanMs = performance.now();
           const isFirstRefusal = this.live.counts.refused === 0;

@@ -61,7 +61,8 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
     { ...options, losses },
   );
   const { verdicts } = settleVerdicts(io, loaded, merged, diagnostics);
-  // If every diagram is expected to fail, no verdict is left to show the loss.
+  // An unfinished result normally makes the verdicts fail. If the run would still pass, as when every diagram is
+  // expected to fail, report it as an error instead.
   const errors = judgeRun(options.policy?.(verdicts, false).value ?? verdicts).exitCode === 0 ? unfinished : [];
   printDiagnostics(io, errors, new Map());
   return conclude(io, loaded, { verdicts, sources: loaded.sources, errors }, options);

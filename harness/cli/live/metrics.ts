@@ -49,7 +49,9 @@ export class Metrics {
         this.#instances.labels(spec.file, spec.name, outcome).inc(0);
   }
 
-  /** A counter cannot go down, so a correction only adds the violations that it reveals. */
+  /**
+   * Counts a result. A counter cannot go down, so a corrected result only adds the violations that it newly reveals.
+   */
   count({ kind, results, previous }: Announcement): void {
     for (const [index, { spec }] of this.#contracts.entries()) {
       const counter = (outcome: string): Counter.Internal => this.#instances.labels(spec.file, spec.name, outcome);

@@ -68,7 +68,7 @@ export function idleCaptures(result: CaptureResult, options: TraceOptions, hasTr
     `no request reached the proxy in ${variable}`,
     `make the client read its base URL from ${variable}; a .env file or a test's configuration must not override it, and a container cannot reach the proxy`,
   ]);
-  // A trial's requests may fail on purpose.
+  // Do not warn about failing proxies during a fault search (`trial`), whose requests fail on purpose.
   for (const [{ variable }, error] of options.trial === undefined ? result.failingTargets : [])
     reasons.push([
       `no request through the proxy in ${variable} was answered (${error})`,

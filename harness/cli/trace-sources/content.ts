@@ -68,7 +68,8 @@ async function openSpans(
   { io: { temporaryFolder }, options, own }: OpenContext,
 ): Promise<TraceContent | Problem> {
   const { partial, maxSpans, maxBatchMb } = options;
-  // For received spans the flag has already limited the requests, which grow when they are written as JSON.
+  // Apply `--max-batch-mb` only to trace files. For received spans it has already limited each request, and a request
+  // grows when it is written as JSON.
   const documentBytesMax = maxBatchMb === undefined || options.trace === undefined ? undefined : maxBatchMb * MEBIBYTE;
   const unnamed: Diagnostic[] = [];
   try {

@@ -9,7 +9,10 @@ import type { Environment } from '../../receiver/index.ts';
 import { linuxProcesses, type ProcessGroup } from './process-group.ts';
 
 const VARIABLE = 'ASDRAWN_RUN';
-/** No handler runs on SIGKILL, so this shell kills the marked processes if its input closes without a line. */
+/**
+ * A shell script that kills the marked processes if its input closes without a line. That happens if asdrawn gets
+ * SIGKILL, on which no handler can run.
+ */
 const GUARD = `read line || for file in $(grep -lsF "$1" /proc/[0-9]*/environ); do
   folder=\${file%/environ}; kill -s KILL "\${folder#/proc/}"
 done`;

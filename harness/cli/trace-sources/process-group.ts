@@ -63,7 +63,10 @@ function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGrou
   };
 }
 
-/** No handler runs on SIGKILL, so this process reads the group's ID, and kills the group if the pipe closes without a second line. */
+/**
+ * Starts a process that kills the group if asdrawn gets SIGKILL, on which no handler can run. It reads the group's ID
+ * from a pipe, and acts if the pipe closes without a second line.
+ */
 function startGuard(): ChildProcess {
   const guard = spawn('/bin/sh', ['-c', 'read group && { read line || kill -s KILL -- -$group; }'], {
     detached: true,

@@ -65,7 +65,8 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
     },
     onRejected: (reason, spans) => {
       recording.firstRejection ??= reason;
-      // Invalid spans stay in their request, and are found again when it is read.
+      // Record only unreadable requests as a loss. An invalid span is saved with its request, and is reported when the
+      // recording is read.
       if (spans === null) void recording.write(lossDocument(reason));
     },
   });

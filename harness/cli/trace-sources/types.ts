@@ -41,7 +41,10 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   readonly trial?: Trial;
 }
 
-/** One of many runs of a command. It may fail without failing the trace, and it leaves no process behind. */
+/**
+ * The settings for one of the many runs of a command in a fault search. The command may fail without making the trace
+ * invalid, and its leftover processes are stopped.
+ */
 export interface Trial {
   /** Adds to the command's whole environment. */
   readonly environment: (env: Environment) => Environment;

@@ -92,7 +92,9 @@ async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {
   return conclude(run, await plan(run, trace, opened.isOver));
 }
 
-/** An edit that is based on part of a run would remove arrows that are true. */
+/**
+ * Refuses to update from a failed command or an incomplete trace, since the edit would remove arrows that are correct.
+ */
 function refuseIncomplete({ errors }: OpenedTrace, diagnostics: readonly Diagnostic[]): Refusal | null {
   if (errors.length > 0)
     return {

@@ -5,7 +5,9 @@ import type { Socket } from 'node:net';
 import type { Decider } from '../decider.ts';
 import { httpLabel } from '../shapes.ts';
 
-/** Duplicated, because importing it would bundle the capture's proxy into this preload. */
+/**
+ * The capture's variable. It is repeated here, because importing it would bundle the capture's proxy into this preload.
+ */
 export const CAPTURE_VARIABLE = 'ASDRAWN_CAPTURE';
 
 interface Announcement {

@@ -49,7 +49,10 @@ export class ProcessState {
     return { address: socket.remoteAddress ?? 'an unknown host', name: typeof name === 'string' ? name : undefined };
   }
 
-  /** A request that nothing records cannot be checked, so it is left alone. */
+  /**
+   * Decides the fault of an HTTP request. A request that no span or capture records gets none, since the result could
+   * not be checked.
+   */
   decideHttp(head: HttpHead, peer: Peer, connection?: Connection): Decision | undefined {
     if (isExport(head)) return undefined;
     const ids = traceparentOf(head) ?? this.#propagatedIn(head) ?? connection?.captured;

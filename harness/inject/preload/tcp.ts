@@ -51,7 +51,7 @@ export function sendCalls(write: Write, state: ProcessState): void {
     const lose = (): void => {
       loseReply(socket, onReset);
     };
-    // Preparing a statement has no effect. Executing it comes next.
+    // If this write only prepares a MySQL statement, lose the reply to the next write instead, which executes it.
     if (/mysql|maria/u.test(lost?.call.description.system ?? '') && bytes[4] === MYSQL_PREPARE) armed.set(socket, lose);
     else if (lost !== undefined) lose();
     write.send(faults.length > shared.length ? bytes : undefined);

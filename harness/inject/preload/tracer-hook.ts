@@ -34,7 +34,7 @@ interface ProxyProvider {
 export function onSpanStart(listener: (span: SdkSpan) => void): void {
   const patched = new WeakSet<Tracer>();
   const patch = (provider: Provider): void => {
-    // The prototype also reaches the tracers that instrumentations already hold.
+    // Patch the prototype, so that the tracers that instrumentations already hold are affected too.
     const prototype = Object.getPrototypeOf(provider.getTracer('asdrawn')) as Tracer;
     const { startSpan } = prototype;
     if (patched.has(prototype) || typeof startSpan !== 'function') return;
@@ -44,7 +44,8 @@ export function onSpanStart(listener: (span: SdkSpan) => void): void {
       try {
         if (span.attributes !== undefined && span.resource !== undefined) listener(span as SdkSpan);
       } catch {
-        // An SDK with other spans must keep working. Its calls are reported as not intercepted.
+        // Ignore errors, so that an SDK whose spans have another shape keeps working. Its calls are reported as not
+        // intercepted.
       }
       return span;
     };

@@ -46,7 +46,10 @@ export function recognizeCall(bytes: Buffer): TcpCall | undefined {
   return ids && { protocol: 'messaging', label: 'publish', ids };
 }
 
-/** A hash of a statement without its values. A fixture's `UPDATE events` then does not count as the service's. */
+/**
+ * A hash of a statement without its values. It distinguishes statements with the same label, such as a test fixture's
+ * `UPDATE events` and the service's own.
+ */
 function fingerprintOf(statement: string): string {
   const names = statement
     .replace(/'(?:[^']|'')*'?|\/\*.*?\*\/|\b(?:true|false|null)\b/gisu, ' ')

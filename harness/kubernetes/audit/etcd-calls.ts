@@ -38,7 +38,8 @@ export class ServerSpans {
     return this.#spansOf(request).flatMap((parent) => {
       const calls = this.#children.get(parent.traceId + parent.spanId) ?? [];
       const key = parent.attributes['key'] ?? storeKeyOf(request);
-      // Spans do not record a transaction's result. The API server repeats one only after a failed comparison.
+      // Spans do not record a transaction's result, but the API server repeats a transaction only after a failed
+      // comparison. So only the last can have committed.
       const isRejected = request.status === 409 || request.status === 404;
       const committed = isRejected ? undefined : calls.findLast(isTransaction);
       return calls.map((span): EtcdCall => {

@@ -3,7 +3,10 @@ import type { Diagnostic } from '../../diagnostics/index.ts';
 import type { ServerSpans } from './etcd-calls.ts';
 import { type AuditedRequest, isCreation, isSuccessfulWrite, storeKeyOf } from './requests.ts';
 
-/** Resources that are written continuously, so the spans of their newest writes have never been exported yet. */
+/**
+ * Resources that are written continuously. The spans of their newest writes are never exported in time, so missing
+ * spans for them are no gap.
+ */
 const BACKGROUND_RESOURCE = /^(?:leases|events|\w+reviews)$/;
 
 /** One warning for each kind of missing data. `spans` is undefined if the audit log is checked alone. */

@@ -30,7 +30,10 @@ export function toRequests(entries: readonly Span[]): readonly AuditedRequest[] 
   return withObjectAttributes([...requests.values()]);
 }
 
-/** A binding or a failed request has no object in its bodies, so it takes the owners from other requests. */
+/**
+ * Adds the attributes of each request's object, such as its owners. A pod binding or a failed request has no object in
+ * its bodies, so they are taken from other requests.
+ */
 function withObjectAttributes(requests: readonly AuditedRequest[]): readonly AuditedRequest[] {
   const objects = new Map<string, Record<string, Attribute>>();
   const shared = requests.map((request) => {

@@ -36,7 +36,7 @@ async function run(exec: unknown, dir: string, cluster: object): Promise<unknown
     });
     return valueAt(JSON.parse(stdout), 'status');
   } catch (error) {
-    // The error's message has the arguments or the output, either of which may be secret.
+    // Do not pass on the error's message. It quotes the arguments or the output, either of which may be secret.
     const problem = textAt(error, 'code') === 'ENOENT' ? 'was not found' : 'did not return credentials';
     throw new TargetError(
       'KUB207',

@@ -10,7 +10,10 @@ const MESSAGE_KEYS = ['exception.message', 'error.message', 'error.msg', 'error.
 const STACK_KEYS = ['exception.stacktrace', 'error.stack'];
 
 const TEXT_MAX = 300;
-/** Text is masked before it is shortened, because a cut can hide the sign of a secret. */
+/**
+ * At most this many characters are masked. Masking comes before the text is shortened, because a cut could remove what
+ * identifies a secret.
+ */
 const MASKED_MAX = 20_000;
 
 /**

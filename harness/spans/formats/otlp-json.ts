@@ -29,7 +29,10 @@ export const OTLP_KINDS: readonly SpanKind[] = ['internal', 'internal', 'server'
 export const OTLP_STATUSES: readonly SpanStatus[] = ['unset', 'ok', 'error'];
 /** How deeply attribute values may be nested. */
 const VALUE_DEPTH_MAX = 32;
-/** The traces whose messages the consumer processed are unknown, so the loss concerns all traces. */
+/**
+ * The loss to report if a consumer span dropped links. It concerns all traces, because the traces that the links named
+ * are unknown.
+ */
 const DROPPED_LINKS = 'a consumer span dropped some of its links (raise OTEL_SPAN_LINK_COUNT_LIMIT)';
 const LOSS_FIELD = 'asdrawnLoss';
 

@@ -12,7 +12,10 @@ export function correctLateEnds({ nodes }: SpanTree): void {
   }
 }
 
-/** A call that was not awaited starts just before the reply, so most of its time is after the server span's end. */
+/**
+ * Extends a server span over a child call that ended just after it. A call that was not awaited is different: it starts
+ * just before the reply, so most of its time is after the server span's end.
+ */
 function coverLateChild(server: SpanNode, { span }: SpanNode): void {
   const { endMs, resource } = server.span;
   const lateMs = span.endMs - endMs;
@@ -20,7 +23,10 @@ function coverLateChild(server: SpanNode, { span }: SpanNode): void {
   if (3 * lateMs <= endMs - span.startMs) server.span = { ...server.span, endMs: span.endMs };
 }
 
-/** A framework may run the tool that a model asked for while the span of that reply is still open. */
+/**
+ * Ends a model call when its first tool starts. A framework may run the tool that a model asked for while the span of
+ * the model's reply is still open.
+ */
 function endAtFirstTool(call: SpanNode): void {
   for (const { span, componentNames } of [...call.children, ...(call.parent?.children ?? [])])
     if (componentNames !== undefined && span.startMs > call.span.startMs && span.startMs < call.span.endMs)

@@ -3,7 +3,10 @@ import { http, other } from '../../conventions/index.ts';
 import { isConnectionSetUp } from './roles.ts';
 import { isMessageEnd, isWithin, type SpanNode, type SpanTree } from './span-tree.ts';
 
-/** Finds each span's owner, merges the layers below it, and pairs client spans with server spans. */
+/**
+ * Finds each span's `owner`, merges the spans that recorded the same operation as their owner, and pairs client spans
+ * with server spans.
+ */
 export function mergeNestedLayers({ nodes }: SpanTree): void {
   for (const node of nodes) {
     const { parent, span } = node;
@@ -51,7 +54,10 @@ const isInitialization = ({ span, convention }: SpanNode, parent: SpanNode): boo
   isWithin(span, parent.span) &&
   convention.isHousekeeping?.(span.attributes, span.name) === true;
 
-/** A store's own library may run one statement twice, as a batch does, so its spans must come from another one. */
+/**
+ * Whether an inner span recorded the same operation as `outer`. For a store, the two must come from different
+ * libraries, because one library may really run a statement twice, as a batch does.
+ */
 const isSameOperation = ({ span }: SpanNode, outer: SpanNode): boolean =>
   (span.scope !== outer.span.scope || outer.convention.peer !== 'store') &&
   outer.convention.isSameOperation?.(outer.span.attributes, span.attributes) === true;

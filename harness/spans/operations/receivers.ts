@@ -33,7 +33,10 @@ function isTransport(receiver: SpanNode, { receivers, convention }: SpanNode): b
   return receiver !== last && Math.floor(statusOf(receiver) / 100) === 3 && pathOf(receiver) === pathOf(last);
 }
 
-/** A proxy's part in a redirect that is left out would otherwise look like a request of its own. Other calls stay. */
+/**
+ * Ignores a server span that only carried another request, and a proxy's spans for it, which would otherwise look like
+ * a request of their own. Other calls below it are kept.
+ */
 function ignoreTransport(receiver: SpanNode): void {
   const found = [receiver];
   for (const node of found) {
@@ -43,7 +46,10 @@ function ignoreTransport(receiver: SpanNode): void {
   }
 }
 
-/** The client span has the URL of one attempt only, and the outcome of the last. */
+/**
+ * The part of a client span that stands for one attempt. The recorded span has the URL of only one attempt, and the
+ * outcome of the last.
+ */
 function attemptOf(span: Span, index: number, count: number): Span {
   const isLast = index === count - 1;
   const kept = Object.entries(span.attributes).filter(

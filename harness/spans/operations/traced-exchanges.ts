@@ -5,7 +5,10 @@ import { isExchange, type Span } from '../span.ts';
 const isTraced = (span: Span): boolean => span.kind === 'server' && span.attributes[REMOTE_PARENT] !== undefined;
 const byStart = (one: Span, other: Span): number => one.startMs - other.startMs;
 
-/** An exchange gives its attributes and stream messages to the server's own span, or else becomes the client span's child. */
+/**
+ * Merges each exchange into the server's own span of the same request, which gains its attributes and stream messages.
+ * Without such a span, the exchange becomes a child of the client span.
+ */
 export function joinTracedExchanges(spans: readonly Span[]): readonly Span[] {
   if (!spans.some(isTraced) || spans.every(isExchange)) return spans;
   const sorted = spans.toSorted(byStart);

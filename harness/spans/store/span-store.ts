@@ -14,7 +14,9 @@ export interface StoreOptions {
 }
 
 const BUFFER_BYTES = 16 * 1024 * 1024;
-/** The objects of a small batch are garbage before the collector has to copy them. */
+/**
+ * Batches are small, so that their objects are already garbage when the garbage collector runs, and need not be copied.
+ */
 const BATCH_SPANS = 250;
 /** A block is the unit in which records are sorted and read. */
 const BATCHES_PER_BLOCK = 8;

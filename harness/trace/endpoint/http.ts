@@ -1,4 +1,5 @@
-// Uses node:http because fetch accepts a truncated gzip body without an error, and forwards custom headers to other origins.
+// Requests pages of a trace. It uses node:http, because fetch accepts a truncated gzip body without an error, and
+// forwards custom headers to other origins.
 import { get as httpGet, type IncomingMessage } from 'node:http';
 import { get as httpsGet } from 'node:https';
 import { pipeline } from 'node:stream';

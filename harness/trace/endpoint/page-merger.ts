@@ -72,7 +72,8 @@ export class PageMerger {
   /** Returns whether the marker belongs in the output now. */
   #addMarker({ kind }: Marker, line: string): boolean {
     if (kind === 'end') this.endMarker = line;
-    // On a reread, a leading problem marker says that the oldest events were dropped, and we have those already.
+    // On a reread, ignore a problem marker at the start. It says that the oldest events were dropped, and an earlier
+    // page has already delivered those.
     const isStale = this.#page.isReread && this.eventsOnPage === 0 && !this.hasNamedDomain;
     if (kind === 'end' || isStale || this.#markers.has(kind)) return false;
     this.#markers.add(kind);

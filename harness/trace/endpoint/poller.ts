@@ -84,7 +84,8 @@ export class Poller {
   async #reread(): Promise<Finding | null> {
     const merger = this.#merger;
     const { failure } = await this.#readPage(null);
-    // A system with one counter may exit, or drop its events, as soon as it has served them.
+    // A system may exit, or drop its events, as soon as it has served them. That is no failure if it has a single `seq`
+    // counter, since the cursor then skipped nothing.
     const isGone = failure?.code === 'TRC210' || (failure?.code === 'TRC201' && merger.endMarker !== null);
     if (failure !== null) return isGone && !merger.hasNamedDomain ? null : failure;
     if (!merger.hasSeveralCounters || merger.eventsOnPage >= merger.events) return null;

@@ -138,7 +138,8 @@ export class IndexWriter {
     attribute?.column?.set(this.index.size, text);
     if (this.#length + 2 > this.#shape.length) this.#shape = longer(this.#shape, 2 * this.#length);
     this.#shape[this.#length++] = 4 * number + type;
-    // An empty identifier counts as absent, so the shape has to record that much of its value.
+    // Of an identifier attribute, the shape records only whether it is empty, because an empty identifier counts as
+    // absent.
     this.#shape[this.#length++] = attribute?.isMatched === true ? text : Math.min(text, 1);
   }
 

@@ -76,7 +76,7 @@ export class TraceIndex {
 
   /** The first event of each shape. */
   readonly firstOfShape = new IntColumn();
-  /** The first events of the first shapes, with all their attributes, for spelling suggestions. */
+  /** The first event of each shape, up to a limit, with all its attributes. They are used for spelling suggestions. */
   readonly samples: SourcedEvent[] = [];
   /** The events themselves, if they are in memory anyway. */
   originals: readonly SourcedEvent[] | undefined;

@@ -75,7 +75,7 @@ function clocksOf(events: readonly SpanEvent[]): Iterable<Clock> {
     let end = lastEnds.get(replyTo ?? parent);
     if (span.sender.aliases === undefined) end = add(sourced, false, end);
     if (span.receiver.aliases === undefined && kind !== 'self') end = add(sourced, true, end);
-    // Fitting may have removed one of the two ends.
+    // The checker may have removed one of the two ends when it adapted the events to a diagram (see `fitEvents`).
     if (end?.isSecond === false && sourced.event.receivedSeq !== undefined) delete sourced.event.receivedSeq;
     if (id !== undefined && end !== undefined) lastEnds.set(id, end);
   }
@@ -122,8 +122,9 @@ function firstPendingCause(end: End): End {
 }
 
 /**
- * Times contradict causes. Usually a server span ended after its caller had received the reply and sent the next request.
- * So a reply moves forward if there is one, and otherwise the end whose time is wrong by the least.
+ * Chooses the end to place next when times contradict causes. Usually a server span ended after its caller had received
+ * the reply and sent the next request. So a reply goes first if there is one, and otherwise the end whose time is wrong
+ * by the least.
  */
 function breakCycle(waiting: readonly End[]): End {
   const shiftOf = ({ at, clock }: End): number => at.tickMs - (clock.ends[clock.next]?.at.tickMs ?? 0);

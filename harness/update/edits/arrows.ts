@@ -27,7 +27,10 @@ const after = ({ extent }: Node, arrow: number): Slot[] =>
 const before = ({ extent }: Node, arrow: number): Slot[] =>
   extent === null || arrow === 0 ? [] : [{ at: extent.first, prefix: extent.prefix, arrow }];
 
-/** The places between the drawn steps that the sender of a block takes part in before and after it. */
+/**
+ * The places where a block of new steps could be inserted: between the last drawn step of its sender before it, and the
+ * first after it.
+ */
 function slotsOf(context: Context, block: readonly Step[]): Slot[] {
   const { steps, outline } = context;
   const [first] = block;
@@ -58,7 +61,10 @@ function slotsOf(context: Context, block: readonly Step[]): Slot[] {
   ];
 }
 
-/** The last of the arrows directly below a call that its receiver sends on. A later call of the caller goes below them. */
+/**
+ * The last arrow of a call's effects: the arrows directly below the call that its receiver sends. A later call by the
+ * same caller is inserted below them.
+ */
 function withEffects(steps: readonly Step[], node: Node, step: Step): Node {
   const { nodes } = node.parent;
   const next = nodes[nodes.indexOf(node) + 1];
@@ -134,7 +140,10 @@ const insertions =
         }));
       });
 
-/** A message that repeats more than once is a loop, and a reply needs its call. */
+/**
+ * Whether the block can be drawn as plain arrows. A message that repeats more than once needs a loop instead, and a
+ * reply needs its call.
+ */
 function isWorthDrawing(context: Context, block: readonly Step[]): boolean {
   const labels = block.flatMap((step) => (step.arrow === null ? [`${step.event.to} ${step.undrawn.label}`] : []));
   const repeats = (arrow: number): boolean =>
@@ -175,7 +184,10 @@ function activationsOf({ lines }: Context, nodes: readonly Node[]): number[] {
   return found.filter(({ name }) => balance(name) === 0).map(({ origin }) => origin);
 }
 
-/** A `par` that is left with one operand goes. Otherwise only the line that starts an emptied operand does. */
+/**
+ * The lines to delete when operands become empty. A `par` that is left with one operand loses its frame. Otherwise only
+ * the line that starts an emptied operand is deleted.
+ */
 function emptiedOperands(ranges: readonly Range[]): number[] {
   const isEmptied = (branch: Branch): boolean =>
     ranges.some((range) => range[0]?.parent === branch && range.length === branch.nodes.length);

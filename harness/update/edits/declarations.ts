@@ -33,7 +33,7 @@ export const declareTimes: Proposer = (context) => {
   ];
 };
 
-/** Lifts the order of the arrows that occurred the other way round. */
+/** Adds `unordered` for the arrows that occurred in the opposite order. */
 export const declareUnordered: Proposer = (context) => {
   const { draft, inversions } = context;
   const early = [...new Set(inversions.map(([one]) => one))];
@@ -60,7 +60,10 @@ export const declareUnordered: Proposer = (context) => {
   });
 };
 
-/** Even in a `par` with its sender's reply, a message must precede that reply. Only the binding can lift this. */
+/**
+ * Adds a binding entry that lets a message occur after its sender's reply. A diagram cannot say that: even in a `par`
+ * with the reply, the message must precede it.
+ */
 export const declareDetached: Proposer = (context) => {
   const late = context.violations.flatMap(({ kind, arrow, expected }) =>
     kind === 'unexpected' && arrow !== null && expected.includes(arrow) ? [arrow] : [],

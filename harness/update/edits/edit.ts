@@ -11,7 +11,10 @@ import type { Syntax } from '../text/syntax.ts';
 export interface Edit {
   /** An instruction, such as `remove "GET /stock"`. */
   readonly summary: string;
-  /** A request that takes one of these arrows and does not need the edit speaks against it. */
+  /**
+   * The arrows that the edit concerns. A request that takes one of them without needing the edit is evidence against
+   * the edit.
+   */
   readonly arrows: readonly number[];
   readonly splices: readonly Splice[];
   /** Changes the binding's text, before its keys are adjusted to the splices. */
@@ -66,8 +69,8 @@ export const withReplies = (context: Context, arrows: readonly number[]): number
   );
 
 /**
- * The missing arrows that an edit may drop. The first arrow selects the requests, and a reply that is missing after its
- * call means a trace that was cut off.
+ * The missing arrows that an edit may drop. The first arrow is kept, because it selects the requests. So is a reply
+ * whose call occurred, because its absence means that the trace was cut off.
  */
 export const droppable = (context: Context): number[] =>
   context.missing.filter((arrow) => arrow > 0 && context.missing.includes(callOf(context, arrow) ?? arrow));

@@ -175,7 +175,10 @@ const statusesOf = (context: Context): string[] =>
 export const addErrorBranch: Proposer = (context) =>
   context.missing.length > 0 && statusesOf(context).some(isError) ? addBranch(context) : [];
 
-/** Keeps another status together with its calls, which `opt` and `201 or 200` would not. */
+/**
+ * Draws another status as a branch, together with the calls that go with it. Separate edits, such as `opt` and
+ * `201 or 200`, would lose that connection.
+ */
 export const addOutcomeBranch: Proposer = (context) =>
   (context.missing.length > 0 || context.steps.some(({ role }) => role === 'extra')) && statusesOf(context).length > 0
     ? addBranch(context)

@@ -96,7 +96,7 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   const result = await searchFaults({
     baselines,
     seed: options.seed,
-    // The saved findings of other test commands share the folder.
+    // Skip the saved findings of other test commands, which share the folder.
     saved: saved.filter((plans) => replay !== undefined || isAbout(first, plans)),
     mayRun:
       replay !== undefined
