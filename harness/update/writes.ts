@@ -13,7 +13,7 @@ const LINES_MAX = 6;
 export function addWrites(search: Search, start: State): { readonly steps: Progress[]; readonly left: string[] } {
   const steps: Progress[] = [];
   let [state, left] = [start, new Array<string>()];
-  // Repeat until nothing is added, because drawing one write may make it possible to place another. A second update
+  // Repeat until nothing is added, because adding one write may make it possible to place another. A second update
   // then finds nothing to add.
   for (let count = -1; count < steps.length;) {
     [count, left] = [steps.length, []];
