@@ -6,7 +6,9 @@ import { shellWord } from './shell-word.ts';
 import type { SpecOptions } from './specs.ts';
 import { traceArguments, type TraceOptions } from './trace-input.ts';
 
-type Options = SpecOptions & TraceOptions & NativeTraceFlags & { readonly logs?: readonly string[] };
+type Options = SpecOptions &
+  TraceOptions &
+  NativeTraceFlags & { readonly logs?: readonly string[]; readonly partial?: boolean };
 
 /** The commands that a report offers for a diagram. They select the same diagram, binding and trace as this run. */
 export function nextCommands(
@@ -16,7 +18,11 @@ export function nextCommands(
 ): NonNullable<TextOptions['commandsFor']> {
   // Standard input cannot be read again.
   const source = [options.trace].flat().includes('-') ? '--trace FILE' : traceArguments(options);
-  const trace = [...flag('time-unit', options.timeUnit), source].join(' ');
+  const trace = [
+    ...flag('time-unit', options.timeUnit),
+    ...(options.partial === true ? ['--partial'] : []),
+    source,
+  ].join(' ');
   return ({ spec: { file, name, dialect } }) => {
     const sharesFile = specs.filter(({ spec }) => spec.file === file).length > 1;
     const selection = [

@@ -2,7 +2,7 @@ import type { CheckOptions } from '../checker/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
 import { isEditable } from './edits/labels.ts';
-import { tiersFor } from './edits/tiers.ts';
+import { RETRY_TIERS, tiersFor } from './edits/tiers.ts';
 
 import { refuseSize, refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
 import { measure, recordedError, type Labeller } from './requests.ts';
@@ -59,7 +59,11 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   const refusal = refuseTrace(start, trace);
   if (refusal !== null) return { kind: 'refused', refusal };
   const linesMax = Math.max(ADDED_LINES_MIN, draft.contract.drawn.length);
-  const fixes = improve(search, start, linesMax);
+  let fixes = improve(search, start, linesMax);
+  if (isEditable(start) && fixes.length > 0 && fixes.at(-1)?.state.verdict.outcome !== 'conforms') {
+    const retried = improve({ ...search, tiers: RETRY_TIERS }, start, linesMax);
+    if (retried.at(-1)?.state.verdict.outcome === 'conforms') fixes = retried;
+  }
   const fixed = fixes.at(-1)?.state ?? start;
   if (fixed.verdict.outcome !== 'conforms') {
     if (addedLines(start, fixed) > linesMax) return { kind: 'refused', refusal: refuseSize(linesMax) };

@@ -21,6 +21,7 @@ export function addUpdateCommand(program: Command, { io, exitWith, unmaskedOut }
     .description('edit diagrams so that they describe a trace')
     .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`)
     .option('--write', 'apply the diff, instead of only printing it')
+    .option('--partial', 'the trace may continue: refuse if a request has not finished')
     .option('--no-undrawn-writes', 'do not add the undrawn writes that "check" only lists');
   addConfigOptions(command);
   addTraceOptions(command);

@@ -33,7 +33,8 @@ export interface PlannedUpdate {
 }
 
 /** Options for `planUpdates`. */
-export interface PlanOptions extends SpecOptions, Pick<Gate, 'policy'> {
+export interface PlanOptions extends SpecOptions {
+  readonly policy?: Gate['policy'] | undefined;
   readonly update: UpdateOptions;
   /** Default: all diagrams. */
   readonly selects?: (spec: LoadedSpec) => boolean;

@@ -30,10 +30,12 @@ export async function reportDiffs(
   if (trace.events.length > EVENTS_MAX || hasLostEvents(diagnostics)) return [];
   const check = { ...limitOptions(options), complete: opened.isOver && options.partial !== true };
   const update = { check, candidatesMax: 200, eventsMax: WORK_MAX / failing.length };
+  // The policy checks every diagram again. Only `alternatives`, which sets `listAll`, can still change the result.
+  const policy = options.listAll === true ? options.policy : undefined;
   const diffs: (ProposedUpdate | null)[] = [];
   for (const spec of loaded.specs) {
     const [planned] = failing.includes(spec)
-      ? await planUpdates(loaded, trace, { ...options, update, selects: (one) => one === spec })
+      ? await planUpdates(loaded, trace, { ...options, policy, update, selects: (one) => one === spec })
       : [];
     diffs.push(
       planned?.update.kind === 'edited'

@@ -24,6 +24,11 @@ const BINDING_TIERS: Tiers = [
   [allowStatus, declareTimes, declareUnordered],
 ];
 
+/** For a second search. Copying or moving part of a concurrent flow may help at first, and then lead nowhere. */
+export const RETRY_TIERS: Tiers = DIAGRAM_TIERS.map((tier) =>
+  tier.filter((one) => one !== addArrows && one !== moveArrows),
+);
+
 /** An undrawn write is not worth a change to the other arrows. */
 export const WRITE_TIERS: Tiers = [[addArrows], [addLoop, addOptionalArrows, addPar]];
 
