@@ -49,7 +49,7 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
     writes = true,
     candidatesMax = 2_000,
     eventsMax = Infinity,
-    labelOf = (_, listed) => listed,
+    labelOf = (_: unknown, listed: string): string => listed,
   } = options;
   const draft = draftOf(subject, texts);
   if (draft === null) throw new Error('The caller has compiled these texts.');
