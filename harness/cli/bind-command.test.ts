@@ -201,7 +201,7 @@ describe('asdrawn bind', () => {
     const { said } = await run('check', 'login.mmd', '--trace', 't.ndjson');
     expect(said).toContain('`statsu` (line 2, line 3) does not occur in this trace; did you mean status?');
     expect(said).toContain('line 2  Browser -> Api: POST /login  (its binding entry matches no event)');
-    expect(said).not.toMatch(/add to |to create a binding/);
+    expect(said).not.toMatch(/add to |create a binding/);
   });
 
   test('checking a diagram without a binding prints the lines to paste', async () => {

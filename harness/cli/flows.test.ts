@@ -1,5 +1,5 @@
 // Flows of several requests: small cases, and recordings that are checked with the unedited output of `bind`.
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
@@ -39,4 +39,15 @@ describe.each(readdirSync(RECORDINGS).filter((name) => !name.endsWith('.md')))('
     const { instances } = (JSON.parse(io.printed()) as RunVerdict).specs[0]!;
     expect(instances.filter(({ outcome }) => outcome === 'conforms').length).toBeGreaterThanOrEqual(exit === 0 ? 5 : 4);
   });
+});
+
+test('check names a request that lacks its drawn query, and bind warns that its binding would hide the difference', async () => {
+  const diagram = join(scratch, 'query.mmd');
+  const arrows = ['Browser->>App: GET /login', 'App->>Provider: Redirect to GET /auth?method=S256'];
+  writeFileSync(diagram, ['sequenceDiagram', ...arrows, 'Provider->>App: Redirect to GET /callback'].join('\n'));
+  const [io, args] = [captureIo(), [diagram, '--trace', join(RECORDINGS, 'code-login/good.har.gz')]];
+  expect(await runProgram(io, ['check', ...args], '0')).toBe(1);
+  expect(io.printed()).toMatch(/line 3: the request is GET \/auth\w*\nonly if this run is correct/);
+  await runProgram(io, ['bind', ...args], '0');
+  expect(io.printed() + io.complained()).toContain('the sample DIFFERS from the diagram: line 3');
 });

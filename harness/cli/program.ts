@@ -82,8 +82,10 @@ async function parseAndRun(
 ): Promise<number | 'usage-error'> {
   let code = 0;
   const exitWith = (run: Promise<number>): Promise<void> => run.then((value) => void (code = value));
+  // Only commands have options that --help leaves out.
+  const words = args[0] === '--help-all' ? ['--help'] : args;
   try {
-    await createProgram({ ...context, exitWith }, version).parseAsync(args, { from: 'user' });
+    await createProgram({ ...context, exitWith }, version).parseAsync(words, { from: 'user' });
     return code;
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;

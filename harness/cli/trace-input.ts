@@ -74,7 +74,7 @@ export function problemOfSource(options: TraceOptions): string | null {
   if ((options.capture === true || options.proxy !== undefined) && options.command === undefined)
     return `asdrawn: ${options.capture === true ? '--capture' : '--proxy'} records a command, but none was given\nhint: end the line with -- COMMAND, such as -- npm test`;
   if (first === undefined)
-    return 'asdrawn: no trace was given\nhint: add --trace FILE, --trace - for standard input, --endpoint URL, or -- COMMAND';
+    return 'asdrawn: no trace was given\nhint: add --trace FILE, --trace - for standard input, --endpoint URL, or -- COMMAND (with --capture if it has no OpenTelemetry)';
   if (second !== undefined) return `asdrawn: ${first} and ${second} are two sources\nhint: use only one of them`;
   if (options.command?.length === 0)
     return 'asdrawn: no command follows --\nhint: for example, -- npm run test:integration';

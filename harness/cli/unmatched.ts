@@ -1,6 +1,6 @@
 import { printable } from '../diagnostics/index.ts';
 import { isLargeRun, specNames, type Suggestion } from '../report/index.ts';
-import { unmatchedText, withFewRepeats } from '../scaffold/index.ts';
+import { bindAdvice, unmatchedText, withFewRepeats } from '../scaffold/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { neverSeen, type RunVerdict } from '../verdict/index.ts';
 import { bindingFileOf } from './binding-file.ts';
@@ -56,9 +56,7 @@ export function suggestBindings(
 
 /** A shortened suggestion. It leaves out the YAML entirely, because an excerpt of a binding would not work. */
 function briefLines(lines: readonly string[], command: string | undefined): readonly string[] {
-  const end = lines.findIndex((line) => /^(?:add to|to create) /.test(line));
+  const end = lines.findIndex((line) => /^(?:add to|only if) /.test(line));
   const findings = lines.slice(0, end < 0 ? BRIEF_LINES_MAX : Math.min(end, BRIEF_LINES_MAX));
-  return command === undefined
-    ? findings
-    : [...findings, printable(`to create a binding from a correct run: ${command}`)];
+  return command === undefined ? findings : [...findings, printable(bindAdvice(command))];
 }

@@ -116,7 +116,11 @@ function* candidatesOf({ requests }: EntryPoint, options: DrawOptions): Generato
       const whole = mined(requests, layout);
       const leftOut = `its counts leave out ${plural(requests.length - usual.length, 'unusual request')}`;
       if (outlineOf(whole) === outlineOf(blocks)) yield { blocks: whole, notes };
-      else yield { blocks, notes: blocks.some(({ kind }) => kind === 'alt' || kind === 'opt') ? [...notes, leftOut] : notes };
+      else
+        yield {
+          blocks,
+          notes: blocks.some(({ kind }) => kind === 'alt' || kind === 'opt') ? [...notes, leftOut] : notes,
+        };
       const apart = odd.map((request) => `${nameOf(tree, request)} is unlike the other ${usual.length}`);
       const advice = [...apart, 'the last branch is for such requests; delete it if they are not correct'];
       const unusual = [...odd, ...partial];

@@ -48,6 +48,8 @@ export interface BindingText {
   readonly areRunsMixed?: boolean;
   /** Arrows that were mapped by order alone. A sample with a bug would make these entries wrong. */
   readonly orderOnly?: readonly number[];
+  /** Arrows whose labels the binding declares wrong, because the sample has another request. */
+  readonly differing?: readonly number[];
   /** Arrows that the binding excludes from checking. */
   readonly unobservable?: readonly number[];
   /** Few labels share a word with their events, so the sample may show another flow of the same shape. */
@@ -218,6 +220,9 @@ function summarize(inferred: Inferred): Summary {
     unseen: rest.filter(({ index }) => !excluded.has(index)).map(({ line }) => line),
     unobservable: rest.filter(({ index }) => excluded.has(index)).map(({ line }) => line),
     rules: lines.filter((line) => line.includes(` ${REVIEW}: `)).length,
+    differing: contract.notes.flatMap(({ kind, drawn }) =>
+      kind === 'erratum' ? (contract.drawn[drawn]?.line ?? []) : [],
+    ),
     orderOnly,
     isShapeOnly,
     areRunsMixed,

@@ -4,6 +4,6 @@ export { mergeBindings } from './merge-bindings.ts';
 export { firstEvents, SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';
 export type { CallTree } from './structure/call-tree.ts';
 export { isHealthCheck } from './structure/scoring.ts';
-export { unmatchedText, type UnmatchedOptions } from './unmatched-text.ts';
+export { bindAdvice, unmatchedText, type UnmatchedOptions } from './unmatched-text.ts';
 export { arrowsReached, describeSample, hasSpanArrows, verify, type SampleCheck } from './verify.ts';
 export { plural, scalar } from './yaml-text.ts';

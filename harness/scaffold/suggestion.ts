@@ -24,6 +24,8 @@ export interface Suggestion {
   readonly solved: readonly number[];
   /** The lines of the binding. Empty if any entry would hide a violation. */
   readonly lines: readonly string[];
+  /** The unseen arrows that match only if the binding declares their labels wrong, and what the trace has instead. */
+  readonly errata: readonly { readonly drawn: number; readonly reason: string }[];
 }
 
 /** Infers a binding as `bind` does, but from a trace that may have a bug. */
@@ -31,7 +33,7 @@ export function suggestBinding(diagram: Diagram, checked: Checked, trace: Trace)
   // A suggestion must not slow the check down, so it uses a smaller sample and search than `bind`.
   const sample = sampleOf(trace, 2_000);
   const inferred = infer(diagram, sample, 20);
-  if (showsOtherFlow(diagram, inferred, sample)) return { solved: [], lines: [] };
+  if (showsOtherFlow(diagram, inferred, sample)) return { solved: [], lines: [], errata: [] };
   const hiding = new Set(
     arrowsOfEvents(inferred.contract, sample.trace).flatMap((arrows, at) =>
       arrows.filter((arrow) => hidesFinding(checked, arrow, sample.trace.events[at]?.event)),
@@ -42,7 +44,9 @@ export function suggestBinding(diagram: Diagram, checked: Checked, trace: Trace)
   const excusesCall = inferred.contract.notes.some(({ drawn }) => isTechnicalCall(checked.contract, drawn));
   const entries = inferred.lines.filter((line) => !line.trimStart().startsWith('#'));
   const isLenient = isPartlyMatched(checked) && (excusesCall || entries.some((line) => RELAXATION.test(line)));
-  return { solved: isDoubtful ? [] : solved, lines: hiding.size > 0 || isLenient ? [] : entries };
+  const errata = inferred.contract.notes.filter(({ kind, drawn }) => kind === 'erratum' && solved.includes(drawn));
+  const lines = hiding.size > 0 || isLenient ? [] : entries;
+  return isDoubtful ? { solved: [], lines, errata: [] } : { solved, lines, errata };
 }
 
 /** The keys that `bind` adds to allow repeated calls in its sample. */

@@ -113,16 +113,30 @@ const asChecked = (contract: Contract, trace: Trace): Trace => ({
 
 /** Spans have enough structure to suggest a complete binding. It is shown only if it matches further arrows. */
 function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): string {
-  const { lines, solved } = suggestBinding(diagram, { contract, unseen: options.unseen }, trace);
+  const { lines, solved, errata } = suggestBinding(diagram, { contract, unseen: options.unseen }, trace);
   const count = solved.filter((arrow) => contract.drawn[arrow]?.style === 'solid').length;
   if (count === 0) return '';
-  const head = `${options.name ?? contract.spec.name}: ${plural(count, 'arrow')} that no event matched can be matched with a binding`;
-  return [head, ...newBindingLines(lines, options)].map((line) => `${printable(line)}\n`).join('');
+  const name = options.name ?? contract.spec.name;
+  const result =
+    errata.length > 0 && lines.length === 0
+      ? [
+          `${name}: ${plural(errata.length, 'arrow')} that no event matched, with a similar request in the trace`,
+          ...errata.map(({ drawn, reason }) => `  line ${contract.drawn[drawn]?.line ?? 0}: ${reason}`),
+          bindAdvice(options.command),
+        ]
+      : [
+          `${name}: ${plural(count, 'arrow')} that no event matched can be matched with a binding`,
+          ...newBindingLines(lines, options),
+        ];
+  return result.map((line) => `${printable(line)}\n`).join('');
 }
+
+/** `bind` assumes that its trace is correct, so a binding from a run with a bug would hide that bug. */
+export const bindAdvice = (command: string): string => `only if this run is correct, create a binding: ${command}`;
 
 const newBindingLines = (body: readonly string[], { bindingFile, command }: UnmatchedOptions): readonly string[] =>
   body.length === 0
-    ? [`to create a binding from a correct run: ${command}`]
+    ? [bindAdvice(command)]
     : [`add to ${bindingFile}, or run: ${command}`, ...body.map((line) => `  ${line}`)];
 
 /** The arrows that need no entry, because they match as drawn once participants and parameters are named. */

@@ -164,6 +164,6 @@ function isExcludedByStatus({ plan, warnings }: Batch, reply: SourcedEvent): boo
 }
 
 function noteOtherEntry({ plan: { contract, entries }, warnings }: Batch, at: SourcedEvent): void {
-  const key = `a request that shares a call with this diagram is out of scope, because it did not enter through ${messageText(contract, [...entries][0])}`;
+  const key = `a request makes a drawn call but was not checked, because it did not enter through ${messageText(contract, [...entries][0])}`;
   warnings.add({ key, isUnchecked: false }, at);
 }

@@ -35,6 +35,9 @@ export function bindingSummary(name: string, binding: BindingText): string {
     ...listLines('seen in both orders', binding.races).map(
       (line) => `${line}; if that is a harmless race, uncomment "unordered" in the binding`,
     ),
+    ...listLines('the sample DIFFERS from the diagram', binding.differing).map(
+      (line) => `${line}; if that is a bug, fix it and bind again, or the binding will hide it`,
+    ),
     ...listLines('mapped by order alone, please review', orderOnly),
     ...((binding.rules ?? 0) === 0
       ? []

@@ -18,12 +18,18 @@ export function watchForUnnamedServices(formats: readonly SpanFormat[], warnings
   }));
 }
 
+/** The script or program, if the SDK recorded it. Its arguments are left out, because they may hold secrets. */
+function programOf({ attributes }: Span['resource']): string {
+  const command = attributes['process.command'];
+  return typeof command === 'string' ? ` (${command.replace(/^.*[\\/]/, '')})` : '';
+}
+
 const unnamedService = ({ resource, source, line }: Span): Diagnostic => ({
   ...warning(
     'CLI407',
     source,
-    `a service has no name, so it appears as "${resource.service}" and is indistinguishable from other such services`,
-    "set OTEL_SERVICE_NAME for each service to its participant's name in the diagram",
+    `a service${programOf(resource)} has no name, so it appears as "${resource.service}" and is indistinguishable from other such services`,
+    "set OTEL_SERVICE_NAME for each service to its participant's name in the diagram; a test runner that is not drawn needs none",
   ),
   line,
 });
