@@ -76,7 +76,7 @@ export const messaging: Convention = {
     };
   },
   effect: () => 'write',
-  /** Apart from words such as `publish` and `to`, every word must be the topic, queue, exchange or routing key. */
+  /** A label matches if each word, apart from `publish`, `to` and the like, names the topic, queue, exchange or routing key. */
   phrasing(text, withoutDetails) {
     const name = withoutDetails.replace(/\.(?:delay|apply_async)$/u, '');
     const described = MESSAGING_WORD.test(name) ? text.replace(/[()]|,.*/gu, ' ') : name;

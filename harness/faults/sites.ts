@@ -92,7 +92,7 @@ function gapMs(call: Call, message: ContractMessage, drawing: Drawing): number {
   return others.reduce((gap, { event, reply = event }) => Math.max(gap, (reply.time ?? 0) - time), 0);
 }
 
-/** The faults to inject for one kind of fault at a site. `attempts` fails the retries too. */
+/** The faults of one kind to inject at a site. `attempts` is how many consecutive tries of the call get the fault. */
 export function shotsAt({ observed: { request, call }, delayMs, setup }: Site, kind: FaultKind, attempts = 1): Shot[] {
   const action = kind === 'delay' ? { kind, delayMs } : { kind };
   const own = Array.from({ length: attempts }, (_, retry) => ({

@@ -6,7 +6,7 @@ import { Tally } from './tally.ts';
 // The seed is fixed to keep the test deterministic. Use `npm run oracle:naive` to try other seeds.
 const SEED = 20_260_101;
 
-/** The number of cases in each half of the oracle test. */
+/** The oracle test is split into two files, so that they run in parallel. This is the number of cases in each. */
 export const GATE_CASES = Math.ceil(Number(process.env['ORACLE_CASES'] ?? caseCount(600, 20_000)) / 2);
 
 /**

@@ -162,7 +162,7 @@ const BARE_ACKNOWLEDGEMENT =
   /^\W*(?:(?:basic\.)?n?ack(?:nowledge)?|commit|confirm|delete(?= message))(?: message| offsets?)?\W*$/iu;
 const HUMAN_ACTION: Unobservable = { reason: 'spans do not record what a person does or sees' };
 
-/** An arrow between an actor and a service, unless it may be a request or reply whose label just does not match. */
+/** Whether an arrow shows something that a person does or sees, and cannot be a message whose label failed to match. */
 function isHumanAction({ from, to, match, drawn }: ContractMessage, index: ArrowIndex, seen: Observations): boolean {
   const actor = seen.instrumented.has(from) ? to : from;
   if (!isActor(index, actor) || seen.instrumented.has(actor)) return false;

@@ -67,7 +67,10 @@ function findingsOf(contract: Contract, { instances, tables, latencies }: Partit
   };
 }
 
-/** A verdict counts conforming instances as `unlisted`, and the others as `omitted`. */
+/**
+ * Moves `rows`, the non-conforming instances that the verdict does not list, from its `unlisted` count to `omitted`, and
+ * adds their violations to the arrows.
+ */
 function withOmitted(verdict: SpecVerdict, rows: readonly Row<InstanceVerdict>[]): SpecVerdict {
   if (rows.length === 0) return verdict;
   const { unlisted: all = 0, ...rest } = verdict;

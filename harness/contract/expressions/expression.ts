@@ -22,7 +22,7 @@ export interface CompiledExpression {
   readonly isCondition: boolean;
   /** Some part is always evaluated by the library, which is slower. */
   readonly isSlow: boolean;
-  /** It may use a name such as `k8s.pod` as a map, and so read attributes that `namesRead` does not list. */
+  /** Whether it might read attributes through a prefix, as in `k8s.pod[key]`. `namesRead` does not list those. */
   readonly readsPrefixes: boolean;
 }
 

@@ -232,7 +232,7 @@ function idsOf({ drawn }: Contract, { arrow, label }: Operation): readonly (read
   });
 }
 
-/** A named ID of the operation, and whether another arrow of the run has the same placeholder and value. */
+/** The operation's value for a placeholder other than `{id}`, and whether another arrow has that placeholder and value. */
 function namedIdOf(
   { contract, operations }: Run,
   operation: Operation,
