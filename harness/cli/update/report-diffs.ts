@@ -3,11 +3,11 @@ import type { ProposedUpdate } from '../../report/index.ts';
 import { collectTrace } from '../../trace/index.ts';
 import { editLines } from '../../update/index.ts';
 import type { RunVerdict } from '../../verdict/index.ts';
-import type { CheckOptions } from '../check-command.ts';
-import { limitOptions } from '../commands/limit-options.ts';
+import { limitOptions, type LimitFlags } from '../commands/limit-options.ts';
 import { hasLostEvents } from '../input/conclude.ts';
-import type { LoadedSpecs } from '../specs.ts';
+import type { LoadedSpecs, SpecOptions } from '../specs.ts';
 import type { OpenedTrace } from '../trace-input.ts';
+import type { Gate } from '../write-reports.ts';
 import { diffOf, planUpdates } from './plan.ts';
 
 const DIAGRAMS_MAX = 5;
@@ -20,7 +20,7 @@ export async function reportDiffs(
   run: RunVerdict,
   loaded: LoadedSpecs,
   opened: OpenedTrace,
-  options: CheckOptions,
+  options: SpecOptions & Gate & LimitFlags & { readonly partial?: boolean },
 ): Promise<(ProposedUpdate | null)[]> {
   const isFailing = (at: number): boolean =>
     run.specs[at]?.outcome === 'violates' && run.specs[at].waiver === undefined;
