@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
+import fc from 'fast-check';
 import type { Contract } from '../../../contract/index.ts';
 import { createResource, traceOfSpans, type Span } from '../../../spans/index.ts';
 import { caseCount } from '../../../testing/index.ts';
@@ -202,4 +203,46 @@ describe('one correct checkout', () => {
     );
     expect((await outcomesAfter(shop, (text) => text, late)).at(-1)).toBe('violates');
   });
+});
+
+describe('a request that differs from earlier ones in one span', () => {
+  const withValue = (span: Span, pick: number, change: (value: string) => string | number): Span => {
+    const [name, value] = Object.entries(span.attributes)[pick % Object.keys(span.attributes).length] ?? ['none', ''];
+    return { ...span, attributes: { ...span.attributes, [name]: change(String(value)) } };
+  };
+  const EDITS: readonly ((span: Span, pick: number) => Span[])[] = [
+    () => [],
+    (span) => [span, { ...span, spanId: `f${span.spanId.slice(2)}f` }],
+    (span, pick) => [{ ...span, endMs: span.endMs + pick }],
+    (span, pick) => [{ ...span, startMs: span.startMs + pick / 4, endMs: span.endMs + pick / 4 }],
+    (span, pick) => [{ ...span, startMs: span.startMs - pick / 4, endMs: span.endMs - pick / 4 }],
+    (span) => [{ ...span, status: 'error' }],
+    (span, pick) => [withValue(span, pick, (value) => value.replace(/\d+/g, '7'))],
+    (span, pick) => [withValue(span, pick, (value) => value.replace(/[a-z]+(?=[^a-z]*$)/, 'other'))],
+    (span, pick) => [withValue(span, pick, (value) => (/^\d{3}$/.test(value) ? 500 : ''))],
+  ];
+  const STRICT = 'unawaited: violate\nerrors: violate\nclosed: writes';
+  const edits = fc.array(fc.tuple(fc.nat(500), fc.constantFrom(...EDITS), fc.nat(60)), { minLength: 6, maxLength: 6 });
+
+  test.each(isDeep ? ['shop', 'tickets', 'quotes', 'claims', 'lending', 'rentals'] : ['shop'])(
+    'gets the same verdict with and without reuse, in %s',
+    async (system) => {
+      const file = readdirSync(recordingPath(system)).find((name) => name.startsWith('technical.m'));
+      const arrows = /sequenceDiagram([^`]*)/.exec(readFileSync(recordingPath(`${system}/${file}`), 'utf8'))![1]!;
+      const contracts = [compile(arrows), compile(arrows, STRICT), compile(REFUND)];
+      const traces = [...groupBy(recordedSpans(`${system}/good`), ({ traceId }) => traceId).values()];
+      const spans = traces.reduce((largest, trace) => (trace.length > largest.length ? trace : largest));
+      const property = fc.asyncProperty(edits, async (picked) => {
+        const edited = picked.map(([at, edit, pick]) =>
+          spans.flatMap((span, index) => (index === at % spans.length ? edit(span, pick) : [span])),
+        );
+        // A result is reused from the third trace of its shape on.
+        const requests = [spans, ...edited].flatMap((request) => [request, request, request]);
+        const trace = inOrder(requests.map((request, copy) => copyOf(request, 100 + copy)));
+        const [verdict] = await verdictsOf(contracts, trace, { batchEvents: 0 });
+        expect(verdict!.instances[0]!.outcome).toBe('conforms');
+      });
+      await fc.assert(property, { numRuns: caseCount(2, 30), endOnFailure: true });
+    },
+  );
 });
