@@ -40,7 +40,7 @@ describe.each(STACKS)('the $name example', (stack) => {
   });
 
   test('has a guide that shows the tested commands', () => {
-    const guide = readFileSync(join(ROOT, 'docs/examples', stack.name, 'README.md'), 'utf8');
+    const guide = readFileSync(join(ROOT, 'docs/guides', `${stack.name}.md`), 'utf8');
     expect(guide).toContain(`BUG=${stack.bug.name} npx asdrawn check ${stack.diagram} -- ${stack.test.join(' ')}`);
   });
 });
