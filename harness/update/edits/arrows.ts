@@ -228,9 +228,28 @@ export const moveArrows: Proposer = (context) => {
   return [...observed, ...swaps];
 };
 
+/** The slot, or the one below the reply if a call by the sender of `arrow` is still waiting there. */
+function outsideCalls(context: Context, slot: Slot, arrow: number): Slot {
+  const { outline, draft } = context;
+  const { messages } = draft.diagram;
+  const sender = messages[arrow]?.from;
+  const isAbove = (one: number): boolean => (outline.pathOf(one)[0]?.extent?.line ?? 0) < slot.at;
+  const call = messages.findLastIndex(
+    ({ from, to }, one) =>
+      one !== arrow &&
+      (from === sender || to === sender) &&
+      isAbove(one) &&
+      !withReplies(context, [one]).slice(0, 2).every(isAbove),
+  );
+  if (call < 0 || messages[call]?.to === sender) return slot;
+  const last = outline.cover(withReplies(context, [call])).at(-1);
+  return (last && after(last, call)[0]) ?? slot;
+}
+
 /** A call moves with its replies. Calls that overlap belong in a `par`, whichever reply came first in this trace. */
-function move(context: Context, nodes: readonly Node[], { at, prefix }: Slot): Edit[] {
+function move(context: Context, nodes: readonly Node[], slot: Slot): Edit[] {
   const arrows = arrowsIn(nodes);
+  const { at, prefix } = outsideCalls(context, slot, arrows[0] ?? -1);
   const extents = nodes.flatMap((node) => extentOf([node]) ?? []);
   const isWhole =
     withReplies(context, arrows).length === arrows.length &&

@@ -92,7 +92,7 @@ export const changeLoop: Proposer = (context) => {
   });
 };
 
-/** Lets arrows that occurred out of order run concurrently. The shortest range comes first. */
+/** Lets arrows that occurred out of order run concurrently. A call and its reply never get different operands. */
 export const addPar: Proposer = (context) => {
   const { outline, inversions } = context;
   const groups = inversions.length === 0 ? [] : [inversions, inversions.slice(0, 1)];
@@ -109,21 +109,24 @@ export const addPar: Proposer = (context) => {
           ? [at]
           : [],
       );
-      return splits.map((at) => {
-        const [one, other] = [range.slice(0, at), range.slice(at)];
-        const summary = `put ${nameArrows(context, arrowsIn(one))} in a par with ${nameArrows(context, arrowsIn(other))}`;
-        return {
-          summary,
-          arrows,
-          splices: wrap([
-            ['par', one],
-            [context.syntax.and, other],
-          ]),
-        };
-      });
+      const isCut = (at: number): boolean =>
+        arrowsIn(range.slice(at)).some((arrow) => arrowsIn(range.slice(0, at)).includes(callOf(context, arrow) ?? -1));
+      return splits
+        .filter((at) => !isCut(at))
+        .map((at) => parOf(context, [range.slice(0, at), range.slice(at)], arrows));
     });
   });
 };
+
+/** Makes adjacent ranges the operands of a new `par`. */
+export function parOf(context: Context, operands: readonly Range[], arrows: readonly number[]): Edit {
+  const [first, ...others] = operands.map((range) => nameArrows(context, arrowsIn(range)));
+  return {
+    summary: `put ${first ?? ''} in a par with ${others.join(' and ')}`,
+    arrows,
+    splices: wrap(operands.map((range, at) => [at === 0 ? 'par' : context.syntax.and, range])),
+  };
+}
 
 /** Draws what the request did as a branch of its own, in an existing `alt` or a new one. */
 export const addBranch: Proposer = (context) => {

@@ -5,6 +5,7 @@ import { declareAbsent, declareDetached, declareTimes, declareUnordered } from '
 import type { Proposer } from './edit.ts';
 import { addBranch, addErrorBranch, addLoop, addOpt, addOutcomeBranch, addPar, changeLoop } from './fragments.ts';
 import { allowStatus, changeOperation, changeParticipant, changeStatus, isEditable } from './labels.ts';
+import { addParForOverlaps } from './overlaps.ts';
 
 /** Groups of edits that compete with each other. */
 export type Tiers = readonly (readonly Proposer[])[];
@@ -12,6 +13,8 @@ export type Tiers = readonly (readonly Proposer[])[];
 const DIAGRAM_TIERS: Tiers = [
   [changeOperation, changeParticipant, declareDetached],
   [addErrorBranch],
+  // Before any move, which would fix the order that overlapping calls happen to have in this trace.
+  [addParForOverlaps],
   [changeStatus, changeLoop, moveArrows, addArrows, removeArrows],
   [addOutcomeBranch],
   [allowStatus, addLoop, addOpt, addPar, addOptionalArrows],
