@@ -7,6 +7,7 @@ import { RETRY_TIERS, tiersFor } from './edits/tiers.ts';
 import { refuseSize, refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
 import { measure, recordedError, type Labeller } from './requests.ts';
 import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
+import { Lines } from './text/lines.ts';
 import { addWrites } from './writes.ts';
 
 /** Options for `updateDiagram`. */
@@ -27,7 +28,7 @@ export interface SupportedEdit {
   /** The number of requests that need it, out of `reached` that get to its place in the diagram. */
   readonly requests: number;
   readonly reached: number;
-  /** Signs that the edit describes a bug. */
+  /** Signs that the edit describes a bug, and prose that it may have made wrong. */
   readonly warnings: readonly string[];
 }
 
@@ -76,7 +77,8 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   const steps = [...fixes, ...added.steps];
   const last = steps.at(-1);
   if (last === undefined) return { kind: 'current', writesLeft: added.left };
-  return { kind: 'edited', texts: last.state.draft.texts, edits: steps.map(supportOf), writesLeft: added.left };
+  const edits = steps.map((step, at) => supportOf(step, remarksOf(steps[at - 1]?.state ?? start, steps.slice(at))));
+  return { kind: 'edited', texts: last.state.draft.texts, edits, writesLeft: added.left };
 }
 
 /** The search stops when it has added more lines than this, and more than the diagram has arrows. */
@@ -88,12 +90,24 @@ const limitRefusal = (max: number): Refusal => ({
   hint: 'raise --max-candidates',
 });
 
-function supportOf({ edit, helped, others }: Progress): SupportedEdit {
+/** The remarks of the first of these steps, with the line numbers that result from all of them. */
+function remarksOf(start: State, steps: readonly Progress[]): string[] {
+  let remarks = steps[0]?.edit.remarks ?? [];
+  for (const [at, { edit }] of steps.entries()) {
+    if (remarks.length === 0 || edit.splices.length === 0) continue;
+    const { origins } = new Lines((steps[at - 1]?.state ?? start).draft.texts.document).splice(edit.splices);
+    remarks = remarks.map(({ line, text }) => ({ line: origins.indexOf(line) + 1, text }));
+  }
+  return remarks.toSorted((a, b) => a.line - b.line).map(({ line, text }) => `line ${line} after the edit: ${text}`);
+}
+
+function supportOf({ edit, helped, others }: Progress, remarks: readonly string[]): SupportedEdit {
   const error = recordedError(helped.flatMap(({ runs }) => runs));
   const warnings = [
     ...(helped.length < others ? ['only a minority of the requests does this, which is often a bug'] : []),
     ...(edit.isFailure === true ? ['the new status is an error; make sure that the system was healthy'] : []),
     ...(error === undefined ? [] : [`these requests recorded an error, which is often a bug: ${error}`]),
+    ...remarks,
   ];
   return { summary: edit.summary, requests: helped.length, reached: helped.length + others, warnings };
 }

@@ -1,7 +1,7 @@
 /** Edits that add, remove or move arrows. */
 import { arrowsOf, blocksOf, involves, type Step } from '../deviation.ts';
 import type { Line, Splice } from '../text/lines.ts';
-import { arrowsIn, extentOf, type Branch, type Node, type Range } from '../text/outline.ts';
+import { arrowsIn, extentOf, type Branch, type Extent, type Node, type Range } from '../text/outline.ts';
 import { escaped, withLabel } from '../text/syntax.ts';
 import {
   callOf,
@@ -14,6 +14,7 @@ import {
   type Proposer,
 } from './edit.ts';
 import { isSameProcess, replaceStatus, statusText } from './labels.ts';
+import { moveRemarks, removalRemarks } from './remarks.ts';
 
 /** A place for new lines: before the 1-based line `at`, next to `arrow`. */
 interface Slot {
@@ -169,7 +170,11 @@ export const removeArrows: Proposer = (context) => {
   );
   const lines = new Set([...own, ...activationsOf(context, nodes), ...emptiedOperands(ranges)]);
   const splices = [...lines].map((at) => ({ at, remove: 1, insert: [] }));
-  return [{ summary: `remove ${nameArrows(context, arrows)}`, arrows, splices }];
+  const remarks = removalRemarks(
+    context,
+    ranges.flatMap((range) => extentOf(range) ?? []),
+  );
+  return [{ summary: `remove ${nameArrows(context, arrows)}`, arrows, splices, remarks }];
 };
 
 /** The `activate` and `deactivate` lines of removed arrows, if they pair up. */
@@ -250,11 +255,15 @@ function outsideCalls(context: Context, slot: Slot, arrow: number): Slot {
 function move(context: Context, nodes: readonly Node[], slot: Slot): Edit[] {
   const arrows = arrowsIn(nodes);
   const { at, prefix } = outsideCalls(context, slot, arrows[0] ?? -1);
-  const extents = nodes.flatMap((node) => extentOf([node]) ?? []);
+  const extents = extentsOf(context, nodes);
   const isWhole =
     withReplies(context, arrows).length === arrows.length &&
     arrows.every((one) => arrows.includes(callOf(context, one) ?? one));
-  if (!isWhole || extents.length < nodes.length || extents.some(({ first, last }) => first < at && at <= last))
+  if (
+    !isWhole ||
+    nodes.some(({ extent }) => extent === null) ||
+    extents.some(({ first, last }) => first < at && at <= last)
+  )
     return [];
   const insert = extents.flatMap((extent) =>
     context.lines.range(extent.first, extent.last).map((line) => ({
@@ -263,7 +272,26 @@ function move(context: Context, nodes: readonly Node[], slot: Slot): Edit[] {
     })),
   );
   const removals = extents.map(({ first, last }): Splice => ({ at: first, remove: last - first + 1, insert: [] }));
+  const splices = [...removals, { at, remove: 0, insert }];
   return [
-    { summary: `move ${nameArrows(context, arrows)}`, arrows, splices: [...removals, { at, remove: 0, insert }] },
+    { summary: `move ${nameArrows(context, arrows)}`, arrows, splices, remarks: moveRemarks(context, extents, at) },
   ];
+}
+
+/** The lines of these nodes, with the notes and comments between a call and its reply. */
+function extentsOf(context: Context, nodes: readonly Node[]): Extent[] {
+  const { prose } = context.outline;
+  const extents: Extent[] = [];
+  for (const [at, { extent, parent }] of nodes.entries()) {
+    if (extent === null) continue;
+    const [open, above] = [extents.at(-1), arrowsIn(nodes.slice(0, at))];
+    const isInCall = withReplies(context, above).length > above.length && parent === nodes[at - 1]?.parent;
+    const gap = open === undefined ? [] : context.lines.range(open.last + 1, extent.first - 1);
+    const isProse = ({ text, origin = 0 }: Line): boolean =>
+      /^[\s>]*(?:$|(?:de)?activate\s)/u.test(text) ||
+      prose.some(({ kind, first, last }) => kind !== 'section' && first <= origin && origin <= last);
+    if (open !== undefined && isInCall && gap.every(isProse)) extents.splice(-1, 1, { ...open, last: extent.last });
+    else extents.push(extent);
+  }
+  return extents;
 }

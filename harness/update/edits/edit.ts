@@ -21,6 +21,14 @@ export interface Edit {
   readonly rebind?: (text: string) => string;
   /** It draws a server's failure, or an error in place of the drawn status. */
   readonly isFailure?: boolean;
+  /** Lines of prose that the edit may have made wrong. */
+  readonly remarks?: readonly Remark[];
+}
+
+/** A warning about a line of the document before the edit. */
+export interface Remark {
+  readonly line: number;
+  readonly text: string;
 }
 
 /** One request that differs from the current version of the diagram. */

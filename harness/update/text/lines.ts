@@ -50,6 +50,12 @@ export class Lines {
     return Array.from({ length: last - first + 1 }, (_, at) => ({ text: this.at(first + at), origin: first + at }));
   }
 
+  /** The first line that matches, from the line `from` on. */
+  find(from: number, pattern: RegExp): number | undefined {
+    for (let line = from; line <= this.count; line += 1) if (pattern.test(this.at(line))) return line;
+    return undefined;
+  }
+
   /** Applies splices that do not overlap. Insertions at one line keep their order. */
   splice(splices: readonly Splice[]): Spliced {
     const first = Math.min(...splices.map(({ at }) => at), this.count);

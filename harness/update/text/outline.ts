@@ -1,6 +1,7 @@
 /** The tree of a Mermaid or PlantUML diagram, with the lines that each arrow and fragment occupies. */
 import type { Diagram, FragmentKind, Item, Place } from '../../diagram/index.ts';
 import type { Lines } from './lines.ts';
+import { proseOf, type Prose } from './prose.ts';
 
 /** An arrow or a fragment. */
 export interface Node {
@@ -14,7 +15,7 @@ export interface Node {
   readonly extent: Extent | null;
 }
 
-/** The lines of a node. Those of an arrow include the activations and notes that belong to it. */
+/** The lines of a node. Those of an arrow include the activations, comments and notes that belong to it. */
 export interface Extent {
   readonly first: number;
   /** The line of the arrow, or the fragment's first line. */
@@ -36,12 +37,14 @@ export type Range = readonly Node[];
 
 const END = /^[\s>]*end\b(?!\s*(?:[rh]?note|ref|box|legend|title|header|footer)\b)/iu;
 const BEFORE_ARROW = /^[\s>]*create\s/u;
-const AFTER_ARROW = /^[\s>]*(?:(?:de)?activate\s|[rh]?note (?:left|right)\s*(?:#\w+\s*)?:)/iu;
-const LONG_NOTE = /^[\s>]*[rh]?note (?:left|right)\s*(?:#\w+\s*)?$/iu;
+const ACTIVATION = /^[\s>]*(?:de)?activate\s/iu;
+/** PlantUML draws a note that names no participant beside the arrow above it. */
+const ARROW_NOTE = /^[\s>]*[rh]?note (?:left|right)\s*(?:#\w+\s*)?(?::|$)/iu;
 
 /** Finds nodes and ranges by arrow index. */
 export class Outline {
   readonly top: Branch;
+  readonly prose: readonly Prose[];
   readonly #diagram: Diagram;
   readonly #lines: Lines;
   readonly #arrows = new Map<number, Node>();
@@ -50,6 +53,7 @@ export class Outline {
   constructor(diagram: Diagram, lines: Lines) {
     this.#diagram = diagram;
     this.#lines = lines;
+    this.prose = proseOf(diagram, lines);
     for (const { at } of [...diagram.messages, ...diagram.fragments.flatMap(({ operands }) => operands)])
       if (at.file === undefined) this.#statements.set(at.line, (this.#statements.get(at.line) ?? 0) + 1);
     this.top = this.#branch(null, 0, diagram.items, false);
@@ -104,19 +108,33 @@ export class Outline {
     const own = isInlined ? null : this.#extentAt(this.#diagram.messages[arrow]?.at);
     const extent = own && {
       ...own,
-      first: own.line - Number(BEFORE_ARROW.test(this.#lines.at(own.line - 1))),
-      last: this.#lastAttached(own.line),
+      first: this.#firstAttached(own.line),
+      last: this.#lastAttached(own.line, arrow),
     };
     const node = { parent, arrows: [arrow], kind: null, branches: [], extent };
     this.#arrows.set(arrow, node);
     return node;
   }
 
-  #lastAttached(line: number): number {
-    const next = this.#lines.at(line + 1);
-    if (AFTER_ARROW.test(next)) return this.#lastAttached(line + 1);
-    const end = LONG_NOTE.test(next) ? this.#find(line + 2, /^[\s>]*end\s*[rh]?note/iu) : undefined;
-    return end === undefined ? line : this.#lastAttached(end);
+  #firstAttached(line: number): number {
+    if (BEFORE_ARROW.test(this.#lines.at(line - 1))) return this.#firstAttached(line - 1);
+    const comment = this.prose.find(({ kind, last }) => kind === 'comment' && last === line - 1);
+    return comment === undefined ? line : this.#firstAttached(comment.first);
+  }
+
+  #lastAttached(line: number, arrow: number): number {
+    if (ACTIVATION.test(this.#lines.at(line + 1))) return this.#lastAttached(line + 1, arrow);
+    const note = this.prose.find(({ kind, first }) => kind === 'note' && first === line + 1);
+    return note !== undefined && this.#isAbout(note, arrow) ? this.#lastAttached(note.last, arrow) : line;
+  }
+
+  /** Whether a note below an arrow is certainly about it: its participants are on this arrow, and not on the next. */
+  #isAbout({ first }: Prose, arrow: number): boolean {
+    const { notes, messages } = this.#diagram;
+    const { participants = [] } = notes.find(({ at }) => at.file === undefined && at.line === first) ?? {};
+    const isOn = (one: number): boolean =>
+      participants.every((id) => id === messages[one]?.from || id === messages[one]?.to);
+    return ARROW_NOTE.test(this.#lines.at(first)) || (isOn(arrow) && !isOn(arrow + 1));
   }
 
   #fragment(parent: Branch, index: number, isInlined: boolean): Node {
@@ -131,8 +149,8 @@ export class Outline {
     // The end of a fragment is not in the model. It is the first `end` after its content.
     const isKnown = nodes.every((inner) => inner.extent !== null || inner.kind === null || inner.kind === 'ref');
     const after = Math.max(line, ...nodes.map(({ extent }) => extent?.last ?? 0));
-    const last = isKnown ? this.#find(after + 1, END) : undefined;
-    node.extent = own === null || last === undefined ? null : { ...own, last };
+    const last = isKnown ? this.#lines.find(after + 1, END) : undefined;
+    node.extent = own === null || last === undefined ? null : { ...own, first: this.#firstAttached(own.line), last };
     return node;
   }
 
@@ -146,11 +164,6 @@ export class Outline {
 
   #hasSecondStatement(text: string): boolean {
     return this.#diagram.dialect === 'mermaid' && /;\s*[^\s%]/u.test(text.replace(/[#&]#?\w+;/gu, ''));
-  }
-
-  #find(from: number, pattern: RegExp): number | undefined {
-    for (let line = from; line <= this.#lines.count; line += 1) if (pattern.test(this.#lines.at(line))) return line;
-    return undefined;
   }
 }
 
