@@ -5,7 +5,7 @@ import standaloneCode from 'ajv/dist/standalone/index.js';
 import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { chmod, cp, readFile, rm } from 'node:fs/promises';
+import { chmod, cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /**
@@ -72,6 +72,18 @@ const launcherImports = {
   },
 };
 
+/**
+ * Escapes the characters that esbuild leaves in regular expressions, and in the `String.raw` templates that build them.
+ * The launcher can then read the bundle as Latin-1, which is several times faster than decoding UTF-8.
+ * @param {string} code
+ * @returns {string}
+ */
+function toAscii(code) {
+  return code.replace(/\\\\|\\?([\u0080-\uffff])/g, (match, /** @type {string | undefined} */ character) =>
+    character === undefined ? match : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}
+
 /** @type {import('esbuild').BuildOptions} */
 const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'warning' };
 
@@ -91,9 +103,9 @@ await build({
   banner: { js: "(function (require, launcherUrl, launcherImport) { 'use strict';" },
   footer: { js: '})' },
 });
-const hash = createHash('sha256')
-  .update(await readFile('dist/cli.cjs'))
-  .digest('hex');
+const source = toAscii(await readFile('dist/cli.cjs', 'utf8'));
+await writeFile('dist/cli.cjs', source);
+const hash = createHash('sha256').update(source).digest('hex');
 await rm('dist/cache', { recursive: true, force: true });
 await build({
   ...common,

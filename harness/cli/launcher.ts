@@ -52,7 +52,7 @@ function writeCache(script: Vm.Script): void {
 }
 
 const cachedData = readCache();
-const script = new Script(fs.readFileSync(bundle, 'utf8'), { filename: bundle, ...(cachedData && { cachedData }) });
+const script = new Script(fs.readFileSync(bundle, 'latin1'), { filename: bundle, ...(cachedData && { cachedData }) });
 const isHelp = args.some((arg) => arg === '-h' || arg.startsWith('--help'));
 // A run that ends with a usage error or prints help has compiled too little to be worth saving.
 if (usesCache && !isHelp && script.cachedDataRejected !== false)

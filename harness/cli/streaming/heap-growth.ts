@@ -1,5 +1,5 @@
 /** By default, V8 lets the heap grow to four times its live data before a full collection. */
-const HEAP_GROWTH_PERCENT = 100;
+const HEAP_GROWTH_PERCENT = 60;
 /** A smaller check ends before its heap matters, and so need not load `node:v8`. */
 const EVENTS_MIN = 50_000;
 
