@@ -90,7 +90,7 @@ function nextEdit(search: Search, state: State): Progress | null {
 }
 
 const sizeOf = ({ splices }: Edit): number =>
-  splices.reduce((sum, { remove, insert }) => sum + Math.max(remove, insert.length), 0);
+  splices.reduce((sum, one) => sum + (one.isIndentation === true ? 0 : Math.max(one.remove, one.insert.length)), 0);
 
 /** One request of each variant, if each is a trace of its own. Otherwise the entire trace. */
 function sampleOf(search: Search, state: State): Sample {

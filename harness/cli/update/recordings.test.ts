@@ -3,6 +3,7 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
+import { diffArrays } from 'jsdiff';
 import { askMermaid } from '../../dialects/mermaid/testing/mermaid.ts';
 import { captureIo, isDeepRun } from '../../testing/index.ts';
 import { runProgram } from '../index.ts';
@@ -20,6 +21,17 @@ async function run(command: string, spec: string, trace: string, ...flags: strin
   const io = captureIo();
   const code = await runProgram(io, [command, spec, '--trace', trace, ...flags], '0');
   return { code, out: io.printed(), err: io.complained() };
+}
+
+/** The added and removed lines of a diff, except those that differ only in their indentation. */
+function changedLines(diff: string): number {
+  const lines = diff.split('\n').filter((line) => !/^(?:---|\+\+\+) /.test(line));
+  const without = (sign: string): string[] =>
+    lines.flatMap((line) => (line.startsWith(sign) ? [] : [line.slice(1).trim()]));
+  return diffArrays(without('+'), without('-')).reduce(
+    (sum, { added, removed, count }) => sum + (added || removed ? count : 0),
+    0,
+  );
 }
 
 /** The other bugs that an edited diagram may accept, because they are in the arrows that it changed. */
@@ -56,11 +68,11 @@ describe.each(isDeepRun ? ['technical', 'prose'] : ['technical'])('the %s diagra
       const others = bugsOf(system).filter((other) => other !== bug && RELATED[name]?.includes(other) !== true);
       for (const other of isDeepRun ? others : others.slice(0, 1))
         expect([other, (await run('check', spec, trace(other))).code]).toEqual([other, 1]);
-      results.push({ text, lines: first.out.match(/^[+-](?![+-]{2} )/gm)!.length });
+      results.push({ text, lines: changedLines(first.out) });
     },
   );
 
-  test('the median diff adds and removes at most 4 lines', () => {
+  test('the median diff adds and removes at most 4 lines that differ in more than white space', () => {
     expect(results.map(({ lines }) => lines).sort((a, b) => a - b)[Math.floor(results.length / 2)]).toBeLessThanOrEqual(
       4,
     );

@@ -2,6 +2,7 @@
 import { arrowsOf, blocksOf, involves, type Step } from '../deviation.ts';
 import type { Line, Splice } from '../text/lines.ts';
 import { arrowsIn, extentOf, type Branch, type Extent, type Node, type Range } from '../text/outline.ts';
+import { headerLine } from '../text/prose.ts';
 import { escaped, withLabel } from '../text/syntax.ts';
 import {
   callOf,
@@ -103,13 +104,15 @@ export function statementOf(context: Context, step: Step): Line {
 export const indented = (prefix: string, lines: readonly Line[]): Line[] =>
   lines.map((line) => ({ ...line, text: prefix + line.text }));
 
-/** One level of indentation, as the diagram's fragments use it. */
-export function indentStep({ outline }: Context): string {
+/** One level of indentation, as the diagram's fragments use it, or else as its arrows do. */
+export function indentStep({ outline, draft, lines }: Context): string {
   const steps = outline.top.nodes.flatMap(({ extent, branches }) => {
     const inner = branches[0]?.nodes[0]?.extent?.prefix;
     return extent === null || inner === undefined ? [] : [inner.slice(extent.prefix.length)];
   });
-  return steps[0] ?? /(?:\t| {4}| {2})$/u.exec(outline.top.nodes[0]?.extent?.prefix ?? '')?.[0] ?? '  ';
+  const [margin = ''] = /^[\s>]*/u.exec(lines.at(headerLine(draft.diagram, lines))) ?? [];
+  const own = outline.top.nodes[0]?.extent?.prefix.slice(margin.length) ?? '';
+  return steps[0] ?? (/^\s+$/u.test(own) ? own : '  ');
 }
 
 const labelOf = ({ draft }: Context, { arrow, undrawn }: Step): string =>

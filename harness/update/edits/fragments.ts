@@ -1,23 +1,42 @@
-/** Edits that add a fragment, for requests that differ from each other. Existing lines keep their indentation. */
+/** Edits that add a fragment, for requests that differ from each other. */
 import { readLoopLabel } from '../../contract/index.ts';
 import { arrowsOf, blocksOf, type Step } from '../deviation.ts';
 import type { Line, Splice } from '../text/lines.ts';
 import { arrowsIn, extentOf, type Range } from '../text/outline.ts';
-import { indented, statementOf } from './arrows.ts';
+import { indented, indentStep, statementOf } from './arrows.ts';
 import { callOf, droppable, nameArrows, withReplies, type Context, type Edit, type Proposer } from './edit.ts';
 import { isError, isFailure, statusEdit, statusText } from './labels.ts';
 
-/** Puts a line above each of these adjacent ranges, and `tail` and `end` below the last. Empty if one cannot be edited. */
-function wrap(operands: readonly (readonly [head: string, range: Range])[], tail: readonly Line[] = []): Splice[] {
+/**
+ * Indents these adjacent ranges, and puts a line above each. The operand `added` and `end` go below the last. Empty if
+ * a range cannot be edited.
+ */
+function wrap(
+  context: Context,
+  operands: readonly (readonly [head: string, range: Range])[],
+  added?: readonly [head: string, lines: readonly Line[]],
+): Splice[] {
   const parts = operands.flatMap(([head, range]) => {
     const extent = extentOf(range);
     // A diagram whose first arrow is optional or repeated no longer says which requests it describes.
     return extent === null || arrowsIn(range).includes(0) ? [] : [{ head, ...extent }];
   });
-  const { last = 0, prefix = '' } = parts.at(-1) ?? {};
+  const [{ prefix = '' } = {}, { last = 0 } = {}] = [parts[0], parts.at(-1)];
   if (parts.length < operands.length) return [];
+  const step = indentStep(context);
+  const deeper = (line: Line): Line =>
+    line.text.startsWith(prefix) && /[^\s>]/u.test(line.text)
+      ? { ...line, text: prefix + step + line.text.slice(prefix.length) }
+      : line;
+  const tail = added === undefined ? [] : [{ text: added[0] }, ...indented(step, added[1])];
   return [
-    ...parts.map(({ head, first }) => ({ at: first, remove: 0, insert: [{ text: prefix + head }] })),
+    ...parts.flatMap(({ head, first }, at) => {
+      const body = context.lines.range(first, (parts[at + 1]?.first ?? last + 1) - 1).map(deeper);
+      return [
+        { at: first, remove: 0, insert: [{ text: prefix + head }] },
+        { at: first, remove: body.length, insert: body, isIndentation: true },
+      ];
+    }),
     { at: last + 1, remove: 0, insert: indented(prefix, [...tail, { text: 'end' }]) },
   ];
 }
@@ -35,7 +54,7 @@ export const addOpt: Proposer = (context) => {
   });
   return [ranges, ...[...ranges, ...others].map((range) => [range])].map((some) => {
     const arrows = some.flatMap(arrowsIn);
-    const splices = some.flatMap((range) => wrap([['opt sometimes', range]]));
+    const splices = some.flatMap((range) => wrap(context, [['opt sometimes', range]]));
     return { summary: `put ${nameArrows(context, arrows)} in an opt`, arrows, splices };
   });
 };
@@ -62,7 +81,7 @@ export const addLoop: Proposer = (context) => {
         summary,
         arrows,
         splices: ranges.flatMap((range, at) =>
-          wrap([[`loop ${label}${at < sequential ? '' : ', in parallel'}`, range]]),
+          wrap(context, [[`loop ${label}${at < sequential ? '' : ', in parallel'}`, range]]),
         ),
       })),
     );
@@ -124,7 +143,10 @@ export function parOf(context: Context, operands: readonly Range[], arrows: read
   return {
     summary: `put ${first ?? ''} in a par with ${others.join(' and ')}`,
     arrows,
-    splices: wrap(operands.map((range, at) => [at === 0 ? 'par' : context.syntax.and, range])),
+    splices: wrap(
+      context,
+      operands.map((range, at) => [at === 0 ? 'par' : context.syntax.and, range]),
+    ),
   };
 }
 
@@ -163,7 +185,7 @@ function branch(context: Context, range: Range): Edit[] {
   const head = { text: 'else otherwise' };
   const edit = { summary, arrows, isFailure: statusesOf(context).some(isFailure) };
   if (range.length > 1 || only?.kind !== 'alt')
-    return [{ ...edit, splices: wrap([['alt usually', range]], [head, ...lines]) }];
+    return [{ ...edit, splices: wrap(context, [['alt usually', range]], [head.text, lines]) }];
   const prefix = only.branches[0]?.nodes[0]?.extent?.prefix ?? extent.prefix;
   const insert = [...indented(extent.prefix, [head]), ...indented(prefix, lines)];
   return [{ ...edit, splices: [{ at: extent.last, remove: 0, insert }] }];

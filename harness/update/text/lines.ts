@@ -11,6 +11,8 @@ export interface Splice {
   readonly at: number;
   readonly remove: number;
   readonly insert: readonly Line[];
+  /** It changes only white space, so it does not count toward the size of an edit. */
+  readonly isIndentation?: boolean;
 }
 
 /** An edited document, with the `origin` of each of its lines. */
