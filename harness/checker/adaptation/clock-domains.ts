@@ -27,8 +27,9 @@ export const needsDomains = (contract: Contract, drafts: readonly Draft[]): bool
 export const withClockDomains = (batch: Batch, drafts: readonly Draft[]): readonly Draft[] =>
   (shareHostClocks(drafts) ? resequence(batch, drafts) : drafts).map(withDomains);
 
-/** Gives the processes of one host the same clock. Returns false if no two of them share a host. */
+/** Gives the processes of one host the same clock. Returns false if no two of them share a host, or if it would be unsafe. */
 function shareHostClocks(drafts: readonly Draft[]): boolean {
+  if (drafts.some(arrivesAfterItsReply)) return false;
   const ends = drafts.flatMap(({ event: { span } }) => [span.sender, span.receiver]);
   const clockOf = ({ clock, host }: SpanEnd): string => (host === undefined ? clock : `host ${host}`);
   if (new Set(ends.map(clockOf)).size === new Set(ends.map(({ clock }) => clock)).size) return false;
@@ -42,6 +43,16 @@ function shareHostClocks(drafts: readonly Draft[]): boolean {
   }
   return true;
 }
+
+/**
+ * Whether the host's clock has a call arrive after its caller got the reply. The JavaScript SDK rounds start times to a
+ * millisecond, so this happens to short calls, and such times cannot be compared between processes.
+ */
+const arrivesAfterItsReply = ({ event: { kind, span }, returnedMs = Infinity }: Draft): boolean =>
+  kind === 'call' &&
+  span.sender.host !== undefined &&
+  span.sender.host === span.receiver.host &&
+  span.receiver.tickMs > returnedMs;
 
 const comparesAcrossLifelines = ({
   order,

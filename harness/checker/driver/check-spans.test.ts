@@ -62,3 +62,16 @@ test('spans with a declared key are grouped by its values, so they need not fit 
   expect(outcomesOf(await run(100))).toEqual(outcomesOf(check(contract, trace)));
   expect([(await run(100)).outcome, (await run(5)).outcome]).toEqual(['conforms', 'inconclusive']);
 });
+
+test('a deadline whose message never came is measured to the end of the recording, not of its batch', async () => {
+  const trace = traceOfSpans(recordedSpans('shop/good'));
+  const diagram = `sequenceDiagram
+    Client->>Gateway: POST /checkout
+    Gateway-->>Client: 201 or 402
+    Gateway-)Mail: POST /receipts`;
+  const contract = tryCompile(diagram, 'within: {POST /checkout .. POST /receipts: 200ms}')!;
+  const expected = check(contract, trace, { complete: false });
+  const { verdicts } = await checkStream([contract], oneTraceAtATime(trace), { batchEvents: 0, complete: false });
+  expect(expected.outcome).toBe('violates');
+  expect(essenceOf(verdicts[0]!)).toEqual(essenceOf(expected));
+});

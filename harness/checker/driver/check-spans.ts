@@ -20,7 +20,8 @@ interface Check {
 /**
  * Checks span events a few traces at a time, since they are adapted to each contract and so cannot share an index. One pass
  * is enough if the trace ID is the instance and the first batch already gave the final plan. The other contracts share one
- * more pass, or two if their traces must be grouped first.
+ * more pass, or two if their traces must be grouped first. A deadline whose message never came needs a last pass, once the
+ * end of the trace is known.
  */
 export async function checkSpans(
   contracts: readonly Contract[],
@@ -47,13 +48,16 @@ export async function checkSpans(
   async function* readTraces(): AsyncGenerator<readonly ShapedTrace[]> {
     for await (const events of withProgress(source.read(), options)) yield split(events);
   }
-  for (const check of again) check.builder = new ResultBuilder(options.listAll);
-  if (again.length > 0) {
-    const groups = await groupTraces(again, source.summary(), readTraces);
-    const feeds = again.map((check, at) => feedOf(check, groups[at], source.summary(), options));
+  async function checkAgain(some: readonly Check[]): Promise<void> {
+    if (some.length === 0) return;
+    for (const check of some) check.builder = new ResultBuilder(options.listAll);
+    const groups = await groupTraces(some, source.summary(), readTraces);
+    const feeds = some.map((check, at) => feedOf(check, groups[at], source.summary(), options));
     for await (const traces of readTraces()) for (const feed of feeds) feed.add(traces);
     for (const feed of feeds) feed.flush();
   }
+  await checkAgain(again);
+  await checkAgain(checks.filter(({ checker }) => checker.hasOutdatedDeadlines));
   return checks.map(({ builder }) => builder.build());
 }
 

@@ -18,6 +18,7 @@ import { shapeKeysOf, type ShapeKey } from './routing/shape-key.ts';
 import type { ShapedTrace } from './routing/trace-shapes.ts';
 import { addWithRepeats } from './routing/add-repeats.ts';
 import { checkIndex } from './check-index.ts';
+import { LatestTimes } from './latest-times.ts';
 import type { PartitionOptions } from './options.ts';
 import { PartitionChecker, type IndexedInput } from './partition-checker.ts';
 import type { TraceResult } from './routing/replay.ts';
@@ -66,6 +67,7 @@ export class ContractChecker {
   readonly #caches = new Map<string, Caches>();
   #plan: CheckPlan;
   #planKey = '';
+  #latestTimes = new LatestTimes();
 
   constructor(contract: Contract, options: PartitionOptions) {
     this.#contract = contract;
@@ -85,6 +87,12 @@ export class ContractChecker {
   set plan(plan: CheckPlan) {
     this.#plan = plan;
     this.#caches.clear();
+    this.#latestTimes = new LatestTimes();
+  }
+
+  /** Whether a deadline was measured before the end of the trace was known. Checking all batches again corrects that. */
+  get hasOutdatedDeadlines(): boolean {
+    return this.#latestTimes.isOutdated;
   }
 
   /** Updates the plan for further events. A trace whose shape was observed before adds nothing. */
@@ -219,7 +227,9 @@ export class ContractChecker {
 
   #check(indexed: Indexed, { begun, ended, losses = [] }: TraceFacts, cache: VariantCache): PartitionResult {
     const input = { ...indexed, plan: { ...this.plan, losses }, begun, complete: this.#options.complete ?? ended };
-    const result = withinLimits(() => checkIndex(new PartitionChecker(input, this.#options), cache));
+    const result = withinLimits(() =>
+      checkIndex(new PartitionChecker({ ...input, latestTimes: this.#latestTimes }, this.#options), cache),
+    );
     if (typeof result !== 'string') return result;
     return { ...emptyResult(), tables: { reasons: [{ key: result, count: 1, first: result }] } };
   }

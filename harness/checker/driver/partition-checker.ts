@@ -8,6 +8,7 @@ import { TraceContext } from '../partition/trace-context.ts';
 import type { ResultBuilder } from '../results/result-builder.ts';
 import { Warnings } from '../summary/counted.ts';
 import { checkPartition, type PartitionFindings, type Surroundings } from './check-partition.ts';
+import { LatestTimes } from './latest-times.ts';
 import { PARTITION_EVENTS_MAX, type PartitionOptions } from './options.ts';
 
 /** An indexed trace, or one batch of it, ready to be checked against one contract. */
@@ -23,6 +24,8 @@ export interface IndexedInput extends Pick<Surroundings, 'begun' | 'complete'> {
   readonly earlier: Pick<ResultBuilder, 'listedCount' | 'hasRoomFor'>;
   /** True if events that were left out of the index record their parents. */
   readonly hasParents?: boolean;
+  /** Shared by the batches of one trace. The times of this batch are added to it. */
+  readonly latestTimes?: LatestTimes;
   /** Called for each latency that is recorded. */
   readonly onLatency?: (event: number, arrows: readonly number[]) => void;
 }
@@ -47,6 +50,9 @@ export class PartitionChecker {
     this.eventsMax = options.partitionEventsMax ?? PARTITION_EVENTS_MAX;
     this.partitions = new Partitions(plan, classes, input.hasParents);
     const context = (this.context = new TraceContext(plan.contract, this.partitions));
+    const { latestTimes = new LatestTimes() } = input;
+    for (const [domain, time] of context.latestTimes)
+      context.latestTimes.set(domain, latestTimes.raise(classes.index.texts.stringOf(domain), time));
     this.#surroundings = {
       begun,
       complete,
@@ -55,9 +61,7 @@ export class PartitionChecker {
       preconditions: this.partitions.hasSeveralClocks
         ? undefined
         : new Map([...context.preconditions].map(([message, { first }]) => [message, [first]])),
-      latestTimes: new Map(
-        [...context.latestTimes].map(([domain, time]) => [classes.index.texts.stringOf(domain), time]),
-      ),
+      latestTimes,
       nearMissesOf: (matched) => context.nearMissesOf(matched),
     };
   }
