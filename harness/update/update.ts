@@ -77,7 +77,9 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   const steps = [...fixes, ...added.steps];
   const last = steps.at(-1);
   if (last === undefined) return { kind: 'current', writesLeft: added.left };
-  const edits = steps.map((step, at) => supportOf(step, remarksOf(steps[at - 1]?.state ?? start, steps.slice(at))));
+  const edits = steps.map((step, at) =>
+    supportOf(step, lineWarningsOf(steps[at - 1]?.state ?? start, steps.slice(at))),
+  );
   return { kind: 'edited', texts: last.state.draft.texts, edits, writesLeft: added.left };
 }
 
@@ -90,24 +92,24 @@ const limitRefusal = (max: number): Refusal => ({
   hint: 'raise --max-candidates',
 });
 
-/** The remarks of the first of these steps, with the line numbers that result from all of them. */
-function remarksOf(start: State, steps: readonly Progress[]): string[] {
-  let remarks = steps[0]?.edit.remarks ?? [];
+/** The warnings of the first of these steps, with the line numbers that result from all of them. */
+function lineWarningsOf(start: State, steps: readonly Progress[]): string[] {
+  let warnings = steps[0]?.edit.warnings ?? [];
   for (const [at, { edit }] of steps.entries()) {
-    if (remarks.length === 0 || edit.splices.length === 0) continue;
+    if (warnings.length === 0 || edit.splices.length === 0) continue;
     const { origins } = new Lines((steps[at - 1]?.state ?? start).draft.texts.document).splice(edit.splices);
-    remarks = remarks.map(({ line, text }) => ({ line: origins.indexOf(line) + 1, text }));
+    warnings = warnings.map(({ line, text }) => ({ line: origins.indexOf(line) + 1, text }));
   }
-  return remarks.toSorted((a, b) => a.line - b.line).map(({ line, text }) => `line ${line} after the edit: ${text}`);
+  return warnings.toSorted((a, b) => a.line - b.line).map(({ line, text }) => `line ${line} after the edit: ${text}`);
 }
 
-function supportOf({ edit, helped, others }: Progress, remarks: readonly string[]): SupportedEdit {
+function supportOf({ edit, helped, others }: Progress, lineWarnings: readonly string[]): SupportedEdit {
   const error = recordedError(helped.flatMap(({ runs }) => runs));
   const warnings = [
     ...(helped.length < others ? ['only a minority of the requests does this, which is often a bug'] : []),
     ...(edit.isFailure === true ? ['the new status is an error; make sure that the system was healthy'] : []),
     ...(error === undefined ? [] : [`these requests recorded an error, which is often a bug: ${error}`]),
-    ...remarks,
+    ...lineWarnings,
   ];
   return { summary: edit.summary, requests: helped.length, reached: helped.length + others, warnings };
 }

@@ -15,7 +15,7 @@ import {
   type Proposer,
 } from './edit.ts';
 import { isSameProcess, replaceStatus, statusText } from './labels.ts';
-import { moveRemarks, removalRemarks } from './remarks.ts';
+import { moveWarnings, removalWarnings } from './warnings.ts';
 
 /** A place for new lines: before the 1-based line `at`, next to `arrow`. */
 interface Slot {
@@ -173,11 +173,11 @@ export const removeArrows: Proposer = (context) => {
   );
   const lines = new Set([...own, ...activationsOf(context, nodes), ...emptiedOperands(ranges)]);
   const splices = [...lines].map((at) => ({ at, remove: 1, insert: [] }));
-  const remarks = removalRemarks(
+  const warnings = removalWarnings(
     context,
     ranges.flatMap((range) => extentOf(range) ?? []),
   );
-  return [{ summary: `remove ${nameArrows(context, arrows)}`, arrows, splices, remarks }];
+  return [{ summary: `remove ${nameArrows(context, arrows)}`, arrows, splices, warnings }];
 };
 
 /** The `activate` and `deactivate` lines of removed arrows, if they pair up. */
@@ -277,7 +277,7 @@ function move(context: Context, nodes: readonly Node[], slot: Slot): Edit[] {
   const removals = extents.map(({ first, last }): Splice => ({ at: first, remove: last - first + 1, insert: [] }));
   const splices = [...removals, { at, remove: 0, insert }];
   return [
-    { summary: `move ${nameArrows(context, arrows)}`, arrows, splices, remarks: moveRemarks(context, extents, at) },
+    { summary: `move ${nameArrows(context, arrows)}`, arrows, splices, warnings: moveWarnings(context, extents, at) },
   ];
 }
 

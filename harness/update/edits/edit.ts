@@ -22,11 +22,11 @@ export interface Edit {
   /** It draws a server's failure, or an error in place of the drawn status. */
   readonly isFailure?: boolean;
   /** Lines of prose that the edit may have made wrong. */
-  readonly remarks?: readonly Remark[];
+  readonly warnings?: readonly LineWarning[];
 }
 
 /** A warning about a line of the document before the edit. */
-export interface Remark {
+export interface LineWarning {
   readonly line: number;
   readonly text: string;
 }

@@ -1,7 +1,7 @@
 /** Warnings about the comments, notes and sections that an edit affects. No edit deletes or rewords them. */
 import type { Extent } from '../text/outline.ts';
 import type { Prose } from '../text/prose.ts';
-import type { Context, Remark } from './edit.ts';
+import type { Context, LineWarning } from './edit.ts';
 
 type Span = Pick<Extent, 'first' | 'last'>;
 
@@ -23,7 +23,7 @@ function looseProse({ outline, lines, draft }: Context, spans: readonly Span[]):
 }
 
 /** For the prose in and next to the lines of removed arrows. */
-export function removalRemarks(context: Context, spans: readonly Span[]): Remark[] {
+export function removalWarnings(context: Context, spans: readonly Span[]): LineWarning[] {
   const inside = context.outline.prose.filter(({ kind, first }) => kind !== 'section' && isIn(spans, first));
   return [...inside, ...looseProse(context, spans)].map(({ kind, first }) => ({
     line: first,
@@ -32,7 +32,7 @@ export function removalRemarks(context: Context, spans: readonly Span[]): Remark
 }
 
 /** For the prose that stays when these lines move above the line `at`, and the dividers that they cross. */
-export function moveRemarks(context: Context, spans: readonly Span[], at: number): Remark[] {
+export function moveWarnings(context: Context, spans: readonly Span[], at: number): LineWarning[] {
   const isCrossed = (line: number): boolean =>
     !isIn(spans, line) && spans.some(({ first }) => first < line !== at <= line);
   const sections = context.outline.prose.filter(({ kind, first }) => kind === 'section' && isCrossed(first));
