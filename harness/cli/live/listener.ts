@@ -34,7 +34,7 @@ const SPANS_MAX = 200_000;
  */
 const HEAP_BYTES_PER_SPAN = 10_000;
 /** By default, V8 lets the heap grow to four times its live data before it collects the spans that were freed. */
-const HEAP_GROWTH_PERCENT = 50;
+const HEAP_GROWTH_PERCENT = 35;
 const TICK_MS = 250;
 /** Spans that still arrive this long after the stop signal mean that the traffic was cut off. */
 const STOP_GRACE_MS = 1000;

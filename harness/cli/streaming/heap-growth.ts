@@ -1,7 +1,7 @@
 /** By default, V8 lets the heap grow to four times its live data before a full collection. */
-const HEAP_GROWTH_PERCENT = 60;
-/** A smaller check ends before its heap matters, and so need not load `node:v8`. */
-const EVENTS_MIN = 50_000;
+const HEAP_GROWTH_PERCENT = 35;
+/** A smaller check ends before its heap matters, and so need not load `node:v8`. The limit applies only after the next full collection. */
+const EVENTS_MIN = 3000;
 
 /** Runs a check that reports its number of events, and collects garbage sooner once that number is large. */
 export async function withLimitedHeapGrowth<Result>(
