@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { hasErrors, type Diagnostic } from '../harness/diagnostics/index.ts';
 import { wholeFile, type Diagram } from '../harness/diagram/index.ts';
 import { readAscii } from '../harness/dialects/ascii/index.ts';
-import { externalData } from '../harness/testing/external-data.ts';
+import { externalDataOrExit } from '../harness/testing/external-data.ts';
 
 /**
  * `npm run corpus:ascii [-- NAME]` reads the diagrams of an external corpus and compares them with their lists of
  * expected messages, by family. The corpus contains third-party texts, so it is not in this repository. `ASCII_CORPUS`
  * sets its folder.
  */
-const CORPUS = process.env['ASCII_CORPUS'] ?? externalData('corpus/ascii');
+const CORPUS = process.env['ASCII_CORPUS'] ?? externalDataOrExit('corpus/ascii');
 
 /** Families without lifelines: arrows between tall boxes, columns of text, slanted lines. */
 const WITHOUT_LIFELINES = /^(?:ietf-tallbox|handwritten-tallbox|ietf-columns|ietf-tcp|ietf-slanted|linux-two-column)$/;

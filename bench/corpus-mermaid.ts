@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { differenceFrom, MERMAID_12 } from '../harness/dialects/mermaid/testing/comparable.ts';
 import { askMermaid } from '../harness/dialects/mermaid/testing/mermaid.ts';
-import { externalData } from '../harness/testing/external-data.ts';
+import { externalDataOrExit } from '../harness/testing/external-data.ts';
 
 /**
  * `npm run corpus:mermaid` parses the diagrams of an external corpus with both our parser and Mermaid, and compares
@@ -10,7 +10,7 @@ import { externalData } from '../harness/testing/external-data.ts';
  * not in this repository. `ASDRAWN_MERMAID_CORPUS` sets its folder, which needs an `index.tsv` whose first column is a
  * file.
  */
-const CORPUS = process.env['ASDRAWN_MERMAID_CORPUS'] ?? externalData('corpus/mermaid');
+const CORPUS = process.env['ASDRAWN_MERMAID_CORPUS'] ?? externalDataOrExit('corpus/mermaid');
 
 function main(): number {
   const index = join(CORPUS, 'index.tsv');

@@ -12,3 +12,13 @@ export function externalData(path: string): string {
     `${found} does not exist, so nothing was compared. This data is not in the repository: set ASDRAWN_DATA to a folder that has ${path}.`,
   );
 }
+
+/** The same for a script, which ends with the message and exit code 2 if the data is missing. */
+export function externalDataOrExit(path: string): string {
+  try {
+    return externalData(path);
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error);
+    return process.exit(2);
+  }
+}

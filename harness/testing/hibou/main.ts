@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { gunzipSync } from 'node:zlib';
-import { externalData } from '../external-data.ts';
+import { externalDataOrExit } from '../external-data.ts';
 import { compareWithHibou, describeComparison } from './corpus.ts';
 
 /*
@@ -10,7 +10,7 @@ import { compareWithHibou, describeComparison } from './corpus.ts';
  * multi-traces. The corpus belongs to another project and is not included. Without it, the script fails.
  */
 const { argv } = process;
-const folder = argv.slice(2).find((argument) => !argument.startsWith('-')) ?? externalData('oracles/hibou');
+const folder = argv.slice(2).find((argument) => !argument.startsWith('-')) ?? externalDataOrExit('oracles/hibou');
 const interactions = join(folder, 'hibou_interactions.json');
 const corpus = join(folder, 'hibou_multitrace_corpus.ndjson.gz');
 
