@@ -34,7 +34,7 @@ test('docs/reference/cli.md is the help of every command', async () => {
   const overview = await help();
   const sections = [
     '# CLI reference\n',
-    'This page is generated from `--help-all`; `--help` lists only the common options. See also the [exit codes](verdicts.md).\n',
+    'This page is generated from `asdrawn COMMAND --help-all`; `--help` lists only the common options. See also the [exit codes](verdicts.md).\n',
     overview,
   ];
   const describedBy = new Map<string, string>();

@@ -532,6 +532,23 @@ RFC 9999                     Saying Hello                    October 2025
     said: ['ASC122'],
   },
   {
+    family: 'labels below every arrow, between different lifelines',
+    text: `
+ Web           Shop           Bank
+  |             |              |
+  |------------>|              |
+  |   order     |              |
+  |             |------------->|
+  |             |   charge     |
+  |             |<-------------|
+  |             |   done       |
+  |             |              |
+`,
+    participants: 'Web|Shop|Bank',
+    arrows: ['Web ->Shop: order', 'Shop ->Bank: charge', 'Bank ->Shop: done'],
+    said: ['ASC122', 'ASC122', 'ASC122'],
+  },
+  {
     family: 'a centered note above a label that is next to a lifeline',
     text: `
  Left                                    Right
