@@ -3,7 +3,7 @@ import type { Config } from 'jest';
 const config: Config = {
   // Jest's default runner loads and compiles the whole product again for each test file, which doubles the time of a run.
   // Here the files of a worker share one process, so a test must restore what it changes, such as `process.env`.
-  runner: 'jest-light-runner/child-process',
+  runner: '<rootDir>/harness/testing/runner.mjs',
   // Use all cores. By default Jest leaves one idle, which is half of a small machine.
   maxWorkers: '100%',
   testMatch: ['<rootDir>/{harness,reference-impl,specs}/**/*.test.ts'],
