@@ -7,6 +7,8 @@ import { includingDetached } from './detached-processes.ts';
 import { startGroup, type ProcessGroup } from './process-group.ts';
 
 const KILL_AFTER_MS = 10_000;
+/** A process needs a moment to end after SIGKILL. One that is blocked in the kernel may never end. */
+const WAIT_AFTER_KILL_MS = 2000;
 const POLL_MS = 50;
 
 export interface CommandOptions {
@@ -73,7 +75,7 @@ class Stopper {
   readonly #options: CommandOptions;
   readonly #timeout: NodeJS.Timeout | undefined;
   #kill: NodeJS.Timeout | undefined;
-  #isKilled = false;
+  #waitsUntilMs = Infinity;
 
   constructor(group: ProcessGroup, options: CommandOptions) {
     this.#group = group;
@@ -90,7 +92,8 @@ class Stopper {
   /** If the group is being stopped, waits for all of it: `npm` and `sh` exit while their children still clean up. */
   async commandEnded(): Promise<void> {
     clearTimeout(this.#timeout);
-    while (this.reason !== undefined && !this.#isKilled && this.#group.members().length > 0) await delay(POLL_MS);
+    while (this.reason !== undefined && performance.now() < this.#waitsUntilMs && this.#group.members().length > 0)
+      await delay(POLL_MS);
   }
 
   /** Stops the processes that the command left running, and returns whether there were any. */
@@ -117,7 +120,7 @@ class Stopper {
     if (signal === 'SIGINT') this.#options.err('waiting for the command to clean up; press Ctrl-C again to kill it\n');
     else
       this.#kill ??= setTimeout(() => {
-        this.#isKilled = true;
+        this.#waitsUntilMs = performance.now() + WAIT_AFTER_KILL_MS;
         this.#group.signal('SIGKILL');
       }, this.#options.killAfterMs ?? KILL_AFTER_MS);
   }

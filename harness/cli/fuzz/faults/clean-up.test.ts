@@ -48,7 +48,11 @@ async function leftovers(file: string): Promise<string[]> {
   const { pids, ports } = JSON.parse(readFileSync(file, 'utf8')) as { pids: number[]; ports: number[] };
   const open = ports.map(async (port) => {
     const socket = connect(port, '127.0.0.1');
-    const isOpen = await once(socket, 'connect').then(Boolean, () => false);
+    // A proxy whose target is down resets the connection, and that may be seen before `connect`.
+    const isOpen = await once(socket, 'connect').then(
+      Boolean,
+      (error: unknown) => (error as NodeJS.ErrnoException).code !== 'ECONNREFUSED',
+    );
     socket.destroy();
     return isOpen ? [`port ${port}`] : [];
   });
