@@ -1,0 +1,124 @@
+"""Records function bodies. The rewriter puts each body inside `with BODY.enter(self):`."""
+
+from __future__ import annotations
+
+import sys
+from types import FrameType, TracebackType
+from typing import Any
+
+from .calls import Call, Code, current, enclosing_call, has_room
+from .plan import FUNCTIONS
+
+CONSTRUCTORS = ("__init__", "__post_init__")
+
+
+class Skipped:
+    """A context manager for a body that is not recorded. `"".format` accepts anything, and is faster than a method."""
+
+    __enter__ = __exit__ = staticmethod("".format)
+
+
+SKIPPED = Skipped()
+
+
+def class_names(cls: type | None) -> list[str]:
+    return [base.__name__ for base in cls.__mro__[:-1]] if cls else []
+
+
+class Body:
+    """A function of the project."""
+
+    def __init__(self, name: str, file: str, line: int, owner: str | None) -> None:
+        self.name, self.file, self.line, self.owner = name, file, line, owner
+        self.is_constructor = name == "__init__" or (name in CONSTRUCTORS and name not in FUNCTIONS)
+        # By the `id` of the class, which need not be hashable. Keeping the class keeps its `id` unique.
+        self.codes: dict[int, tuple[Code, type | None]] = {}
+
+    def __reduce__(self) -> tuple[type, tuple[object, ...]]:
+        return type(self), (self.name, self.file, self.line, self.owner)
+
+    def describe(self, cls: type | None) -> tuple[Code, type | None]:
+        owners = list(dict.fromkeys([self.owner, *class_names(cls)])) if self.owner else []
+        name = cls.__name__ if cls and self.is_constructor else self.name
+        self.codes[id(cls)] = entry = Code(name, file=self.file, line=self.line, owners=owners), cls
+        return entry
+
+    def enter(self, subject: Any = None) -> Call | SiteBody | Skipped:
+        """`subject` is the value of `self` or `cls`."""
+        cls = None if subject is None else subject if issubclass(type(subject), type) else type(subject)
+        code = (self.codes.get(id(cls)) or self.describe(cls))[0]
+        parent = enclosing_call()
+        if parent is not None:
+            if not parent.is_in_body and (code.name == parent.code.name or code.name == parent.site_name):
+                parent.code = parent.code.with_body(code)
+                parent.instance = id(subject) if self.is_constructor else 0
+                return SiteBody(parent)
+            is_internal = code.participant == parent.code.participant and code.name not in FUNCTIONS
+            if is_internal or (self.is_constructor and parent.instance == id(subject)) or not has_room(parent):
+                return SKIPPED
+        call = Call(code, parent)
+        call.is_in_body = True
+        if self.is_constructor:
+            call.instance = id(subject)
+        return call
+
+
+class SiteBody:
+    """A body that was reached from a recorded call site, which ends the call."""
+
+    def __init__(self, call: Call) -> None:
+        self.call = call
+
+    def __enter__(self) -> None:
+        self.call.is_in_body = True
+
+    def __exit__(self, kind: object, error: object, traceback: object) -> None:
+        self.call.is_in_body = False
+
+
+class GeneratorBody(Body):
+    """A generator, whose call is current only while it runs. `yield x` becomes `resume((yield suspend(x)))`."""
+
+    def enter(self, subject: Any = None) -> Any:
+        call = super().enter(subject)
+        return Running(call, sys._getframe(1)) if isinstance(call, Call) else SKIPPED
+
+    def suspend(self, value: object = None) -> object:
+        if call := _generators.get(id(sys._getframe(1))):
+            call.leave()
+        return value
+
+    def resume(self, value: object = None) -> object:
+        call = _generators.get(id(sys._getframe(1)))
+        if call and current.get() is not call:
+            call.outer = current.get()
+            current.set(call)
+        return value
+
+
+class ContextBody(GeneratorBody):
+    """A `@contextmanager`. Its caller goes on at the `yield`, so the call ends there."""
+
+    def suspend(self, value: object = None) -> object:
+        if call := _generators.get(id(sys._getframe(1))):
+            call.leave()
+            call.end()
+        return value
+
+
+_generators: dict[int, Call] = {}
+
+
+class Running:
+    """Lets a generator's frame find its call, without a local variable that `locals()` would show."""
+
+    def __init__(self, call: Call, frame: FrameType) -> None:
+        self.call, self.key = call, id(frame)
+
+    def __enter__(self) -> None:
+        _generators[self.key] = self.call
+        current.set(self.call)
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
+        _generators.pop(self.key, None)
+        self.call.__exit__(kind, error, traceback)

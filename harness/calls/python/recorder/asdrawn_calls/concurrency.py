@@ -1,0 +1,71 @@
+"""Carries the current call into threads, and the recorder into subprocesses. asyncio tasks inherit it by themselves."""
+
+import os
+import re
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from .calls import Call, current
+from .current_test import TEST_VARIABLE, current_test
+from .output import output
+from .patching import around
+from .plan import PLAN_PATH, PLAN_VARIABLE
+from .runners import Advice
+
+_RECORDER_FOLDER = os.path.dirname(os.path.dirname(__file__))
+_PATH_SEPARATOR = os.pathsep
+_PYTHON = re.compile(r"(^|[/\\])(python[\d.]*|pytest)(\.exe)?$")
+_ISOLATING_OPTION = re.compile(r"-[bBdOPqsuv]*[EIS]")
+
+_parents: WeakKeyDictionary[object, Call] = WeakKeyDictionary()
+
+
+def _remember_parent(job: object, *_args: object, **_kwargs: object) -> Advice:
+    if (call := current.get()) and type(job).__hash__ is object.__hash__:
+        _parents[job] = call
+    yield
+
+
+def _adopt_parent(job: Any, *_args: object, **_kwargs: object) -> Advice:
+    parent = _parents.pop(job, None) if type(job).__hash__ is object.__hash__ else None
+    current.set(parent)
+    context = vars(job).get("_context")  # From Python 3.14, a thread runs in a context of its own.
+    if parent and type(context).__name__ == "Context":
+        job._context.run(current.set, parent)
+    yield
+
+
+def patch_threading(module: Any) -> None:
+    around(module.Thread, "start", _remember_parent)
+    around(module.Thread, "_bootstrap_inner", _adopt_parent)
+
+
+def patch_thread_pool(module: Any) -> None:
+    around(module._WorkItem, "__init__", _remember_parent)
+    around(module._WorkItem, "run", _adopt_parent)
+
+
+def patch_subprocess(module: Any) -> None:
+    position = module.Popen._execute_child.__code__.co_varnames.index("env")
+
+    def keep_recording(*args: Any) -> Advice:
+        command = [str(word) for word in args[1]] if isinstance(args[1], list | tuple) else [str(args[1])]
+        is_python = bool(command and _PYTHON.search(command[0]))
+        if is_python and command[1:] and _ISOLATING_OPTION.match(command[1]):
+            output.gap(f"a subprocess started with `python {command[1]}` ignores PYTHONPATH, which loads the recorder")
+        yield (*args[:position], _child_environment(args[position], is_python), *args[position + 1 :])
+
+    around(module.Popen, "_execute_child", keep_recording)
+
+
+def _child_environment(given: Any, is_python: bool) -> Any:
+    """Restores the recorder's variables, unless another program is given an environment of its own."""
+    env = os.environ if given is None else given
+    if not (is_python or PLAN_VARIABLE in env) or not all(type(name) is str for name in env):
+        return given
+    paths = [path for path in str(env.get("PYTHONPATH", "")).split(_PATH_SEPARATOR) if path]
+    if given is None and paths[:1] == [_RECORDER_FOLDER] and PLAN_VARIABLE in env:
+        return None
+    paths = [_RECORDER_FOLDER, *(path for path in paths if path != _RECORDER_FOLDER)]
+    test = {TEST_VARIABLE: current_test.path} if current_test.path else {}
+    return {**env, **test, PLAN_VARIABLE: PLAN_PATH, "PYTHONPATH": _PATH_SEPARATOR.join(paths)}

@@ -1,0 +1,58 @@
+"""Wraps functions of the standard library and of test runners."""
+
+from collections.abc import Callable
+from functools import wraps
+from typing import Any
+
+# unittest and pytest leave the frames of such modules out of their tracebacks.
+__unittest = __tracebackhide__ = True
+
+_COROUTINE_FLAG = 0x80
+
+
+def hide_frame(error: BaseException) -> None:
+    """Removes the catching frame from the traceback. Python 3.10 restores it."""
+    if error.__traceback__:
+        error.__traceback__ = error.__traceback__.tb_next
+
+
+def around(owner: Any, name: str, advice: Callable[..., Any]) -> None:
+    """Runs a generator around each call of `owner.name`, if that exists.
+
+    The generator gets the call's arguments and yields once, optionally with other positional arguments. It is then
+    sent the result and the error, one of which is None.
+    """
+    original = vars(owner).get(name)
+    if original is None:
+        return
+
+    def wrapper(*args: Any, **kwargs: Any) -> Any:
+        steps = advice(*args, **kwargs)
+        try:
+            result = original(*(next(steps, None) or args), **kwargs)
+        except BaseException as error:
+            _resume(steps, None, error)
+            hide_frame(error)
+            raise
+        return _resume(steps, result, None)
+
+    async def async_wrapper(*args: Any, **kwargs: Any) -> Any:
+        steps = advice(*args, **kwargs)
+        try:
+            result = await original(*(next(steps, None) or args), **kwargs)
+        except BaseException as error:
+            _resume(steps, None, error)
+            hide_frame(error)
+            raise
+        return _resume(steps, result, None)
+
+    is_async = hasattr(original, "__code__") and original.__code__.co_flags & _COROUTINE_FLAG
+    setattr(owner, name, wraps(original)(async_wrapper if is_async else wrapper))
+
+
+def _resume(steps: Any, result: object, error: BaseException | None) -> object:
+    try:
+        steps.send((result, error))
+    except StopIteration:
+        pass
+    return result

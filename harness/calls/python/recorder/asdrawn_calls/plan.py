@@ -1,0 +1,47 @@
+"""The `RecordingPlan` of protocol.ts, and which files belong to the project."""
+
+import json
+import os
+import re
+from functools import cache
+
+PLAN_VARIABLE = "ASDRAWN_CALLS"
+PLAN_PATH = os.environ[PLAN_VARIABLE]
+
+with open(PLAN_PATH, encoding="utf8") as _file:
+    _plan = json.load(_file)
+
+ROOT: str = os.path.join(_plan["root"], "")
+FOLDER: str = _plan["folder"]
+FILES: frozenset[str] = frozenset(_plan["files"])
+FUNCTIONS: frozenset[str] = frozenset(_plan["functions"])
+OBJECTS: tuple[str, ...] = tuple(_plan["objects"])
+CALLS_MAX: int = _plan["callsMax"]
+
+_TEST_CODE = re.compile(_plan["testPattern"])
+_INSTALLED = re.compile(r"(^|/)(site-packages|dist-packages|node_modules)/")
+_STANDARD_LIBRARY = os.path.join(os.path.dirname(os.__file__), "")
+_real_folder = cache(os.path.realpath)
+
+
+@cache
+def project_file(path: str | None) -> str | None:
+    """Returns the path relative to the root, or None unless the file is the project's own."""
+    if not path or path.startswith(("<", _STANDARD_LIBRARY)):
+        return None
+    if not path.startswith(ROOT) or ".." in path or "/./" in path:
+        folder, name = os.path.split(path)
+        path = os.path.join(_real_folder(folder), name)
+    relative = path[len(ROOT) :].replace(os.sep, "/")
+    return relative if path.startswith(ROOT) and not _INSTALLED.search(relative) else None
+
+
+def is_test_code(file: str) -> bool:
+    """A participant's file is never test code, even if it is in a folder such as `spec`."""
+    return file not in FILES and _TEST_CODE.search(file) is not None
+
+
+def names_object(text: str) -> bool:
+    """Whether the text contains the name of a participant."""
+    plain = text.lower().replace("_", "")
+    return any(name in plain for name in OBJECTS)

@@ -1,0 +1,305 @@
+"""Adds recording to a module's syntax tree.
+
+The new code adds no names and no frames, and its statements have no line number, so coverage tools do not see them.
+It refers to the recorder through placeholder strings, which `link` replaces in the compiled code.
+"""
+
+import ast
+import builtins
+import re
+import sys
+from collections.abc import Iterator, Sequence
+from typing import Any, TypeVar
+
+from .bodies import CONSTRUCTORS
+from .callees import library_of
+from .output import to_json
+from .plan import FILES, FUNCTIONS, names_object
+
+PLACEHOLDER = "\0asdrawn"
+
+Function = ast.FunctionDef | ast.AsyncFunctionDef
+Node = TypeVar("Node", bound=ast.AST)
+
+_NO_LOCATION = ast.Pass(lineno=-1, end_lineno=-1, col_offset=-1, end_col_offset=-1)
+_SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda, ast.ClassDef)
+# These decorators compile the function's bytecode, and would reject ours.
+_COMPILERS = re.compile(r"jit\b|vectorize|\bcfunc\b|\bstencil\b|\btorch\.compile\b")
+_PROPERTIES = re.compile(r"property\b|\.(setter|deleter)\b")
+_UNEVALUATED_FIELDS = ("annotation", "returns", "type_params")
+
+
+def application_protocol(parameters: Sequence[str]) -> str | None:
+    """Recognizes a WSGI or ASGI application by the parameter names that their specifications use."""
+    if tuple(parameters[-3:]) == ("scope", "receive", "send"):
+        return "asgi"
+    return "wsgi" if tuple(parameters[-2:]) in (("environ", "start_response"), ("env", "start_response")) else None
+
+
+def rewrite_applications(tree: ast.Module) -> None:
+    """Rewrites only the WSGI and ASGI applications, for a library or test code."""
+    scopes: list[Any] = [tree]
+    for scope in scopes:
+        scopes.extend(node for node in scope.body if isinstance(node, _SCOPES))
+        if isinstance(scope, Function):
+            _record_requests(scope)
+
+
+class Rewriter(ast.NodeTransformer):
+    """Rewrites the function bodies and call sites of a project file that the plan may want."""
+
+    def __init__(self, tree: ast.Module, file: str) -> None:
+        self.file = file
+        self.imports, self.bound_names = _names(tree)
+        self.scopes: list[Function | ast.ClassDef] = []
+        self.is_in_lambda = False
+        # What the current statement contains, apart from the statements nested in it.
+        self.has_site = self.has_yield = False
+        self.sites = 0
+        self.generator: tuple[object, ...] | None = None
+
+    def generic_visit(self, node: ast.AST) -> ast.AST:
+        for field, value in ast.iter_fields(node):
+            if isinstance(value, list) and field not in _UNEVALUATED_FIELDS:
+                value[:] = [self.visit_child(item) for item in value]
+            elif isinstance(value, ast.AST) and field not in _UNEVALUATED_FIELDS:
+                setattr(node, field, self.visit(value))
+        return node
+
+    def visit_child(self, node: object) -> object:
+        if not isinstance(node, ast.stmt):
+            return self.visit(node) if isinstance(node, ast.AST) else node
+        outer = self.has_site, self.has_yield
+        self.has_site = self.has_yield = False
+        statement = self.visit(node)
+        # An expression cannot catch an error, so its statement does: `try: ... except: fail(); raise`.
+        steps = [_invoke(("sites",), "fail")] if self.has_site else []
+        if self.has_yield and self.generator:
+            steps.append(_invoke(self.generator, "resume"))
+        self.has_site, self.has_yield = outer
+        if not steps:
+            return statement
+        handler = ast.ExceptHandler(None, None, [*map(ast.Expr, steps), ast.Raise(None, None)])
+        return _locate(ast.Try([statement], [handler], [], []), _NO_LOCATION)
+
+    def visit_Constant(self, node: ast.Constant) -> ast.AST:
+        return node
+
+    def visit_ClassDef(self, node: ast.ClassDef) -> ast.AST:
+        self.scopes.append(node)
+        self.generic_visit(node)
+        self.scopes.pop()
+        return node
+
+    def visit_FunctionDef(self, node: Function) -> ast.AST:
+        decorators = " ".join(".".join(_chain(decorator)) for decorator in node.decorator_list)
+        if _COMPILERS.search(decorators):
+            return node
+        owner = self.scopes[-1] if self.scopes else None
+        is_method = isinstance(owner, ast.ClassDef)
+        is_named = node.name in FUNCTIONS or bool(owner and node.name in CONSTRUCTORS and owner.name in FUNCTIONS)
+        is_wanted = is_named or (self.file in FILES and not self.is_decorator_wrapper(node))
+        is_generator = _is_generator(node)
+        kind = "body" if not is_generator else "context" if "contextmanager" in decorators else "generator"
+        body = (kind, node.name, self.file, node.lineno, owner and owner.name)
+
+        outer_generator, sites_before = self.generator, self.sites
+        self.generator = body if is_generator and is_wanted else None
+        self.scopes.append(node)
+        node.body = [self.visit_child(statement) for statement in node.body]  # type: ignore[misc]
+        self.scopes.pop()
+        self.generator = outer_generator
+
+        # Nobody draws a property or an operator that calls nothing.
+        is_operator = node.name.startswith("__") and node.name.endswith("__")
+        is_implicit = (is_operator and node.name not in (*CONSTRUCTORS, "__call__")) or _PROPERTIES.search(decorators)
+        if is_named or (is_wanted and (self.sites > sites_before or not is_implicit)):
+            subject = _parameters(node)[:1] if is_method and "staticmethod" not in decorators else []
+            _enclose(node, _invoke(body, "enter", *map(_load, subject)))
+        _record_requests(node)
+        return node
+
+    visit_AsyncFunctionDef = visit_FunctionDef
+
+    def is_decorator_wrapper(self, function: Function) -> bool:
+        return bool(self.scopes) and any(self.is_forwarding(node, self.scopes) for node in _own_nodes(function))
+
+    def is_forwarding(self, node: ast.AST, scopes: Sequence[ast.AST]) -> bool:
+        """Whether this is the `function(*args)` with which a decorator calls the function that it was given."""
+        if not isinstance(node, ast.Call) or not isinstance(node.func, ast.Name):
+            return False
+        is_given = any(isinstance(scope, Function) and node.func.id in _parameters(scope) for scope in scopes)
+        return is_given and any(isinstance(argument, ast.Starred) for argument in node.args)
+
+    def visit_Lambda(self, node: ast.Lambda | ast.GeneratorExp) -> ast.AST:
+        outer = self.is_in_lambda, self.generator
+        self.is_in_lambda, self.generator = True, None
+        self.generic_visit(node)
+        self.is_in_lambda, self.generator = outer
+        return node
+
+    visit_GeneratorExp = visit_Lambda
+
+    def visit_Yield(self, node: ast.Yield | ast.YieldFrom) -> ast.AST:
+        self.generic_visit(node)
+        if self.generator is None:
+            return node
+        self.has_yield = True
+        node.value = _locate(_invoke(self.generator, "suspend", *filter(None, [node.value])), node)
+        return _locate(_invoke(self.generator, "resume", node), node)
+
+    visit_YieldFrom = visit_Yield
+
+    def visit_Await(self, node: ast.Await) -> ast.AST:
+        if isinstance(node.value, ast.Call):
+            return self.visit_Call(node.value, node)
+        return self.generic_visit(node)
+
+    def visit_Call(self, node: ast.Call, awaiting: ast.Await | None = None) -> ast.AST:
+        site = self.site(node)
+        location = _call_location(node)
+        self.generic_visit(node)
+        if site is None:
+            return awaiting or node
+        self.sites += 1
+        begin = _invoke(site, "wrap" if self.is_in_lambda else "begin", node.func, *node.args)
+        begin.keywords = node.keywords
+        call: ast.expr = ast.copy_location(ast.Call(_locate(begin, node), [], []), location)
+        if awaiting:
+            awaiting.value, call = call, awaiting
+        if self.is_in_lambda:
+            return call
+        self.has_site = True
+        return _locate(_invoke(site, "finish", call), location)
+
+    def site(self, node: ast.Call) -> tuple[object, ...] | None:
+        """Describes the call site, or returns None if the source shows that it is never recorded."""
+        is_in_function = self.is_in_lambda or (self.scopes and isinstance(self.scopes[-1], Function))
+        if not is_in_function or not isinstance(node.func, ast.Name | ast.Attribute):
+            return None
+        *receiver, name = names = _chain(node.func)
+        origin = self.imports.get(names[0])
+        if isinstance(node.func, ast.Name):
+            if self.is_forwarding(node, self.scopes[:-1]):
+                return None
+            if name not in self.bound_names and hasattr(builtins, name):
+                if name != "open":
+                    return None
+                origin = "io"
+            elif origin:
+                name = origin.rpartition(".")[2]
+        elif isinstance(node.func.value, ast.Constant | ast.JoinedStr):
+            return None
+        receiver = [part for part in receiver if part not in ("self", "cls", "super")]
+        if origin and origin.partition(".")[0] in sys.stdlib_module_names:
+            origin = ".".join([origin, *names[1:]])
+        if name not in FUNCTIONS and not any(map(names_object, receiver)):
+            if self.file not in FILES or (origin and _is_language(origin)):
+                return None
+        return ("site", name, self.file, node.func.end_lineno, receiver, origin)
+
+
+def _is_language(origin: str) -> bool:
+    return origin.partition(".")[0] in sys.stdlib_module_names and library_of(origin) is None
+
+
+def _names(tree: ast.Module) -> tuple[dict[str, str], set[str]]:
+    """Returns the dotted origin of each imported name, and every name that may hide a built-in."""
+    imports: dict[str, str] = {}
+    bound: set[str] = set()
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Name):
+            if isinstance(node.ctx, ast.Store):
+                bound.add(node.id)
+        elif isinstance(node, ast.Import):
+            for alias in node.names:
+                package = alias.name.partition(".")[0]
+                imports[alias.asname or package] = alias.name if alias.asname else package
+        elif isinstance(node, ast.ImportFrom):
+            prefix = "." * node.level + (f"{node.module}." if node.module else "")
+            imports.update((alias.asname or alias.name, prefix + alias.name) for alias in node.names)
+    bound.update(imports, (node.name for node in tree.body if isinstance(node, Function | ast.ClassDef)))
+    return imports, bound - {"super"}
+
+
+def _chain(node: ast.expr) -> list[str]:
+    """Returns the names in an expression such as `self.db.table("users")[0].insert`."""
+    if isinstance(node, ast.Attribute):
+        return [*_chain(node.value), node.attr]
+    if isinstance(node, ast.Call):
+        return _chain(node.func)
+    if isinstance(node, ast.Subscript | ast.Await):
+        return _chain(node.value)
+    return [node.id] if isinstance(node, ast.Name) else []
+
+
+def _parameters(function: Function) -> list[str]:
+    return [argument.arg for argument in function.args.posonlyargs + function.args.args]
+
+
+def _own_nodes(function: Function) -> Iterator[ast.AST]:
+    nodes: list[ast.AST] = [*function.body]
+    for node in nodes:
+        yield node
+        if not isinstance(node, _SCOPES):
+            nodes.extend(ast.iter_child_nodes(node))
+
+
+def _is_generator(function: Function) -> bool:
+    return any(isinstance(node, ast.Yield | ast.YieldFrom) for node in _own_nodes(function))
+
+
+def _call_location(node: ast.Call) -> ast.AST:
+    """In a chain of method calls over several lines, Python reports each call at the line of its method's name."""
+    method = node.func
+    has_plain_keywords = all(keyword.arg and sys.version_info >= (3, 11) for keyword in node.keywords)
+    is_plain = has_plain_keywords and not any(isinstance(argument, ast.Starred) for argument in node.args)
+    if not is_plain or not isinstance(method, ast.Attribute) or method.end_lineno == node.lineno:
+        return node
+    location = ast.copy_location(ast.Pass(), node)
+    location.lineno = method.end_lineno or node.lineno
+    location.col_offset = max(0, (method.end_col_offset or 0) - len(method.attr))
+    return location
+
+
+def _record_requests(function: Function) -> None:
+    parameters = _parameters(function)
+    protocol = application_protocol(parameters)
+    is_async = isinstance(function, ast.AsyncFunctionDef)
+    if protocol and is_async == (protocol == "asgi") and not _is_generator(function):
+        request, responder = parameters[-3 if is_async else -2], parameters[-1]
+        _enclose(function, _invoke(("web",), f"serve_{protocol}", _load(request), _load(responder)), responder)
+
+
+def _enclose(function: Function, manager: ast.expr, target: str | None = None) -> None:
+    """Puts the function's body, without its docstring, inside a `with` statement."""
+    start = 0 if ast.get_docstring(function, clean=False) is None else 1
+    body = function.body[start:] or [ast.Pass()]
+    first: ast.stmt = next((node for node in body if not isinstance(node, ast.Global | ast.Nonlocal)), function)
+    while getattr(first, "lineno", 0) < 0 and isinstance(first, ast.Try | ast.With):
+        first = first.body[0]
+    # Entering can raise a RecursionError, and tracebacks need a line for it.
+    line = getattr(first, "lineno", function.lineno)
+    _locate(manager, ast.Pass(lineno=line, end_lineno=line, col_offset=0, end_col_offset=0))
+    item = ast.withitem(manager, ast.Name(target, ast.Store()) if target else None)
+    function.body[start:] = [_locate(ast.With([item], body), _NO_LOCATION)]
+
+
+def _invoke(placeholder: tuple[object, ...], method: str, *args: ast.expr) -> ast.Call:
+    return ast.Call(ast.Attribute(ast.Constant(PLACEHOLDER + to_json(placeholder)), method, ast.Load()), [*args], [])
+
+
+def _load(name: str) -> ast.Name:
+    return ast.Name(name, ast.Load())
+
+
+def _locate(node: Node, source: Any) -> Node:
+    """Gives the new nodes in a tree the location of `source`. Attributes get one line, or Python would move them."""
+    if not hasattr(node, "lineno"):
+        if "lineno" in node._attributes:
+            ast.copy_location(node, source)
+        if isinstance(node, ast.Attribute):
+            node.end_lineno, node.end_col_offset = node.lineno, node.col_offset
+        for child in ast.iter_child_nodes(node):
+            _locate(child, source)
+    return node

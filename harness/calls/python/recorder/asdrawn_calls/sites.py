@@ -1,0 +1,194 @@
+"""Records call sites. The rewriter turns `f(x)` into `SITE.finish(SITE.begin(f, x)())`.
+
+`begin` returns a `partial`, which has no frame, so the callee finds the same stack as without recording.
+"""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Callable, Coroutine
+from functools import partial
+from types import CoroutineType, FrameType, FunctionType
+from typing import Any
+
+from .bodies import class_names
+from .callees import attributes, describe, identify, library_of, module_file
+from .calls import Call, Code, current, enclosing_call, has_room
+from .patching import hide_frame
+from .plan import CALLS_MAX, FILES, FUNCTIONS, names_object
+
+__tracebackhide__ = True
+
+STATEMENT_LENGTH_MAX = 4000
+_SQL = re.compile(
+    r"\s*(select\s.*\bfrom\s|insert\s+(or\s+\w+\s+)?into\s|update\s+\S+\s+set\s|delete\s+from\s|replace\s+into\s"
+    r"|with\s+\w+\s+as\s*\(|(create|drop|alter|truncate)\s+(unique\s+)?(table|index|view)\s"
+    r"|(?-i:SELECT\s|(BEGIN|COMMIT|ROLLBACK)\b))",
+    re.IGNORECASE | re.DOTALL,
+)
+
+
+class Site:
+    """A call in the project's source. `origin` is the dotted name from which its first name was imported."""
+
+    def __init__(self, name: str, file: str, line: int, receiver: list[str], origin: str | None) -> None:
+        self.name, self.file, self.line, self.receiver, self.origin = name, file, line, receiver, origin
+        self.is_named = name in FUNCTIONS or any(map(names_object, receiver))
+        # By the `id`s of the callee and its class: the code, whether to record it without SQL, and the objects.
+        self.callees: dict[tuple[int, int], tuple[Code | None, bool, object]] = {}
+
+    def __reduce__(self) -> tuple[type, tuple[object, ...]]:
+        return type(self), (self.name, self.file, self.line, self.receiver, self.origin)
+
+    def begin(self, callee: Any, /, *args: Any, **kwargs: Any) -> Any:
+        if not callable(callee):
+            return callee
+        if call := self.open(callee, args):
+            call.frame = sys._getframe(1)
+            current.set(call)
+        return partial(callee, *args, **kwargs)
+
+    def finish(self, result: object) -> object:
+        call = current.get()
+        if call is None or call.is_in_body or call.frame is not sys._getframe(1):
+            return result
+        return _settle(call, result)
+
+    def wrap(self, callee: Any, /, *args: Any, **kwargs: Any) -> Any:
+        """Replaces `begin` and `finish` in lambdas and generator expressions, where no statement can catch an error."""
+        if not callable(callee):
+            return callee
+        bound = partial(callee, *args, **kwargs)
+        call = self.open(callee, args)
+        return partial(_run, call, bound) if call else bound
+
+    def open(self, callee: Any, args: tuple[Any, ...]) -> Call | None:
+        parent = enclosing_call()
+        if parent is None or parent.root.descendants > CALLS_MAX:
+            return None
+        target, cls = identify(callee)
+        # Closures share their code, but so do all the functions that one decorator wraps.
+        identity = target.__code__ if type(target) is FunctionType and not target.__dict__ else target
+        key = (id(identity), id(cls))
+        if key not in self.callees:
+            self.callees[key] = (*self.classify(target, cls, sys._getframe(2)), (identity, cls))
+        code, is_wanted, _ = self.callees[key]
+        if code is None:
+            return None
+        if not self.receiver and code.fields["isMock"]:
+            code = self.own_method(code, type(sys._getframe(2).f_locals.get("self")))
+        statement = _statement(args[0]) if args else None
+        if not (is_wanted or statement) or not has_room(parent):
+            return None
+        call = Call(code, parent)
+        call.site_name, call.statement = self.name, statement
+        return call
+
+    def classify(self, target: object, cls: type | None, frame: FrameType) -> tuple[Code | None, bool]:
+        callee = describe(target, cls)
+        # A generator's body starts after its call site has returned, and records the call itself.
+        if callee.is_collection_method or (callee.is_generator and (callee.file in FILES or callee.name in FUNCTIONS)):
+            return None, False
+        module, imported_library = _resolve(self.origin, frame.f_globals.get("__package__"))
+        library = None if callee.file else imported_library or callee.library
+        code = Code(
+            callee.name if callee.name and callee.name.isidentifier() and callee.name != "__call__" else self.name,
+            file=callee.file,
+            line=callee.line,
+            owners=callee.owners,
+            callerFile=self.file,
+            callerLine=self.line,
+            receiver=self.receiver,
+            module=module,
+            library=library,
+            isMock=callee.is_mock,
+        )
+        is_participant = module in FILES or (callee.file in FILES and callee.file != self.file)
+        return code, self.is_named or callee.is_mock or is_participant or library is not None
+
+    def own_method(self, mock: Code, cls: type) -> Code:
+        """A mock in place of one of the caller's own methods belongs to the caller's class."""
+        if self.origin or not any(self.name in vars(base) for base in cls.__mro__):
+            return mock
+        key = (id(mock), id(cls))
+        if key not in self.callees:
+            self.callees[key] = Code(**{**mock.fields, "owners": class_names(cls)}), True, cls
+        return self.callees[key][0] or mock
+
+
+def fail() -> None:
+    """Ends the call whose error is passing through the caller's statement."""
+    call = current.get()
+    _, error, traceback = sys.exc_info()
+    while call is not None and call.frame is not None and traceback is not None:
+        if traceback.tb_frame is call.frame:
+            call.__exit__(None, error, None)
+        traceback = traceback.tb_next
+
+
+def _resolve(origin: str | None, package: str | None) -> tuple[str | None, str | None]:
+    """Returns the project file or the library that an imported name comes from."""
+    if origin is None:
+        return None, None
+    name = origin.lstrip(".")
+    if level := len(origin) - len(name):
+        name = f"{(package or '').rsplit('.', level - 1)[0]}.{name}"
+    while name not in sys.modules and "." in name:
+        name, _, member = name.rpartition(".")
+        value = attributes(sys.modules.get(name)).get(member)
+        # A package often exports what one of its modules defines.
+        if issubclass(type(value), (type, FunctionType)) and module_file(value.__module__) in FILES:
+            name = value.__module__
+    file = module_file(name)
+    return file, None if file or level else library_of(origin)
+
+
+def _statement(argument: object) -> str | None:
+    if type(argument).__name__ == "TextClause":
+        argument = attributes(argument).get("text")
+    if type(argument) is str and _SQL.match(argument, 0, STATEMENT_LENGTH_MAX):
+        return argument[:STATEMENT_LENGTH_MAX]
+    return None
+
+
+def _run(call: Call, bound: Callable[[], object]) -> object:
+    current.set(call)
+    try:
+        return _settle(call, bound())
+    except BaseException as error:
+        call.__exit__(None, error, None)
+        hide_frame(error)
+        raise
+
+
+def _settle(call: Call, result: object) -> object:
+    call.leave()
+    if type(result) is not CoroutineType or result.cr_frame is None:
+        call.end()
+        return result
+    call.frame = None
+    follower: Any = _follow(call, _Unstarted(result))
+    follower.__name__, follower.__qualname__ = result.__name__, result.__qualname__
+    return follower
+
+
+class _Unstarted:
+    """Closes a coroutine that is never awaited, so that only its follower, which has the same name, warns."""
+
+    def __init__(self, coroutine: Coroutine[Any, Any, object]) -> None:
+        self.coroutine = coroutine
+
+    def __del__(self) -> None:
+        self.coroutine.close()
+
+
+async def _follow(call: Call, unstarted: _Unstarted) -> object:
+    """Ends a call when its coroutine does, wherever that is awaited."""
+    call.outer = current.get()
+    try:
+        with call:
+            return await unstarted.coroutine
+    except BaseException as error:
+        hide_frame(error)
+        raise

@@ -1,0 +1,35 @@
+"""Starts recording in this process."""
+
+import atexit
+import os
+
+from . import concurrency, loading, runners, web
+from .calls import restart_after_fork, write_open_calls
+from .output import output
+
+PATCHES: dict[str, loading.Patch] = {
+    "_pytest.config": runners.patch_pytest_config,
+    "_pytest.runner": runners.patch_pytest_runner,
+    "unittest": runners.patch_unittest,
+    "unittest.async_case": runners.patch_async_unittest,
+    "django.core.management": runners.patch_django_commands,
+    "threading": concurrency.patch_threading,
+    "concurrent.futures.thread": concurrency.patch_thread_pool,
+    "subprocess": concurrency.patch_subprocess,
+    "django.core.handlers.base": web.patch_django,
+    "http.client": web.patch_http_client,
+    "httpx._client": web.patch_httpx,
+    "aiohttp.client": web.patch_aiohttp,
+    "runpy": loading.patch_script_runner,
+    "coverage.execfile": loading.patch_script_runner,
+}
+
+
+def start_recording() -> None:
+    output.flush()
+    loading.watch_imports(PATCHES)
+    loading.watch_main_script()
+    atexit.register(write_open_calls)
+    atexit.register(loading.report_unrecorded_files)
+    if hasattr(os, "register_at_fork"):
+        os.register_at_fork(after_in_child=restart_after_fork)

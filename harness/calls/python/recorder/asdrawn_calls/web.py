@@ -1,0 +1,149 @@
+"""Records the HTTP requests that this process serves and sends."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import nullcontext
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from .calls import REQUEST, Call, current, enclosing_call, has_room
+from .patching import around
+from .runners import Advice
+
+
+class Request(Call):
+    def __init__(self, role: str, method: object, url: object, parent: Call | None) -> None:
+        super().__init__(REQUEST, parent)
+        self.outer = current.get()
+        self.http: dict[str, object] = {"role": role, "method": str(method).upper(), "url": str(url)}
+        # What `with` gives to the application in place of its `start_response` or `send`.
+        self.responder: object = None
+
+    def __enter__(self) -> object:
+        current.set(self)
+        return self.responder
+
+    def set_status(self, status: object) -> None:
+        if isinstance(status, int):
+            self.http["status"] = int(status)
+
+
+def _serve(method: object, path: object, query: object) -> Request | None:
+    """Begins a served request, unless an outer layer of the same application has done so."""
+    call = enclosing_call()
+    while call is not None and call.http is None:
+        call = call.outer
+    if call is not None and call.has_ended:
+        call = None
+    if call is not None and call.http and (call.http["role"] == "server" or not has_room(call)):
+        return None
+    # Only a client in this process is a parent. The call that started the server is not.
+    return Request("server", method, f"{path}?{query}" if query else path, call)
+
+
+def _serve_environ(environ: Any) -> Request | None:
+    if not isinstance(environ, dict) or "REQUEST_METHOD" not in environ:
+        return None
+    path = f"{environ.get('SCRIPT_NAME', '')}{environ.get('PATH_INFO', '')}"
+    return _serve(environ["REQUEST_METHOD"], path, environ.get("QUERY_STRING"))
+
+
+def serve_wsgi(environ: object, start_response: Any) -> Any:
+    """The rewriter puts an application's body inside `with serve_wsgi(environ, start_response) as start_response:`."""
+    request = _serve_environ(environ)
+    if request is None:
+        return nullcontext(start_response)
+
+    def respond(status: Any, *args: object, **kwargs: object) -> object:
+        request.set_status(int(status[:3]) if isinstance(status, str) and status[:3].isdecimal() else None)
+        return start_response(status, *args, **kwargs)
+
+    request.responder = respond
+    return request
+
+
+def serve_asgi(scope: Any, send: Any) -> Any:
+    """Like `serve_wsgi`. The request ends with its response, before any background task."""
+    is_http = isinstance(scope, dict) and scope.get("type") == "http" and "method" in scope and "path" in scope
+    query = scope.get("query_string") if is_http else None
+    query = query.decode("latin-1") if isinstance(query, bytes) else None
+    request = _serve(scope["method"], scope["path"], query) if is_http else None
+    if request is None:
+        return nullcontext(send)
+
+    async def respond(message: Any) -> object:
+        kind = message.get("type") if isinstance(message, Mapping) else None
+        if kind == "http.response.start":
+            request.set_status(message.get("status"))
+        elif kind == "http.response.body" and not message.get("more_body"):
+            request.end()
+        return await send(message)
+
+    request.responder = respond
+    return request
+
+
+def _exchange(request: Request | None, status_attribute: str) -> Advice:
+    if request is not None:
+        current.set(request)
+        response, error = yield
+        request.set_status(getattr(response, status_attribute, None))
+        request.__exit__(None, error, None)
+
+
+def _send(method: object, url: object) -> Request | None:
+    parent = enclosing_call()
+    return Request("client", method, url, parent) if parent is not None and has_room(parent) else None
+
+
+def patch_django(module: Any) -> None:
+    """Django's test clients bypass WSGI and ASGI."""
+
+    def respond(_handler: object, request: Any) -> Advice:
+        return _exchange(_serve(request.method, request.path, request.META.get("QUERY_STRING")), "status_code")
+
+    around(module.BaseHandler, "get_response", respond)
+    around(module.BaseHandler, "get_response_async", respond)
+
+
+def patch_httpx(module: Any) -> None:
+    def send(_client: object, request: Any) -> Advice:
+        return _exchange(_send(request.method, request.url), "status_code")
+
+    around(module.Client, "_send_single_request", send)
+    around(module.AsyncClient, "_send_single_request", send)
+
+
+def patch_aiohttp(module: Any) -> None:
+    def send(_session: object, method: object, str_or_url: object, **_kwargs: object) -> Advice:
+        return _exchange(_send(method, str_or_url), "status")
+
+    around(module.ClientSession, "_request", send)
+
+
+def patch_http_client(module: Any) -> None:
+    """urllib, urllib3 and requests all send through http.client."""
+    requests: WeakKeyDictionary[object, Request] = WeakKeyDictionary()
+
+    def begin(connection: Any, method: object, url: object, *_args: object, **_kwargs: object) -> Advice:
+        scheme = "https" if connection.default_port == 443 else "http"
+        host = f"[{connection.host}]" if ":" in connection.host else connection.host
+        if request := _send(method, f"{scheme}://{host}:{connection.port}{url}" if str(url)[:1] == "/" else url):
+            requests[connection] = request
+        yield from send(connection)
+
+    def send(connection: object, *_args: object, **_kwargs: object) -> Advice:
+        _, error = yield
+        if error and (request := requests.pop(connection, None)):
+            request.end(error)
+
+    def receive(connection: object) -> Advice:
+        response, error = yield
+        if request := requests.pop(connection, None):
+            request.set_status(getattr(response, "status", None))
+            request.end(error)
+
+    around(module.HTTPConnection, "putrequest", begin)
+    around(module.HTTPConnection, "endheaders", send)
+    around(module.HTTPConnection, "getresponse", receive)
