@@ -5,7 +5,7 @@ import standaloneCode from 'ajv/dist/standalone/index.js';
 import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { chmod, cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { chmod, cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /**
@@ -128,3 +128,20 @@ await build({
 });
 await cp('harness/capture/preload/node.sh', 'dist/preload/bin/node');
 await chmod('dist/preload/bin/node', 0o755);
+
+// The recorder of `--calls` loads its parser and its module hooks only when it needs them.
+await build({
+  ...common,
+  entryPoints: {
+    calls: 'harness/calls/node/preload/main.ts',
+    'calls-hooks': 'harness/calls/node/preload/hooks.ts',
+    'calls-rewrite': 'harness/calls/node/rewrite/main.ts',
+  },
+  format: 'cjs',
+  outdir: 'dist/preload',
+  outExtension: { '.js': '.cjs' },
+});
+// It has a stand-in for `node` of its own, so that each of the two can put its preload back.
+const standIn = await readFile('harness/capture/preload/node.sh', 'utf8');
+await mkdir('dist/preload/calls-bin', { recursive: true });
+await writeFile('dist/preload/calls-bin/node', standIn.replaceAll('_CAPTURE_', '_CALLS_'), { mode: 0o755 });

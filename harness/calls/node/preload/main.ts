@@ -1,0 +1,22 @@
+/** The preload of `--calls`. It runs first in each Node process and worker thread of the command. */
+import { existsSync } from 'node:fs';
+import { isMainThread, parentPort } from 'node:worker_threads';
+import { PLAN_VARIABLE } from '../../protocol.ts';
+import { RUNTIME } from '../rewritten.ts';
+
+declare const require: (path: string) => unknown;
+
+/** Package managers run none of the project's code. */
+const PACKAGE_MANAGER = /(?:^|[\\/])(?:npm|npx|pnpm|pnpx|yarn|yarnpkg|corepack)(?:-cli|-[\d.]+)?(?:\.[cm]?js)?$/;
+/** If another copy of asdrawn runs inside the command, a second preload is loaded too. */
+const LOADED = Symbol.for(RUNTIME);
+
+const isHooksThread = !isMainThread && parentPort === null;
+
+// A process may outlive the recording and its plan. The other modules read the plan, so they are loaded only now.
+if (existsSync(process.env[PLAN_VARIABLE] ?? '') && !isHooksThread && !(LOADED in process)) {
+  Object.defineProperty(process, LOADED, { value: true });
+  if (PACKAGE_MANAGER.test(process.argv[1] ?? ''))
+    (require('./children.ts') as typeof import('./children.ts')).followScripts(process);
+  else (require('./start.ts') as typeof import('./start.ts')).start();
+}

@@ -1,0 +1,51 @@
+/**
+ * Edits to libraries that have no hook for what the recorder must know. They are made in memory and move no line. A
+ * library that no longer has the text is left as it is.
+ */
+import { RUNTIME } from '../rewritten.ts';
+
+interface Patch {
+  readonly path: RegExp;
+  readonly text: RegExp;
+  /** `$&` is the matched text. */
+  readonly replacement: string;
+}
+
+const VITEST = /\/(?:@vitest\/runner|vitest)\/dist\/.*\.js$/;
+
+const PATCHES: readonly Patch[] = [
+  {
+    path: /\/jest-circus\/build\/(?:runner|.*\/jestAdapter)\.js$/,
+    text: /const jestAdapter = async \([^)]*\) => \{/,
+    replacement: `$&${RUNTIME}.runners.jest(config, environment, testPath);`,
+  },
+  {
+    path: VITEST,
+    text: /^function getFn\(key\) \{/m,
+    replacement: `$&return ${RUNTIME}.runners.vitestTest(key, ${RUNTIME}_getFn(key))} function ${RUNTIME}_getFn(key) {`,
+  },
+  {
+    path: VITEST,
+    text: /^async function startTests\((\w+, runner)\) \{/m,
+    replacement: `$&return ${RUNTIME}.runners.vitestRun(${RUNTIME}_start, $1)} async function ${RUNTIME}_start($1) {`,
+  },
+  { path: /\/mocha\/lib\/runnable\.c?js$/, text: /$/, replacement: `\n;${RUNTIME}.runners.mocha(Runnable);` },
+  {
+    // Fastify's `inject`.
+    path: /\/light-my-request\/index\.js$/,
+    text: /function makeRequest ?\((dispatchFunc, server, req, res)\) \{/,
+    replacement: `$&${RUNTIME}.serve(req, res, () => ${RUNTIME}_request($1))} function ${RUNTIME}_request($1) {`,
+  },
+  {
+    path: /\/hono\/dist\/(?:cjs\/)?hono-base\.js$/,
+    text: /fetch = \(request, \.\.\.rest\) => \{/,
+    replacement: `$&if (${RUNTIME}.isUnserved(request)) return ${RUNTIME}.serveFetch(request, () => this.fetch(request, ...rest));`,
+  },
+];
+
+const patchesFor = (path: string): Patch[] => PATCHES.filter((patch) => patch.path.test(path.replaceAll('\\', '/')));
+
+export const hasPatch = (path: string): boolean => patchesFor(path).length > 0;
+
+export const patched = (code: string, path: string): string =>
+  patchesFor(path).reduce((result, { text, replacement }) => result.replace(text, replacement), code);

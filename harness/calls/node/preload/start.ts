@@ -1,0 +1,46 @@
+/** Installs the recorder in this thread. */
+import { syncBuiltinESMExports } from 'node:module';
+import { writeOpenCalls } from './calls.ts';
+import { followChildren } from './children.ts';
+import { observeCompilers } from './compilers.ts';
+import { observeEsModules } from './es-modules.ts';
+import { observeHttp } from './http.ts';
+import { correctCoverageFiles, observePositions } from './positions.ts';
+import { observeNodeTest } from './runners.ts';
+import { drainModules, exposeRuntime } from './runtime.ts';
+import { wrap } from './wrap.ts';
+import { flush, write } from './writer.ts';
+
+export function start(): void {
+  try {
+    exposeRuntime();
+    observeCompilers();
+    observeEsModules();
+    observePositions();
+    observeHttp();
+    followChildren();
+    syncBuiltinESMExports();
+    if (process.env['NODE_TEST_CONTEXT'] !== undefined) observeNodeTest(process.argv[1] ?? '');
+    // The project's own exit listeners may still make calls, so this runs after them.
+    wrap(process, 'emit', (emit, self, args) => {
+      try {
+        return emit.apply(self, args);
+      } finally {
+        if (args[0] === 'exit') finish();
+      }
+    });
+  } catch (error) {
+    write({ kind: 'gap', reason: `Node ${process.version} cannot be recorded: ${String(error)}` });
+    flush();
+  }
+}
+
+function finish(): void {
+  drainModules();
+  writeOpenCalls();
+  try {
+    correctCoverageFiles();
+  } catch {
+    // The coverage folder is gone, so nothing will read it.
+  }
+}

@@ -1,0 +1,120 @@
+/** Tracks which test or set-up code is running. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { readFileSync } from 'node:fs';
+import { types } from 'node:util';
+import { originOf, projectFile } from '../paths.ts';
+import { plan } from './plan.ts';
+import { whenSettled } from './promises.ts';
+import { flush, write } from './writer.ts';
+
+/** A test or a hook. A hook has no name. */
+export interface TestPlace {
+  readonly name?: string | undefined;
+  readonly path?: string | undefined;
+}
+
+interface Stretch extends TestPlace {
+  id?: number;
+  /** It returned a lazy thenable, such as a supertest request. It is taken to run until the next test or hook starts. */
+  endsUnseen?: true;
+}
+
+export type Callable = (...args: unknown[]) => unknown;
+
+/** A top-level `jest.mock('a', …)`, with the lines that continue it. */
+const MODULE_MOCK =
+  /^(?:jest|vi)\.(?:mock|doMock|unstable_mockModule)\(\s*(?:import\()?['"`]([^'"`]+).*(?:\r?\n(?:[\s)}].*)?)*/gm;
+const KEEPS_ORIGINAL = /requireActual|importActual|importOriginal|spy: *true/;
+
+const read = readFileSync;
+const storage = new AsyncLocalStorage<Stretch>();
+const scopedFunctions = new WeakSet<object>();
+const mockedFiles = new Map<string, string[]>();
+let running: Stretch[] = [];
+let setup: Stretch | undefined;
+let setupPaths: readonly string[] = [];
+let lastId = 0;
+
+/** Says that a runner is about to load tests. From now on, code outside the tests is set-up. */
+export function startSetup(path?: string, setupFiles: readonly string[] = []): void {
+  running = [];
+  setup = { path };
+  setupPaths = setupFiles;
+}
+
+export const hasRunner = (): boolean => setup !== undefined;
+export const isInTest = (): boolean => running.length > 0;
+
+/** Wraps the function of a test or a hook. It ends when it returns, its promise settles, or it calls its `done`. */
+export function scoped<T>(body: T, place: TestPlace): T {
+  if (typeof body !== 'function' || scopedFunctions.has(body)) return body;
+  const proxy = new Proxy(body, {
+    apply(target, self, args: unknown[]): unknown {
+      const stretch: Stretch = { ...place };
+      const finish = (): void => {
+        running = running.filter((other) => other !== stretch);
+        flush();
+      };
+      running = [...running.filter(({ endsUnseen }) => !endsUnseen), stretch];
+      flush();
+      const done = args.at(-1);
+      const takesDone = typeof done === 'function' && target.length >= args.length;
+      if (takesDone) args[args.length - 1] = beforeEachCall(done, finish);
+      let result: unknown;
+      try {
+        result = storage.run(stretch, Reflect.apply, target, self, args);
+        return result;
+      } finally {
+        if (types.isPromise(result)) whenSettled(result, finish);
+        else if (typeof result === 'object' && result !== null && 'then' in result) stretch.endsUnseen = true;
+        else if (!takesDone) finish();
+      }
+    },
+  });
+  scopedFunctions.add(proxy);
+  return proxy;
+}
+
+/** The ID of the running test or set-up code. A server that a hook has started serves the test that is running now. */
+export function currentTestId(): number | undefined {
+  const own = storage.getStore();
+  const stretch = own !== undefined && running.includes(own) ? own : (running.at(-1) ?? setup);
+  if (stretch === undefined || stretch.id !== undefined) return stretch?.id;
+  stretch.id = ++lastId;
+  const path = stretch.path ?? setup?.path;
+  const file = path === undefined ? undefined : projectFile(plan, path);
+  const mocked = [...setupPaths, ...(path === undefined ? [] : [path])].flatMap(mockedBy);
+  write({
+    kind: 'test',
+    id: stretch.id,
+    name: stretch.name ?? 'set-up',
+    ...(file !== undefined && { file }),
+    ...(stretch.name === undefined && { isSetup: true }),
+    ...(mocked.length > 0 && { mocked }),
+  });
+  return stretch.id;
+}
+
+function beforeEachCall<T extends object>(target: T, observe: () => void): T {
+  return new Proxy(target, {
+    apply(original, self, args: unknown[]): unknown {
+      observe();
+      return Reflect.apply(original as Callable, self, args);
+    },
+  });
+}
+
+/** The project files that a test file replaces as a whole. */
+function mockedBy(path: string): string[] {
+  try {
+    const files =
+      mockedFiles.get(path) ??
+      [...read(path, 'utf8').matchAll(MODULE_MOCK)]
+        .filter(([statement]) => !KEEPS_ORIGINAL.test(statement))
+        .flatMap(([, specifier = '']) => originOf(plan, specifier, path).module ?? []);
+    mockedFiles.set(path, files);
+    return files;
+  } catch {
+    return [];
+  }
+}

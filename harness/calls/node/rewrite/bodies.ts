@@ -1,0 +1,120 @@
+/**
+ * Makes function bodies report their start and end. The body stays in its own function, so that stack frames, `async`
+ * and the number of microtasks do not change. Each `await` and `yield` therefore hands the context back to the caller.
+ */
+import type { Function as FunctionNode, Node } from '@babel/types';
+import { RUNTIME, type FunctionInfo } from '../rewritten.ts';
+import { isField, isInlineCallback, ownersOf, writtenName, type Path } from './naming.ts';
+import { childrenOf, contains, isCall, nameOf, unwrap } from './syntax.ts';
+import type { Closer, Unit } from './unit.ts';
+
+const FRAME = `${RUNTIME}_call`;
+const ERROR = `${RUNTIME}_error`;
+/** The name of a function that has none. */
+const ANONYMOUS = '<anonymous>';
+
+/** Describes a function, unless it is not to be recorded. */
+export function describeFunction(
+  path: Path<FunctionNode>,
+  { source, plan, file, ...unit }: Unit,
+): FunctionInfo | undefined {
+  const { node } = path;
+  if ('kind' in node && (node.kind === 'get' || node.kind === 'set')) return undefined;
+  const name = writtenName(path, source);
+  if (!unit.isParticipant && (name === undefined || !plan.functions.includes(name))) return undefined;
+  if (name === undefined && !isHandler(path, { source, plan, file, ...unit })) return undefined;
+  const position = source.positionOf('key' in node ? node.key : node) ?? source.positionOf(node.body);
+  if (position === undefined) return undefined;
+  const info = { name: name ?? ANONYMOUS, file, line: position.line, owners: ownersOf(path, source) };
+  if (!node.async || node.generator === true) return info;
+  return { ...info, promise: node.params.some((parameter) => contains(parameter, isCall)) ? 'unknown' : 'own' };
+}
+
+/** Whether other code may call an anonymous function: a route handler, a returned middleware, a default export. */
+function isHandler(path: Path<FunctionNode>, { source }: Unit): boolean {
+  const outer = path.parent?.node;
+  if (outer === undefined || isInlineCallback(path)) return false;
+  if (path.node.type === 'FunctionDeclaration')
+    return outer.type === 'ExportDefaultDeclaration' || nameOf(path.node.id)?.includes('default') === true;
+  if (outer.type === 'ParenthesizedExpression' && path.parent?.parent && isCall(path.parent.parent.node)) return false;
+  if (!isCall(outer)) return true;
+  const callee = nameOf(unwrap(outer.callee)) ?? '';
+  return !callee.startsWith('_') || callee === '__name' || source.isWritten(callee);
+}
+
+/** Wraps a function's body in `try`. */
+export function recordBody(path: Path<FunctionNode>, info: FunctionInfo, unit: Unit): Closer {
+  const { editor, source } = unit;
+  const { node } = path;
+  const id = unit.newId();
+  unit.functions[id] = info;
+  const enter = `const ${FRAME}=${RUNTIME}.enter("${id}",${selfOf(path, isField(path, source))});try{`;
+  // An async function's promise has its error. Catching it would change where Node says that it was thrown.
+  const failure = info.promise === 'own' ? '' : `catch(${ERROR}){throw ${FRAME}.fail(${ERROR})}`;
+  const exit = `}${failure}finally{${FRAME}.exit()}`;
+  const { body } = node;
+  if (body.type !== 'BlockStatement') {
+    editor.before(body, `{${enter}return ${FRAME}.result=(0,`);
+    return () => {
+      editor.after(body, `)${exit}}`);
+    };
+  }
+  const directive = body.directives.at(-1);
+  if (directive === undefined) editor.before(body, enter, 1);
+  else editor.after(directive, `;${enter}`);
+  return () => {
+    editor.after(body, exit, -1);
+  };
+}
+
+/** The expression for the object whose classes own the call. `this` throws before `super()`. */
+function selfOf({ node }: Path<FunctionNode>, isFieldValue: boolean): string {
+  if (node.type === 'ClassMethod' && node.kind === 'constructor') return 'new.target';
+  return node.type !== 'ArrowFunctionExpression' || isFieldValue ? 'this' : 'void 0';
+}
+
+/** Whether a body means the same inside a block, where a function's name may not be declared twice. */
+export function fitsInBlock({ body }: FunctionNode): boolean {
+  if (body.type !== 'BlockStatement') return true;
+  const names = body.body.flatMap((node) => (node.type === 'FunctionDeclaration' ? [nameOf(node.id)] : []));
+  const redeclares = (node: Node): boolean =>
+    node.type === 'VariableDeclaration'
+      ? node.kind === 'var' && node.declarations.some(({ id }) => names.includes(nameOf(id)))
+      : !node.type.includes('Function') && childrenOf(node).some(redeclares);
+  return names.length === 0 || (new Set(names).size === names.length && !redeclares(body));
+}
+
+/** Rewrites the places where a recorded body returns, is suspended or is resumed. */
+export function recordControlFlow(path: Path, { editor }: Unit): Closer {
+  const { node } = path;
+  const around = (inner: Node, open: string, close: string): (() => void) => {
+    editor.before(inner, open);
+    return () => {
+      editor.after(inner, close);
+    };
+  };
+  const inOrder =
+    (...closers: (() => void)[]) =>
+    (): void => {
+      for (const close of closers.reverse()) close();
+    };
+  if (node.type === 'ReturnStatement' && node.argument) return around(node.argument, `${FRAME}.result=(0,`, ')');
+  if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
+    if (!node.argument) return around(node, `${FRAME}.resume(`, ` ${FRAME}.pause())`);
+    const suspend = node.type === 'YieldExpression' && node.delegate === true ? 'iterate' : 'pause';
+    return inOrder(around(node, `${FRAME}.resume(`, ')'), around(node.argument, `${FRAME}.${suspend}(`, ')'));
+  }
+  if (node.type === 'ForOfStatement' && node.await) {
+    let statement = path;
+    while (statement.parent?.node.type === 'LabeledStatement') statement = statement.parent;
+    return inOrder(
+      around(statement.node, '{', `;${FRAME}.resume()}`),
+      around(node.right, `${FRAME}.iterate(`, ')'),
+      around(node.body, `{${FRAME}.resume();`, '}'),
+    );
+  }
+  // A rejected `await` skips the `resume` around it.
+  if (node.type === 'TryStatement')
+    for (const block of [node.handler?.body, node.finalizer]) if (block) editor.before(block, `${FRAME}.resume();`, 1);
+  return undefined;
+}

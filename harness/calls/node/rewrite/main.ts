@@ -1,0 +1,100 @@
+/**
+ * Inserts recording calls into a module, after the project's own compilers have run and just before V8 gets it. Type
+ * checks, coverage counters and caches therefore see only the original code. This is a bundle of its own, which the
+ * preload loads when it first needs the parser.
+ */
+import { parse, type ParserPlugin } from '@babel/parser';
+import type { Function as FunctionNode, Node } from '@babel/types';
+import type { RecordingPlan } from '../../protocol.ts';
+import { projectFile, type Origin } from '../paths.ts';
+import type { Rewritten } from '../rewritten.ts';
+import { describeFunction, fitsInBlock, recordBody, recordControlFlow } from './bodies.ts';
+import { Editor } from './editor.ts';
+import { findOrigins } from './imports.ts';
+import { isFunction, type Path } from './naming.ts';
+import { recordSite } from './sites.ts';
+import { sourceOf } from './source.ts';
+import { chainOf, childrenOf, isCall } from './syntax.ts';
+import type { Unit } from './unit.ts';
+
+export interface RewriteRequest {
+  readonly plan: RecordingPlan;
+  readonly code: string;
+  readonly path: string;
+  /** The start of every ID in this module. */
+  readonly key: string;
+  /** Set if a test runner has wrapped the module in a function: the columns that its source map does not count. */
+  readonly wrapperLength?: number | undefined;
+}
+
+/** Throws if the code cannot be parsed, or if a function in it cannot be recorded. */
+export function rewrite({ plan, code, path, key, wrapperLength }: RewriteRequest): Rewritten {
+  const source = sourceOf(code, path, wrapperLength ?? 0);
+  const file = projectFile(plan, source.path) ?? projectFile(plan, path) ?? path;
+  let count = 0;
+  const unit: Unit = {
+    plan,
+    source,
+    file,
+    isParticipant: plan.files.includes(file),
+    editor: new Editor(),
+    functions: {},
+    sites: {},
+    newId: () => `${key}.${count++}`,
+  };
+  const program = parseProgram(code, path);
+  const top = wrapperLength === undefined ? program : (firstFunction(program)?.body ?? program);
+  visit({ node: top }, false, findOrigins(top, unit), unit);
+  const { functions, sites, editor } = unit;
+  return { kind: 'rewritten', path, sourcePath: source.path, functions, sites, ...editor.apply(code) };
+}
+
+function parseProgram(code: string, path: string): Node {
+  const parseWith = (plugins: ParserPlugin[]): Node =>
+    parse(code, {
+      sourceType: 'unambiguous',
+      allowReturnOutsideFunction: true,
+      allowAwaitOutsideFunction: true,
+      allowNewTargetOutsideFunction: true,
+      createParenthesizedExpressions: true,
+      attachComment: false,
+      plugins: ['deprecatedImportAssert', ...plugins],
+    }).program;
+  try {
+    return parseWith([]);
+  } catch (error) {
+    // Node removes types itself, after this.
+    if (/\.[cm]?ts$/.test(path)) return parseWith(['typescript']);
+    throw error;
+  }
+}
+
+function firstFunction(node: Node): FunctionNode | undefined {
+  return isFunction(node) ? node : childrenOf(node).map(firstFunction).find(Boolean);
+}
+
+function visit(path: Path, isRecorded: boolean, origins: ReadonlyMap<string, Origin>, unit: Unit): void {
+  const { node } = path;
+  if (definesExports(node, unit)) return;
+  const info = isFunction(node) ? describeFunction({ ...path, node }, unit) : undefined;
+  if (info && isFunction(node) && !fitsInBlock(node))
+    throw new Error(`${info.name} declares a function's name twice (${info.line}:0)`);
+  const closeBody = info && isFunction(node) ? recordBody({ ...path, node }, info, unit) : undefined;
+  const closeFlow = isRecorded ? recordControlFlow(path, unit) : undefined;
+  const closeSite = recordSite(path, origins, unit);
+  for (const child of childrenOf(node)) {
+    const isInRecorded = isFunction(node) && child === node.body ? info !== undefined : isRecorded;
+    visit({ node: child, parent: path }, isInRecorded, origins, unit);
+  }
+  closeSite?.();
+  closeFlow?.();
+  closeBody?.();
+}
+
+/** Whether this is a compiler's code for `export`. Its getters have the names of the exported functions. */
+function definesExports(node: Node, { source }: Unit): boolean {
+  if (!isCall(node)) return false;
+  const name = chainOf(node.callee).at(-1) ?? '';
+  const target = name === 'defineProperty' && node.arguments[0] ? chainOf(node.arguments[0]).join() : name;
+  return /export/i.test(target) && !source.isWritten(name);
+}

@@ -1,0 +1,137 @@
+/**
+ * Makes call sites report their callees: `a.b(x)` becomes `site(id, self = a, self.b)(x)`. The property is still read
+ * by the project's code, once and before the arguments.
+ */
+import type { Node } from '@babel/types';
+import type { Origin } from '../paths.ts';
+import { RUNTIME, type SiteInfo } from '../rewritten.ts';
+import { isSql, QUERY_FUNCTION } from '../sql.ts';
+import { rootOf, targetNames } from './imports.ts';
+import { closest, isFunction, type Path } from './naming.ts';
+import { chainOf, isCall, isMember, isTransparent, nameOf, unwrap } from './syntax.ts';
+import type { Closer, Unit } from './unit.ts';
+
+const SELF = `${RUNTIME}.self`;
+/** Names that the language or a module system gives a meaning. Some would lose it if they were called indirectly. */
+const RESERVED =
+  /^(?:eval|require|Math|JSON|Object|Array|Number|String|Boolean|Symbol|BigInt|Date|Promise|Reflect|console|__vite_ssr_(?:dynamic_)?import__)$/;
+
+/** Rewrites a call, a `new` expression or a tagged template, if it may have to be recorded. */
+export function recordSite(path: Path, origins: ReadonlyMap<string, Origin>, unit: Unit): Closer {
+  const { node } = path;
+  const callee = isCall(node) ? node.callee : node.type === 'TaggedTemplateExpression' ? node.tag : undefined;
+  const info = callee && describeSite(path, callee, origins, unit);
+  if (callee === undefined || info === undefined) return undefined;
+  const { editor } = unit;
+  const member = memberOf(callee);
+  const link = member && optionalLink(member);
+  if (link === 'unsupported' || (member !== undefined && member !== callee && !info.isNew)) return undefined;
+  const id = unit.newId();
+  unit.sites[id] = info;
+  const open = `${RUNTIME}.site("${id}",`;
+  if (member === undefined || info.isNew) {
+    editor.before(callee, `${info.isNew ? '(' : ''}${open}void 0,`);
+    return () => {
+      editor.after(callee, info.isNew ? '))' : ')');
+    };
+  }
+  // In `a?.b.c()`, a missing `a` is replaced by an object that has every property and makes `site` return nothing.
+  editor.before(callee, `${open}${SELF}=${link ? '(' : ''}`);
+  return () => {
+    if (link) editor.after(link, `??${RUNTIME}.missing)`);
+    editor.after(member.object, `,${SELF}`);
+    editor.after(callee, link && !info.isOptional ? ')?.' : ')');
+  };
+}
+
+function describeSite(
+  path: Path,
+  callee: Node,
+  origins: ReadonlyMap<string, Origin>,
+  unit: Unit,
+): SiteInfo | undefined {
+  const { plan, source, file, isParticipant } = unit;
+  const { node } = path;
+  const target = unwrap(callee);
+  const compiled = chainOf(target);
+  const root = rootOf(compiled);
+  if (nameOf(target) === undefined || RESERVED.test(root) || !closest(path, isFunction)) return undefined;
+  const origin = isParameter(path, root) ? undefined : origins.get(root);
+  const written = writtenChain(callee, origin !== undefined, unit);
+  const name = written?.names.at(-1);
+  if (written === undefined || name === undefined) return undefined;
+  const receiver = written.names.slice(0, -1).filter((part) => part !== 'this' && part !== 'self');
+  const isNew = node.type === 'NewExpression';
+  const isNamed =
+    plan.functions.includes(name) ||
+    receiver.some((part) => plan.objects.some((object) => part.toLowerCase().replace(/[_$]/g, '').includes(object)));
+  if (!isNamed && (isNew || !isParticipant)) return undefined;
+  const isImported = origin?.library !== undefined || plan.files.includes(origin?.module ?? '');
+  return {
+    name,
+    file,
+    line: written.line,
+    receiver,
+    ...origin,
+    isWanted: isNamed || isImported,
+    mayTakeSql: QUERY_FUNCTION.test(name) || startsWithSql(node),
+    isNew,
+    isOptional: node.type === 'OptionalCallExpression' && node.optional,
+    text: (compiled.every(source.isWritten) ? written.names : compiled).join('.'),
+  };
+}
+
+/** The callee's names as the author wrote them. Compilers turn `prisma.user.find` into `db_1.default.user.find`. */
+function writtenChain(
+  callee: Node,
+  isImported: boolean,
+  { source }: Unit,
+): { names: string[]; line: number } | undefined {
+  const target = unwrap(callee);
+  const compiled = chainOf(target);
+  const name = compiled.at(-1) ?? '';
+  const isRenamed = !source.isWritten(compiled[0] ?? '');
+  // `(0, module_1.f)()` was a call of the imported name `f`.
+  const isBare = !isMember(target) || memberOf(callee) === undefined;
+  const position = source.positionOf(isMember(target) && !isBare ? target.property : target);
+  if (position === undefined) return undefined;
+  const { line, column } = position;
+  if (!isRenamed) return { names: compiled, line };
+  const text = source.lines[line - 1] ?? '';
+  const word = /^#?([\w$]+)/.exec(text.slice(column))?.[1];
+  if (isBare) return isImported ? { names: [name === 'default' ? (word ?? name) : name], line } : undefined;
+  if (!source.isWritten(name)) return undefined;
+  const lead = [...source.lines.slice(Math.max(0, line - 4), line - 1), text.slice(0, column)].join('\n').slice(-200);
+  const receiver = /(?:[\w$]+\s*[!?]?\.#?\s*)+$/.exec(lead)?.[0].match(/[\w$]+/g);
+  if (word === name && receiver) return { names: [...receiver, name], line };
+  return { names: compiled.filter((part) => source.isWritten(part) && part !== 'default'), line };
+}
+
+/** The member expression that gives a call its `this`. */
+function memberOf(callee: Node): (Node & { object: Node }) | undefined {
+  if (isTransparent(callee)) return memberOf(callee.expression);
+  return isMember(callee) ? callee : undefined;
+}
+
+/** The expression before the last `?.` of a callee. Only plain names may follow it. */
+function optionalLink(node: Node, isPlain = true): Node | 'unsupported' | undefined {
+  if (node.type === 'MemberExpression' && node.object.type === 'Super') return 'unsupported';
+  if (node.type === 'OptionalCallExpression') return 'unsupported';
+  if (node.type === 'TSNonNullExpression') return optionalLink(node.expression, isPlain);
+  if (node.type !== 'OptionalMemberExpression') return undefined;
+  const staysPlain = isPlain && !node.computed && node.property.type === 'Identifier';
+  if (!node.optional) return optionalLink(node.object, staysPlain);
+  return staysPlain ? node.object : 'unsupported';
+}
+
+function isParameter(path: Path, name: string): boolean {
+  return !!closest(path, (node) => isFunction(node) && node.params.flatMap(targetNames).includes(name));
+}
+
+/** Whether a call's first argument is a literal statement. Its first word must be in capitals, unlike prose. */
+function startsWithSql(node: Node): boolean {
+  const first = isCall(node) ? node.arguments[0] : node.type === 'TaggedTemplateExpression' ? node.quasi : undefined;
+  const parts = first?.type === 'TemplateLiteral' ? first.quasis.map(({ value }) => value.raw) : [];
+  const text = first?.type === 'StringLiteral' ? first.value : parts.join('?');
+  return /^\s*[A-Z]+\b/.test(text) && isSql(text);
+}

@@ -1,0 +1,59 @@
+/** What the rewriter gives to the preload. It is plain data, because it is cached in files and sent between threads. */
+
+/** The global through which rewritten code calls the preload. */
+export const RUNTIME = '__asdrawn';
+
+/** A function whose body is recorded. */
+export interface FunctionInfo {
+  readonly name: string;
+  readonly file: string;
+  readonly line: number;
+  readonly owners: readonly string[];
+  /** `own` if it is an async function, and its promise is the last one created before its body starts. */
+  readonly promise?: 'own' | 'unknown';
+}
+
+/** A call site that may be recorded. */
+export interface SiteInfo {
+  readonly name: string;
+  readonly file: string;
+  readonly line: number;
+  readonly receiver: readonly string[];
+  readonly module?: string;
+  readonly library?: string;
+  /** If false, the call is recorded only when its callee is a mock or it is given an SQL statement. */
+  readonly isWanted: boolean;
+  readonly mayTakeSql: boolean;
+  readonly isNew: boolean;
+  /** The call is written `f?.()`. */
+  readonly isOptional: boolean;
+  /** The callee as V8 would print it in "… is not a function". */
+  readonly text: string;
+}
+
+/** Text that was inserted into compiled code. The position is the one before any insertion, and lines start at 1. */
+export interface Insertion {
+  readonly offset: number;
+  readonly line: number;
+  readonly column: number;
+  readonly length: number;
+}
+
+/** A module with recording calls inserted. Lines never move, and nothing is removed. */
+export interface Rewritten {
+  readonly kind: 'rewritten';
+  readonly code: string;
+  /** The absolute paths of the code that runs, and of the source that it was compiled from. */
+  readonly path: string;
+  readonly sourcePath: string;
+  readonly functions: Readonly<Record<string, FunctionInfo>>;
+  readonly sites: Readonly<Record<string, SiteInfo>>;
+  /** In order of position. */
+  readonly insertions: readonly Insertion[];
+}
+
+/** What became of a module of the project. */
+export type LoadedModule =
+  | Rewritten
+  | { readonly kind: 'test'; readonly path: string; readonly text: string }
+  | { readonly kind: 'failed'; readonly file: string; readonly reason: string };

@@ -1,0 +1,10 @@
+/** Recognizes SQL statements. They are the only arguments that are recorded, so prose must not pass for one. */
+
+const STATEMENT =
+  /^\s*(?:select\s[^]*\bfrom\s|select\s+\d|(?:insert|replace)\s[^]*?\binto\s|update\s+\S+\s+set\s|delete\s+from\s|with\s[^]*?\bas\s*\(|(?:create|drop|alter|truncate)\s+(?:unique\s+)?(?:table|index|view)\s|(?:begin|commit|rollback)(?:\s+(?:transaction|immediate))?\s*;?\s*$)/i;
+
+/** The names of functions that usually take a statement. */
+export const QUERY_FUNCTION =
+  /query|exec|sql|raw|prepare|^(?:db)?(?:run|get|all|each|one|many|any|none|unsafe)(?:async)?$/i;
+
+export const isSql = (text: string): boolean => STATEMENT.test(text);
