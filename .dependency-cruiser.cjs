@@ -78,6 +78,8 @@ module.exports = {
           '^harness/dialects/lazy[.]ts$',
           // The span model: spans reads HAR files through exchanges, which therefore cannot use its entry point.
           '^harness/spans/span[.]ts$',
+          // For preloads, which would otherwise bundle the capture's proxy.
+          '^harness/capture/node-options[.]ts$',
         ],
       },
     ),
@@ -127,7 +129,7 @@ module.exports = {
       {
         path: '^harness/',
         pathNot: [
-          '^harness/(cli|testing|system|receiver|spans|exchanges|capture|inject|kubernetes|matcher|trace/endpoint)/',
+          '^harness/(cli|testing|system|receiver|spans|exchanges|capture|calls|inject|kubernetes|matcher|trace/endpoint)/',
           ORACLE,
           '/oracle-[a-z]+[.]ts$',
           TEST,
