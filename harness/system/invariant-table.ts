@@ -106,6 +106,39 @@ export const INVARIANT_TABLE = {
     requirement: 'A container is restarted only if its policy says so, and with a back-off from the second time on.',
     needs: ['runtime calls'],
   },
+  'failures-respected': {
+    requirement:
+      "No component acts on a call that was refused or failed, and the API server's replies agree with the store's.",
+    needs: [],
+  },
+  'writes-match-requests': {
+    requirement: 'A write goes to the key of the object that the request names, and stores the phase that it reports.',
+    needs: ['calls to Etcd with a parent'],
+  },
+  'selector-matches': {
+    requirement: "The ReplicaSet controller lists pods with its ReplicaSet's selector.",
+    needs: ['labelSelector in the label or url.query'],
+  },
+  'counts-match': {
+    requirement: 'The ReplicaSet controller acts on a replica count that its ReplicaSet has had.',
+    needs: ["the controller's k8s.replicas.desired"],
+  },
+  'node-matches': {
+    requirement: "A pod is bound to the registered node that the scheduler chose, and is run by that node's kubelet.",
+    needs: ['k8s.node.name'],
+  },
+  'image-matches': {
+    requirement: "A pod has the image of its ReplicaSet's template, and its container has the pod's image.",
+    needs: ['container.image.name'],
+  },
+  'container-id-matches': {
+    requirement: 'A kubelet starts, stops and removes only a container that it created for that pod.',
+    needs: ['runtime calls', 'container.id'],
+  },
+  'status-names-container': {
+    requirement: 'The status of a running pod has the ID of the container that was started last.',
+    needs: ['runtime calls', 'container.id on writes of a pod'],
+  },
 } as const satisfies Record<string, InvariantRow>;
 
 export type InvariantName = keyof typeof INVARIANT_TABLE;

@@ -2,8 +2,8 @@ import type { Diagnostic } from '../diagnostics/index.ts';
 import { fetchTrace, type Trace } from '../trace/index.ts';
 import { drive } from './drive.ts';
 import type { Fault } from './faults.ts';
-import type { BrokenInvariant, NotChecked } from './invariant-table.ts';
-import { checkHistory } from './invariants/index.ts';
+import { INVARIANTS, type BrokenInvariant, type InvariantName, type NotChecked } from './invariant-table.ts';
+import { checkHistory, isHistoryInvariant } from './invariants/index.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
 import { watchUncaughtErrors, type ErrorSource } from './uncaught-errors.ts';
@@ -21,6 +21,8 @@ export type Played =
       readonly broken: readonly BrokenInvariant[];
       /** The invariants that could not be checked, because the run lacks the data that they need. */
       readonly notChecked: readonly NotChecked[];
+      /** The invariants that were checked and are not broken. */
+      readonly held: readonly InvariantName[];
       readonly firedFaults: readonly Fault[];
     }
   | {
@@ -155,7 +157,13 @@ async function driveAndReadTrace(
       ...history.notChecked,
     ];
     const firedFaults = running.simulation?.firedFaults() ?? [];
-    return { kind: 'played', trace, diagnostics, stuck: stuck?.message ?? null, broken, notChecked, firedFaults };
+    const isSettled = stuck === null && scenario.steps.some((step) => step.do === 'settle');
+    const isChecked = (name: InvariantName): boolean =>
+      name === 'accepts-requests' || name === 'settles'
+        ? running.simulation !== undefined && stuck === null
+        : (isSettled || isHistoryInvariant(name)) && !notChecked.some((one) => one.name === name);
+    const held = INVARIANTS.filter((name) => isChecked(name) && !broken.some(({ invariant }) => invariant === name));
+    return { kind: 'played', trace, diagnostics, stuck: stuck?.message ?? null, broken, notChecked, held, firedFaults };
   } catch (error) {
     return {
       kind: 'failed',

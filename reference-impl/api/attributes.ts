@@ -25,6 +25,7 @@ export function attributesOfWrite(object: unknown): Record<string, string | numb
     'k8s.object.generation': numberAt(object, 'metadata', 'generation'),
     'k8s.object.observed_generation': numberAt(object, 'status', 'observedGeneration'),
     'k8s.deletion.grace_seconds': numberAt(object, 'metadata', 'deletionGracePeriodSeconds'),
+    'container.image.name': textAt(listAt(at(object, 'spec', 'template') ?? object, 'spec', 'containers')[0], 'image'),
     ...(textAt(object, 'kind') === 'Pod' && podState(object)),
     ...(textAt(object, 'kind') === 'Node' && nodeState(object)),
     ...(textAt(object, 'kind') === 'Deployment' && { 'k8s.deployment.paused': at(object, 'spec', 'paused') === true }),
@@ -42,6 +43,7 @@ function podState(pod: unknown): State {
       (condition) => own(condition, 'type') === 'Ready' && own(condition, 'status') === 'True',
     ),
     'k8s.pod.restarts': containers.reduce((sum: number, one) => sum + (numberAt(one, 'restartCount') ?? 0), 0),
+    'container.id': textAt(containers[0], 'containerID')?.replace(/^\w+:\/\//, ''),
     'k8s.pod.ip': textAt(pod, 'status', 'podIP'),
     'k8s.pod.start_time': textAt(pod, 'status', 'startTime'),
   };

@@ -6,6 +6,7 @@ parameters:
   uid: k8s.pod.uid
 participants:
   Dev: User
+errors: violate # a reply arrow stands for a success
 messages:
   create Pod: POST /api/v1/namespaces/*/pods
   write: # appears three times; each write belongs to the request that is open

@@ -74,9 +74,13 @@ class Components:
         # A kubelet watches only its own node, so a pod that was just bound is new to it.
         kubelet = self._api.notify("Kubelet", change, "ADDED")
         self._api.read(kubelet, pod)
-        for operation in ("PullImage", "CreateContainer", "StartContainer"):
-            self._call_runtime(kubelet, operation, pod.attributes())
-        self._api.set_status(kubelet, pod, {"phase": "Running"})
+        self._call_runtime(kubelet, "PullImage", pod.attributes())
+        container_id = secrets.token_hex(6)  # A real runtime returns the ID from CreateContainer.
+        for operation in ("CreateContainer", "StartContainer"):
+            self._call_runtime(kubelet, operation, {**pod.attributes(), "container.id": container_id})
+        container = {"name": pod.spec["containers"][0]["name"], "containerID": f"example://{container_id}"}
+        ready = {"type": "Ready", "status": "True"}
+        self._api.set_status(kubelet, pod, {"phase": "Running", "conditions": [ready], "containerStatuses": [container]})
 
     def _stop_pod(self, change: Change) -> None:
         pod = change.subject

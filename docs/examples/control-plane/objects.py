@@ -56,6 +56,10 @@ class ApiObject:
         if "phase" in self.status:
             attributes["k8s.pod.phase"] = self.status["phase"]
             attributes["k8s.pod.ready"] = self.status["phase"] == "Running"
+        for container in self.spec.get("template", {}).get("spec", self.spec).get("containers", []):
+            attributes["container.image.name"] = container["image"]
+        for container in self.status.get("containerStatuses", []):
+            attributes["container.id"] = container["containerID"].removeprefix("example://")
         if "nodeName" in self.spec:
             attributes["k8s.node.name"] = self.spec["nodeName"]
         if "replicas" in self.spec:

@@ -7,6 +7,7 @@ export interface Call {
   readonly at: number;
   readonly event: TraceEvent;
   readonly attributes: Readonly<Record<string, Attribute>>;
+  readonly reply: TraceEvent | undefined;
   readonly succeeded: boolean;
 }
 
@@ -100,7 +101,7 @@ function callsOf(events: readonly TraceEvent[]): readonly Call[] {
     if (event.kind !== 'call' && !isAction) return [];
     const reply = replies.get(event.id ?? '');
     const succeeded = reply === undefined ? isAction : (reply.status ?? 200) < 300;
-    return [{ at, event, attributes: { ...reply?.attributes, ...event.attributes }, succeeded }];
+    return [{ at, event, reply, attributes: { ...reply?.attributes, ...event.attributes }, succeeded }];
   });
 }
 

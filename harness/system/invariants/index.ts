@@ -1,3 +1,3 @@
 export { checkState, uncheckedInState } from './settled-state.ts';
 export type { Snapshot } from './snapshot.ts';
-export { checkHistory } from './whole-run.ts';
+export { checkHistory, isHistoryInvariant } from './whole-run.ts';

@@ -1,0 +1,197 @@
+/** Compares each value that a diagram's label mentions, such as an ID or a selector, with where it came from. */
+import type { Attribute, TraceEvent } from '../../trace/index.ts';
+import type { InvariantName } from '../invariant-table.ts';
+import type { Call, ClusterObject, History } from './history.ts';
+import { eventOf, isReady, nameOf, objectsOf, versionAt, versionsOf, writerOf } from './versions.ts';
+
+/** One use of a value. It cannot be checked if the trace lacks the value or its source. */
+export interface Comparison {
+  /** Who used the value, and for what: `Kubelet sent StartContainer for container`. */
+  readonly use: string;
+  readonly value: Attribute | undefined;
+  /** Where it should come from: `CreateContainer returned`. */
+  readonly origin: string;
+  readonly allowed: readonly (Attribute | undefined)[];
+  readonly events: readonly (TraceEvent | undefined)[];
+}
+
+/** Every use of a value, by the invariant that checks it. */
+export const COMPARISONS: readonly (readonly [InvariantName, (history: History) => Iterable<Comparison>])[] = [
+  ['writes-match-requests', storeWrites],
+  ['selector-matches', selectors],
+  ['counts-match', desiredCounts],
+  ['node-matches', nodes],
+  ['image-matches', images],
+  ['container-id-matches', containerIds],
+  ['status-names-container', reportedContainers],
+];
+
+/** The object of this kind that each event is about, at the event's index in the trace. */
+function finderOf(history: History, kind: ClusterObject['kind']) {
+  const byName = new Map<unknown, ClusterObject[]>();
+  for (const object of objectsOf(history, kind)) byName.set(object.name, [...(byName.get(object.name) ?? []), object]);
+  return ({ attributes = {} }: TraceEvent, at: number): ClusterObject | undefined => {
+    const uid = attributes[`k8s.${kind}.uid`];
+    return byName
+      .get(attributes[`k8s.${kind}.name`])
+      ?.findLast(
+        ({ versions: [first] }) =>
+          first &&
+          first.at <= at &&
+          (uid ?? first.attributes[`k8s.${kind}.uid`]) === (first.attributes[`k8s.${kind}.uid`] ?? uid),
+      );
+  };
+}
+
+/** The calls whose label matches, each with the object that it is about. */
+function callsAbout(history: History, kind: ClusterObject['kind'], label: RegExp): (readonly [Call, ClusterObject])[] {
+  const find = finderOf(history, kind);
+  return history.calls.flatMap((call) => {
+    const object = label.test(call.event.label) ? find(call.event, call.at) : undefined;
+    return object === undefined ? [] : [[call, object] as const];
+  });
+}
+
+const OBJECT_PATH = /\/namespaces\/([^/]+)\/(pods|replicasets|deployments)(?:\/([^/?]+))?/;
+
+/** A write goes to the key of the object in the request's path, and stores the phase that a status update reports. */
+function* storeWrites({ versions, events }: History): Generator<Comparison> {
+  for (const { at, request, attributes, object } of versions) {
+    const [write, { label, from }] = [events[at], request.event];
+    const [, namespace, resource, name = request.attributes[`k8s.${object.kind}.name`]] = OBJECT_PATH.exec(label) ?? [];
+    if (write === undefined || write === request.event || resource === undefined) continue;
+    const shared = { origin: `${from}'s ${label} has`, events: [request.event, write] };
+    const key = write.label.replace(/^.*? \/registry\/(?:apps\/)?/, '');
+    yield {
+      use: `${write.from} wrote to`,
+      value: key,
+      allowed: [`${resource}/${namespace}/${name ?? object.name}`],
+      ...shared,
+    };
+    const phase = request.event.attributes?.['k8s.pod.phase'];
+    // A patch that leaves the phase alone is recorded with the last phase that its sender saw, which may be Pending.
+    if (from === 'Kubelet' && label.endsWith('/status') && phase !== 'Pending')
+      yield { use: `${write.from} stored the phase`, value: attributes['k8s.pod.phase'], allowed: [phase], ...shared };
+  }
+}
+
+function* selectors(history: History): Generator<Comparison> {
+  for (const [{ event }, replicaSet] of callsAbout(history, 'replicaset', /^GET \S*\/pods(?:\?|$)/)) {
+    const query = new URLSearchParams(String(event.attributes?.['url.query'] ?? event.label.split('?')[1] ?? ''));
+    // A deployment adds the hash of its template, which the scenario does not know.
+    const terms = query
+      .get('labelSelector')
+      ?.split(',')
+      .map((term) => term.replace(/\s*(?:==?|\sin\s*\()\s*([^)]*)\)?/, '=$1').trim())
+      .filter((term) => replicaSet.step?.kind !== 'deployment' || !term.startsWith('pod-template-hash='));
+    yield {
+      use: `${event.from} listed pods with the selector`,
+      value: terms?.join(),
+      origin: `${nameOf(replicaSet)} selects`,
+      allowed: [replicaSet.step && `app=${replicaSet.step.name}`],
+      events: [eventOf(replicaSet.versions[0]), event],
+    };
+  }
+}
+
+/** The controller may act on an earlier replica count, but not on one that the ReplicaSet never had. */
+function* desiredCounts(history: History): Generator<Comparison> {
+  for (const [{ event, at }, replicaSet] of callsAbout(history, 'replicaset', /^(?:POST|DELETE) \/api\S*\/pods\b/)) {
+    if (event.from !== 'ReplicaSetController') continue;
+    // Its request names the ReplicaSet without a UID, so it may mean an earlier one of that name.
+    const versions = versionsOf(history, 'replicaset').filter(
+      (one) => one.object.name === replicaSet.name && one.at < at,
+    );
+    yield {
+      use: `${event.from} sent ${event.label} for a desired count of`,
+      value: event.attributes?.['k8s.replicas.desired'],
+      origin: `${nameOf(replicaSet)} has asked for`,
+      allowed: versions.map(({ attributes }) => attributes['k8s.replicas.desired']),
+      events: [eventOf(versionAt(replicaSet, at)), event],
+    };
+  }
+}
+
+/** The scheduler picks a registered node, the store gets that node, and only its kubelet is told to run the pod. */
+function* nodes(history: History): Generator<Comparison> {
+  const registered = objectsOf(history, 'node').map(({ name }) => name);
+  for (const { request, at, attributes, object } of versionsOf(history, 'pod')) {
+    if (!request.event.label.endsWith('/binding')) continue;
+    const [chosen, stored] = [request.event.attributes?.['k8s.node.name'], attributes['k8s.node.name']];
+    const events = [request.event, history.events[at]];
+    const use = `${nameOf(object)} was bound to`;
+    yield { use, value: stored, origin: `${request.event.from} chose`, allowed: [chosen], events };
+    yield { use, value: stored, origin: 'the registered nodes are', allowed: registered, events };
+  }
+  const find = finderOf(history, 'pod');
+  for (const [at, event] of history.events.entries()) {
+    const isNotice = event.to === 'Kubelet' && event.attributes?.['k8s.watch.type'] === 'ADDED';
+    const pod = isNotice || (event.from === 'Kubelet' && event.to === 'Docker') ? find(event, at) : undefined;
+    const version = pod && versionAt(pod, at);
+    if (pod === undefined) continue;
+    yield {
+      use: `${event.from} sent ${event.label} to ${event.to} for the node`,
+      value: event.attributes?.['k8s.node.name'],
+      origin: `${nameOf(pod)} is bound to`,
+      allowed: [version?.attributes['k8s.node.name']],
+      events: [eventOf(version), event],
+    };
+  }
+}
+
+/** A pod gets its image from its ReplicaSet's template, and its container from the pod. */
+function* images(history: History): Generator<Comparison> {
+  // A runtime may spell out the default registry and tag.
+  const imageOf = (holder: Pick<Call, 'attributes'> | undefined): string | undefined =>
+    holder?.attributes['container.image.name']?.toString().replace(/^docker\.io\/(?:library\/)?|:latest$/g, '');
+  for (const [call, pod] of callsAbout(history, 'pod', /^(?:PullImage|CreateContainer)$/))
+    yield {
+      use: `${call.event.from} sent ${call.event.label} for the image`,
+      value: imageOf(call),
+      origin: `the spec of ${nameOf(pod)} has`,
+      allowed: [imageOf(versionAt(pod, call.at))],
+      events: [eventOf(pod.versions[0]), call.event],
+    };
+  for (const pod of versionsOf(history, 'pod'))
+    if (pod.before === undefined && pod.owner !== undefined)
+      yield {
+        use: `${writerOf(pod)} created ${nameOf(pod.object)} with the image`,
+        value: imageOf(pod),
+        origin: `the template of ${nameOf(pod.owner)} has`,
+        allowed: pod.owner.versions.map(imageOf),
+        events: [eventOf(pod.owner.versions[0]), eventOf(pod)],
+      };
+}
+
+function* containerIds(history: History): Generator<Comparison> {
+  const created = new Map<ClusterObject, readonly Call[]>();
+  for (const [call, pod] of callsAbout(history, 'pod', /^(?:Create|Start|Stop|Remove)Container$/)) {
+    const { from, label } = call.event;
+    const earlier = created.get(pod) ?? [];
+    if (label === 'CreateContainer') created.set(pod, [...earlier, call]);
+    else
+      yield {
+        use: `${from} sent ${label} for the container`,
+        value: call.event.attributes?.['container.id'],
+        origin: `CreateContainer for ${nameOf(pod)} returned`,
+        allowed: earlier.map(
+          ({ reply, attributes }) => reply?.attributes?.['container.id'] ?? attributes['container.id'],
+        ),
+        events: [earlier.at(-1)?.reply, call.event],
+      };
+  }
+}
+
+function* reportedContainers(history: History): Generator<Comparison> {
+  for (const write of versionsOf(history, 'pod').filter((one) => writerOf(one) === 'Kubelet' && isReady(one))) {
+    const start = write.object.actions.findLast(({ action, at }) => action === 'start' && at < write.request.at);
+    yield {
+      use: `Kubelet reported ${nameOf(write.object)} as running with the container`,
+      // A status has the form RUNTIME://ID.
+      value: write.attributes['container.id']?.toString().replace(/^\w+:\/\//, ''),
+      origin: 'it last started',
+      allowed: [start?.attributes['container.id']],
+      events: [start?.event, eventOf(write)],
+    };
+  }
+}
