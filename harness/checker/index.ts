@@ -1,4 +1,5 @@
 export { check, checkWithoutHints, checkWithUnmatched } from './driver/check.ts';
+export { checkTogether } from './driver/check-together.ts';
 export { checkStream, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
 export { createBatchChecker, type BatchChecker } from './driver/batch-checker.ts';
 export type { CheckOptions, PartitionOptions, Progress } from './driver/options.ts';

@@ -1,4 +1,4 @@
-import { check } from '../checker/index.ts';
+import { checkTogether } from '../checker/index.ts';
 import { printable } from '../diagnostics/index.ts';
 import { adaptScenario } from '../kubernetes/index.ts';
 import { maskData } from '../secrets/index.ts';
@@ -121,12 +121,8 @@ async function checkAndReport(
   const complete = stuck === null && trace.ended && !hasLostEvents(diagnostics);
   const contracts = loaded.specs.map(({ contract }) => contract);
   const parts = uncheckedParts(contracts, trace);
-  const checked = loaded.specs.map(({ contract }) =>
-    check(contract, parts.skipped.has(contract) ? { ...trace, events: [] } : trace, {
-      complete,
-      timelines: options.html !== undefined,
-    }),
-  );
+  const timelines = options.html !== undefined;
+  const checked = checkTogether(contracts, trace, { complete, timelines, skipped: parts.skipped });
   const { verdicts, diagrams } = settleVerdicts(io, loaded, checked, diagnostics);
   for (const line of omissions) io.err(`${printable(line)}\n`);
   const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
@@ -134,7 +130,7 @@ async function checkAndReport(
     ...played,
     notChecked: [...played.notChecked, ...parts.notChecked],
   });
-  const view = scenarioView(scenario, scenario.name, omissions);
+  const view = { ...scenarioView(scenario, scenario.name, omissions), held: played.held };
   const code = await report(io, { run, diagrams, sources: loaded.sources, scenario: view }, options);
   const isAuditLog = trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;
   if (code !== 0 && isAuditLog && (options.bindings ?? options.binding) === undefined) {

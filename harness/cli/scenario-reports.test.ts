@@ -77,8 +77,10 @@ describe('a failed invariant in a run whose diagrams conform', () => {
 test('the earliest wrong event is the cause, and a wrong final state comes last', () => {
   const labels = ['noise', 'second', 'first', 'noise'];
   expect(firstLine(inputFor(labels, 0))).toContain('failed invariant');
-  expect(firstLine(inputFor(labels, 3))).toMatch(/failed spec d.mmd:3: .*"second" sent before "first"/);
-  expect(firstLine(inputFor(['first']))).toMatch(/failed spec d.mmd:3: .*"second" is missing/);
+  expect(firstLine(inputFor(labels, 3))).toMatch(
+    /failed spec d.mmd:3: .*"second" \(A → B\) sent before "first" \(A → B\)/,
+  );
+  expect(firstLine(inputFor(['first']))).toMatch(/failed spec d.mmd:3: .*"second" \(A → B\) is missing/);
 });
 
 test.each([

@@ -8,6 +8,7 @@ import {
   OUTCOME_MEANING,
   OUTCOMES,
   strayName,
+  withoutBreaks,
 } from './summary.ts';
 
 /** Failing instances of one spec that have the same first violation, or the same reason. */
@@ -23,7 +24,8 @@ export interface Cause {
 const LABEL_MAX = 80;
 
 /** Groups the failing instances of a spec: violations first, then by frequency. */
-export function causesOf(spec: SpecVerdict): readonly Cause[] {
+export function causesOf(spec: SpecVerdict, { isOfScenario = false } = {}): readonly Cause[] {
+  const names = arrowNames(spec, isOfScenario);
   const groups = new Map<string, [InstanceVerdict, ...InstanceVerdict[]]>();
   for (const instance of failingInstances(spec)) {
     const signature = signatureOf(spec, instance);
@@ -38,7 +40,7 @@ export function causesOf(spec: SpecVerdict): readonly Cause[] {
       // Take the title from an instance in which the call was still open. Its wording, "before the call completed",
       // also fits the instances in which the call had not started.
       const example = instances.find(({ violations }) => pendingCall(spec, violations[0]) !== undefined) ?? first;
-      return { outcome: first.outcome, title: titleOf(spec, example), arrow, instances };
+      return { outcome: first.outcome, title: titleOf(spec, example, names), arrow, instances };
     })
     .sort(
       (a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) || b.instances.length - a.instances.length,
@@ -78,12 +80,13 @@ function signatureOf(
 function titleOf(
   spec: SpecVerdict,
   { outcome, violations: [first], reason, expected, excerpt }: InstanceVerdict,
+  names: ArrowNames,
 ): string {
   if (first !== undefined && outcome === 'violates')
-    return partOrderTitle(spec, first, excerpt) ?? violationTitle(spec, first);
+    return partOrderTitle(spec, first, excerpt, names) ?? violationTitle(spec, first, names);
   const awaited = spec.arrows[expected[0] ?? -1];
   if (reason !== undefined || awaited === undefined) return reason ?? OUTCOME_MEANING[outcome];
-  return `the trace ends before ${describeArrow(awaited)}`;
+  return `the trace ends before ${names.describeArrow(awaited)}`;
 }
 
 /** A step or a folded arrow has several messages. If they are out of order, only their labels tell them apart. */
@@ -91,6 +94,7 @@ function partOrderTitle(
   spec: SpecVerdict,
   { kind, arrow, mustFollow, event }: Violation,
   excerpt: readonly Excerpt[],
+  { quoteArrow }: ArrowNames,
 ): string | undefined {
   const drawn = spec.arrows[arrow ?? -1];
   if (kind !== 'out-of-order' || arrow !== mustFollow || event === null || drawn === undefined) return undefined;
@@ -104,15 +108,15 @@ function partOrderTitle(
   const isOpen = ({ kind: eventKind, id }: Excerpt['event']): boolean =>
     eventKind === 'call' && id !== undefined && !earlier.some((row) => row.event.replyTo === id);
   const open = earlier.findLast((row) => row.arrow === arrow && isOpen(row.event))?.event;
-  return `${quote(event.label)} sent ${open === undefined ? 'too early' : `before ${quote(open.label)} completed`}, within ${quoteArrow(drawn)}`;
+  return `${quote(event.label)} sent ${open === undefined ? 'too early' : `before ${quote(open.label)} completed`}, within ${quoteArrow(drawn, event)}`;
 }
 
-function violationTitle(spec: SpecVerdict, violation: Violation): string {
+function violationTitle(spec: SpecVerdict, violation: Violation, { quoteArrow, describeArrow }: ArrowNames): string {
   const { kind, arrow, mustFollow, event } = violation;
   const call = pendingCall(spec, violation);
   const drawn = spec.arrows[arrow ?? -1];
   const ends = event === null ? '' : ` from ${event.from} to ${event.to}`;
-  const subject = drawn === undefined ? `a message${ends}` : quoteArrow(drawn);
+  const subject = drawn === undefined ? `a message${ends}` : quoteArrow(drawn, kind === 'missing' ? null : event);
   const other = spec.arrows[mustFollow ?? -1];
   switch (kind) {
     case 'out-of-order':
@@ -162,8 +166,28 @@ function pendingCall({ arrows }: SpecVerdict, violation: Violation | undefined):
 }
 
 const quote = (text: string): string => `"${text.length > LABEL_MAX ? `${text.slice(0, LABEL_MAX - 1)}…` : text}"`;
-const quoteArrow = (arrow: ArrowVerdict): string => quote(arrow.text === '' ? arrowName(arrow) : arrow.text);
 
-/** A reply label such as "ok" says little without its sender. */
-const describeArrow = (arrow: ArrowVerdict): string =>
-  arrow.style === 'dashed' && arrow.text !== '' ? `${quoteArrow(arrow)} from ${arrow.from}` : quoteArrow(arrow);
+interface ArrowNames {
+  /** A step has no participants of its own, so it gets those of its event. */
+  readonly quoteArrow: (arrow: ArrowVerdict, event?: Violation['event']) => string;
+  /** Also names the sender of a reply, since a label such as "ok" says little without it. */
+  readonly describeArrow: (arrow: ArrowVerdict) => string;
+}
+
+/**
+ * An arrow is named by its label. Its participants are added if the label also stands between others, and in the report
+ * of a scenario, whose reader need not know the diagrams.
+ */
+function arrowNames({ arrows }: SpecVerdict, isOfScenario: boolean): ArrowNames {
+  const needsEnds = ({ text, from, to }: ArrowVerdict): boolean =>
+    isOfScenario || arrows.some((other) => other.text === text && (other.from !== from || other.to !== to));
+  const quoteArrow: ArrowNames['quoteArrow'] = (arrow, event) => {
+    if (arrow.text === '') return isOfScenario ? `the unlabelled arrow ${arrowName(arrow)}` : quote(arrowName(arrow));
+    const ends = arrow.style === 'step' ? event : arrow;
+    return quote(withoutBreaks(arrow.text)) + (ends && needsEnds(arrow) ? ` (${ends.from} → ${ends.to})` : '');
+  };
+  const describeArrow = (arrow: ArrowVerdict): string =>
+    quoteArrow(arrow) +
+    (arrow.style === 'dashed' && arrow.text !== '' && !needsEnds(arrow) ? ` from ${arrow.from}` : '');
+  return { quoteArrow, describeArrow };
+}

@@ -18,6 +18,8 @@ export interface ScenarioCause {
   readonly detail?: string;
   /** The last events that led to a failed invariant. */
   readonly events?: readonly QuotedEvent[];
+  /** The diagram that failed, and the index of this cause among its causes. */
+  readonly origin?: { readonly spec: SpecVerdict; readonly index: number };
 }
 
 /**
@@ -31,7 +33,10 @@ export function scenarioCauses({ run }: Pick<ReportInput, 'run'>): readonly Scen
     position: one.events?.at(-1)?.seq ?? FINAL_STATE,
   }));
   const failures = specs.flatMap((spec) =>
-    causesOf(spec).map((cause) => ({ cause: specCause(spec, cause), position: firstPosition(cause) })),
+    causesOf(spec, { isOfScenario: true }).map((cause, index) => ({
+      cause: specCause(spec, cause, index),
+      position: firstPosition(cause),
+    })),
   );
   const violations = [...invariants, ...failures.filter(({ cause }) => cause.outcome === 'violates')];
   return [
@@ -58,8 +63,9 @@ const invariantCause = ({ name, message, requirement, events }: FailedInvariant)
   ...(events && { events: events.slice(-EVENTS_MAX) }),
 });
 
-const specCause = (spec: SpecVerdict, cause: Cause): ScenarioCause => ({
+const specCause = (spec: SpecVerdict, cause: Cause, index: number): ScenarioCause => ({
   kind: 'spec',
+  origin: { spec, index },
   outcome: cause.outcome,
   subject: cause.arrow === undefined ? spec.spec.file : `${cause.arrow.file}:${cause.arrow.line}`,
   message: causeLine(spec, cause),

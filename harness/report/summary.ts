@@ -12,6 +12,7 @@ import {
   type ViolationKind,
   type Waiver,
 } from '../verdict/index.ts';
+import { LINE_BREAK } from './sequence/text-width.ts';
 import type { ReportInput } from './types.ts';
 import { listedAttributes } from './exchange-attributes.ts';
 
@@ -81,10 +82,14 @@ export const placeName = (
 
 /** `API Server → etcd: write`; a step by its number and text. */
 export function arrowName(arrow: ArrowVerdict): string {
-  if (arrow.style === 'step') return arrow.text;
+  const text = withoutBreaks(arrow.text);
+  if (arrow.style === 'step') return text;
   const ends = `${arrow.from} ${arrow.style === 'dashed' ? '⇢' : '→'} ${arrow.to}`;
-  return arrow.text === '' ? ends : `${ends}: ${arrow.text}`;
+  return text === '' ? ends : `${ends}: ${text}`;
 }
+
+/** A label on one line. */
+export const withoutBreaks = (label: string): string => label.split(LINE_BREAK).join(' ');
 
 /** Violations that belong to no instance are reported as a pseudo-instance with one of these names. */
 const STRAY_NAMES: Partial<Readonly<Record<ViolationKind, string>>> = {
@@ -169,6 +174,7 @@ export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, numb
     ['checked', having('conforms', 'violates', 'unseen') - unseen],
     ['absent', having('absent')],
     ['errata', spec.arrows.filter(({ erratum }) => erratum).length],
+    ['relayed', spec.arrows.filter(({ via }) => via !== undefined).length],
     ['unobservable', having('unobservable')],
     ['standing', having('standing')],
     ['never seen', unseen],
@@ -282,12 +288,33 @@ export function specNames(specs: readonly Pick<SpecVerdict, 'spec'>[]): readonly
   });
 }
 
+/** Like `specNames`, but a file name also gets its folder if another differs from it only in the extension. */
+export function shortSpecNames(specs: readonly Pick<SpecVerdict, 'spec'>[]): readonly string[] {
+  const names = specNames(specs);
+  const stems = names.map((name) => name.replace(/\.\w+$/, ''));
+  return names.map((name, index) => {
+    const path = specs[index]?.spec.file.split(/[/\\]/) ?? [];
+    const isAlike = stems.some((stem, other) => other !== index && stem === stems[index]);
+    return isAlike && path.at(-1) === name ? path.slice(-2).join('/') : name;
+  });
+}
+
+/** An arrow that is not checked as drawn. */
+export interface NotedArrow {
+  readonly word: string;
+  readonly arrow: ArrowVerdict;
+  readonly reason: string;
+}
+
 /** The arrows that are not checked as drawn, in diagram order. */
-export function notedArrows(spec: SpecVerdict): readonly { readonly word: string; readonly arrow: ArrowVerdict }[] {
+export function notedArrows(spec: SpecVerdict): readonly NotedArrow[] {
   return spec.arrows.flatMap((arrow) => {
-    if (arrow.erratum) return [{ word: 'erratum', arrow }];
-    const isNoted = arrow.status === 'absent' || arrow.status === 'unobservable' || arrow.status === 'standing';
-    return isNoted ? [{ word: arrow.status, arrow }] : [];
+    const { status, erratum, via, reason = '' } = arrow;
+    const isNoted = erratum || status === 'absent' || status === 'unobservable' || status === 'standing';
+    return [
+      ...(isNoted ? [{ word: erratum ? 'erratum' : status, arrow, reason }] : []),
+      ...(via ? [{ word: 'relayed', arrow, reason: `the message passes through ${via.join(', then ')}` }] : []),
+    ];
   });
 }
 

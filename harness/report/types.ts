@@ -67,6 +67,8 @@ export interface ScenarioView {
   readonly note: string;
   readonly warnings: readonly string[];
   readonly settings: readonly (readonly [name: string, value: string])[];
+  /** The invariants that were checked and held. */
+  readonly held?: readonly string[];
   /** Only a fault has an `effect`. */
   readonly steps: readonly { readonly text: string; readonly effect?: string }[];
 }

@@ -75,6 +75,8 @@ export interface Excerpt {
   readonly event: QuotedEvent;
   readonly arrow: number | null;
   readonly violating: boolean;
+  /** Only in a timeline: the earlier hops of a relayed message. */
+  readonly hops?: readonly QuotedEvent[];
 }
 
 /**
@@ -142,6 +144,8 @@ export interface ArrowVerdict extends DrawnArrow {
   /** Why the arrow is absent, unobservable, a precondition or an erratum (corrected by the binding). */
   readonly reason?: string;
   readonly erratum: boolean;
+  /** The relays that the message passes through, although the diagram does not show them. */
+  readonly via?: readonly string[];
   /** Percentiles of the time from send to receipt, if the trace has both times. */
   readonly latencyMs?: { readonly p50: number; readonly p95: number; readonly max: number };
 }

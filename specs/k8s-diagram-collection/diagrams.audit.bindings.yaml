@@ -21,7 +21,9 @@ unordered: # etcd's watch event may overtake its reply to the write
   - [line 30, ApiServer --> Scheduler, ApiServer --> Kubelet]
   - [line 50, ApiServer --> Kubelet]
 messages:
-  Persist ReplicaSet object: PUT /registry/replicasets/*/*
+  Persist ReplicaSet object:
+    match: PUT /registry/replicasets/*/*
+    erratum: the key is /registry/replicasets/…, without "apps"
   Notify ReplicaSet change: { unobservable: the API server records no watch events }
   Delegate handling ReplicaSet change: { unobservable: both controllers run in one process }
   List Pods matching ReplicaSet selector: { absent: the controller reads its informer's cache }

@@ -20,8 +20,11 @@ unordered: # the store may report the next change while the controller still han
   - ["Etcd --> ApiServer: Acknowledge write (OK)", Notify ReplicaSet change]
   - [Delete Pod object, Notify ReplicaSet change]
   - [Acknowledge delete, Notify ReplicaSet change]
+errors: violate # a reply arrow stands for a success
 messages:
-  Persist ReplicaSet object: PUT /registry/replicasets/*/{replicaset}
+  Persist ReplicaSet object:
+    match: PUT /registry/replicasets/*/{replicaset}
+    erratum: the key is /registry/replicasets/…, without "apps"
   Notify ReplicaSet change:
     via: ApiServer
     times: 1+ # several changes may be handled at once
@@ -29,6 +32,7 @@ messages:
   Delegate handling ReplicaSet change: k8s.resource == "replicasets" # a sync may also be triggered by a pod
   List Pods matching ReplicaSet selector:
     match: GET /api/v1/namespaces/*/pods?labelSelector
+    erratum: the controller lists the pods of its ReplicaSet's namespace, not of all namespaces
     inside: Delegate handling ReplicaSet change
   Persist Pod object: { when: "!has(k8s.deletion.started)" }
   Delete Pod object:

@@ -11,7 +11,9 @@ participants: # one process holds all controllers; each has its own user agent
   User: [User, { is: ControllerManager, when: user_agent.original.endsWith("deployment-controller") }]
 concurrent: [Watch ReplicaSets, Watch Pods without Node assignment, Watch Pods with Node assignment]
 messages:
-  Persist ReplicaSet object: PUT /registry/replicasets/*/{replicaset}
+  Persist ReplicaSet object:
+    match: PUT /registry/replicasets/*/{replicaset}
+    erratum: the key is /registry/replicasets/…, without "apps"
   Notify ReplicaSet change:
     via: ApiServer
     when: k8s.resource == "replicasets" && k8s.watch.type == "ADDED"

@@ -7,6 +7,7 @@ import { TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
 import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
+import { withRelayHops } from '../summary/relay-hops.ts';
 import { checkPartition } from './check-partition.ts';
 import type { CheckOptions } from './options.ts';
 
@@ -15,7 +16,7 @@ import type { CheckOptions } from './options.ts';
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
-  return assemble(findingsOf(contract, trace, options));
+  return withRelayHops(contract, trace, assemble(findingsOf(contract, trace, options)));
 }
 
 /** Like `check`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
@@ -33,7 +34,8 @@ export function checkWithUnmatched(
   return { verdict: assemble(findings, { hints: false }), unmatched: findings.unmatched };
 }
 
-function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Findings {
+/** The results of a check, before they become a verdict. */
+export function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Findings {
   const plan = planCheck(contract, trace);
   return findingsOfPrepared(prepareEvents(plan, trace.events, options.orderStatesMax), trace, options);
 }

@@ -14,6 +14,7 @@ import type { Findings } from './findings.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
 import { suspectedTypos } from './suspected-typos.ts';
+import { relaysOf } from './relay-hops.ts';
 import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
@@ -124,6 +125,7 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
       status,
       ...(reason === undefined ? {} : { reason }),
       erratum: noteOf(index, 'erratum') !== undefined,
+      ...relaysOf(contract, index),
       ...(latency === undefined ? {} : { latencyMs: latency }),
     };
   });

@@ -49,7 +49,9 @@ function failureText(
   const otherLines = EARLIER_LINES + `${header}\n${footer}`.split('\n').length;
   // If an invariant is the cause, the diagrams show only its effects. They are in the HTML report.
   const details =
-    scenarioCauses({ run })[0]?.kind === 'spec' ? [specsText({ run, colour, text: { verbose, otherLines } })] : [];
+    scenarioCauses({ run })[0]?.kind === 'spec'
+      ? [specsText({ run, colour, isOfScenario: true, text: { verbose, otherLines } })]
+      : [];
   return [header, ...details, footer].join('\n');
 }
 

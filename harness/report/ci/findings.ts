@@ -33,7 +33,7 @@ export interface Finding {
 }
 
 /** Lists everything that fails the run, followed by the waived problems. */
-export function findingsOf({ run, errors = [] }: ReportInput): readonly Finding[] {
+export function findingsOf({ run, errors = [], scenario }: ReportInput): readonly Finding[] {
   const names = specNames(run.specs);
   const findings = [
     ...errors.map((error): Finding => ({
@@ -53,7 +53,7 @@ export function findingsOf({ run, errors = [] }: ReportInput): readonly Finding[
       message: `failed invariant ${name}: ${message}`,
       location: run.specs[0] && startOf(run.specs[0]),
     })),
-    ...run.specs.flatMap((spec, index) => specFindings(spec, names[index] ?? '')),
+    ...run.specs.flatMap((spec, index) => specFindings(spec, names[index] ?? '', scenario !== undefined)),
   ];
   const [first] = run.specs;
   const addForRun = (rule: string, ruleDescription: string, message: string): void => {
@@ -69,7 +69,7 @@ export function findingsOf({ run, errors = [] }: ReportInput): readonly Finding[
 const startOf = ({ spec, arrows }: SpecVerdict): Finding['location'] =>
   arrows[0] ?? { file: spec.file, line: 1, column: 1 };
 
-function specFindings(spec: SpecVerdict, subject: string): readonly Finding[] {
+function specFindings(spec: SpecVerdict, subject: string, isOfScenario: boolean): readonly Finding[] {
   const { outcome, waiver } = spec;
   const level = (gateOutcome(spec) ?? 'conforms') === 'conforms' ? 'note' : 'error';
   const base = {
@@ -83,7 +83,7 @@ function specFindings(spec: SpecVerdict, subject: string): readonly Finding[] {
     return [{ ...base, rule: waiver.kind, ruleDescription: 'an expected failure passed', message: waiverText(waiver) }];
   if (outcome === 'conforms') return [];
   const suffix = waiver === undefined ? '' : ` (${waiverText(waiver)})`;
-  const causes = causesOf(spec).map((cause): Finding => {
+  const causes = causesOf(spec, { isOfScenario }).map((cause): Finding => {
     const [instance] = cause.instances;
     const [violation] = instance.violations;
     return {

@@ -49,7 +49,11 @@ export function renderJunit(input: ReportInput): string {
   const names = specNames(specs);
   const suites = withUniqueNames<Suite>(
     [
-      ...specs.map((spec, index) => ({ name: names[index] ?? spec.spec.name, cases: [caseOf(spec)], spec })),
+      ...specs.map((spec, index) => ({
+        name: names[index] ?? spec.spec.name,
+        cases: [caseOf(spec, input.scenario !== undefined)],
+        spec,
+      })),
       ...runSuites(input),
     ],
     xml,
@@ -123,11 +127,11 @@ const propertyLines = (spec: SpecVerdict): readonly string[] => [
   '    </properties>',
 ];
 
-function caseOf(spec: SpecVerdict): Case {
+function caseOf(spec: SpecVerdict, isOfScenario: boolean): Case {
   const { outcome, waiver } = spec;
   if (waiver?.kind === 'unexpected-pass') return failure(CASE_NAME, waiver.kind, waiverText(waiver));
   if (outcome === 'conforms') return passed(CASE_NAME);
-  const causes = causesOf(spec);
+  const causes = causesOf(spec, { isOfScenario });
   const main = causes.find((cause) => cause.outcome === outcome);
   const message = shortened(main === undefined ? (spec.reason ?? OUTCOME_MEANING[outcome]) : causeLine(spec, main));
   // GitLab shows only the body, so it repeats the message.

@@ -27,14 +27,14 @@ export function actualSteps(
   if (rows.length === 0) return [];
   const moves = instance.alignment?.kind === 'found' ? movesOf(instance.alignment.edits) : missingMoves(instance, rows);
   const endsOf = participantFinder(view, rows);
-  const timesOf = timeFinder(rows);
+  const timesOf = timeFinder(rows.flatMap(({ hops = [], event }) => [...hops, event]));
   const placeholdersBefore = (event: QuotedEvent | null): Step[] =>
     moves.flatMap((move) => ('before' in move && isSameEvent(move.before, event) ? [placeholder(view, move)] : []));
 
-  const steps = rows.flatMap((row): Step[] => {
+  const stepOf = (row: Excerpt): Step => {
     const { event } = row;
     const move = moves.find((one) => 'event' in one && isSameEvent(one.event, event));
-    const step: Step = {
+    return {
       ...endsOf(row),
       ...timesOf(event),
       kind: event.kind,
@@ -45,7 +45,11 @@ export function actualSteps(
       label: labelWithStatus(event),
       attributes: hasAttributes ? attributesOf(event) : [],
     };
-    return [...placeholdersBefore(event), step];
+  };
+  const steps = rows.flatMap((row): Step[] => {
+    const { event } = row;
+    const hops = (row.hops ?? []).map((hop) => ({ ...stepOf({ ...row, event: hop }), mark: null }));
+    return [...placeholdersBefore(event), ...hops, stepOf(row)];
   });
   return [...steps, ...placeholdersBefore(null)];
 }
@@ -103,9 +107,11 @@ function participantFinder(
 ): (row: Excerpt) => Pick<Step, 'from' | 'to'> {
   const ids = new Map<string, string>();
   for (const { id, label } of diagram?.participants ?? []) ids.set(foldName(id), id).set(foldName(label), id);
-  // The event for an erratum may have different participants than the diagram shows.
-  const messageOf = ({ arrow }: Excerpt): SpecView['messages'][number] =>
-    arrow === null || spec.arrows[arrow]?.erratum === true ? undefined : messages[arrow];
+  // The event for an erratum or a relayed arrow may have different participants than the diagram shows.
+  const messageOf = ({ arrow }: Excerpt): SpecView['messages'][number] => {
+    const drawn = spec.arrows[arrow ?? -1];
+    return drawn === undefined || drawn.erratum || drawn.via !== undefined ? undefined : messages[drawn.index];
+  };
   for (const row of rows)
     for (const end of ['from', 'to'] as const) {
       const id = messageOf(row)?.[end] ?? null;
@@ -116,9 +122,9 @@ function participantFinder(
   return (row) => ({ from: endOf(row, 'from'), to: endOf(row, 'to') });
 }
 
-function timeFinder(rows: readonly Excerpt[]): (event: QuotedEvent) => Pick<Step, 'startMs' | 'durationMs'> {
-  const origin = Math.min(...rows.map(({ event }) => event.time ?? Infinity));
-  const replies = new Map(rows.map(({ event }) => [event.replyTo, event]));
+function timeFinder(events: readonly QuotedEvent[]): (event: QuotedEvent) => Pick<Step, 'startMs' | 'durationMs'> {
+  const origin = Math.min(...events.map(({ time }) => time ?? Infinity));
+  const replies = new Map(events.map((event) => [event.replyTo, event]));
   const rounded = (ms: number): number => Math.round(ms * 100) / 100;
   return ({ id, time, receivedTime }) => {
     if (time === undefined) return { startMs: null, durationMs: null };

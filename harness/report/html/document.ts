@@ -1,6 +1,6 @@
 import { causeShare } from '../causes.ts';
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
-import { notCheckedLines } from '../scenario-causes.ts';
+import { notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
 import {
   counted,
   instanceCounts,
@@ -17,7 +17,7 @@ import type { ReportInput } from '../types.ts';
 import { OUTCOME_TONES, outcomeText, section, table, warningCard } from './elements.ts';
 import { embeddedJson, pageDataOf } from './page-data.ts';
 import { SCRIPT, SCRIPT_HASH } from './page-script.generated.ts';
-import { scenarioPanel } from './scenario-panel.ts';
+import { causeItem, scenarioCard, scenarioPanel } from './scenario-panel.ts';
 import { specCard } from './spec-card.ts';
 import { specViewsOf, type SpecView } from './spec-view.ts';
 import { STYLE } from './style.ts';
@@ -37,6 +37,10 @@ export function renderHtml(input: ReportInput): string {
   );
   const { glyph, word } = runHead(input);
   const { replay } = input.run;
+  // A failing diagram's marked arrow belongs on the first screen, so its causes get one short list above it.
+  const leadsWithDiagram = input.scenario === undefined || views.some(({ causes }) => causes.length > 0);
+  const [above, below] = leadsWithDiagram ? [NOTHING, scenarioCard(input)] : [scenarioPanel(input), NOTHING];
+  const [notChecked, isPass] = [warningCard(notCheckedLines(input.run)), reportExitCode(input) === 0];
   const page = html`<html lang="en">
     <head>
       <meta charset="utf-8" />
@@ -49,9 +53,9 @@ export function renderHtml(input: ReportInput): string {
     <body>
       ${header(input)}
       <main>
-        ${scenarioPanel(input)}${problems(input, views)}${warningCard(notCheckedLines(input.run))}${contents(input, views)}
+        ${above}${problems(input, views, leadsWithDiagram)}${isPass ? notChecked : NOTHING}${contents(input, views)}
         <p id="matches" class="muted" role="status"></p>
-        ${cards}
+        ${cards}${below}${isPass ? NOTHING : notChecked}
       </main>
       <aside id="inspector" aria-label="Arrow details" tabindex="0" hidden="hidden"></aside>
       <footer>
@@ -103,8 +107,12 @@ function header(input: ReportInput): Markup {
   </header>`;
 }
 
-/** Errors, then the failures of each spec grouped by cause. */
-function problems({ errors = [] }: ReportInput, views: readonly SpecView[]): Markup {
+/** Errors, then the failures of each spec grouped by cause. A scenario's causes are ordered by likelihood. */
+function problems({ errors = [], run, scenario }: ReportInput, views: readonly SpecView[], listsAll: boolean): Markup {
+  const ofSpecs = new Map(views.map((view) => [view.spec, causeItems(view)]));
+  const ranked = (scenario !== undefined && listsAll ? scenarioCauses({ run }) : []).flatMap((cause) =>
+    cause.origin === undefined ? causeItem(cause) : (ofSpecs.get(cause.origin.spec)?.[cause.origin.index] ?? []),
+  );
   const items = [
     ...errors.map(
       ({ code, message, hint, file, line }) =>
@@ -115,7 +123,7 @@ function problems({ errors = [] }: ReportInput, views: readonly SpecView[]): Mar
           </p>
         </li>`,
     ),
-    ...views.flatMap(causeItems),
+    ...new Set([...ranked, ...[...ofSpecs.values()].flat()]),
   ];
   return items.length === 0
     ? NOTHING

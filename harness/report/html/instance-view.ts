@@ -2,7 +2,7 @@
 import type { Diagram, Message } from '../../diagram/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence } from '../sequence/sequence-svg.ts';
-import { counted, milliseconds } from '../summary.ts';
+import { counted, milliseconds, withoutBreaks } from '../summary.ts';
 import { factList, outcomeText, section, table } from './elements.ts';
 import type { Detail, PageInstance, PageSpec, Step } from './model.ts';
 
@@ -55,9 +55,8 @@ export const timeText = (ms: number | null): string => (ms === null ? '' : milli
 /** Names a step: `Orders → Postgres: UPDATE orders`. */
 export function stepName({ participants }: PageSpec, { from, to, kind, label }: Step): string {
   const nameOf = (id: string | null): string => participants.find((one) => one.id === id)?.label ?? id ?? '';
-  return from === null && to === null
-    ? label
-    : `${nameOf(from)} ${kind === 'reply' ? '⇢' : '→'} ${nameOf(to)}: ${label}`;
+  const ends = from === null && to === null ? '' : `${nameOf(from)} ${kind === 'reply' ? '⇢' : '→'} ${nameOf(to)}: `;
+  return withoutBreaks(ends + label);
 }
 
 /** A link to the instance in the team's trace viewer. Only http and https templates are used. */

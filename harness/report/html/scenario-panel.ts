@@ -12,8 +12,7 @@ export function scenarioPanel(input: Pick<ReportInput, 'run' | 'scenario'>): Mar
   const { scenario, run } = input;
   const causes = scenarioCauses(input);
   if (scenario === undefined) return NOTHING;
-  if (causes.length === 0)
-    return html`<div class="card">${section({ title: 'Scenario', note: scenario.note }, scenarioBody(scenario))}</div>`;
+  if (causes.length === 0) return scenarioCard(input);
   return html`<div class="failure">
     <section class="card" aria-labelledby="cause">
       <header><h2 id="cause">Cause</h2></header>
@@ -33,6 +32,32 @@ export function scenarioPanel(input: Pick<ReportInput, 'run' | 'scenario'>): Mar
       ${scenarioBody(scenario)}
     </section>
   </div>`;
+}
+
+/** The scenario, and the invariants that held in it. Closed unless the run failed. */
+export function scenarioCard({ scenario, run }: Pick<ReportInput, 'run' | 'scenario'>): Markup {
+  if (scenario === undefined) return NOTHING;
+  const held = scenario.held === undefined ? '' : ` · ${counted(scenario.held.length, 'invariant')} held`;
+  const heading = { title: 'Scenario', note: scenario.note + held, isOpen: run.exitCode !== 0 };
+  const names = factList(scenario.held === undefined ? [] : [['Invariants that held', scenario.held.join(', ')]]);
+  return html`<div class="card">${section(heading, html`${scenarioBody(scenario)}${names}`)}</div>`;
+}
+
+/** A cause that has no diagram, as one line of the list of causes. It opens to show its evidence. */
+export function causeItem(cause: ScenarioCause): Markup {
+  const line = html`${outcomeText(cause.outcome, `${causeHeading(cause)}:`)} ${cause.message}`;
+  const body = html`<p class="muted">${cause.detail ?? ''}</p>
+    ${evidence(cause.events ?? [])}`;
+  return html`<li class="${OUTCOME_TONES[cause.outcome]}">
+    ${
+      cause.detail === undefined
+        ? html`<p><span>${line}</span></p>`
+        : html`<details>
+            <summary>${line}</summary>
+            ${body}
+          </details>`
+    }
+  </li>`;
 }
 
 function causeList(causes: readonly ScenarioCause[]): Markup {

@@ -91,10 +91,10 @@ function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Mark
 }
 
 /** `✗ 4` for an arrow that 4 instances violate, `✓ 20` for one seen in 20 instances. */
-function badgeText({ failuresByArrow }: SpecView, { index, status, instances, erratum }: ArrowVerdict): string {
+function badgeText({ failuresByArrow }: SpecView, { index, status, instances, erratum, via }: ArrowVerdict): string {
   const count = status === 'violates' ? (failuresByArrow[index] ?? 0) : instances;
   const isCounted = status === 'conforms' || status === 'violates' || status === 'unseen';
-  return `${ARROW_GLYPH[status]}${isCounted ? ` ${count}` : ''}${erratum ? ' ≠' : ''}`;
+  return `${ARROW_GLYPH[status]}${isCounted ? ` ${count}` : ''}${erratum || via ? ' ≠' : ''}`;
 }
 
 function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
@@ -123,7 +123,9 @@ function legend(spec: SpecVerdict): Markup {
     (status) =>
       html`<li><span class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]}</span> ${ARROW_MEANING[status]}</li>`,
   );
-  const errata = spec.arrows.some(({ erratum }) => erratum) ? html`<li>≠ corrected by the binding</li>` : NOTHING;
+  const errata = spec.arrows.some(({ erratum, via }) => erratum || via !== undefined)
+    ? html`<li>≠ corrected by the binding</li>`
+    : NOTHING;
   return html`<ul class="facts">
     ${entries}${errata}
     <li>Beside each arrow: its source line and a count of ${instanceNoun(spec)}s</li>

@@ -37,8 +37,8 @@ const CHOICE_STATUS: Readonly<Record<ChoiceCoverage['status'], ArrowVerdict['sta
 /** The collapsible sections about a spec over all its instances. */
 export const specTables = (view: SpecView, marks: ReadonlyMap<number, Mark>): readonly Markup[] => [
   updateSection(view.update),
-  notes(view.spec),
-  undrawnWritesTable(view.spec),
+  notes(view),
+  undrawnWritesTable(view),
   differences(view.spec),
   arrowTable(view),
   fragmentTable(view.spec),
@@ -53,22 +53,22 @@ const lineCell = ({ spec }: SpecVerdict, { file, line }: { readonly file: string
 const statusCell = (status: ArrowVerdict['status']): Markup =>
   html`<td class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]} ${ARROW_MEANING[status]}</td>`;
 
-function notes({ remarks }: SpecVerdict): Markup {
+function notes({ spec: { remarks, unchecked = 0 }, isOfScenario }: SpecView): Markup {
   if (remarks.length === 0) return NOTHING;
   const list = html`<ul class="notes">
     ${remarks.map((text) => html`<li>${text}</li>`)}
   </ul>`;
-  return section({ title: 'Notes', note: String(remarks.length), isOpen: true }, list);
+  return section({ title: 'Notes', note: String(remarks.length), isOpen: !isOfScenario || unchecked > 0 }, list);
 }
 
 function differences(spec: SpecVerdict): Markup {
   const rows = notedArrows(spec).map(
-    ({ word, arrow }) =>
+    ({ word, arrow, reason }) =>
       html`<tr>
         ${lineCell(spec, arrow)}
         <td>${word}</td>
         <td class="long">${arrowName(arrow)}</td>
-        <td class="long">${arrow.reason ?? ''}</td>
+        <td class="long">${reason}</td>
       </tr>`,
   );
   if (rows.length === 0) return NOTHING;
@@ -134,7 +134,7 @@ function fragmentTable(spec: SpecVerdict): Markup {
   );
 }
 
-function undrawnWritesTable(spec: SpecVerdict): Markup {
+function undrawnWritesTable({ spec, isOfScenario }: SpecView): Markup {
   const { writes, more } = undrawnWritesOf(spec);
   if (writes.length === 0) return NOTHING;
   const rows = writes.map(
@@ -146,7 +146,10 @@ function undrawnWritesTable(spec: SpecVerdict): Markup {
       </tr>`,
   );
   const note = `${more === 0 ? '' : `${more} more are not listed; `}${UNDRAWN_WRITES_HINT.replaceAll('`', '')}`;
-  return section({ title: 'Undrawn writes', note, isOpen: true }, table(['#Events', 'Message', 'First in'], rows));
+  return section(
+    { title: 'Undrawn writes', note, isOpen: !isOfScenario },
+    table(['#Events', 'Message', 'First in'], rows),
+  );
 }
 
 function unmatchedTable(spec: SpecVerdict): Markup {

@@ -1,7 +1,8 @@
 import type { Diagram, Message, Place } from '../../diagram/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
-import { instanceCounts, OUTCOMES, specHead, specNames } from '../summary.ts';
+import { scenarioCauses } from '../scenario-causes.ts';
+import { instanceCounts, OUTCOMES, shortSpecNames, specHead, specNames } from '../summary.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
 
 /** A verdict together with everything that the page derives from it. */
@@ -12,6 +13,8 @@ export interface SpecView {
   readonly diagram: Diagram | null;
   readonly source: string | undefined;
   readonly update: ProposedUpdate | null;
+  /** The trace comes from a scenario. Its diagrams describe only a part of what the system does. */
+  readonly isOfScenario: boolean;
   readonly causes: readonly Cause[];
   /** For each arrow, its message in the diagram. */
   readonly messages: readonly (Message | undefined)[];
@@ -20,8 +23,10 @@ export interface SpecView {
 }
 
 /** One view per spec, failures first. */
-export function specViewsOf({ run, diagrams, sources, updates }: ReportInput): readonly SpecView[] {
-  const names = specNames(run.specs);
+export function specViewsOf({ run, diagrams, sources, updates, scenario }: ReportInput): readonly SpecView[] {
+  const isOfScenario = scenario !== undefined;
+  const names = (isOfScenario ? shortSpecNames : specNames)(run.specs);
+  const likeliest = isOfScenario ? scenarioCauses({ run }).find(({ origin }) => origin)?.origin?.spec : undefined;
   const rank = ({ spec }: SpecView): number =>
     spec.waiver?.kind === 'unexercised' ? OUTCOMES.length : OUTCOMES.indexOf(specHead(spec).tone);
   return run.specs
@@ -32,11 +37,12 @@ export function specViewsOf({ run, diagrams, sources, updates }: ReportInput): r
       diagram: diagrams[index] ?? null,
       source: sources.get(spec.spec.file),
       update: updates?.[index] ?? null,
-      causes: causesOf(spec),
+      isOfScenario,
+      causes: causesOf(spec, { isOfScenario }),
       messages: messagesOf(spec, diagrams[index]?.messages ?? []),
       failuresByArrow: countFailures(spec),
     }))
-    .sort((a, b) => rank(a) - rank(b));
+    .sort((a, b) => rank(a) - rank(b) || Number(b.spec === likeliest) - Number(a.spec === likeliest));
 }
 
 /** Arrows and messages normally share indexes. If the contract has fewer arrows, they are matched by location. */

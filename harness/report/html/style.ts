@@ -56,6 +56,7 @@ h1 { font-size: 20px; } h1::first-letter { text-transform: uppercase; }
 .causes { list-style: none; max-height: 146px; overflow-y: auto; font-size: 15px; }
 .causes li + li { border-top: 1px solid var(--rule); }
 .causes a, .causes p { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 16px; padding: 9px 16px; color: inherit; text-decoration: none; overflow-wrap: anywhere; }
+.causes:has([open]) { max-height: none; } .causes summary { font-weight: 400; overflow-wrap: anywhere; }
 .causes a:hover { background: var(--soft); }
 .causes [aria-current=true] { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); }
 .card header { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 12px; padding: 8px 16px; }

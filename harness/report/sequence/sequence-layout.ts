@@ -1,6 +1,6 @@
 import { arrivals, walkDiagram } from '../../diagram/index.ts';
 import type { Diagram, Fragment, FragmentKind, Message, Note, ParticipantKind } from '../../diagram/index.ts';
-import { textWidth, wrapText } from './text-width.ts';
+import { LINE_BREAK, textWidth, wrapText } from './text-width.ts';
 
 /** The positions of a diagram's elements, in pixels, with y growing downwards. sequence-svg.ts draws them. */
 export interface Layout {
@@ -159,7 +159,18 @@ const NO_HEAD: Head = { lines: [], width: 0, height: 0 };
 
 /** A head wraps between words, and widens to keep a long word in one piece. */
 const headTextWidth = (label: string): number =>
-  Math.min(2 * HEAD_WIDTH, Math.max(HEAD_WIDTH, widest(label.split(/(?<=[\s-])/, 20))));
+  Math.min(
+    2 * HEAD_WIDTH,
+    Math.max(
+      HEAD_WIDTH,
+      widest(
+        label
+          .split(LINE_BREAK)
+          .join(' ')
+          .split(/(?<=[\s-])/, 20),
+      ),
+    ),
+  );
 
 const headsOf = (diagram: Diagram): readonly Head[] =>
   diagram.participants.map(({ label, kind }) => {
@@ -194,7 +205,7 @@ function noteColumns(note: Note, places: ReadonlyMap<string, number>): readonly 
 }
 
 function noteSize(note: Note): Pick<NoteBox, 'width' | 'height' | 'lines'> {
-  const lines = note.text.split(/\n|<br\s*\/?>/i).flatMap((line) => wrapText(line, FONT, NOTE_WIDTH, 8));
+  const lines = note.text.split(LINE_BREAK).flatMap((line) => wrapText(line, FONT, NOTE_WIDTH, 8));
   return {
     lines,
     width: Math.max(60, widest(lines) + 2 * NOTE_PADDING + 8),

@@ -200,7 +200,7 @@ function drawRow(row: Row, style: RowStyle | undefined, { left, width, gutter, b
   const place = { x: row.labelX, y: row.y - 6 - (row.lines.length - 1) * LINE, line: LINE };
   const arrow = html`${textLines('label', row.lines, place)}${drawLine(row)}`;
   if (style === undefined) return html`<g class="arrow unseen">${arrow}</g>`;
-  // The mark goes on the side that the label leaves free.
+  // The mark goes on the side that the label leaves free, above the line and its arrowhead.
   const [side, markX] =
     row.labelX < left + (gutter + width) / 2 + 40 ? ['right', left + width - 34] : ['left', left + gutter + 18];
   const y = row.y - 2;
@@ -215,7 +215,7 @@ function drawRow(row: Row, style: RowStyle | undefined, { left, width, gutter, b
     <rect class="band" x="${left + 3}" y="${row.top}" width="${width - 6}" height="${row.bottom - row.top}" rx="4" />
     <text class="gutter" x="${left + 10}" y="${y}">${style.gutter}</text>
     ${drawBadge(style.badge, left + badgeOffset, y)}${arrow}
-    <text class="mark ${side}" x="${markX}" y="${y - 1}">${style.mark?.text ?? ''}</text>
+    <text class="mark ${side}" x="${markX}" y="${row.y - 8}">${style.mark?.text ?? ''}</text>
   </g>`;
 }
 

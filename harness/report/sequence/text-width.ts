@@ -24,30 +24,38 @@ export function textWidth(text: string, fontSize: number): number {
   return (thousandths * fontSize * WIDENED) / 1000;
 }
 
+/** A line break in a label, with the spaces around it. */
+export const LINE_BREAK = / ?(?:<br ?\/?>|\r?\n) ?/i;
+
 /**
- * Wraps a text to `widthMax` pixels: at spaces, else after a slash or another separator, else anywhere. Text beyond
- * `linesMax` lines is replaced by `…`.
+ * Wraps a text to `widthMax` pixels: at its line breaks, at spaces, else after a slash or another separator, else
+ * anywhere. Text beyond `linesMax` lines is replaced by `…`.
  */
 export function wrapText(text: string, fontSize: number, widthMax: number, linesMax: number): readonly string[] {
-  const lines: string[] = [];
+  const lines = text
+    .slice(0, CHARACTERS_MAX)
+    .split(LINE_BREAK)
+    .flatMap((line) => [...wrapLine(line, fontSize, widthMax)]);
+  return lines.length <= linesMax ? lines : [...lines.slice(0, linesMax - 1), `${lines[linesMax - 1] ?? ''}…`];
+}
+
+function* wrapLine(text: string, fontSize: number, widthMax: number): Generator<string> {
   let line = '';
   for (const piece of piecesOf(text, fontSize, widthMax)) {
-    if (textWidth((line + piece).trimEnd(), fontSize) <= widthMax || line === '') {
-      line += piece;
-      continue;
+    if (textWidth((line + piece).trimEnd(), fontSize) > widthMax && line !== '') {
+      yield line.trim();
+      line = '';
     }
-    lines.push(line.trim());
-    if (lines.length >= linesMax) return [...lines.slice(0, -1), `${lines.at(-1) ?? ''}…`];
-    line = piece;
+    line += piece;
   }
-  return line.trim() === '' ? lines : [...lines, line.trim()];
+  if (line.trim() !== '') yield line.trim();
 }
 
 /** The longest text that is laid out. More could never be shown. */
 const CHARACTERS_MAX = 2_000;
 
 function* piecesOf(text: string, fontSize: number, widthMax: number): Generator<string> {
-  for (const [word] of text.slice(0, CHARACTERS_MAX).matchAll(/\S+\s*|\s+/g)) {
+  for (const [word] of text.matchAll(/\S+\s*|\s+/g)) {
     if (textWidth(word.trimEnd(), fontSize) <= widthMax) {
       yield word;
       continue;

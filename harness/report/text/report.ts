@@ -11,6 +11,7 @@ import {
   OUTCOMES,
   reportExitCode,
   resultLine,
+  shortSpecNames,
   specHead,
   specNames,
 } from '../summary.ts';
@@ -20,19 +21,28 @@ import { undrawnWritesOf } from '../undrawn-writes.ts';
 import type { TextContext } from './context.ts';
 import { CAUSE_LINES_MAX, LEVELS, Omissions, RUN_LINES_MAX, screenRows, VERBOSE, type Detail } from './detail.ts';
 import { evidenceLines } from './full-example.ts';
+import { invariantLines, passLines } from './scenario-pass.ts';
 import { briefFailure, headLine, sectionBody, type Section } from './spec-section.ts';
 
 const SCENARIO_CAUSES_MAX = 5;
 
-type SpecsInput = Pick<ReportInput, 'run' | 'colour' | 'text'> & Partial<Pick<ReportInput, 'sources'>>;
+type SpecsInput = Pick<ReportInput, 'run' | 'colour' | 'text'> &
+  Partial<Pick<ReportInput, 'sources'>> & { readonly isOfScenario?: boolean };
 
 /** One line per diagram; for each cause of a failure, the marked arrow and an example; then the result. */
 export function renderText(input: ReportInput): string {
-  const { run, text = {} } = input;
-  const causes = input.scenario === undefined ? '' : causesText(input);
+  const { run, scenario, text = {} } = input;
+  const paint = input.colour === true ? ansi : plain;
+  const isPass = scenario !== undefined && reportExitCode(input) === 0;
+  const held = isPass ? invariantLines(scenario, paint) : [];
+  const causes = scenario === undefined ? '' : causesText(input);
   const replay = run.replay === undefined ? [] : [`replay: ${run.replay}`];
-  const footer = [...notCheckedLines(run), ...(text.footer ?? []), ...replay].map(printable);
-  return fitted(input, (specs, omitted) =>
+  const files = [...notCheckedLines(run), ...(text.footer ?? [])].map(printable);
+  if (isPass && text.verbose !== true)
+    return joinLines([...passLines(run.specs, paint), ...held, ...files, briefLastLine(input)]);
+  const names = (isPass ? (scenario.held ?? []) : []).map((name) => `  ${name}`);
+  const footer = [...held, ...names, ...files, ...replay.map(printable)];
+  return fitted({ ...input, isOfScenario: scenario !== undefined }, (specs, omitted) =>
     [causes, specs, joinLines([...omitted, ...footer, lastLine(input)])].filter((part) => part !== '').join('\n'),
   );
 }
@@ -54,6 +64,18 @@ export function causesText({ run, colour = false }: Pick<ReportInput, 'run' | 'c
   const more =
     causes.length > SCENARIO_CAUSES_MAX ? [`and ${counted(causes.length - SCENARIO_CAUSES_MAX, 'more cause')}`] : [];
   return joinLines([...lines, ...more]);
+}
+
+/** The result of a scenario that passed. */
+function briefLastLine(input: ReportInput): string {
+  const { specs, notChecked = [] } = input.run;
+  const isPartial = notChecked.length > 0 || specs.some(({ unchecked = 0 }) => unchecked > 0);
+  const warnings = input.text?.warnings ?? 0;
+  return [
+    resultLine(input, input.colour === true ? ansi : plain),
+    warnings > 0 ? `, with ${counted(warnings, 'warning')}` : '',
+    isPartial ? '; warning: not everything was checked' : '; --verbose shows more',
+  ].join('');
 }
 
 /** The result. A pass also counts the warnings and notes above it, because a reader may look at no other line. */
@@ -85,7 +107,7 @@ function lastLine(input: ReportInput): string {
 function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly string[]) => string): string {
   const { run, text: options = {}, sources = new Map<string, string>() } = input;
 
-  const sections = sectionsOf(run.specs);
+  const sections = sectionsOf(run.specs, input.isOfScenario === true);
   const render = (detail: Detail): string => {
     const context = {
       detail,
@@ -110,11 +132,11 @@ function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly st
   return result;
 }
 
-function sectionsOf(specs: readonly SpecVerdict[]): readonly Section[] {
-  const names = specNames(specs).map(printable);
+function sectionsOf(specs: readonly SpecVerdict[], isOfScenario: boolean): readonly Section[] {
+  const names = (isOfScenario ? shortSpecNames : specNames)(specs).map(printable);
   const seen = new Set<string>();
   return specs.map((spec, index) => {
-    const causes = causesOf(spec);
+    const causes = causesOf(spec, { isOfScenario });
     const evidence = spec.waiver === undefined ? causes.map(evidenceOf) : [];
     const isRepeat = evidence.length > 0 && evidence.every((keys) => keys.some((key) => seen.has(key)));
     for (const key of evidence.flat()) seen.add(key);

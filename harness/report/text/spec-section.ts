@@ -14,6 +14,7 @@ import {
   specHead,
   unseenChoices,
   waiverText,
+  withoutBreaks,
 } from '../summary.ts';
 import { cut, indent, padded, type Paint } from '../terminal.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
@@ -145,11 +146,13 @@ function noteLines(spec: SpecVerdict, { detail, omissions }: TextContext): reado
 
 function arrowNotes(spec: SpecVerdict): readonly string[] {
   const rows = notedArrows(spec);
-  const names = rows.map(({ arrow }) => cut(printable(arrow.text === '' ? arrowName(arrow) : arrow.text), 40));
+  const names = rows.map(({ arrow }) =>
+    cut(printable(arrow.text === '' ? arrowName(arrow) : withoutBreaks(arrow.text)), 40),
+  );
   const columns = Math.max(0, ...names.map(displayWidth));
   return rows.map(
-    ({ word, arrow }, index) =>
-      `${word.padEnd(12)} ${placeName(spec, arrow).padEnd(9)} ${padded(names[index] ?? '', columns)}   ${printable(arrow.reason ?? '')}`,
+    ({ word, arrow, reason }, index) =>
+      `${word.padEnd(12)} ${placeName(spec, arrow).padEnd(9)} ${padded(names[index] ?? '', columns)}   ${printable(reason)}`,
   );
 }
 

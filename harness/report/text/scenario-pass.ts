@@ -1,0 +1,41 @@
+/** The terminal report of a scenario that passed. It fits on one screen; `--verbose` prints the full report instead. */
+import { displayWidth, printable } from '../../diagnostics/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { counted, notedArrows, OUTCOME_GLYPH, shortSpecNames } from '../summary.ts';
+import { indent, padded, type Paint } from '../terminal.ts';
+import type { ScenarioView } from '../types.ts';
+import { headLine } from './spec-section.ts';
+
+/** A row for each diagram, followed by its differences from the system. */
+export function passLines(specs: readonly SpecVerdict[], paint: Paint): readonly string[] {
+  const names = shortSpecNames(specs).map(printable);
+  const columns = Math.min(40, Math.max(0, ...names.map(displayWidth)));
+  // A diagram's notes are shown only if something was not checked, and once for all diagrams that share them.
+  const notes = new Set(specs.flatMap(({ unchecked = 0, remarks }) => (unchecked > 0 ? remarks : [])));
+  return [
+    ...specs.flatMap((spec, index) => [
+      headLine(spec, padded(names[index] ?? '', columns), paint),
+      ...indent(2, differenceLines(spec)),
+    ]),
+    ...[...notes].map((note) => `note: ${printable(note)}`),
+  ];
+}
+
+/** Arrows that differ for the same reason share a line. The row's counts stand for those that cannot be seen. */
+function differenceLines(spec: SpecVerdict): readonly string[] {
+  const rows = notedArrows(spec).filter(({ word }) => word !== 'unobservable' && word !== 'standing');
+  const lines = rows.map(({ word, reason }) => {
+    const numbers = rows.filter((row) => row.word === word && row.reason === reason).map(({ arrow }) => arrow.line);
+    const place = `${numbers.length === 1 ? 'line' : 'lines'} ${numbers.join(', ')}`;
+    return `${word.padEnd(12)} ${place}: ${printable(reason)}`;
+  });
+  return [...new Set(lines)];
+}
+
+/** `✓ hold         31 invariants, in the scenario "scale down" (4 steps)`. */
+export function invariantLines({ note, steps, held }: ScenarioView, paint: Paint): readonly string[] {
+  if (held === undefined) return [];
+  const head = paint('conforms', `${OUTCOME_GLYPH.conforms} ${'hold'.padEnd(12)}`);
+  const scenario = `the scenario "${printable(note)}" (${counted(steps.length, 'step')})`;
+  return [`${head} ${counted(held.length, 'invariant')}, in ${scenario}`];
+}
