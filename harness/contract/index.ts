@@ -34,3 +34,4 @@ export { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './patterns/status-n
 export { ExpressionErrors, isTypeMismatch } from './expressions/expression-errors.ts';
 export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';
 export { addressesOf, type Addresses } from './arrows/addresses.ts';
+export { partsOfName, readClauses, type Clause, type LabelWord } from './patterns/label.ts';

@@ -122,6 +122,11 @@ export interface Matcher {
   readonly label?: string;
   /** Other spellings that match instead of `template`, `words` or `label`, such as the label without its markup. */
   readonly also?: readonly Pick<Matcher, 'words' | 'label'>[];
+  /**
+   * Set if `label` or `words` is the text of an arrow, which may hold prose around the operation's name. An event that
+   * fits one of the `rivals` better belongs to that other arrow. One that fits worse than `rankMin` does not match.
+   */
+  readonly asDrawn?: { readonly rivals: readonly string[]; readonly rankMin?: number };
   /** The JSON fields that a server-sent event or a WebSocket message must have. Other events ignore it. */
   readonly frame?: Frame;
   readonly when?: string;

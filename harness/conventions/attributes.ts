@@ -31,3 +31,6 @@ export function urlParts(url: string): Record<'authority' | 'path' | 'query', st
   const root = address === undefined ? '/' : undefined;
   return { authority: authority ?? address, path: path === '' ? root : path, query };
 }
+
+/** The target in a label such as `INSERT orders`, or the empty string if it has none. */
+export const secondWord = (label: string): string => label.split(' ', 2)[1] ?? '';

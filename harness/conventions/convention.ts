@@ -85,7 +85,15 @@ export interface Convention {
 
   // Labels
 
-  /** Other ways to read the text of an arrow. The second argument lacks trailing details in parentheses. */
+  /** The table, key, path, topic or tool in an operation's best label. Without this member, operations have only a name. */
+  targetIn?(label: string): string;
+  /** Whether the operation has a target that the span does not record. */
+  hidesTarget?(attributes: Attributes, spanName: string): boolean;
+  /** Whether a word fits every operation of this kind, as `publish` does. `isBesideName`: the label also names the operation. */
+  isVerb?(word: string, isBesideName: boolean): boolean;
+  /** Whether a word is the name of one operation of this kind, so that it contradicts the others. */
+  isCommand?(word: string): boolean;
+  /** Reads an arrow that is written in the protocol's own language, such as SQL. The second argument lacks trailing details in parentheses. */
   phrasing?(text: string, withoutDetails: string): Phrasing;
   /** For an arrow with an HTTP request: the operation that its text names too, which the span must then have as a label. */
   operationIn?(text: string): string | undefined;

@@ -1,11 +1,11 @@
-/** Database and cache clients. */
-import { allTexts, firstText, unqualified } from './attributes.ts';
+/** Database clients. */
+import { allTexts, firstText, secondWord, unqualified } from './attributes.ts';
 import type { Attributes, Convention, Effect } from './convention.ts';
 import { memoize } from './memoize.ts';
 import { commandOfMethod, otherNamesOf } from './mongodb.ts';
 import { serviceNames } from './rpc.ts';
 import { drawnJoins, housekeepingLabel, joinedTables, splitStatements, summarizeSql } from './sql-summary.ts';
-import { effectOfCacheCommand, effectOfName, effectOfSql } from './verbs.ts';
+import { effectOfName, effectOfSql } from './verbs.ts';
 
 const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
   ['postgresql', ['postgres', 'pg']],
@@ -18,16 +18,15 @@ const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
   ['dynamodb', ['dynamo']],
   ['elasticsearch', ['elastic', 'es']],
 ]);
-const BATCH_PREFIX = /^(?:BATCH|PIPELINE|MULTI)\s+(?=\S)/iu;
+/** What precedes the operation's name on the span of a batch. */
+export const BATCH_PREFIX = /^(?:BATCH|PIPELINE|MULTI)\s+(?=\S)/iu;
 /** Drivers record a statement's text on both its preparation and its execution. `PREPARE TRANSACTION` is a real statement. */
 const PREPARATION = /^(?:[\w.]+[./:])?prepare(?:context|statement|d)?(?:$|\s(?!transaction\b))/iu;
-const CONNECTION_COMMAND =
-  /^(?:PING|AUTH|HELLO|SELECT|CLIENT|INFO|QUIT|COMMAND|CONFIG|CLUSTER|READONLY|SCRIPT|MULTI|EXEC|VERSION)$/u;
 const CONNECTION_OPERATION = /^(?:hello|isMaster|ping|sasl\w+|endSessions|buildInfo|killCursors)$/iu;
 /** Go's drivers record these without a statement, as in `sql.tx.commit`. */
 const CONTROL_SPAN = /(?:^|[./ ])(begin|commit|rollback|ping)(?:_?tx)?$/iu;
 
-/** Labels a query by its verb and table, and a cache command by its name and key. */
+/** Labels a query by its verb and table. */
 export const database: Convention = {
   name: 'database',
   protocol: 'database',
@@ -41,18 +40,18 @@ export const database: Convention = {
   },
   recognizes: (attributes) => firstText(attributes, ['db.system.name', 'db.query.text']) !== undefined,
   labels(attributes, spanName) {
-    if (isCache(attributes)) return cacheLabels(commandOf(attributes, spanName));
     const housekeeping = housekeepingOf(attributes, spanName);
     return housekeeping === undefined ? queryLabels(attributes) : [housekeeping];
   },
   peerNames(attributes) {
     const system = firstText(attributes, ['db.system.name']);
-    const names = isCache(attributes) ? [] : allTexts(attributes, ['db.namespace']);
+    const names = allTexts(attributes, ['db.namespace']);
     return {
       own: [system, ...(COMMON_NAMES.get(system) ?? [])],
       generic: [
         ...serviceNames(firstText(attributes, ['rpc.service'])),
-        ...(isCache(attributes) ? ['cache'] : ['database', 'db']),
+        'database',
+        'db',
         ...names.flatMap((name) => [`${name} db`, `${name} database`, name]),
       ],
     };
@@ -62,22 +61,29 @@ export const database: Convention = {
   absorbsHttp: true,
   isSameOperation,
   isPreparation: (_, spanName) => PREPARATION.test(spanName),
-  isHousekeeping: (attributes, spanName) =>
-    isCache(attributes)
-      ? CONNECTION_COMMAND.test(cacheLabels(commandOf(attributes, spanName))[0]?.split(' ')[0] ?? '')
-      : housekeepingOf(attributes, spanName) !== undefined,
-  split: splitBatch,
-  /** Only the verb, table and joins of a statement count, or the command and key of a cache operation. */
+  isHousekeeping: (attributes, spanName) => housekeepingOf(attributes, spanName) !== undefined,
+  split: (attributes) => withStatements(attributes, statementsOf),
+  /** Only the verb, table and joins of a statement count. */
   phrasing(statement, withoutDetails) {
     const sql = summarizeSql(statement);
     const words =
       sql?.table === undefined ? withoutDetails.replace(/^db\.(?=\w+\.)/u, '').split(/\s+/u, 2) : [sql.verb, sql.table];
-    // Some SDKs hide keys and statements. Such a span has the label `GET ?`.
+    // Some SDKs hide statements. Such a span has the label `SELECT ?`.
     const hidden = [`${words[0] ?? ''} ?`];
     const joins = sql === null ? [] : drawnJoins(statement).map((table) => `JOIN ${unqualified(table)}`);
     if (joins.length > 0) return [[words.join(' '), ...joins], [words.join(' '), UNKNOWN_JOINS], hidden];
-    return [[words.join(' ')], hidden, [housekeepingLabel(statement) ?? withoutDetails]];
+    const housekeeping = housekeepingLabel(statement);
+    return [
+      ...(/[ .]/u.test(words.join(' ')) ? [[words.join(' ')], hidden] : []),
+      ...(housekeeping ? [[housekeeping]] : []),
+    ];
   },
+  targetIn: secondWord,
+  hidesTarget: (attributes) => {
+    const labels = queryLabels(attributes);
+    return labels.includes(`${labels[0] ?? ''} ?`);
+  },
+  isCommand: (word) => /^(?:select|insert|update|delete|merge|replace|upsert|drop|alter|truncate)$/iu.test(word),
   /** Many drivers name a span after the verb and the database, which may share its name with another table. */
   isNameMisleading(attributes, spanName) {
     const query = firstText(attributes, ['db.query.text']);
@@ -89,10 +95,6 @@ export const database: Convention = {
   hasFixedLabel: (_, label) => /^(?:SELECT|INSERT|UPDATE|DELETE) [a-z_][\w.]*$/u.test(label),
 };
 
-/** Whether a database system takes a command and a key instead of queries. */
-export const isCache = (attributes: Attributes): boolean =>
-  /^(?:redis|valkey|memcached)$/u.test(String(attributes['db.system.name']));
-
 const summaryOf = memoize(summarizeSql);
 const joinsOf = memoize((query) => ({ tables: joinedTables(query) }));
 const statementsOf = memoize(splitStatements);
@@ -102,9 +104,6 @@ const housekeepingOfQuery = memoize((query) => ({ label: housekeepingLabel(query
 const operationOf = (attributes: Attributes): string | undefined =>
   firstText(attributes, ['db.operation.name', 'rpc.method'])?.replace(BATCH_PREFIX, '').split('/').at(-1);
 
-const commandOf = (attributes: Attributes, spanName: string): string =>
-  firstText(attributes, ['db.query.text']) ?? operationOf(attributes) ?? spanName;
-
 const isMongo = (attributes: Attributes): boolean => String(attributes['db.system.name']).startsWith('mongo');
 
 /** MongoDB's driver sends some commands to the pseudo-collection `$cmd`. */
@@ -113,7 +112,6 @@ const collectionsOf = (attributes: Attributes): string[] =>
 
 function effect(attributes: Attributes, label: string): Effect {
   const [verb = ''] = label.split(' ', 1);
-  if (isCache(attributes)) return effectOfCacheCommand(verb);
   const query = firstText(attributes, ['db.query.text']) ?? '';
   if (summaryOf(query) !== null) return effectOfSql(verb, query);
   // An aggregation may store its result, and Elasticsearch calls a write `index`.
@@ -179,23 +177,17 @@ function joinLabels(verb: string, query: string | undefined, summary = ''): stri
   return tables?.map((table) => `JOIN ${unqualified(table)}`) ?? [UNKNOWN_JOINS];
 }
 
-function cacheLabels(statement: string): string[] {
-  const [word = '', key] = statement.trim().split(/\s+/u, 2);
-  const command = word.toUpperCase();
-  // SDKs replace hidden arguments with `?` or `[2 other arguments]`.
-  return key === undefined || /^[?[]/u.test(key)
-    ? [command, `${command} ?`]
-    : [`${command} ${key}`, command, statement];
-}
-
 /** The attributes that describe a whole batch, and so none of its statements. */
 const BATCH_KEYS = /^db\.(?:operation(?:\.name)?|collection\.name|sql\.table|query\.summary|statement)$/u;
 
-function splitBatch(attributes: Attributes): readonly Attributes[] | undefined {
+/** The attributes of each statement, if `split` finds several in the span's text. */
+export function withStatements(
+  attributes: Attributes,
+  split: (query: string) => readonly string[],
+): readonly Attributes[] | undefined {
   const query = firstText(attributes, ['db.query.text']) ?? '';
   if (!/[;\n]/u.test(query)) return undefined;
-  // A value may contain line breaks too, so each line must start with a command.
-  const statements = isCache(attributes) ? query.split(/[\n;](?=[A-Z]{3,}\b|[a-z]{3,} \S)/u) : statementsOf(query);
+  const statements = split(query);
   if (statements.length < 2) return undefined;
   const shared = Object.fromEntries(Object.entries(attributes).filter(([key]) => !BATCH_KEYS.test(key)));
   return statements.map((statement) => ({ ...shared, 'db.query.text': statement }));

@@ -1,5 +1,5 @@
 /** Invocations of serverless functions. */
-import { allTexts, firstText } from './attributes.ts';
+import { allTexts, firstText, secondWord } from './attributes.ts';
 import type { Convention } from './convention.ts';
 import { serviceNames } from './rpc.ts';
 
@@ -23,7 +23,7 @@ export const faas: Convention = {
   }),
   peerNaming: 'exact',
   absorbsHttp: true,
-  phrasing: (_, withoutDetails) => [[withoutDetails]],
+  targetIn: secondWord,
   hidesUrl: true,
   hasFixedLabel: (attributes) => attributes['faas.invoked_name'] !== undefined,
 };

@@ -1,6 +1,6 @@
 /** Generative AI: models, agents and tools. It also reads the attributes of OpenInference, OpenLLMetry and the AI SDK. */
 import type { Attribute } from '../trace/index.ts';
-import { allTexts, firstText } from './attributes.ts';
+import { allTexts, firstText, secondWord } from './attributes.ts';
 import type { Attributes, Convention } from './convention.ts';
 
 const OPERATION = 'gen_ai.operation.name';
@@ -82,13 +82,14 @@ export const genAiModel: Convention = {
     const model = rest.find((word) => /^[a-z][\w./-]*\d|^\{\w+\}$/iu.test(word));
     return [[text], [model === undefined ? verb : `${verb} ${model}`]];
   },
+  targetIn: secondWord,
   hidesUrl: true,
   hasFixedLabel: (attributes) => attributes[OPERATION] !== undefined,
 };
 
-/** Words that may precede the name of a tool or an agent on an arrow. */
-export const TOOL_PREFIX =
-  /^(?:mcp:?\s+)?(?:call|execute|run|invoke|use|tools?)[ _/]?(?:tool|function|agent|call)?:?\s+(?=\S)/iu;
+/** Words that say only that a tool or an agent is called, such as `tools/call`. */
+export const isToolVerb = (word: string): boolean =>
+  /^(?:call|execute|run|invoke|use|tools?)[_/]?(?:tool|function|agent|call)$/iu.test(word);
 
 /** A tool or an agent. It usually runs in its caller's process, and may be drawn as a participant or as a self-message. */
 export const genAiComponent: Convention = {
@@ -111,7 +112,8 @@ export const genAiComponent: Convention = {
   },
   peerNames: (attributes, spanName) => ({ own: genAiComponent.componentNames?.(attributes, spanName) ?? [] }),
   absorbsHttp: true,
-  phrasing: (_, withoutDetails) => [[withoutDetails], [withoutDetails.replace(TOOL_PREFIX, '')]],
+  isVerb: (word, isBesideName) => isBesideName && isToolVerb(word),
+  targetIn: (label) => label.split(' ').slice(1).join(' '),
   hidesUrl: true,
 };
 

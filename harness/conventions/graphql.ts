@@ -35,12 +35,13 @@ export const graphql: Convention = {
   },
   internalSpan: 'request',
   absorbsHttp: true,
-  phrasing(text, withoutDetails) {
+  phrasing(text) {
     const [, type = 'query', name, field] = OPERATION.exec(text) ?? [];
     if (field !== undefined) return [[`${type} ${name ?? field}`]];
-    const words = withoutDetails.replace(/^graphql:?\s+|:(?=\s)/giu, '');
-    return [[words.replace(/^(\w+) (query|mutation|subscription)$/iu, '$2 $1')]];
+    return [[text.replace(/^(\w+) (query|mutation|subscription)\b.*/iu, '$2 $1')]];
   },
+  targetIn: (label) => label.split(' ').at(-1) ?? '',
+  isCommand: (word) => /^(?:query|mutation|subscription)$/iu.test(word),
   operationIn: (text) => /\b(?:query|mutation|subscription) \w+/u.exec(text)?.[0],
   hidesUrl: true,
   hasFixedLabel: (attributes) => attributes['graphql.operation.name'] !== undefined,

@@ -1,6 +1,6 @@
 /** HTTP client and server spans, including those with Spring's observation tags. */
 import type { Attribute } from '../trace/index.ts';
-import { allTexts, firstText, urlParts } from './attributes.ts';
+import { allTexts, firstText, secondWord, urlParts } from './attributes.ts';
 import type { Convention } from './convention.ts';
 import { effectOfRequest } from './verbs.ts';
 
@@ -40,6 +40,8 @@ export const http: Convention = {
     const code = attributes['http.response.status_code'];
     return typeof code === 'number' && code > 0 ? { code, label: String(code) } : undefined;
   },
+  targetIn: secondWord,
+  isCommand: (word) => /^(?:get|post|put|patch|delete|head|options)$/iu.test(word),
   hasNoReply: (attributes) => attributes['http.response.status_code'] === undefined,
 };
 

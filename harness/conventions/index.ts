@@ -1,6 +1,7 @@
 export type * from './convention.ts';
 export { firstText } from './attributes.ts';
-export { isCache, UNKNOWN_JOINS } from './database.ts';
+export { isCache } from './cache.ts';
+export { UNKNOWN_JOINS } from './database.ts';
 export { effectOf } from './effect.ts';
 export { GRPC_STATUS_KEYS, GRPC_STATUS_NAMES, grpcStatusOf } from './grpc-status.ts';
 export { http } from './http.ts';
@@ -12,3 +13,4 @@ export { idempotencyKeyOf, isConditionalWrite, isDeletion, isIdempotentWrite, is
 export { rpc } from './rpc.ts';
 export { drawnJoins } from './sql-summary.ts';
 export { CONVENTIONS, conventionOf, labelsOf, normalizeAttributes, recognize } from './table.ts';
+export { areOpposed } from './verbs.ts';

@@ -1,7 +1,7 @@
 /** The Model Context Protocol. */
-import { firstText } from './attributes.ts';
+import { firstText, secondWord } from './attributes.ts';
 import type { Convention } from './convention.ts';
-import { genAiComponent, TOOL_PREFIX } from './gen-ai.ts';
+import { genAiComponent, isToolVerb } from './gen-ai.ts';
 import { effectOfName } from './verbs.ts';
 
 const SESSION_UPKEEP = /^(?:initialize|ping|notifications\/.*|logging\/setLevel)$/u;
@@ -32,12 +32,8 @@ export const mcp: Convention = {
   componentNames: (attributes, spanName) => genAiComponent.componentNames?.(attributes, spanName),
   absorbsHttp: true,
   isHousekeeping: (attributes) => SESSION_UPKEEP.test(String(attributes['mcp.method.name'])),
-  phrasing(text, withoutDetails) {
-    const plain = withoutDetails.replace(/^mcp:?\s+|:(?=\s)/giu, '');
-    // In `tools/call (get_weather)`, the parentheses name the tool.
-    const [, method, target] = /^(\w+\/\w+)\s*\(\s*([\w.-]+)\s*\)$/u.exec(text) ?? [];
-    return [[method === undefined ? plain.replace(TOOL_PREFIX, '') : `${method} ${target ?? ''}`]];
-  },
+  isVerb: (word, isBesideName) => isBesideName && isToolVerb(word),
+  targetIn: secondWord,
   operationIn: (text) => /(?<![\w/])(?:tools|prompts|resources)\/\w+/u.exec(text)?.[0],
   hidesUrl: true,
   hasFixedLabel: (attributes) => attributes['mcp.method.name'] !== undefined && !('mcp.resource.uri' in attributes),

@@ -47,8 +47,11 @@ const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
   ['gcp_pubsub', ['pubsub', 'pub/sub']],
 ]);
 const BROKER_NAMES = ['broker', 'message broker', 'queue', 'message queue', 'mq', 'bus', 'event bus', 'message bus'];
-const MESSAGING_WORD =
-  /^(?:publish(?:es)?|(?:send|emit|produce|enqueue|dequeue|consume|deliver|receive|handle|event|message|task|job)s?|process|push|add|run|schedule|dispatch|topic|queue|exchange|to|from|on|via|an?|the):?$/iu;
+/** The words of names such as `publish`, `SendMessage` and `basic_publish`. */
+const VERB =
+  /^(?:publish(?:es)?|(?:send|emit|produce|enqueue|dequeue|consume|deliver|receive|handle|broadcast)s?|pub|process|push|add|event|message|msg|payload|data|topic|queue|exchange|basic|batch|delay|apply|async|producer|consumer)$/u;
+/** `publish events` names a topic, while `publish events to orders` does not mean that one. */
+const VERB_OR_TOPIC = /^(?:events|messages|tasks?|jobs?|run|schedule|dispatch)$/u;
 
 /** Labels a message by its destination. It applies to producer and consumer spans, whatever their attributes. */
 export const messaging: Convention = {
@@ -76,23 +79,19 @@ export const messaging: Convention = {
     };
   },
   effect: () => 'write',
-  /** A label matches if each word, apart from `publish`, `to` and the like, names the topic, queue, exchange or routing key. */
-  phrasing(text, withoutDetails) {
-    const name = withoutDetails.replace(/\.(?:delay|apply_async)$/u, '');
-    const described = MESSAGING_WORD.test(name) ? text.replace(/[()]|,.*/gu, ' ') : name;
-    const words = described.split(/[\s']+/u).filter((word) => word !== '');
-    const names = words.filter((word) => !MESSAGING_WORD.test(word));
-    // `publish events` names a topic, while a bare `publish` or `publish event` matches any message.
-    return [
-      names.length > 0
-        ? names
-        : words.filter((word) => /^(?:events|messages|tasks?|jobs?|run|schedule|dispatch)$/iu.test(word)),
-    ];
-  },
+  targetIn: (label) => label,
+  isVerb: (word, isBesideName) =>
+    word
+      .replace(/^basic\./u, '')
+      .split(/_|(?<=[a-z])(?=[A-Z])/u)
+      .every((part) => VERB.test(part.toLowerCase()) || (isBesideName && VERB_OR_TOPIC.test(part.toLowerCase()))),
+  isCommand: (word) => /^(?:(?:un)?sub(?:scribes?)?|n?ack\w*)$/iu.test(word),
 };
 
 /** No convention covers task queues, so each has attributes of its own, such as `rq.job.function` or `bullmq.queue.name`. */
-const isTaskKey = memoize((key) => /[._](?:job|task|actor)[._](?:name|function|class|type)$/u.test(key));
+const isTaskKey = memoize((key) =>
+  /[._](?:job|task|actor)[._](?:name|function|class|type)$|^messaging\..*[._]event[._]name$/u.test(key),
+);
 const isQueueKey = memoize((key) => /\.(?:queue|topic|subject|stream)(?:[._]name)?$/u.test(key));
 
 const textsOf = (attributes: Attributes, isKey: (key: string) => boolean): string[] =>

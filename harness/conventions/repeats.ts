@@ -1,7 +1,7 @@
 /** Recognizes the writes that undo another, and those that may be repeated without harm. */
 import type { TraceEvent } from '../trace/index.ts';
 import { firstText } from './attributes.ts';
-import { isCache } from './database.ts';
+import { isCache } from './cache.ts';
 
 const UNDO_WORD =
   /(?<![a-z])(?:refund|cancel|release|unlock|restock|restore|abort|void|revert|revers(?:e|al)|undo|roll_?back|compensat(?:e|ion))/iu;

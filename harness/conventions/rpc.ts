@@ -7,7 +7,6 @@ import { effectOfName } from './verbs.ts';
 const RPC_KEYS = ['rpc.system.name', 'rpc.method', 'grpc.method'];
 /** Tracers that predate the conventions record only a name such as `/shop.Stock/Reserve`. */
 const GRPC_NAME = /^\/?(?:\w+\.)+[A-Z]\w*\/[A-Z]\w*$/u;
-const RPC_PREFIX = /^(?:g?rpc|call):?\s+/iu;
 
 /** Labels a call by its method, with or without the service. */
 export const rpc: Convention = {
@@ -40,7 +39,6 @@ export const rpc: Convention = {
   },
   effect: (_, label) => effectOfName(label),
   absorbsHttp: true,
-  phrasing: (_, withoutDetails) => [[withoutDetails.replace(RPC_PREFIX, '')]],
   hidesUrl: true,
   hasFixedLabel: (attributes) => attributes['rpc.method'] !== undefined,
 };

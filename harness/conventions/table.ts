@@ -1,6 +1,7 @@
 /** The ordered list of conventions, and the functions that consult all of them. */
 import type { Attribute, SpanFacts } from '../trace/index.ts';
 import type { Attributes, Convention } from './convention.ts';
+import { cache } from './cache.ts';
 import { database } from './database.ts';
 import { faas } from './faas.ts';
 import { genAiComponent, genAiModel } from './gen-ai.ts';
@@ -17,6 +18,7 @@ export const CONVENTIONS: readonly Convention[] = [
   mcp,
   genAiComponent,
   genAiModel,
+  cache,
   database,
   graphql,
   faas,

@@ -4,7 +4,7 @@ import type { Effect } from './convention.ts';
 const wordsOf = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/u));
 
 const READ_VERBS = wordsOf(`get list find read fetch search query lookup describe count check exists has is head scan
-  select show watch view peek preview validate calculate estimate convert ping aggregate distinct mget msearch retrieve`);
+  select show load look watch view peek preview validate calculate estimate convert ping aggregate distinct mget msearch retrieve`);
 const WRITE_VERBS = wordsOf(`create insert add put post set save store write update upsert patch modify edit replace
   delete remove drop destroy purge clear empty truncate merge append increment decrement upload publish send emit enqueue
   submit place charge refund pay capture transfer deposit withdraw debit credit reserve release book cancel register
@@ -26,6 +26,21 @@ export function effectOfName(name: string): Effect {
   return READ_VERBS.has(verb) && joined.length === 0 && !/^check_?(?:in|out)(?![a-z])/iu.test(words.join('_'))
     ? 'read'
     : 'unknown';
+}
+
+const CHANGES = [
+  /^(?:insert|create|add)/iu,
+  /^(?:update|modify|change|edit)/iu,
+  /^(?:del|remove|drop|evict|purge|clear|invalidate|unlink)/iu,
+];
+
+/** Whether the verb of a label rules out an operation: `load` rules out a write, and `remove` an `INSERT`. */
+export function areOpposed(verb: string, { label, effect }: { label: string; effect: Effect }): boolean {
+  const [drawn, actual] = [verb, label].map((text) => CHANGES.findIndex((change) => change.test(text)));
+  const meant = drawn === -1 ? effectOfName(verb.replace(/s$/u, '')) : 'write';
+  if (meant === 'unknown' || effect === 'unknown') return false;
+  // `save` may insert or update, but does not remove.
+  return meant !== effect || (drawn !== actual && (drawn === 2 || actual === 2 || (drawn !== -1 && actual !== -1)));
 }
 
 const CACHE_READS =

@@ -453,8 +453,8 @@ test('an event that one arrow consumes is not proposed for another, even in a di
     'Bank->>Shop: payment declined',
     'end',
   );
-  const trace = traced('shop > bank async charge', 'bank > shop async PaymentAccepted');
-  expect(entries(bound(diagram, trace))).toBe('messages:\n  payment accepted: PaymentAccepted');
+  const trace = traced('shop > bank async charge', 'bank > shop async PaymentAcceptedV2');
+  expect(entries(bound(diagram, trace))).toBe('messages:\n  payment accepted: PaymentAcceptedV2');
 });
 
 describe('an event that matches its arrow, but is not nested in the drawn call', () => {

@@ -86,6 +86,8 @@ export interface SpanFacts {
   readonly gap?: 'missing-parent' | 'batch' | undefined;
   /** A library sent it on its own, as with `PING` or `BEGIN`, so it counts only if an arrow names it. */
   readonly isHousekeeping?: boolean | undefined;
+  /** The span does not record its key or table, so only its command can be checked. */
+  readonly isTargetHidden?: true | undefined;
   /** A sibling span recorded this call too: the statement's preparation, or the driver's span next to an ORM's. */
   readonly hasTwin?: true | undefined;
   /** The ID of a span that held this operation and others, such as a pipeline. */

@@ -3,6 +3,7 @@ import { effectOf } from '../../conventions/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import type { ScopedEvent } from '../matching/matcher.ts';
 import type { ArrowIndex } from './arrow-index.ts';
+import { rankOf } from './best-fits.ts';
 import { doubtOf } from './omitted-parts.ts';
 import { spanArrowsOf } from './span-arrows.ts';
 import { isBareAddress, isUnreachable } from './participants.ts';
@@ -20,7 +21,7 @@ export function planningKeyOf(arrows: ArrowIndex, event: TraceEvent): string {
   const known = (name: string): string | null => (nameOf(name) === name ? name : null);
   const messages = arrows
     .matching(event, point === 'receive' ? null : known(from), span?.receiver.aliases === undefined ? known(to) : null)
-    .map(({ index }) => index);
+    .map((message) => `${message.index}:${rankOf(arrows.contract, message, event)}`);
   const key = `${nameOf(from)}>${nameOf(to)} ${kind} ${point} ${parent === undefined} ${traceId === undefined} ${messages.join()}`;
   if (span === undefined) return key;
   const aliases = [span.sender, span.receiver].map((end) => end.aliases?.map(nameOf).join() ?? '-');

@@ -102,8 +102,8 @@ function notePeer({ plan, warnings }: Batch, { event, messages, assumed, origina
 }
 
 function noteHiddenTarget({ plan, warnings }: Batch, { event, messages: [message] }: Draft): void {
-  if (message === undefined || !event.span.labels.includes(`${event.label} ?`)) return;
-  if (message.match.words === undefined && message.match.label?.includes(' ') !== true) return;
+  if (message === undefined || event.span.isTargetHidden !== true) return;
+  if (message.match.words === undefined && !/ |\(./u.test(message.match.label ?? '')) return;
   warnings.add({
     key: `only the command of ${messageText(plan.contract, message.index)} was checked, because the span has no key or table`,
     fix: 'let the instrumentation keep it in `db.query.text`',

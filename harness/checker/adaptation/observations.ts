@@ -5,6 +5,7 @@
 import { conventionOf } from '../../conventions/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
+import { rankOf } from './best-fits.ts';
 import { doubtOf } from './omitted-parts.ts';
 import { isFromBrowser } from './http-clients.ts';
 import { presenceOf, type Presence } from './participants.ts';
@@ -16,6 +17,8 @@ import { isServiceRequest, unmappedServers, type Request } from './unnamed-serve
 export interface Observations extends Presence {
   /** Messages that a non-reply event matches. */
   readonly matched: ReadonlySet<number>;
+  /** By message: how well the events that match it fit its label. */
+  readonly ranks: ReadonlyMap<number, ReadonlySet<number>>;
   /** Messages matched by an event that starts a trace, has a missing parent, or has a recorded cause, respectively. */
   readonly roots: ReadonlySet<number>;
   readonly orphans: ReadonlySet<number>;
@@ -62,6 +65,7 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
   const set = (): Set<number> => new Set();
   const found = {
     matched: set(),
+    ranks: new Map<number, Set<number>>(),
     roots: set(),
     orphans: set(),
     caused: set(),
@@ -99,6 +103,10 @@ export function observe(index: ArrowIndex, events: readonly SourcedEvent[]): Obs
     for (const message of spanArrowsOf(index, event, from, to)) found.spanArrows.add(message);
     for (const message of messages) {
       found.matched.add(message.index);
+      found.ranks.set(
+        message.index,
+        (found.ranks.get(message.index) ?? set()).add(rankOf(index.contract, message, event)),
+      );
       origin.add(message.index);
       if (kind === 'call') found.called.add(message.index);
       if (span?.stream === 'opening' || (span?.stream === 'message' && kind === 'async'))

@@ -7,6 +7,7 @@ import { maxOccurrences } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';
 import type { RunAssignment } from '../runs/types.ts';
 import { arrowIndexOf } from './arrow-index.ts';
+import { withBestFits } from './best-fits.ts';
 import type { Drawing } from './fitting/drawing.ts';
 import { drawingOf, fitEvents } from './fitting/passes.ts';
 import { observe, type Observations } from './observations.ts';
@@ -84,7 +85,7 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
     ...(spans === null ? [] : unobservableInSpans(index, spans)),
     ...declaredUnobservable(index, trace.unobservable),
   ]);
-  const observable = removeMessages(original, unobservable);
+  const observable = removeMessages(spans === null ? original : withBestFits(original, spans.ranks), unobservable);
   const solidReplies = spans === null ? new Map<number, number>() : findSolidReplies(observable, spans);
   const streamed = spans === null ? new Map<number, number>() : findStreamedReplies(observable, spans);
   const contract = withStreamedReplies(withSolidReplies(observable, solidReplies), streamed);

@@ -2,8 +2,10 @@
 import {
   foldLabel,
   matchTemplate,
+  plainLabel,
   printTemplate,
   printWords,
+  readPattern,
   readRequestLine,
   wordsMatcher,
   type Frame,
@@ -14,6 +16,7 @@ import {
 import { conventionOf } from '../../conventions/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import { isFramed, unmetFields } from './frames.ts';
+import { BY_NAME, IN_FULL, labelRule, type Fit } from './label-rule.ts';
 import { testOf } from './selectors.ts';
 import { spanPhrasing } from './span-phrasing.ts';
 import { STATUS_ATTRIBUTES } from './status.ts';
@@ -64,18 +67,64 @@ export const messageContentOf = ({ orMessage, frame, inside }: Matcher): Content
 function textTest(match: Matcher): ContentTest {
   const { template, words, label, also = [] } = match;
   if (template !== undefined) return requestTest(template, also[0]?.label ?? printTemplate(template));
-  const text = words === undefined ? label : printWords(words);
-  if (text === undefined)
+  if ((words ?? label) === undefined)
     return ({ kind, span }) =>
       span?.isHousekeeping === true && kind !== 'reply' && match.when === undefined ? null : NOTHING_CAPTURED;
-  const byLabel = labelTest([match, ...also]);
-  let byPhrasing: ContentTest | undefined;
+  const fitOf = labelFit(match);
+  const { rivals = [], rankMin = 0 } = match.asDrawn ?? {};
+  let others: readonly ReturnType<typeof labelFit>[] | undefined;
   return (event) => {
-    let captures = byLabel(event.label);
-    if (captures !== null || event.span === undefined) return captures;
-    for (const other of event.span.labels) captures ??= byLabel(other);
-    return captures ?? (byPhrasing ??= spanPhrasing(text))(event);
+    const fit = fitOf(event);
+    if (fit === null || fit.rank < rankMin) return null;
+    if (fit.rank >= IN_FULL + Number(event.span === undefined)) return fit.values;
+    others ??= rivals.map((rival) => labelFit({ ...matcherOf(rival), asDrawn: { rivals: [] } }));
+    return others.some((other) => (other(event)?.rank ?? 0) > fit.rank) ? null : fit.values;
   };
+}
+
+function matcherOf(text: string): Pick<Matcher, 'label' | 'words'> {
+  const pattern = /[{*]/u.test(text) ? readPattern(text) : undefined;
+  return pattern?.kind === 'words' ? { words: pattern.words } : { label: text };
+}
+
+/**
+ * How well the label of a matcher fits an event. A pattern from a binding fits a native event only as it is written, and
+ * never fits with prose around the name.
+ */
+export function labelFit(
+  match: Pick<Matcher, 'label' | 'words' | 'also' | 'asDrawn'>,
+): (event: TraceEvent) => Fit | null {
+  const { label = '', words, also = [], asDrawn } = match;
+  const text = words === undefined ? label : printWords(words);
+  const bySpelling = labelTest([match, ...also]);
+  // `send("orders")` may have its target in the arguments, so its name alone is not enough.
+  const inFull = text.includes('(') ? labelTest([match, matcherOf(plainLabel(text))]) : bySpelling;
+  const byPath = relativePathTest(text);
+  let byPhrasing: ContentTest | undefined;
+  let byRule: ReturnType<typeof labelRule> | undefined;
+  return (event) => {
+    const { kind, span } = event;
+    const byLabel = kind === 'reply' || conventionOf(span).targetIn === undefined ? bySpelling : inFull;
+    let values = byLabel(event.label);
+    // An identical label beats `getUser(id)` in a native trace, which may have both labels.
+    if (values !== null) return { rank: IN_FULL + Number(span === undefined), values };
+    for (const other of span?.labels ?? []) values ??= byLabel(other);
+    if (kind === 'reply' || (span === undefined && asDrawn === undefined)) return values && { rank: IN_FULL, values };
+    values ??= byPath?.(event) ?? null;
+    if (span !== undefined) values ??= (byPhrasing ??= spanPhrasing(text))(event);
+    if (values !== null && asDrawn === undefined) return { rank: IN_FULL, values };
+    const fit = (byRule ??= labelRule(text))(event);
+    if (values !== null) return { rank: fit?.rank === BY_NAME ? BY_NAME : IN_FULL, values };
+    const allowsProse = asDrawn !== undefined && span?.isHousekeeping !== true;
+    return fit !== null && (allowsProse || fit.rank >= BY_NAME) ? fit : null;
+  };
+}
+
+/** `GET api/cart` may be a cache key, or a request whose path lacks the first slash. This tests for the request. */
+function relativePathTest(text: string): ContentTest | undefined {
+  const [, method, path] = /^([A-Z]+)\s+([\w-]+\/\S+)$/u.exec(plainLabel(text.replace(/<br\s*\/?>/giu, ' '))) ?? [];
+  const pattern = method === undefined ? undefined : readPattern(`${method} /${path ?? ''}`);
+  return pattern?.kind === 'template' ? requestTest(pattern.template, text) : undefined;
 }
 
 function labelTest(spellings: NonNullable<Matcher['also']>): LabelTest {

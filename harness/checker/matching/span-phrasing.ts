@@ -1,4 +1,4 @@
-/** Matches the usual ways to phrase an operation on an arrow. They apply only to events made from spans. */
+/** Matches arrows that are written in a protocol's own language, such as SQL. This applies only to events made from spans. */
 import { foldLabel, plainLabel, readPattern, wordsMatcher } from '../../contract/index.ts';
 import { conventionOf, type Convention } from '../../conventions/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';

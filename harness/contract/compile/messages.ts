@@ -11,7 +11,7 @@ import { readHttpOnlyStatus, readStatusRule } from '../patterns/status-rule.ts';
 import type { ContractMessage, DrawnArrow, Lifeline, Matcher, Replaced } from '../types.ts';
 import type { ArrowPlan } from './arrow-plans.ts';
 import { withBoundStatus } from './bound-statuses.ts';
-import { preferSpecific } from './overlaps.ts';
+import { preferSpecific, withRivals } from './overlaps.ts';
 
 /** The inputs for compiling a contract's messages. */
 export interface MessageSources {
@@ -36,7 +36,10 @@ const LINK = 'etcd.revision';
 export function draftMessages(sources: MessageSources): readonly Draft[] {
   const drafts = sources.plans.flatMap((plan) => (plan.omitted === null ? draftsOf(plan, sources) : []));
   const bound = new Set(sources.plans.flatMap(({ arrow, bound: entry }) => (entry === null ? [] : [arrow.drawn])));
-  return preferSpecific(drafts, bound);
+  const replaced = sources.plans.filter(
+    ({ bound: entry }) => (entry?.details.match ?? entry?.details.fold) !== undefined,
+  );
+  return withRivals(preferSpecific(drafts, bound), new Set(replaced.map(({ arrow }) => arrow.drawn)));
 }
 
 function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {

@@ -1,3 +1,5 @@
+import { partsOfName } from '../patterns/label.ts';
+import { printWords } from '../patterns/label-words.ts';
 import { foldLabel } from '../patterns/names.ts';
 import type { ContractMessage, Matcher, UrlTemplate } from '../types.ts';
 
@@ -28,6 +30,39 @@ export function preferSpecific<Message extends Omit<ContractMessage, 'keyed'>>(
       ...(also === undefined ? {} : { also: also.filter(({ label }) => !pair.labels.has(foldLabel(label ?? ''))) }),
     };
     return { ...message, match };
+  });
+}
+
+/** An arrow competes with at most this many others. */
+const RIVALS_MAX = 30;
+
+/**
+ * Gives each arrow that is matched by its drawn text the texts of the other arrows between its participants that share a
+ * word with it. `replaced` lists the arrows whose text a binding replaces.
+ */
+export function withRivals<Message extends Omit<ContractMessage, 'keyed'>>(
+  messages: readonly Message[],
+  replaced: ReadonlySet<number>,
+): Message[] {
+  const textOf = ({ kind, match }: Message): string | undefined =>
+    kind === 'reply' || match.when !== undefined
+      ? undefined
+      : (match.label ?? (match.words && printWords(match.words)));
+  const keysOf = (message: Message): string[] =>
+    partsOfName(textOf(message) ?? '').map((part) => `${message.from}>${message.to} ${part}`);
+  const byWord = new Map<string, Set<string>>();
+  for (const message of messages)
+    for (const key of keysOf(message)) {
+      const texts = byWord.get(key) ?? new Set();
+      if (texts.size < RIVALS_MAX) byWord.set(key, texts.add(textOf(message) ?? ''));
+    }
+  return messages.map((message) => {
+    const text = textOf(message);
+    if (text === undefined || replaced.has(message.drawn)) return message;
+    const others = new Set(keysOf(message).flatMap((key) => [...(byWord.get(key) ?? [])]));
+    const rivals = [...others].filter((other) => other !== text).slice(0, RIVALS_MAX);
+    if (rivals.length === 0 && /^\w+$/u.test(text)) return message;
+    return { ...message, match: { ...message.match, asDrawn: { rivals } } };
   });
 }
 

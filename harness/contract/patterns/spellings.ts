@@ -6,7 +6,7 @@ const EMPHASIS = /(?<![\p{L}\p{N}/:*_.-])(\*{1,3}|_{1,2}|`|"{1,2})(?=[^\s*_])(.{
 const STEP_NUMBER =
   /^(?:(?:step\s+)?\d{1,2}(?:\.\d{1,2})*[a-z]?(?:[.):]|\s[-–])\s+|\d{1,2}(?:\.\d{1,2})+\s+|[([]\d{1,2}[a-z]?[)\]]\s*|[①-⑳]\s*)/iu;
 const CLOSING_PUNCTUATION = /(?<=[^\s.,;:!?。])(?:[.,;:!?。！？…]{1,3}|\s[;:!?])$/u;
-const CALL = /^([\p{L}_][\p{L}\p{N}_./:$#-]*)\(.*\)(?:\s?:\s?[\p{L}_][\p{L}\p{N}_.<>[\]?]*)?$/u;
+const CALL = /^([\p{L}_][\p{L}\p{N}_./:$#-]*)\((?!.*\)\??\.).*\)(?:\s?:\s?[\p{L}_][\p{L}\p{N}_.<>[\]?]*)?$/u;
 
 /** The text without HTML formatting tags, Markdown emphasis, backticks and quotes. */
 export const withoutMarkup = (text: string): string => withoutOneLayer(withoutOneLayer(text));

@@ -1,4 +1,5 @@
 import type { SingleStatusRule, StatusRule } from '../types.ts';
+import { mentionsError } from './error-words.ts';
 import { plainLabel } from './spellings.ts';
 import { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './status-names.ts';
 
@@ -63,6 +64,7 @@ const CHOICES = new RegExp(String.raw`\s+or\s+|\s+\/\s+|\s*\|\s*|${SLASH}`, 'iu'
 const LISTED = /\s*[,;]\s*/u;
 /** An alternative that is a single outcome word, such as `error` in `200 or error`. */
 const WORD_ALONE = /^\s*(?:an?\s+|any\s+)?(ok|okay|success|error|failed|failure)\s*[.!]?\s*$/iu;
+const HAS_CODE = /\b[1-5](?:\d\d|xx)\b/iu;
 /** Alternatives are looked for only in this many characters at the start of a label. */
 const CHOICES_WITHIN = 500;
 
@@ -101,8 +103,24 @@ function numbersIn(text: string): SingleStatusRule[] {
   if (first === null && classes.length === 0) return [];
   const choices = text.slice(0, CHOICES_WITHIN).split(CHOICES);
   const listed = choices.flatMap((choice) => choice.split(LISTED)).flatMap((one) => numberIn(one) ?? []);
-  const words = choices.filter((choice) => WORD_ALONE.test(choice)).flatMap((choice) => ruleOfWords(choice) ?? []);
-  return [...(first === null ? [] : [first]), ...classes, ...listed, ...(choices.length > 1 ? words : [])];
+  const others = choices.length > 1 ? choices.flatMap((choice, at) => ruleOfAlternative(choice, at, text) ?? []) : [];
+  return [...(first === null ? [] : [first]), ...classes, ...listed, ...others];
+}
+
+/**
+ * The status of an alternative without a code. Prose stands for success in `the user or 401` and `404 or the user`, but
+ * explains the code in `401 missing or expired token`.
+ */
+function ruleOfAlternative(choice: string, at: number, text: string): SingleStatusRule | undefined {
+  if (WORD_ALONE.test(choice)) return ruleOfWords(choice);
+  if (HAS_CODE.test(choice) || mentionsError(choice)) return undefined;
+  const choices = text.split(CHOICES);
+  const coded = choices.findIndex((one) => HAS_CODE.test(one));
+  const isApart =
+    at < coded
+      ? /^\W*(?:(?:an?|HTTP|status|error|returns?|throws?|raises?|else)\s+)*[45]/iu.test(choices[coded] ?? '')
+      : /^\W*(?:HTTP\s+)?[45]\w\w\W*$/iu.test(choices[at - 1] ?? '');
+  return isApart ? { kind: 'success' } : undefined;
 }
 
 /**

@@ -64,6 +64,11 @@ export const peerOfSpan = memoizeShared((attributes: SpanAttributes, name: strin
   peerOf(convention, attributes, name),
 );
 
+export const hidesTarget = memoizeShared(
+  (attributes: SpanAttributes, name: string, convention: Convention) =>
+    convention.hidesTarget?.(attributes, name) === true,
+);
+
 export const conventionOfCall = memoizeShared(recognize);
 
 export const statusOf = memoizeShared(

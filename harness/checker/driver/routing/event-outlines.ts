@@ -24,6 +24,7 @@ const factsOf = (span: SpanFacts): Record<Exclude<keyof SpanFacts, CoveredElsewh
   gap: span.gap,
   isHousekeeping: span.isHousekeeping,
   hasTwin: span.hasTwin,
+  isTargetHidden: span.isTargetHidden,
   hasBorrowedTimes: span.hasBorrowedTimes,
   batch: span.batch !== undefined,
   within: span.within !== undefined,
@@ -43,6 +44,7 @@ const hasSameFacts = (one: SpanFacts, other: SpanFacts): boolean =>
   one.gap === other.gap &&
   one.isHousekeeping === other.isHousekeeping &&
   one.hasTwin === other.hasTwin &&
+  one.isTargetHidden === other.isTargetHidden &&
   one.hasBorrowedTimes === other.hasBorrowedTimes &&
   (one.batch === undefined) === (other.batch === undefined) &&
   (one.within === undefined) === (other.within === undefined) &&

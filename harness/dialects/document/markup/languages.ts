@@ -8,7 +8,7 @@ const LANGUAGES: readonly (readonly [RegExp, Language])[] = [
   [/^(?:mermaid(?:-?js)?|mmd)$/, 'mermaid'],
   [/^(?:plantuml(?:-svg|-png)?|puml|uml)$/, 'plantuml'],
   [/^(?:ascii(?:-?art)?|art|aa|aasvg|diagram|ditaa|drawing|sequence-diagram)$/, 'ascii'],
-  [/^(?:|text|txt|plain|plaintext|none)$/, 'plain'],
+  [/^(?:|text|txt|plain|plaintext|none|no-?highlight)$/, 'plain'],
   [/^(?:sequence|seqdiag|websequencediagrams|zenuml|mscgen|msc)$/, 'foreign'],
 ];
 

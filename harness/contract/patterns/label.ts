@@ -1,0 +1,63 @@
+/** Splits the label of an arrow into the words that may name an operation, and its comment. */
+import { plainLabel } from './spellings.ts';
+
+/** A word of a label, without its quotes and punctuation. A chain of calls is one word: `a(x).b()` gives `a.b`. */
+export interface LabelWord {
+  readonly text: string;
+  /** An argument list follows it. */
+  readonly isCall: boolean;
+  /** It is written as code: a call, a quoted text, or a name such as `findById`, `order.created` or `stock:{sku}`. */
+  readonly isCode: boolean;
+}
+
+/** A part of a label between dashes, line breaks or parentheses. */
+export type Clause = readonly LabelWord[];
+
+/** Only this many characters of a label are read. */
+const LABEL_MAX = 500;
+const TOKEN = /\s[-–—|→]+\s|[–—→\n;]|\s(?:\/\/|#|[-=]>)\s|[()]|[^\s();–—→]+/gu;
+const BREAK = /^[\s–—→;]/u;
+const CODE = /[\p{L}\p{N}}*](?:[._:/#]|::|->)[\p{L}\p{N}_{*]|\p{Ll}\p{Lu}|^\/./u;
+const PUNCTUATION = /^["'`[]+|["'`\],:]+$/gu;
+
+/**
+ * The clauses of a label, from left to right. A call ends its clause, and its arguments are the next one:
+ * `await repo.find(id) - read it` gives `await repo.find`, `id` and `read it`.
+ */
+export function readClauses(label: string): readonly Clause[] {
+  const text = label.slice(0, LABEL_MAX).replace(/<br\s*\/?>/giu, '\n');
+  const clauses: LabelWord[][] = [[]];
+  const plain = plainLabel(text).replace(/(?<=\w)<[\w, <>[\]]*>(?=\()/gu, '');
+  let depth = 0;
+  /** The clause that ends in the latest call, which `.next()` may continue. */
+  let chain: LabelWord[] | undefined;
+  for (const { 0: token, index } of plain.matchAll(TOKEN)) {
+    if (token === '(' || token === ')' || BREAK.test(token)) {
+      depth = Math.max(0, depth + Number(token === '(') - Number(token === ')'));
+      clauses.push([]);
+      continue;
+    }
+    const word = wordOf(token, plain.charAt(index + token.length) === '(', text);
+    const receiver = depth === 0 && word.isCall && /^\??\./u.test(token) ? chain?.pop() : undefined;
+    if (receiver !== undefined) {
+      chain?.push({ ...word, text: receiver.text + word.text.replace('?', '') });
+      clauses.length = clauses.indexOf(chain ?? []) + 1;
+      continue;
+    }
+    if (/[^\s=&+]/u.test(word.text)) clauses.at(-1)?.push(word);
+    if (depth === 0) chain = word.isCall ? clauses.at(-1) : undefined;
+    // In `Look it up: findById`, the colon ends a clause. So does the comma after an argument.
+    if (token.endsWith(':') || (depth > 0 && token.endsWith(','))) clauses.push([]);
+  }
+  return clauses.filter((clause) => clause.length > 0);
+}
+
+function wordOf(token: string, isCall: boolean, label: string): LabelWord {
+  const text = token.replace(PUNCTUATION, '');
+  const isQuoted = ['"', "'", '`'].some((quote) => label.includes(quote + text + quote));
+  return { text, isCall, isCode: isCall || isQuoted || CODE.test(text) };
+}
+
+/** The lower-case words of an identifier: `RunStep:score_credit` gives `run`, `step`, `score` and `credit`. */
+export const partsOfName = (name: string): string[] =>
+  (name.match(/\p{Lu}+(?!\p{Ll})\p{N}*|\p{Lu}?[\p{Ll}\p{Lo}\p{N}]+/gu) ?? []).map((part) => part.toLowerCase());
