@@ -137,6 +137,8 @@ await build({
     'calls-hooks': 'harness/calls/node/preload/hooks.ts',
     'calls-rewrite': 'harness/calls/node/rewrite/main.ts',
   },
+  // Without a file URL they stay out of the project's coverage, also when the package is linked.
+  footer: { js: '//# sourceURL=asdrawn:calls' },
   format: 'cjs',
   outdir: 'dist/preload',
   outExtension: { '.js': '.cjs' },

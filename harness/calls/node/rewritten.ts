@@ -9,6 +9,8 @@ export interface FunctionInfo {
   readonly file: string;
   readonly line: number;
   readonly owners: readonly string[];
+  /** It is anonymous or declared in another function, and so is a helper of any caller in its file. */
+  readonly isLocal: boolean;
   /** `own` if it is an async function, and its promise is the last one created before its body starts. */
   readonly promise?: 'own' | 'unknown';
 }
@@ -37,6 +39,8 @@ export interface Insertion {
   readonly line: number;
   readonly column: number;
   readonly length: number;
+  /** After a callee: the column of its name. V8 reports a call there, but a rewritten call at its parenthesis. */
+  readonly nameColumn?: number | undefined;
 }
 
 /** A module with recording calls inserted. Lines never move, and nothing is removed. */

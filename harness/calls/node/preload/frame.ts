@@ -41,12 +41,9 @@ function leadsTo(call: Call, id: string, { name }: FunctionInfo): boolean {
   return site !== undefined && body === undefined && (bodyId === id || site.name === name) && isOpen(call);
 }
 
-function isHelper({ name, file, owners: [owner] }: FunctionInfo, parent: Call): boolean {
+function isHelper({ file, owners: [owner], isLocal }: FunctionInfo, parent: Call): boolean {
   const outer = parent.details.body;
-  if (outer?.file !== file) return false;
-  return (
-    name.startsWith('<') || owner === outer.owners[0] || owner === outer.name || outer.owners.includes(owner ?? '')
-  );
+  return outer?.file === file && (isLocal || owner === outer.owners[0]);
 }
 
 export class Frame {

@@ -37,11 +37,9 @@ function originalPosition(position: number, insertions: readonly Insertion[], un
 }
 
 function originalColumn(insertions: readonly Insertion[], line: number, column: number): number {
-  return originalPosition(
-    column,
-    insertions.filter((insertion) => insertion.line === line),
-    'column',
-  );
+  const inLine = insertions.filter((insertion) => insertion.line === line);
+  const original = originalPosition(column, inLine, 'column');
+  return inLine.find((insertion) => insertion.column === original)?.nameColumn ?? original;
 }
 
 /** Corrects the columns that a runner looks up in source maps, where a wrong column can give a wrong line. */

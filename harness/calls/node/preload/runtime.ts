@@ -38,6 +38,7 @@ export function exposeRuntime(context: object = globalThis): void {
     realm = declared;
   }
   correctStacks(realm.Error);
+  correctStacks(Error);
 }
 
 /** Takes note of a module that is about to run in this thread. */

@@ -23,8 +23,9 @@ export type Callable = (...args: unknown[]) => unknown;
 
 /** A top-level `jest.mock('a', …)`, with the lines that continue it. */
 const MODULE_MOCK =
-  /^(?:jest|vi)\.(?:mock|doMock|unstable_mockModule)\(\s*(?:import\()?['"`]([^'"`]+).*(?:\r?\n(?:[\s)}].*)?)*/gm;
-const KEEPS_ORIGINAL = /requireActual|importActual|importOriginal|spy: *true/;
+  /^(?:jest|vi)\.(?:mock|doMock|unstable_mockModule)\(\s*(?:import\()?['"`]([^'"`]+).*(?:\r?\n(?:[ \t)}].*)?)*/gm;
+/** The statement names its module a second time, as in `jest.requireActual('a')`, or asks for the original. */
+const KEEPS_ORIGINAL = /^[^'"`]*.([^'"`]+)[^]*Actual\b.*\1|importOriginal|importActual\(\)|spy: *true/;
 
 const read = readFileSync;
 const storage = new AsyncLocalStorage<Stretch>();

@@ -4,7 +4,7 @@
  */
 import type { Function as FunctionNode, Node } from '@babel/types';
 import { RUNTIME, type FunctionInfo } from '../rewritten.ts';
-import { isField, isInlineCallback, ownersOf, writtenName, type Path } from './naming.ts';
+import { isField, isInlineCallback, isLocalFunction, ownersOf, writtenName, type Path } from './naming.ts';
 import { childrenOf, contains, isCall, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
 
@@ -14,18 +14,17 @@ const ERROR = `${RUNTIME}_error`;
 const ANONYMOUS = '<anonymous>';
 
 /** Describes a function, unless it is not to be recorded. */
-export function describeFunction(
-  path: Path<FunctionNode>,
-  { source, plan, file, ...unit }: Unit,
-): FunctionInfo | undefined {
+export function describeFunction(path: Path<FunctionNode>, unit: Unit): FunctionInfo | undefined {
+  const { source, plan, file } = unit;
   const { node } = path;
   if ('kind' in node && (node.kind === 'get' || node.kind === 'set')) return undefined;
   const name = writtenName(path, source);
   if (!unit.isParticipant && (name === undefined || !plan.functions.includes(name))) return undefined;
-  if (name === undefined && !isHandler(path, { source, plan, file, ...unit })) return undefined;
+  if (name === undefined && !isHandler(path, unit)) return undefined;
   const position = source.positionOf('key' in node ? node.key : node) ?? source.positionOf(node.body);
   if (position === undefined) return undefined;
-  const info = { name: name ?? ANONYMOUS, file, line: position.line, owners: ownersOf(path, source) };
+  const isLocal = name === undefined || isLocalFunction(path, source);
+  const info = { name: name ?? ANONYMOUS, file, line: position.line, owners: ownersOf(path, source), isLocal };
   if (!node.async || node.generator === true) return info;
   return { ...info, promise: node.params.some((parameter) => contains(parameter, isCall)) ? 'unknown' : 'own' };
 }

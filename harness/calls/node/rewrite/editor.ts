@@ -1,24 +1,27 @@
 /** Collects text to insert around nodes. */
 import type { Node } from '@babel/types';
 import type { Insertion } from '../rewritten.ts';
+import type { Position } from './source.ts';
+import { isMember } from './syntax.ts';
 
 /** Insertions at one position keep their order. So open a node before visiting its children, and close it afterwards. */
 export class Editor {
-  readonly #edits: (Insertion & { readonly text: string })[] = [];
+  readonly #edits: (Omit<Insertion, 'length'> & { readonly text: string })[] = [];
 
   /** Inserts before a node, or `shift` characters into it. */
   before({ start, loc }: Node, text: string, shift = 0): void {
-    this.#add(start ?? 0, loc?.start, ` ${text}`, shift);
+    this.#edits.push({ ...placeOf(start, loc?.start, shift), text: ` ${text}` });
   }
 
   /** Inserts after a node, or `-shift` characters before its end. */
   after({ end, loc }: Node, text: string, shift = 0): void {
-    this.#add(end ?? 0, loc?.end, text, shift);
+    this.#edits.push({ ...placeOf(end, loc?.end, shift), text });
   }
 
-  #add(offset: number, position: { line: number; column: number } | undefined, text: string, shift: number): void {
-    const { line = 1, column = 0 } = position ?? {};
-    this.#edits.push({ offset: offset + shift, line, column: column + shift, length: text.length, text });
+  afterCallee(callee: Node, text: string): void {
+    const name = isMember(callee) ? callee.property : callee;
+    const nameColumn = name.type === 'Identifier' ? name.loc?.start.column : undefined;
+    this.#edits.push({ ...placeOf(callee.end, callee.loc?.end, 0), text, nameColumn });
   }
 
   apply(original: string): { code: string; insertions: Insertion[] } {
@@ -26,7 +29,15 @@ export class Editor {
     const pieces = edits.map(({ offset, text }, index) => original.slice(edits[index - 1]?.offset ?? 0, offset) + text);
     return {
       code: pieces.join('') + original.slice(edits.at(-1)?.offset ?? 0),
-      insertions: edits.map(({ offset, line, column, length }) => ({ offset, line, column, length })),
+      insertions: edits.map(({ text, ...place }) => ({ ...place, length: text.length })),
     };
   }
+}
+
+function placeOf(
+  offset: number | null | undefined,
+  position: Position | undefined,
+  shift: number,
+): Position & { offset: number } {
+  return { offset: (offset ?? 0) + shift, line: position?.line ?? 1, column: (position?.column ?? 0) + shift };
 }

@@ -44,7 +44,7 @@ export function writtenName(path: Path, source: Source): string | undefined {
   return binding === undefined || (binding.isWrapped && isLocal) ? undefined : binding.name;
 }
 
-/** The class or object that defines a function, and then the function around it. */
+/** The class or object that defines a function, and then the outermost function around it. */
 export function ownersOf(path: Path, source: Source): string[] {
   const holder = 'key' in path.node ? path : bindingOf(path, source)?.holder;
   const object = holder?.parent?.node.type === 'ObjectExpression' ? writtenName(holder.parent, source) : undefined;
@@ -61,6 +61,13 @@ export function isField(path: Path, source: Source): boolean {
   return node !== undefined && (node.type.startsWith('Class') || isCall(node));
 }
 
+/** Whether a function is declared in another one, and is no member of a class or an object. */
+export function isLocalFunction(path: Path, source: Source): boolean {
+  const holder = bindingOf(path, source)?.holder.node ?? path.node;
+  const isVariable = holder.type === 'FunctionDeclaration' || holder.type === 'VariableDeclarator';
+  return isVariable && closest(path, isFunction) !== undefined;
+}
+
 function className(path: Path, source: Source): string | undefined {
   const owner = closest(path, (node) => CLASS.test(node.type));
   return owner && writtenName(owner, source);
@@ -68,7 +75,7 @@ function className(path: Path, source: Source): string | undefined {
 
 function enclosingName(path: Path, source: Source): string | undefined {
   const outer = closest(path, isFunction);
-  return outer && (writtenName(outer, source) ?? enclosingName(outer, source));
+  return outer && (enclosingName(outer, source) ?? writtenName(outer, source));
 }
 
 function keyOf(node: Node & { key: Node }): string | undefined {

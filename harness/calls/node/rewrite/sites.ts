@@ -32,7 +32,7 @@ export function recordSite(path: Path, origins: ReadonlyMap<string, Origin>, uni
   if (member === undefined || info.isNew) {
     editor.before(callee, `${info.isNew ? '(' : ''}${open}void 0,`);
     return () => {
-      editor.after(callee, info.isNew ? '))' : ')');
+      editor.afterCallee(callee, info.isNew ? '))' : ')');
     };
   }
   // In `a?.b.c()`, a missing `a` is replaced by an object that has every property and makes `site` return nothing.
@@ -40,7 +40,7 @@ export function recordSite(path: Path, origins: ReadonlyMap<string, Origin>, uni
   return () => {
     if (link) editor.after(link, `??${RUNTIME}.missing)`);
     editor.after(member.object, `,${SELF}`);
-    editor.after(callee, link && !info.isOptional ? ')?.' : ')');
+    editor.afterCallee(callee, link && !info.isOptional ? ')?.' : ')');
   };
 }
 
