@@ -5,7 +5,10 @@ export { createBatchChecker, type BatchChecker } from './driver/batch-checker.ts
 export type { CheckOptions, PartitionOptions, Progress } from './driver/options.ts';
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
-export { verdictOfResult } from './results/result-verdict.ts';
+export { verdictOfResult } from './calls/verdict.ts';
+export { callsIn, callTreesOf, hasBody, type CallNode } from './calls/call-tree.ts';
+export { foldIdentifier } from './calls/names.ts';
+export { wantedCalls, type WantedCalls } from './calls/wanted.ts';
 export { planCheck, planFitted, type CheckPlan } from './adaptation/plan.ts';
 export { drawingOf, fitEvents } from './adaptation/fitting/passes.ts';
 export type { Drawing } from './adaptation/fitting/drawing.ts';

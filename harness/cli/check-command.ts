@@ -37,11 +37,9 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
   if (await isBlocked(reports, loaded.sources.keys())) return EXIT_AUTHOR_ERROR;
   const taken = [...loaded.sources.keys(), ...reports.flatMap((file) => file ?? [])];
   if (await isBlocked([options.saveTrace], taken, { replaces: 'trace' })) return EXIT_AUTHOR_ERROR;
-  const readOptions = traceReadOptions(
-    options,
-    loaded.specs.map(({ contract }) => contract),
-  );
-  return withTrace(io, { ...options, readOptions: { ...readOptions, ...limitOptions(options) } }, async (opened) => {
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  const readOptions = { ...traceReadOptions(options, contracts), ...limitOptions(options) };
+  return withTrace(io, { ...options, readOptions, callsRequest: { contracts } }, async (opened) => {
     if (await isBlocked(reports, opened.files)) return EXIT_AUTHOR_ERROR;
     const checked = await checkOpened(io, loaded, opened, options);
     const { diagnostics } = checked.summary;
@@ -50,7 +48,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
       return EXIT_AUTHOR_ERROR;
     const { verdicts } = settleVerdicts(io, loaded, noteSurvivors(checked.verdicts, diagnostics), diagnostics);
     // The sample is only used to suggest bindings for arrows that never matched.
-    const needsSample = verdicts.some((verdict) => neverSeen(verdict).length > 0);
+    const needsSample = checked.summary.calls === undefined && verdicts.some((verdict) => neverSeen(verdict).length > 0);
     const example = async (): Promise<Trace> => (await opened.sample()).value;
     const errors = [...opened.errors];
     if (options.saveResult !== undefined) {

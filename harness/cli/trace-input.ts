@@ -59,22 +59,25 @@ export async function withTrace(
 export const hasTraceSource = (options: TraceOptions): boolean => sourceFlags(options).length > 0;
 
 /** The arguments that select the same trace again, for the end of a suggested command. */
-export function traceArguments({ trace, saveTrace, endpoint, command, capture, proxy = [] }: TraceOptions): string {
+export function traceArguments(options: TraceOptions): string {
+  const { trace, saveTrace, endpoint, command, calls, capture, proxy = [] } = options;
   const files = [saveTrace ?? trace ?? []].flat();
   if (files.length > 0) return files.map((file) => `--trace ${shellWord(file)}`).join(' ');
   if (endpoint !== undefined) return `--endpoint ${shellWord(endpoint)}`;
   if (command === undefined) return '--trace FILE';
   const proxies = proxy.flatMap(({ variable, url }) => ['--proxy', `${variable}=${url}`]);
-  return [...(capture === true ? ['--capture'] : []), ...proxies, '--', ...command].map(shellWord).join(' ');
+  const recorders = [...(calls === true ? ['--calls'] : []), ...(capture === true ? ['--capture'] : [])];
+  return [...recorders, ...proxies, '--', ...command].map(shellWord).join(' ');
 }
 
 /** The error message if the options do not name exactly one source. */
 export function problemOfSource(options: TraceOptions): string | null {
   const [first, second] = sourceFlags(options);
-  if ((options.capture === true || options.proxy !== undefined) && options.command === undefined)
-    return `asdrawn: ${options.capture === true ? '--capture' : '--proxy'} records a command, but none was given\nhint: end the line with -- COMMAND, such as -- npm test`;
+  const recorder = (['calls', 'capture', 'proxy'] as const).find((name) => Boolean(options[name]));
+  if (recorder !== undefined && options.command === undefined)
+    return `asdrawn: --${recorder} records a command, but none was given\nhint: end the line with -- COMMAND, such as -- npm test`;
   if (first === undefined)
-    return 'asdrawn: no trace was given\nhint: add --trace FILE, --trace - for standard input, --endpoint URL, or -- COMMAND (with --capture if it has no OpenTelemetry)';
+    return 'asdrawn: no trace was given\nhint: add --trace FILE, --trace - for standard input, --endpoint URL, or -- COMMAND (with --calls or --capture if it has no OpenTelemetry)';
   if (second !== undefined) return `asdrawn: ${first} and ${second} are two sources\nhint: use only one of them`;
   if (options.command?.length === 0)
     return 'asdrawn: no command follows --\nhint: for example, -- npm run test:integration';

@@ -11,6 +11,7 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
   readonly trace?: string | readonly string[];
   readonly endpoint?: string;
   readonly command?: string | readonly string[];
+  readonly calls?: boolean;
   readonly capture?: boolean;
   readonly proxy?: Readonly<Record<string, string>>;
   readonly reports?: {
@@ -73,6 +74,7 @@ export const CONFIG_SCHEMA = {
         ...oneOrMore('A command whose OpenTelemetry spans are checked: a shell line, or a list of arguments.'),
         items: { type: 'string' },
       },
+      calls: flag('Record the function calls between the participants.'),
       capture: flag("Record the HTTP requests of the command's Node.js processes."),
       proxy: {
         description: 'Maps a variable to a URL. The command gets the address of a recording proxy in that variable.',

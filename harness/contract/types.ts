@@ -428,6 +428,8 @@ export interface Contract {
   readonly join?: readonly string[];
   /** Only requests whose entry call returned this status are checked. */
   readonly entryStatus?: StatusRule;
+  /** With recorded calls: the names of the tests to check, and of those to leave out. `*` matches any text. */
+  readonly tests?: { readonly only?: readonly string[]; readonly except?: readonly string[] };
   /** How to report a reply that is sent while a call without a reply arrow is still open. The default is a warning. */
   readonly unawaited?: 'violate' | 'allow';
   /** A CEL condition. Other events are ignored. */

@@ -2,6 +2,7 @@
 import type { Attribute, SpanFacts } from '../trace/index.ts';
 import type { Attributes, Convention } from './convention.ts';
 import { cache } from './cache.ts';
+import { call } from './call.ts';
 import { database } from './database.ts';
 import { faas } from './faas.ts';
 import { genAiComponent, genAiModel } from './gen-ai.ts';
@@ -26,6 +27,7 @@ export const CONVENTIONS: readonly Convention[] = [
   stream,
   http,
   messaging,
+  call,
   other,
 ];
 

@@ -1,4 +1,6 @@
 import { hasErrors, type Diagnostic, type Read } from '../diagnostics/index.ts';
+import type { CallsFacts } from '../trace/index.ts';
+import { mergeCallsFacts } from './formats/calls-facts.ts';
 import { MalformedSpans, type DecodedSpans } from './formats/fields.ts';
 import type { DecoderOptions, SpanDecoder } from './formats/decoder.ts';
 import { spanFormats, type SpanFormat } from './formats/table.ts';
@@ -60,6 +62,8 @@ const FORMAT_HINT =
 export class SpanReader {
   readonly diagnostics: Diagnostic[] = [];
   readonly formatsSeen = new Set<SpanFormat>();
+  /** Set if an input is a recording of function calls. */
+  calls: CallsFacts | undefined;
   readonly #losses = new Set<string>();
   readonly #decoders = new Map<SpanFormat, SpanDecoder>();
   readonly #options: SpanReadOptions;
@@ -156,7 +160,8 @@ export class SpanReader {
     return format;
   }
 
-  #accept({ spans, rejected, loss }: DecodedSpans, origin: SpanOrigin): readonly Span[] {
+  #accept({ spans, rejected, loss, calls }: DecodedSpans, origin: SpanOrigin): readonly Span[] {
+    if (calls !== undefined) this.calls = mergeCallsFacts(this.calls, calls);
     if (loss !== undefined && this.#losses.size < LOSSES_MAX) this.#losses.add(loss);
     this.#invalidSpans += rejected.length;
     const message = rejected[0] ?? loss;

@@ -78,10 +78,10 @@ async function readIntoStore(
   const convert = [...reader.formatsSeen].find((format) => format.convert !== undefined)?.convert;
   const together = convert === undefined ? sorted.largestGroup : store.spanCount;
   if (together > (options.groupSpansMax ?? GROUP_SPANS_MAX)) return failed(groupTooLarge(together));
-  const { diagnostics, losses } = reader;
+  const { diagnostics, losses, calls } = reader;
   const ended = options.partial !== true;
   if (convert === undefined) {
-    const summary = { begun: true, ended, diagnostics, ...(losses.length > 0 && { losses }) };
+    const summary = { begun: true, ended, diagnostics, ...(losses.length > 0 && { losses }), ...(calls && { calls }) };
     return { name, read: () => eventBatches(sorted), summary: () => summary, isBatchedByTrace: true };
   }
   const { value, diagnostics: more } = await convertTogether(sorted, convert);

@@ -63,6 +63,31 @@ export interface Trace {
   readonly unobservable?: readonly { readonly participant: string; readonly reason: string }[];
   /** Known data loss, such as "3 spans were rejected". A pass or a missing message is then inconclusive. */
   readonly losses?: readonly string[];
+  /** Present if the trace has recorded function calls. */
+  readonly calls?: CallsFacts;
+}
+
+/** What was known about a project's source when its calls were recorded. Paths are relative to the project. */
+export interface CallsFacts {
+  /** The files whose calls were recorded. */
+  readonly units: readonly SourceUnit[];
+  /** The drawn function names that the source has. Their calls were recorded in every file. */
+  readonly functions: readonly string[];
+  /** The drawn function names that the source lacks, with the commit that removed or renamed each, if git knows it. */
+  readonly absent: readonly { readonly name: string; readonly commit?: string; readonly renamedTo?: string }[];
+  /** What could not be recorded: a file, or else a process. */
+  readonly gaps: readonly { readonly reason: string; readonly file?: string }[];
+  /** Calls to mocks may be missing, although their callers were recorded. */
+  readonly unseenMocks?: boolean;
+}
+
+/** A source file with the names that it declares. */
+export interface SourceUnit {
+  readonly file: string;
+  /** Its top-level classes, objects and functions. */
+  readonly owners: readonly string[];
+  /** Its functions and methods. */
+  readonly functions: readonly string[];
 }
 
 /** What the spans behind an event recorded, beyond the fields of the trace format. */

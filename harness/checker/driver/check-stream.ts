@@ -11,11 +11,13 @@ import {
   type TraceReadOptions,
 } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
+import { isCallEvent } from '../calls/call-tree.ts';
+import { verdictOfResult } from '../calls/verdict.ts';
 import { projectionOf } from '../partition/projection.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { restoreQuotes } from '../results/restore-quotes.ts';
-import { verdictOfResult } from '../results/result-verdict.ts';
 import { createBatchChecker } from './batch-checker.ts';
+import { RecordingChecker } from './check-calls.ts';
 import { checkSeveral } from './check-several.ts';
 import { checkSpans } from './check-spans.ts';
 import { ContractChecker } from './contract-checker.ts';
@@ -62,6 +64,7 @@ export async function checkStream(
       options,
     );
   }
+  if (source.summary().calls !== undefined) return checkRecording(contracts, source, options);
   const { head, batches } = await peek(source, options.batchEvents ?? BATCH_EVENTS);
   if (batches === null) return checkSmall(contracts, head, source.summary(), options);
   if (head[0]?.event.span === undefined)
@@ -74,6 +77,29 @@ export async function checkStream(
     resolve(options, source.summary()),
   );
   return conclude(contracts, results, source.summary());
+}
+
+/** Reads the source once for its calls, and again if it also has other events. */
+async function checkRecording(
+  contracts: readonly Contract[],
+  source: EventSource,
+  options: StreamOptions,
+): Promise<StreamedCheck> {
+  const { calls, ...summary } = source.summary();
+  if (calls === undefined || hasErrors(summary)) return conclude(contracts, [], summary);
+  const checker = new RecordingChecker(contracts, calls, resolve(options, summary));
+  let count = 0;
+  for await (const events of source.read()) {
+    checker.add(events);
+    options.onProgress?.({ phase: 'reading', events: (count += events.length) });
+  }
+  async function* read(): Batches {
+    for await (const events of source.read()) yield events.filter((one) => !isCallEvent(one));
+  }
+  const { otherContracts } = checker;
+  const others = { ...source, read, summary: () => summary };
+  const results = otherContracts.length === 0 ? [] : (await checkStream(otherContracts, others, options)).results;
+  return conclude(contracts, checker.finish(results, summary.losses), source.summary());
 }
 
 const indexOptions = (contracts: readonly Contract[], options: StreamOptions): IndexOptions => ({

@@ -3,11 +3,15 @@ import type { Trace } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { planCheck } from '../adaptation/plan.ts';
 import { prepareEvents, type Prepared } from '../adaptation/prepare.ts';
+import { isCallEvent } from '../calls/call-tree.ts';
+import { verdictOfResult } from '../calls/verdict.ts';
 import { TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
 import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
 import { withRelayHops } from '../summary/relay-hops.ts';
+import { createBatchChecker } from './batch-checker.ts';
+import { RecordingChecker } from './check-calls.ts';
 import { checkPartition } from './check-partition.ts';
 import type { CheckOptions } from './options.ts';
 
@@ -16,12 +20,12 @@ import type { CheckOptions } from './options.ts';
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
-  return withRelayHops(contract, trace, assemble(findingsOf(contract, trace, options)));
+  return checkCalls(contract, trace, options) ?? withRelayHops(contract, trace, assemble(findingsOf(contract, trace, options)));
 }
 
 /** Like `check`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
 export function checkWithoutHints(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict {
-  return assemble(findingsOf(contract, trace, options), { hints: false });
+  return checkCalls(contract, trace, options) ?? assemble(findingsOf(contract, trace, options), { hints: false });
 }
 
 /** Like `checkWithoutHints`, with the events between the diagram's participants that match no arrow. */
@@ -32,6 +36,16 @@ export function checkWithUnmatched(
 ): { readonly verdict: SpecVerdict; readonly unmatched: Trace['events'] } {
   const findings = findingsOf(contract, trace, options);
   return { verdict: assemble(findings, { hints: false }), unmatched: findings.unmatched };
+}
+
+/** The verdict for a recording of calls. Undefined for any other trace. */
+function checkCalls(contract: Contract, { calls, ...trace }: Trace, options: CheckOptions): SpecVerdict | undefined {
+  if (calls === undefined) return undefined;
+  const checker = new RecordingChecker([contract], calls, options);
+  checker.add(trace.events);
+  const others = { ...trace, events: trace.events.filter((one) => !isCallEvent(one)) };
+  const [result] = checker.finish(createBatchChecker(checker.otherContracts, options).check(others), trace.losses);
+  return result && verdictOfResult(contract, result);
 }
 
 /** The results of a check, before they become a verdict. */

@@ -45,7 +45,21 @@ export interface Items {
   /** Why the verdict cannot be a pass. */
   readonly reasons: string;
   readonly totals: Total;
+  /** With recorded calls: what is known about arrows and tests, beyond the instances. */
+  readonly layers: LayerFact;
 }
+
+/**
+ * - `expected`: the recorders can see the arrow, so a test must reach it.
+ * - `unobservable`, `doubtful`: why the arrow was not seen, if no test reaches it.
+ * - `mocked`: a run did not reach the arrow because of a mock.
+ * - `whole`: a run that began at the top of the diagram checked the arrow.
+ * - `stopped`: a run of this test stopped with an error that the diagram does not draw.
+ */
+export type LayerFact =
+  | { readonly kind: 'expected' | 'mocked' | 'whole'; readonly arrow: number }
+  | { readonly kind: 'unobservable' | 'doubtful'; readonly arrow: number; readonly reason: string }
+  | { readonly kind: 'stopped'; readonly test: string };
 
 /** `surplus`: matched events that no arrow consumed. `statusless`: replies whose status `errors: violate` could not check. */
 export type Total = 'events' | 'surplus' | 'statusless' | 'guessed' | 'begun';

@@ -4,14 +4,14 @@ import { Help, Option, type Command } from 'commander';
 const REPORTS = '--verbose --json --html --junit';
 
 const COMMON_OPTIONS: Readonly<Record<string, string>> = {
-  check: `--trace --capture --proxy --save-trace --config --binding --diagram ${REPORTS} --github --min-coverage --partial --sure`,
+  check: `--trace --calls --capture --proxy --save-trace --config --binding --diagram ${REPORTS} --github --min-coverage --partial --sure`,
   conformance: `--system --target --kubeconfig --trace --endpoint --scenario --bindings --diagram ${REPORTS} --sure`,
   fuzz: `--system --target --kubeconfig --capture --runs --time --seed --jobs --replay --out --diagram ${REPORTS}`,
   listen: `--listen --token-file --tls-cert --tls-key --quiet-period --sampled --save-result --config --diagram ${REPORTS} --sure`,
 };
 
 /** Any other command lists its own options, which have no group heading, and these. */
-const COMMON_TRACE_OPTIONS = '--trace --capture --proxy --save-trace';
+const COMMON_TRACE_OPTIONS = '--trace --calls --capture --proxy --save-trace';
 
 /** Shortens the help of a command whose options have all been added. */
 export function shortenHelp(command: Command): void {

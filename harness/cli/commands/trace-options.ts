@@ -25,6 +25,9 @@ export function addTraceOptions(command: Command): Command {
       'how much of each HTTP body or stream message to read, in KiB (default: 1024)',
       positiveCount,
     )
+    .optionsGroup('Recording function calls, with -- command:')
+    .option('--calls', 'record the calls between the participants in Node.js, Python or Java; needs no instrumentation')
+    .option('--max-calls <n>', 'most calls to record inside one outermost call (default: 100000)', positiveCount)
     .optionsGroup('Recording HTTP requests, with -- command:');
   addCaptureOptions(command)
     .optionsGroup('Receiving OpenTelemetry spans, with -- command or --listen:')

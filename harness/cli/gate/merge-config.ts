@@ -96,9 +96,9 @@ function traceSource({ config: { trace, endpoint, command }, locate }: LoadedCon
   return { command: typeof command === 'string' ? shellCommand(command) : command };
 }
 
-function captureOptions({ config: { capture, proxy } }: LoadedConfig): Partial<CheckFlags> {
+function captureOptions({ config: { calls, capture, proxy } }: LoadedConfig): Partial<CheckFlags> {
   const targets = Object.entries(proxy ?? {}).map(([variable, url]) => ({ variable, url }));
-  return { ...(capture === undefined ? {} : { capture }), ...(targets.length === 0 ? {} : { proxy: targets }) };
+  return { ...(calls === undefined ? {} : { calls }), ...(capture === undefined ? {} : { capture }), ...(targets.length === 0 ? {} : { proxy: targets }) };
 }
 
 function reportOptions({ config: { reports = {} }, locate }: LoadedConfig): ReportFiles {

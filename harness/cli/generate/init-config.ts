@@ -7,11 +7,12 @@ import type { SampleOptions } from './sample-input.ts';
 export const configPath = (path: string): string => relative('.', path).split(sep).join('/') || '.';
 
 /** The config key that repeats this trace source. Null for standard input, `--listen`, or a source that contains a secret. */
-export function sourceSetting({ command, capture, proxy = [], endpoint, trace = [] }: SampleOptions): object | null {
+export function sourceSetting(options: SampleOptions): object | null {
+  const { command, calls, capture, proxy = [], endpoint, trace = [] } = options;
   const files = [trace].flat();
   if (hasSecret([command ?? [], proxy.map(({ url }) => url), endpoint ?? []].flat().join(' '))) return null;
   const urls = Object.fromEntries(proxy.map(({ variable, url }) => [variable, url]));
-  if (command !== undefined) return { command, ...(capture && { capture }), ...(proxy.length > 0 && { proxy: urls }) };
+  if (command !== undefined) return { command, ...(calls && { calls }), ...(capture && { capture }), ...(proxy.length > 0 && { proxy: urls }) };
   if (endpoint !== undefined) return { endpoint };
   return files.length === 0 || files.includes('-') ? null : { trace: files.map(configPath) };
 }

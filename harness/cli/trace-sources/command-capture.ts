@@ -88,7 +88,7 @@ function preloadReason({ processCount }: CaptureResult, { command = [] }: TraceO
   if (processCount > 0)
     return [
       `--capture recorded no HTTP request in ${processCount} Node.js ${processCount === 1 ? 'process' : 'processes'}`,
-      'check that the tests ran and use real connections: mocks, app.inject(), HTTP/2 and gRPC are not recorded; a service that the command does not start, or one in another language, needs --proxy VARIABLE=URL',
+      'check that the tests ran and use real connections: mocks and app.inject() need --calls, and HTTP/2 and gRPC are not recorded; a service that the command does not start, or one in another language, needs --proxy VARIABLE=URL',
     ];
   const isContainer = wordsOf(command).some((word) => /(?:^|[\\/])(?:docker|podman|kubectl)/.test(word));
   return [

@@ -6,6 +6,7 @@ import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createGzip } from 'node:zlib';
+import type { CallsSession } from '../../calls/index.ts';
 import type { Capture } from '../../capture/index.ts';
 import { hasErrors, type Diagnostic } from '../../diagnostics/index.ts';
 import { RECEIVER_SOURCE, type Receiver } from '../../receiver/index.ts';
@@ -14,6 +15,7 @@ import { outputProblem, problem, reasonOf, type Problem } from '../files.ts';
 import { interruptible, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
+import { callsDiagnostics, openCalls } from './command-calls.ts';
 import { idleCaptures, joinedDocuments, openCapture } from './command-capture.ts';
 import { commandEnvironment } from './command-environment.ts';
 import { openReceiver } from './open-receiver.ts';
@@ -34,6 +36,7 @@ class Recording {
   firstRejection: string | undefined;
   refusedOrigin: string | undefined;
   capture: Capture | undefined;
+  calls: CallsSession | undefined;
   spool: Spool;
 
   constructor(spool: Spool) {
@@ -76,11 +79,11 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   );
   if ('problem' in recorded) return rawTraceOf(recorded);
   const { failure } = recorded;
-  const diagnostics = [...recorded.diagnostics, ...(await addExchanges(recording, context))];
+  const diagnostics = [...recorded.diagnostics, ...(await addRecorded(recording, context))];
   if (hasErrors(diagnostics)) return { inputs: [], files: [], isOver: true, diagnostics, failure };
   if (recording.spanCount === 0)
     return { ...rawTraceOf(await noSpans(receiver, recording, { ...options, failure }), diagnostics), failure };
-  const name = saveTrace ?? (recording.capture === undefined ? RECEIVER_SOURCE : COMMAND_SOURCE);
+  const name = saveTrace ?? ((recording.capture ?? recording.calls) === undefined ? RECEIVER_SOURCE : COMMAND_SOURCE);
   const input = await recording.spool.finish(name);
   if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input, diagnostics), failure };
   return { ...rawTraceOf((await save(input, saveTrace)) ?? input, diagnostics), files: [saveTrace], failure };
@@ -99,8 +102,10 @@ async function record(
   const afterExit = async (hasSurvivors = false): Promise<void> => {
     const { spanCount } = recording;
     isPrompt &&= !hasSurvivors;
+    // Recorded calls are in files, so a command that sent no spans leaves nothing to wait for.
+    const expectsPrompt = trial?.expectsPrompt ?? (options.calls === true && spanCount === 0);
     const shorter = isPrompt &&
-      trial?.expectsPrompt === true && { quietPeriod: options.quietPeriod ?? PROMPT_QUIET_MS };
+      expectsPrompt && { quietPeriod: options.quietPeriod ?? PROMPT_QUIET_MS };
     await awaitLateSpans(receiver, recording, { ...options, ...shorter });
     isPrompt &&= recording.spanCount === spanCount;
   };
@@ -115,8 +120,12 @@ async function record(
   const capture = await openCapture(context, receiver.urls);
   if (capture !== undefined && 'problem' in capture) return capture;
   recording.capture = capture;
+  const calls = await openCalls(context);
+  if (calls !== undefined && 'problem' in calls) return calls;
+  recording.calls = calls;
   const { env: exporting, warnings } = await commandEnvironment(command, receiver.env);
-  const env = capture?.environment(exporting) ?? exporting;
+  const capturing = capture?.environment(exporting) ?? exporting;
+  const env = calls?.environment(capturing) ?? capturing;
   printDiagnostics(io, warnings, new Map());
   const ended = await runCommand(command, {
     env,
@@ -134,6 +143,20 @@ async function record(
   const hint = "see the command's output; the run fails even if the spans conform";
   const error = problem('CLI415', COMMAND_SOURCE, ended.failure, hint).problem;
   return { diagnostics, failure: { error, exitCode: interruption.code() ?? EXIT_AUTHOR_ERROR } };
+}
+
+/** Adds the captured exchanges and the recorded calls. A recorder that found nothing is an error only if all did. */
+async function addRecorded(recording: Recording, context: OpenContext): Promise<readonly Diagnostic[]> {
+  const captured = await addExchanges(recording, context);
+  if (recording.calls === undefined) return captured;
+  const summary = await recording.calls.finish((document) => recording.write(document));
+  const hasSpans = recording.spanCount > 0;
+  recording.spanCount += summary.callCount;
+  const isIdle = ({ code }: Diagnostic): boolean => code === 'CLI440' && summary.callCount > 0;
+  return [
+    ...captured.map((one): Diagnostic => (isIdle(one) ? { ...one, severity: 'warning' } : one)),
+    ...callsDiagnostics(recording.calls, summary, hasSpans),
+  ];
 }
 
 /** Replaces the received spans by those spans joined with the captured exchanges. */

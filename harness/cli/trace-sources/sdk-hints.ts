@@ -12,7 +12,7 @@ const LANGUAGES: readonly Language[] = [
   {
     word: /^(?:node|npm|npx|pnpm|yarn|bun|tsx|ts-node|jest|vitest|mocha)$|\.[cm]?[jt]s$/,
     projectFile: /^package\.json$/,
-    hint: 'for Node.js, add --capture if it has no OpenTelemetry; otherwise load the SDK first, as with NODE_OPTIONS="--require @opentelemetry/auto-instrumentations-node/register", and flush it (sdk.shutdown()) before the process exits; ES modules also need its loader hook',
+    hint: 'for Node.js, add --calls or --capture if it has no OpenTelemetry; otherwise load the SDK first, as with NODE_OPTIONS="--require @opentelemetry/auto-instrumentations-node/register", and flush it (sdk.shutdown()) before the process exits; ES modules also need its loader hook',
   },
   {
     word: /^(?:python[\d.]*|py|pytest|tox|nox|uv|poetry|pipenv|hatch|pdm|gunicorn|uvicorn|flask|celery|opentelemetry-instrument)$|\.py$/,
@@ -55,7 +55,7 @@ const CONTAINER_WORD = /^(?:docker|docker-compose|podman|podman-compose|kubectl)
 const CONTAINER_HINT =
   'containers do not inherit the OTEL_* variables: give the receiver a fixed address with --listen, and set OTEL_EXPORTER_OTLP_ENDPOINT to it in each container';
 const GENERAL_HINT =
-  'start the OpenTelemetry SDK before the application code, let its exporter use OTEL_EXPORTER_OTLP_ENDPOINT, and flush it before the process exits; without OpenTelemetry, use --capture or --proxy';
+  'start the OpenTelemetry SDK before the application code, let its exporter use OTEL_EXPORTER_OTLP_ENDPOINT, and flush it before the process exits; without OpenTelemetry, use --calls, --capture or --proxy';
 
 /** The words of a command, including those inside a shell line. */
 export const wordsOf = (command: readonly string[]): readonly string[] =>

@@ -1,3 +1,4 @@
+import type { CallsRequest } from '../../calls/index.ts';
 import type { ProxyTarget, startProxy } from '../../capture/index.ts';
 import type { Diagnostic, Read } from '../../diagnostics/index.ts';
 import type { Address, Environment } from '../../receiver/index.ts';
@@ -25,6 +26,10 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   /** The words after `--`. */
   readonly command?: readonly string[];
   readonly capture?: boolean;
+  readonly calls?: boolean;
+  /** What `--calls` records. */
+  readonly callsRequest?: CallsRequest;
+  readonly maxCalls?: number;
   readonly proxy?: readonly ProxyTarget[];
   readonly maxBodyKb?: number;
   readonly maxCaptureMb?: number;

@@ -61,15 +61,10 @@ export async function updateCommand(
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const blocked = await outputProblem([options.saveTrace], loaded.sources.keys(), { replaces: 'trace' });
   if (blocked !== null && printDiagnostics(io, [blocked.problem], loaded.sources)) return EXIT_AUTHOR_ERROR;
-  const readOptions = {
-    ...traceReadOptions(
-      options,
-      loaded.specs.map(({ contract }) => contract),
-    ),
-    ...limitOptions(options),
-  };
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  const readOptions = { ...traceReadOptions(options, contracts), ...limitOptions(options) };
   const run = { io, unmaskedOut, loaded, options: { ...flags, ...options } };
-  return withTrace(io, { ...options, readOptions }, (opened) => updateFrom(run, opened));
+  return withTrace(io, { ...options, readOptions, callsRequest: { contracts } }, (opened) => updateFrom(run, opened));
 }
 
 async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {

@@ -414,6 +414,15 @@ export const BINDING_SCHEMA = {
       ...statuses,
       description: 'Checks only requests whose entry call returned this status: 201, 2xx, OK, or a list of them.',
     },
+    tests: {
+      type: 'object',
+      additionalProperties: false,
+      description: 'With --calls: selects tests by their full names, in which * matches any text.',
+      properties: {
+        only: { type: 'array', items: { type: 'string' }, description: 'Checks only these tests.' },
+        except: { type: 'array', items: { type: 'string' }, description: 'Leaves out these tests.' },
+      },
+    },
     unawaited: {
       enum: ['warn', 'violate', 'allow'],
       default: 'warn',

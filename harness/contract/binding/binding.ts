@@ -24,6 +24,7 @@ export interface BindingContent {
   readonly runs?: 'sequential' | 'once';
   readonly join?: string | readonly string[];
   readonly entryStatus?: StatusBinding;
+  readonly tests?: { readonly only?: readonly string[]; readonly except?: readonly string[] };
   readonly unawaited?: 'warn' | 'violate' | 'allow';
   readonly errors?: 'note' | 'violate';
   readonly retry?: number;

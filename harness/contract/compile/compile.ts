@@ -179,6 +179,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     ...instance,
     ...entryStatusOf(content, findings),
     ...(content.unawaited === undefined || content.unawaited === 'warn' ? {} : { unawaited: content.unawaited }),
+    ...(content.tests === undefined ? {} : { tests: content.tests }),
     ...(content.only === undefined ? {} : { only: content.only }),
     unordered: unorderedPairs(plans, unordered, overtaken),
     ...listed(

@@ -3,6 +3,7 @@ import { sequenceEvents, type SourcedEvent } from '../../trace/index.ts';
 import { operationsOf } from '../operations/passes.ts';
 import type { Span } from '../span.ts';
 import { groupSpans } from '../store/trace-groups.ts';
+import { convertCalls, isRecordedCall } from './calls.ts';
 import { Clocks } from './clocks.ts';
 import { collectEvents } from './walk.ts';
 
@@ -21,6 +22,7 @@ export function spansToEvents(spans: Iterable<Span>): SourcedEvent[] {
  * adjacent in the result. They use at most two positions each, starting at `firstSeq`.
  */
 export function convertTrace(spans: readonly Span[], firstSeq = 1): SourcedEvent[] {
+  if (spans.every(isRecordedCall)) return convertCalls(spans, firstSeq);
   const nodes = operationsOf(spans);
   const events: SourcedEvent[] = [];
   for (const trace of collectEvents(nodes, new Clocks(spans)))

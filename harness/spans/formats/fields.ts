@@ -1,5 +1,5 @@
 /** Checked access to the fields of parsed JSON, shared by the span formats. */
-import type { Attribute } from '../../trace/index.ts';
+import type { Attribute, CallsFacts } from '../../trace/index.ts';
 import type { Span, SpanAttributes, SpanKind, SpanStatus } from '../span.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
@@ -13,6 +13,8 @@ export interface DecodedSpans {
   readonly damagedTraceIds?: string[];
   /** Set if the document itself says that spans are missing from it. */
   readonly loss?: string;
+  /** The facts about the source, from a recording of function calls. */
+  readonly calls?: CallsFacts;
 }
 
 /** Thrown by a decoder when the input does not have the format's structure. Readers turn it into a diagnostic or a response. */

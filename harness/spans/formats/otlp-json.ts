@@ -4,6 +4,7 @@
  */
 import { memoizeShared, sharedLike } from '../../conventions/index.ts';
 import type { Attribute } from '../../trace/index.ts';
+import { readCallsFacts } from './calls-facts.ts';
 import { withException } from './exceptions.ts';
 import { sharedResource } from './shared-resource.ts';
 import type { Span, SpanAttributes, SpanKind, SpanLink, SpanOrigin, SpanStatus } from '../span.ts';
@@ -69,6 +70,8 @@ export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin):
       }
     }
   }
+  const calls = readCallsFacts(document);
+  if (calls !== undefined) return { ...decoded, calls };
   const loss = document['status'] === 'PARTIAL' ? 'Tempo marked a trace as partial' : document[LOSS_FIELD];
   if (typeof loss === 'string') return { ...decoded, loss };
   return hasDroppedLinks ? { ...decoded, loss: DROPPED_LINKS } : decoded;

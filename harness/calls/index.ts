@@ -1,0 +1,2 @@
+export type { CallsRequest } from './plan.ts';
+export { startCalls, type CallsSession, type CallsSummary } from './session.ts';

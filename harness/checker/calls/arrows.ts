@@ -1,0 +1,125 @@
+/** Decides what each arrow of a diagram means for recorded calls, and which calls fit it. */
+import { mentionsError, nodesOf, messagesIn, readStatusRule, wordsMatcher } from '../../contract/index.ts';
+import type { Contract, ContractMessage } from '../../contract/index.ts';
+import type { CallsFacts, TraceEvent } from '../../trace/index.ts';
+import { labelTestOf } from '../adaptation/label-test.ts';
+import { isUnsuccessful } from '../matching/outcome.ts';
+import { testOf } from '../matching/selectors.ts';
+import { statusFits } from '../matching/status.ts';
+import type { Callee } from './call-tree.ts';
+import { layersOf, type Layer } from './layers.ts';
+import { foldIdentifier, namesOf, textOfMessage } from './names.ts';
+import type { Participants } from './participants.ts';
+
+/** An arrow that stands for a call. */
+export interface CallArrow {
+  readonly message: ContractMessage;
+  readonly parent: number | undefined;
+  /**
+   * - `named`: it names functions, which are in `names` without case and separators.
+   * - `request`: it shows an HTTP request.
+   * - `prose`: any call between its two participants fits, unless another arrow names that call.
+   * - `stale`: it names a function that the source lacks. The call that took its place fits, as for prose.
+   * - `unrecorded`: it names a function that the recording was not made for.
+   */
+  readonly kind: 'named' | 'request' | 'prose' | 'stale' | 'unrecorded';
+  readonly names: readonly string[];
+  readonly absent: CallsFacts['absent'][number] | undefined;
+  /** The label or the binding lets the call repeat, or the label names several functions. */
+  readonly mayRepeat: boolean;
+  readonly hasLabel: (event: TraceEvent) => boolean;
+  readonly meetsCondition: (event: TraceEvent) => boolean;
+}
+
+/** How a call fits an arrow. `label`: by its name, request or statement. `ends`: only by its participants. */
+export type Fit = 'label' | 'ends' | undefined;
+
+const REPEATS = /\b(?:each|every|per)\b|[×*] ?n\b/iu;
+const EXCEPTION = /^(?:(?:throws?|raises?)\b|[\w.]*[a-z](?:Error|Exception)\b(?!.*(?:\bor\b|[/|])))/u;
+
+/** The arrows that stand for calls, by message. */
+export function callArrowsOf(contract: Contract, participants: Participants, facts: CallsFacts): Map<number, CallArrow> {
+  const recorded = new Set(facts.functions.map(foldIdentifier));
+  const repeated = new Set(
+    nodesOf(contract.term).flatMap((node) =>
+      node.kind === 'loop' && node.fragment === null && node.max === null ? messagesIn(node) : [],
+    ),
+  );
+  const arrows = new Map<number, CallArrow>();
+  for (const [index, layer] of layersOf(contract)) {
+    const message = contract.messages[index];
+    if (message === undefined || layer.kind !== 'call') continue;
+    const { certain, possible } = namesOf(contract, message);
+    const units = participants.unitsOf(message.to);
+    const declared = units.length === 0 ? recorded : new Set(units.flatMap((unit) => unit.functions.map(foldIdentifier)));
+    const absent = facts.absent.find(({ name }) => certain.includes(name));
+    const names = [
+      ...[...certain, absent?.renamedTo ?? []].flat().map(foldIdentifier),
+      ...possible.map(foldIdentifier).filter((name) => declared.has(name) && recorded.has(name)),
+    ];
+    const kindOfName = names.some((name) => recorded.has(name)) ? 'named' : 'unrecorded';
+    const kindOfText = message.match.template === undefined ? 'prose' : 'request';
+    const comment = textOfMessage(contract, message).replace(/\(.*\)/u, '');
+    arrows.set(index, {
+      message,
+      parent: layer.parent,
+      kind: absent !== undefined ? 'stale' : names.length > 0 ? kindOfName : kindOfText,
+      names,
+      absent,
+      mayRepeat: new Set(certain).size > 1 || repeated.has(index) || REPEATS.test(comment),
+      hasLabel: labelTestOf(message.match),
+      meetsCondition: testOf(message.match.when) ?? (() => true),
+    });
+  }
+  return arrows;
+}
+
+/** Whether the call fits the arrow, whoever made it. */
+export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, participants: Participants): Fit {
+  const { from, to, match } = arrow.message;
+  const { call, owner, standsFor } = callee;
+  if (!arrow.meetsCondition(event)) return undefined;
+  if (arrow.kind === 'request') return call.role !== 'function' && arrow.hasLabel(event) ? 'label' : undefined;
+  const isReceiver = owner === undefined ? standsFor.includes(to ?? -1) : owner === to;
+  const isNamed = match.words === undefined ? arrow.names.includes(callee.name) : hasWords(arrow, call.name);
+  if (isNamed) {
+    // A mock is often held in a variable of any name. Undrawn code fits unless the receiver's own code is known.
+    const isForeign = call.isMock !== true && (call.file ?? call.library) !== undefined;
+    const isUnknown = owner === undefined && standsFor.length === 0;
+    const mayBeReceiver = isUnknown && (from === to || !isForeign || !participants.isCertain(to));
+    return isReceiver || mayBeReceiver ? 'label' : undefined;
+  }
+  if (event.span?.protocol !== 'other' && call.role !== 'request' && !participants.isCertain(to) && from !== to)
+    if (arrow.hasLabel(event)) return 'label';
+  if (arrow.kind === 'named' || arrow.kind === 'unrecorded' || from === to || event.span?.isHousekeeping === true)
+    return undefined;
+  if (contradictsStatement(arrow, event)) return undefined;
+  const isSomeServer = call.role === 'outgoing' && standsFor.length === 0 && participants.mayBeRemote(to);
+  return isReceiver || isSomeServer ? 'ends' : undefined;
+}
+
+const hasWords = ({ message: { match } }: CallArrow, name = ''): boolean =>
+  match.words !== undefined && wordsMatcher(match.words)(name) !== null;
+
+/** An arrow that shows a statement is not matched by another statement. */
+const contradictsStatement = ({ message }: CallArrow, { span, label }: TraceEvent): boolean => {
+  const verb = /^(?:SELECT|INSERT|UPDATE|DELETE)\b/u.exec(message.match.label ?? '')?.[0];
+  const isOnlyTable = /^\w+ (?:INTO |FROM )?[\w."]+$/u.test(message.match.label ?? '');
+  return span?.protocol === 'database' && verb !== undefined && (isOnlyTable || !label.startsWith(verb));
+};
+
+/**
+ * Whether a return arrow allows the way in which its call ended. Return values are not recorded, so a call that returns
+ * normally fits any label but an exception's name.
+ */
+export function allowsEnd(contract: Contract, message: ContractMessage, layer: Layer, reply: TraceEvent): boolean {
+  const text = contract.drawn[message.drawn]?.text ?? '';
+  const status = message.match.status ?? readStatusRule(text);
+  const isCode = status !== undefined && status.kind !== 'success' && status.kind !== 'error';
+  const allows = (event: TraceEvent): boolean => statusFits({ ...(status && { status }), inside: { kind: 'free' } }, event);
+  if (reply.status !== undefined && isCode) return allows(reply);
+  if (!isUnsuccessful(reply)) return !EXCEPTION.test(text);
+  const isErrorCode = isCode && /\b[45](?:\d\d|xx)\b/u.test(text);
+  const isErrorText = mentionsError(text) || /[a-z](?:Error|Exception)\b|^(?:throw|raise)/u.test(text);
+  return isErrorCode || isErrorText || (layer.kind === 'return' && layer.isInErrorBranch && !isCode);
+}

@@ -1,0 +1,89 @@
+/** A diagram as seen against one project's source: its participants, layers and call arrows. */
+import type { Contract } from '../../contract/index.ts';
+import type { CallsFacts } from '../../trace/index.ts';
+import { groupBy } from '../base/group-by.ts';
+import { callArrowsOf, fitOf, type CallArrow, type Fit } from './arrows.ts';
+import { calleeFinder, type Callee, type CallNode } from './call-tree.ts';
+import { ancestorsOf, layersOf, type Layer } from './layers.ts';
+import { Participants } from './participants.ts';
+
+/** An arrow that a call fits. */
+export interface Candidate {
+  readonly arrow: CallArrow;
+  readonly fit: NonNullable<Fit>;
+}
+
+/** Where a run begins: at a drawn call, or in the diagram's first participant if no call to it is drawn. */
+export interface Entry {
+  readonly arrow: CallArrow | undefined;
+  readonly lifeline: number | null;
+  /** The entry and the messages that are drawn inside it. */
+  readonly scope: ReadonlySet<number>;
+  /** A test stands for the arrow's sender, so the run checks the arrow itself too. */
+  readonly isFromOutside: boolean;
+}
+
+/** Everything about a diagram that does not depend on a run. */
+export class CallDiagram {
+  readonly contract: Contract;
+  readonly facts: CallsFacts;
+  readonly participants: Participants;
+  readonly layers: ReadonlyMap<number, Layer>;
+  readonly arrows: ReadonlyMap<number, CallArrow>;
+  /** By call: the messages that end it. */
+  readonly returns: ReadonlyMap<number | undefined, readonly number[]>;
+  readonly entries: readonly Entry[];
+  readonly calleeOf: (node: CallNode) => Callee;
+  readonly #candidates = new WeakMap<object, readonly Candidate[]>();
+
+  constructor(contract: Contract, facts: CallsFacts) {
+    this.contract = contract;
+    this.facts = facts;
+    this.participants = new Participants(contract.lifelines, facts.units);
+    this.layers = layersOf(contract);
+    this.arrows = callArrowsOf(contract, this.participants, facts);
+    const returns = [...this.layers.keys()].filter((message) => this.layers.get(message)?.kind === 'return');
+    this.returns = groupBy(returns, (message) => this.layers.get(message)?.parent);
+    this.entries = [...this.#firstParticipant(), ...[...this.arrows.values()].flatMap((one) => this.#entryAt(one))];
+    this.calleeOf = calleeFinder(this.participants);
+  }
+
+  /** The arrows that a call fits, whoever made it. */
+  candidatesOf(node: CallNode): readonly Candidate[] {
+    const { event } = node.start;
+    const known = this.#candidates.get(event.attributes ?? event);
+    if (known !== undefined) return known;
+    const callee = this.calleeOf(node);
+    const found = [...this.arrows.values()].flatMap((arrow) => {
+      const fit = fitOf(arrow, callee, event, this.participants);
+      return fit === undefined ? [] : [{ arrow, fit }];
+    });
+    this.#candidates.set(event.attributes ?? event, found);
+    return found;
+  }
+
+  /** The reason why a file of the arrow's participants could not be recorded, if there is one. */
+  gapOf({ message: { from, to } }: CallArrow): string | undefined {
+    const units = [from, to].flatMap((lifeline) => this.participants.unitsOf(lifeline));
+    return this.facts.gaps.find((gap) => units.some(({ file }) => file === gap.file))?.reason;
+  }
+
+  #entryAt(arrow: CallArrow): Entry[] {
+    const { index, from, to } = arrow.message;
+    const scope = new Set([...this.layers.keys()].filter((one) => ancestorsOf(this.layers, one).includes(index)));
+    const isFromOutside = arrow.parent === undefined || !this.participants.isFound(from);
+    const hasCalls = [...scope].some((message) => this.arrows.has(message));
+    const isServed = arrow.kind === 'request' || (arrow.kind === 'named' && this.participants.isFound(to));
+    if (from === to || !(hasCalls || (isServed && arrow.parent === undefined))) return [];
+    return [{ arrow, lifeline: to, scope: scope.add(index), isFromOutside }];
+  }
+
+  #firstParticipant(): Entry[] {
+    const [first] = this.arrows.values();
+    const lifeline = first?.message.from ?? null;
+    if (!this.participants.isFound(lifeline)) return [];
+    const isOwn = (message: number): boolean =>
+      this.contract.messages[ancestorsOf(this.layers, message).at(-1) ?? message]?.from === lifeline;
+    return [{ arrow: undefined, lifeline, scope: new Set([...this.layers.keys()].filter(isOwn)), isFromOutside: true }];
+  }
+}

@@ -1,0 +1,76 @@
+/** Records what the verdict needs to know about a diagram's arrows, apart from its runs. */
+import type { Contract } from '../../contract/index.ts';
+import type { LayerFact } from '../results/partition-result.ts';
+import type { ResultBuilder } from '../results/result-builder.ts';
+import type { CallArrow } from './arrows.ts';
+import type { CallDiagram } from './diagram.ts';
+import { ancestorsOf } from './layers.ts';
+
+/** The binding rules that need values or every message, neither of which a recording of calls has. */
+const UNCHECKED_RULES: readonly (readonly [key: string, isSet: (contract: Contract) => boolean])[] = [
+  ['guards', ({ guards = [] }) => guards.some(({ when }) => when !== 'true')],
+  ['within', ({ timings }) => timings !== undefined],
+  ['forbid', ({ forbidden }) => forbidden !== undefined],
+  ['closed', ({ closed, closedToWrites }) => closed || closedToWrites === true],
+  ['exceptions', ({ exceptions }) => exceptions !== undefined],
+  ['ordered', ({ ordered }) => ordered !== undefined],
+  ['only', ({ only }) => only !== undefined],
+  ['exclusive', ({ exclusive }) => exclusive === true],
+  ['retry', ({ messages }) => messages.some(({ retry }) => retry !== undefined)],
+];
+
+/** Adds a fact to the result, once. */
+export function addFact(builder: ResultBuilder, fact: LayerFact): void {
+  builder.count('layers', JSON.stringify(fact), fact);
+}
+
+/** Adds a remark to the result. `--sure` counts it if it says that something `isUnchecked`. */
+export function addWarning(builder: ResultBuilder, key: string, isUnchecked: boolean): void {
+  builder.count('warnings', key, { key, count: 1, isUnchecked });
+}
+
+/** Says of each arrow whether a test must reach it, and warns about what no run can check. */
+export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): void {
+  const { contract, layers, arrows, facts } = diagram;
+  for (const [message, layer] of layers) {
+    const call = arrows.get(layer.kind === 'return' ? layer.parent : message);
+    const arrow = contract.messages[message]?.drawn ?? -1;
+    const doubt = call && (diagram.gapOf(call) ?? (call.kind === 'unrecorded' ? NOT_RECORDED : undefined));
+    const reason = layer.kind === 'other' ? layer.reason : call && whyUnobservable(diagram, call);
+    if (doubt !== undefined) addFact(builder, { kind: 'doubtful', arrow, reason: doubt });
+    else if (reason !== undefined) addFact(builder, { kind: 'unobservable', arrow, reason });
+    else if (layer.kind === 'call') addFact(builder, { kind: 'expected', arrow });
+  }
+  for (const { reason, file } of facts.gaps)
+    if (file === undefined) addWarning(builder, `calls may be missing: ${reason}`, true);
+  for (const [key, isSet] of contract.binding === null ? [] : UNCHECKED_RULES)
+    if (isSet(contract)) addWarning(builder, `"${key}" in the binding is not checked on recorded calls`, true);
+  const [first, ...later] = [...arrows.values()].filter(({ parent }) => parent === undefined);
+  if (later.length > 0 && !diagram.participants.isFound(first?.message.from ?? null))
+    addWarning(builder, `the ${later.length + 1} calls from outside were checked one by one, but not their order`, true);
+}
+
+const NOT_RECORDED = 'the calls were recorded for another version of this diagram; record them again';
+
+/** Why no test may ever show the arrow. Undefined if the recorders would see it. */
+function whyUnobservable(diagram: CallDiagram, arrow: CallArrow): string | undefined {
+  const { participants, contract, arrows, layers } = diagram;
+  const { index, from, to } = arrow.message;
+  const label = (lifeline: number | null): string => contract.lifelines[lifeline ?? -1]?.label ?? 'its participant';
+  const isServed = (one: CallArrow | undefined): boolean =>
+    one?.kind === 'request' &&
+    [...arrows.values()].some(
+      ({ message }) => participants.isFound(message.to) && ancestorsOf(layers, message.index).includes(one.message.index),
+    );
+  const hasSender = participants.isFound(from) || isServed(arrows.get(arrow.parent ?? -1));
+  if (arrow.kind === 'named' || arrow.kind === 'stale') {
+    if (hasSender || participants.isFound(to)) return undefined;
+  } else if (from === to) return 'a self-arrow is checked only if it names a function';
+  else if (isServed(arrow) || (participants.isMapped(to) && hasSender)) return undefined;
+  else if (arrow.kind === 'prose' && participants.isCertain(to) && contract.drawn[arrow.message.drawn]?.style !== 'dashed') {
+    const hasCalls = [...arrows.values()].some(({ parent }) => parent === index);
+    if (hasSender || hasCalls) return undefined;
+  }
+  if (participants.isFound(to) || hasSender) return `no call from ${label(from)} to ${label(to)} was recorded`;
+  return `no code was found for ${label(from)} or ${label(to)}`;
+}

@@ -1,0 +1,114 @@
+/** Combines the runs of all tests into one verdict, in which each arrow may have been checked by another test. */
+import { childrenOf, type Contract, type Node } from '../../contract/index.ts';
+import type { ArrowVerdict, SpecVerdict } from '../../verdict/index.ts';
+import { removeMessages } from '../adaptation/remove-messages.ts';
+import type { LayerFact, PartitionResult } from '../results/partition-result.ts';
+import { verdictOfResult as verdictOfEvents } from '../results/result-verdict.ts';
+import { countedText } from '../summary/counted.ts';
+import { coverageOf } from '../summary/coverage.ts';
+
+const LISTED_TESTS_MAX = 5;
+
+/**
+ * Turns a merged result into a verdict. Coverage, and whether nothing matched at all (`vacuous`), are decided here,
+ * over all partitions.
+ */
+export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
+  const { layers, warnings = [], unlisted = [] } = result.tables;
+  const base = verdictOfEvents(contract, result);
+  if (layers === undefined) return base;
+  const facts = layers.map(({ first }) => first);
+  const factOf = (kind: LayerFact['kind'], index: number): LayerFact | undefined =>
+    facts.find((fact) => fact.kind === kind && 'arrow' in fact && fact.arrow === index);
+  const arrows = base.arrows.map((arrow) => withReason(arrow, (kind) => factOf(kind, arrow.index)));
+  const unreached = unreachedIn(contract, contract.term, (index) => {
+    const isNeeded = (factOf('expected', index) ?? factOf('doubtful', index)) !== undefined;
+    return isNeeded && arrows[index]?.status === 'unseen' ? arrows[index] : undefined;
+  });
+  const stopped = facts.flatMap((fact) => (fact.kind === 'stopped' ? [fact.test] : []));
+  const layered = arrows.filter(({ reason }) => reason === LAYERED);
+  const hidden = arrows.filter(({ status, index }) => status === 'unobservable' && factOf('unobservable', index));
+  const notes = warnings.map(({ first }) => first);
+  const remarks = [
+    ...(stopped.length === 0 ? [] : [stoppedText(stopped)]),
+    ...(layered.length === 0 ? [] : [`${linesOf(layered)}: ${LAYERED}`]),
+    ...notes.map(countedText),
+  ];
+  const unchecked = notes.filter(({ isUnchecked }) => isUnchecked).length;
+  const removed = new Map(
+    contract.messages.flatMap(({ index, drawn }) =>
+      hidden.some((arrow) => arrow.index === drawn) ? [[index, { reason: '' }] as const] : [],
+    ),
+  );
+  const counted = unlisted.map(({ first, count }) => ({ instance: first, count }));
+  const taken = arrows.reduce((sum, { events }) => sum + events, 0);
+  const { v, spec, binding, order, instances, omitted } = base;
+  return {
+    ...{ v, spec, binding, order },
+    ...outcomeOf(base, unreached, facts),
+    arrows,
+    coverage: coverageOf(removeMessages(contract, removed), arrows, instances, counted),
+    instances,
+    ...(base.unlisted !== undefined && { unlisted: base.unlisted }),
+    ...(omitted && { omitted }),
+    key: ['test'],
+    counts: { events: base.counts.events, taken, outside: Math.max(0, base.counts.events - taken) },
+    unmatched: [],
+    remarks,
+    ...(unchecked > 0 && { unchecked }),
+  };
+}
+
+const LAYERED = 'checked only layer by layer, by tests that begin inside the diagram';
+const MOCKED = 'it is behind a mock in every test that gets here';
+
+function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => LayerFact | undefined): ArrowVerdict {
+  if (arrow.status === 'conforms' && arrow.events > 0 && arrow.reason === undefined)
+    return factOf('whole') === undefined ? { ...arrow, reason: LAYERED } : arrow;
+  if (arrow.status !== 'unseen') return arrow;
+  const fact = factOf('doubtful') ?? factOf('unobservable');
+  if (fact?.kind === 'unobservable') return { ...arrow, status: 'unobservable', reason: fact.reason };
+  if (fact?.kind === 'doubtful') return { ...arrow, reason: fact.reason };
+  return factOf('mocked') === undefined ? arrow : { ...arrow, reason: MOCKED };
+}
+
+/** The fewest arrows that tests would still have to reach, so that together they go through the whole diagram. */
+function unreachedIn(
+  contract: Contract,
+  node: Node,
+  unreached: (arrow: number) => ArrowVerdict | undefined,
+): readonly ArrowVerdict[] {
+  if (node.kind === 'message') return [unreached(contract.messages[node.message]?.drawn ?? -1) ?? []].flat();
+  const isSkippable = node.kind === 'opt' || node.kind === 'break' || (node.kind === 'loop' && node.min === 0);
+  if (isSkippable || (node.kind === 'alt' && node.optional)) return [];
+  const parts = (node.kind === 'critical' ? [node.body] : childrenOf(node)).map((one) => unreachedIn(contract, one, unreached));
+  return node.kind === 'alt' ? (parts.sort((one, other) => one.length - other.length)[0] ?? []) : parts.flat();
+}
+
+function outcomeOf(
+  { outcome, reason }: SpecVerdict,
+  unreached: readonly ArrowVerdict[],
+  facts: readonly LayerFact[],
+): Pick<SpecVerdict, 'outcome' | 'reason'> {
+  if (outcome === 'violates' || outcome === 'inconclusive') return { outcome, ...(reason !== undefined && { reason }) };
+  const doubts = facts.flatMap((fact) => (fact.kind === 'doubtful' ? [fact] : []));
+  const doubt = doubts.find(({ arrow }) => outcome !== 'vacuous' || unreached.some(({ index }) => index === arrow));
+  if (doubt !== undefined) return { outcome: 'inconclusive', reason: doubt.reason };
+  if (outcome === 'vacuous' && facts.some(({ kind }) => kind === 'stopped'))
+    return { outcome: 'incomplete', reason: 'every run stopped with an error that the diagram does not draw' };
+  if (outcome === 'vacuous') return { outcome, reason: 'no test made a call that this diagram draws' };
+  if (unreached.length === 0) return { outcome };
+  const why = unreached.every((arrow) => arrow.reason === MOCKED) ? ', because of mocks' : '';
+  return { outcome: 'incomplete', reason: `no test reaches ${linesOf(unreached)}${why}` };
+}
+
+function linesOf(arrows: readonly Pick<ArrowVerdict, 'line'>[]): string {
+  const lines = [...new Set(arrows.map(({ line }) => line))];
+  return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`;
+}
+
+function stoppedText(tests: readonly string[]): string {
+  const listed = tests.slice(0, LISTED_TESTS_MAX).map((test) => `"${test}"`);
+  const more = tests.length > listed.length ? ` and ${tests.length - listed.length} more` : '';
+  return `stopped with an error that the diagram does not draw: ${listed.join(', ')}${more}`;
+}

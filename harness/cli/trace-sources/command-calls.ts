@@ -1,0 +1,48 @@
+/** Starts the recording of `--calls`, and explains why it is empty. */
+import type { CallsSession, CallsSummary } from '../../calls/index.ts';
+import type { Diagnostic } from '../../diagnostics/index.ts';
+import { problem, reasonOf, warning, type Problem } from '../files.ts';
+import { COMMAND_SOURCE, type OpenContext } from './types.ts';
+
+/** Starts to record calls, if the options ask for it. */
+export async function openCalls({ io, options, own }: OpenContext): Promise<CallsSession | Problem | undefined> {
+  const { calls, callsRequest: request = { functions: [] }, maxCalls: callsMax } = options;
+  if (calls !== true) return undefined;
+  const { startCalls } = await import('../../calls/index.ts');
+  try {
+    return own(await startCalls({ request, root: '.', temporaryFolder: io.temporaryFolder, callsMax }));
+  } catch (error) {
+    const hint = 'set TMPDIR to a writable local folder';
+    return problem('CLI451', COMMAND_SOURCE, `cannot start to record calls: ${reasonOf(error)}`, hint);
+  }
+}
+
+/** Names what could not be recorded. Recording no call at all is an error, unless the command sent spans. */
+export function callsDiagnostics(session: CallsSession, summary: CallsSummary, hasSpans: boolean): readonly Diagnostic[] {
+  const gaps = summary.facts.gaps.map(({ reason }) =>
+    warning('CLI453', COMMAND_SOURCE, `not recorded: ${reason}`, 'the arrows that depend on it are inconclusive'),
+  );
+  if (summary.callCount > 0) return gaps;
+  const [why, hint] = whyEmpty(session, summary);
+  const message = `--calls recorded nothing, because ${why}`;
+  return [...gaps, hasSpans ? warning('CLI450', COMMAND_SOURCE, message, hint) : problem('CLI450', COMMAND_SOURCE, message, hint).problem];
+}
+
+function whyEmpty({ plan, languages }: CallsSession, summary: CallsSummary): readonly [why: string, hint: string] {
+  if (languages.size === 0)
+    return ['this folder has no source files', "run asdrawn in the project's folder, above its source and tests"];
+  if (![...languages].some((language) => summary.languages.has(language)))
+    return [
+      'no process loaded a recorder',
+      'calls are recorded in Node.js, Python and Java, outside containers; a script or task runner must pass on ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS; other languages need OpenTelemetry spans or --proxy',
+    ];
+  if (plan.files.length === 0)
+    return [
+      "no class, file or module in the source has a participant's name",
+      'name the code of each participant in a binding, as in "participants: { Billing: src/payments/ }"',
+    ];
+  return [
+    `no test called the participants' code (${plan.files.slice(0, 3).join(', ')}${plan.files.length > 3 ? ', …' : ''})`,
+    'check that the tests ran, and that they load the source in this folder rather than an installed or bundled copy',
+  ];
+}

@@ -1,0 +1,88 @@
+/** The spans that `--calls` records: function calls, and the requests and queries among them. */
+import type { Attribute } from '../trace/index.ts';
+import type { Attributes, Convention } from './convention.ts';
+import { memoizeShared } from './memoize.ts';
+
+/** The attribute that marks a recorded call. Its value is `RecordedCall.role`. */
+export const CALL = 'asdrawn.call';
+
+/** What the attributes of a recorded call say. docs/reference/calls.md describes each field. */
+export interface RecordedCall {
+  /** `request`: an HTTP request that the process served. `outgoing`: one that it sent. */
+  readonly role: 'function' | 'request' | 'outgoing';
+  readonly name?: string | undefined;
+  /** Where the function is defined. Absent unless the project's own code ran. */
+  readonly file?: string | undefined;
+  readonly line?: number | undefined;
+  readonly owners?: readonly string[] | undefined;
+  readonly callerFile?: string | undefined;
+  readonly callerLine?: number | undefined;
+  readonly receiver?: readonly string[] | undefined;
+  readonly module?: string | undefined;
+  readonly library?: string | undefined;
+  readonly isMock?: boolean | undefined;
+  /** The call had not ended when its process did. */
+  readonly isOpen?: boolean | undefined;
+  /** On an outermost call: its test, the files that the test replaces, and why calls below it are missing. */
+  readonly test?: string | undefined;
+  readonly mocked?: readonly string[] | undefined;
+  readonly gap?: string | undefined;
+}
+
+const ATTRIBUTES = {
+  role: [CALL, 'string'],
+  name: ['code.function.name', 'string'],
+  file: ['code.file.path', 'string'],
+  line: ['code.line.number', 'number'],
+  owners: ['asdrawn.call.owners', 'list'],
+  callerFile: ['asdrawn.call.caller.file', 'string'],
+  callerLine: ['asdrawn.call.caller.line', 'number'],
+  receiver: ['asdrawn.call.receiver', 'list'],
+  module: ['asdrawn.call.module', 'string'],
+  library: ['asdrawn.call.library', 'string'],
+  isMock: ['asdrawn.call.mock', 'boolean'],
+  isOpen: ['asdrawn.call.open', 'boolean'],
+  test: ['test.case.name', 'string'],
+  mocked: ['asdrawn.call.mocked', 'list'],
+  gap: ['asdrawn.call.gap', 'string'],
+} as const satisfies Record<keyof RecordedCall, readonly [string, string]>;
+
+const LIST_SEPARATOR = ', ';
+
+/** Labels a call by its function's name, alone and after its class. A query or request has its own convention. */
+export const call: Convention = {
+  name: 'call',
+  protocol: 'other',
+  peer: 'service',
+  recognizes: (attributes) => attributes[CALL] !== undefined,
+  labels(attributes, spanName) {
+    const { name = spanName, owners = [], receiver = [] } = readCall(attributes) ?? {};
+    return [name, ...[...owners, ...receiver.slice(-1)].map((owner) => `${owner}.${name}`)];
+  },
+  hasFixedLabel: () => true,
+};
+
+/** Reads a recorded call. Returns undefined for any other span. Attributes of the wrong type are ignored. */
+export const readCall = memoizeShared((attributes: Attributes): RecordedCall | undefined => {
+  const role = attributes[CALL];
+  if (role !== 'function' && role !== 'request' && role !== 'outgoing') return undefined;
+  const fields: Record<string, Attribute | readonly string[]> = {};
+  for (const [field, [key, type]] of Object.entries(ATTRIBUTES)) {
+    const value = attributes[key];
+    if (type === 'list' && typeof value === 'string') fields[field] = value.split(LIST_SEPARATOR);
+    else if (value !== undefined && typeof value === type) fields[field] = value;
+  }
+  return { ...fields, role };
+});
+
+/** The attributes for a recorded call. */
+export function writeCall(recorded: RecordedCall): Record<string, Attribute> {
+  const fields = new Map<string, Attribute | readonly string[] | undefined>(Object.entries(recorded));
+  const attributes: Record<string, Attribute> = {};
+  for (const [field, [key]] of Object.entries(ATTRIBUTES)) {
+    const value = fields.get(field);
+    const written = typeof value === 'object' ? value.join(LIST_SEPARATOR) : value;
+    if (written !== undefined && written !== '' && written !== false) attributes[key] = written;
+  }
+  return attributes;
+}

@@ -1,0 +1,55 @@
+/** The document in a recording of function calls that describes the project's source. */
+import type { CallsFacts } from '../../trace/index.ts';
+import { isObject, MalformedSpans, textOf, type JsonObject } from './fields.ts';
+
+const FIELD = 'asdrawnCalls';
+const VERSION = 1;
+
+/** An OTLP/JSON document without spans, which other tools ignore. */
+export const callsDocument = (facts: CallsFacts): JsonObject => ({
+  resourceSpans: [],
+  [FIELD]: { v: VERSION, ...facts },
+});
+
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+const textsOf = (value: unknown): string[] => listOf(value).filter((item) => typeof item === 'string');
+const objectsOf = (value: unknown): JsonObject[] => listOf(value).filter(isObject);
+
+/** Returns undefined for any other document. */
+export function readCallsFacts(document: JsonObject): CallsFacts | undefined {
+  const facts = document[FIELD];
+  if (facts === undefined) return undefined;
+  if (!isObject(facts) || facts['v'] !== VERSION)
+    throw new MalformedSpans(`"${FIELD}" is not of version ${VERSION}; a later release may have recorded these calls`);
+  return {
+    units: objectsOf(facts['units']).map(({ file, owners, functions }) => ({
+      file: textOf(file),
+      owners: textsOf(owners),
+      functions: textsOf(functions),
+    })),
+    functions: textsOf(facts['functions']),
+    absent: objectsOf(facts['absent']).map(({ name, commit, renamedTo }) => ({
+      name: textOf(name),
+      ...(typeof commit === 'string' && { commit }),
+      ...(typeof renamedTo === 'string' && { renamedTo }),
+    })),
+    gaps: objectsOf(facts['gaps']).map(({ reason, file }) => ({
+      reason: textOf(reason),
+      ...(typeof file === 'string' && { file }),
+    })),
+    unseenMocks: facts['unseenMocks'] === true,
+  };
+}
+
+/** The facts of two recordings, such as those of two test suites. A name is absent only if neither source has it. */
+export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts): CallsFacts {
+  if (one === undefined) return other;
+  const functions = [...new Set([...one.functions, ...other.functions])];
+  return {
+    units: [...one.units, ...other.units],
+    functions,
+    absent: [...one.absent, ...other.absent].filter(({ name }) => !functions.includes(name)),
+    gaps: [...one.gaps, ...other.gaps],
+    unseenMocks: one.unseenMocks === true || other.unseenMocks === true,
+  };
+}
